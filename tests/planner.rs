@@ -5,7 +5,8 @@ use std::process::ExitCode;
 
 use libtest_mimic::{Arguments, Completion, Failed, Trial};
 use pengine::simulate::EffectiveTime;
-use pengine::{Cib, Settings};
+use pengine::{Cib, Planner, Settings};
+use pengine_benches::{Kind, State, Synthetic};
 use pengine_tests::walk::{Step, difference_on_walk};
 use pengine_tests::{Fixture, REAL_NOW, recorded_cases};
 
@@ -15,7 +16,10 @@ const STEPS: usize = 12;
 const RECORDED: usize = 4;
 
 fn main() -> ExitCode {
-    let mut trials = vec![Trial::ignorable_test("recorded_inputs", recorded_inputs)];
+    let mut trials = vec![
+        Trial::ignorable_test("recorded_inputs", recorded_inputs),
+        Trial::test("other_resources_are_not_read", other_resources_are_not_read),
+    ];
     for fixture in Fixture::all() {
         trials.push(Trial::test(fixture.name.clone(), move || {
             let (cib, settings) = fixture.cib();
@@ -29,6 +33,21 @@ fn check(cib: Cib, settings: &Settings, seed: usize) -> Result<(), Failed> {
     // Multiplying by an odd number gives each number below a power of two once.
     let steps = (0..STEPS).map(|at| Step::of(((at + seed) * 2_654_435_761) >> 7));
     difference_on_walk(cib, settings, steps).map_or(Ok(()), |difference| Err(difference.into()))
+}
+
+/// Reading a history numbers an action for each running monitor. So equal numbers show that other resources aren't even read.
+fn other_resources_are_not_read() -> Result<(), Failed> {
+    let graph_after_failure = |resources: usize| -> Result<String, Failed> {
+        let mut cib = Cib::parse(Synthetic { kind: Kind::Groups, nodes: 3, resources, state: State::Warm }.cib())?;
+        let (mut planner, mut settings) = (Planner::default(), Settings { now: REAL_NOW, ..Settings::default() });
+        planner.schedule(&mut cib, &settings);
+        Step::ResourceFailure(15).make(&mut cib, &mut settings);
+        Ok(planner.schedule(&mut cib, &settings).graph())
+    };
+    let graph = graph_after_failure(100)?;
+    assert!(graph.contains("r0001m5_stop_0"), "{graph}");
+    assert_eq!(graph, graph_after_failure(400)?);
+    Ok(())
 }
 
 fn recorded_inputs() -> Result<Completion, Failed> {

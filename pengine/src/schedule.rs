@@ -4,10 +4,11 @@
 //! what the next ones find, and actions are numbered as they are created. A phase can't move without changing plans.
 
 mod configuration;
+mod partial;
 mod planner;
 
 use crate::cib::{Cib, NextChange, Options, RuleInput, is_instance, is_true};
-use crate::model::{Cluster, Diagnostic, ResourceId, SchedulerState, Settings};
+use crate::model::{Cluster, Diagnostic, NodeId, ResourceId, SchedulerState, Settings};
 use crate::place::{self, node_criteria};
 use crate::plan::ordering::{self, implicit};
 use crate::plan::selection::{self, inputs::Selection};
@@ -15,6 +16,7 @@ use crate::plan::{actions_without_node, collective, configuration_changes, node_
 use crate::read::{constraints, resources, status};
 use crate::transition::{self, DotOptions, Transition};
 pub(crate) use configuration::Configuration;
+pub(crate) use partial::{Baseline, Excerpt, Missing, Surroundings, TRIES};
 pub use planner::Planner;
 
 /// The cluster as it was read, before anything is scheduled. Reports show this state.
@@ -31,6 +33,8 @@ pub struct Schedule<'c> {
     pub(crate) run: SchedulerState<'c>,
     /// What is in the transition.
     pub(crate) selection: Selection,
+    /// What is known about all resources, if the run has only some of them.
+    baseline: Option<&'c Baseline>,
 }
 
 fn has_quorum(cib: &Cib) -> bool {
@@ -65,7 +69,7 @@ impl<'c> Snapshot<'c> {
 
     /// Reads only the status section. The configuration must be that of this CIB.
     pub(crate) fn read_state(cib: &'c Cib, settings: &'c Settings, configuration: &'c Configuration) -> Self {
-        let Configuration { cluster, used_limits, diagnostics, histories, operations, .. } = configuration;
+        let Configuration { cluster, used_limits, diagnostics, histories, operations } = configuration;
         if cluster.has_quorum != has_quorum(cib) {
             // The options depend on it.
             return Self::read(cib, settings);
@@ -87,21 +91,6 @@ impl<'c> Snapshot<'c> {
     #[must_use]
     pub fn schedule(self) -> Schedule<'c> {
         self.place().plan().select()
-    }
-
-    /// Like [`Snapshot::schedule`], but leaves out resources that are as in the settled cluster of the configuration. Such resources need
-    /// nothing. The other actions get other numbers.
-    pub(crate) fn schedule_changes(self, configuration: &'c Configuration) -> Schedule<'c> {
-        let Some(settled) = &configuration.settled else { return self.schedule() };
-        let mut placement = self.place();
-        settled.leave_out(&mut placement.run);
-        let schedule = placement.plan().select();
-        if schedule.run.plan.left_out.is_empty() || settled.has_same_nodes(&schedule.run.cluster) {
-            return schedule;
-        }
-        // The plan fences or excludes a node, which concerns all resources.
-        let SchedulerState { cib, settings, .. } = schedule.run;
-        Self::read_state(cib, settings, configuration).schedule()
     }
 
     /// Decides where everything has to be.
@@ -162,7 +151,7 @@ impl<'c> Planned<'c> {
         // The selection needs the node of each action.
         actions_without_node::assign_nodes(&mut run);
         let selection = selection::select(&mut run);
-        Schedule { run, selection }
+        Schedule { run, selection, baseline: None }
     }
 }
 
@@ -197,13 +186,21 @@ impl Schedule<'_> {
     #[must_use]
     pub fn nodes_of(&self, resource: &str) -> Vec<&str> {
         let cluster = &self.run.cluster;
-        let is_part = |&at: &ResourceId| is_instance(&cluster[at].id, resource);
-        let is_meant = |id: &ResourceId| cluster[*id].is_primitive() && cluster.ancestry(*id).any(|at| is_part(&at));
-        let assigned = cluster.resources.ids().filter(is_meant).filter_map(|id| cluster[id].assigned);
-        let mut nodes: Vec<&str> = assigned.map(|node| cluster[node].name.as_str()).collect();
+        let own = || {
+            self.places().filter(|&(id, _)| is_instance(&cluster[id].id, resource)).map(|(_, node)| cluster[node].name.as_str())
+        };
+        let mut nodes: Vec<&str> = self.baseline.map_or_else(|| own().collect(), |baseline| baseline.nodes_of(resource));
         nodes.sort_unstable();
         nodes.dedup();
         nodes
+    }
+
+    /// Returns each resource with each node that it, or a part of it, is assigned to.
+    fn places(&self) -> impl Iterator<Item = (ResourceId, NodeId)> {
+        let cluster = &self.run.cluster;
+        let primitives = cluster.resources.iter().filter(|(_, resource)| resource.is_primitive());
+        let assigned = primitives.filter_map(|(id, resource)| Some((id, resource.assigned?)));
+        assigned.flat_map(|(id, node)| cluster.ancestry(id).map(move |at| (at, node)))
     }
 
     /// Returns the time, in seconds since the epoch, at which the decisions may change though nothing happens.

@@ -1,6 +1,7 @@
 //! Lets the state of a cluster change in small steps, and plans after each of them.
 
 use pengine::cib::ElementRef;
+use pengine::record::{StatusSection, remembers_failures};
 use pengine::simulate::{Injections, SessionOptions, simulate};
 use pengine::transition::{GraphAction, Transition};
 use pengine::{Cib, Planner, Schedule, Settings, Snapshot, schedule};
@@ -20,25 +21,37 @@ pub enum Step {
     OtherParameters(usize),
     /// The cluster loses quorum, or has it again.
     Quorum(bool),
+    /// An attribute of a node is set or removed. The number chooses the node, the attribute and the value.
+    Attribute(usize),
+    /// The history and the failures of a resource are forgotten. The number chooses it.
+    Cleanup(usize),
+    /// A history or an attribute is removed, moved or renamed by hand. The number chooses it.
+    Edit(usize),
+    /// The clock changes by so many seconds.
+    Clock(i64),
 }
 
 impl Step {
-    /// Returns the step for a number. Every second step carries out what is planned.
+    /// Returns the step for a number. More than a third of all steps carry out what is planned.
     #[must_use]
     pub fn of(number: usize) -> Self {
-        let choice = number / 16;
-        match number % 16 {
-            0..8 => Self::CarryOut,
-            8..11 => Self::ResourceFailure(choice),
-            11 => Self::NodeFailure(choice),
-            12 => Self::NodeReturn(choice),
-            13 | 14 => Self::OtherParameters(choice),
-            _ => Self::Quorum(choice.is_multiple_of(2)),
+        let choice = number / 32;
+        match number % 32 {
+            0..12 => Self::CarryOut,
+            12..18 => Self::ResourceFailure(choice),
+            18 => Self::NodeFailure(choice),
+            19 | 20 => Self::NodeReturn(choice),
+            21 => Self::OtherParameters(choice),
+            22 => Self::Quorum(!choice.is_multiple_of(3)),
+            23..27 => Self::Attribute(choice),
+            27 => Self::Cleanup(choice),
+            28 => Self::Edit(choice),
+            _ => Self::Clock([-70, 7, 61, 113][choice % 4]),
         }
     }
 
     /// Makes the step. Leaves the CIB as it is if nothing can be done.
-    fn make(self, cib: &mut Cib, settings: &Settings) {
+    pub fn make(self, cib: &mut Cib, settings: &mut Settings) {
         let status = Snapshot::read(cib, settings).status();
         let node = |choice: usize| status.nodes.get(choice % status.nodes.len().max(1)).map(|node| node.name.clone());
         let mut injections = Injections::default();
@@ -48,11 +61,15 @@ impl Step {
                 let primitives = status.primitives();
                 let places = primitives.iter().flat_map(|at| at.nodes.iter().map(|node| (&at.name, &node.name)));
                 let places: Vec<String> = places.map(|(name, node)| format!("{name}_monitor_10000@{node}=7")).collect();
-                injections.operations.extend(places.get(choice % places.len().max(1)).cloned());
+                injections.operations.extend(choose(&places, choice));
             }
             Self::NodeFailure(choice) => injections.node_fail.extend(node(choice)),
             Self::NodeReturn(choice) => injections.node_up.extend(node(choice)),
             Self::OtherParameters(choice) => return set_other_digest(cib, choice),
+            Self::Attribute(choice) => return set_attribute(cib, choice),
+            Self::Cleanup(choice) => return clean_up(cib, choice),
+            Self::Edit(choice) => return edit(cib, choice),
+            Self::Clock(seconds) => return settings.now += seconds,
             Self::Quorum(has_quorum) => {
                 let root = cib.root().element_id();
                 return cib.tree_mut().set(root, "have-quorum", if has_quorum { "1" } else { "0" });
@@ -69,18 +86,83 @@ impl Step {
 fn set_other_digest(cib: &mut Cib, choice: usize) {
     let entries = cib.section("status").into_iter().flat_map(ElementRef::descendants);
     let entries: Vec<_> = entries.filter(|at| at.attr("op-digest").is_some()).map(ElementRef::element_id).collect();
-    if let Some(&entry) = entries.get(choice % entries.len().max(1)) {
+    if let Some(entry) = choose(&entries, choice) {
         cib.tree_mut().set(entry, "op-digest", "0123");
+    }
+}
+
+/// The ids of the elements in the resources section.
+fn configured(cib: &Cib, names: &[&str]) -> Vec<String> {
+    let elements = cib.resources().into_iter().flat_map(ElementRef::descendants);
+    elements.filter(|at| names.contains(&at.name())).filter_map(ElementRef::id).map(str::to_owned).collect()
+}
+
+fn choose<T: Clone>(items: &[T], choice: usize) -> Option<T> {
+    items.get(choice % items.len().max(1)).cloned()
+}
+
+fn set_attribute(cib: &mut Cib, choice: usize) {
+    let resource = choose(&configured(cib, &["primitive"]), choice / 200).unwrap_or_default();
+    let name = match choice % 10 {
+        0 => "standby".to_owned(),
+        1 => "#health-disk".to_owned(),
+        2..5 => "ping".to_owned(),
+        5 => format!("fail-count-{resource}#start_0"),
+        _ => format!("master-{resource}"),
+    };
+    let mut section = StatusSection::new(cib, false);
+    let Some((state, _)) = choose(&section.states(), choice / 40) else { return };
+    match ["1", "50", "INFINITY"].get(choice / 10 % 4) {
+        Some(value) => section.set_transient_attribute(state, &name, value),
+        None => section.remove_transient_attributes(state, |at| at == name),
+    }
+    section.finish();
+}
+
+fn clean_up(cib: &mut Cib, choice: usize) {
+    let Some(resource) = choose(&configured(cib, &["primitive"]), choice) else { return };
+    let mut section = StatusSection::new(cib, false);
+    for (state, _) in section.states() {
+        section.remove_history(state, &resource);
+        section.remove_transient_attributes(state, |attribute| remembers_failures(attribute, &resource));
+    }
+    section.finish();
+}
+
+fn edit(cib: &mut Cib, choice: usize) {
+    let (kind, naming) = if choice.is_multiple_of(3) { ("nvpair", "name") } else { ("lrm_resource", "id") };
+    let elements = cib.section("status").into_iter().flat_map(ElementRef::descendants).filter(|at| at.name() == kind);
+    let elements: Vec<_> = elements.filter_map(|at| Some((at.element_id(), at.parent()?.element_id()))).collect();
+    let Some(((element, list), (other, other_list))) = choose(&elements, choice / 21).zip(choose(&elements, choice / 1000))
+    else {
+        return;
+    };
+    let tree = cib.tree_mut();
+    match choice % 7 {
+        0 => tree.remove(element),
+        1 => tree.remove(list),
+        2 => tree.move_to(element, list),
+        3 => tree.move_to(element, other_list),
+        4 => tree.move_before(element, other),
+        5 => drop(tree.duplicate(element, other_list)),
+        _ => tree.set(element, naming, "unknown"),
     }
 }
 
 /// Plans after each step, once with a planner that remembers the earlier plans, and once without. Returns the first difference.
 #[must_use]
 pub fn difference_on_walk(mut cib: Cib, settings: &Settings, steps: impl Iterator<Item = Step>) -> Option<String> {
-    let mut planner = Planner::default();
+    let (mut planner, settings) = (Planner::default(), &mut settings.clone());
+    let resources = configured(&cib, &["primitive", "group", "clone"]);
     for (at, step) in steps.enumerate() {
-        let found = decisions(planner.schedule(&mut cib, settings));
-        let expected = decisions(schedule(&cib, settings));
+        let whole = schedule(&cib, settings);
+        let diagnostics = whole.diagnostics().to_vec();
+        let expected = decisions(whole, &resources);
+        let planned = planner.schedule(&mut cib, settings);
+        if let Some(wrong) = planned.diagnostics().iter().find(|at| !diagnostics.contains(at)) {
+            return Some(format!("before step {at}, {step:?}: only the planner says: {wrong}"));
+        }
+        let found = decisions(planned, &resources);
         if found != expected {
             let missing = expected.iter().filter(|action| !found.contains(action)).cloned().collect::<Vec<_>>().join("\n  ");
             let added = found.iter().filter(|action| !expected.contains(action)).cloned().collect::<Vec<_>>().join("\n  ");
@@ -91,10 +173,12 @@ pub fn difference_on_walk(mut cib: Cib, settings: &Settings, steps: impl Iterato
     None
 }
 
-/// The actions of a plan, and its summary.
-fn decisions(mut schedule: Schedule<'_>) -> Vec<String> {
+/// The actions of a plan, its summary, the nodes of these resources, and the time of the next check.
+fn decisions(mut schedule: Schedule<'_>, resources: &[String]) -> Vec<String> {
     let mut decisions = unnumbered(&schedule.transition());
     decisions.extend(schedule.summary().iter().map(|action| format!("{action:?}")));
+    decisions.extend(resources.iter().map(|resource| format!("{resource} on {:?}", schedule.nodes_of(resource))));
+    decisions.push(format!("next check at {:?}", schedule.next_check()));
     decisions
 }
 

@@ -31,7 +31,7 @@ pub use rules::{Agent, LocationInput, NextChange, RuleInput};
 pub use scalar::{is_true, parse_bool};
 pub use score::{HealthWords, Score};
 pub use sets::{IdScope, read_sets};
-pub(crate) use tree::Watch;
+pub(crate) use tree::{Change, Watch};
 pub use tree::{ElementId, ElementRef, Tree};
 pub use version::FEATURE_SET;
 pub use write::write_xml;

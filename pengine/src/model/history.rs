@@ -13,6 +13,8 @@ use crate::model::{DigestCache, NodeId, ResourceId};
 pub struct HistoryNotes<'c> {
     /// Failed operations in the order they were found (HIST-76).
     pub failed: Vec<FailedOperation>,
+    /// Resources whose history will mean something else when their failure timeout is over.
+    pub expiring: Vec<ResourceId>,
     /// Expired failed monitors. They are rescheduled as if their parameters had changed (HIST-36).
     pub forced_restart_digest: FxHashSet<ElementId>,
     /// Parameter checks that must wait until containers have nodes (HIST-90).

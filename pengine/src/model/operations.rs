@@ -80,7 +80,9 @@ impl Operations {
         let is_named = |task: Task| !matches!(task, Task::Other(_));
         for (&key, &id) in &self.by_key {
             let is_configured = key.definition.index() < definitions && key.resource.is_none();
-            if is_configured && is_named(key.task) && is_named(key.key.task) {
+            // The start delay depends on the time then.
+            let has_origin = self.all[id].meta.get("interval-origin").is_some();
+            if is_configured && !has_origin && is_named(key.task) && is_named(key.key.task) {
                 shared.add_shared(key, Arc::clone(&self.all[id]));
             }
         }

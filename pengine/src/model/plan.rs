@@ -157,8 +157,6 @@ pub struct Plan {
     index: ActionIndex,
     /// Actions without resource, by their key.
     pub by_name: FxHashMap<String, ActionId>,
-    /// The resources for which nothing is planned, by index. Empty if there are none.
-    pub left_out: Vec<bool>,
     /// All kinds that ever related two actions, as the first one sees them.
     pub related: FxHashMap<(ActionId, ActionId), OrderingKinds>,
 }
@@ -182,12 +180,6 @@ impl Plan {
             self.by_name.insert(name.to_string(), id);
         }
         id
-    }
-
-    /// Whether nothing is planned for a resource.
-    #[must_use]
-    pub fn leaves_out(&self, resource: ResourceId) -> bool {
-        self.left_out.get(resource.index()).copied().unwrap_or(false)
     }
 
     /// Returns the actions of a resource with this key, oldest first.

@@ -6,7 +6,8 @@ use crate::base::limits::UsedLimits;
 use crate::cib::{Cib, ElementRef, Score};
 use crate::model::{
     Action, ActionId, Cluster, CollectiveCounts, ColocatedUtilization, Colocation, ColocationId, Diagnostic, HistoryNotes,
-    KnownHistories, Location, LocationId, Node, NodeId, OpElement, Plan, Problem, Resource, ResourceId, ScoreTrace, Settings,
+    KnownHistories, LoadTrace, Location, LocationId, Node, NodeId, OpElement, Plan, Problem, Resource, ResourceId, ScoreTrace,
+    Settings,
 };
 
 /// The state of a scheduler run.
@@ -30,6 +31,8 @@ pub struct SchedulerState<'c> {
     pub scores: Vec<ScoreLine>,
     /// The contributions to all scores, if the settings ask for them.
     pub score_trace: Option<ScoreTrace>,
+    /// How the load of nodes takes part in the assignment, if later plans need to know.
+    pub load_trace: Option<LoadTrace>,
     /// Results of reading the operation histories.
     pub history: HistoryNotes<'c>,
     /// What an earlier run has found out about the histories.
@@ -60,6 +63,7 @@ impl<'c> SchedulerState<'c> {
             collective_counts: CollectiveCounts::default(),
             scores: Vec::new(),
             score_trace: settings.keep_causes.then(ScoreTrace::default),
+            load_trace: None,
             history,
             known_histories: None,
             diagnostics: Vec::new(),

@@ -51,9 +51,18 @@ pub fn assign_all(run: SchedulerState<'_>) -> SchedulerState<'_> {
     }
     for &top in &tops {
         if !is_first(run, top) {
+            begin_turn(run);
             assign(run, AssignmentRequest { resource: top, preferred: None, mode: AssignmentMode::Final });
         }
     }
+    // Planning can still take a node away from an instance.
+    begin_turn(run);
     score_lines::note_capacities(run, |node, values| ScoreLine::RemainingCapacity { node, values });
     state.finish()
+}
+
+fn begin_turn(run: &mut SchedulerState<'_>) {
+    if let Some(trace) = &mut run.load_trace {
+        trace.begin_turn(&mut run.cluster);
+    }
 }

@@ -11,7 +11,19 @@ pub(super) fn choose(run: &mut SchedulerState<'_>, resource: ResourceId, preferr
     let current = run.cluster.current_node(resource);
     let best = best(run, &run.cluster.allowed[resource], current)?;
     let preferred = preferred.or(most_capable).filter(|&node| is_as_good(run, resource, node, best));
-    preferred.or_else(|| current.filter(|&node| stays(run, resource, node, best))).or(Some(best.0))
+    let favourite = preferred.or_else(|| current.filter(|&node| stays(run, resource, node, best)));
+    if favourite.is_none() {
+        note_tie(run, resource, current, best);
+    }
+    favourite.or(Some(best.0))
+}
+
+/// Records which nodes were as good as the best one, apart from their load.
+fn note_tie(run: &mut SchedulerState<'_>, resource: ResourceId, current: Option<NodeId>, best: Candidate) {
+    let Some(mut trace) = run.load_trace.take() else { return };
+    let nodes = run.cluster.allowed[resource].iter().map(|(node, _)| node);
+    trace.note_tie(&run.cluster, nodes.filter(|&node| is_as_good(run, resource, node, best)), current, best.0);
+    run.load_trace = Some(trace);
 }
 
 fn is_as_good(run: &SchedulerState<'_>, resource: ResourceId, node: NodeId, best: Candidate) -> bool {

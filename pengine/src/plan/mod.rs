@@ -13,4 +13,3 @@ pub mod probe;
 pub mod recurring;
 pub mod remote;
 pub mod selection;
-pub mod settled;

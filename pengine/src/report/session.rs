@@ -144,7 +144,7 @@ fn run_phases(
         return Ok(Session { output: Vec::new(), transition: None, graph: None, dot: None, input, cib, complete: true });
     }
 
-    let Schedule { mut run, selection } = snapshot.schedule();
+    let Schedule { mut run, selection, .. } = snapshot.schedule();
     let graph = options.graph.then(|| graph(&run, &selection));
     let transition = options.transition.then(|| Transition::of(&run, &selection));
     let dot = options.dot.map(|dot_options| dot(&run, &selection, dot_options));

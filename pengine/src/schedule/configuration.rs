@@ -1,11 +1,10 @@
 //! What plans for the same configuration have in common.
 
-use super::{Placement, Schedule, Snapshot, read_configuration};
+use super::{Baseline, Schedule, Snapshot, read_configuration};
 use crate::base::limits::UsedLimits;
 use crate::cib::Cib;
 use crate::model::{Cluster, Diagnostic, KnownHistories, Operations, SchedulerState, Settings};
-use crate::plan::known_histories::{examine_all, has_rules};
-use crate::plan::settled::SettledCluster;
+use crate::plan::known_histories::examine_all;
 
 /// What was read of the configuration. CIBs that differ only in their status sections share it.
 #[derive(Debug)]
@@ -17,8 +16,6 @@ pub(crate) struct Configuration {
     pub(super) histories: Option<KnownHistories>,
     /// The settings of operations that an earlier run has worked out.
     pub(super) operations: Operations,
-    /// What needed nothing in the first CIB.
-    pub(super) settled: Option<SettledCluster>,
 }
 
 impl Configuration {
@@ -33,19 +30,19 @@ impl Configuration {
             diagnostics: run.diagnostics.clone(),
             histories: None,
             operations: Operations::default(),
-            settled: None,
         }
     }
 
     /// Plans for a CIB, and remembers all that is the same for changed copies of it. They must be watched: see
     /// [`Tree::watch`](crate::cib::Tree::watch).
-    pub(crate) fn plan_first<'c>(cib: &'c Cib, settings: &'c Settings) -> (Self, Schedule<'c>) {
+    pub(crate) fn plan_first<'c>(cib: &'c Cib, settings: &'c Settings) -> (Self, Schedule<'c>, Option<Baseline>) {
         let run = read_configuration(cib, settings);
         let mut configuration = Self::of(&run);
-        let mut placement = Snapshot::read_status(run).place();
+        let mut placement = Baseline::place(Snapshot::read_status(run), &configuration);
         configuration.remember_histories(&mut placement.run);
-        let schedule = configuration.plan_and_remember(placement);
-        (configuration, schedule)
+        let mut schedule = placement.plan().select();
+        let baseline = configuration.remember_schedule(&mut schedule);
+        (configuration, schedule, baseline)
     }
 
     /// Remembers what the histories of a CIB say. From now on this is only for changed copies of that CIB, which must be watched:
@@ -54,22 +51,15 @@ impl Configuration {
         self.histories = Some(examine_all(run));
     }
 
-    /// Plans for a CIB, and remembers what is the same for copies of it.
-    pub(crate) fn remember_plan(&mut self, cib: &Cib, settings: &Settings) {
-        if !has_rules(cib) {
-            self.plan_and_remember(Snapshot::read(cib, settings).place());
-        }
+    /// Plans for a CIB without rules, and remembers what is the same for copies of it.
+    pub(crate) fn remember_plan(&mut self, cib: &Cib, settings: &Settings) -> Option<Baseline> {
+        let mut schedule = Baseline::place(Snapshot::read(cib, settings), self).plan().select();
+        self.remember_schedule(&mut schedule)
     }
 
-    fn plan_and_remember<'c>(&mut self, placement: Placement<'c>) -> Schedule<'c> {
-        self.settled = SettledCluster::of(&placement.run);
-        let schedule = placement.plan().select();
-        let Schedule { run, selection } = &schedule;
-        if let Some(settled) = &mut self.settled {
-            settled.connect(run, selection.chosen.iter().filter_map(|&action| run[action].resource));
-        }
-        self.operations = run.plan.operations.of_configuration(self.cluster.definitions.len());
-        schedule
+    fn remember_schedule(&mut self, schedule: &mut Schedule<'_>) -> Option<Baseline> {
+        self.operations = schedule.run.plan.operations.of_configuration(self.cluster.definitions.len());
+        Baseline::of(schedule, self)
     }
 
     /// The time of the latest result in the histories that it remembers.

@@ -1,13 +1,16 @@
 //! Plans again and again for a cluster that changes a little each time.
 
-use super::{Configuration, Schedule, Snapshot};
+use std::sync::OnceLock;
+
+use super::partial::ComponentSet;
+use super::{Baseline, Configuration, Excerpt, Missing, Schedule, Snapshot, TRIES};
 use crate::base::limits::Limits;
 use crate::cib::{Cib, ElementId, ElementRef, Watch};
 use crate::model::Settings;
 use crate::plan::known_histories::has_rules;
 
 /// Plans for one cluster again and again, like [`schedule`](super::schedule()), but faster after a small change of the status section. It
-/// reads again only what has changed, and plans only for resources that constraints connect with a change.
+/// reads, places and plans only the resources that have changed, and those that depend on them.
 ///
 /// The decisions are the same. Only the numbers of the actions differ, and diagnostics about unchanged resources come only once.
 ///
@@ -29,74 +32,118 @@ use crate::plan::known_histories::has_rules;
 /// ```
 #[derive(Debug, Default)]
 pub struct Planner {
-    first_plan: Option<FirstPlan>,
+    memory: Option<Memory>,
+    /// The excerpts of the last plan, which borrows from one of them.
+    excerpts: Box<[OnceLock<Excerpt>; TRIES]>,
 }
 
-/// What an earlier plan has found out.
+/// What earlier plans have found out.
 #[derive(Debug)]
-struct FirstPlan {
+struct Memory {
     configuration: Configuration,
-    /// The moment of the plan.
+    baseline: Option<Baseline>,
+    /// The moment of the last plan.
     watch: Watch,
+    /// Its time.
+    now: i64,
     root: RootContent,
     sanitized: bool,
     limits: Limits,
-    /// For how many more resources later plans may plan needlessly. What has changed since adds up, so at some time a plan for all costs less.
-    remaining: usize,
+    /// After so many more changes, most of what the configuration knows about histories is out of date.
+    changes_left: usize,
+}
+
+/// What has to be planned again.
+enum Outdated {
+    Components(ComponentSet),
+    State,
+    Configuration,
 }
 
 impl Planner {
     /// Plans for a CIB. It notices by itself what was changed since the last call, and whether it is another CIB.
     pub fn schedule<'c>(&'c mut self, cib: &'c mut Cib, settings: &'c Settings) -> Schedule<'c> {
-        let keeps_details = settings.keep_scores || settings.keep_utilization || settings.keep_causes;
-        let is_known = self.first_plan.as_ref().is_some_and(|first| !keeps_details && first.is_usable(cib, settings));
-        // Rules can give another configuration at another time.
-        if !is_known && (keeps_details || has_rules(cib)) {
+        if settings.keep_scores || settings.keep_utilization || settings.keep_causes {
             return super::schedule(cib, settings);
         }
-        if !is_known {
-            let watch = cib.tree_mut().watch();
-            let (configuration, schedule) = Configuration::plan_first(cib, settings);
-            self.first_plan = Some(FirstPlan {
-                remaining: schedule.run.cluster.resources.len(),
-                configuration,
-                watch,
-                root: RootContent::of(cib),
-                sanitized: settings.sanitized,
-                limits: settings.limits,
-            });
-            return schedule;
+        *self.excerpts = Default::default();
+        if let Some(mut memory) = self.memory.take() {
+            let outdated = memory.follow(cib, settings);
+            let is_worn_out = memory.changes_left == 0 || matches!(outdated, Outdated::Configuration);
+            if let (Outdated::Components(changed), Some(baseline)) = (outdated, &mut memory.baseline)
+                && let Some(schedule) = plan_components(baseline, changed, &self.excerpts, cib, settings)
+            {
+                return Schedule { baseline: self.memory.insert(memory).baseline.as_ref(), ..schedule };
+            }
+            if !is_worn_out {
+                return self.memory.insert(memory).plan_state(cib, settings);
+            }
         }
-        match &mut self.first_plan {
-            Some(first) => first.plan_changes(cib, settings),
-            None => super::schedule(cib, settings),
+        // Rules can give another configuration at another time.
+        if has_rules(cib) {
+            return super::schedule(cib, settings);
         }
-    }
-}
-
-impl FirstPlan {
-    /// Whether only the status section has changed since.
-    fn is_usable(&self, cib: &Cib, settings: &Settings) -> bool {
-        let Some(mut changed) = cib.root().tree().changed_since(&self.watch) else { return false };
-        let root = cib.root().element_id();
-        self.remaining > 0
-            && (self.sanitized, self.limits) == (settings.sanitized, settings.limits)
-            && self.root == RootContent::of(cib)
-            && changed.all(|element| element.element_id() == root || !is_configuration(element, root))
-    }
-
-    fn plan_changes<'c>(&'c mut self, cib: &'c Cib, settings: &'c Settings) -> Schedule<'c> {
-        let schedule = Snapshot::read_state(cib, settings, &self.configuration).schedule_changes(&self.configuration);
-        let needless = self.configuration.settled.as_ref().map_or(0, |settled| settled.needlessly_planned(&schedule.run));
-        self.remaining = self.remaining.saturating_sub(needless.max(1));
+        let watch = cib.tree_mut().watch();
+        let (configuration, schedule, baseline) = Configuration::plan_first(cib, settings);
+        let Settings { now, sanitized, limits, .. } = *settings;
+        let (root, changes_left) = (RootContent::of(cib), schedule.run.cluster.resources.len());
+        self.memory = Some(Memory { configuration, baseline, watch, now, root, sanitized, limits, changes_left });
         schedule
     }
 }
 
-/// What belongs to the configuration directly in the root element. Its other attributes belong to the state.
+impl Memory {
+    /// Follows the changes since the last plan.
+    fn follow(&mut self, cib: &mut Cib, settings: &Settings) -> Outdated {
+        let Some(changes) = cib.tree_mut().take_changes(&mut self.watch) else { return Outdated::Configuration };
+        let root = cib.root().element_id();
+        if (self.sanitized, self.limits) != (settings.sanitized, settings.limits)
+            || self.root != RootContent::of(cib)
+            || changes.iter().any(|change| is_configuration(cib.element(change.place()), root))
+        {
+            return Outdated::Configuration;
+        }
+        self.changes_left = self.changes_left.saturating_sub(changes.len());
+        // If the clock goes back, failures that have expired count again.
+        let goes_on = std::mem::replace(&mut self.now, settings.now) <= settings.now;
+        let baseline = self.baseline.as_mut().filter(|_| goes_on);
+        baseline.and_then(|baseline| baseline.follow(cib, &changes)).map_or(Outdated::State, Outdated::Components)
+    }
+
+    /// Plans for all resources, with the configuration that was read before.
+    fn plan_state<'c>(&'c mut self, cib: &'c Cib, settings: &'c Settings) -> Schedule<'c> {
+        let snapshot = Snapshot::read_state(cib, settings, &self.configuration);
+        let mut schedule = Baseline::place(snapshot, &self.configuration).plan().select();
+        self.baseline = Baseline::of(&mut schedule, &self.configuration);
+        schedule
+    }
+}
+
+/// Plans for some components, and for those that depend on them. Returns nothing if these are too many.
+fn plan_components<'c>(
+    baseline: &mut Baseline,
+    mut components: ComponentSet,
+    places: &'c [OnceLock<Excerpt>; TRIES],
+    cib: &Cib,
+    settings: &'c Settings,
+) -> Option<Schedule<'c>> {
+    for place in places {
+        let excerpt = baseline.excerpt(cib, &components)?;
+        let Excerpt { cib, surroundings } = place.get_or_init(|| excerpt);
+        let mut schedule = surroundings.read(cib, settings).schedule();
+        match baseline.adopt(surroundings, &mut schedule) {
+            Ok(()) => return Some(schedule),
+            Err(Missing::Components(more)) => components.extend(more),
+            Err(Missing::All) => break,
+        }
+    }
+    None
+}
+
+/// What the options and the nodes depend on directly in the root element.
 #[derive(Debug, PartialEq, Eq)]
 struct RootContent {
-    attributes: [Option<String>; 2],
+    attributes: [Option<String>; 4],
     sections: Vec<ElementId>,
 }
 
@@ -104,7 +151,8 @@ impl RootContent {
     fn of(cib: &Cib) -> Self {
         let sections = cib.root().children().filter(|section| section.name() != "status");
         Self {
-            attributes: ["crm_feature_set", "no-quorum-panic"].map(|name| cib.root().attr(name).map(str::to_owned)),
+            attributes: ["crm_feature_set", "no-quorum-panic", "have-quorum", "dc-uuid"]
+                .map(|name| cib.root().attr(name).map(str::to_owned)),
             sections: sections.map(ElementRef::element_id).collect(),
         }
     }

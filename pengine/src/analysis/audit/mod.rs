@@ -5,6 +5,7 @@
 mod failed_stops;
 mod outcome;
 mod scenario;
+mod scope;
 mod services;
 mod stability;
 
@@ -12,13 +13,15 @@ use std::sync::{Mutex, PoisonError};
 
 use crate::cib::Cib;
 use crate::model::{Cluster, Settings};
-use crate::schedule::{Configuration, Snapshot};
+use crate::plan::known_histories::has_rules;
+use crate::schedule::{Baseline, Configuration, Excerpt, Missing, Snapshot, TRIES};
 
 pub use outcome::{AuditReport, Disturbance, Move, Reduction, ScenarioReport, SingleNode, SinglePoint};
 pub use scenario::Scenario;
 pub use stability::End;
 
 use failed_stops::{Aftermath, FailedStops};
+use scope::{ExcerptScope, Scope};
 use services::Services;
 use stability::{StableState, forget_restart_digests, run_until_stable};
 
@@ -31,6 +34,8 @@ pub struct Audit {
     cib: Cib,
     settings: Settings,
     configuration: Configuration,
+    /// Nothing if each scenario has to plan for all resources.
+    baseline: Option<Baseline>,
     /// The model of the CIB.
     cluster: Cluster,
     services: Services,
@@ -47,15 +52,15 @@ impl Audit {
     pub fn begin(cib: &Cib, settings: &Settings) -> Self {
         let (mut cib, settings) = (cib.clone(), settings.clone());
         let mut configuration = Configuration::read(&cib, &settings);
-        let (stable, services) = run_until_stable(&mut cib, &settings, &configuration, &[]);
+        let Ok((stable, services)) = run_until_stable(&mut cib, &settings, &configuration, &[]);
         forget_restart_digests(&mut cib);
         let mut run = Snapshot::read(&cib, &settings).run;
         configuration.remember_histories(&mut run);
-        configuration.remember_plan(&cib, &settings);
+        let baseline = if has_rules(&cib) { None } else { configuration.remember_plan(&cib, &settings) };
         let failed_stops = FailedStops::of(&mut run);
         let cluster = run.cluster;
         cib.tree_mut().watch();
-        Self { cib, settings, configuration, cluster, services, failed_stops, stable, used_copies: Mutex::default() }
+        Self { cib, settings, configuration, baseline, cluster, services, failed_stops, stable, used_copies: Mutex::default() }
     }
 
     /// The scenarios to try: single failures, and with a depth of 2 also the failure of each pair of nodes.
@@ -69,7 +74,30 @@ impl Audit {
     pub fn carry_out(&self, scenario: &Scenario) -> ScenarioReport {
         let report = |(stable, after): &Aftermath| ScenarioReport::of(scenario, stable, &self.services, after);
         let shared = self.failed_stops.aftermath(scenario, |example| self.simulate(example));
-        shared.map_or_else(|| report(&self.simulate(scenario)), report)
+        shared.map(report).or_else(|| self.carry_out_on_excerpt(scenario)).unwrap_or_else(|| report(&self.simulate(scenario)))
+    }
+
+    /// Tries the failure of a service only with the resources that depend on it. Returns nothing if these are too many.
+    fn carry_out_on_excerpt(&self, scenario: &Scenario) -> Option<ScenarioReport> {
+        let Self { settings, configuration, .. } = self;
+        let baseline = self.baseline.as_ref()?;
+        let mut components = baseline.concerned_by(scenario.service()?)?;
+        for _ in 0..TRIES {
+            let Excerpt { mut cib, surroundings } = baseline.excerpt(&self.cib, &components)?;
+            let scope = ExcerptScope { configuration, baseline, surroundings };
+            let cluster = scope.read(&cib, settings).run.cluster;
+            cib.tree_mut().watch();
+            scenario.apply(&mut cib, &cluster, settings.now).ok()?;
+            match run_until_stable(&mut cib, settings, &scope, &scenario.failing_operations(&cluster)) {
+                Ok((stable, after)) => {
+                    let before = Services::in_cluster(&cluster);
+                    return Some(ScenarioReport::of(scenario, &stable, &before, &after).with_others(&self.services, &before));
+                }
+                Err(Missing::Components(more)) => components.extend(more),
+                Err(Missing::All) => break,
+            }
+        }
+        None
     }
 
     fn simulate(&self, scenario: &Scenario) -> Aftermath {
@@ -85,7 +113,8 @@ impl Audit {
         let aftermath = match scenario.apply(&mut cib, &self.cluster, self.settings.now) {
             Ok(()) => {
                 let failures = scenario.failing_operations(&self.cluster);
-                run_until_stable(&mut cib, &self.settings, &self.configuration, &failures)
+                let Ok(aftermath) = run_until_stable(&mut cib, &self.settings, &self.configuration, &failures);
+                aftermath
             }
             Err(error) => (StableState::broken(&error), Services::of(&cib, &self.settings)),
         };
@@ -111,7 +140,7 @@ mod tests {
         let settings = Settings { now: 1_700_000_000, ..Settings::default() };
         let fixtures = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../fixtures")).unwrap();
         let files = fixtures.map(|folder| folder.unwrap().path().join("cib.xml")).filter(|file| file.exists());
-        let mut compared = 0;
+        let (mut compared, mut excerpts) = (0, 0);
         for file in files {
             let cib = Cib::parse(std::fs::read_to_string(&file).unwrap()).unwrap();
             let audit = Audit::begin(&cib, &settings);
@@ -121,12 +150,17 @@ mod tests {
                 if scenario.apply(&mut cib, &audit.cluster, settings.now).is_err() {
                     continue;
                 }
-                let (stable, after) = run_until_stable(&mut cib, &settings, &all, &scenario.failing_operations(&audit.cluster));
+                let Ok((stable, after)) =
+                    run_until_stable(&mut cib, &settings, &all, &scenario.failing_operations(&audit.cluster));
+                if let Some(report) = audit.carry_out_on_excerpt(&scenario) {
+                    assert_eq!(report, ScenarioReport::of(&scenario, &stable, &audit.services, &after), "{file:?}");
+                    excerpts += 1;
+                }
                 let (known, known_after) = audit.simulate(&scenario);
                 assert_eq!((known.end, known.rounds, known_after), (stable.end, stable.rounds, after), "{file:?}: {scenario:?}");
                 compared += 1;
             }
         }
-        assert!(compared > 500, "{compared}");
+        assert!(compared > 500 && excerpts > 100, "{compared}, {excerpts}");
     }
 }

@@ -128,6 +128,12 @@ impl ScenarioReport {
         report
     }
 
+    /// Completes a report about some services. The others go on as they are.
+    pub(super) fn with_others(self, all: &Services, tried: &Services) -> Self {
+        let gone: Vec<&String> = tried.running().filter(|service| self.survives.binary_search(service).is_err()).collect();
+        Self { survives: all.running().filter(|service| gone.binary_search(service).is_err()).cloned().collect(), ..self }
+    }
+
     fn add(&mut self, service: &str, stable: &StableState, before: &Services, after: &Services) {
         let (before_nodes, after_nodes) = (before.nodes(service), after.nodes(service));
         if before_nodes.is_empty() {

@@ -107,6 +107,16 @@ impl Scenario {
         matches!(self, Self::NodeFailure { .. } | Self::PairFailure { .. } | Self::Standby { .. } | Self::QuorumLoss)
     }
 
+    /// The service that fails, if the scenario is about one.
+    pub(super) fn service(&self) -> Option<&str> {
+        match self {
+            Self::ResourceFailure { service, .. } | Self::StopFailure { service, .. } | Self::StartFailure { service } => {
+                Some(service)
+            }
+            Self::NodeFailure { .. } | Self::PairFailure { .. } | Self::Standby { .. } | Self::QuorumLoss => None,
+        }
+    }
+
     /// Changes a CIB as if the scenario had happened. `cluster` is the model of the same CIB.
     pub(super) fn apply(&self, cib: &mut Cib, cluster: &Cluster, now: i64) -> Result<(), SimulateError> {
         let injections = match self {

@@ -54,6 +54,11 @@ impl Services {
         self.places.keys()
     }
 
+    /// The names of the services that are active anywhere, sorted.
+    pub fn running(&self) -> impl Iterator<Item = &String> {
+        self.places.iter().filter(|(_, places)| !places.is_empty()).map(|(service, _)| service)
+    }
+
     /// Whether nobody needs a service. If only one node can run services, fencing it would bring none of them back.
     pub fn is_needless(&self, service: &str) -> bool {
         self.usable_nodes < 2 && self.fence_devices.contains(service)

@@ -7,9 +7,10 @@ use rustc_hash::FxHashMap;
 use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, PlannedTransition, SimulateError, execute};
 use crate::cib::{Cib, ElementId, ElementRef, parse_integer};
 use crate::model::{Cluster, ResourceId, Settings, Task};
-use crate::schedule::{Configuration, Schedule, Snapshot};
+use crate::schedule::Schedule;
 use crate::transition::{ActionWork, ExecutableAction};
 
+use super::scope::Scope;
 use super::services::{Services, leaves, service_of};
 
 /// The maximum number of transitions.
@@ -88,39 +89,40 @@ struct Round {
 }
 
 impl Round {
-    fn plan(cib: &Cib, settings: &Settings, configuration: &Configuration) -> Self {
-        let snapshot = Snapshot::read_state(cib, settings, configuration);
+    fn plan<S: Scope>(cib: &Cib, settings: &Settings, scope: &S) -> Result<Self, S::Exceeded> {
+        let snapshot = scope.read(cib, settings);
         let services = Services::in_cluster(&snapshot.run.cluster);
-        let Schedule { run, selection } = snapshot.schedule_changes(configuration);
+        let mut schedule = snapshot.schedule();
+        scope.check(&mut schedule)?;
+        let Schedule { run, selection, .. } = schedule;
         let transition = PlannedTransition::of(&run, &selection);
         let actions = transition.actions().iter().filter_map(|action| progress_key(&run.cluster, action)).collect();
-        Self { cluster: run.cluster, services, transition, actions }
+        Ok(Self { cluster: run.cluster, services, transition, actions })
     }
 }
 
 /// Carries out transitions on a CIB until it is stable, while some operations fail. Also returns where its services are then.
-/// `configuration` is that of the CIB.
-pub(super) fn run_until_stable(
+pub(super) fn run_until_stable<S: Scope>(
     cib: &mut Cib,
     settings: &Settings,
-    configuration: &Configuration,
+    scope: &S,
     failures: &[String],
-) -> (StableState, Services) {
+) -> Result<(StableState, Services), S::Exceeded> {
     let mut stable = StableState::new();
     let mut done: Vec<(Services, Vec<String>)> = Vec::new();
-    let latest = configuration.latest_result().max(latest_result(cib));
+    let latest = scope.configuration().latest_result().max(latest_result(cib));
     let real_now = settings.now.max(latest.map_or(i64::MIN, |latest| latest.saturating_add(1)));
     for round in 0..=MAX_ROUNDS {
         stable.rounds = round;
-        let Round { cluster, services, transition, actions } = Round::plan(cib, settings, configuration);
+        let Round { cluster, services, transition, actions } = Round::plan(cib, settings, scope)?;
         if actions.is_empty() {
             stable.end = End::Settled;
-            return (stable, services);
+            return Ok((stable, services));
         }
         let now = (services, actions);
         if let Some(first) = done.iter().position(|before| *before == now) {
             stable.end = End::Cycle { rounds: done.split_off(first).into_iter().map(|(_, actions)| actions).collect() };
-            return (stable, now.0);
+            return Ok((stable, now.0));
         }
         done.push(now);
         let options = ExecutionOptions { failures, real_now, forgets: true, ..ExecutionOptions::default() };
@@ -128,7 +130,7 @@ pub(super) fn run_until_stable(
             // A failed stop may block all that is planned. Then nothing more happens.
             Ok(execution) if !execution.events.iter().any(is_done_by_nodes) => {
                 stable.end = End::Settled;
-                return (stable, done.pop().map(|(services, _)| services).unwrap_or_default());
+                return Ok((stable, done.pop().map(|(services, _)| services).unwrap_or_default()));
             }
             Ok(execution) => {
                 forget_restart_digests(cib);
@@ -140,8 +142,7 @@ pub(super) fn run_until_stable(
             }
         }
     }
-    let services = Services::of(cib, settings);
-    (stable, services)
+    Ok((stable, Round::plan(cib, settings, scope)?.services))
 }
 
 /// Whether an event of an execution is more than a point in the order.
@@ -192,11 +193,12 @@ fn progress_key(cluster: &Cluster, action: &ExecutableAction) -> Option<String> 
 #[allow(clippy::unwrap_used, clippy::panic)]
 mod tests {
     use super::*;
+    use crate::schedule::Configuration;
 
     fn stable_state(text: &str) -> StableState {
         let (mut cib, settings) = (Cib::parse(text).unwrap(), Settings { now: 1_700_000_000, ..Settings::default() });
         let configuration = Configuration::read(&cib, &settings);
-        run_until_stable(&mut cib, &settings, &configuration, &[]).0
+        run_until_stable(&mut cib, &settings, &configuration, &[]).unwrap().0
     }
 
     #[test]

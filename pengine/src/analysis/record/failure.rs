@@ -22,14 +22,19 @@ pub struct Failure<'a> {
 }
 
 impl Failure<'_> {
+    /// The names of the attributes with the fail count and with the time of the last failure.
+    #[must_use]
+    pub fn attribute_names(&self) -> [String; 2] {
+        ["fail-count", "last-failure"].map(|kind| format!("{kind}-{}#{}_{}", self.resource, self.operation, self.interval))
+    }
+
     /// Raises the fail count of a resource on a node, and returns the changed attributes with their values (SIM-80). The change counts
     /// as one update of the CIB together with the result that is recorded.
     pub fn count(&self, section: &mut StatusSection<'_>, state: ElementId) -> Vec<(String, String)> {
         if self.status == 0 || (self.status == 7 && self.interval == 0) {
             return Vec::new();
         }
-        let suffix = format!("{}#{}_{}", self.resource, self.operation, self.interval);
-        let name = format!("fail-count-{suffix}");
+        let [name, time_name] = self.attribute_names();
         let value = if self.fatal {
             "INFINITY".to_owned()
         } else {
@@ -37,7 +42,7 @@ impl Failure<'_> {
             let present = section.transient_attribute(state, &name).and_then(parse_integer).unwrap_or(0);
             present.saturating_add(1).to_string()
         };
-        let changes = vec![(name, value), (format!("last-failure-{suffix}"), self.real_now.to_string())];
+        let changes = vec![(name, value), (time_name, self.real_now.to_string())];
         for (name, value) in &changes {
             section.put_transient_attribute(state, name, value);
         }

@@ -23,69 +23,24 @@ pub(super) struct Entries {
     pub last_call: i64,
 }
 
-/// The histories of the nodes that were used so far.
+/// The histories that were used so far.
 #[derive(Debug, Default)]
 pub(super) struct Histories {
     known: Arena<History>,
-    /// The histories that were found before the index of their node exists.
-    found: Vec<HistoryId>,
-    by_state: FxHashMap<ElementId, FxHashMap<SmolStr, HistoryId>>,
+    by_element: FxHashMap<ElementId, HistoryId>,
 }
-
-/// So many histories are searched for before an index is worth its time. The daemon opens the section for each change, and needs only one or
-/// two.
-const SEARCHES: usize = 3;
 
 impl Histories {
     /// The history of a node with this name.
-    pub fn find(&mut self, tree: &Tree, state: ElementId, name: &str) -> Option<HistoryId> {
-        if self.found.len() >= SEARCHES || self.by_state.contains_key(&state) {
-            return self.of(tree, state).get(name).copied();
-        }
-        let (_, element) = stated(tree.get(state)).find(|(id, _)| *id == name)?;
-        let known = self.found.iter().find(|&&history| self.element(history) == element);
-        Some(known.copied().unwrap_or_else(|| {
-            let history = self.known.alloc(History { element, entries: None });
-            self.found.push(history);
-            history
-        }))
+    pub fn find(&mut self, tree: &mut Tree, state: ElementId, name: &str) -> Option<HistoryId> {
+        let lists: Vec<ElementId> = lists(tree.get(state)).map(ElementRef::element_id).collect();
+        let element = lists.into_iter().find_map(|list| tree.find_child(list, "lrm_resource", name))?;
+        Some(self.of_element(element))
     }
 
-    /// The histories of a node by the names of the resources.
-    pub fn of(&mut self, tree: &Tree, state: ElementId) -> &mut FxHashMap<SmolStr, HistoryId> {
-        let Self { known, found, by_state } = self;
-        by_state.entry(state).or_insert_with(|| {
-            let mut histories = FxHashMap::default();
-            for (id, element) in stated(tree.get(state)) {
-                let found = found.iter().copied().find(|&history| known[history].element == element);
-                histories
-                    .entry(id.into())
-                    .or_insert_with(|| found.unwrap_or_else(|| known.alloc(History { element, entries: None })));
-            }
-            histories
-        })
-    }
-
-    /// Adds a new history of a node to the index.
-    pub fn add(&mut self, tree: &Tree, state: ElementId, name: &str, element: ElementId) -> HistoryId {
-        let id = self.known.alloc(History { element, entries: Some(Entries::default()) });
-        if self.found.len() < SEARCHES && !self.by_state.contains_key(&state) {
-            self.found.push(id);
-        } else {
-            self.of(tree, state).insert(name.into(), id);
-        }
-        id
-    }
-
-    /// Removes a history of a node from the index.
-    pub fn remove(&mut self, tree: &Tree, state: ElementId, name: &str) -> Option<ElementId> {
-        let removed = self.of(tree, state).remove(name)?;
-        Some(self.element(removed))
-    }
-
-    /// Removes all histories of a node from the index.
-    pub fn forget(&mut self, state: ElementId) {
-        self.by_state.remove(&state);
+    /// The history that an element holds.
+    pub fn of_element(&mut self, element: ElementId) -> HistoryId {
+        *self.by_element.entry(element).or_insert_with(|| self.known.alloc(History { element, entries: None }))
     }
 
     /// The element of a history.
@@ -114,9 +69,7 @@ impl Entries {
     }
 }
 
-/// The histories in the state of a node.
-fn stated(state: ElementRef<'_>) -> impl Iterator<Item = (&str, ElementId)> {
-    let lists = state.children_named("lrm").flat_map(|lrm| lrm.children_named("lrm_resources"));
-    let histories = lists.flat_map(|list| list.children_named("lrm_resource"));
-    histories.filter_map(|history| Some((history.id()?, history.element_id())))
+/// The lists of histories in the state of a node.
+pub(super) fn lists(state: ElementRef<'_>) -> impl Iterator<Item = ElementRef<'_>> {
+    state.children_named("lrm").flat_map(|lrm| lrm.children_named("lrm_resources"))
 }

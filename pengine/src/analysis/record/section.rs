@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 use crate::cib::{Cib, ElementId, ElementRef, Tree, is_true, parse_integer, xml_id};
 
 use super::configured_nodes::ConfiguredNodes;
-use super::histories::{Histories, HistoryId};
+use super::histories::{Histories, HistoryId, lists};
 
 /// A value for digests that matches no parameters.
 const OUTDATED: &str = "outdated";
@@ -190,7 +190,6 @@ impl<'c> StatusSection<'c> {
                 self.status_changed();
             }
         }
-        self.histories.forget(state);
     }
 
     /// Finds the history of a resource on a node by `name`, or else by `other`.
@@ -208,8 +207,10 @@ impl<'c> StatusSection<'c> {
 
     /// The names of the histories of a node, sorted.
     pub fn history_names(&mut self, state: ElementId) -> Vec<String> {
-        let mut names: Vec<String> = self.histories.of(self.tree, state).keys().map(ToString::to_string).collect();
+        let histories = lists(self.tree.get(state)).flat_map(|list| list.children_named("lrm_resource"));
+        let mut names: Vec<String> = histories.filter_map(ElementRef::id).map(str::to_owned).collect();
         names.sort_unstable();
+        names.dedup();
         names
     }
 
@@ -239,13 +240,13 @@ impl<'c> StatusSection<'c> {
         let provider = agent.provider.map(|provider| ("provider", provider));
         let attributes = [("id", id), ("class", agent.class)].into_iter().chain(provider).chain([("type", agent.kind)]);
         let history = self.tree.add_child_new(parent, "lrm_resource", attributes);
-        self.histories.add(self.tree, state, id, history)
+        self.histories.of_element(history)
     }
 
     /// Removes the history of a resource on a node.
     pub fn remove_history(&mut self, state: ElementId, name: &str) {
-        if let Some(history) = self.histories.remove(self.tree, state, name) {
-            self.tree.remove(history);
+        if let Some(history) = self.histories.find(self.tree, state, name) {
+            self.tree.remove(self.histories.element(history));
             self.updates += 1;
         }
     }
@@ -313,8 +314,7 @@ impl<'c> StatusSection<'c> {
             set = found.unwrap_or_else(|| self.tree.add_child_with(set, part, &[("id", &node)]));
         }
         let id = xml_id(&format!("{}-{name}", self.tree.get(set).attr("id").unwrap_or_default()));
-        let same = self.tree.get(set).children_named("nvpair").find(|pair| pair.attr("id") == Some(&id));
-        match same.map(ElementRef::element_id) {
+        match self.tree.find_child(set, "nvpair", &id) {
             Some(pair) => {
                 self.tree.set(pair, "name", name);
                 self.tree.set(pair, "value", value);

@@ -88,8 +88,13 @@ impl Cib {
         if tree.get(root).child("status").is_none() {
             tree.add_child(root, "status");
         }
+        Ok(Self { notes, ..Self::of_tree(tree, root) })
+    }
+
+    /// Makes a CIB of a tree that has the newest schema.
+    pub(crate) fn of_tree(tree: Tree, root: ElementId) -> Self {
         let sections = Sections::of(tree.get(root));
-        Ok(Self { tree, root, notes, sections, ids: OnceLock::new() })
+        Self { tree, root, notes: Vec::new(), sections, ids: OnceLock::new() }
     }
 
     /// Returns the `cib` element.

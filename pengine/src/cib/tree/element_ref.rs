@@ -65,6 +65,11 @@ impl<'t> ElementRef<'t> {
         self.data().parent.map(|id| self.tree.get(id))
     }
 
+    /// Returns this element, its parent, and so on.
+    pub(crate) fn ancestry(self) -> impl Iterator<Item = ElementRef<'t>> {
+        std::iter::successors(Some(self), |at| at.parent())
+    }
+
     /// Returns the child elements in document order.
     pub fn children(self) -> impl Iterator<Item = ElementRef<'t>> {
         let first = self.data().first_child;

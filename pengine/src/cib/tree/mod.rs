@@ -4,6 +4,7 @@
 //! of the document. So parsing copies only values that contain escapes.
 
 mod attribute;
+mod child_index;
 mod comments;
 mod element_ref;
 mod from_document;
@@ -17,9 +18,11 @@ use rustc_hash::FxHashMap;
 
 use crate::base::arena::{Arena, Id};
 use attribute::Attribute;
+use child_index::ChildIndex;
 use comments::CommentPlace;
 use names::{NameId, Names};
-pub(crate) use watch::Watch;
+use watch::Journal;
+pub(crate) use watch::{Change, Watch};
 
 /// The id of an element in its [`Tree`].
 pub type ElementId = Id<Element>;
@@ -54,7 +57,9 @@ pub struct Tree {
     comments: FxHashMap<CommentPlace, Vec<Span>>,
     /// Whether each element, or something directly in it, has changed since [`Tree::watch`]. Empty if nobody wants to know.
     changed: Vec<bool>,
-    watched_since: Option<Watch>,
+    journal: Option<Journal>,
+    /// The indexes that searches have built, by parent. A copy of the tree builds its own.
+    child_indexes: FxHashMap<ElementId, ChildIndex>,
 }
 
 impl Clone for Tree {
@@ -66,7 +71,7 @@ impl Clone for Tree {
 
     /// Copies a tree into the memory of this one. That is much faster than new memory.
     fn clone_from(&mut self, source: &Self) {
-        let Self { text, names, elements, attributes, large_attributes, comments, changed, watched_since } = source;
+        let Self { text, names, elements, attributes, large_attributes, comments, changed, journal, child_indexes: _ } = source;
         self.text.clone_from(text);
         self.names.clone_from(names);
         self.elements.clone_from(elements);
@@ -74,7 +79,8 @@ impl Clone for Tree {
         self.large_attributes.clone_from(large_attributes);
         self.comments.clone_from(comments);
         self.changed.clone_from(changed);
-        self.watched_since.clone_from(watched_since);
+        self.journal.clone_from(journal);
+        self.child_indexes.clear();
     }
 }
 
@@ -130,7 +136,7 @@ impl Tree {
     }
 
     fn link_last(&mut self, parent: ElementId, child: ElementId) {
-        self.mark_changed(parent);
+        self.mark_changed(parent, Change::Appended(child));
         let last = self.elements[parent].last_child.replace(child);
         match last {
             Some(last) => self.elements[last].next_sibling = Some(child),
@@ -198,7 +204,8 @@ impl Tree {
     pub fn move_before(&mut self, id: ElementId, next: ElementId) {
         let Some(parent) = self.elements[next].parent.filter(|_| id != next) else { return };
         self.remove(id);
-        self.mark_changed(parent);
+        self.mark_edited(parent);
+        self.child_indexes.remove(&parent);
         let previous = self.elements[next].previous_sibling.replace(id);
         match previous {
             Some(previous) => self.elements[previous].next_sibling = Some(id),
@@ -233,7 +240,8 @@ impl Tree {
         if known.is_some_and(|at| self.read(&self.parts(self.attributes[at]).1) == value) {
             return;
         }
-        self.mark_changed(id);
+        self.mark_edited(id);
+        self.unindex_attribute(id, name);
         if let Some(at) = known {
             let (name, value) = (self.parts(self.attributes[at]).0, self.store(value));
             self.attributes[at] = self.new_attribute(name, value);
@@ -258,8 +266,9 @@ impl Tree {
 
     /// Removes an attribute, if the element has it.
     pub fn unset(&mut self, id: ElementId, name: &str) {
-        self.mark_changed(id);
         if let Some(at) = self.find_attribute(id, name) {
+            self.mark_edited(id);
+            self.unindex_attribute(id, name);
             let end = self.elements[id].attributes.end as usize;
             self.attributes[at..end].rotate_left(1);
             self.elements[id].attributes.end -= 1;
@@ -268,8 +277,10 @@ impl Tree {
 
     /// Changes the name of an attribute, if the element has it.
     pub fn rename_attribute(&mut self, id: ElementId, old: &str, new: &str) {
-        self.mark_changed(id);
         if let Some(at) = self.find_attribute(id, old) {
+            self.mark_edited(id);
+            self.unindex_attribute(id, old);
+            self.unindex_attribute(id, new);
             let (name, value) = (self.names.store(new), self.parts(self.attributes[at]).1);
             self.attributes[at] = self.new_attribute(name, value);
         }
@@ -277,15 +288,16 @@ impl Tree {
 
     /// Changes the name of an element.
     pub fn rename(&mut self, id: ElementId, name: &str) {
-        self.mark_changed(id);
+        self.mark_edited(id);
         self.elements[id].name = self.names.store(name);
     }
 
     /// Removes an element with its content from its parent.
     pub fn remove(&mut self, id: ElementId) {
-        self.mark_changed(id);
+        let Some(parent) = self.elements[id].parent.take() else { return };
+        self.mark_changed(parent, Change::Removed { element: id, parent });
+        self.unindex_child(id, parent);
         let removed = &mut self.elements[id];
-        let Some(parent) = removed.parent.take() else { return };
         let (previous, next) = (removed.previous_sibling.take(), removed.next_sibling.take());
         match previous {
             Some(previous) => self.elements[previous].next_sibling = next,
@@ -344,7 +356,8 @@ impl Tree {
         copy
     }
 
-    fn copy_one(&mut self, parent: Option<ElementId>, source: ElementRef<'_>) -> ElementId {
+    /// Copies an element of another tree without its content.
+    pub(crate) fn copy_one(&mut self, parent: Option<ElementId>, source: ElementRef<'_>) -> ElementId {
         let name = self.names.store(source.name());
         let id = self.new_element(name, parent);
         self.elements[id].position = source.data().position;

@@ -5,32 +5,71 @@ use std::sync::Arc;
 use super::{ElementId, ElementRef, Tree};
 
 /// A moment in the life of a tree.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub struct Watch(Arc<()>);
+
+/// A change of a tree.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Change {
+    /// The element has another name or other attributes, or it got a child before its last one.
+    Edited(ElementId),
+    /// The element became the last child of its parent.
+    Appended(ElementId),
+    /// The element left its parent.
+    Removed { element: ElementId, parent: ElementId },
+}
+
+impl Change {
+    /// The element that shows where in the tree the change was made.
+    pub fn place(self) -> ElementId {
+        match self {
+            Self::Edited(element) | Self::Appended(element) | Self::Removed { parent: element, .. } => element,
+        }
+    }
+}
+
+/// The changes since a moment.
+#[derive(Debug, Clone)]
+pub(super) struct Journal {
+    since: Watch,
+    /// The number of elements at that moment. Changes inside newer ones aren't listed.
+    elements: usize,
+    changes: Vec<Change>,
+}
 
 impl Tree {
     /// Records from now on which elements change. Copies of the tree continue the record.
     pub(crate) fn watch(&mut self) -> Watch {
         self.changed = vec![false; self.elements.len()];
-        let watch = Watch(Arc::new(()));
-        self.watched_since = Some(watch.clone());
+        self.begin_journal()
+    }
+
+    fn begin_journal(&mut self) -> Watch {
+        let watch = Watch::default();
+        self.journal = Some(Journal { since: watch.clone(), elements: self.elements.len(), changes: Vec::new() });
         watch
     }
 
-    /// Returns the elements that have changed since [`Tree::watch`] gave this result. Returns nothing if it was another tree, or if it was
-    /// called again.
-    pub(crate) fn changed_since(&self, watch: &Watch) -> Option<impl Iterator<Item = ElementRef<'_>>> {
-        let is_same = self.watched_since.as_ref().is_some_and(|at| Arc::ptr_eq(&at.0, &watch.0));
-        let changed = self.changed.iter().enumerate().filter(|(_, changed)| **changed);
-        is_same.then(|| changed.map(|(at, _)| self.get(ElementId::new(at))))
+    /// Returns the changes since a moment, and sets that moment to now. Returns nothing unless it is the latest moment of this tree.
+    pub(crate) fn take_changes(&mut self, since: &mut Watch) -> Option<Vec<Change>> {
+        let journal = self.journal.take_if(|journal| Arc::ptr_eq(&journal.since.0, &since.0))?;
+        *since = self.begin_journal();
+        Some(journal.changes)
     }
 
-    /// Records that an element changes.
-    pub(super) fn mark_changed(&mut self, id: ElementId) {
-        if self.changed.is_empty() {
-            return;
+    /// Records [`Change::Edited`].
+    pub(super) fn mark_edited(&mut self, id: ElementId) {
+        self.mark_changed(id, Change::Edited(id));
+    }
+
+    /// Records a change of an element or of its list of children.
+    pub(super) fn mark_changed(&mut self, id: ElementId, change: Change) {
+        let Some(journal) = &mut self.journal else { return };
+        if id.index() < journal.elements && journal.changes.last() != Some(&change) {
+            journal.changes.push(change);
         }
-        for id in [Some(id), self.elements[id].parent].into_iter().flatten() {
+        let removed = if let Change::Removed { element, .. } = change { Some(element) } else { None };
+        for id in [Some(id), self.elements[id].parent, removed].into_iter().flatten() {
             if let Some(changed) = self.changed.get_mut(id.index()) {
                 *changed = true;
             }

@@ -11,8 +11,7 @@ pub(super) fn relate_all(run: &mut SchedulerState<'_>) {
     let (mut firsts, mut thens, mut applied) = (Vec::new(), Vec::new(), AppliedOrderings::default());
     for index in 0..run.plan.orderings.len() {
         let ordering = run.plan.orderings[index];
-        let is_left_out = |side| resource_of(run, side).is_some_and(|resource| run.plan.leaves_out(resource));
-        if is_left_out(ordering.first) || is_left_out(ordering.then) || is_repeated(run, ordering, &mut applied) {
+        if is_repeated(run, ordering, &mut applied) {
             continue;
         }
         firsts.clear();

@@ -38,6 +38,9 @@ impl<'c> HistoryReader<'_, 'c> {
             self.run.cluster.recheck_at(effective.last.saturating_add(timeout + 1));
         }
         if !is_old {
+            if entry.is_last_failure() || !outcome.is_plain_success() {
+                self.run.history.expiring.push(self.id);
+            }
             return false;
         }
         let recorded = update_fail_count(self.run, self.id, self.node, CountedFailures::Plain, Some(entry));

@@ -23,6 +23,9 @@ pub(super) fn update_fail_count(
     if total.count > 0 && run[id].failure_timeout_ms > 0 && is_blocking(run, id, node, entry) {
         run[id].failure_timeout_ms = 0;
     }
+    if total.count != 0 && run[id].failure_timeout_ms > 0 {
+        run.history.expiring.push(id);
+    }
     if counting == CountedFailures::Plain {
         return total;
     }

@@ -66,7 +66,7 @@ pub(super) fn may_concern(attributes: &FailureAttributes, name: &str) -> bool {
 }
 
 /// Whether a character has a special meaning in a regular expression, apart from the dot.
-fn is_special(byte: u8) -> bool {
+pub fn is_special(byte: u8) -> bool {
     matches!(byte, b'\\' | b'*' | b'+' | b'?' | b'(' | b')' | b'[' | b']' | b'{' | b'}' | b'|' | b'^' | b'$')
 }
 

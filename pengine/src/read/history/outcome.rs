@@ -57,6 +57,11 @@ impl OperationOutcome {
         self.task == Task::Monitor && self.interval_ms == 0
     }
 
+    /// Whether the result means the same after it has expired.
+    pub fn is_plain_success(&self) -> bool {
+        self.is_expected() && matches!(self.rc, exit::OK | exit::NOT_RUNNING | exit::PROMOTED)
+    }
+
     fn is_expected(&self) -> bool {
         self.rc == self.target_rc
     }

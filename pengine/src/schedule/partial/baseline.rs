@@ -1,0 +1,188 @@
+//! What the last plan has found out about each component.
+
+use rustc_hash::FxHashMap;
+use smol_str::SmolStr;
+
+use super::components::{ComponentId, ComponentSet, Components};
+use super::excerpt::{Excerpt, Surroundings, copy_with};
+use super::nodes::NodeStates;
+use super::pieces::Pieces;
+use super::turns::Turns;
+use crate::cib::{Change, Cib, PlacementStrategy, is_instance, is_true};
+use crate::model::{ActionId, Cluster, LoadTrace, NodeId, Problem, ResourceId, Role, SchedulerState, Turn};
+use crate::schedule::{Configuration, Placement, Schedule, Snapshot};
+
+/// How many excerpts are tried for one change. Each has the components that the one before it lacked.
+pub(crate) const TRIES: usize = 4;
+/// An excerpt has at most one in so many pieces of the CIB. A plan for all resources costs less than a larger one.
+const LARGEST_SHARE: usize = 4;
+/// So many pieces cost little in any case.
+const FEW_PIECES: usize = 64;
+
+/// What is known about each component of a cluster.
+#[derive(Debug)]
+pub(crate) struct Baseline {
+    components: Components,
+    pieces: Pieces,
+    nodes: NodeStates,
+    turns: Turns,
+    /// The component of each turn.
+    turn_owners: Vec<ComponentId>,
+    turns_by_component: FxHashMap<ComponentId, Vec<usize>>,
+    /// The components that have something to do, or a failure that will expire.
+    unsettled: ComponentSet,
+    /// The components that pair instances. They can depend on the load of any node, without a tie (INST-62).
+    pairing: ComponentSet,
+    /// The ids of each component's resources, with the nodes that they or their parts are assigned to.
+    places: FxHashMap<ComponentId, Vec<(SmolStr, NodeId)>>,
+}
+
+/// What an excerpt lacks for its plan to be that of the whole cluster.
+#[derive(Debug)]
+pub(crate) enum Missing {
+    Components(ComponentSet),
+    All,
+}
+
+impl Baseline {
+    /// Places all resources, and records what [`Baseline::of`] needs.
+    pub fn place<'c>(mut snapshot: Snapshot<'c>, configuration: &Configuration) -> Placement<'c> {
+        if is_divisible(configuration) && NodeStates::of(&snapshot.run.cluster).is_some() {
+            snapshot.run.load_trace = Some(LoadTrace::default());
+        }
+        snapshot.place()
+    }
+
+    /// Remembers a plan for all resources. Returns nothing if the cluster can't be divided.
+    pub fn of(schedule: &mut Schedule<'_>, configuration: &Configuration) -> Option<Self> {
+        let configured = &configuration.cluster;
+        let SchedulerState { cib, cluster, load_trace, .. } = &mut schedule.run;
+        let turns = load_trace.take()?.finish(cluster, configured.top.len())?;
+        let nodes = NodeStates::of(cluster).filter(|nodes| nodes.fencing_device_exists == configured.fencing_device_exists)?;
+        let components = Components::of(cib)?;
+        let turn_owners: Vec<_> = configured.top.iter().map(|&top| components.of_name(&configured[top].id)).collect();
+        let mut turns_by_component: FxHashMap<_, Vec<_>> = FxHashMap::default();
+        for (number, &owner) in turn_owners.iter().enumerate() {
+            turns_by_component.entry(owner).or_default().push(number);
+        }
+        let mut baseline = Self {
+            pieces: Pieces::of(cib, &components)?,
+            components,
+            nodes,
+            turns: Turns::new(turns.len(), cluster.nodes.iter().map(|(_, node)| node.name.clone()).collect()),
+            turn_owners,
+            turns_by_component,
+            unsettled: ComponentSet::new(),
+            pairing: ComponentSet::new(),
+            places: FxHashMap::default(),
+        };
+        baseline.remember(schedule, turns.into_iter().enumerate());
+        Some(baseline)
+    }
+
+    /// Follows changes of the status section, and returns the components that they concern. Returns nothing if they may concern all.
+    /// Then the baseline is out of date.
+    pub fn follow(&mut self, cib: &Cib, changes: &[Change]) -> Option<ComponentSet> {
+        self.pieces.follow(cib, changes, &self.components)
+    }
+
+    /// Returns the component that a failure of this resource concerns. Returns nothing if it may concern others, too.
+    pub fn concerned_by(&self, resource: &str) -> Option<ComponentSet> {
+        let component = self.components.of_name(resource);
+        let is_ambiguous = |name: &str| self.components.by_name.is_ambiguous(&format!("{name}#"));
+        (component != ComponentId::COMMON && !is_ambiguous(resource)).then(|| [component].into())
+    }
+
+    /// Returns an excerpt with these components, and all that need a new plan anyway. Returns nothing if it would be too large.
+    pub fn excerpt(&self, cib: &Cib, changed: &ComponentSet) -> Option<Excerpt> {
+        let always = self.unsettled.iter().chain(&self.components.time_readers).chain([&ComponentId::COMMON]);
+        let components: ComponentSet = changed.iter().chain(always).copied().collect();
+        if self.pieces.count_of(&components) > FEW_PIECES.max(self.pieces.count() / LARGEST_SHARE) {
+            return None;
+        }
+        let mut turns: Vec<usize> =
+            components.iter().filter_map(|at| self.turns_by_component.get(at)).flatten().copied().collect();
+        turns.sort_unstable();
+        let (other_loads, fencing_device_exists) = (self.turns.loads_between(&turns), self.nodes.fencing_device_exists);
+        Some(Excerpt {
+            cib: copy_with(cib, self.pieces.of_components(&components)),
+            surroundings: Surroundings { components, turns, other_loads, fencing_device_exists },
+        })
+    }
+
+    /// Checks that the plan of an excerpt changes nothing for the other components. Returns its turns.
+    pub fn check(&self, surroundings: &Surroundings, schedule: &mut Schedule<'_>) -> Result<Vec<Turn>, Missing> {
+        let (run, numbers) = (&mut schedule.run, &surroundings.turns);
+        if NodeStates::of(&run.cluster).as_ref() != Some(&self.nodes) {
+            return Err(Missing::All);
+        }
+        let turns = run.load_trace.take().and_then(|trace| trace.finish(&run.cluster, numbers.len())).ok_or(Missing::All)?;
+        if self.turns.add_the_same(numbers, &turns) {
+            return Ok(turns);
+        }
+        let moving = self.turns.with_other_winners(numbers, &turns).into_iter().map(|number| self.turn_owners[number]);
+        let missing: ComponentSet = moving.chain(self.pairing.difference(&surroundings.components).copied()).collect();
+        if missing.is_empty() { Ok(turns) } else { Err(Missing::Components(missing)) }
+    }
+
+    /// Takes over the plan of an excerpt, if it passes [`Baseline::check`].
+    pub fn adopt(&mut self, surroundings: &Surroundings, schedule: &mut Schedule<'_>) -> Result<(), Missing> {
+        let turns = self.check(surroundings, schedule)?;
+        for component in &surroundings.components {
+            self.places.remove(component);
+        }
+        self.remember(schedule, surroundings.turns.iter().copied().zip(turns));
+        Ok(())
+    }
+
+    fn remember(&mut self, schedule: &Schedule<'_>, turns: impl Iterator<Item = (usize, Turn)>) {
+        let cluster = &schedule.run.cluster;
+        let component = |id: ResourceId| self.components.of_name(&cluster[id].id);
+        turns.for_each(|(number, turn)| self.turns.replace(number, turn));
+        self.unsettled = unsettled(schedule).map(component).collect();
+        self.pairing.extend(pairing(cluster).map(component));
+        for (id, node) in schedule.places() {
+            self.places.entry(component(id)).or_default().push((cluster[id].id.as_str().into(), node));
+        }
+    }
+
+    /// Returns the names of the nodes where a resource, or any part of it, is placed.
+    pub fn nodes_of(&self, resource: &str) -> Vec<&str> {
+        let places = self.places.get(&self.components.of_name(resource)).into_iter().flatten();
+        places.filter(|(id, _)| is_instance(id, resource)).map(|&(_, node)| self.turns.node_name(node)).collect()
+    }
+}
+
+/// Whether only constraints and the load of nodes connect the resources.
+fn is_divisible(configuration: &Configuration) -> bool {
+    let Configuration { cluster, diagnostics, .. } = configuration;
+    !cluster.unfencing
+        && !cluster.options.shutdown_lock
+        && cluster.options.placement_strategy == PlacementStrategy::Default
+        && cluster.resources.iter().all(|(_, resource)| resource.meta("container").is_none())
+        && !diagnostics.iter().any(|at| matches!(at.what, Problem::TooManyInstances { .. }))
+}
+
+/// Returns the resources that the next plan needs even if they don't change. An action counts even if it can't run.
+fn unsettled<'s>(schedule: &'s Schedule<'_>) -> impl Iterator<Item = ResourceId> + 's {
+    let Schedule { run, selection, .. } = schedule;
+    let is_unsettled = |&id: &ResourceId| {
+        let resource = &run[id];
+        resource.removed
+            || resource.is_primitive() && resource.next_role != Role::Unknown && resource.next_role != resource.role
+            || resource.actions.iter().any(|&action| !run[action].optional || run[action].reschedule)
+    };
+    // An action without resource belongs to the component of its neighbours.
+    let owner = |&action: &ActionId| {
+        run[action].resource.or_else(|| run.plan.graph.neighbors_undirected(action).find_map(|at| run[at].resource))
+    };
+    let in_transition = selection.chosen.iter().filter_map(owner);
+    run.cluster.resources.ids().filter(is_unsettled).chain(in_transition).chain(run.history.expiring.iter().copied())
+}
+
+/// Returns the resources whose instances are paired with those of another clone.
+fn pairing(cluster: &Cluster) -> impl Iterator<Item = ResourceId> {
+    let interleaved = cluster.resources.ids().filter(|&id| cluster[id].meta("interleave").is_some_and(is_true));
+    let colocations = cluster.colocations.iter().map(|(_, colocation)| colocation);
+    interleaved.chain(colocations.filter(|at| at.dependent_role == Some(Role::Promoted)).map(|at| at.dependent))
+}

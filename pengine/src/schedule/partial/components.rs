@@ -1,0 +1,178 @@
+//! Divides a configuration into components. Resources, constraints and tags that have a name in common belong to the same one.
+
+use std::collections::BTreeSet;
+
+use petgraph::unionfind::UnionFind;
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use super::names::{ByStem, is_pattern, stem, subject};
+use crate::cib::{Cib, ElementId, ElementRef};
+
+/// The sections of the configuration whose children belong to components.
+pub(super) const SECTIONS: [&str; 3] = ["resources", "constraints", "tags"];
+/// The other sections that the scheduler reads, wherever they are (CIB-24).
+const OTHER_SECTIONS: [&str; 6] = ["crm_config", "nodes", "rsc_defaults", "op_defaults", "status", "configuration"];
+/// The attributes of constraints that name resources.
+const RESOURCE_NAMES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
+/// The attributes of constraints and their rules that name node attributes.
+const ATTRIBUTE_NAMES: [&str; 3] = ["attribute", "score-attribute", "node-attribute"];
+
+/// The number of a component.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct ComponentId(usize);
+
+impl ComponentId {
+    /// The component that every excerpt has. It holds templates, locations with patterns, and all that isn't configured.
+    pub const COMMON: Self = Self(0);
+}
+
+/// Some components.
+pub(crate) type ComponentSet = BTreeSet<ComponentId>;
+
+/// The components of a configuration.
+#[derive(Debug)]
+pub(super) struct Components {
+    pub by_name: ByStem<ComponentId>,
+    /// The children of [`SECTIONS`] in the order of the document.
+    pub elements: Vec<(ElementId, ComponentId)>,
+    /// The components whose constraints read node attributes.
+    pub attribute_readers: ComponentSet,
+    /// The components whose constraints read the time.
+    pub time_readers: ComponentSet,
+}
+
+impl Components {
+    /// Returns nothing if names alone don't tell what depends on what.
+    pub fn of(cib: &Cib) -> Option<Self> {
+        let sections = || cib.root().children_named("configuration").flat_map(ElementRef::children);
+        let pieces = || sections().filter(|section| SECTIONS.contains(&section.name())).flat_map(ElementRef::children);
+        let mut links = Links::new(cib.root().children().filter(|section| section.name() != "status"), pieces().count());
+        let mut elements = Vec::new();
+        for (element, own_set) in pieces().zip(COMMON_SET + 1..) {
+            let is_common = element.name() == "template" || element.attr("rsc-pattern").is_some();
+            let set = if is_common { COMMON_SET } else { own_set };
+            links.add(set, element)?;
+            elements.push((element.element_id(), set));
+        }
+        let outside = cib.root().children().filter(|section| !matches!(section.name(), "status" | "configuration"));
+        for section in sections().filter(|section| !SECTIONS.contains(&section.name())).chain(outside) {
+            section.descendants().for_each(|element| links.link_reference(COMMON_SET, element));
+        }
+        let components = links.finish(&elements);
+        (!components.time_readers.contains(&ComponentId::COMMON)).then_some(components)
+    }
+
+    /// Returns the component of a resource or one of its instances.
+    pub fn of_name(&self, name: &str) -> ComponentId {
+        self.by_name.get(name).unwrap_or(ComponentId::COMMON)
+    }
+}
+
+/// The set in [`Links`] that becomes the common component.
+const COMMON_SET: usize = 0;
+
+/// Gives each element a set, and unites the sets that have a name in common.
+struct Links<'c> {
+    sets: UnionFind<usize>,
+    by_stem: FxHashMap<&'c str, usize>,
+    /// The targets of all `id-ref`s.
+    referenced: FxHashSet<&'c str>,
+    /// The names that each tag and template stands for. They are connected only if a constraint names it.
+    members: FxHashMap<&'c str, Vec<&'c str>>,
+    /// The names in constraints, each with the constraint's set.
+    constrained: Vec<(usize, &'c str)>,
+    attribute_readers: Vec<usize>,
+    time_readers: Vec<usize>,
+}
+
+impl<'c> Links<'c> {
+    fn new(sections: impl Iterator<Item = ElementRef<'c>>, pieces: usize) -> Self {
+        Self {
+            sets: UnionFind::new(COMMON_SET + 1 + pieces),
+            by_stem: FxHashMap::default(),
+            referenced: sections.flat_map(ElementRef::descendants).filter_map(|element| element.attr("id-ref")).collect(),
+            members: FxHashMap::default(),
+            constrained: Vec::new(),
+            attribute_readers: Vec::new(),
+            time_readers: Vec::new(),
+        }
+    }
+
+    /// Adds a resource, template, constraint or tag.
+    fn add(&mut self, set: usize, top: ElementRef<'c>) -> Option<()> {
+        let is_constraint = top.parent().is_some_and(|section| section.name() == "constraints");
+        for element in top.descendants() {
+            let id = || element.attr("id").unwrap_or_default();
+            match element.name() {
+                "primitive" | "group" | "clone" | "master" if is_pattern(id()) => return None,
+                "primitive" | "group" | "clone" | "master" => {
+                    self.link(set, id());
+                    if let Some(template) = element.attr("template") {
+                        self.members.entry(template).or_default().push(id());
+                    }
+                }
+                // Orders and sets with the same id share pseudo-actions.
+                "tag" | "rsc_order" | "resource_set" => self.link(set, id()),
+                "obj_ref" => self.members.entry(top.attr("id").unwrap_or_default()).or_default().push(id()),
+                "resource_ref" => self.constrained.push((set, id())),
+                "date_expression" => self.time_readers.push(set),
+                name if name == "bundle" || SECTIONS.contains(&name) || OTHER_SECTIONS.contains(&name) => return None,
+                _ => {}
+            }
+            self.link_reference(set, element);
+            if is_constraint {
+                self.link_constraint(set, element)?;
+            }
+        }
+        Some(())
+    }
+
+    fn link_constraint(&mut self, set: usize, element: ElementRef<'c>) -> Option<()> {
+        self.constrained.extend(RESOURCE_NAMES.iter().filter_map(|name| Some((set, element.attr(name)?))));
+        for attribute in ATTRIBUTE_NAMES.iter().filter_map(|name| element.attr(name)) {
+            // With a part of a resource's name in it, it can be any attribute.
+            if attribute.contains('%') {
+                return None;
+            }
+            if let Some(resource) = subject(attribute) {
+                self.link(set, resource);
+            }
+            if attribute != "#uname" {
+                self.attribute_readers.push(set);
+            }
+        }
+        Some(())
+    }
+
+    /// Connects an element that has an `id-ref` with its target.
+    fn link_reference(&mut self, set: usize, element: ElementRef<'c>) {
+        if self.referenced.is_empty() {
+            return;
+        }
+        let target = element.attr("id").filter(|id| self.referenced.contains(id));
+        for name in element.attr("id-ref").into_iter().chain(target) {
+            self.link(set, name);
+        }
+    }
+
+    fn link(&mut self, set: usize, name: &'c str) {
+        let first = *self.by_stem.entry(stem(name)).or_insert(set);
+        self.sets.union(first, set);
+    }
+
+    fn finish(mut self, elements: &[(ElementId, usize)]) -> Components {
+        while let Some((set, name)) = self.constrained.pop() {
+            self.link(set, name);
+            self.constrained.extend(self.members.remove(name).into_iter().flatten().map(|member| (set, member)));
+        }
+        let labels = self.sets.into_labeling();
+        let component =
+            |set: usize| if labels[set] == labels[COMMON_SET] { ComponentId::COMMON } else { ComponentId(labels[set]) };
+        Components {
+            by_name: ByStem::new(self.by_stem.into_iter().map(|(stem, set)| (stem.into(), component(set))).collect()),
+            elements: elements.iter().map(|&(element, set)| (element, component(set))).collect(),
+            attribute_readers: self.attribute_readers.into_iter().map(component).collect(),
+            time_readers: self.time_readers.into_iter().map(component).collect(),
+        }
+    }
+}

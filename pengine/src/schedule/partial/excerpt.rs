@@ -1,0 +1,60 @@
+//! A CIB with only some components of a cluster.
+
+use rustc_hash::FxHashMap;
+
+use super::components::ComponentSet;
+use super::pieces::is_list;
+use crate::cib::{Cib, ElementId, ElementRef, Tree};
+use crate::model::{LoadTrace, Loads, Settings};
+use crate::schedule::{Snapshot, read_configuration};
+
+/// Some components of a cluster.
+#[derive(Debug)]
+pub(crate) struct Excerpt {
+    /// The document without the other components.
+    pub cib: Cib,
+    pub surroundings: Surroundings,
+}
+
+/// The place of an excerpt in its cluster.
+#[derive(Debug)]
+pub(crate) struct Surroundings {
+    /// The components of the excerpt.
+    pub(super) components: ComponentSet,
+    /// The numbers of their turns, sorted.
+    pub(super) turns: Vec<usize>,
+    /// What the other components add before each of these turns, and after the last one.
+    pub(super) other_loads: Vec<Loads>,
+    pub(super) fencing_device_exists: bool,
+}
+
+impl Surroundings {
+    /// Reads the excerpt's CIB. Its status section may have changed.
+    pub fn read<'c>(&self, cib: &'c Cib, settings: &'c Settings) -> Snapshot<'c> {
+        let mut run = read_configuration(cib, settings);
+        run.cluster.fencing_device_exists = self.fencing_device_exists;
+        run.load_trace = Some(LoadTrace::beside(self.other_loads.clone()));
+        Snapshot::read_status(run)
+    }
+}
+
+/// Copies a CIB, but of its pieces only these.
+pub(super) fn copy_with(cib: &Cib, pieces: impl Iterator<Item = ElementId>) -> Cib {
+    let mut tree = Tree::default();
+    let root = tree.copy_one(None, cib.root());
+    let mut lists = FxHashMap::default();
+    let mut open = vec![(cib.root(), root)];
+    while let Some((original, copy)) = open.pop() {
+        if is_list(original) {
+            lists.insert(original.element_id(), copy);
+        } else {
+            open.extend(original.children().map(|child| (child, tree.copy_one(Some(copy), child))));
+        }
+    }
+    for piece in pieces.map(|piece| cib.element(piece)) {
+        if let Some(&list) = piece.parent().map(ElementRef::element_id).and_then(|list| lists.get(&list)) {
+            tree.add_copy(Some(list), piece);
+        }
+    }
+    Cib::of_tree(tree, root)
+}

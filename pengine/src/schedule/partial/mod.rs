@@ -1,0 +1,22 @@
+//! Plans only for the part of a cluster that a change concerns.
+//!
+//! Constraints divide the resources into *components*. A [`Baseline`] remembers what a plan has found out about each of them. After a
+//! change, the ordinary scheduler runs on an [`Excerpt`]: a small CIB with all nodes, but only the components that have changed or have
+//! something to do.
+//!
+//! Components still affect each other in two ways, and the baseline checks both afterwards:
+//!
+//! * A failure can fence a node or put it into standby. Then all resources need a new plan.
+//! * A resource that moves or stops changes the load of nodes, which decides ties. Components whose ties end differently join the excerpt.
+
+mod baseline;
+mod components;
+mod excerpt;
+mod names;
+mod nodes;
+mod pieces;
+mod turns;
+
+pub(crate) use baseline::{Baseline, Missing, TRIES};
+pub(crate) use components::ComponentSet;
+pub(crate) use excerpt::{Excerpt, Surroundings};

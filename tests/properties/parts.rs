@@ -1,0 +1,47 @@
+//! Planning for a part of a cluster gives the same results as planning for all of it.
+
+use pengine::audit::{Audit, ScenarioReport};
+use pengine_tests::walk::{Step, difference_on_walk};
+use proptest::collection::vec;
+use proptest::prelude::*;
+
+use crate::loose_cluster::loose_clusters;
+use crate::random_cluster::clusters;
+use crate::{config, parse, settings};
+
+/// This changes nothing. But with a rule outside the constraints, an audit reads and plans everything for each scenario.
+const RULE: &str = "<alerts><alert id='alert' path='/bin/true'><meta_attributes id='alert-meta'><rule id='alert-rule'/>\
+                    </meta_attributes></alert></alerts></configuration>";
+
+fn texts() -> impl Strategy<Value = String> {
+    prop_oneof![3 => loose_clusters(), 1 => clusters().prop_map(|cluster| cluster.to_xml())]
+}
+
+fn failures_of_services(text: &str) -> Vec<ScenarioReport> {
+    let audit = Audit::begin(&parse(text), &settings());
+    audit.scenarios(1).iter().filter(|at| !at.concerns_nodes()).map(|scenario| audit.carry_out(scenario)).collect()
+}
+
+proptest! {
+    #![proptest_config(config(48))]
+
+    #[test]
+    fn a_planner_decides_as_a_whole_plan(text in texts(), numbers in vec(0..1_usize << 24, 0..60)) {
+        let steps = [Step::CarryOut; 2].into_iter().chain(numbers.into_iter().map(Step::of));
+        if let Some(difference) = difference_on_walk(parse(&text), &settings(), steps) {
+            return Err(TestCaseError::fail(difference));
+        }
+    }
+}
+
+proptest! {
+    #![proptest_config(config(12))]
+
+    #[test]
+    fn an_audit_finds_what_whole_plans_find(text in texts()) {
+        let expected = failures_of_services(&text.replace("</configuration>", RULE));
+        for (found, expected) in failures_of_services(&text).iter().zip(&expected) {
+            prop_assert_eq!(found, expected);
+        }
+    }
+}
