@@ -8,7 +8,7 @@ use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until};
 
 use crate::alerts::Alert;
-use crate::core::{AgentCall, Attributes, CallId, Now, RequestId, Tickets};
+use crate::core::{AgentCall, Attributes, CallId, Now, RequestId, Step, Tickets, TransitionInput};
 use crate::inbox::{InboxReceiver, Input};
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability};
 use crate::observability::{Notifier, Reloader, Signal, Signals, Watchdog, event_log};
@@ -62,6 +62,10 @@ pub trait EffectHandler {
     fn save(&mut self, version: Version, xml: String);
     /// Keeps the input of a transition.
     fn archive(&mut self, transition: u32, xml: String);
+    /// Keeps an input that is split into parts.
+    fn archive_input(&mut self, input: TransitionInput) {
+        self.archive(input.transition, input.xml());
+    }
     /// Keeps the number of a term.
     fn keep_term(&mut self, last: LastTerm);
     /// Keeps a replaced configuration.
@@ -217,7 +221,8 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
     fn handle(&mut self, event: NodeEvent) {
         // After the end nothing is handled any more.
         if self.ended.is_none() {
-            let effects = self.parts.node.handle(self.parts.clock.now(), event);
+            let Step { effects, inputs } = self.parts.node.step(self.parts.clock.now(), event);
+            inputs.into_iter().for_each(|input| self.parts.effect_handler.archive_input(input));
             effects.into_iter().for_each(|effect| self.handle_effect(effect));
         }
     }

@@ -7,7 +7,7 @@ use pengine::{Cib, CibError};
 use pengine_control::{Event as ClusterEvent, Happening, Reply};
 
 use crate::alerts::{self, Alerts};
-use crate::core::{self, Attributes, Core, Now, Settings, StateChange, Tickets, metric};
+use crate::core::{self, Attributes, Core, Now, Settings, StateChange, Step, Tickets, metric};
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{StartedInstance, Worker, WorkerEffect};
 
@@ -54,7 +54,7 @@ impl StandaloneNode {
     /// Lets the core handle events, and further events that follow from its effects.
     fn decide(&mut self, now: Now, mut events: VecDeque<core::CoreEvent>, effects: &mut Vec<NodeEffect>) {
         while let Some(event) = events.pop_front() {
-            for effect in self.core.handle(now, event) {
+            for effect in self.core.react(now, event) {
                 let worker_effects = self.handle_effect(now, effect, effects);
                 dispatch(worker_effects, &mut events, effects);
             }
@@ -144,6 +144,10 @@ impl Node for StandaloneNode {
     }
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {
+        self.step(now, event).into_effects(|transition, xml| NodeEffect::Archive { transition, xml })
+    }
+
+    fn step(&mut self, now: Now, event: NodeEvent) -> Step<NodeEffect> {
         let (mut events, mut effects) = (VecDeque::new(), Vec::new());
         match event {
             NodeEvent::MembershipChanged(membership) => {
@@ -163,7 +167,8 @@ impl Node for StandaloneNode {
             NodeEvent::MetadataRead(agent, metadata) => self.worker.set_metadata(agent, metadata),
             NodeEvent::Tick if self.shutdown_timeout.is_due(now) => {
                 let what = Happening::Warning { text: ShutdownTimeout::REASON.to_owned() };
-                return vec![NodeEffect::Publish(ClusterEvent { at: now.epoch_s, what }), NodeEffect::Abort];
+                effects.extend([NodeEffect::Publish(ClusterEvent { at: now.epoch_s, what }), NodeEffect::Abort]);
+                return Step { effects, inputs: Vec::new() };
             }
             NodeEvent::Tick => {
                 let worker_effects = self.worker.tick(now);
@@ -186,7 +191,7 @@ impl Node for StandaloneNode {
         if self.leaves_services && self.worker.is_idle() {
             effects.push(NodeEffect::Exit);
         }
-        effects
+        Step { effects, inputs: self.core.take_inputs() }
     }
 
     fn deadline(&self) -> Option<u64> {

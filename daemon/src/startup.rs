@@ -16,7 +16,7 @@ use crate::alerts::Alert;
 use crate::cli::{Cli, Options, ProcessContext, UsageError};
 #[cfg(feature = "corosync")]
 use crate::cluster;
-use crate::core::{AgentCall, Attributes, CallId, Member, Settings, Tickets};
+use crate::core::{AgentCall, Attributes, CallId, Member, Settings, Tickets, TransitionInput};
 use crate::disk::{self, Archive, CibFile, Disk, InstanceStore, Lock, RuntimeFile, Store};
 use crate::event_loop::{Clock, EffectHandler, EventLoop, Exit};
 use crate::executor::{self, AlertRunner, Executor, ExecutorSettings};
@@ -155,6 +155,10 @@ impl EffectHandler for Machine {
 
     fn archive(&mut self, transition: u32, xml: String) {
         self.disk.archive(transition, xml);
+    }
+
+    fn archive_input(&mut self, input: TransitionInput) {
+        self.disk.archive_input(input);
     }
 
     fn keep_tickets(&mut self, tickets: &Tickets) {

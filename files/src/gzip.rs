@@ -1,31 +1,21 @@
 //! Packs texts that resemble each other, such as the inputs of successive decisions.
 
+use std::collections::HashMap;
+use std::collections::hash_map::Entry;
 use std::io::{self, Read};
-use std::mem;
 
 use flate2::{Compression, bufread::GzEncoder};
 
+use crate::TextPart;
+
 /// Higher levels take twice the time, and make files a tenth smaller.
 const LEVEL: Compression = Compression::new(3);
-/// How many bytes a part has: at least so many, and at most about twice as many. Longer parts are packed better, but a change costs
-/// more.
-const PART: usize = 32 * 1024;
-/// Shorter parts of the last text aren't searched for. They may be anywhere.
-const MIN_KNOWN: usize = PART / 8;
-/// Behind a change, that many parts of the last text are searched for.
-const NEXT: usize = 8;
 
 /// Packs texts for files whose names end in `.gz`. It packs only the parts that the text before didn't have. `gunzip` puts them together.
 #[derive(Debug, Default)]
 pub struct GzipPacker {
     /// The parts of the last text.
-    parts: Vec<Part>,
-}
-
-#[derive(Debug)]
-struct Part {
-    text: String,
-    packed: Vec<u8>,
+    packed: HashMap<TextPart, Vec<u8>>,
 }
 
 impl GzipPacker {
@@ -35,52 +25,31 @@ impl GzipPacker {
     ///
     /// None in practice, because this writes only to memory.
     pub fn pack(&mut self, text: &str) -> io::Result<Vec<u8>> {
-        let mut known = mem::take(&mut self.parts).into_iter();
-        let mut rest = text;
-        // An empty text has a part, too.
-        while !rest.is_empty() || self.parts.is_empty() {
-            let same = known.as_slice().iter().position(|part| part.begins(rest));
-            let part = match same.and_then(|at| known.nth(at)) {
-                Some(part) => part,
-                None => Part::new(&rest[..new_length(rest, known.as_slice())])?,
-            };
-            rest = &rest[part.text.len()..];
-            self.parts.push(part);
+        Ok(self.pack_parts(&TextPart::split(text))?.concat())
+    }
+
+    /// Packs a text that is split already. Returns the pieces of the file.
+    ///
+    /// # Errors
+    ///
+    /// None in practice, because this writes only to memory.
+    pub fn pack_parts(&mut self, parts: &[TextPart]) -> io::Result<Vec<&[u8]>> {
+        // A file without any packed part would be damaged.
+        let parts = if parts.is_empty() { &[TextPart::new("")] } else { parts };
+        let mut known = std::mem::replace(&mut self.packed, HashMap::with_capacity(parts.len()));
+        for part in parts {
+            if let Entry::Vacant(place) = self.packed.entry(part.clone()) {
+                place.insert(known.remove(part).map_or_else(|| gzip(part.as_str()), Ok)?);
+            }
         }
-        Ok(self.parts.iter().map(|part| part.packed.as_slice()).collect::<Vec<_>>().concat())
+        Ok(parts.iter().filter_map(|part| self.packed.get(part)).map(Vec::as_slice).collect())
     }
 }
 
-impl Part {
-    fn new(text: &str) -> io::Result<Self> {
-        let mut packed = Vec::new();
-        GzEncoder::new(text.as_bytes(), LEVEL).read_to_end(&mut packed)?;
-        Ok(Self { text: text.to_owned(), packed })
-    }
-
-    /// Whether a text begins with this part.
-    fn begins(&self, text: &str) -> bool {
-        self.text.len() >= MIN_KNOWN && text.starts_with(&self.text)
-    }
-}
-
-/// How long a new part at the beginning of a text is. It ends where a known part begins, if that isn't far.
-fn new_length(text: &str, known: &[Part]) -> usize {
-    let next = &known[..known.len().min(NEXT)];
-    let (mut end, mut cut) = (0, 0);
-    for line in text.split_inclusive('\n') {
-        end += line.len();
-        if next.iter().any(|part| part.begins(&text[end..])) {
-            return end;
-        }
-        if cut < PART {
-            cut = end;
-        }
-        if end >= 2 * PART {
-            return cut;
-        }
-    }
-    end
+fn gzip(text: &str) -> io::Result<Vec<u8>> {
+    let mut packed = Vec::new();
+    GzEncoder::new(text.as_bytes(), LEVEL).read_to_end(&mut packed)?;
+    Ok(packed)
 }
 
 #[cfg(test)]
@@ -111,10 +80,10 @@ mod tests {
     fn only_parts_that_have_changed_are_packed_again() {
         let mut packer = GzipPacker::default();
         packer.pack(&lines(0..20_000)).unwrap();
-        let before: Vec<*const u8> = packer.parts.iter().map(|part| part.packed.as_ptr()).collect();
+        let before: Vec<*const u8> = packer.packed.values().map(Vec::as_ptr).collect();
         let changed = [lines(0..7_000), lines(30_000..30_010), lines(7_000..20_000)].concat();
         assert_eq!(unpacked(&packer.pack(&changed).unwrap()), changed);
-        let new = packer.parts.iter().filter(|part| !before.contains(&part.packed.as_ptr())).count();
+        let new = packer.packed.values().filter(|part| !before.contains(&part.as_ptr())).count();
         assert!(before.len() > 20 && new <= 2, "{new} of {} parts", before.len());
     }
 }

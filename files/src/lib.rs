@@ -9,6 +9,7 @@ mod error;
 mod gzip;
 mod new_file;
 mod packing;
+mod text_part;
 
 use std::fs::File;
 use std::io::Read;
@@ -18,6 +19,7 @@ pub use error::ReadError;
 pub use gzip::GzipPacker;
 pub use new_file::NewFile;
 pub use packing::{Packing, pack_bzip2};
+pub use text_part::TextPart;
 
 /// Whether a file is compressed, according to its name.
 #[must_use]

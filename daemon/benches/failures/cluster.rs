@@ -6,7 +6,7 @@ use std::error::Error;
 use pengine::Cib;
 use pengine_control::{Reply, Request};
 use pengined::cluster::ClusterNode;
-use pengined::core::{AgentCall, CallEnd, CallResult, NodeList, Now, RequestId, Settings};
+use pengined::core::{AgentCall, CallEnd, CallResult, NodeList, Now, RequestId, Settings, Step};
 use pengined::disk::{Archive, InstanceStore};
 use pengined::node::{Node as _, NodeEffect, NodeEvent};
 use pengined::term::{NodeId, View};
@@ -14,8 +14,8 @@ use tempfile::TempDir;
 
 use crate::cpu_time::timed;
 
-/// Monitors are rare, so that only the failed resource causes work.
-const MONITOR_INTERVAL: &str = "interval=\"600s\"";
+/// About so many resources have a monitor that runs again during the measurement. So healthy monitors cause the same work in each cluster.
+const MONITORED: usize = 50;
 /// How long an agent takes, in milliseconds.
 const AGENT_MS: u64 = 20;
 /// How long a recovery takes at most, in milliseconds.
@@ -53,7 +53,7 @@ pub struct Cluster {
 impl Cluster {
     /// Starts a cluster, and all its resources.
     pub fn start(count: usize, configuration: &str) -> Result<Self, Box<dyn Error>> {
-        let cib = Cib::parse(configuration.replace("interval=\"10s\"", MONITOR_INTERVAL))?;
+        let cib = Cib::parse(with_rare_monitors(configuration))?;
         let ids: BTreeSet<NodeId> = (1..=u32::try_from(count)?).map(NodeId).collect();
         let name = |id: NodeId| format!("n{:03}", id.0 - 1);
         let mut nodes = BTreeMap::new();
@@ -160,8 +160,16 @@ impl Cluster {
     fn handle(&mut self, id: NodeId, event: NodeEvent) {
         let time = now(self.now_ms);
         let Some(node) = self.nodes.get_mut(&id) else { return };
-        let (effects, mut spent) = timed(|| node.handle(time, event));
+        let (Step { effects, inputs }, mut spent) = timed(|| node.step(time, event));
         let decides = node.is_coordinator();
+        for input in inputs {
+            let (saved, saving) = timed(|| self.archive.keep_input(&input));
+            if let Err(error) = saved {
+                eprintln!("an input can't be saved: {error}");
+            }
+            self.spent.inputs += saving;
+            spent += saving;
+        }
         for effect in effects {
             spent += self.carry_out(id, effect);
         }
@@ -177,20 +185,19 @@ impl Cluster {
             }
             NodeEffect::Call(call) => self.calls.entry(self.now_ms + AGENT_MS).or_default().push((id, call)),
             NodeEffect::Save { version, .. } => self.events.push_back((id, NodeEvent::Saved(version, Ok(())))),
-            NodeEffect::Archive { transition, xml } => {
-                let (saved, spent) = timed(|| self.archive.keep(transition, &xml));
-                if let Err(error) = saved {
-                    eprintln!("an input can't be saved: {error}");
-                }
-                self.spent.inputs += spent;
-                return spent;
-            }
             NodeEffect::KeepInstance(change) => return timed(|| self.instances.keep(&change)).1,
             NodeEffect::Reply(_, Reply::Metrics { text }) => self.metrics = text,
             _ => {}
         }
         0.0
     }
+}
+
+fn with_rare_monitors(configuration: &str) -> String {
+    const USUAL: &str = "interval=\"10s\"";
+    let step = (configuration.matches(USUAL).count() / MONITORED).max(1);
+    let interval = |at: usize| if at.is_multiple_of(step) { "interval=\"600s\"" } else { "interval=\"24h\"" };
+    configuration.split_inclusive(USUAL).enumerate().map(|(at, text)| text.replace(USUAL, interval(at))).collect()
 }
 
 fn now(milliseconds: u64) -> Now {

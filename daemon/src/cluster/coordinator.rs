@@ -8,7 +8,7 @@ use super::NodeId;
 use super::save_confirmations::SaveConfirmations;
 use crate::core::{
     Core, CoreEffect, CoreEvent, Document, Member, Membership, NodeList, Now, RequestId, RequestSource, ResumeState, Settings,
-    WorkerReport,
+    TransitionInput, WorkerReport,
 };
 
 /// Since this version of the protocol, a node with a full disk doesn't mistake its old configuration for a new one at the next
@@ -71,13 +71,18 @@ impl Coordinator {
         std::mem::take(&mut self.effects)
     }
 
+    /// Takes the inputs of the transitions that began since the last call.
+    pub fn take_inputs(&mut self) -> Vec<TransitionInput> {
+        self.core.take_inputs()
+    }
+
     /// Takes the node that waits for an answer, and its number for the request.
     pub fn take_requester(&mut self, request: RequestId) -> Option<(NodeId, RequestId)> {
         self.requesters.remove(&request)
     }
 
     fn handle(&mut self, now: Now, event: CoreEvent) {
-        for effect in self.core.handle(now, event) {
+        for effect in self.core.react(now, event) {
             if let CoreEffect::Save { version, .. } = effect {
                 self.save_confirmations =
                     Some(SaveConfirmations::new(version, self.names.keys().copied().collect(), self.required_saves));

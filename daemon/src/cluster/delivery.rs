@@ -112,6 +112,7 @@ impl ClusterNode {
     pub(super) fn with_coordinator(&mut self, handle: impl FnOnce(&mut super::Coordinator, core::Now)) {
         let Some(coordinator) = &mut self.coordinator else { return };
         handle(coordinator, self.now);
+        self.inputs.extend(coordinator.take_inputs());
         for effect in coordinator.take_effects() {
             match effect {
                 core::CoreEffect::Command(command) => self.outgoing.push(Message::Command(command)),

@@ -31,7 +31,7 @@ pub use replica::Replica;
 pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 
 use crate::alerts::Alerts;
-use crate::core::{Attributes, NodeList, Now, RequestSource, Settings, Tickets, metric};
+use crate::core::{Attributes, NodeList, Now, RequestSource, Settings, Step, Tickets, TransitionInput, metric};
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::term::{LastTerm, NodeId, Term, View};
 use crate::worker::{StartedInstance, Worker, WorkerEffect};
@@ -80,6 +80,7 @@ pub struct ClusterNode {
     stopping: Option<Stopping>,
     outgoing: Vec<Message>,
     effects: Vec<NodeEffect>,
+    inputs: Vec<TransitionInput>,
 }
 
 /// What a node is doing.
@@ -133,6 +134,7 @@ impl ClusterNode {
             stopping: None,
             outgoing: Vec::new(),
             effects: Vec::new(),
+            inputs: Vec::new(),
         })
     }
 
@@ -271,6 +273,10 @@ impl Node for ClusterNode {
     fn restore_attributes(&mut self, _: Attributes) {}
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {
+        self.step(now, event).into_effects(|transition, xml| NodeEffect::Archive { transition, xml })
+    }
+
+    fn step(&mut self, now: Now, event: NodeEvent) -> Step<NodeEffect> {
         self.now = now;
         match event {
             NodeEvent::ViewChanged(view) => self.handle_view(view),
@@ -306,7 +312,7 @@ impl Node for ClusterNode {
         if self.stopping == Some(Stopping::LeaveRunning) && self.worker.is_idle() {
             self.effects.push(NodeEffect::Exit);
         }
-        std::mem::take(&mut self.effects)
+        Step { effects: std::mem::take(&mut self.effects), inputs: std::mem::take(&mut self.inputs) }
     }
 
     fn deadline(&self) -> Option<u64> {

@@ -12,8 +12,8 @@ use super::independence::{BusyResource, independent_part, without_actions};
 use super::input_writer::InputWriter;
 use super::runner::{Limits, TransitionRunner};
 use super::{
-    ActionPlace, CallResult, ClusterOption, Core, CoreEffect, Digests, Operation, Purpose, RecordedResult, RecurringKey,
-    StateChange, Work, recording, unsupported,
+    ActionPlace, CallResult, ClusterOption, Core, Digests, Operation, Purpose, RecordedResult, RecurringKey, StateChange,
+    TransitionInput, Work, recording, unsupported,
 };
 
 /// How often to decide even if nothing happens, in seconds, unless `cluster-recheck-interval` is set.
@@ -43,9 +43,8 @@ impl Core {
     pub(super) fn decide(&mut self, cause: &str) {
         self.retry_configuring_nodes();
         let settings = self.engine_settings();
-        let unsupported = unsupported::unsupported(self.document.cib());
-        let changed =
-            (!unsupported.is_empty()).then(|| unsupported::with_placeholders(&unsupported, self.document.cib().clone()));
+        let unsupported = self.document.unsupported();
+        let changed = (!unsupported.is_empty()).then(|| unsupported::with_placeholders(unsupported, self.document.cib().clone()));
         let unheeded = unheeded_options(self.document.cib()).map(unheeded_text);
         let mut warnings: Vec<String> = unsupported.iter().map(ToString::to_string).chain(unheeded).collect();
         let mut schedule = match &changed {
@@ -58,9 +57,9 @@ impl Core {
         let whole = without_actions(schedule.transition(), unsupported::is_for_placeholder);
         self.fencing.set_reasons(&whole, || schedule.summary());
         drop(schedule);
-        let input = match changed {
-            _ if whole.synapses.is_empty() => String::new(),
-            None => self.document.input(self.now.epoch_s),
+        let parts = match changed {
+            _ if whole.synapses.is_empty() => Vec::new(),
+            None => self.document.input_parts(self.now.epoch_s),
             Some(cib) => InputWriter::default().write(&cib, self.now.epoch_s),
         };
         self.counters.decisions += 1;
@@ -79,7 +78,7 @@ impl Core {
         }
         let (actions, limits) = (transition.synapses.len(), self.limits(&transition));
         let number = self.transitions.start(transition, limits);
-        self.effects.push(CoreEffect::Archive { transition: number, xml: input });
+        self.inputs.push(TransitionInput { transition: number, parts });
         self.publish(Happening::Planned { number, actions, cause: cause.to_owned() });
     }
 

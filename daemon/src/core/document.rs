@@ -1,21 +1,25 @@
 //! The CIB and its versions. A change of the configuration takes effect when it is saved, a change of the state at once.
 
 use std::collections::BTreeSet;
+use std::sync::OnceLock;
 
 use jiff::Timestamp;
 use pengine::cib::{ElementId, ElementRef, write_xml};
 use pengine::record::{StatusSection, TicketStates, is_instance, ticket_states};
 use pengine::{Cib, CibError, Planner, Schedule, Settings};
 use pengine_control::Version;
+use pengine_files::TextPart;
 
 use super::input_writer::InputWriter;
 use super::tickets::replace_tickets;
+use super::unsupported::{Unsupported, unsupported};
 use super::{Attributes, Author, StateChange};
 
 /// The prefixes of attributes that count failures and keep their times.
 const FAILURES: [&str; 2] = ["fail-count-", "last-failure-"];
-/// After this many changes of the state the document is parsed again, because changes in place only ever add text.
-const MAX_UPDATES: u32 = 5_000;
+/// Changes in place only ever add text, so the document is parsed again from time to time. That happens after so many changes, and one
+/// more for each element. So the cost for each change doesn't grow with the document.
+const MIN_UPDATES: usize = 5_000;
 
 /// Attributes of the root element that belong to the state.
 const STATE: [&str; 2] = ["have-quorum", "dc-uuid"];
@@ -29,10 +33,12 @@ const DAEMON: &str = "pengined";
 #[derive(Debug, Clone)]
 pub struct Document {
     cib: Cib,
-    updates: u32,
+    /// How many changes of the state come before the document is parsed again.
+    updates_left: usize,
     /// The last version that was given up, though some disks may have it.
     abandoned: Version,
     inputs: InputWriter,
+    unsupported: OnceLock<Vec<Unsupported>>,
 }
 
 /// The ids of the primitives that are configured.
@@ -79,12 +85,16 @@ impl Document {
     ///
     /// The document without its status section can't be parsed. This doesn't happen with a CIB that was parsed before.
     pub fn new(cib: &Cib) -> Result<Self, CibError> {
-        Ok(Self {
-            cib: Cib::parse(configuration_text(cib))?,
-            updates: 0,
-            abandoned: Version::default(),
-            inputs: InputWriter::default(),
-        })
+        Ok(Self::of(Cib::parse(configuration_text(cib))?))
+    }
+
+    fn of(cib: Cib) -> Self {
+        let updates_left = MIN_UPDATES + cib.root().descendants().count();
+        Self { cib, updates_left, abandoned: Version::default(), inputs: InputWriter::default(), unsupported: OnceLock::new() }
+    }
+
+    fn replace(&mut self, cib: Cib) {
+        *self = Self { abandoned: self.abandoned, ..Self::of(cib) };
     }
 
     /// Creates a document from a configuration and the states of nodes, all as text.
@@ -97,7 +107,7 @@ impl Document {
         let end = configuration.rfind("</cib>").unwrap_or(configuration.len());
         let (before, after) = configuration.split_at(end);
         let text = format!("{before}<status>{}</status>{after}", states.concat());
-        Ok(Self { cib: Cib::parse(text)?, updates: 0, abandoned: Version::default(), inputs: InputWriter::default() })
+        Ok(Self::of(Cib::parse(text)?))
     }
 
     /// The document as it is saved on disk: without its status section.
@@ -148,6 +158,11 @@ impl Document {
         &self.cib
     }
 
+    /// The resources that the daemon doesn't support.
+    pub(super) fn unsupported(&self) -> &[Unsupported] {
+        self.unsupported.get_or_init(|| unsupported(&self.cib))
+    }
+
     /// Plans for the present document.
     pub(super) fn schedule<'d>(&'d mut self, planner: &'d mut Planner, settings: &'d Settings) -> Schedule<'d> {
         planner.schedule(&mut self.cib, settings)
@@ -156,6 +171,11 @@ impl Document {
     /// The document as the input of a decision at this time, in seconds since the epoch.
     #[must_use]
     pub fn input(&mut self, epoch_s: i64) -> String {
+        self.input_parts(epoch_s).iter().map(TextPart::as_str).collect()
+    }
+
+    /// The same text in parts. Only those that have changed are written again.
+    pub(super) fn input_parts(&mut self, epoch_s: i64) -> Vec<TextPart> {
         let text = self.inputs.write(&self.cib, epoch_s);
         debug_assert!(text == InputWriter::default().write(&self.cib, epoch_s), "a kept text is out of date");
         text
@@ -171,14 +191,13 @@ impl Document {
     pub fn apply(&mut self, change: &StateChange) {
         apply(&mut self.cib, change);
         self.inputs.note(change);
-        self.updates += 1;
-        if self.updates >= MAX_UPDATES {
+        self.updates_left -= 1;
+        if self.updates_left == 0 {
             // The text was just written, so it can be parsed. If it can't, the old document still works.
-            if let Ok(fresh) = Cib::parse(self.cib.to_xml()) {
-                self.cib = fresh;
-                self.inputs = InputWriter::default();
+            match Cib::parse(self.cib.to_xml()) {
+                Ok(fresh) => self.replace(fresh),
+                Err(_) => self.updates_left = MIN_UPDATES,
             }
-            self.updates = 0;
         }
     }
 
@@ -283,9 +302,7 @@ impl Document {
         if let Some(status) = self.cib.section("status") {
             next.tree_mut().add_copy(Some(root), status);
         }
-        self.cib = Cib::parse(next.to_xml())?;
-        self.inputs = InputWriter::default();
-        self.updates = 0;
+        self.replace(Cib::parse(next.to_xml())?);
         Ok(())
     }
 }

@@ -40,6 +40,7 @@ mod settings;
 mod shutdown;
 mod state_change;
 mod status;
+mod step;
 mod tickets;
 mod transitions;
 mod unsupported;
@@ -67,6 +68,7 @@ pub use recording::execution_status;
 pub use request_source::{Author, RequestSource};
 pub use settings::{ResumeState, Settings};
 pub use state_change::{RecordedResult, StateChange};
+pub use step::{Step, TransitionInput};
 pub use tickets::Tickets;
 
 use attributes::NodeAttributes;
@@ -104,6 +106,7 @@ pub struct Core {
     shutdown: Shutdown,
     counters: Counters,
     effects: Vec<CoreEffect>,
+    inputs: Vec<TransitionInput>,
 }
 
 impl Core {
@@ -136,6 +139,7 @@ impl Core {
             shutdown: Shutdown::default(),
             counters: Counters::default(),
             effects: Vec::new(),
+            inputs: Vec::new(),
         }
     }
 
@@ -166,6 +170,17 @@ impl Core {
 
     /// Handles an event. Returns the effects in the order in which they must be carried out.
     pub fn handle(&mut self, now: Now, event: CoreEvent) -> Vec<CoreEffect> {
+        let step = Step { effects: self.react(now, event), inputs: self.take_inputs() };
+        step.into_effects(|transition, xml| CoreEffect::Archive { transition, xml })
+    }
+
+    /// Takes the inputs of the transitions that began since the last call.
+    pub(crate) fn take_inputs(&mut self) -> Vec<TransitionInput> {
+        std::mem::take(&mut self.inputs)
+    }
+
+    /// Like [`Core::handle`], but leaves inputs for [`Core::take_inputs`].
+    pub(crate) fn react(&mut self, now: Now, event: CoreEvent) -> Vec<CoreEffect> {
         self.now = now;
         match event {
             CoreEvent::MembershipChanged(membership) => self.handle_membership(membership),

@@ -253,7 +253,7 @@ impl RecordedResult {
         }
     }
 
-    fn failure(&self) -> Failure<'_> {
+    pub(super) fn failure(&self) -> Failure<'_> {
         Failure {
             resource: &self.operation.resource,
             operation: &self.operation.action,

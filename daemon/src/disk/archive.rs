@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use nix::sys::statvfs::statvfs;
-use pengine_files::GzipPacker;
+use pengine_files::{GzipPacker, TextPart};
 
 use super::folder::{self, Access, Durability};
+use crate::core::TransitionInput;
 
 const PREFIX: &str = "pe-input-";
 
@@ -51,16 +52,25 @@ impl Archive {
     ///
     /// The system's error. Then the input isn't kept, or an old one could not be removed.
     pub fn keep(&mut self, transition: u32, document: &str) -> io::Result<Option<PathBuf>> {
+        self.keep_input(&TransitionInput { transition, parts: TextPart::split(document) })
+    }
+
+    /// Like [`Archive::keep`], but doesn't even read the parts that the input before had.
+    ///
+    /// # Errors
+    ///
+    /// As [`Archive::keep`].
+    pub fn keep_input(&mut self, input: &TransitionInput) -> io::Result<Option<PathBuf>> {
         if self.most == 0 {
             return Ok(None);
         }
-        let name = format!("{PREFIX}{:06}-transition-{transition}.xml.gz", self.next);
-        let packed = self.packer.pack(document)?;
+        let name = format!("{PREFIX}{:06}-transition-{}.xml.gz", self.next, input.transition);
+        let packed = self.packer.pack_parts(&input.parts)?;
         let disk = statvfs(&self.folder)?;
         if disk.blocks_available().saturating_mul(disk.fragment_size()) < ROOM_FOR_OTHERS {
             return Err(io::Error::new(io::ErrorKind::StorageFull, "the disk is nearly full"));
         }
-        let path = folder::write(&self.folder, &name, &[&packed], Durability::Visible)?;
+        let path = folder::write(&self.folder, &name, &packed, Durability::Visible)?;
         self.next += 1;
         self.inputs.push_back(path.clone());
         self.rotate()?;

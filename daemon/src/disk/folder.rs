@@ -80,11 +80,14 @@ pub(super) fn write(folder: &Path, name: &str, contents: &[&[u8]], durability: D
     Ok(target)
 }
 
+/// How many bytes are written at once. An input has hundreds of small parts.
+const BUFFER: usize = 64 * 1024;
+
 fn write_draft(draft: &Path, contents: &[&[u8]], durability: Durability) -> io::Result<()> {
-    let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(draft)?;
-    for part in contents {
-        file.write_all(part)?;
-    }
+    let file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(draft)?;
+    let mut buffer = io::BufWriter::with_capacity(BUFFER, &file);
+    contents.iter().try_for_each(|part| buffer.write_all(part))?;
+    buffer.flush()?;
     if durability == Durability::Durable {
         file.sync_all()?;
     }

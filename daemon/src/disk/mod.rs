@@ -14,6 +14,7 @@ use std::io;
 use std::path::Path;
 
 use pengine_control::Version;
+use pengine_files::TextPart;
 use tokio::sync::mpsc;
 use tokio::task::{JoinHandle, spawn_blocking};
 use tracing::{error, info, warn};
@@ -27,6 +28,7 @@ pub use runtime_file::{RUNTIME_FOLDER, RuntimeFile};
 pub use store::{Loaded, Skipped, Store, StoreError};
 pub use term_record::TermRecord;
 
+use crate::core::TransitionInput;
 use crate::inbox::Inbox;
 use crate::node::NodeEvent;
 use crate::term::LastTerm;
@@ -51,7 +53,7 @@ enum SaveRequest {
 pub struct Disk {
     saves: mpsc::UnboundedSender<SaveRequest>,
     saving: JoinHandle<()>,
-    inputs: mpsc::Sender<(u32, String)>,
+    inputs: mpsc::Sender<TransitionInput>,
     archiving: JoinHandle<()>,
 }
 
@@ -89,7 +91,13 @@ impl Disk {
 
     /// Keeps the input of a transition.
     pub fn archive(&self, transition: u32, xml: String) {
-        if self.inputs.try_send((transition, xml)).is_err() {
+        self.archive_input(TransitionInput { transition, parts: TextPart::split(&xml) });
+    }
+
+    /// Keeps an input that is split already.
+    pub fn archive_input(&self, input: TransitionInput) {
+        let transition = input.transition;
+        if self.inputs.try_send(input).is_err() {
             warn!("the input of transition {transition} is not kept: too many are waiting");
         }
     }
@@ -138,9 +146,10 @@ fn not_saved(error: &io::Error, folder: &Path) -> String {
     }
 }
 
-fn archive_all(mut archive: Archive, mut waiting: mpsc::Receiver<(u32, String)>) {
-    while let Some((transition, xml)) = waiting.blocking_recv() {
-        match archive.keep(transition, &xml) {
+fn archive_all(mut archive: Archive, mut waiting: mpsc::Receiver<TransitionInput>) {
+    while let Some(input) = waiting.blocking_recv() {
+        let transition = input.transition;
+        match archive.keep_input(&input) {
             Ok(Some(path)) => info!("the input of transition {transition} is kept in {}", path.display()),
             Ok(None) => {}
             Err(error) => warn!("the input of transition {transition} is not kept: {error}"),

@@ -6,7 +6,8 @@ use pengine_control::{Event as ClusterEvent, Reply, Request, Version};
 
 use crate::alerts::Alert;
 use crate::core::{
-    Agent, AgentCall, AgentMetadata, Attributes, CallId, CallResult, Membership, NodeList, Now, RequestId, RequestSource, Tickets,
+    Agent, AgentCall, AgentMetadata, Attributes, CallId, CallResult, Membership, NodeList, Now, RequestId, RequestSource, Step,
+    Tickets,
 };
 use crate::term::{LastTerm, NodeId, View};
 use crate::worker::{InstanceChange, StartedInstance};
@@ -129,6 +130,11 @@ pub trait Node: Send {
     /// Handles an event. Returns the effects in the order in which they must be carried out.
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect>;
 
+    /// Like [`Node::handle`], but may return inputs in parts, not as [`NodeEffect::Archive`]. That saves a copy of the whole document.
+    fn step(&mut self, now: Now, event: NodeEvent) -> Step<NodeEffect> {
+        Step { effects: self.handle(now, event), inputs: Vec::new() }
+    }
+
     /// When the next [`NodeEvent::Tick`] is needed, in milliseconds of the clock of [`Now::monotonic_ms`].
     fn deadline(&self) -> Option<u64>;
 }
@@ -156,6 +162,10 @@ impl Node for Box<dyn Node> {
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {
         self.as_mut().handle(now, event)
+    }
+
+    fn step(&mut self, now: Now, event: NodeEvent) -> Step<NodeEffect> {
+        self.as_mut().step(now, event)
     }
 
     fn deadline(&self) -> Option<u64> {

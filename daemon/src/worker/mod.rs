@@ -109,13 +109,13 @@ impl Worker {
         if let Work::Operation(operation) = &command.work {
             if operation.action == "stop" {
                 // The monitor must not report the stopped resource as failed.
-                self.stop_repeating(|key| key.resource == operation.resource);
+                self.stop_repeating(&operation.resource, |key| key.resource == operation.resource);
             }
             if self.recurring.waits_for_first_call(operation) {
                 return self.take_effects();
             }
             if let Some(recurring) = operation.recurring_key() {
-                self.stop_repeating(|key| *key == recurring);
+                self.stop_repeating(&operation.resource, |key| *key == recurring);
                 if operation.start_delay_ms() > 0 {
                     self.recurring.insert_delayed(now, operation, operation.start_delay_ms());
                     return self.take_effects();
@@ -170,10 +170,12 @@ impl Worker {
     pub fn handle_state_change(&mut self, change: &StateChange) -> Vec<WorkerEffect> {
         let is_here = |node: &str| node.eq_ignore_ascii_case(&self.node);
         match change {
-            StateChange::RecurringCancelled { node, key } if is_here(node) => self.stop_repeating(|at| at == key),
+            StateChange::RecurringCancelled { node, key } if is_here(node) => self.stop_repeating(&key.resource, |at| at == key),
             StateChange::Fenced { node } => self.stop_fencing(node),
             StateChange::Forgotten { primitives, .. } if change.forgets_history_on(&self.node) => {
-                self.stop_repeating(|key| primitives.iter().any(|primitive| is_instance(&key.resource, primitive)));
+                for primitive in primitives {
+                    self.stop_repeating(primitive, |key| is_instance(&key.resource, primitive));
+                }
             }
             _ => {}
         }
@@ -246,8 +248,8 @@ impl Worker {
         std::mem::take(&mut self.effects)
     }
 
-    fn stop_repeating(&mut self, is_meant: impl Fn(&RecurringKey) -> bool) {
-        let calls = self.recurring.remove(is_meant);
+    fn stop_repeating(&mut self, prefix: &str, is_meant: impl Fn(&RecurringKey) -> bool) {
+        let calls = self.recurring.remove(prefix, is_meant);
         self.effects.extend(calls.into_iter().map(WorkerEffect::Cancel));
     }
 

@@ -81,9 +81,11 @@ impl RecurringOperations {
         }
     }
 
-    /// Removes operations, and returns their running calls.
-    pub fn remove(&mut self, is_meant: impl Fn(&RecurringKey) -> bool) -> Vec<CallId> {
-        let meant: Vec<RecurringKey> = self.operations.keys().filter(|key| is_meant(key)).cloned().collect();
+    /// Removes some operations of resources whose names begin with `prefix`, and returns their running calls.
+    pub fn remove(&mut self, prefix: &str, is_meant: impl Fn(&RecurringKey) -> bool) -> Vec<CallId> {
+        let first = RecurringKey { resource: prefix.to_owned(), action: String::new(), interval_ms: 0 };
+        let keys = self.operations.range(first..).map(|(key, _)| key).take_while(|key| key.resource.starts_with(prefix));
+        let meant: Vec<RecurringKey> = keys.filter(|key| is_meant(key)).cloned().collect();
         meant.iter().filter_map(|key| self.take(key)).collect()
     }
 
