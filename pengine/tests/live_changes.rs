@@ -46,6 +46,7 @@ fn daemon_with_one_node() -> Scripted {
             }
             Request::Change { .. } => Reply::Changed { version: VERSION },
             Request::Health => Reply::Health(Box::default()),
+            Request::Preview { .. } => Reply::Cib { xml: String::new(), version: VERSION },
             other => panic!("{other:?}"),
         };
         line(&reply)
@@ -137,6 +138,26 @@ fn waited(words: &[&str], states: Vec<ClusterStatus>) -> (Option<i32>, String) {
     });
     let output = daemon.run(&[words, &["--wait"]].concat(), "");
     (output.status.code(), errors(&output) + &String::from_utf8_lossy(&output.stdout))
+}
+
+#[test]
+fn waiting_fails_if_the_resource_stays_as_it_was() {
+    let on_alice = status(TransitionState::Idle, "Started", vec![]);
+    let (mut on_bob, mut blocked) = (on_alice.clone(), on_alice.clone());
+    on_bob.resources[0].node = Some("bob".to_owned());
+    for (words, complaint) in [
+        (&["resource", "move", "web", "bob"][..], "web does not run on bob"),
+        (&["resource", "move", "web"], "web still runs on alice"),
+        (&["resource", "ban", "web", "alice"], "web still runs on alice"),
+    ] {
+        let (code, text) = waited(words, vec![on_alice.clone()]);
+        assert_eq!((code, text.contains(complaint)), (Some(1), true), "{text}");
+        assert_eq!(waited(words, vec![on_alice.clone(), on_bob.clone()]).0, Some(0));
+        assert_eq!(waited(words, vec![status(TransitionState::Idle, "Stopped", vec![])]).0, Some(0));
+    }
+    (blocked.resources[0].failed, blocked.resources[0].blocked) = (true, true);
+    let (code, text) = waited(&["resource", "start", "web"], vec![blocked]);
+    assert_eq!((code, text.contains("web has failed and is blocked")), (Some(1), true), "{text}");
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod configure;
 pub(super) mod crm_mon;
 mod events;
 mod fence;
+mod goal;
 mod health;
 mod node;
 mod palette;

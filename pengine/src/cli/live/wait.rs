@@ -7,14 +7,14 @@ use clap::Args;
 use pengine::cib::parse_interval_ms;
 use pengine::record::is_instance;
 use pengine_control::{
-    Change, ClusterStatus, Failure as FailedOperation, Problem, ProblemKind, Reply, Request, ResourceChange, TransitionState,
-    exit_status,
+    Change, ClusterStatus, Failure as FailedOperation, Problem, ProblemKind, ResourceChange, TransitionState, exit_status,
 };
 
 use super::super::CommandError;
+use super::Daemon;
+use super::goal::missed_goal;
 use super::health::health_over;
 use super::status::failed_operation;
-use super::{Daemon, unexpected_reply};
 
 /// The time between two looks at the cluster.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
@@ -86,7 +86,7 @@ impl Waiter {
                         let cause = if cause.is_empty() { String::new() } else { format!(": {cause}") };
                         return failed(format!("the change is saved, but {text}{cause}"));
                     }
-                    return match missed_goal(daemon, change, &status)? {
+                    return match missed_goal(daemon, change, &self.before, &status)? {
                         Some(missed) => failed(format!("the change is saved, but {missed}; 'pengine status' shows more")),
                         None => Ok(()),
                     };
@@ -126,29 +126,4 @@ impl Waiter {
         let mut ran = self.before.resources.iter().filter(|at| at.role != "Stopped" && at.node.as_ref() == Some(node));
         *interval_ms == 0 || !ran.any(|at| is_instance(&at.id, resource) || is_instance(resource, &at.id))
     }
-}
-
-/// Says that a resource doesn't run or still runs, contrary to the change, although nothing is left to do.
-fn missed_goal(daemon: &Daemon, change: &Change, status: &ClusterStatus) -> Result<Option<String>, CommandError> {
-    let (resource, should_run) = match change {
-        Change::Resource { resource, change: ResourceChange::Start | ResourceChange::Restart } => (resource, true),
-        Change::Resource { resource, change: ResourceChange::Stop } => (resource, false),
-        _ => return Ok(None),
-    };
-    let section = match daemon.ask(&Request::Cib { section: Some("resources".to_owned()) })? {
-        Reply::Cib { xml, .. } => xml,
-        other => return Err(unexpected_reply(other)),
-    };
-    let Ok(section) = roxmltree::Document::parse(&section) else { return Ok(None) };
-    let element = section.descendants().find(|at| at.attribute("id") == Some(resource.as_str()));
-    let parts = element.into_iter().flat_map(|element| element.descendants()).filter(|at| at.has_tag_name("primitive"));
-    let parts: Vec<&str> = parts.filter_map(|at| at.attribute("id")).collect();
-    let mut states = status.resources.iter().filter(|at| parts.iter().any(|part| is_instance(&at.id, part)));
-    let runs = states.any(|at| at.role != "Stopped");
-    Ok(match (should_run, runs) {
-        _ if parts.is_empty() => None,
-        (true, false) => Some(format!("{resource} does not run")),
-        (false, true) => Some(format!("{resource} still runs")),
-        _ => None,
-    })
 }

@@ -1,0 +1,75 @@
+//! Finds out whether a resource is as a command wanted it.
+
+use pengine::record::is_instance;
+use pengine_control::{Change, ClusterStatus, Reply, Request, ResourceChange, ResourceStatus};
+
+use super::super::CommandError;
+use super::{Daemon, unexpected_reply};
+
+/// What a command wants of a resource.
+enum Goal<'a> {
+    Runs,
+    Stopped,
+    On(&'a str),
+    /// Without a name, this is the node where the resource ran before.
+    AwayFrom(Option<&'a str>),
+}
+
+impl<'a> Goal<'a> {
+    fn of(change: &'a ResourceChange) -> Option<Self> {
+        Some(match change {
+            ResourceChange::Start | ResourceChange::Restart => Self::Runs,
+            ResourceChange::Stop => Self::Stopped,
+            ResourceChange::Move { node: Some(node) } => Self::On(node),
+            ResourceChange::Move { node } | ResourceChange::Ban { node } => Self::AwayFrom(node.as_deref()),
+            _ => return None,
+        })
+    }
+
+    /// Says what the resource does instead. The lists have its active primitives.
+    fn missed(&self, before: &[&ResourceStatus], after: &[&ResourceStatus]) -> Option<String> {
+        let runs_on = |node: &str| after.iter().any(|at| at.node.as_ref().is_some_and(|at| at.eq_ignore_ascii_case(node)));
+        match *self {
+            Self::Runs if after.is_empty() => Some("does not run".to_owned()),
+            Self::Runs => after.iter().all(|at| at.failed && at.blocked).then(|| "has failed and is blocked".to_owned()),
+            Self::Stopped => (!after.is_empty()).then(|| "still runs".to_owned()),
+            // A stopped resource stays stopped.
+            Self::On(node) => (!before.is_empty() && !runs_on(node)).then(|| format!("does not run on {node}")),
+            Self::AwayFrom(node) => {
+                let node = node.or_else(|| before.first()?.node.as_deref())?;
+                runs_on(node).then(|| format!("still runs on {node}"))
+            }
+        }
+    }
+}
+
+/// Says how a resource differs from what a change wanted, although nothing is left to do.
+pub(super) fn missed_goal(
+    daemon: &Daemon,
+    change: &Change,
+    before: &ClusterStatus,
+    after: &ClusterStatus,
+) -> Result<Option<String>, CommandError> {
+    let Change::Resource { resource, change } = change else { return Ok(None) };
+    let Some(goal) = Goal::of(change) else { return Ok(None) };
+    let primitives = primitives_of(daemon, resource)?;
+    let missed = goal.missed(&active(before, &primitives), &active(after, &primitives));
+    Ok(missed.filter(|_| !primitives.is_empty()).map(|instead| format!("{resource} {instead}")))
+}
+
+fn primitives_of(daemon: &Daemon, resource: &str) -> Result<Vec<String>, CommandError> {
+    let section = match daemon.ask(&Request::Cib { section: Some("resources".to_owned()) })? {
+        Reply::Cib { xml, .. } => xml,
+        other => return Err(unexpected_reply(other)),
+    };
+    let Ok(section) = roxmltree::Document::parse(&section) else { return Ok(Vec::new()) };
+    let element = section.descendants().find(|at| at.attribute("id") == Some(resource));
+    let parts = element.into_iter().flat_map(|element| element.descendants()).filter(|at| at.has_tag_name("primitive"));
+    Ok(parts.filter_map(|at| at.attribute("id")).map(str::to_owned).collect())
+}
+
+fn active<'s>(status: &'s ClusterStatus, primitives: &[String]) -> Vec<&'s ResourceStatus> {
+    let is_meant =
+        |at: &&ResourceStatus| at.role != "Stopped" && primitives.iter().any(|primitive| is_instance(&at.id, primitive));
+    status.resources.iter().filter(is_meant).collect()
+}
