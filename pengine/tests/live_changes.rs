@@ -46,7 +46,6 @@ fn daemon_with_one_node() -> Scripted {
             }
             Request::Change { .. } => Reply::Changed { version: VERSION },
             Request::Health => Reply::Health(Box::default()),
-            Request::Preview { .. } => Reply::Cib { xml: String::new(), version: VERSION },
             other => panic!("{other:?}"),
         };
         line(&reply)
@@ -132,6 +131,7 @@ fn waited(words: &[&str], states: Vec<ClusterStatus>) -> (Option<i32>, String) {
                 Reply::Cib { xml: r#"<resources><primitive id="web"/></resources>"#.to_owned(), version: VERSION }
             }
             Request::Change { .. } => Reply::Changed { version: VERSION },
+            Request::Preview { .. } => Reply::Cib { xml: String::new(), version: VERSION },
             Request::Health => Reply::Health(Box::default()),
             other => panic!("{other:?}"),
         })
