@@ -39,6 +39,7 @@ impl<'t> ElementRef<'t> {
 
     /// Returns the value of an attribute. An empty value is a value too (CIB-4).
     #[must_use]
+    #[inline]
     pub fn attr(self, name: &str) -> Option<&'t str> {
         let name = self.tree.names.find(name)?;
         let &attribute = self.list().iter().find(|&&attribute| self.tree.has_name(attribute, name))?;

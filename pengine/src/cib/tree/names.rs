@@ -48,7 +48,15 @@ impl Names {
     pub fn find(&self, name: &str) -> Option<NameId> {
         let &first = self.places.get(place(name)).filter(|&&first| first != EMPTY)?;
         let first = NameId(first);
-        if self.read(first) == name { Some(first) } else { self.others.get(name).copied() }
+        let span = self.spans.get(first.index())?;
+        // Bytes need no test for the borders of characters.
+        let is_first = self.text.as_bytes().get(span.start as usize..span.end as usize) == Some(name.as_bytes());
+        if is_first { Some(first) } else { self.find_other(name) }
+    }
+
+    #[cold]
+    fn find_other(&self, name: &str) -> Option<NameId> {
+        self.others.get(name).copied()
     }
 
     /// Finds a name, or adds it.
