@@ -1,5 +1,5 @@
 //! `pengine history`: the life of a small cluster, told from its saved inputs. `tests/history/NAME.txt` has the expected output.
-#![allow(missing_docs, clippy::unwrap_used)]
+#![allow(missing_docs, clippy::unwrap_used, clippy::expect_used)]
 
 #[path = "../../tests/src/expected.rs"]
 mod expected;
@@ -121,6 +121,38 @@ fn a_life_is_told_line_by_line() {
     expect("since.txt", &history(folder.path(), &["--since", "2023-11-14 22:16:00Z"]));
     expect("none.txt", &history(folder.path(), &["--resource", "db"]));
     expect("all.json", &history(folder.path(), &["--output-as=json"]));
+}
+
+/// The line for the second of two inputs.
+fn last_line(inputs: [String; 2]) -> String {
+    let folder = tempfile::tempdir().unwrap();
+    for (number, text) in inputs.iter().enumerate() {
+        fs::write(folder.path().join(format!("pe-input-{number}.xml")), text).unwrap();
+    }
+    let text = history(folder.path(), &[]);
+    text.lines().find(|line| line.starts_with('1')).expect(&text).to_owned()
+}
+
+#[test]
+fn an_old_failure_is_no_cause_after_maintenance() {
+    let state = State { epoch: 2, configuration: ON_BOB, web_on: "alice", has_failed: true, bob_is_online: true };
+    let managed = state.text(1_700_000_060).replace(r#" id="web_monitor_10000""#, r#" id="web_last_failure_0""#);
+    let maintained = managed.replace(r#""no-quorum-policy" value="ignore""#, r#""maintenance-mode" value="true""#);
+    let line = last_line([maintained.replace(r#"epoch="2""#, r#"epoch="1""#), managed]);
+    assert!(line.contains("maintenance-mode") && !line.contains("failed"), "{line}");
+}
+
+#[test]
+fn a_blocked_start_does_not_continue_a_transition() {
+    let configuration = r#"<constraints><rsc_order id="o" first="disk" then="db"/>
+        <rsc_location id="home" rsc="db" node="bob" score="100"/>
+        <rsc_location id="nowhere" rsc="disk"><rule id="always" score="-INFINITY"/></rsc_location>
+        <rsc_location id="late" rsc="web"><rule id="r" score="-INFINITY">
+          <date_expression id="d" operation="gt" start="2024-01-01"/></rule></rsc_location></constraints>"#;
+    let state = State { epoch: 1, configuration, web_on: "alice", has_failed: false, bob_is_online: true };
+    let more = r#"<primitive id="disk" class="lsb" type="disk"/><primitive id="db" class="lsb" type="db"/></resources>"#;
+    let line = last_line([1_700_000_060, 1_800_000_000].map(|time| state.text(time).replace("</resources>", more)));
+    assert!(line.ends_with("stop web on alice: node availability"), "{line}");
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! Why the cluster made a new plan: what changed since the moment before.
 
-use super::moment::Moment;
+use std::collections::BTreeSet;
+
+use super::moment::{FailureId, Moment};
 use crate::crm_language::CommandChange;
 use crate::report::document::{FailedAction, NodeStatus};
 
@@ -128,7 +130,9 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
     found.extend(gone.map(|old| Cause::Forgotten { operation: old.key.clone(), node: old.node.clone() }));
     found.extend(changed_attributes(before, now));
     if found.is_empty() {
-        let goes_on = now.changes.iter().any(|change| before.changes.iter().any(|old| old.action == change.action));
+        // A blocked change stays in each plan.
+        let mut possible = now.changes.iter().filter(|change| !change.is_blocked());
+        let goes_on = possible.any(|change| before.changes.iter().any(|old| old.action == change.action));
         found.push(if goes_on { Cause::Continuation } else { Cause::Unknown });
     }
     found
@@ -139,11 +143,9 @@ fn is_same_operation(one: &FailedAction, other: &FailedAction) -> bool {
 }
 
 pub(super) fn new_failures<'m>(before: &'m Moment, now: &'m Moment) -> impl Iterator<Item = &'m FailedAction> {
-    let is_old = |new: &FailedAction| {
-        let same = |old: &FailedAction| is_same_operation(old, new) && (old.call, old.last_change) == (new.call, new.last_change);
-        before.failures.iter().any(same)
-    };
-    now.failures.iter().filter(move |new| !is_old(new))
+    let old: BTreeSet<FailureId> =
+        before.failures.iter().map(FailureId::of).chain(before.recorded_failures.iter().cloned()).collect();
+    now.failures.iter().filter(move |new| !old.contains(&FailureId::of(new)))
 }
 
 fn node_change(old: Option<&NodeStatus>, new: &NodeStatus) -> Option<NodeChange> {

@@ -1,10 +1,10 @@
 //! What one saved input says about the cluster and its plan.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 
-use crate::cib::Cib;
+use crate::cib::{Cib, ElementRef, parse_integer};
 use crate::model::{Cluster, PrintedKey, ResourceId, Settings};
 use crate::report::document::{FailedAction, NodeStatus, PlannedAction};
 use crate::schedule::Snapshot;
@@ -21,12 +21,34 @@ pub struct Moment {
     pub(super) has_quorum: bool,
     pub(super) nodes: Vec<NodeStatus>,
     pub(super) failures: Vec<FailedAction>,
+    /// The last failure in each history. During maintenance, the status leaves some of them out.
+    pub(super) recorded_failures: BTreeSet<FailureId>,
     /// The values of transient node attributes by node and name.
     pub(super) attributes: BTreeMap<(String, String), String>,
     pub(super) tickets: BTreeMap<String, bool>,
     /// The version of the CIB: `admin_epoch`, `epoch` and `num_updates`. It grows with each change.
     pub version: [i64; 3],
     pub(super) author: Author,
+}
+
+/// Tells one failure of an operation from another.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct FailureId {
+    node: String,
+    key: String,
+    call: Option<i64>,
+    last_change: Option<i64>,
+}
+
+impl FailureId {
+    pub(super) fn of(failed: &FailedAction) -> Self {
+        Self { node: failed.node.clone(), key: failed.key.clone(), call: failed.call, last_change: failed.last_change }
+    }
+
+    fn read(state: ElementRef<'_>, entry: ElementRef<'_>) -> Option<Self> {
+        let [call, last_change] = ["call-id", "last-rc-change"].map(|name| entry.attr(name).and_then(parse_integer));
+        Some(Self { node: state.attr("uname")?.to_owned(), key: entry.attr("operation_key")?.to_owned(), call, last_change })
+    }
 }
 
 /// A planned change of a node or resource.
@@ -61,6 +83,7 @@ impl Moment {
             has_quorum: cluster.has_quorum,
             nodes: status.nodes,
             failures: status.failed_actions.unwrap_or_default(),
+            recorded_failures: recorded_failures(cib),
             attributes: transient_attributes(cib),
             tickets: cluster.tickets.iter().map(|ticket| (ticket.id.clone(), ticket.granted)).collect(),
             version: ["admin_epoch", "epoch", "num_updates"].map(number),
@@ -102,6 +125,10 @@ impl PlannedChange {
         Self { action, parts_of }
     }
 
+    pub(super) fn is_blocked(&self) -> bool {
+        matches!(&self.action, PlannedAction::Resource(planned) if planned.blocked)
+    }
+
     /// Whether the change is about a resource, one of its instances or one of its members.
     #[must_use]
     pub fn is_about_resource(&self, name: &str) -> bool {
@@ -123,6 +150,14 @@ impl PlannedChange {
             PlannedAction::Node(planned) => planned.node == name,
         }
     }
+}
+
+fn recorded_failures(cib: &Cib) -> BTreeSet<FailureId> {
+    let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+    let is_failure = |entry: &ElementRef<'_>| entry.id().is_some_and(|id| id.ends_with("_last_failure_0"));
+    states
+        .flat_map(|state| state.descendants().filter(is_failure).filter_map(move |entry| FailureId::read(state, entry)))
+        .collect()
 }
 
 fn transient_attributes(cib: &Cib) -> BTreeMap<(String, String), String> {
