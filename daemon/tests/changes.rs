@@ -35,6 +35,18 @@ fn a_group_stops_and_starts_with_all_members() {
 }
 
 #[test]
+fn a_group_decides_whether_its_members_are_managed() {
+    for (unmanaged, managed, expected) in [("web", "site", true), ("site", "web", false)] {
+        let mut world = World::new(&format!(r#"<group id="site">{}</group>"#, primitive("web", None)), "");
+        world.settle();
+        change(&mut world, unmanaged, ResourceChange::Unmanage);
+        assert!(!world.status().resources[0].managed);
+        change(&mut world, managed, ResourceChange::Manage);
+        assert_eq!(world.status().resources[0].managed, expected);
+    }
+}
+
+#[test]
 fn a_clone_stops_with_its_resource() {
     let mut world = World::new(&format!(r#"<clone id="all">{}</clone>"#, primitive("ping", Some("Started"))), "");
     world.settle();

@@ -128,7 +128,8 @@ fn waited(words: &[&str], states: Vec<ClusterStatus>) -> (Option<i32>, String) {
                 Reply::Status(Box::new(state.clone()))
             }
             Request::Cib { .. } => {
-                Reply::Cib { xml: r#"<resources><primitive id="web"/></resources>"#.to_owned(), version: VERSION }
+                let xml = r#"<resources><group id="site"><primitive id="web"/><primitive id="log"/></group></resources>"#;
+                Reply::Cib { xml: xml.to_owned(), version: VERSION }
             }
             Request::Change { .. } => Reply::Changed { version: VERSION },
             Request::Preview { .. } => Reply::Cib { xml: String::new(), version: VERSION },
@@ -155,6 +156,14 @@ fn waiting_fails_if_the_resource_stays_as_it_was() {
         assert_eq!(waited(words, vec![on_alice.clone(), on_bob.clone()]).0, Some(0));
         assert_eq!(waited(words, vec![status(TransitionState::Idle, "Stopped", vec![])]).0, Some(0));
     }
+    let (code, text) = waited(&["resource", "start", "site"], vec![on_alice.clone()]);
+    assert_eq!((code, text.contains("log does not run; 'pengine explain log'")), (Some(1), true), "{text}");
+    assert_eq!(waited(&["resource", "manage", "web"], vec![blocked.clone()]).0, Some(0));
+    blocked.resources[0].managed = false;
+    assert_eq!(waited(&["resource", "manage", "web"], vec![blocked.clone()]).0, Some(1));
+    let stops = || vec![on_alice.clone(), status(TransitionState::Idle, "Stopped", vec![])];
+    assert_eq!(waited(&["resource", "move", "web"], stops()).0, Some(1));
+    assert_eq!(waited(&["resource", "ban", "web"], stops()).0, Some(0));
     (blocked.resources[0].failed, blocked.resources[0].blocked) = (true, true);
     let (code, text) = waited(&["resource", "start", "web"], vec![blocked]);
     assert_eq!((code, text.contains("web has failed and is blocked")), (Some(1), true), "{text}");

@@ -7,6 +7,7 @@ mod node;
 mod option;
 mod patch;
 mod resource;
+mod switch;
 
 use pengine::record::is_instance;
 use pengine::{Cib, Snapshot};

@@ -4,7 +4,7 @@ use pengine::cib::{ElementId, ElementRef, xml_id};
 use pengine_control::{Refusal, ResourceChange};
 use serde::{Deserialize, Serialize};
 
-use super::editor::is_resource;
+use super::switch::{IS_MANAGED, TARGET_ROLE};
 use super::{ActiveResources, Editor};
 
 /// What to forget of a resource's history.
@@ -32,10 +32,10 @@ pub(super) fn configure(
 ) -> Result<(), Refusal> {
     let resource = editor.resource(id)?;
     match change {
-        ResourceChange::Start => start(editor, resource),
-        ResourceChange::Stop => stop(editor, resource),
-        ResourceChange::Manage => set_meta(editor, resource, "is-managed", None),
-        ResourceChange::Unmanage => set_meta(editor, resource, "is-managed", Some("false")),
+        ResourceChange::Start => TARGET_ROLE.turn_on(editor, resource),
+        ResourceChange::Stop => TARGET_ROLE.turn_off(editor, resource),
+        ResourceChange::Manage => IS_MANAGED.turn_on(editor, resource),
+        ResourceChange::Unmanage => IS_MANAGED.turn_off(editor, resource),
         ResourceChange::Move { node: Some(node) } => {
             editor.node(node)?;
             let id = placement_id(editor, resource);
@@ -64,41 +64,6 @@ pub(super) fn configure(
         ResourceChange::Restart | ResourceChange::Cleanup { .. } => {}
     }
     Ok(())
-}
-
-/// Removes all target roles that keep a resource or its parts from running, and overrides an inherited one.
-fn start(editor: &mut Editor<'_>, resource: ElementId) {
-    let above = std::iter::successors(editor.tree().get(resource).parent(), |at| at.parent());
-    let inherits = above.filter(|at| at.name() != "resources").any(is_disabled);
-    let defaults = editor.root().child("configuration").and_then(|at| at.child("rsc_defaults"));
-    let inherits = inherits || defaults.is_some_and(is_disabled);
-    set_meta(editor, resource, "target-role", inherits.then_some("Started"));
-    remove_target_roles_below(editor, resource, is_disabled);
-}
-
-/// Stops a resource with all its parts, whatever target roles they have.
-fn stop(editor: &mut Editor<'_>, resource: ElementId) {
-    set_meta(editor, resource, "target-role", Some("Stopped"));
-    remove_target_roles_below(editor, resource, |part| !is_disabled(part));
-}
-
-/// Removes the target roles of the parts of a resource that match.
-fn remove_target_roles_below(editor: &mut Editor<'_>, resource: ElementId, is_meant: impl Fn(ElementRef<'_>) -> bool) {
-    let parts = editor.tree().get(resource).descendants().filter(|part| is_resource(*part) && part.element_id() != resource);
-    let parts: Vec<ElementId> = parts.filter(|part| is_meant(*part)).map(ElementRef::element_id).collect();
-    parts.into_iter().for_each(|part| set_meta(editor, part, "target-role", None));
-}
-
-/// Whether the target role in an element's own meta-attributes is Stopped.
-fn is_disabled(owner: ElementRef<'_>) -> bool {
-    let pairs = owner.children_named("meta_attributes").flat_map(|set| set.children_named("nvpair"));
-    let mut roles = pairs.filter(|pair| pair.attr("name") == Some("target-role")).filter_map(|pair| pair.attr("value"));
-    roles.any(|role| role.eq_ignore_ascii_case("stopped"))
-}
-
-fn set_meta(editor: &mut Editor<'_>, resource: ElementId, name: &str, value: Option<&str>) {
-    let id = format!("{}-meta_attributes", editor.tree().get(resource).id().unwrap_or_default());
-    editor.set_value(resource, "meta_attributes", &id, name, value);
 }
 
 /// The node where a resource runs. Fails if there is none, or more than one.

@@ -1,5 +1,7 @@
 //! Finds out whether a resource is as a command wanted it.
 
+use std::slice;
+
 use pengine::record::is_instance;
 use pengine_control::{Change, ClusterStatus, Reply, Request, ResourceChange, ResourceStatus};
 
@@ -10,7 +12,10 @@ use super::{Daemon, unexpected_reply};
 enum Goal<'a> {
     Runs,
     Stopped,
+    Managed,
     On(&'a str),
+    /// The resource runs on another node than before.
+    Elsewhere,
     /// Without a name, this is the node where the resource ran before.
     AwayFrom(Option<&'a str>),
 }
@@ -19,9 +24,11 @@ impl<'a> Goal<'a> {
     fn of(change: &'a ResourceChange) -> Option<Self> {
         Some(match change {
             ResourceChange::Start | ResourceChange::Restart => Self::Runs,
+            ResourceChange::Manage => Self::Managed,
             ResourceChange::Stop => Self::Stopped,
             ResourceChange::Move { node: Some(node) } => Self::On(node),
-            ResourceChange::Move { node } | ResourceChange::Ban { node } => Self::AwayFrom(node.as_deref()),
+            ResourceChange::Move { node: None } => Self::Elsewhere,
+            ResourceChange::Ban { node } => Self::AwayFrom(node.as_deref()),
             _ => return None,
         })
     }
@@ -33,8 +40,11 @@ impl<'a> Goal<'a> {
             Self::Runs if after.is_empty() => Some("does not run".to_owned()),
             Self::Runs => after.iter().all(|at| at.failed && at.blocked).then(|| "has failed and is blocked".to_owned()),
             Self::Stopped => (!after.is_empty()).then(|| "still runs".to_owned()),
+            Self::Managed => after.iter().any(|at| !at.managed).then(|| "is still unmanaged".to_owned()),
             // A stopped resource stays stopped.
             Self::On(node) => (!before.is_empty() && !runs_on(node)).then(|| format!("does not run on {node}")),
+            Self::Elsewhere if !before.is_empty() && after.is_empty() => Self::Runs.missed(before, after),
+            Self::Elsewhere => Self::AwayFrom(None).missed(before, after),
             Self::AwayFrom(node) => {
                 let node = node.or_else(|| before.first()?.node.as_deref())?;
                 runs_on(node).then(|| format!("still runs on {node}"))
@@ -54,7 +64,11 @@ pub(super) fn missed_goal(
     let Some(goal) = Goal::of(change) else { return Ok(None) };
     let primitives = primitives_of(daemon, resource)?;
     let missed = goal.missed(&active(before, &primitives), &active(after, &primitives));
-    Ok(missed.filter(|_| !primitives.is_empty()).map(|instead| format!("{resource} {instead}")))
+    let missed = missed.filter(|_| !primitives.is_empty()).map(|instead| (resource, instead));
+    // A start is for all members of a group.
+    let mut members = primitives.iter().filter(|_| *change == ResourceChange::Start);
+    let missed = missed.or_else(|| members.find_map(|id| Some((id, goal.missed(&[], &active(after, slice::from_ref(id)))?))));
+    Ok(missed.map(|(id, instead)| format!("{id} {instead}; 'pengine explain {id}' says why")))
 }
 
 fn primitives_of(daemon: &Daemon, resource: &str) -> Result<Vec<String>, CommandError> {

@@ -87,7 +87,7 @@ impl Waiter {
                         return failed(format!("the change is saved, but {text}{cause}"));
                     }
                     return match missed_goal(daemon, change, &self.before, &status)? {
-                        Some(missed) => failed(format!("the change is saved, but {missed}; 'pengine status' shows more")),
+                        Some(missed) => failed(format!("the change is saved, but {missed}")),
                         None => Ok(()),
                     };
                 }
