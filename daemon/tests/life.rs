@@ -353,6 +353,19 @@ fn the_daemon_ends_in_order_or_leaves_everything() {
 }
 
 #[test]
+fn the_daemon_names_what_it_could_not_stop() {
+    for (change, expected) in [(ResourceChange::Unmanage, Some("ip, web")), (ResourceChange::Manage, None)] {
+        let mut world = World::new(WEB, "");
+        world.settle();
+        world.ask(resource("web", change));
+        world.stop(false);
+        world.settle();
+        assert!(world.has_exited());
+        assert_eq!(world.warnings.iter().find_map(|text| Some(text.split_once("blocked services: ")?.1)), expected);
+    }
+}
+
+#[test]
 fn a_damped_attribute_counts_after_a_while() {
     let rule = r#"<rsc_location id="l" rsc="site"><rule id="r" score="-INFINITY">
         <expression id="e" attribute="ping" operation="eq" value="0"/></rule></rsc_location>"#;

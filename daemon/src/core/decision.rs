@@ -299,7 +299,8 @@ impl Core {
     ) {
         let expected = operation.is_expected(&result);
         self.publish_result(&operation, &result, expected);
-        let cause = format!("{} on {} had an unexpected result", operation.key(), operation.node);
+        let outcome = if expected { "has ended" } else { "had an unexpected result" };
+        let cause = format!("{} on {} {outcome}", operation.key(), operation.node);
         self.record(operation, result, digests);
         self.end_action(place, expected);
         // A newer transition has left out everything that depends on this result.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::transition::{ElementKind, Transition};
+use pengine_control::Happening;
 
 use super::{Command, Core, CoreEffect, StateChange};
 
@@ -57,6 +58,12 @@ impl Core {
 
     /// Lets a node leave that wants to.
     pub(super) fn allow_shutdown(&mut self, node: String) {
+        let active = self.active_resources().active;
+        let left: Vec<&str> = active.iter().filter(|(_, at)| *at == node).map(|(resource, _)| resource.as_str()).collect();
+        if !left.is_empty() {
+            let text = format!("{node} ends without stopping these unmanaged or blocked services: {}", left.join(", "));
+            self.publish(Happening::Warning { text });
+        }
         self.change_state(StateChange::ShutdownAllowed { node: node.clone() });
         self.effects.push(CoreEffect::ShutdownAllowed(node));
     }

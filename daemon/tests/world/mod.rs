@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use fastrand::Rng;
 use pengine::Cib;
-use pengine_control::{ClusterStatus, Health, Reply, Request, Version};
+use pengine_control::{ClusterStatus, Event, Happening, Health, Reply, Request, Version};
 use pengined::core::{AgentCall, Attributes, CallEnd, CallId, CallResult, Member, Membership, Now, RequestId, Settings, Tickets};
 use pengined::node::{Node as _, NodeEffect, NodeEvent};
 use pengined::standalone::StandaloneNode;
@@ -26,6 +26,7 @@ pub struct World {
     replies: BTreeMap<RequestId, Reply>,
     requests: u64,
     log: Vec<String>,
+    pub warnings: Vec<String>,
     /// Running saves, by the time of their end.
     saving: BTreeMap<(u64, Version), String>,
     saved: String,
@@ -80,6 +81,7 @@ impl World {
             cancelled: BTreeSet::new(),
             replies: BTreeMap::new(),
             requests: 0,
+            warnings: Vec::new(),
             log: Vec::new(),
             saving: BTreeMap::new(),
             saved: String::new(),
@@ -277,6 +279,7 @@ impl World {
                 self.started.insert(instance.resource.clone(), instance);
             }
             NodeEffect::KeepInstance(InstanceChange::Stopped(resource)) => drop(self.started.remove(&resource)),
+            NodeEffect::Publish(Event { what: Happening::Warning { text }, .. }) => self.warnings.push(text),
             NodeEffect::Archive { .. } | NodeEffect::Publish(_) | NodeEffect::Alert(_) => {}
             other => panic!("a node alone does not want {other:?}"),
         }
