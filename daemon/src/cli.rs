@@ -91,6 +91,10 @@ pub struct Cli {
     /// Log more; twice for everything
     #[arg(long, short, action = ArgAction::Count)]
     verbose: u8,
+
+    /// Print the manual page, and start nothing
+    #[arg(long, exclusive = true)]
+    pub(crate) manual: bool,
 }
 
 /// The options of the daemon, with their defaults.

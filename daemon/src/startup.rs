@@ -5,7 +5,7 @@ use std::io;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use clap::Parser;
+use clap::{CommandFactory, Parser};
 use pengine::{Cib, CibError};
 use pengine_control::{Version, exit_status};
 use tokio::sync::oneshot;
@@ -98,6 +98,10 @@ pub fn run(words: &[OsString]) -> ExitCode {
 }
 
 fn run_daemon(cli: Cli) -> Result<Exit, StartError> {
+    if cli.manual {
+        clap_mangen::Man::new(Cli::command()).section("8").render(&mut io::stdout()).map_err(StartError::io("can't write"))?;
+        return Ok(Exit::Finished);
+    }
     let options = cli.options(&ProcessContext::of_process())?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(StartError::io("can't begin"))?;
