@@ -15,7 +15,62 @@ fn audit(name: &str, words: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_pengine")).arg("audit").arg("-x").arg(file).args(words).output().unwrap()
 }
 
-#[track_caller]
+/// Runs a command for three nodes with this configuration. Returns its output and its messages.
+fn run_with(command: &str, configuration: &str) -> [String; 2] {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, format!("node a\nnode b\nnode c\n{configuration}\n")).unwrap();
+    let output = Command::new(env!("CARGO_BIN_EXE_pengine")).arg(command).arg(file.path()).output().unwrap();
+    [output.stdout, output.stderr].map(|text| String::from_utf8(text).unwrap())
+}
+
+#[test]
+fn nodes_that_no_device_can_fence_are_named() {
+    for (device, nodes) in [
+        ("pcmk_host_list=a", Some("b, c")),
+        ("pcmk_host_list=A pcmk_host_map=c:1", Some("b")),
+        ("meta target-role=Stopped", Some("a, b, c")),
+        ("pcmk_host_list=a,b,c", None),
+        ("pcmk_host_list=a pcmk_host_check=status", None),
+        ("pcmk_host_list=a\nprimitive any stonith:fence_x", None),
+        ("pcmk_host_list=a\nproperty have-watchdog=true", None),
+    ] {
+        for command in ["audit", "check"] {
+            let text = run_with(command, &format!("primitive f stonith:fence_x {device}")).concat();
+            let named = text.split_once("no device can fence ").and_then(|(_, rest)| rest.split([';', '\n']).next());
+            assert_eq!(named, nodes, "{device}: {text}");
+        }
+    }
+}
+
+#[test]
+fn services_without_a_monitor_are_named() {
+    let configuration = "primitive f stonith:fence_x\nprimitive db Dummy op monitor interval=10s\nprimitive web Dummy";
+    let [_, messages] = run_with("audit", configuration);
+    assert!(messages.ends_with("no monitor checks web\n"), "{messages}");
+}
+
+#[test]
+fn an_instance_fails_in_the_monitor_of_its_role() {
+    let (promoted, unpromoted) =
+        ("op monitor interval=10s role=Promoted on-fail=stop", "op monitor interval=11s role=Unpromoted");
+    for monitors in [[promoted, unpromoted], [unpromoted, promoted]] {
+        let rest = "clone all db meta promotable=true\nlocation l all rule role=Promoted 100: #uname eq b";
+        let [text, _] =
+            run_with("audit", &format!("primitive f stonith:fence_x\nprimitive db Stateful {}\n{rest}", monitors.join(" ")));
+        assert!(text.contains("fails on b: db\n") && !text.contains("fails on a: db\n"), "{text}");
+    }
+}
+
+/// No constraint connects the two. The instance takes its partner on the node with the fewest resources (INST-62).
+#[test]
+fn a_paired_instance_moves_when_another_resource_stops() {
+    let configuration = "property fencing-enabled=false\nprimitive web Dummy\nprimitive disk Dummy\nprimitive db Dummy\n\
+                         clone disks disk\n\
+                         clone dbs db meta interleave=true clone-max=2 resource-stickiness=0\ncolocation with 100: dbs disks";
+    let [text, _] = run_with("audit", configuration);
+    assert!(text.contains("the start of web fails everywhere: db (c -> a)"), "{text}");
+}
+
 #[test]
 fn reports_follow_the_schema() {
     for name in ["web-standby", "active-active", "colocation-apart", "promotable-scores", "clone-interleave", "guest-start"] {
@@ -24,7 +79,8 @@ fn reports_follow_the_schema() {
         assert_valid("audit", &report, name);
         let entries = report["scenarios"].as_array().unwrap();
         assert!(entries.iter().any(|entry| entry["scenario"]["kind"] == "pair_failure"), "{name}");
-        assert!(output.stderr.is_empty(), "nobody looks on");
+        let messages = String::from_utf8(output.stderr).unwrap();
+        assert!(messages.lines().all(|line| line.contains("warning")), "only a terminal shows progress: {messages}");
     }
 }
 

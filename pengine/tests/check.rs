@@ -79,13 +79,14 @@ fn similar_configurations_have_no_findings() {
         (Code::ContradictingRoles, "INFINITY", "1000"),
         (Code::NoInterleave, r#"<clone id="volumes">"#, interleave),
         (Code::MutualFencing, "fence_ipmilan", "fence_scsi"),
-        (Code::MutualFencing, r#"value="bob""#, r#"value="carol""#),
         (Code::LeftoverConstraint, r#"id="cli-"#, r#"id="my-"#),
         (Code::RuleWithoutNode, "<date_expression", node),
         (Code::UnofferedUtilization, r#"value="balanced""#, r#"value="default""#),
     ] {
         assert_eq!(changed(code, from, to), [], "{}", code.name());
     }
+    let one_sided = changed(Code::MutualFencing, r#"value="bob""#, r#"value="carol""#);
+    assert_eq!(one_sided.iter().map(|finding| finding.code).collect::<Vec<_>>(), [Code::NoFencing]);
 }
 
 #[test]

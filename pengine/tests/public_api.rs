@@ -137,7 +137,7 @@ mod root {
 
 mod audit {
     use pengine::audit::{
-        Audit, AuditReport, Disturbance, End, FORMAT, Move, Reduction, Scenario, ScenarioReport, SingleNode, SinglePoint,
+        Audit, AuditReport, Caveat, Disturbance, End, FORMAT, Move, Reduction, Scenario, ScenarioReport, SingleNode, SinglePoint,
     };
     use pengine::{Cib, Settings};
     use std::fmt::Debug;
@@ -146,6 +146,8 @@ mod audit {
         format: u32, services: Vec<String>, stopped: Vec<String>, start: End, scenarios: Vec<ScenarioReport>, single_points:
         Vec<SinglePoint>, single_node_services: Vec<SingleNode>
     });
+    const _: fn(&Audit) -> &[Caveat] = Audit::caveats;
+    const _: [fn(Vec<String>) -> Caveat; 2] = [Caveat::Unfenceable, Caveat::Unmonitored];
     const _: fn(&AuditReport) -> bool = AuditReport::is_sound;
     const _: fn(&AuditReport) -> String = AuditReport::to_text;
     #[cfg(feature = "json")]
@@ -580,6 +582,7 @@ mod record {
     const _: fn(std::iter::Empty<(&'static str, &'static str)>, u32) -> String = parameter_digest;
     fields!(Failure { resource: &str, operation: &str, interval: u32, status: i32, fatal: bool, real_now: i64 });
     const _: fn(&Failure<'static>, &mut StatusSection<'_>, ElementId) -> Vec<(String, String)> = Failure::count;
+    const _: fn(&Failure<'static>) -> [String; 2] = Failure::attribute_names;
     const _: fn(&str, &str) -> bool = is_instance;
     const _: fn(&str) -> String = last_failure_entry;
     const _: fn(&str, &str) -> bool = remembers_failures;

@@ -62,7 +62,7 @@ fn the_summary_says_whether_everything_is_well() {
     let verdicts = [
         ("daemon-service", "good\">Nothing is wrong. The cluster only has to carry out the plan."),
         ("web-standby", "notable\">The cluster is well, but its configuration isn't: check finds 1 likely mistake."),
-        ("fencing-serial", "bad\">Not everything is well: 2 nodes have to be fenced, check finds 3 likely mistakes."),
+        ("fencing-serial", "bad\">Not everything is well: 2 nodes have to be fenced, check finds 4 likely mistakes."),
         (
             "failure-block",
             "bad\">Not everything is well: 1 service stays failed, 1 operation has failed, check finds 2 likely mistakes.",

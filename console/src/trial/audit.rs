@@ -8,7 +8,7 @@ use std::thread::available_parallelism;
 use axum::extract::State;
 use axum::response::Redirect;
 use maud::{Markup, html};
-use pengine::audit::{Audit, AuditReport, Scenario, ScenarioReport};
+use pengine::audit::{Audit, AuditReport, Caveat, Scenario, ScenarioReport};
 use pengine::cib::ElementRef;
 use pengine::report::scenario_text;
 use pengine::{Cib, Settings};
@@ -47,6 +47,7 @@ struct Results {
     report: AuditReport,
     /// The services that don't run even without a failure: blocked, failed or stopped ones.
     idle: Vec<String>,
+    caveats: Vec<Caveat>,
 }
 
 pub(super) async fn start(State(app): State<Shared>, Posted(session, _): Posted<Fields>) -> Result<Redirect, Problem> {
@@ -77,7 +78,8 @@ impl Job {
         let primitives = cib.resources().into_iter().flat_map(ElementRef::descendants).filter(|at| at.name() == "primitive");
         let is_idle = |id: &&str| !report.services.iter().any(|service| service == id);
         let idle = primitives.filter_map(ElementRef::id).filter(is_idle).map(str::to_owned).collect();
-        *self.results.lock().unwrap_or_else(PoisonError::into_inner) = Some(Results { report, idle });
+        *self.results.lock().unwrap_or_else(PoisonError::into_inner) =
+            Some(Results { report, idle, caveats: audit.caveats().to_vec() });
     }
 
     /// Tries the scenarios on half of the processor cores, because the others may have services to run.
@@ -130,7 +132,7 @@ fn start_button(session: &Session, text: &str) -> Markup {
 }
 
 /// The results: services are rows, failures of nodes are columns. Other single failures are listed if a service doesn't survive them.
-fn results(Results { report, idle }: &Results) -> Markup {
+fn results(Results { report, idle, caveats }: &Results) -> Markup {
     let without_quorum = report.scenarios.iter().find(|at| at.scenario == Scenario::QuorumLoss);
     let columns: Vec<Column<'_>> = report.scenarios.iter().filter_map(Column::of).collect();
     let is_of_node = |at: &&ScenarioReport| Column::of(at).is_some();
@@ -155,6 +157,7 @@ fn results(Results { report, idle }: &Results) -> Markup {
                 @for (at, service) in idle.iter().enumerate() { @if at > 0 { ", " } a href=(service_path(service)) { (service) } }
             }
         }
+        @for caveat in caveats { p.verdict.notable { "Warning: " (caveat) "." } }
         p { "What happens to each service if one of these nodes fails: " @if !is_dense { "● it stays, " } "→ it moves, ✖ it is lost." @if is_dense { " An empty place means that it stays." } }
         div.scroll {
             table.board.(if is_dense { "dense" } else { "wide" }) {

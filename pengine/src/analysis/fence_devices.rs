@@ -4,12 +4,15 @@
 
 use crate::actions::unfencing_devices;
 use crate::cib::{ElementRef, parse_integer};
-use crate::model::{NodeId, ResourceId, parameters};
+use crate::model::{Cluster, NodeId, ResourceId, parameters};
 use crate::place;
 use crate::read::constraints;
 use crate::read::constraints::location::pattern;
 use crate::schedule::Snapshot;
 use std::collections::{BTreeMap, BTreeSet};
+
+/// The characters between the nodes in a device's list.
+pub(crate) const SEPARATORS: [char; 5] = [',', ';', ' ', '\t', '\n'];
 
 /// A configured fence device.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -22,6 +25,32 @@ pub struct FenceDevice {
     pub parameters: BTreeMap<String, String>,
     /// The names of the nodes that it is active on. Other nodes may use it, too.
     pub active_on: Vec<String>,
+}
+
+impl FenceDevice {
+    /// The value of a parameter; empty if it isn't set.
+    pub(crate) fn parameter(&self, name: &str) -> &str {
+        self.parameters.get(name).map_or("", String::as_str)
+    }
+
+    /// The nodes that its parameters name.
+    pub(crate) fn listed_nodes(&self) -> impl Iterator<Item = &str> {
+        let mapped = self.parameter("pcmk_host_map").split(SEPARATORS).filter_map(|entry| entry.split([':', '=']).next());
+        self.parameter("pcmk_host_list").split(SEPARATORS).chain(mapped).filter(|name| !name.is_empty())
+    }
+
+    fn fences_only_listed_nodes(&self) -> bool {
+        matches!(self.parameter("pcmk_host_check"), "" | "static-list") && self.listed_nodes().next().is_some()
+    }
+}
+
+/// The cluster nodes that the lists of all devices leave out. If a device has no list, only its agent knows what it can fence.
+pub(crate) fn unfenceable_nodes<'c>(cluster: &'c Cluster, devices: &[FenceDevice]) -> impl Iterator<Item = &'c str> {
+    let members = cluster.node_order.iter().map(|&node| &cluster[node]).filter(|node| !node.is_remote_kind());
+    let needs_devices = cluster.options.fencing_enabled && !cluster.options.have_watchdog && members.clone().count() > 1;
+    let lists_decide = needs_devices && devices.iter().all(FenceDevice::fences_only_listed_nodes);
+    let listed: BTreeSet<String> = devices.iter().flat_map(FenceDevice::listed_nodes).map(str::to_ascii_lowercase).collect();
+    members.map(|node| node.name.as_str()).filter(move |name| lists_decide && !listed.contains(&name.to_ascii_lowercase()))
 }
 
 impl Snapshot<'_> {

@@ -76,6 +76,7 @@ pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandErr
     let reports = parallel::map(&scenarios, args.jobs, "scenarios", |scenario| audit.carry_out(scenario))?;
     let report = audit.report(reports);
     answer::write(answer_text!(args.output_as, report))?;
+    audit.caveats().iter().for_each(|caveat| print_message(&format!("warning: {caveat}")));
     Ok(if report.is_sound() { 0 } else { status::INCOMPLETE })
 }
 

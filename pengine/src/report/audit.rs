@@ -1,8 +1,8 @@
 //! Shows an audit as text: a table of scenarios, then the details.
 
-use std::fmt::Display;
+use std::fmt::{self, Display};
 
-use crate::analysis::audit::{AuditReport, Disturbance, End, Move, Scenario, ScenarioReport, SinglePoint};
+use crate::analysis::audit::{AuditReport, Caveat, Disturbance, End, Move, Scenario, ScenarioReport, SinglePoint};
 
 use super::Page;
 use super::explain::{section, text_of};
@@ -11,6 +11,26 @@ use super::explain::{section, text_of};
 const LARGE: usize = 100;
 /// How many entries a shortened list has.
 const SHOWN: usize = 10;
+
+impl Display for Caveat {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (assumption, names, what) = match self {
+            Self::Unfenceable(nodes) => ("fencing succeeds, but no device can fence", nodes, "nodes"),
+            Self::Unmonitored(services) => ("the cluster notices each failure, but no monitor checks", services, "services"),
+        };
+        write!(f, "the audit assumes that {assumption} {}", shortened(names.clone(), what).join(", "))
+    }
+}
+
+/// Keeps the first entries of a long list, and counts the others.
+fn shortened(mut list: Vec<String>, what: &str) -> Vec<String> {
+    let others = list.len().saturating_sub(SHOWN);
+    if others > 1 {
+        list.truncate(SHOWN);
+        list.push(format!("and {others} other {what}"));
+    }
+    list
+}
 
 impl AuditReport {
     /// The audit as readable text. That of a large cluster leaves out scenarios that change nothing, and shortens long lists.
@@ -37,13 +57,8 @@ impl AuditReport {
     }
 
     /// The first entries of a list, if the audit is large, and how many others there are.
-    fn shortened(&self, mut list: Vec<String>, what: &str) -> Vec<String> {
-        let others = list.len().saturating_sub(SHOWN);
-        if self.is_large() && others > 1 {
-            list.truncate(SHOWN);
-            list.push(format!("and {others} other {what}"));
-        }
-        list
+    fn shortened(&self, list: Vec<String>, what: &str) -> Vec<String> {
+        if self.is_large() { shortened(list, what) } else { list }
     }
 
     fn headline(&self) -> String {

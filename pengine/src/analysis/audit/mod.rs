@@ -2,6 +2,7 @@
 //!
 //! An [`Audit`] first brings the cluster to a stable state. Its scenarios are independent, so the caller may run them in parallel.
 
+mod caveats;
 mod failed_stops;
 mod outcome;
 mod scenario;
@@ -16,6 +17,7 @@ use crate::model::{Cluster, Settings};
 use crate::plan::known_histories::has_rules;
 use crate::schedule::{Baseline, Configuration, Excerpt, Missing, Snapshot, TRIES};
 
+pub use caveats::Caveat;
 pub use outcome::{AuditReport, Disturbance, Move, Reduction, ScenarioReport, SingleNode, SinglePoint};
 pub use scenario::Scenario;
 pub use stability::End;
@@ -40,6 +42,7 @@ pub struct Audit {
     cluster: Cluster,
     services: Services,
     failed_stops: FailedStops,
+    caveats: Vec<Caveat>,
     /// How it became stable.
     stable: StableState,
     /// Copies of the CIB that earlier scenarios have changed. Their memory is used again.
@@ -54,13 +57,33 @@ impl Audit {
         let mut configuration = Configuration::read(&cib, &settings);
         let Ok((stable, services)) = run_until_stable(&mut cib, &settings, &configuration, &[]);
         forget_restart_digests(&mut cib);
-        let mut run = Snapshot::read(&cib, &settings).run;
+        let mut snapshot = Snapshot::read(&cib, &settings);
+        let devices = snapshot.fence_devices();
+        let mut run = snapshot.run;
         configuration.remember_histories(&mut run);
         let baseline = if has_rules(&cib) { None } else { configuration.remember_plan(&cib, &settings) };
         let failed_stops = FailedStops::of(&mut run);
         let cluster = run.cluster;
+        let caveats = caveats::all(&cluster, &devices);
         cib.tree_mut().watch();
-        Self { cib, settings, configuration, baseline, cluster, services, failed_stops, stable, used_copies: Mutex::default() }
+        Self {
+            cib,
+            settings,
+            configuration,
+            baseline,
+            cluster,
+            services,
+            failed_stops,
+            caveats,
+            stable,
+            used_copies: Mutex::default(),
+        }
+    }
+
+    /// The reasons why the real cluster does worse than the scenarios say.
+    #[must_use]
+    pub fn caveats(&self) -> &[Caveat] {
+        &self.caveats
     }
 
     /// The scenarios to try: single failures, and with a depth of 2 also the failure of each pair of nodes.

@@ -7,7 +7,7 @@ use rustc_hash::FxHashSet;
 use crate::analysis::record::{StateError, StatusSection};
 use crate::analysis::simulate::{Injections, SimulateError, inject};
 use crate::cib::Cib;
-use crate::model::{Cluster, NodeId, ResourceId, Task};
+use crate::model::{Cluster, NodeId, Op, ResourceId, Role, Task};
 use crate::read::history::matching::base_name;
 
 use super::services::{leaves, service_of};
@@ -218,12 +218,20 @@ fn history_name(cluster: &Cluster, resource: ResourceId) -> &str {
     cluster[resource].history_name.as_ref().unwrap_or(&cluster[resource].id)
 }
 
+/// The recurring monitors of a primitive.
+pub(super) fn monitors(cluster: &Cluster, resource: ResourceId) -> impl Iterator<Item = &Op> {
+    cluster[resource].ops.iter().filter(|op| op.task == Task::Monitor && op.interval_ms > 0)
+}
+
 /// The specification of a failed monitor of a resource, for an injection.
 fn failed_monitor(cluster: &Cluster, resource: ResourceId, node: &str) -> String {
     const DEFAULT_INTERVAL: u32 = 10_000;
-    let monitors = cluster[resource].ops.iter().filter(|op| op.task == Task::Monitor && op.interval_ms > 0);
-    let role = cluster[resource].role.as_str();
-    let for_role = monitors.clone().find(|op| op.role.as_deref().is_some_and(|at| at.eq_ignore_ascii_case(role)));
-    let interval = for_role.or_else(|| monitors.clone().next()).map_or(DEFAULT_INTERVAL, |op| op.interval_ms);
+    let role = cluster[resource].role;
+    let misfit = |op: &&Op| {
+        let wanted = op.role.as_deref().and_then(Role::parse);
+        // An instance that isn't promoted can have the role Started.
+        (!op.enabled, (wanted == Some(Role::Promoted)) != (role == Role::Promoted), wanted == Some(Role::Stopped))
+    };
+    let interval = monitors(cluster, resource).min_by_key(misfit).map_or(DEFAULT_INTERVAL, |op| op.interval_ms);
     format!("{}_monitor_{interval}@{node}=1", history_name(cluster, resource))
 }

@@ -100,7 +100,7 @@ codes! {
      allows the resource on any node. If you don't want it to run, set target-role=Stopped instead.";
     /// Nodes can't be fenced.
     NoFencing, "no-fencing", Warning,
-    "Fencing is disabled, or there is no fencing device. The cluster can't know whether a node that doesn't answer still writes to \
+    "Fencing is disabled, or no device can fence a node. The cluster can't know whether a node that doesn't answer still writes to \
      your data. If it recovers the resources elsewhere, both nodes may write. If fencing is enabled but there is no device, resources \
      don't start at all.";
     /// An operation has no timeout.

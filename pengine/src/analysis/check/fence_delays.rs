@@ -1,12 +1,9 @@
 //! Finds clusters of two nodes that can fence each other at the same moment.
 
 use super::{Code, collector::FindingCollector};
-use crate::analysis::fence_devices::FenceDevice;
+use crate::analysis::fence_devices::{FenceDevice, SEPARATORS};
 use crate::cib::parse_time_ms;
 use crate::model::Cluster;
-
-/// The characters between the nodes in a device's list.
-const SEPARATORS: [char; 5] = [',', ';', ' ', '\t', '\n'];
 
 pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, devices: &[FenceDevice]) {
     let options = &cluster.options;
@@ -65,18 +62,15 @@ fn can_fence(device: &FenceDevice, node: &str) -> bool {
     if device.agent.ends_with("scsi") || device.agent.ends_with("mpath") {
         return false;
     }
-    let text = |name| device.parameters.get(name).map(String::as_str).unwrap_or_default();
-    let (list, map) = (text("pcmk_host_list"), text("pcmk_host_map"));
-    if list.is_empty() && map.is_empty() {
-        return device.agent.ends_with("sbd") || text("pcmk_host_check") == "none";
+    if device.listed_nodes().next().is_none() {
+        return device.agent.ends_with("sbd") || device.parameter("pcmk_host_check") == "none";
     }
-    let mapped = map.split(SEPARATORS).filter_map(|entry| entry.split([':', '=']).next());
-    list.split(SEPARATORS).chain(mapped).any(|name| name.eq_ignore_ascii_case(node))
+    device.listed_nodes().any(|name| name.eq_ignore_ascii_case(node))
 }
 
 /// The delay that a device always has for a node. `pcmk_delay_base` may have a value for each node.
 fn fixed_delay(device: &FenceDevice, node: &str) -> i64 {
-    let base = device.parameters.get("pcmk_delay_base").map(String::as_str).unwrap_or_default();
+    let base = device.parameter("pcmk_delay_base");
     let of_node = |entry: &str| {
         let (name, delay) = entry.split_once(':')?;
         name.eq_ignore_ascii_case(node).then(|| milliseconds(delay))

@@ -1,9 +1,10 @@
 //! Finds clusters that can't fence their nodes.
 
 use super::{Code, collector::FindingCollector};
+use crate::analysis::fence_devices::{FenceDevice, unfenceable_nodes};
 use crate::model::Cluster;
 
-pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
+pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, devices: &[FenceDevice]) {
     let Some(resources) = collector.named("resources").next().filter(|section| section.has_children()) else { return };
     let options = &cluster.options;
     if !options.fencing_enabled {
@@ -17,6 +18,12 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
     } else if !options.have_watchdog && !has_device(cluster) {
         let message = "fencing is enabled, but there is no fencing device, so resources don't start";
         collector.note(Code::NoFencing, resources, "", message.to_owned());
+    } else {
+        let nodes = unfenceable_nodes(cluster, devices).collect::<Vec<_>>().join(", ");
+        if !nodes.is_empty() {
+            let message = format!("no device can fence {nodes}; name each node in pcmk_host_list of a device that isn't stopped");
+            collector.note(Code::NoFencing, resources, "", message);
+        }
     }
 }
 

@@ -80,7 +80,7 @@ pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibErro
     let diagnostics = std::mem::take(&mut run.diagnostics);
     references::check(&mut collector);
     diagnostics::check(&mut collector, &run.cluster, &diagnostics);
-    fencing::check(&mut collector, &run.cluster);
+    fencing::check(&mut collector, &run.cluster, &fence_devices);
     fence_delays::check(&mut collector, &run.cluster, &fence_devices);
     utilization::check(&mut collector, &run.cluster);
     let view = ConstraintView::of(&mut run, &collector);
