@@ -47,6 +47,16 @@ fn a_group_decides_whether_its_members_are_managed() {
 }
 
 #[test]
+fn clearing_a_group_removes_the_bans_of_its_members() {
+    let mut world = World::new(&format!(r#"<group id="site">{}</group>{}"#, primitive("web", None), primitive("db", None)), "");
+    world.settle();
+    change(&mut world, "web", ResourceChange::Ban { node: None });
+    change(&mut world, "db", ResourceChange::Ban { node: None });
+    change(&mut world, "site", ResourceChange::Clear { node: None });
+    assert_eq!(world.active(), ["web"]);
+}
+
+#[test]
 fn a_clone_stops_with_its_resource() {
     let mut world = World::new(&format!(r#"<clone id="all">{}</clone>"#, primitive("ping", Some("Started"))), "");
     world.settle();

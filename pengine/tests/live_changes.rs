@@ -9,7 +9,8 @@ use std::process::{Command, Stdio};
 use std::thread;
 
 use pengine_control::{
-    Change, ClusterStatus, Failure, Reply, Request, ResourceChange, ResourceStatus, TransitionState, TransitionStatus, Version,
+    Change, ClusterStatus, Failure, NodeStatus, Reply, Request, ResourceChange, ResourceStatus, TransitionState,
+    TransitionStatus, Version,
 };
 use scripted::{Scripted, errors};
 
@@ -167,6 +168,35 @@ fn waiting_fails_if_the_resource_stays_as_it_was() {
     (blocked.resources[0].failed, blocked.resources[0].blocked) = (true, true);
     let (code, text) = waited(&["resource", "start", "web"], vec![blocked]);
     assert_eq!((code, text.contains("web has failed and is blocked")), (Some(1), true), "{text}");
+}
+
+#[test]
+fn waiting_fails_if_a_node_keeps_a_service_or_is_lost() {
+    let state = |role: &str, online: bool| {
+        let alice =
+            NodeStatus { name: "alice".to_owned(), online, standby: false, maintenance: false, dc: false, unclean: false };
+        ClusterStatus { nodes: vec![alice], ..status(TransitionState::Idle, role, vec![]) }
+    };
+    for words in [["node", "standby", "alice"], ["resource", "stop", "web"]] {
+        for (after, code, part) in [
+            (state("Stopped", true), 0, "carried out"),
+            (state("Started", true), 1, "web still runs"),
+            (state("Stopped", false), 1, "alice was fenced"),
+        ] {
+            let (found, text) = waited(&words, vec![state("Started", true), after]);
+            assert_eq!((found, text.contains(part)), (Some(code), true), "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_move_waits_for_the_promoted_role() {
+    for (role, code) in [("Promoted", 0), ("Unpromoted", 1)] {
+        let mut after = status(TransitionState::Idle, role, vec![]);
+        after.resources[0].node = Some("bob".to_owned());
+        let states = vec![status(TransitionState::Idle, "Promoted", vec![]), after];
+        assert_eq!(waited(&["resource", "move", "web", "bob"], states).0, Some(code));
+    }
 }
 
 #[test]

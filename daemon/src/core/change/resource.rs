@@ -1,5 +1,7 @@
 //! Changes of resources.
 
+use std::collections::BTreeSet;
+
 use pengine::cib::{ElementId, ElementRef, xml_id};
 use pengine_control::{Refusal, ResourceChange};
 use serde::{Deserialize, Serialize};
@@ -39,13 +41,13 @@ pub(super) fn configure(
         ResourceChange::Move { node: Some(node) } => {
             editor.node(node)?;
             let id = placement_id(editor, resource);
-            clear(editor, &id, None);
+            clear(editor, |at| at == id, None);
             locate(editor, &format!("cli-prefer-{id}"), &id, node, "INFINITY");
         }
         ResourceChange::Move { node: None } => {
             let node = only_node(editor, resource, id, active)?;
             let id = placement_id(editor, resource);
-            clear(editor, &id, None);
+            clear(editor, |at| at == id, None);
             ban(editor, &id, &node);
         }
         ResourceChange::Ban { node } => {
@@ -58,8 +60,9 @@ pub(super) fn configure(
             ban(editor, &id, &node);
         }
         ResourceChange::Clear { node } => {
-            let id = placement_id(editor, resource);
-            clear(editor, &id, node.as_deref());
+            let mut ids: BTreeSet<String> = primitives_below(editor.tree().get(resource)).into_iter().collect();
+            ids.insert(placement_id(editor, resource));
+            clear(editor, |at| ids.contains(at), node.as_deref());
         }
         ResourceChange::Restart | ResourceChange::Cleanup { .. } => {}
     }
@@ -100,14 +103,14 @@ fn locate(editor: &mut Editor<'_>, id: &str, resource: &str, node: &str, score: 
     }
 }
 
-/// Removes constraints that moves and bans have added.
-fn clear(editor: &mut Editor<'_>, resource: &str, node: Option<&str>) {
+/// Removes constraints that moves and bans have added for some resources.
+fn clear(editor: &mut Editor<'_>, is_meant: impl Fn(&str) -> bool, node: Option<&str>) {
     let constraints = editor.section("constraints");
     let is_ours = |constraint: &ElementRef<'_>| {
         let id = constraint.id().unwrap_or_default();
         let by_command = id.starts_with("cli-prefer-") || id.starts_with("cli-ban-");
         let at = constraint.attr("node");
-        by_command && constraint.attr("rsc") == Some(resource) && (node.is_none() || at == node)
+        by_command && constraint.attr("rsc").is_some_and(&is_meant) && (node.is_none() || at == node)
     };
     let locations = editor.tree().get(constraints).children_named("rsc_location").filter(is_ours);
     let locations: Vec<ElementId> = locations.map(ElementRef::element_id).collect();

@@ -1,9 +1,9 @@
-//! Finds out whether a resource is as a command wanted it.
+//! Finds out whether a resource or a node is as a command wanted it.
 
 use std::slice;
 
 use pengine::record::is_instance;
-use pengine_control::{Change, ClusterStatus, Reply, Request, ResourceChange, ResourceStatus};
+use pengine_control::{Change, ClusterStatus, NodeChange, Reply, Request, ResourceChange, ResourceStatus};
 
 use super::super::CommandError;
 use super::{Daemon, unexpected_reply};
@@ -35,12 +35,16 @@ impl<'a> Goal<'a> {
 
     /// Says what the resource does instead. The lists have its active primitives.
     fn missed(&self, before: &[&ResourceStatus], after: &[&ResourceStatus]) -> Option<String> {
-        let runs_on = |node: &str| after.iter().any(|at| at.node.as_ref().is_some_and(|at| at.eq_ignore_ascii_case(node)));
+        let runs_on = |node: &str| after.iter().any(|at| is_on(at, node));
         match *self {
             Self::Runs if after.is_empty() => Some("does not run".to_owned()),
             Self::Runs => after.iter().all(|at| at.failed && at.blocked).then(|| "has failed and is blocked".to_owned()),
             Self::Stopped => (!after.is_empty()).then(|| "still runs".to_owned()),
             Self::Managed => after.iter().any(|at| !at.managed).then(|| "is still unmanaged".to_owned()),
+            Self::On(node) if before.iter().any(|at| at.role == "Promoted") => {
+                let is_there = after.iter().any(|at| at.role == "Promoted" && is_on(at, node));
+                (!is_there).then(|| format!("is not promoted on {node}"))
+            }
             // A stopped resource stays stopped.
             Self::On(node) => (!before.is_empty() && !runs_on(node)).then(|| format!("does not run on {node}")),
             Self::Elsewhere if !before.is_empty() && after.is_empty() => Self::Runs.missed(before, after),
@@ -53,22 +57,47 @@ impl<'a> Goal<'a> {
     }
 }
 
-/// Says how a resource differs from what a change wanted, although nothing is left to do.
+/// Says how the cluster differs from what a change wanted, although nothing is left to do.
 pub(super) fn missed_goal(
     daemon: &Daemon,
     change: &Change,
     before: &ClusterStatus,
     after: &ClusterStatus,
 ) -> Result<Option<String>, CommandError> {
-    let Change::Resource { resource, change } = change else { return Ok(None) };
+    let (resource, change) = match change {
+        Change::Resource { resource, change } => (resource, change),
+        Change::Node { node, change: NodeChange::Standby { on: true } } => {
+            let left = after.resources.iter().find(|at| at.role != "Stopped" && is_on(at, node));
+            return Ok(lost(node, before, after).or_else(|| left.map(|at| with_hint(&at.id, &format!("still runs on {node}")))));
+        }
+        _ => return Ok(None),
+    };
     let Some(goal) = Goal::of(change) else { return Ok(None) };
     let primitives = primitives_of(daemon, resource)?;
-    let missed = goal.missed(&active(before, &primitives), &active(after, &primitives));
+    let ran = active(before, &primitives);
+    if let Some(lost) = ran.iter().find_map(|at| lost(at.node.as_ref()?, before, after)) {
+        return Ok(Some(lost));
+    }
+    let missed = goal.missed(&ran, &active(after, &primitives));
     let missed = missed.filter(|_| !primitives.is_empty()).map(|instead| (resource, instead));
     // A start is for all members of a group.
     let mut members = primitives.iter().filter(|_| *change == ResourceChange::Start);
     let missed = missed.or_else(|| members.find_map(|id| Some((id, goal.missed(&[], &active(after, slice::from_ref(id)))?))));
-    Ok(missed.map(|(id, instead)| format!("{id} {instead}; 'pengine explain {id}' says why")))
+    Ok(missed.map(|(id, instead)| with_hint(id, &instead)))
+}
+
+fn with_hint(resource: &str, state: &str) -> String {
+    format!("{resource} {state}; 'pengine explain {resource}' says why")
+}
+
+/// Says that a node went offline. If it was fenced after a failed stop, that failure is no longer in the status.
+fn lost(node: &str, before: &ClusterStatus, after: &ClusterStatus) -> Option<String> {
+    let is_online = |status: &ClusterStatus| status.nodes.iter().any(|at| at.online && at.name.eq_ignore_ascii_case(node));
+    (is_online(before) && !is_online(after)).then(|| format!("{node} was fenced or went offline; 'pengine history' says why"))
+}
+
+fn is_on(resource: &ResourceStatus, node: &str) -> bool {
+    resource.node.as_ref().is_some_and(|at| at.eq_ignore_ascii_case(node))
 }
 
 fn primitives_of(daemon: &Daemon, resource: &str) -> Result<Vec<String>, CommandError> {
