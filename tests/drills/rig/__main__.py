@@ -1,0 +1,36 @@
+"""Run one drill, and write the verdict to FOLDER/verdict. `check` calls this as process 1 of new namespaces.
+
+Arguments: DRILL_FILE FOLDER [BIN_FOLDER [RELEASED_FOLDER]]. Without BIN_FOLDER the drill runs under Pacemaker.
+Any exception other than Failed leaves no verdict, which `check` reports as a failure of the rig.
+"""
+
+import os
+import sys
+from pathlib import Path
+
+from . import Failed, RigError, site
+from .cluster import Cluster
+from .drill import Drill
+
+
+def judge(file: Path, folder: Path, programs: Path | None = None, released: Path | None = None) -> str:
+    drill = Drill.read(file)
+    site.build(folder, drill, programs, released)
+    cluster = Cluster(drill, pacemaker=not programs)
+    try:
+        drill.steps(cluster)
+        cluster.watch(1)
+    except Failed as failure:
+        if cluster.longest_stall > drill.token * 0.8:
+            raise RigError(f"the machine stood still for {cluster.longest_stall:.0f} s; try fewer --jobs") from failure
+        return f"FAIL {failure}"
+    return f"PASS {drill.title}"
+
+
+if os.getpid() != 1:
+    sys.exit("the rig must have its own namespaces; start it with `check`")
+paths = [Path(argument) for argument in sys.argv[1:]]
+os.chdir(paths[1])
+verdict = judge(*paths)
+Path("verdict").write_text(verdict)
+# When process 1 ends, the kernel ends all other processes of the drill.

@@ -1,0 +1,41 @@
+"""A drill, as its file describes it."""
+
+import runpy
+import shutil
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from .cluster import Cluster
+
+SYSTEM_PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
+
+
+@dataclass(frozen=True)
+class Drill:
+    """The file sets the fields after `steps` by their names in capitals. README.md explains them."""
+
+    title: str
+    steps: Callable[["Cluster"], None]
+    config: str
+    nodes: int = 3
+    token: int = 5
+    seconds: int = 30
+    watchdog: int | None = None
+    quorum_device: bool = False
+    released: bool = False
+    agents: dict[str, str] = field(default_factory=dict)
+    needs: list[str] = field(default_factory=list)
+    not_under_pacemaker: str | None = None
+
+    @classmethod
+    def read(cls, file: Path) -> "Drill":
+        names = runpy.run_path(str(file))
+        settings = {name: names[name.upper()] for name in cls.__dataclass_fields__ if name.upper() in names}
+        return cls(title=names["__doc__"].splitlines()[0], steps=names["steps"], **settings)
+
+    def missing_programs(self) -> list[str]:
+        programs = self.needs + (["corosync-qdevice", "corosync-qnetd"] if self.quorum_device else [])
+        return [program for program in programs if not shutil.which(program, path=SYSTEM_PATH)]

@@ -1,0 +1,135 @@
+"""What the machines of a drill share: a switch, the folder /srv, the agents and the configuration."""
+
+import ctypes
+import os
+import shutil
+import struct
+import subprocess
+from collections.abc import Sequence
+from pathlib import Path
+
+from . import RigError
+from .drill import Drill
+
+SHARED = Path("/srv")  # the drill's temporary folder, as it is seen inside the namespaces
+HERE = Path(__file__).resolve().parent
+
+COROSYNC = """\
+totem {{
+    version: 2
+    cluster_name: drill
+    token: {token}
+    crypto_cipher: none
+    crypto_hash: none
+}}
+system {{
+    sched_rr: no
+    move_to_root_cgroup: no
+}}
+resources {{
+    watchdog_device: off
+}}
+logging {{
+    to_stderr: yes
+    to_syslog: no
+    timestamp: on
+}}
+quorum {{
+    provider: corosync_votequorum
+{quorum}}}
+nodelist {{
+{nodes}}}
+"""
+QUORUM_DEVICE = """\
+    device {
+        model: net
+        votes: 1
+        net {
+            tls: off
+            host: 192.0.2.100
+            algorithm: ffsplit
+        }
+    }
+"""
+NODE = """\
+    node {{
+        name: n{0}
+        nodeid: {0}
+        ring0_addr: 192.0.2.{0}
+    }}
+"""
+
+
+def shell(script: str, *arguments: str | Path, prefix: Sequence[str] = ()) -> None:
+    """Run commands that the rig itself needs."""
+    result = subprocess.run([*prefix, "sh", "-ec", script, "sh", *arguments], capture_output=True, text=True)
+    if result.returncode:
+        raise RigError(" ".join(result.stderr.split()) or f"status {result.returncode} from {script!r}")
+
+
+def set_read_only(path: str | Path, read_only: bool) -> None:
+    """Change the mounts at and below the path, in this namespace only. See mount_setattr(2)."""
+    mount_setattr, at_fdcwd, at_recursive = 442, -100, 0x8000
+    change = struct.pack("4Q", read_only, not read_only, 0, 0)
+    libc = ctypes.CDLL(None, use_errno=True)
+    if libc.syscall(mount_setattr, at_fdcwd, os.fsencode(path), at_recursive, change, ctypes.c_size_t(len(change))):
+        raise RigError(f"mount_setattr {path}: {os.strerror(ctypes.get_errno())}")
+
+
+def build(folder: Path, drill: Drill, programs: Path | None, released: Path | None) -> None:
+    write_files(folder, drill)
+    mounts = {name: source for name, source in (("bin", programs), ("released", released)) if source}
+    for name, source in mounts.items():
+        shell('mount -n --bind "$1" "$2"', source, folder / name)
+    shell('mount -n --rbind "$1" /srv', folder)
+    set_read_only("/", True)
+    set_read_only(SHARED, False)
+    for name in mounts:
+        set_read_only(SHARED / name, True)
+    os.chdir(SHARED)
+    shell("""
+        for folder in /run /var/log /var/cache /sys/class /srv/dev; do mount -n -t tmpfs -o mode=755 none $folder; done
+
+        # A /dev without disks, a console or a real watchdog.
+        for device in null zero full random urandom; do touch dev/$device; mount --bind /dev/$device dev/$device; done
+        cp -P /dev/fd /dev/stdin /dev/stdout /dev/stderr dev
+        mkdir dev/shm
+        mount --move dev /dev
+
+        mount --bind corosync /etc/corosync
+        mount -t overlay -o lowerdir=/srv/sbin:/usr/sbin none /usr/sbin
+        mount -t overlay -o lowerdir=/srv/ocf:/usr/lib/ocf/resource.d none /usr/lib/ocf/resource.d
+        ip link set lo up
+        ip link add switch up type bridge
+    """)
+    if drill.quorum_device:
+        shell("""
+            ip link set switch address 02:00:00:00:00:64
+            ip address add 192.0.2.100/24 dev switch
+            mkdir /run/corosync-qnetd
+            corosync-qnetd -f -s off -4 -l 192.0.2.100 >qnetd.log 2>&1 &
+        """)
+    if not programs:
+        shell("""
+            mkdir /var/log/crmsh
+            cibadmin --empty >config.xml
+            HOME=/run TMPDIR=/run CIB_file=/srv/config.xml crm --force configure load update config.crm
+            grep -q '<primitive' config.xml
+        """)
+
+
+def write_files(folder: Path, drill: Drill) -> None:
+    for name in ("bin", "released", "dev", "sbin", "ocf/drill", "corosync/uidgid.d", "devices", "requests"):
+        (folder / name).mkdir(parents=True)
+    agents = {file.name: file.read_text() for file in (HERE.parent / "agents").iterdir()} | drill.agents
+    for name, text in agents.items():
+        file = folder / ("sbin" if name.startswith("fence_") else "ocf/drill") / name
+        file.write_text(text)
+        file.chmod(0o755)
+    shutil.copyfile(HERE / "launch.sh", folder / "launch.sh")
+    (folder / "trace").touch()
+    (folder / "config.crm").write_text(drill.config.lstrip())
+    nodes = "".join(NODE.format(number + 1) for number in range(drill.nodes))
+    quorum = QUORUM_DEVICE if drill.quorum_device else f"    two_node: {int(drill.nodes == 2)}\n"
+    corosync = COROSYNC.format(token=drill.token * 1000, quorum=quorum, nodes=nodes)
+    (folder / "corosync/corosync.conf").write_text(corosync)
