@@ -1,4 +1,4 @@
-//! Running instances are monitored and stopped with the parameters that they were started with, whatever is configured by then.
+//! Running instances are probed and stopped with the parameters that they were started with, whatever is configured by then.
 #![allow(missing_docs, clippy::unwrap_used, clippy::panic)]
 
 mod world;
@@ -42,6 +42,7 @@ fn change(world: &mut World, change: ResourceChange) {
 const OTHER_ADDRESS: &str = r#"<modify><nvpair id="vip-ip" value="192.0.2.9"/></modify>"#;
 const REMOVED: &str = r#"<delete><primitive id="vip"/></delete>"#;
 
+/// EXEC-18: a stop gets the parameters with which the service was started.
 #[test]
 fn a_changed_address_leaves_the_old_one() {
     let mut world = with_address();
@@ -66,13 +67,18 @@ fn a_parameter_that_is_new_is_not_told_to_a_stop() {
     assert!(!stop.unwrap().parameters.contains_key("nic"));
 }
 
+/// EXEC-19: a monitor gets the parameters that its plan names, also while the service is unmanaged.
 #[test]
-fn an_address_that_is_left_alone_is_watched_as_it_is() {
+fn an_unmanaged_address_is_watched_as_configured_and_stopped_as_started() {
     let mut world = with_address();
     change(&mut world, ResourceChange::Unmanage);
     patch(&mut world, OTHER_ADDRESS);
+    let monitor = (0..60_000).find_map(|_| {
+        world.run_for(1);
+        world.calls().find(|call| call.action == "monitor").cloned()
+    });
+    assert_eq!(monitor.unwrap().parameters["ip"], "192.0.2.9");
     world.run_for(60_000);
-    assert!(world.status().failures.is_empty(), "{:?}", world.status().failures);
     assert_up(&world, &["192.0.2.8"]);
     change(&mut world, ResourceChange::Manage);
     world.settle();

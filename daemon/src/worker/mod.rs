@@ -1,9 +1,13 @@
 //! The part of a node that works. It calls agents as commanded, repeats recurring operations, and keeps each report until the
 //! coordinator has handled it. It is pure: events go in, effects come out.
 
+mod cancellation;
 mod digests;
+mod queue;
 mod recurring;
 mod started;
+#[cfg(test)]
+mod tests;
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -16,8 +20,14 @@ use crate::core::{
 
 pub use started::{InstanceChange, StartedInstance};
 
+use queue::{Job, Queues};
 use recurring::{ChangedResult, RecurringOperations};
 use started::StartedInstances;
+
+/// The executor waits for the start delay of a call that has this parameter.
+const START_DELAY: &str = "CRM_meta_start_delay";
+/// The name for a start delay that is over. The executor doesn't wait again, and agents get the same variable.
+const PAST_START_DELAY: &str = "CRM_meta_start-delay";
 
 /// An effect that a worker wants.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,6 +50,9 @@ pub struct Worker {
     last_call: u64,
     /// Running calls, by the numbers that the executor has.
     calls: BTreeMap<CallId, CallPurpose>,
+    /// How long running calls have waited for their turn, in milliseconds.
+    waited_ms: HashMap<CallId, u64>,
+    queues: Queues,
     recurring: RecurringOperations,
     started: StartedInstances,
     /// The meta-data of agents.
@@ -47,6 +60,8 @@ pub struct Worker {
     last_report: u64,
     /// Reports that the coordinator has not handled, by number.
     unconfirmed: BTreeMap<u64, WorkerReport>,
+    /// The number of the last such report, for each recurring operation that has one.
+    unconfirmed_recurring: BTreeMap<RecurringKey, u64>,
     /// The daemon is ending, and nothing new starts.
     is_ending: bool,
     repetitions: u64,
@@ -57,6 +72,8 @@ pub struct Worker {
 #[derive(Debug, Clone)]
 enum CallPurpose {
     Command(Command),
+    /// The first run of a recurring operation that was cancelled meanwhile.
+    Cancelled(Command),
     Recurring(RecurringKey),
     /// Probe an instance with the parameters that it was started with, though the command has others.
     ProbeAsStarted {
@@ -65,6 +82,32 @@ enum CallPurpose {
     },
     /// Probe an instance that isn't configured any more.
     Unconfigured(Box<Operation>),
+}
+
+impl CallPurpose {
+    fn command(&self) -> Option<&Command> {
+        match self {
+            Self::Command(command) | Self::Cancelled(command) | Self::ProbeAsStarted { command, .. } => Some(command),
+            Self::Recurring(_) | Self::Unconfigured(_) => None,
+        }
+    }
+
+    /// The resource whose turn the call needs. Fencing needs none.
+    fn resource(&self) -> Option<&str> {
+        match self {
+            Self::Recurring(key) => Some(&key.resource),
+            Self::Unconfigured(operation) => Some(&operation.resource),
+            _ => match &self.command()?.work {
+                Work::Operation(operation) => Some(&operation.resource),
+                Work::Fencing { .. } => None,
+            },
+        }
+    }
+}
+
+/// The result of a call that no agent has answered.
+fn unanswered(end: CallEnd, exit_status: i32, reason: String) -> CallResult {
+    CallResult { end, exit_status, reason, output: String::new(), exec_ms: 0, queue_ms: 0 }
 }
 
 impl Worker {
@@ -76,11 +119,14 @@ impl Worker {
             now: Now::default(),
             last_call: 0,
             calls: BTreeMap::new(),
+            waited_ms: HashMap::new(),
+            queues: Queues::default(),
             recurring: RecurringOperations::default(),
             started: StartedInstances::default(),
             metadata: HashMap::new(),
             last_report: 0,
             unconfirmed: BTreeMap::new(),
+            unconfirmed_recurring: BTreeMap::new(),
             is_ending: false,
             repetitions: 0,
             effects: Vec::new(),
@@ -98,31 +144,25 @@ impl Worker {
         let unconfigured = self.started.iter().filter(|instance| !is_configured(&instance.resource));
         let probes: Vec<Operation> = unconfigured.map(|instance| instance.probe(&self.node)).collect();
         for probe in probes {
-            self.call_for(&probe, CallPurpose::Unconfigured(Box::new(probe.clone())));
+            self.enqueue(&probe.resource.clone(), Job::Unconfigured(Box::new(probe)), 0);
         }
         self.take_effects()
     }
 
-    /// Carries out a command.
+    /// Carries out a command. An operation waits until its resource has no other one. Fencing never waits.
     pub fn handle_command(&mut self, now: Now, command: Command) -> Vec<WorkerEffect> {
         self.now = now;
-        if let Work::Operation(operation) = &command.work {
-            if operation.action == "stop" {
-                // The monitor must not report the stopped resource as failed.
-                self.stop_repeating(&operation.resource, |key| key.resource == operation.resource);
-            }
-            if self.recurring.waits_for_first_call(operation) {
-                return self.take_effects();
-            }
-            if let Some(recurring) = operation.recurring_key() {
-                self.stop_repeating(&operation.resource, |key| *key == recurring);
-                if operation.start_delay_ms() > 0 {
-                    self.recurring.insert_delayed(now, operation, operation.start_delay_ms());
-                    return self.take_effects();
+        match command.work.clone() {
+            Work::Fencing { .. } => self.call(command),
+            Work::Operation(operation) if self.recurring.waits_for_first_call(&operation) => {}
+            Work::Operation(operation) => {
+                self.make_way_for(&operation);
+                match operation.start_delay_ms() {
+                    delay_ms @ 1.. if operation.interval_ms > 0 => self.recurring.insert_delayed(now, &operation, delay_ms),
+                    delay_ms => self.enqueue(&operation.resource, Job::Command(command), delay_ms),
                 }
             }
         }
-        self.call(CallPurpose::Command(command));
         self.take_effects()
     }
 
@@ -132,10 +172,24 @@ impl Worker {
     }
 
     /// Handles the end of a call.
-    pub fn handle_result(&mut self, now: Now, call: CallId, result: CallResult) -> Vec<WorkerEffect> {
+    pub fn handle_result(&mut self, now: Now, call: CallId, mut result: CallResult) -> Vec<WorkerEffect> {
         self.now = now;
+        result.queue_ms += self.waited_ms.remove(&call).unwrap_or(0);
+        let resource = self.calls.get(&call).and_then(CallPurpose::resource).map(str::to_owned);
+        if let Some(resource) = &resource {
+            self.queues.end_turn(resource, call);
+        }
+        self.call_ended(call, result);
+        if let Some(resource) = &resource {
+            self.advance(resource);
+        }
+        self.take_effects()
+    }
+
+    fn call_ended(&mut self, call: CallId, result: CallResult) {
         match self.calls.remove(&call) {
             Some(CallPurpose::Command(command)) => self.command_ended(command, result),
+            Some(CallPurpose::Cancelled(command)) => self.report_cancelled(command),
             Some(CallPurpose::ProbeAsStarted { command, adapted }) => self.probe_as_started_ended(command, *adapted, result),
             Some(CallPurpose::Unconfigured(operation)) => {
                 self.track_instance(&operation, &result);
@@ -144,24 +198,24 @@ impl Worker {
                 }
             }
             Some(CallPurpose::Recurring(key)) => {
-                if let Some(ChangedResult { operation, is_first }) = self.recurring.handle_result(now, &key, call, &result) {
+                if let Some(ChangedResult { operation, is_first }) = self.recurring.handle_result(self.now, &key, call, &result) {
                     self.report(ReportSource::Recurring { operation: Box::new(operation), is_first }, result);
                 }
             }
             None => {}
         }
-        self.take_effects()
     }
 
-    /// Starts the recurring operations that are due.
+    /// Starts the operations that are due.
     pub fn tick(&mut self, now: Now) -> Vec<WorkerEffect> {
         self.now = now;
+        while let Some(resource) = self.queues.take_due(now.monotonic_ms) {
+            self.advance(&resource);
+        }
         while !self.is_ending
-            && let Some(operation) = self.recurring.start_due(now, CallId(self.last_call + 1))
+            && let Some(key) = self.recurring.take_due(now)
         {
-            let Some(key) = operation.recurring_key() else { continue };
-            self.repetitions += 1;
-            self.call_for(&self.started.adapt(&operation), CallPurpose::Recurring(key));
+            self.enqueue(&key.resource.clone(), Job::Repetition(key), 0);
         }
         self.take_effects()
     }
@@ -170,11 +224,16 @@ impl Worker {
     pub fn handle_state_change(&mut self, change: &StateChange) -> Vec<WorkerEffect> {
         let is_here = |node: &str| node.eq_ignore_ascii_case(&self.node);
         match change {
-            StateChange::RecurringCancelled { node, key } if is_here(node) => self.stop_repeating(&key.resource, |at| at == key),
+            StateChange::RecurringCancelled { node, key } if is_here(node) => {
+                self.cancel_recurring(&key.resource, |other| other == key)
+            }
+            StateChange::HistoriesRemoved { node, names } if is_here(node) => {
+                names.iter().for_each(|name| self.forget_recurring(name, |resource| resource == name))
+            }
             StateChange::Fenced { node } => self.stop_fencing(node),
             StateChange::Forgotten { primitives, .. } if change.forgets_history_on(&self.node) => {
                 for primitive in primitives {
-                    self.stop_repeating(primitive, |key| is_instance(&key.resource, primitive));
+                    self.forget_recurring(primitive, |resource| is_instance(resource, primitive));
                 }
             }
             _ => {}
@@ -194,7 +253,10 @@ impl Worker {
 
     /// Forgets a report that the coordinator has handled.
     pub fn confirm_report(&mut self, number: u64) {
-        self.unconfirmed.remove(&number);
+        let key = self.unconfirmed.remove(&number).and_then(|report| report.source.operation()?.recurring_key());
+        if let Some(key) = key.filter(|key| self.unconfirmed_recurring.get(key) == Some(&number)) {
+            self.unconfirmed_recurring.remove(&key);
+        }
     }
 
     /// Reports that the coordinator has not handled.
@@ -202,20 +264,17 @@ impl Worker {
         self.unconfirmed.values()
     }
 
-    /// Commands that have begun, and whose results the coordinator has not handled.
+    /// Commands that wait or have begun, and whose results the coordinator has not handled.
     pub fn open_commands(&self) -> impl Iterator<Item = &Command> {
-        let running = self.calls.values().filter_map(|purpose| match purpose {
-            CallPurpose::Command(command) | CallPurpose::ProbeAsStarted { command, .. } => Some(command),
-            CallPurpose::Recurring(_) | CallPurpose::Unconfigured(_) => None,
-        });
+        let running = self.calls.values().filter_map(CallPurpose::command);
         let ended = self.unconfirmed.values().filter_map(|report| match &report.source {
             ReportSource::Command(command) => Some(command),
             ReportSource::Recurring { .. } => None,
         });
-        running.chain(ended)
+        running.chain(self.queues.commands()).chain(ended)
     }
 
-    /// Starts no more recurring operations. Running calls continue.
+    /// Starts no more recurring operations. Running calls and waiting commands continue.
     pub fn stop_starting(&mut self) {
         self.is_ending = true;
     }
@@ -226,10 +285,10 @@ impl Worker {
         self.started.iter().next().is_none()
     }
 
-    /// Whether no call is under way.
+    /// Whether no call is under way, and no command waits.
     #[must_use]
     pub fn is_idle(&self) -> bool {
-        self.calls.is_empty()
+        self.calls.is_empty() && self.queues.commands().next().is_none()
     }
 
     /// How often recurring operations were repeated.
@@ -241,27 +300,50 @@ impl Worker {
     /// When the next operation is due, in milliseconds.
     #[must_use]
     pub fn deadline(&self) -> Option<u64> {
-        if self.is_ending { None } else { self.recurring.deadline() }
+        self.recurring.deadline().filter(|_| !self.is_ending).into_iter().chain(self.queues.deadline()).min()
     }
 
     fn take_effects(&mut self) -> Vec<WorkerEffect> {
         std::mem::take(&mut self.effects)
     }
 
-    fn stop_repeating(&mut self, prefix: &str, is_meant: impl Fn(&RecurringKey) -> bool) {
-        let calls = self.recurring.remove(prefix, is_meant);
-        self.effects.extend(calls.into_iter().map(WorkerEffect::Cancel));
+    fn enqueue(&mut self, resource: &str, job: Job, delay_ms: u64) {
+        self.queues.push(resource, job, self.now.monotonic_ms, delay_ms);
+        self.advance(resource);
     }
 
-    fn call(&mut self, purpose: CallPurpose) {
-        let CallPurpose::Command(command) = &purpose else { return };
+    /// Begins the next job of a resource, if its turn has come.
+    fn advance(&mut self, resource: &str) {
+        while let Some((job, waited_ms)) = self.queues.take_next(resource, self.now.monotonic_ms) {
+            match job {
+                Job::Command(command) => self.call(command),
+                Job::Repetition(key) => self.repeat(key),
+                Job::Unconfigured(probe) => self.call_for(&probe.clone(), CallPurpose::Unconfigured(probe)),
+            }
+            self.waited_ms.extend(self.queues.running(resource).map(|call| (call, waited_ms)));
+        }
+    }
+
+    fn repeat(&mut self, key: RecurringKey) {
+        if !self.is_ending
+            && let Some(operation) = self.recurring.start(&key, CallId(self.last_call + 1))
+        {
+            self.repetitions += 1;
+            self.call_for(&operation, CallPurpose::Recurring(key));
+        }
+    }
+
+    fn call(&mut self, command: Command) {
+        let purpose = CallPurpose::Command(command.clone());
         match command.work.clone() {
             Work::Operation(operation) => {
+                // A monitor that was ahead in the queue has only just begun to repeat.
+                self.suspend_for(&operation);
                 let change = self.started.operation_started(&operation);
                 self.effects.extend(change.map(WorkerEffect::KeepInstance));
                 let adapted = self.started.adapt(&operation);
                 if operation.is_probe() && adapted != *operation {
-                    let purpose = CallPurpose::ProbeAsStarted { command: command.clone(), adapted: Box::new(adapted.clone()) };
+                    let purpose = CallPurpose::ProbeAsStarted { command, adapted: Box::new(adapted.clone()) };
                     return self.call_for(&adapted, purpose);
                 }
                 self.call_for(&adapted, purpose);
@@ -280,23 +362,17 @@ impl Worker {
         self.last_call += 1;
         let id = CallId(self.last_call);
         self.calls.insert(id, purpose);
-        match operation.call(id) {
-            Some(call) => self.effects.push(WorkerEffect::Call(call)),
-            None => {
-                let reason = format!("there are no agents of class '{}'", operation.class);
-                let result = CallResult {
-                    end: CallEnd::NotInstalled,
-                    exit_status: 5,
-                    reason,
-                    output: String::new(),
-                    exec_ms: 0,
-                    queue_ms: 0,
-                };
-                let effects = std::mem::take(&mut self.effects);
-                let further = self.handle_result(self.now, id, result);
-                self.effects = [effects, further].concat();
-            }
+        let Some(mut call) = operation.call(id) else {
+            let reason = format!("there are no agents of class '{}'", operation.class);
+            return self.call_ended(id, unanswered(CallEnd::NotInstalled, 5, reason));
+        };
+        if !call.start_delay().is_zero()
+            && let Some(delay) = call.parameters.remove(START_DELAY)
+        {
+            call.parameters.insert(PAST_START_DELAY.to_owned(), delay);
         }
+        self.queues.begin_turn(operation, id, self.now.monotonic_ms);
+        self.effects.push(WorkerEffect::Call(call));
     }
 
     /// Handles the end of a probe with the old parameters. If the instance runs, this is the result of the command. If not, the
@@ -325,6 +401,7 @@ impl Worker {
             }
             self.track_instance(operation, &result);
             self.recurring.insert(self.now, operation, &result);
+            self.resume_after(operation, &result);
         }
         self.report(ReportSource::Command(command), result);
     }
@@ -334,6 +411,7 @@ impl Worker {
         let operation = source.operation();
         let metadata = operation.and_then(Operation::agent).and_then(|agent| self.metadata.get(&agent));
         let digests = operation.zip(metadata).map(|(operation, metadata)| digests::of(operation, metadata)).unwrap_or_default();
+        self.unconfirmed_recurring.extend(operation.and_then(Operation::recurring_key).map(|key| (key, self.last_report)));
         let report = WorkerReport { node: self.node.clone(), number: self.last_report, source, result, digests };
         self.unconfirmed.insert(self.last_report, report.clone());
         self.effects.push(WorkerEffect::Report(Box::new(report)));

@@ -1,5 +1,5 @@
-//! The parameters that running instances were started with. Agents get the same ones when they monitor or stop an instance,
-//! whatever is configured by then.
+//! The parameters that running instances were started with. Agents get the same ones when they probe or stop an instance,
+//! whatever is configured by then. A recurring monitor gets those of its plan (EXEC-19).
 //!
 //! They are kept when the daemon ends, but not after a reboot, when nothing runs any more.
 
@@ -139,7 +139,7 @@ impl StartedInstances {
     /// An operation with the parameters that its instance was started with.
     #[must_use]
     pub fn adapt(&self, operation: &Operation) -> Operation {
-        let known = self.instances.get(&operation.resource).filter(|_| needs_started(&operation.action));
+        let known = self.instances.get(&operation.resource).filter(|_| needs_started(operation));
         match known {
             Some(instance) if operation.is_probe() => {
                 let adapted = instance.adapt(operation);
@@ -199,7 +199,7 @@ impl StartedInstances {
     }
 }
 
-/// Whether an action is for a running instance, not for one that will run.
-fn needs_started(action: &str) -> bool {
-    matches!(action, "stop" | "demote" | "promote" | "notify" | "monitor" | "status" | "migrate_to")
+/// Whether an operation needs the parameters of the running instance.
+fn needs_started(operation: &Operation) -> bool {
+    operation.is_probe() || matches!(operation.action.as_str(), "stop" | "demote" | "promote" | "notify" | "migrate_to")
 }
