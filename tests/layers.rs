@@ -53,6 +53,9 @@ const DAEMON: &[&str] = &[
     "main",
 ];
 
+/// The module that has only aliases of items in all layers.
+const FORMER_PATHS: &str = "former_paths";
+
 /// A source file and the modules that lead to it: `core/fencing/mod.rs` is `[core, fencing]`.
 struct Source {
     path: PathBuf,
@@ -126,13 +129,16 @@ fn upward_uses(folder: &Path, layers: &[&str]) -> Vec<String> {
     let mut errors = Vec::new();
     for Source { path, modules } in sources(folder, &[]) {
         let module = modules[0].as_str();
+        if module == FORMER_PATHS {
+            continue;
+        }
         let Some(own) = layer(module) else {
             errors.push(format!("{module} has no place in the layers"));
             continue;
         };
         for used in used_names(&fs::read_to_string(&path).unwrap(), modules.len()) {
             // What is no module is defined in `lib.rs`.
-            if layer(&used).unwrap_or(public_api) > own {
+            if used != FORMER_PATHS && layer(&used).unwrap_or(public_api) > own {
                 errors.push(format!("{} uses `{used}`, which is above it", path.strip_prefix(folder).unwrap().display()));
             }
         }

@@ -1,5 +1,7 @@
 //! The command line, and its defaults.
 
+pub use crate::former_paths::cli::*;
+
 use std::path::{Path, PathBuf};
 
 use clap::{ArgAction, Parser};

@@ -1,5 +1,7 @@
 //! The queue of events and requests for the node. It is bounded.
 
+pub use crate::former_paths::inbox::*;
+
 use pengine_control::{Event as ClusterEvent, Refusal, Reply, Request};
 use tokio::sync::{broadcast, mpsc, oneshot};
 

@@ -1,6 +1,6 @@
 //! The node daemon. It runs services through resource agents, as the policy engine decides.
 //!
-//! The daemon's own decisions are in [`core`]: when to schedule, what to start next, and what a result means. It is made of
+//! The daemon's own decisions are in `core`: when to schedule, what to start next, and what a result means. It is made of
 //! pure state machines. They take events and return effects, and have no clock, network, files or processes. All other modules
 //! are thin adapters. They turn what happens outside into events, and carry out the effects:
 //!
@@ -10,25 +10,51 @@
 //!  corosync ─▶ membership ┘      (pure, tested     └──▶ disk ──────▶ files
 //!                                 in simulation)
 //! ```
+//!
+//! This crate is the program `pengined`. Its modules are public for its tests and for `pengine-practice`, and are left out of this
+//! documentation. To talk to a daemon, use the crate `pengine-control`.
 #![forbid(unsafe_code)]
 
+#[doc(hidden)]
 pub mod alerts;
+#[doc(hidden)]
 pub mod cli;
+#[doc(hidden)]
 pub mod cluster;
+#[doc(hidden)]
 pub mod core;
 mod digest;
+#[doc(hidden)]
 pub mod disk;
+#[doc(hidden)]
 pub mod event_loop;
+#[doc(hidden)]
 pub mod executor;
+mod former_paths;
+#[doc(hidden)]
 pub mod inbox;
+#[doc(hidden)]
 pub mod membership;
+#[doc(hidden)]
 pub mod mode;
+#[doc(hidden)]
 pub mod node;
+#[doc(hidden)]
 pub mod observability;
+#[doc(hidden)]
 pub mod server;
+#[doc(hidden)]
 pub mod standalone;
+#[doc(hidden)]
 pub mod startup;
+#[doc(hidden)]
 pub mod term;
+#[doc(hidden)]
 pub mod tools;
+#[doc(hidden)]
 pub mod worker;
 mod xpath;
+
+#[doc(hidden)]
+#[allow(deprecated)]
+pub use former_paths::{drive, life, operation};

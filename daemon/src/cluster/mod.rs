@@ -9,6 +9,10 @@
 //! A node keeps its reports until the coordinator has handled them. So nothing is lost with a coordinator: the next one learns
 //! what every node is doing and has done.
 
+pub use crate::former_paths::cluster::*;
+// These are former paths, too. A private import would hide their aliases.
+pub use crate::term::{LastTerm, NodeId, Term, View};
+
 mod agreement;
 mod coordinator;
 mod delivery;
@@ -33,7 +37,6 @@ pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 use crate::alerts::Alerts;
 use crate::core::{Attributes, NodeList, Now, RequestSource, Settings, Step, Tickets, TransitionInput, metric};
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
-use crate::term::{LastTerm, NodeId, Term, View};
 use crate::worker::{StartedInstance, Worker, WorkerEffect};
 
 use coordinator::Coordinator;

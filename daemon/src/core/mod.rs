@@ -3,6 +3,8 @@
 //! [`Core::handle`] has no clock: each event comes with the time. The same events give the same effects, so a test can play a
 //! whole run of the daemon, with any agents and at any speed.
 
+pub use crate::former_paths::core::*;
+
 mod acl;
 mod agent;
 mod agent_requests;

@@ -1,5 +1,7 @@
 //! Keeps the configuration and the inputs of transitions on disk, and locks the state folder.
 
+pub use crate::former_paths::disk::*;
+
 mod archive;
 mod cib_file;
 mod folder;

@@ -1,5 +1,7 @@
 //! Finds out which nodes are online.
 
+pub use crate::former_paths::membership::*;
+
 #[cfg(feature = "corosync")]
 mod corosync;
 mod standalone;

@@ -1,5 +1,7 @@
 //! The interface of a node's state machine: events in, effects out.
 
+pub use crate::former_paths::node::*;
+
 mod shutdown_timeout;
 
 use pengine_control::{Event as ClusterEvent, Reply, Request, Version};

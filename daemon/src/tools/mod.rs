@@ -4,6 +4,8 @@
 //! folder comes first in the `PATH` of agents, and is their `HA_SBIN_DIR`, since many agents call `$HA_SBIN_DIR/crm_attribute`
 //! and the like. Each tool has the options that the agents of the `resource-agents` package use, and refuses others.
 
+pub use crate::former_paths::tools::*;
+
 mod attrd_updater;
 mod cibadmin;
 mod crm_attribute;

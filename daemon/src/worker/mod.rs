@@ -1,6 +1,8 @@
 //! The part of a node that works. It calls agents as commanded, repeats recurring operations, and keeps each report until the
 //! coordinator has handled it. It is pure: events go in, effects come out.
 
+pub use crate::former_paths::worker::*;
+
 mod cancellation;
 mod digests;
 mod queue;

@@ -1,0 +1,34 @@
+//! Uses each public item of the release 160d11f as a program of that time could.
+//!
+//! If this crate doesn't compile, a change breaks such programs. Take the change back; don't edit the generated modules.
+// Nothing here is ever called, and released items may be deprecated.
+#![allow(unused, deprecated, clippy::all)]
+
+use std::marker::PhantomData;
+
+/// Stands for exactly one type. A reference would also accept all types that turn into it.
+type Is<T> = PhantomData<fn(&T) -> &T>;
+
+fn type_of<T: ?Sized>(_: &T) -> Is<T> {
+    PhantomData
+}
+
+mod former_paths;
+#[rustfmt::skip]
+mod pengine;
+#[rustfmt::skip]
+mod pengine_agents;
+#[rustfmt::skip]
+mod pengine_console;
+#[rustfmt::skip]
+mod pengine_control;
+#[rustfmt::skip]
+mod pengine_files;
+#[rustfmt::skip]
+mod pengine_monitor;
+#[rustfmt::skip]
+mod pengine_pacemaker;
+#[rustfmt::skip]
+mod pengine_practice;
+#[rustfmt::skip]
+mod pengined;
