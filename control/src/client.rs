@@ -5,7 +5,9 @@ use std::os::unix::net::UnixStream;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use crate::{Event, Refusal, Reply, Request};
+use serde::Serialize;
+
+use crate::{Event, ExtendedRequest, Refusal, Reply, Request};
 
 /// A connection to a daemon.
 #[derive(Debug)]
@@ -125,6 +127,36 @@ impl Client {
     ///
     /// All errors except those of [`Client::connect`].
     pub fn ask(&mut self, request: &Request) -> Result<Reply, ClientError> {
+        self.exchange(request)
+    }
+
+    /// Like [`Client::ask`], but the daemon changes the configuration without quorum, too. Such a change is lost if other nodes
+    /// have a newer configuration when they return. In JSON the request has the further field `"force": true`, which older
+    /// daemons ignore.
+    ///
+    /// # Errors
+    ///
+    /// As [`Client::ask`].
+    pub fn ask_forced(&mut self, request: &Request) -> Result<Reply, ClientError> {
+        #[derive(Serialize)]
+        struct Forced<'r> {
+            #[serde(flatten)]
+            request: &'r Request,
+            force: bool,
+        }
+        self.exchange(&Forced { request, force: true })
+    }
+
+    /// Like [`Client::ask`], for a further request.
+    ///
+    /// # Errors
+    ///
+    /// As [`Client::ask`].
+    pub fn ask_extended(&mut self, request: &ExtendedRequest) -> Result<Reply, ClientError> {
+        self.exchange(request)
+    }
+
+    fn exchange(&mut self, request: &impl Serialize) -> Result<Reply, ClientError> {
         let mut line = serde_json::to_string(request)?;
         line.push('\n');
         self.stream.get_mut().write_all(line.as_bytes()).map_err(|source| self.broken(source))?;

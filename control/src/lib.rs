@@ -10,12 +10,14 @@
 mod change;
 mod client;
 mod event;
+mod extended;
 mod request;
 mod status;
 
 pub use change::*;
 pub use client::{Client, ClientError, exit_status};
 pub use event::*;
+pub use extended::{ExtendedRequest, FenceAction};
 pub use request::*;
 pub use status::*;
 

@@ -50,7 +50,7 @@ impl ClusterNode {
             Message::WorkerReport(report) => self.with_coordinator(|coordinator, now| coordinator.handle_report(now, *report)),
             Message::Request { request, what, by, author } => {
                 self.requests.delivered(from == self.id, request);
-                let source = core::RequestSource { limited: by, author, node: None };
+                let source = core::RequestSource { limited: by, author, ..core::RequestSource::default() };
                 self.with_coordinator(|coordinator, now| coordinator.handle_request(now, (from, request), source, *what));
             }
             Message::Saved(version, result) => {

@@ -67,6 +67,7 @@ pub use metrics::metric;
 pub use operation::{Operation, RecurringKey};
 pub use option::ClusterOption;
 pub use recording::execution_status;
+pub(crate) use request_source::RequestDetails;
 pub use request_source::{Author, RequestSource};
 pub use settings::{ResumeState, Settings};
 pub use state_change::{RecordedResult, StateChange};

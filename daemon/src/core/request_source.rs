@@ -1,5 +1,6 @@
 //! Who requests something, and where.
 
+use pengine_control::ExtendedRequest;
 use serde::{Deserialize, Serialize};
 
 use super::Requester;
@@ -14,6 +15,16 @@ pub struct RequestSource {
     pub author: Option<Author>,
     /// The node that received the request. None if it is the one that decides.
     pub node: Option<String>,
+    pub(crate) details: RequestDetails,
+}
+
+/// What a client has asked beyond what a [`Request`](pengine_control::Request) can say.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub(crate) struct RequestDetails {
+    /// A change of the configuration needs no quorum.
+    pub(crate) is_forced: bool,
+    /// The real request. The one that comes with it only says which rights it needs.
+    pub(crate) extended: Option<ExtendedRequest>,
 }
 
 /// The user and the program that request something, for the record of the last change in the configuration.
@@ -30,7 +41,7 @@ impl RequestSource {
     /// A user who requests something at this node. `limited` is the same user, if access control lists may limit them.
     #[must_use]
     pub fn new(limited: Option<Requester>, author: Author) -> Self {
-        Self { limited, author: Some(author), node: None }
+        Self { limited, author: Some(author), ..Self::default() }
     }
 }
 

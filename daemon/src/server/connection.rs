@@ -4,8 +4,8 @@ use std::io;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use pengine_control::{Event as ClusterEvent, Happening, Refusal, Reply, Request};
-use serde::Serialize;
+use pengine_control::{Event as ClusterEvent, ExtendedRequest, Happening, Refusal, Reply, Request};
+use serde::{Deserialize, Serialize};
 use tokio::io::AsyncWriteExt;
 use tokio::net::UnixStream;
 use tokio::net::unix::{OwnedReadHalf, OwnedWriteHalf};
@@ -15,7 +15,7 @@ use tokio::time::timeout;
 use super::access::{Access, Peer, Policy};
 use super::lines::{Line, Lines};
 use super::sender::Sender;
-use crate::core::RequestSource;
+use crate::core::{RequestDetails, RequestSource};
 use crate::inbox::Inbox;
 
 /// The longest request. No sensible configuration is longer.
@@ -69,7 +69,9 @@ impl Connection {
             };
             let Some(line) = line else { return Ok(()) };
             let judged = match request(&line, longest) {
-                Ok(request) => sender.judge(request).await,
+                Ok((request, details)) => {
+                    sender.judge(request).await.map(|(source, request)| (RequestSource { details, ..source }, request))
+                }
                 Err(refusal) => Err(refusal),
             };
             let reply = match judged {
@@ -129,11 +131,29 @@ pub(super) async fn refuse(stream: UnixStream) -> io::Result<()> {
 }
 
 /// Parses a request.
-fn request(line: &Line<'_>, longest: usize) -> Result<Request, Refusal> {
+fn request(line: &Line<'_>, longest: usize) -> Result<(Request, RequestDetails), Refusal> {
     let malformed = |reason: String| Refusal::Malformed { reason };
     match line {
-        Line::Whole(line) => serde_json::from_slice(line).map_err(|error| malformed(error.to_string())),
+        Line::Whole(line) => parse(line).map_err(|error| malformed(error.to_string())),
         Line::TooLong => Err(malformed(format!("a line may be {longest} bytes long, and this one is longer"))),
+    }
+}
+
+fn parse(line: &[u8]) -> Result<(Request, RequestDetails), serde_json::Error> {
+    #[derive(Deserialize)]
+    struct Flags {
+        #[serde(default)]
+        force: bool,
+    }
+    match serde_json::from_slice::<Request>(line) {
+        Ok(request) => {
+            let is_forced = request.needs_write() && serde_json::from_slice::<Flags>(line)?.force;
+            Ok((request, RequestDetails { is_forced, extended: None }))
+        }
+        Err(error) => {
+            let extended: ExtendedRequest = serde_json::from_slice(line).map_err(|_| error)?;
+            Ok((extended.with_same_rights(), RequestDetails { is_forced: false, extended: Some(extended) }))
+        }
     }
 }
 

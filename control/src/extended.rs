@@ -1,0 +1,106 @@
+//! Requests that [`Request`] can't hold, because programs match all its variants.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{AgentRequest, Change, Lifetime, NodeChange, Request, ResourceChange};
+
+/// A further request of a client. It is sent like a [`Request`]. A daemon that doesn't know it answers with
+/// [`Refusal::Malformed`](crate::Refusal::Malformed).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "request", rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum ExtendedRequest {
+    /// Drops the failures and the history of a resource, so that the cluster probes it again:
+    /// [`Reply::Changed`](crate::Reply::Changed).
+    Refresh {
+        /// The id of the resource.
+        resource: String,
+        /// The node, which may be down. Without a node, all that are online.
+        node: Option<String>,
+    },
+    /// Records a failure of a resource, so that the cluster recovers it: [`Reply::Changed`](crate::Reply::Changed).
+    FailResource {
+        /// The id of a primitive.
+        resource: String,
+        /// The node where it has failed. Without a node, the one that receives the request.
+        node: Option<String>,
+    },
+    /// Sets or removes all existing attributes of a node whose names match: [`AgentAnswer::Done`](crate::AgentAnswer::Done).
+    SetMatchingAttributes {
+        /// A regular expression.
+        pattern: String,
+        /// The new value. Without a value, the attributes are removed.
+        value: Option<String>,
+        /// The node. Without a node, the one that receives the request.
+        node: Option<String>,
+        /// The lifetime of the attributes.
+        lifetime: Lifetime,
+    },
+    /// Makes all values of attributes visible that wait for their delay: [`AgentAnswer::Done`](crate::AgentAnswer::Done).
+    ReleaseAttributes,
+    /// Waits until all nodes have the updates of attributes that this node has accepted:
+    /// [`AgentAnswer::Nodes`](crate::AgentAnswer::Nodes).
+    AwaitCluster,
+    /// Fences or unfences a node at once, and waits for the result: [`Reply::Changed`](crate::Reply::Changed).
+    Fence {
+        /// The name of the node.
+        node: String,
+        /// What the devices do.
+        action: FenceAction,
+        /// An equal success at or after this time is enough, in seconds since the epoch.
+        #[serde(default)]
+        enough_since: Option<i64>,
+        /// The timeout of each device that has none of its own, in seconds. Without one, `fencing-timeout`.
+        #[serde(default)]
+        timeout_s: Option<u32>,
+        /// How long to wait first, in seconds. A negative value also leaves out the delays of the devices.
+        #[serde(default)]
+        delay_s: i32,
+        /// The name of the program that asks, for the history of fencing.
+        client: String,
+    },
+    /// Drops the fencing that has ended from the history: [`Reply::Changed`](crate::Reply::Changed).
+    ClearFencingHistory {
+        /// The target. Without one, all nodes.
+        node: Option<String>,
+    },
+}
+
+/// What a fence device does to a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum FenceAction {
+    /// Switches it off, or cuts it off.
+    Off,
+    /// Switches it off and on again.
+    Reboot,
+    /// Switches it on, or unfences it.
+    On,
+}
+
+impl ExtendedRequest {
+    /// The request that needs the same rights.
+    #[must_use]
+    pub fn with_same_rights(&self) -> Request {
+        let change = |change| Request::Change { change, dry_run: false };
+        match self.clone() {
+            Self::Refresh { resource, node } => change(Change::Resource { resource, change: ResourceChange::Cleanup { node } }),
+            Self::FailResource { resource, node } => Request::Agent(AgentRequest::ClearFailCount { resource, node }),
+            Self::SetMatchingAttributes { pattern, value, node, lifetime } => Request::Agent(AgentRequest::SetAttribute {
+                name: pattern,
+                value,
+                node,
+                lifetime,
+                private: false,
+                dampening: None,
+            }),
+            Self::Fence { node, .. } => change(Change::Node { node, change: NodeChange::Fence }),
+            Self::AwaitCluster => Request::Agent(AgentRequest::Nodes),
+            // This needs the right to change everything.
+            Self::ReleaseAttributes | Self::ClearFencingHistory { .. } => {
+                Request::Agent(AgentRequest::ClearFailCount { resource: String::new(), node: None })
+            }
+        }
+    }
+}
