@@ -66,6 +66,28 @@ fn in_a_cluster_the_service_begins_after_corosync_and_ends_before_it() {
     assert!(!has("Requires=corosync.service") && !has("Wants=corosync.service"), "a machine alone has no corosync");
 }
 
+/// The values of a setting of the unit.
+fn setting(name: &str) -> Vec<&'static str> {
+    UNIT.lines().filter_map(|line| line.strip_prefix(name)?.strip_prefix('=')).flat_map(str::split_whitespace).collect()
+}
+
+/// NODE-16: the daemon starts after what services need, and pulls in `resource-agents-deps.target`.
+#[test]
+fn the_service_begins_after_all_that_agents_need() {
+    for unit in ["corosync.service", "network-online.target", "dbus.service", "time-sync.target", "resource-agents-deps.target"] {
+        assert!(setting("After").contains(&unit), "{unit}");
+    }
+    assert!(setting("Wants").contains(&"resource-agents-deps.target"));
+}
+
+/// EXEC-23: the unit limits neither tasks nor system calls, has no private mounts, and systemd ends only the daemon.
+#[test]
+fn the_unit_does_not_restrict_services() {
+    assert_eq!([setting("TasksMax"), setting("KillMode")], [["infinity"], ["process"]]);
+    let restrictions = ["SystemCall", "LockPersonality", "Protect", "Private", "Restrict", "ReadOnly", "Limit", "MountFlags"];
+    assert_eq!(UNIT.lines().find(|line| restrictions.iter().any(|name| line.starts_with(name))), None);
+}
+
 #[test]
 fn systemd_understands_the_unit() {
     if is_skipped("systemd_understands_the_unit", &[("systemd-analyze", has_program("systemd-analyze"))]) {
