@@ -41,6 +41,7 @@ pub mod mode;
 pub mod node;
 #[doc(hidden)]
 pub mod observability;
+mod other_manager;
 #[doc(hidden)]
 pub mod server;
 #[doc(hidden)]

@@ -27,6 +27,7 @@ use crate::membership::{Corosync, CorosyncError};
 use crate::mode::{Mode, ModeError};
 use crate::node::Node;
 use crate::observability::{Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError};
+use crate::other_manager;
 use crate::server::Server;
 use crate::standalone::StandaloneNode;
 use crate::term::LastTerm;
@@ -40,6 +41,8 @@ enum StartError {
     Usage(#[from] UsageError),
     #[error(transparent)]
     Mode(#[from] ModeError),
+    #[error(transparent)]
+    Pacemaker(#[from] other_manager::PacemakerRuns),
     #[error(transparent)]
     Lock(#[from] disk::LockError),
     #[error(transparent)]
@@ -207,6 +210,7 @@ struct OpenedState {
 }
 
 fn open(options: &Options) -> Result<OpenedState, StartError> {
+    other_manager::check()?;
     let lock = Lock::take(&options.state)?;
     let mode = Mode::find(options)?;
     let (mut store, loaded) = Store::open(&options.state, options.generations)?;

@@ -36,6 +36,7 @@ fn a_service_comes_up_is_recovered_and_stops_with_the_daemon() {
     assert_eq!((home.processes_of("web"), home.processes_of("database")), (vec![], vec![]));
 }
 
+/// NODE-37: a new daemon probes its node, and takes over what runs there.
 #[test]
 fn services_left_running_are_not_started_again() {
     let home = Home::new(&cib_of(&["web"]));

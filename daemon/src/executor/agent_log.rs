@@ -12,9 +12,9 @@ use tokio::time::timeout;
 use tracing::{debug, error, info, warn};
 
 use super::process::{Tail, is_text};
-use super::reason;
 use super::secrets::Secrets;
 use super::settings::ExecutorSettings;
+use super::{folders, reason};
 use crate::core::AgentCall;
 
 /// How often the file is read while an agent runs.
@@ -57,14 +57,14 @@ pub(super) struct AgentLog<'a> {
 
 /// The folder of log files. Agents of an earlier daemon still write to their own.
 fn folder(settings: &ExecutorSettings) -> PathBuf {
-    settings.state.join("log").join(std::process::id().to_string())
+    folders::of_calls(settings).join("log").join(std::process::id().to_string())
 }
 
 /// Creates the folder, and removes those of earlier daemons.
 pub(super) fn prepare(settings: &ExecutorSettings) -> io::Result<()> {
     let folder = folder(settings);
     // There is none at the first start.
-    let _ = fs::remove_dir_all(settings.state.join("log"));
+    let _ = fs::remove_dir_all(folders::of_calls(settings).join("log"));
     fs::create_dir_all(folder)
 }
 

@@ -3,13 +3,10 @@
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::Path;
-use std::{fs, io};
 
 use super::agent_log::AgentLog;
-use super::process_info::ProcessInfo;
-use super::{ExecutorSettings, reason};
+use super::{ExecutorSettings, call_record, folders, reason};
 use crate::core::AgentCall;
-use crate::disk::RUNTIME_FOLDER;
 
 /// Variables and their values.
 pub(super) type Environment = BTreeMap<String, OsString>;
@@ -20,25 +17,55 @@ pub(super) const TIMEOUT: &str = "OCF_RESKEY_CRM_meta_timeout";
 /// The variable with the name of an agent's resource.
 pub(super) const INSTANCE: &str = "OCF_RESOURCE_INSTANCE";
 
-/// The variable that tells agents of this daemon from those of others.
-const STATE: &str = "HA_RSCTMP";
+/// The daemon's variables that agents don't get. A name that ends with `_` stands for all that begin with it.
+const NOT_INHERITED: [&str; 19] = [
+    // What systemd tells the daemon. A service would take it for its own.
+    "NOTIFY_SOCKET",
+    "WATCHDOG_PID",
+    "WATCHDOG_USEC",
+    "LISTEN_FDS",
+    "LISTEN_FDNAMES",
+    "LISTEN_PID",
+    "INVOCATION_ID",
+    "JOURNAL_STREAM",
+    "SYSTEMD_EXEC_PID",
+    "MEMORY_PRESSURE_",
+    "RUNTIME_DIRECTORY",
+    "STATE_DIRECTORY",
+    // Agents read the messages of programs.
+    "LC_",
+    "LANGUAGE",
+    // Only the configuration gives parameters.
+    "OCF_RESKEY_",
+    "OCF_RESOURCE_",
+    "OCF_CHECK_LEVEL",
+    // The tools of agents must work on the cluster.
+    "CIB_file",
+    "CIB_shadow",
+];
 
-/// An entry in the environment of all agents with this state folder, and of no others.
-pub(super) fn mark(settings: &ExecutorSettings) -> String {
-    format!("{STATE}={}", settings.state.join("rsctmp").display())
+fn is_inherited(name: &str) -> bool {
+    !NOT_INHERITED.iter().any(|&other| if other.ends_with('_') { name.starts_with(other) } else { name == other })
 }
 
-/// The environment of every agent. The daemon's own environment isn't inherited.
+/// The environment for one run of any agent. It has the daemon's own variables, such as proxies (EXEC-21).
 pub(super) fn basic(settings: &ExecutorSettings) -> Environment {
-    let debug = if settings.debug { "1" } else { "0" };
-    let mut environment = Environment::from([
+    let own = std::env::vars_os().filter_map(|(name, value)| Some((name.into_string().ok()?, value)));
+    let mut environment: Environment = own.filter(|(name, _)| is_inherited(name)).collect();
+    for name in ["HA_DEBUG", "HA_debug"] {
+        let value = environment.entry(name.to_owned()).or_insert_with(|| "0".into());
+        if settings.debug {
+            *value = "1".into();
+        }
+    }
+    environment.extend([
         ("PATH".to_owned(), settings.path()),
         ("HOME".to_owned(), settings.home.clone().into()),
         ("LANG".to_owned(), "C".into()),
+        ("LC_ALL".to_owned(), "C".into()),
         (pengine_control::SOCKET_VARIABLE.to_owned(), settings.socket.clone().into()),
-        (STATE.to_owned(), settings.state.join("rsctmp").into()),
-        ("HA_DEBUG".to_owned(), debug.into()),
-        ("HA_debug".to_owned(), debug.into()),
+        (folders::MARKS.to_owned(), folders::marks(settings).into()),
+        (call_record::VARIABLE.to_owned(), call_record::new_path(settings).into()),
         // This must be empty, not missing. Without it some agents use the system's log.
         ("HA_LOGFACILITY".to_owned(), OsString::new()),
     ]);
@@ -92,61 +119,26 @@ fn variable_name(name: &str) -> String {
     name.chars().map(|letter| if letter.is_ascii_alphanumeric() { letter } else { '_' }).collect()
 }
 
-/// Prepares the agents' state folder. Files from before a reboot are removed, because agents would believe them.
-pub(super) fn prepare_state(state: &Path) -> io::Result<()> {
-    let (mark, boot) = (state.join("boot"), boot());
-    let directories = ["rsctmp", "run", "lock", "lib"].map(|name| state.join(name));
-    if fs::read_to_string(&mark).is_ok_and(|before| before != boot) {
-        // The daemon's records of running services are beside them, and nothing runs any more.
-        for directory in directories.iter().chain([&state.join("instances"), &state.join(RUNTIME_FOLDER)]) {
-            unless_missing(fs::remove_dir_all(directory))?;
-        }
-    }
-    for directory in &directories {
-        fs::create_dir_all(directory)?;
-    }
-    if fs::read_to_string(&mark).is_ok_and(|before| before == boot) {
-        return Ok(());
-    }
-    // A half-written mark would look like that of an earlier boot, and everything would be removed.
-    let fresh = state.join("boot.new");
-    fs::write(&fresh, boot).and_then(|()| fs::rename(&fresh, &mark)).or_else(|error| {
-        tracing::warn!("the present boot can't be marked in {}: {error}", mark.display());
-        // The mark of an earlier boot must not stay either.
-        [fresh, mark].into_iter().try_for_each(|path| unless_missing(fs::remove_file(path)))
-    })
-}
-
-fn unless_missing(removed: io::Result<()>) -> io::Result<()> {
-    removed.or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
-}
-
-/// A text that changes with each start of the machine, or of the container.
-fn boot() -> String {
-    let machine = fs::read_to_string("/proc/sys/kernel/random/boot_id").unwrap_or_default();
-    let first_process = ProcessInfo::of(1).map_or(0, |info| info.started);
-    format!("{} {first_process}\n", machine.trim())
-}
-
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
     use crate::core::{Agent, AgentClass, CallId};
 
+    /// EXEC-20: a daemon that runs as root leaves marks in the agents' usual folder.
     #[test]
-    fn a_reboot_removes_runtime_files() {
-        let folder = tempfile::tempdir().unwrap();
-        let kept = ["instances", RUNTIME_FOLDER].map(|name| folder.path().join(name));
-        prepare_state(folder.path()).unwrap();
-        kept.iter().for_each(|path| fs::create_dir(path).unwrap());
-        prepare_state(folder.path()).unwrap();
-        assert!(kept.iter().all(|path| path.exists()));
-        fs::write(folder.path().join("boot"), "an earlier one").unwrap();
-        prepare_state(folder.path()).unwrap();
-        assert!(!kept.iter().any(|path| path.exists()));
+    fn only_a_private_daemon_has_marks_of_its_own() {
+        if std::env::var_os(folders::MARKS).is_some() {
+            return println!("skipped: only_a_private_daemon_has_marks_of_its_own needs an environment without HA_RSCTMP");
+        }
+        for (private, marks) in [(false, "/run/resource-agents"), (true, "/state/rsctmp")] {
+            let environment = basic(&ExecutorSettings { private, ..ExecutorSettings::new("/state".into(), "/socket".into()) });
+            assert_eq!(environment["HA_RSCTMP"], marks);
+            assert!(Path::new(&environment[call_record::VARIABLE]).starts_with(marks));
+        }
     }
 
+    /// EXEC-17: an OCF agent gets its parameters, its meta-attributes and its own names in variables.
     #[test]
     fn an_ocf_agent_gets_its_parameters_and_what_it_is() {
         let mut settings = ExecutorSettings::new("/state".into(), "/socket".into());

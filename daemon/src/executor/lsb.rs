@@ -57,6 +57,7 @@ fn meaning(argument: &str, status: i32) -> i32 {
 mod tests {
     use super::meaning;
 
+    /// EXEC-30: for `status`, 0 means running, and 1 to 3 mean not running.
     #[test]
     fn statuses_are_read_as_the_standard_has_them() {
         for (argument, status, ours) in [

@@ -42,9 +42,9 @@ struct FileVersion {
 }
 
 impl MetadataCache {
-    /// The meta-data of an agent, unless they were taken before.
-    pub(super) async fn take_new(&self, settings: &ExecutorSettings, agent: &Agent) -> Option<AgentMetadata> {
-        self.read(settings, agent, Entry::take_new).await
+    /// The meta-data of an agent, and whether they are taken for the first time.
+    pub(super) async fn take(&self, settings: &ExecutorSettings, agent: &Agent) -> Option<(AgentMetadata, bool)> {
+        self.read(settings, agent, Entry::take).await
     }
 
     /// The meta-data of an agent.
@@ -52,12 +52,7 @@ impl MetadataCache {
         self.read(settings, agent, |entry| entry.metadata.clone()).await
     }
 
-    async fn read(
-        &self,
-        settings: &ExecutorSettings,
-        agent: &Agent,
-        what: impl FnOnce(&mut Entry) -> Option<AgentMetadata>,
-    ) -> Option<AgentMetadata> {
+    async fn read<T>(&self, settings: &ExecutorSettings, agent: &Agent, what: impl FnOnce(&mut Entry) -> Option<T>) -> Option<T> {
         let program = program(settings, agent)?;
         let version = file_version(&program.path);
         let entry = Arc::clone(self.0.lock().await.entry(agent.clone()).or_default());
@@ -77,12 +72,9 @@ impl MetadataCache {
 }
 
 impl Entry {
-    fn take_new(&mut self) -> Option<AgentMetadata> {
-        if self.is_sent {
-            return None;
-        }
-        self.is_sent = self.metadata.is_some();
-        self.metadata.clone()
+    fn take(&mut self) -> Option<(AgentMetadata, bool)> {
+        let metadata = self.metadata.clone()?;
+        Some((metadata, !std::mem::replace(&mut self.is_sent, true)))
     }
 }
 

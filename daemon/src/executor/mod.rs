@@ -6,10 +6,13 @@
 mod agent_log;
 mod alert;
 mod call_limits;
+mod call_record;
 mod concurrency;
 mod drop_in;
 mod environment;
+mod folders;
 mod heartbeat;
+mod launch;
 mod lsb;
 mod metadata;
 mod ocf;
@@ -77,10 +80,10 @@ impl Executor {
     ///
     /// The agents' state folder can't be prepared.
     pub fn new(settings: ExecutorSettings, inbox: Inbox) -> io::Result<Self> {
-        environment::prepare_state(&settings.state)?;
+        folders::prepare(&settings)?;
         agent_log::prepare(&settings)?;
         let context = Context {
-            orphans: Orphans::find(&settings),
+            orphans: Orphans::find(&settings)?,
             limits: ConcurrencyLimits::new(settings.most_at_once),
             metadata: MetadataCache::default(),
             systemd: Systemd::new(settings.bus.clone(), settings.unit_additions.clone()),
@@ -133,7 +136,8 @@ impl Context {
         };
         if outcome.end == CallEnd::TimedOut && !outcome.unfinished.is_empty() {
             let (resource, action) = (&call.resource, &call.action);
-            tracing::warn!(resource, action, "took too long; it was ended in the middle of: {}", outcome.unfinished.join(", "));
+            let unfinished: Vec<String> = outcome.unfinished.iter().map(ToString::to_string).collect();
+            tracing::warn!(resource, action, "took too long; it was ended in the middle of: {}", unfinished.join(", "));
         }
         CallResult {
             end: outcome.end,
@@ -153,26 +157,30 @@ impl Context {
         cancelled: watch::Receiver<bool>,
         inbox: &Inbox,
     ) -> CallOutcome {
-        let mut call = call.clone();
-        let secrets = match secrets::reveal(&self.settings, &mut call) {
-            Ok(secrets) => secrets,
-            Err(reason) => return CallOutcome::exited(ocf_status::NOT_CONFIGURED, reason),
-        };
-        let limits = CallLimits::new(Duration::from_millis(call.timeout_ms.into()), cancelled);
-        let learn = async {
-            if let Some(metadata) = self.metadata.take_new(&self.settings, &call.agent).await {
-                inbox.send(NodeEvent::MetadataRead(call.agent.clone(), metadata)).await;
-            }
-        };
-        let mut ended = std::pin::pin!(async { tokio::join!(self.run(&call, &secrets, &limits), learn).0 });
-        let outcome = match timeout(PLACE_TIME, &mut ended).await {
+        let mut ended = std::pin::pin!(self.run_with_secrets(call.clone(), cancelled, inbox));
+        match timeout(PLACE_TIME, &mut ended).await {
             Ok(outcome) => outcome,
             Err(_) => {
                 permit.release_place();
                 ended.await
             }
+        }
+    }
+
+    /// Gives secrets to the agent, and keeps them out of the outcome.
+    async fn run_with_secrets(&self, mut call: AgentCall, cancelled: watch::Receiver<bool>, inbox: &Inbox) -> CallOutcome {
+        // The meta-data come first, because they say which parameters are private.
+        let metadata = self.metadata.take(&self.settings, &call.agent).await;
+        if let Some((metadata, true)) = &metadata {
+            inbox.send(NodeEvent::MetadataRead(call.agent.clone(), metadata.clone())).await;
+        }
+        let secrets = match secrets::reveal(&self.settings, &mut call, metadata.as_ref().map(|(metadata, _)| metadata)) {
+            Ok(secrets) => secrets,
+            // Other nodes may have the secret. "Not configured" would stop the resource on all of them (EXEC-9).
+            Err(reason) => return CallOutcome::exited(ocf_status::WRONG_ARGUMENTS, reason),
         };
-        outcome.map_texts(|text| secrets.hide(text))
+        let limits = CallLimits::new(Duration::from_millis(call.timeout_ms.into()), cancelled);
+        self.run(&call, &secrets, &limits).await.without(&secrets)
     }
 
     /// Waits until a call may run.

@@ -1,17 +1,19 @@
 //! The result of a call without its times.
 
 use super::process::{Output, ProgramResult};
+use super::process_tree::Unfinished;
 use super::reason;
+use super::secrets::Secrets;
 use crate::core::{CallEnd, CallResult};
 
 /// Exit statuses in OCF's terms.
 pub(super) mod ocf_status {
     pub(in super::super) const FINE: i32 = 0;
     pub(in super::super) const FAILED: i32 = 1;
+    pub(in super::super) const WRONG_ARGUMENTS: i32 = 2;
     pub(in super::super) const UNIMPLEMENTED: i32 = 3;
     pub(in super::super) const NO_PERMISSION: i32 = 4;
     pub(in super::super) const NOT_INSTALLED: i32 = 5;
-    pub(in super::super) const NOT_CONFIGURED: i32 = 6;
     pub(in super::super) const NOT_RUNNING: i32 = 7;
     pub(in super::super) const PROMOTED: i32 = 8;
 }
@@ -24,7 +26,7 @@ pub(super) struct CallOutcome {
     pub(super) reason: String,
     pub(super) output: String,
     /// The processes that were still running when the call was ended.
-    pub(super) unfinished: Vec<String>,
+    pub(super) unfinished: Vec<Unfinished>,
 }
 
 impl CallOutcome {
@@ -53,10 +55,10 @@ impl CallOutcome {
         Self { end: CallEnd::Error, ..Self::exited(ocf_status::FAILED, reason) }
     }
 
-    /// Changes all texts.
-    pub(super) fn map_texts(self, change: impl Fn(&str) -> String) -> Self {
-        let unfinished = self.unfinished.iter().map(|text| change(text)).collect();
-        Self { reason: change(&self.reason), output: change(&self.output), unfinished, ..self }
+    /// Takes secrets out of all texts.
+    pub(super) fn without(self, secrets: &Secrets) -> Self {
+        let unfinished = self.unfinished.into_iter().map(|process| secrets.hide_in_process(process)).collect();
+        Self { reason: secrets.hide(&self.reason), output: secrets.hide(&self.output), unfinished, ..self }
     }
 
     /// The outcome of a program. `meaning` translates its exit status.

@@ -7,18 +7,20 @@ use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::io;
 use std::os::unix::process::ExitStatusExt as _;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
 
 use nix::unistd::{Pid, User};
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWriteExt as _};
-use tokio::process::{Child, Command};
+use tokio::process::Child;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, timeout, timeout_at};
 
 use super::call_limits::CallLimits;
-use super::process_tree::ProcessTree;
+use super::call_record::{self, CallRecord};
+use super::launch;
+use super::process_tree::{ProcessTree, Unfinished};
 use crate::core::CallEnd;
 
 /// How long to read the streams after the program's end if something keeps them open. Everything that the program itself wrote
@@ -50,7 +52,7 @@ pub(super) enum ProgramResult {
     /// A signal killed it that the daemon didn't send.
     Killed(i32, Output),
     /// The daemon ended it, while these processes of it were still running.
-    Ended(CallEnd, Output, Vec<String>),
+    Ended(CallEnd, Output, Vec<Unfinished>),
     /// It doesn't exist.
     NotFound(String),
     /// It exists, but the daemon may not run it.
@@ -103,10 +105,14 @@ impl Program {
 
     /// Runs the program as another user, with only the user's own group.
     pub(super) async fn run_as(&self, user: Option<&User>, limits: &CallLimits) -> ProgramResult {
+        let record = self.environment.get(call_record::VARIABLE).map(Path::new).map(CallRecord::create);
         let mut child = match self.start(user) {
             Ok(child) => child,
             Err(error) => return self.not_started(&error),
         };
+        if let Some((record, process)) = record.as_ref().zip(child.id()) {
+            record.set_process(process);
+        }
         let mut streams = Streams::of(&mut child);
         if let Some(mut stdin) = child.stdin.take() {
             let input = self.input.clone();
@@ -127,7 +133,7 @@ impl Program {
 
     fn start(&self, user: Option<&User>) -> io::Result<Child> {
         let stdin = if self.input.is_empty() { Stdio::null() } else { Stdio::piped() };
-        let mut command = Command::new(&self.path);
+        let mut command = launch::command(&self.path);
         if let Some(user) = user {
             command.uid(user.uid.as_raw()).gid(user.gid.as_raw());
         }
@@ -139,8 +145,8 @@ impl Program {
             .stdin(stdin)
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
-            .process_group(0)
-            .spawn()
+            .process_group(0);
+        launch::spawn(&mut command)
     }
 
     fn not_started(&self, error: &io::Error) -> ProgramResult {
@@ -153,7 +159,7 @@ impl Program {
     }
 
     /// Waits for the end of the program, or ends it when a limit is reached.
-    async fn end_of(&self, child: &mut Child, limits: &CallLimits) -> Result<io::Result<ExitStatus>, (CallEnd, Vec<String>)> {
+    async fn end_of(&self, child: &mut Child, limits: &CallLimits) -> Result<io::Result<ExitStatus>, (CallEnd, Vec<Unfinished>)> {
         let leader = child.id().and_then(|id| i32::try_from(id).ok()).map(Pid::from_raw);
         let end = tokio::select! {
             status = child.wait() => return Ok(status),

@@ -15,12 +15,29 @@ pub(super) struct ProcessInfo {
     pub(super) session: i32,
     /// When it started, in clock ticks since the start of the machine.
     pub(super) started: u64,
+    /// Its scheduling policy is the usual one, not one for real time or for the background.
+    pub(super) has_normal_scheduling: bool,
 }
 
 impl ProcessInfo {
     /// Reads it. None if there is no such process.
     pub(super) fn of(process: i32) -> Option<Self> {
-        let text = fs::read_to_string(format!("/proc/{process}/stat")).ok()?;
+        Self::read(&format!("/proc/{process}/stat"))
+    }
+
+    /// Reads it for the calling thread.
+    pub(super) fn of_this_thread() -> Option<Self> {
+        Self::read("/proc/thread-self/stat")
+    }
+
+    /// The words of a process's command line. There are none if it has ended.
+    pub(super) fn command_line(process: i32) -> Vec<String> {
+        let line = fs::read(format!("/proc/{process}/cmdline")).unwrap_or_default();
+        String::from_utf8_lossy(&line).split('\0').filter(|word| !word.is_empty()).map(str::to_owned).collect()
+    }
+
+    fn read(path: &str) -> Option<Self> {
+        let text = fs::read_to_string(path).ok()?;
         // The fields after the name. The name may have anything in it.
         let fields: Vec<&str> = text.rsplit_once(')')?.1.split_whitespace().collect();
         Some(Self {
@@ -29,6 +46,7 @@ impl ProcessInfo {
             group: fields.get(2)?.parse().ok()?,
             session: fields.get(3)?.parse().ok()?,
             started: fields.get(19)?.parse().ok()?,
+            has_normal_scheduling: fields.get(38).is_none_or(|&policy| policy == "0"),
         })
     }
 }

@@ -1,7 +1,7 @@
 //! The processes of a program: itself and everything that it has started, except what has detached itself.
 
-use std::fs;
 use std::time::Duration;
+use std::{fmt, fs};
 
 use nix::sys::signal::{Signal, kill, killpg};
 use nix::unistd::Pid;
@@ -21,6 +21,22 @@ pub(super) struct ProcessTree {
     members: Vec<Process>,
 }
 
+/// A process that was still running when its call was ended.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Unfinished {
+    pub(super) process: i32,
+    /// Its command line.
+    pub(super) words: Vec<String>,
+}
+
+impl fmt::Display for Unfinished {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let line = self.words.join(" ");
+        let shown: String = line.chars().map(|letter| if letter.is_control() { ' ' } else { letter }).take(LONGEST).collect();
+        write!(formatter, "{shown} (process {})", self.process)
+    }
+}
+
 /// A process of the program.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Process {
@@ -35,11 +51,9 @@ impl Process {
     }
 
     /// Its command line and its number.
-    fn description(self) -> Option<String> {
-        let words = fs::read(format!("/proc/{}/cmdline", self.process)).ok()?;
-        let words = String::from_utf8_lossy(&words).trim_end_matches('\0').replace('\0', " ");
-        let shown: String = words.chars().map(|letter| if letter.is_control() { ' ' } else { letter }).take(LONGEST).collect();
-        (!shown.is_empty()).then(|| format!("{shown} (process {})", self.process))
+    fn description(self) -> Option<Unfinished> {
+        let words = ProcessInfo::command_line(self.process);
+        (!words.is_empty()).then_some(Unfinished { process: self.process, words })
     }
 }
 
@@ -52,7 +66,7 @@ impl ProcessTree {
     }
 
     /// Describes the running processes, the youngest first: the others usually wait for it.
-    pub(super) fn descriptions(&self) -> Vec<String> {
+    pub(super) fn descriptions(&self) -> Vec<Unfinished> {
         let mut members = self.members.clone();
         members.sort_by_key(|member| std::cmp::Reverse((member.started, member.process)));
         members.into_iter().filter(|member| member.lives()).filter_map(Process::description).collect()

@@ -50,6 +50,7 @@ mod tests {
         Output { stdout: stdout.to_owned(), stderr: stderr.to_owned() }
     }
 
+    /// EXEC-25: the last `ocf-exit-reason:` on standard error is the reason.
     #[test]
     fn the_last_reason_counts() {
         let two = output("", "ocf-exit-reason:first\nnoise\nocf-exit-reason: second \nmore noise\n");

@@ -1,5 +1,6 @@
 //! Secret parameters. The configuration has only `lrm://` in their place. The value is in a file on each node, which
-//! Pacemaker's `cibsecret` writes. The daemon gives it to the agent, and to nobody else.
+//! Pacemaker's `cibsecret` writes. The daemon gives it to the agent, and to nobody else. It also keeps private parameters out
+//! of its messages.
 
 use std::fs::File;
 use std::io::{self, Read as _};
@@ -8,15 +9,16 @@ use std::path::{Path, PathBuf};
 
 use nix::unistd::Uid;
 
+use super::process_tree::Unfinished;
 use super::settings::{ExecutorSettings, file_name};
-use crate::core::{AgentCall, base_name};
+use crate::core::{AgentCall, AgentMetadata, base_name};
 
 /// The value of a secret parameter in the configuration.
 const PLACEHOLDER: &str = "lrm://";
 /// What replaces a secret in an agent's output.
 const HIDDEN: &str = "******";
 
-/// The secrets in the parameters of a call.
+/// The secret and the private values in the parameters of a call.
 #[derive(Debug, Default)]
 pub(super) struct Secrets(Vec<String>);
 
@@ -34,12 +36,17 @@ pub(super) enum SecretError {
 }
 
 /// Puts the secrets into the parameters of a call. The error names all that can't be used.
-pub(super) fn reveal(settings: &ExecutorSettings, call: &mut AgentCall) -> Result<Secrets, String> {
+pub(super) fn reveal(
+    settings: &ExecutorSettings,
+    call: &mut AgentCall,
+    metadata: Option<&AgentMetadata>,
+) -> Result<Secrets, String> {
     let (mut secrets, mut unusable) = (Secrets::default(), Vec::new());
     // All instances of a resource have the same secrets.
     let resource = base_name(&call.resource).to_owned();
     call.parameters.retain(|name, value| {
         if value != PLACEHOLDER {
+            secrets.0.extend(is_private(name, metadata).then(|| value.clone()));
             return true;
         }
         match read(&settings.secrets, &resource, name) {
@@ -54,6 +61,15 @@ pub(super) fn reveal(settings: &ExecutorSettings, call: &mut AgentCall) -> Resul
             }
         }
     });
+    // Texts are handled line by line.
+    secrets.0 = secrets
+        .0
+        .iter()
+        .flat_map(|secret| secret.lines())
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+        .map(str::to_owned)
+        .collect();
     // A secret may be part of another one, so long ones are replaced first.
     secrets.0.sort_by_key(|secret| std::cmp::Reverse(secret.len()));
     if unusable.is_empty() {
@@ -66,6 +82,12 @@ pub(super) fn reveal(settings: &ExecutorSettings, call: &mut AgentCall) -> Resul
     // If the resource couldn't start without the secret, nothing has to stop, and a failed stop would fence the node.
     tracing::warn!(resource = call.resource, "is stopped without a parameter: {reason}");
     Ok(secrets)
+}
+
+/// Many agents don't mark their passwords. A parameter such as `passwd_script` or `password_file` only says where one is.
+fn is_private(name: &str, metadata: Option<&AgentMetadata>) -> bool {
+    let is_marked = metadata.and_then(|metadata| metadata.parameter(name)).is_some_and(|parameter| parameter.private);
+    is_marked || ["password", "passwd", "secret"].iter().any(|ending| name.ends_with(ending))
 }
 
 fn read(folder: &Path, resource: &str, name: &str) -> Result<String, SecretError> {
@@ -98,7 +120,16 @@ fn read_protected(path: &Path) -> Result<String, SecretError> {
 impl Secrets {
     /// Replaces the secrets in a text. Agents may print their parameters.
     pub(super) fn hide(&self, text: &str) -> String {
-        let secrets = self.0.iter().filter(|secret| !secret.is_empty());
-        secrets.fold(text.to_owned(), |text, secret| text.replace(secret, HIDDEN))
+        self.0.iter().fold(text.to_owned(), |text, secret| text.replace(secret, HIDDEN))
+    }
+
+    /// Leaves only the program of a command line if there are secrets. Its arguments may have them in any encoding.
+    pub(super) fn hide_in_process(&self, unfinished: Unfinished) -> Unfinished {
+        if self.0.is_empty() {
+            return unfinished;
+        }
+        let first = self.hide(unfinished.words.first().map_or("", String::as_str));
+        // A process can put its whole command line into the first word.
+        Unfinished { words: first.split_whitespace().take(1).map(str::to_owned).collect(), ..unfinished }
     }
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use nix::unistd::{Uid, User};
 
-/// The search path for programs, for the daemon and for agents.
+/// Where programs are, whatever the daemon's own `PATH` is.
 const SEARCH_PATH: [&str; 6] = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"];
 
 /// Where agents are, and how they run.
@@ -55,7 +55,7 @@ impl ExecutorSettings {
             ocf_roots: ["/usr/lib/ocf", "/usr/libexec/ocf", "/usr/local/lib/ocf"].map(PathBuf::from).into(),
             init_directory: PathBuf::from("/etc/init.d"),
             legacy_directory: PathBuf::from("/etc/ha.d/resource.d"),
-            search_path: SEARCH_PATH.map(PathBuf::from).into(),
+            search_path: search_path(),
             tools: None,
             state,
             private: !Uid::effective().is_root(),
@@ -81,6 +81,15 @@ impl ExecutorSettings {
         let name = file_name(name)?;
         self.search_path.iter().map(|directory| directory.join(name)).find(|path| path.is_file())
     }
+}
+
+/// The daemon's own `PATH`, and then the usual folders. Agents run in another folder, so relative ones are left out.
+fn search_path() -> Vec<PathBuf> {
+    let own = std::env::var_os("PATH").unwrap_or_default();
+    let mut folders: Vec<PathBuf> = std::env::split_paths(&own).filter(|folder| folder.is_absolute()).collect();
+    let missing: Vec<PathBuf> = SEARCH_PATH.into_iter().map(PathBuf::from).filter(|usual| !folders.contains(usual)).collect();
+    folders.extend(missing);
+    folders
 }
 
 /// The home directory of the user that this process runs as.

@@ -1,17 +1,18 @@
 //! Systemd units, through D-Bus.
 
 use std::io;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use futures_lite::StreamExt as _;
 use tokio::sync::Mutex;
 use tokio::time::{sleep, timeout};
-use zbus::Connection;
 use zbus::connection::Builder;
 use zbus::proxy::CacheProperties;
 use zbus::zvariant::OwnedObjectPath;
+use zbus::{Connection, DBusError as _};
 
 use super::call_limits::CallLimits;
 use super::drop_in::{DAEMON_UNIT, DropIns};
@@ -22,6 +23,10 @@ use crate::core::AgentCall;
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// How long systemd may take to cancel a job.
 const CANCEL_TIME: Duration = Duration::from_secs(2);
+/// This folder exists if systemd manages the machine.
+const BOOTED: &str = "/run/systemd/system";
+/// The errors of the bus while it restarts, or while systemd hasn't connected to it again.
+const ABSENCES: [&str; 7] = ["ServiceUnknown", "NameHasNoOwner", "NoReply", "Disconnected", "Timeout", "TimedOut", "Spawn."];
 /// The suffixes of unit names. A name without one is that of a service.
 const KINDS: [&str; 11] =
     ["service", "socket", "device", "mount", "automount", "swap", "target", "path", "timer", "slice", "scope"];
@@ -74,30 +79,39 @@ pub(super) struct Systemd {
     bus: Option<String>,
     /// Opened when it is needed, and again after it broke.
     connection: Mutex<Option<Connection>>,
+    /// Systemd is known to exist, so it is worth waiting for.
+    exists: AtomicBool,
     drop_ins: DropIns,
 }
 
 impl Systemd {
     /// The systemd on the bus with this address, or on the system's bus, and its folder for drop-in files.
     pub(super) fn new(bus: Option<String>, unit_additions: PathBuf) -> Self {
-        Self { bus, connection: Mutex::new(None), drop_ins: DropIns::new(unit_additions) }
+        let exists = AtomicBool::new(bus.is_none() && Path::new(BOOTED).is_dir());
+        Self { bus, connection: Mutex::new(None), exists, drop_ins: DropIns::new(unit_additions) }
     }
 
+    /// Runs a call. If the bus or systemd is away, it tries again until the timeout: a failed stop would get the node fenced.
     pub(super) async fn run(&self, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
         let unit = unit_name(&call.agent.name);
-        let job = CurrentJob::new();
-        let acted = tokio::select! {
-            acted = self.act(call, &unit, &job) => acted,
-            end = limits.reached() => {
-                self.cancel(&job).await;
-                return CallOutcome::ended(end);
+        loop {
+            let job = CurrentJob::new();
+            let error = tokio::select! {
+                acted = self.act(call, &unit, &job) => match acted {
+                    Ok(outcome) => return outcome,
+                    Err(error) => error,
+                },
+                end = limits.reached() => {
+                    self.cancel(&job).await;
+                    return CallOutcome::ended(end);
+                }
+            };
+            self.drop_connection(&error).await;
+            if !(is_absence(&error) && self.exists.load(Ordering::Relaxed)) {
+                return of_error(&unit, call, &error);
             }
-        };
-        match acted {
-            Ok(outcome) => outcome,
-            Err(error) => {
-                self.drop_connection(&error).await;
-                of_error(&unit, call, &error)
+            if let Ok(end) = timeout(POLL_INTERVAL, limits.reached()).await {
+                return CallOutcome { reason: format!("systemd can't be asked: {error}"), ..CallOutcome::ended(end) };
             }
         }
     }
@@ -211,6 +225,7 @@ impl Systemd {
     async fn open(&self, unit: &str) -> zbus::Result<(ManagerProxy<'static>, UnitProxy<'static>)> {
         let manager = self.manager().await?;
         let path = manager.load_unit(unit).await?;
+        self.exists.store(true, Ordering::Relaxed);
         let unit =
             UnitProxy::builder(manager.inner().connection()).path(path)?.cache_properties(CacheProperties::No).build().await?;
         Ok((manager, unit))
@@ -225,9 +240,9 @@ impl Systemd {
         Ok(connection.insert(builder.build().await?).clone())
     }
 
-    /// Closes the connection if an error may have come from it. The next call opens a new one.
+    /// Closes the connection if an error may have come from it. The next try opens a new one.
     async fn drop_connection(&self, error: &zbus::Error) {
-        if !matches!(error, zbus::Error::MethodError(..) | zbus::Error::FDO(_)) {
+        if is_absence(error) || !matches!(error, zbus::Error::MethodError(..) | zbus::Error::FDO(_)) {
             *self.connection.lock().await = None;
         }
     }
@@ -259,6 +274,24 @@ fn failed(unit: &str, how: &str) -> String {
     format!("{unit} failed ({how}); 'journalctl --unit={unit}' tells more")
 }
 
+/// Whether an error says that the bus or systemd is away, not that systemd refuses.
+fn is_absence(error: &zbus::Error) -> bool {
+    let is_listed = |name: &str| {
+        name.strip_prefix("org.freedesktop.DBus.Error.")
+            .is_some_and(|name| ABSENCES.iter().any(|absence| name.starts_with(absence)))
+    };
+    match error {
+        zbus::Error::MethodError(name, ..) => is_listed(name),
+        // Errors of properties come in this form.
+        zbus::Error::FDO(error) => match &**error {
+            zbus::fdo::Error::ZBus(cause) => is_absence(cause),
+            error => is_listed(&error.name()),
+        },
+        zbus::Error::InputOutput(_) | zbus::Error::Connection(..) | zbus::Error::Handshake(_) => true,
+        _ => false,
+    }
+}
+
 /// The outcome if systemd can't be reached, or refuses.
 fn of_error(unit: &str, call: &AgentCall, error: &zbus::Error) -> CallOutcome {
     let name = match error {
@@ -286,6 +319,7 @@ fn of_error(unit: &str, call: &AgentCall, error: &zbus::Error) -> CallOutcome {
 mod tests {
     use super::unit_name;
 
+    /// EXEC-27: a name without a suffix means a service.
     #[test]
     fn names_of_units_are_completed() {
         assert_eq!(unit_name("nginx"), "nginx.service");

@@ -19,6 +19,7 @@ fn agent(bench: &Bench, standard: &str, reload: &str, body: &str) {
     bench.script("ocf/resource.d/test/Own", &text);
 }
 
+/// EXEC-24: a reload calls `reload-agent`, or `reload` for an agent of OCF 1.0.
 #[tokio::test]
 async fn a_reload_has_the_name_that_the_agent_knows() {
     for (standard, reload, expected) in

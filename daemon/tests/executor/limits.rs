@@ -1,6 +1,7 @@
 //! The limits of calls: how long they take, how many run at once, and how much they write.
 
 use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
 use std::time::{Duration, Instant};
 
 use pengined::core::{CallEnd, CallResult};
@@ -16,6 +17,7 @@ fn agent(bench: &Bench, body: &str) -> Resource {
     Resource::new("it", "ocf:test:Agent")
 }
 
+/// EXEC-14: at the timeout the node kills the agent's process group, and records a timeout.
 #[tokio::test]
 async fn a_timeout_ends_the_agent_and_its_children() {
     let mut bench = Bench::new();
@@ -45,6 +47,7 @@ async fn an_agent_that_handles_sigterm_is_not_killed() {
     assert_eq!(fs::read_to_string(bench.path("asked")).unwrap(), "asked\n");
 }
 
+/// EXEC-15: an operation ends with the agent's own process, and what it left in the background lives on.
 #[tokio::test]
 async fn a_call_ends_with_its_process_though_others_keep_its_streams() {
     let mut bench = Bench::new();
@@ -59,17 +62,19 @@ async fn a_call_ends_with_its_process_though_others_keep_its_streams() {
     kill("-9", &pid);
 }
 
+/// EXEC-15: no amount of output blocks an agent.
 #[tokio::test]
 async fn the_end_of_long_output_is_kept() {
     let mut bench = Bench::new();
     let body =
-        "i=0; while [ $i -lt 3000 ]; do echo \"line $i\"; i=$((i + 1)); done; echo 'ocf-exit-reason:in the end' >&2; exit 1";
+        "i=0; while [ $i -lt 30000 ]; do echo \"line $i\"; i=$((i + 1)); done; echo 'ocf-exit-reason:in the end' >&2; exit 1";
     let result = bench.expect(&agent(&bench, body), "start", 1).await;
     assert!(result.output.len() <= CallResult::MAX_OUTPUT, "{}", result.output.len());
-    assert!(result.output.ends_with("line 2999\nocf-exit-reason:in the end\n"));
+    assert!(result.output.ends_with("line 29999\nocf-exit-reason:in the end\n"));
     assert_eq!(result.reason, "in the end");
 }
 
+/// EXEC-10: an agent that dies of a signal has failed.
 #[tokio::test]
 async fn an_agent_ended_by_a_signal_is_an_error() {
     let mut bench = Bench::new();
@@ -140,10 +145,13 @@ async fn calls_are_cancelled_whether_they_run_or_wait() {
     bench.expect(&agent(&bench, "exit 0"), "stop", 0).await;
 }
 
+/// EXEC-17: an OCF agent gets the action as its only argument, and all else in variables.
 #[tokio::test]
-async fn agents_see_nothing_of_the_daemons_environment() {
+async fn an_agent_gets_its_action_and_its_variables() {
     let mut bench = Bench::new();
-    let resource = agent(&bench, "env; cat; pwd").with("name", "va l'ue").with("CRM_meta_on-fail", "block");
+    let resource = agent(&bench, "env | grep -E '^(OCF|HA|LANG|PATH|PENGINE)'; cat; echo \"arguments: $*\"")
+        .with("name", "va l'ue")
+        .with("CRM_meta_on-fail", "block");
     let output = bench.expect(&resource, "start", 0).await.output;
     let lines: Vec<&str> = output.lines().collect();
     let state = bench.path("state/rsctmp");
@@ -156,11 +164,34 @@ async fn agents_see_nothing_of_the_daemons_environment() {
         "OCF_RESOURCE_PROVIDER=test",
         "OCF_RA_VERSION_MAJOR=1",
         "LANG=C",
+        "arguments: start",
         &format!("HA_RSCTMP={}", state.display()),
         &format!("PENGINE_SOCKET={}", bench.path("socket").display()),
     ] {
         assert!(lines.contains(&line), "no {line} in {output}");
     }
     assert!(lines.iter().any(|line| line.starts_with(&format!("PATH={}:/", bench.path("tools").display()))), "{output}");
-    assert!(!lines.iter().any(|line| line.starts_with("CARGO")), "{output}");
+}
+
+/// EXEC-10: an agent that may not be run gives status 4.
+#[tokio::test]
+async fn an_agent_that_may_not_be_run_has_no_permission() {
+    let mut bench = Bench::new();
+    let resource = agent(&bench, "exit 0");
+    fs::set_permissions(bench.path("ocf/resource.d/test/Agent"), fs::Permissions::from_mode(0o644)).unwrap();
+    assert_eq!(bench.run(&resource, "start").await.exit_status, 4);
+}
+
+/// EXEC-14: the timeout begins when the agent begins, not while it waits for its turn.
+#[tokio::test]
+async fn waiting_for_a_place_does_not_count_for_the_timeout() {
+    let mut bench = Bench::with(|settings| settings.most_at_once = 1);
+    let resource = agent(&bench, "[ $1 = monitor ] || sleep 1000");
+    let hung = [(); 3].map(|()| bench.begin(&resource, "start"));
+    let result = bench.expect(&resource.within(Duration::from_secs(5)), "monitor", 0).await;
+    assert!(result.queue_ms > 5000, "{result:?}");
+    for call in hung {
+        bench.cancel(call);
+        bench.end(call).await;
+    }
 }

@@ -47,6 +47,7 @@ async fn a_service_fails_as_it_is_told() {
     bench.expect(&wrong, "stop", 0).await;
 }
 
+/// EXEC-10: a missing agent gives status 5.
 #[tokio::test]
 async fn a_missing_agent_is_not_installed() {
     let mut bench = Bench::new();
@@ -92,6 +93,7 @@ async fn a_stateful_service_tells_its_promotion_score() {
     bench.expect(&database.with("score", "high"), "start", 6).await;
 }
 
+/// EXEC-24: the node reads an agent's meta-data again after an update of the agent.
 #[tokio::test]
 async fn agents_are_told_of_once_and_again_when_they_change() {
     let mut bench = Bench::new();

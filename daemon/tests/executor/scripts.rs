@@ -41,6 +41,7 @@ async fn check(bench: &mut Bench, service: &Resource) {
     bench.expect(service, "promote", 3).await;
 }
 
+/// EXEC-30: an init script gets `status` for a monitor.
 #[tokio::test]
 async fn init_scripts_are_services() {
     let mut bench = Bench::new();

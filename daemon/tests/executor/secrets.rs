@@ -45,12 +45,13 @@ async fn the_agent_hears_a_secret_and_nobody_else() {
     assert!(!failed.output.contains(SECRET), "{failed:?}");
 }
 
+/// EXEC-9: without its secret an operation fails with status 2, but a stop runs.
 #[tokio::test]
 async fn a_secret_that_can_not_be_trusted_is_not_used() {
     let mut bench = bench();
     let path = bench.path("secrets/web/password");
     let refused = async |bench: &mut Bench, why: &str| {
-        let failed = bench.expect(&login(), "start", 6).await;
+        let failed = bench.expect(&login(), "start", 2).await;
         assert!(failed.reason.starts_with("the secret value of 'password' can't be used: "), "{failed:?}");
         assert!(failed.reason.contains(why) && !bench.path("told").exists(), "{failed:?}");
     };
@@ -63,4 +64,20 @@ async fn a_secret_that_can_not_be_trusted_is_not_used() {
     // This must not fence the node.
     bench.expect(&login(), "stop", 0).await;
     assert_eq!(fs::read_to_string(bench.path("told")).unwrap().trim(), "");
+}
+
+/// EXEC-26: other users can't read what agents log, and the daemon's messages have no private parameter.
+#[tokio::test]
+async fn private_parameters_and_logs_stay_private() {
+    let mut bench = Bench::new();
+    let text = r#"#!/bin/sh
+        [ $1 != meta-data ] || exec echo '<resource-agent><parameters><parameter name="pin" private="1"/></parameters></resource-agent>'
+        echo "Pin(it)[1]: ERROR: $OCF_RESKEY_user $OCF_RESKEY_pin $OCF_RESKEY_db_passwd" >>"$HA_LOGFILE"
+        namei -m "$HA_LOGFILE"
+        exit 1"#;
+    bench.script("ocf/resource.d/test/Pin", text);
+    let resource = Resource::new("it", "ocf:test:Pin").with("user", "alice").with("pin", "x4711").with("db_passwd", "hush");
+    let failed = bench.expect(&resource, "start", 1).await;
+    assert_eq!(failed.reason, "alice ****** ******");
+    assert!(failed.output.contains("drwx------ .pengined-") && !failed.output.contains("x4711"), "{failed:?}");
 }

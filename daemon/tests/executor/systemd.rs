@@ -255,6 +255,8 @@ fn is_impossible(test: &str) -> bool {
     is_skipped(test, &[("dbus-daemon", has_program("dbus-daemon"))])
 }
 
+/// EXEC-27: a start ends with the result of systemd's job, and that of an unknown unit gives status 5.
+/// EXEC-28: `active` means running, `inactive` and `failed` don't, and a monitor waits for `activating`.
 #[tokio::test]
 async fn units_are_started_watched_and_stopped() {
     if is_impossible("units_are_started_watched_and_stopped") {
@@ -291,6 +293,7 @@ async fn units_are_started_watched_and_stopped() {
     }
 }
 
+/// EXEC-29: until the unit's stop, systemd neither restarts it nor stops it before the daemon.
 #[tokio::test]
 async fn systemd_knows_who_manages_a_unit_as_long_as_that_is_so() {
     if is_impossible("systemd_knows_who_manages_a_unit_as_long_as_that_is_so") {
@@ -338,6 +341,7 @@ async fn a_unit_is_started_as_its_file_is_now() {
     }
 }
 
+/// EXEC-30: the class `service` takes an init script if there is one, and else a unit.
 #[tokio::test]
 async fn an_init_script_comes_before_a_unit() {
     if is_impossible("an_init_script_comes_before_a_unit") {
@@ -368,6 +372,7 @@ async fn a_unit_is_stopped_while_systemd_waits_for_the_daemons_end() {
     assert_eq!(states.lock().unwrap()["web.service"], "inactive");
 }
 
+/// EXEC-27: a start doesn't end when systemd accepts the job.
 #[tokio::test]
 async fn a_job_that_takes_too_long_is_cancelled() {
     if is_impossible("a_job_that_takes_too_long_is_cancelled") {
@@ -406,14 +411,27 @@ async fn a_bus_that_went_away_is_connected_to_again() {
     let connected = systemd(&bus).await;
     bench.expect(&web, "start", 0).await;
     drop((connected, bus));
-    let lost = bench.run(&web, "monitor").await;
-    assert_ne!(lost.exit_status, 0, "{lost:?}");
+    let lost = bench.run(&web.clone().within(Duration::from_secs(1)), "monitor").await;
+    assert_eq!(lost.end, CallEnd::TimedOut, "{lost:?}");
 
+    // The stop begins without a bus, and then finds one that systemd hasn't joined yet.
+    let stop = bench.begin(&web, "stop");
+    tokio::time::sleep(Duration::from_millis(500)).await;
     let bus = Bus::new();
     fs::remove_file(&link).unwrap();
     std::os::unix::fs::symlink(path(&bus), &link).unwrap();
-    let _connected = systemd(&bus).await;
-    // The first call may still find the old connection broken.
-    bench.run(&web, "monitor").await;
-    bench.expect(&web, "monitor", 7).await;
+    tokio::time::sleep(Duration::from_millis(500)).await;
+    let connected = systemd(&bus).await;
+    let stopped = bench.end(stop).await;
+    assert_eq!((stopped.end, stopped.exit_status), (CallEnd::Exited, 0), "{stopped:?}");
+
+    // The bus restarts between two calls.
+    drop((connected, bus));
+    let bus = Bus::new();
+    fs::remove_file(&link).unwrap();
+    std::os::unix::fs::symlink(path(&bus), &link).unwrap();
+    let (_systemd, states) = systemd(&bus).await;
+    states.lock().unwrap().insert("web.service".to_owned(), "active");
+    bench.expect(&web, "stop", 0).await;
+    assert_eq!(states.lock().unwrap()["web.service"], "inactive");
 }

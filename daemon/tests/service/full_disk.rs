@@ -13,6 +13,7 @@ fn change(client: &mut Client, value: &str) -> Result<Reply, ClientError> {
     client.ask(&Request::Change { change: Change::Node { node: "alice".to_owned(), change }, dry_run: false })
 }
 
+/// EXEC-20: agents of root keep their marks in `/run/resource-agents`, so a full state disk doesn't disturb them.
 #[test]
 fn services_go_on_and_the_configuration_stays_as_it_is() {
     let home = Home::new(&cib_of(&["web"]));
@@ -38,6 +39,7 @@ fn services_go_on_and_the_configuration_stays_as_it_is() {
         is_idle(status) && !status.failures.is_empty() && resource(status, "web").role == "Started"
     });
     assert_ne!(home.process_of("web"), first);
+    namespace.run("test -s /run/resource-agents/Service-web.pid").unwrap();
 
     let reply = change(&mut daemon.client(), "1");
     let Err(ClientError::Refused(Refusal::NotSaved { reason })) = &reply else { panic!("{reply:?}") };

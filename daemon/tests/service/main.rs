@@ -7,3 +7,4 @@ mod hanging;
 mod modes;
 #[path = "../support/mod.rs"]
 mod support;
+mod surroundings;

@@ -21,7 +21,7 @@ use namespace::Namespace;
 /// How long to wait for something that must happen. Machines may be slow or busy.
 const PATIENCE: Duration = Duration::from_secs(120);
 
-const PROGRAM: &str = env!("CARGO_BIN_EXE_pengined");
+pub const PROGRAM: &str = env!("CARGO_BIN_EXE_pengined");
 
 /// How long to wait before looking again.
 const PAUSE: Duration = Duration::from_millis(5);
@@ -115,12 +115,25 @@ impl Home {
     pub fn start_bare(&self, options: &[&str], environment: &[(&str, &str)]) -> Daemon<'_> {
         let mut command = Command::new(PROGRAM);
         command.envs(environment.iter().copied());
+        self.start_with_options(command, options)
+    }
+
+    /// Starts a daemon by a command that ends with the daemon's own words, and becomes the daemon.
+    pub fn start_by(&self, command: Command) -> Daemon<'_> {
+        self.start_with_options(command, &[])
+    }
+
+    fn start_with_options(&self, mut command: Command, options: &[&str]) -> Daemon<'_> {
+        // All daemons of root would share /run/resource-agents.
+        command.env("HA_RSCTMP", self.state().join("agents/rsctmp"));
         let child = self.spawn(command, options);
         Daemon { home: self, pid: child.id().cast_signed(), child }
     }
 
-    /// Starts a daemon in a namespace with processes of its own.
+    /// Starts a daemon in a namespace with processes of its own, and with its own `/run/resource-agents`.
     pub fn start_in(&self, namespace: &Namespace) -> Daemon<'_> {
+        let marks = "/run/resource-agents";
+        namespace.run(&format!("mkdir -p {marks} && mountpoint -q {marks} || mount -t tmpfs -o mode=1755 none {marks}")).unwrap();
         let entrance = namespace.entrance();
         let mut command = Command::new(&entrance[0]);
         command.args(&entrance[1..]).arg(PROGRAM).args(["--standalone", "--cib"]).arg(self.cib());
@@ -148,7 +161,7 @@ impl Home {
 
     /// The running processes of a service.
     pub fn processes_of(&self, service: &str) -> Vec<i32> {
-        let ours = format!("HA_RSCTMP={}", self.state().display());
+        let ours = format!("PENGINE_SOCKET={}", self.socket().display());
         let instance = format!("OCF_RESOURCE_INSTANCE={service}");
         let has = |environment: &[u8], wanted: &dyn Fn(&[u8]) -> bool| environment.split(|&byte| byte == 0).any(wanted);
         processes()
@@ -170,7 +183,7 @@ impl Home {
 
     /// All running processes that were started here.
     fn leftovers(&self) -> Vec<i32> {
-        let ours = format!("HA_RSCTMP={}", self.folder.path().display());
+        let ours = format!("PENGINE_SOCKET={}", self.socket().display());
         let is_ours =
             |pid: &i32| read(*pid, "environ").split(|&byte| byte == 0).any(|variable| variable.starts_with(ours.as_bytes()));
         processes().filter(is_ours).collect()

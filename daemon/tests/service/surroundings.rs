@@ -1,0 +1,76 @@
+//! What agents get from the daemon's process, and what they don't.
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
+use std::process::Command;
+
+use crate::support::namespace::Namespace;
+use crate::support::needs::{has_program, is_skipped};
+use crate::support::{Home, PROGRAM, cib_of};
+
+/// An agent that writes down its surroundings when it starts.
+const AGENT: &str = r#"#!/bin/sh
+case $1 in
+start) exec >"$NOTES"; env; echo "group=$(($(ps -o pgid= $$) - $$)) nice=$(nice)"; chrt -p $$; ls /proc/self/fd | xargs echo files
+       sh -c 'kill -PIPE $$'; echo "pipe=$?" ;;
+monitor) [ -e "$NOTES" ] || exit 7 ;;
+esac
+"#;
+
+/// What the agent sees under a daemon that is run by this shell command, with the daemon's words in `"$@"`.
+fn surroundings(launcher: &str) -> String {
+    let home = Home::new(&cib_of(&["web"]).replace(r#"provider="pengine""#, r#"provider="test""#));
+    let agent = home.path("ocf/resource.d/test/Service");
+    fs::create_dir_all(agent.parent().unwrap()).unwrap();
+    fs::write(&agent, AGENT).unwrap();
+    fs::set_permissions(&agent, fs::Permissions::from_mode(0o755)).unwrap();
+    let mut command = Command::new("sh");
+    command.args(["-c", launcher, "sh", PROGRAM, "--standalone", "--cib"]).arg(home.cib());
+    command.arg("--agent-dir").arg(home.path("ocf")).env("NOTES", home.path("notes"));
+    home.start_by(command).status_with_running(&["web"]);
+    fs::read_to_string(home.path("notes")).unwrap()
+}
+
+/// EXEC-21: agents inherit the daemon's variables, with the locale C and without systemd's socket.
+#[test]
+fn agents_inherit_proxies_and_paths() {
+    let seen = surroundings(
+        r#"https_proxy=http://proxy.example PATH=/opt/cloud:$PATH LC_TIME=de_DE LANG=de_DE NOTIFY_SOCKET=/nowhere OCF_RESKEY_ip=1 exec "$@""#,
+    );
+    let value = |name: &str| seen.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix('='));
+    assert_eq!(["https_proxy", "LANG"].map(value), [Some("http://proxy.example"), Some("C")]);
+    assert_eq!(["LC_TIME", "NOTIFY_SOCKET", "OCF_RESKEY_ip"].map(value), [None; 3]);
+    assert!(value("PATH").unwrap().contains("/tools:/opt/cloud:"), "{seen}");
+}
+
+/// EXEC-22: an agent leads a process group, has normal scheduling, nice value 0 and SIGPIPE, and no open files of the daemon.
+#[test]
+fn agents_are_ordinary_processes() {
+    let needs = [("root", nix::unistd::Uid::effective().is_root()), ("chrt and ps", has_program("chrt") && has_program("ps"))];
+    if is_skipped("agents_are_ordinary_processes", &needs) {
+        return;
+    }
+    let seen = surroundings(r#"trap '' PIPE; exec nice -n 3 chrt --batch 0 "$@" 7</dev/null"#);
+    // Without the right for that, root can't lower a nice value.
+    let may_lower = Command::new("nice").args(["-n", "-1", "true"]).output().unwrap().stderr.is_empty();
+    // The last file is the folder that `ls` reads.
+    for expected in ["group=0 ", "SCHED_OTHER", "files 0 1 2 3\n", "pipe=141"].into_iter().chain(may_lower.then_some("nice=0")) {
+        assert!(seen.contains(expected), "no {expected} in {seen}");
+    }
+}
+
+#[test]
+fn the_daemon_does_not_start_beside_pacemaker() {
+    let namespace = Namespace::with_processes();
+    let needs = [("root, and namespaces", namespace.is_some()), ("python3", has_program("python3"))];
+    let (false, Some(namespace)) = (is_skipped("the_daemon_does_not_start_beside_pacemaker", &needs), namespace) else { return };
+    let home = Home::new(&cib_of(&[]));
+    let controller = r#"import os, socket, time
+listener = socket.socket(socket.AF_UNIX); listener.bind(b"\0crmd".ljust(108, b"\0")); listener.listen()
+if not os.fork(): time.sleep(600)"#;
+    namespace.run(&format!("python3 -c '{controller}' >/dev/null 2>&1")).unwrap();
+    let refusal = namespace.run(&format!("! {PROGRAM} --standalone --state-dir {} 2>&1", home.state().display())).unwrap();
+    assert!(refusal.contains("Pacemaker is running on this machine"), "{refusal}");
+    // Another network namespace is another machine.
+    home.start(&[]).client();
+}
