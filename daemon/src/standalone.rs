@@ -54,7 +54,7 @@ impl StandaloneNode {
     /// Lets the core handle events, and further events that follow from its effects.
     fn decide(&mut self, now: Now, mut events: VecDeque<core::CoreEvent>, effects: &mut Vec<NodeEffect>) {
         while let Some(event) = events.pop_front() {
-            for effect in self.core.react(now, event) {
+            for effect in self.core.react(now, event).into_iter().filter_map(core::AnyEffect::released) {
                 let worker_effects = self.handle_effect(now, effect, effects);
                 dispatch(worker_effects, &mut events, effects);
             }

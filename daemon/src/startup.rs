@@ -9,6 +9,8 @@ use clap::{CommandFactory, Parser};
 use pengine::{Cib, CibError};
 use pengine_control::{Version, exit_status};
 use tokio::sync::oneshot;
+#[cfg(feature = "corosync")]
+use tokio::sync::watch;
 use tokio::task::JoinHandle;
 use tracing::{error, info};
 
@@ -17,6 +19,8 @@ use crate::cli::{Cli, Options, ProcessContext, UsageError};
 #[cfg(feature = "corosync")]
 use crate::cluster;
 use crate::core::{AgentCall, Attributes, CallId, Member, Settings, Tickets, TransitionInput};
+#[cfg(feature = "corosync")]
+use crate::core::{CorosyncState, StartState};
 use crate::disk::{self, Archive, CibFile, Disk, InstanceStore, Lock, RuntimeFile, Store};
 use crate::event_loop::{Clock, EffectHandler, EventLoop, Exit};
 use crate::executor::{self, AlertRunner, Executor, ExecutorSettings};
@@ -33,6 +37,10 @@ use crate::standalone::StandaloneNode;
 use crate::term::LastTerm;
 use crate::tools;
 use crate::worker::InstanceChange;
+
+/// The variable that says in which state the node joins (NODE-38).
+#[cfg(feature = "corosync")]
+const START_STATE: &str = "PCMK_node_start_state";
 
 /// Why the daemon can't start.
 #[derive(Debug, thiserror::Error)]
@@ -58,6 +66,9 @@ enum StartError {
     #[cfg(feature = "corosync")]
     #[error(transparent)]
     Corosync(#[from] CorosyncError),
+    #[cfg(feature = "corosync")]
+    #[error("{START_STATE} is '{0}'; set it to standby, online or default")]
+    StartState(String),
     #[error("{what}: {source}")]
     Io { what: &'static str, source: io::Error },
 }
@@ -264,6 +275,16 @@ fn executor_settings(options: &Options) -> Result<ExecutorSettings, StartError> 
     Ok(settings)
 }
 
+#[cfg(feature = "corosync")]
+fn start_state() -> Result<Option<StartState>, StartError> {
+    match std::env::var(START_STATE).unwrap_or_default().to_ascii_lowercase().as_str() {
+        "" | "default" => Ok(None),
+        "standby" => Ok(Some(StartState::Standby)),
+        "online" => Ok(Some(StartState::Online)),
+        other => Err(StartError::StartState(other.to_owned())),
+    }
+}
+
 /// This node: standalone, or in a cluster with what its state machine needs.
 enum OwnNode {
     Alone(Member),
@@ -272,6 +293,8 @@ enum OwnNode {
         corosync: Corosync,
         name: String,
         last_term: Option<LastTerm>,
+        start_state: Option<StartState>,
+        state: watch::Sender<CorosyncState>,
     },
 }
 
@@ -284,7 +307,8 @@ impl OwnNode {
             // A node that has been part of the cluster keeps its name.
             let name = name.or_else(|| membership::configured_name(&kept.cib, corosync.id)).or_else(|| corosync.host.clone());
             let name = name.unwrap_or_else(|| options.node.clone());
-            return Ok(Self::Cluster { corosync, name, last_term: kept.store.term() });
+            let (last_term, state) = (kept.store.term(), watch::Sender::default());
+            return Ok(Self::Cluster { corosync, name, last_term, start_state: start_state()?, state });
         }
         Ok(Self::Alone(Member { name: options.node.clone(), id: membership::node_id(&kept.cib, &options.node) }))
     }
@@ -298,10 +322,12 @@ impl OwnNode {
                 Ok(Box::new(StandaloneNode::new(settings, cib, clock.now())?))
             }
             #[cfg(feature = "corosync")]
-            Self::Cluster { corosync, name, last_term } => {
+            Self::Cluster { corosync, name, last_term, start_state, state } => {
                 let (node, node_id) = (name.clone(), corosync.id.to_string());
                 let settings = Settings { node, node_id, node_limit, run_id, has_cluster: true };
-                Ok(Box::new(cluster::ClusterNode::new(settings, corosync.id, cib, *last_term, clock.now())?))
+                let mut node = cluster::ClusterNode::new(settings, corosync.id, cib, *last_term, clock.now())?;
+                start_state.iter().for_each(|&start_state| node.set_start_state(start_state));
+                Ok(Box::new(membership::CorosyncNode { node, state: state.subscribe() }))
             }
         }
     }
@@ -322,7 +348,7 @@ impl OwnNode {
                 Ok(None)
             }
             #[cfg(feature = "corosync")]
-            Self::Cluster { corosync, .. } => Ok(Some(corosync.join(inbox)?)),
+            Self::Cluster { corosync, state, .. } => Ok(Some(corosync.join_with(inbox, state)?)),
         }
     }
 }

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use pengine_control::{Request, Version};
 
 use super::NodeId;
-use super::save_confirmations::SaveConfirmations;
+use super::save_confirmations::{Enough, SaveConfirmations};
 use crate::core::{
-    Core, CoreEffect, CoreEvent, Document, Member, Membership, NodeList, Now, RequestId, RequestSource, ResumeState, Settings,
+    AnyEffect, Core, CoreEffect, CoreEvent, CorosyncState, Member, Membership, NodeList, Now, RequestId, RequestSource,
     TransitionInput, WorkerReport,
 };
 
@@ -25,30 +25,24 @@ pub struct Coordinator {
     last_request: u64,
     /// Which nodes have saved the pending configuration.
     save_confirmations: Option<SaveConfirmations>,
-    /// How many nodes must save a configuration. None if all must.
-    required_saves: Option<usize>,
+    /// How many nodes must save a change that a person has made.
+    required_saves: Enough,
     /// The number of the last report from each node.
     last_reports: BTreeMap<String, u64>,
-    effects: Vec<CoreEffect>,
+    effects: Vec<AnyEffect>,
 }
 
 impl Coordinator {
     /// A coordinator of these nodes.
     #[must_use]
-    pub fn new(
-        settings: Settings,
-        document: Document,
-        resume_state: ResumeState,
-        names: BTreeMap<NodeId, String>,
-        now: Now,
-    ) -> Self {
+    pub fn new(core: Core, names: BTreeMap<NodeId, String>) -> Self {
         Self {
-            core: Core::resume(settings, document, resume_state, now),
+            core,
             names,
             requesters: BTreeMap::new(),
             last_request: 0,
             save_confirmations: None,
-            required_saves: None,
+            required_saves: Enough::All,
             last_reports: BTreeMap::new(),
             effects: Vec::new(),
         }
@@ -67,7 +61,7 @@ impl Coordinator {
     }
 
     /// Takes the core's effects.
-    pub fn take_effects(&mut self) -> Vec<CoreEffect> {
+    pub fn take_effects(&mut self) -> Vec<AnyEffect> {
         std::mem::take(&mut self.effects)
     }
 
@@ -83,9 +77,9 @@ impl Coordinator {
 
     fn handle(&mut self, now: Now, event: CoreEvent) {
         for effect in self.core.react(now, event) {
-            if let CoreEffect::Save { version, .. } = effect {
-                self.save_confirmations =
-                    Some(SaveConfirmations::new(version, self.names.keys().copied().collect(), self.required_saves));
+            if let AnyEffect::Released(CoreEffect::Save { version, .. }) = effect {
+                let enough = if self.core.needs_safe_save() { self.required_saves } else { Enough::One };
+                self.save_confirmations = Some(SaveConfirmations::new(version, self.names.keys().copied().collect(), enough));
             }
             self.effects.push(effect);
         }
@@ -94,9 +88,24 @@ impl Coordinator {
     /// Sets the nodes that can be part of the cluster. If all online nodes support it, a change takes effect when more than
     /// half of these nodes have saved it: any later quorum includes one of them.
     pub fn set_node_list(&mut self, now: Now, node_list: NodeList, protocol: u32) {
-        let is_enough = node_list.has_majority_quorum && protocol >= MAJORITY_IS_ENOUGH;
-        self.required_saves = is_enough.then(|| node_list.nodes.len() / 2 + 1);
+        self.required_saves = match node_list.has_majority_quorum {
+            _ if protocol < MAJORITY_IS_ENOUGH => Enough::All,
+            true => Enough::Majority(node_list.nodes.len() / 2 + 1),
+            false => Enough::Majority(usize::MAX),
+        };
         self.handle(now, CoreEvent::NodeListChanged(node_list));
+    }
+
+    /// Sets what corosync says. [`Self::set_node_list`] must follow.
+    pub fn set_corosync(&mut self, corosync: CorosyncState) {
+        self.core.set_corosync(corosync);
+    }
+
+    /// A node can't save configurations, or can again.
+    pub fn note_disk(&mut self, from: NodeId, error: Option<String>) {
+        if let Some(name) = self.names.get(&from) {
+            self.core.note_disk(name, error);
+        }
     }
 
     /// Sets the membership and its quorum.

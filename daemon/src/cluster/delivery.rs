@@ -1,6 +1,7 @@
 //! Handles messages in their common order.
 
-use super::{Batch, ClusterNode, Message, NodeId, Stage, Term};
+use super::supplement::{Envelope, Item, Supplement};
+use super::{ClusterNode, Message, NodeId, Stage, Term};
 use crate::alerts;
 use crate::core;
 use crate::node::NodeEffect;
@@ -15,19 +16,25 @@ impl ClusterNode {
         }
     }
 
-    fn handle_batch(&mut self, from: NodeId, batch: Batch) {
+    fn handle_batch(&mut self, from: NodeId, batch: Envelope) {
         match (&self.stage, batch.term) {
-            (_, None) => batch.messages.into_iter().for_each(|message| self.handle_outside_term(from, message)),
+            (_, None) => self.handle_outside_term(from, batch),
             (Stage::InTerm(term), Some(batch_term)) if *term == batch_term => {
                 let term = *term;
                 self.heartbeats.received(from, self.now.monotonic_ms);
                 if from == self.id {
                     self.heartbeats.own_message_returned();
                 }
-                for message in batch.messages {
-                    self.handle_in_term(term, from, message);
+                let mut details = None;
+                for item in batch.into_items() {
+                    match item {
+                        Item::Message(message) => self.handle_in_term(term, from, message, details.take().unwrap_or_default()),
+                        Item::Supplement(Supplement::Request(next)) => details = Some(next),
+                        Item::Supplement(supplement) => self.handle_supplement(term, from, supplement),
+                    }
                 }
                 if from == term.coordinator && self.term() == Some(term) {
+                    self.requests.coordinator_heard();
                     self.replica.advance();
                 }
             }
@@ -36,21 +43,34 @@ impl ClusterNode {
         }
     }
 
-    fn handle_outside_term(&mut self, from: NodeId, message: Message) {
-        match message {
-            Message::Join(join) => self.handle_join(from, *join),
-            Message::Exclude { silent, run } => self.handle_exclusion(from, &silent, &run),
-            Message::TermStart(base) => self.handle_term_start(*base),
+    fn handle_outside_term(&mut self, from: NodeId, batch: Envelope) {
+        let mut details = None;
+        for item in batch.into_items() {
+            match item {
+                Item::Supplement(Supplement::Join(next)) => details = Some(*next),
+                Item::Message(Message::Join(join)) => self.handle_join(from, *join, details.take()),
+                Item::Message(Message::Exclude { silent, run }) => self.handle_exclusion(from, &silent, &run),
+                Item::Supplement(Supplement::NoTermStart { silent, origin }) => self.handle_missing_term_start(&silent, origin),
+                Item::Message(Message::TermStart(base)) => self.handle_term_start(*base),
+                _ => {}
+            }
+        }
+    }
+
+    fn handle_supplement(&mut self, term: Term, from: NodeId, supplement: Supplement) {
+        match supplement {
+            Supplement::Shared(change) if from == term.coordinator => self.replica.apply_shared(&change),
+            Supplement::Disk(error) => self.with_coordinator(|coordinator, _| coordinator.note_disk(from, error)),
             _ => {}
         }
     }
 
-    fn handle_in_term(&mut self, term: Term, from: NodeId, message: Message) {
+    fn handle_in_term(&mut self, term: Term, from: NodeId, message: Message, details: core::RequestDetails) {
         match message {
             Message::WorkerReport(report) => self.with_coordinator(|coordinator, now| coordinator.handle_report(now, *report)),
             Message::Request { request, what, by, author } => {
                 self.requests.delivered(from == self.id, request);
-                let source = core::RequestSource { limited: by, author, ..core::RequestSource::default() };
+                let source = core::RequestSource { limited: by, author, node: None, details };
                 self.with_coordinator(|coordinator, now| coordinator.handle_request(now, (from, request), source, *what));
             }
             Message::Saved(version, result) => {
@@ -95,6 +115,7 @@ impl ClusterNode {
                 if let Err(error) = self.replica.adopt(version) {
                     self.warn(format!("a saved configuration can't be used: {error}"));
                 }
+                self.forget_start_state();
             }
             Message::Abandoned(_) if self.replica.abandon() => self.save_present(),
             Message::Reply { to, request, reply } if to == self.id => self.handle_reply(request, *reply),
@@ -114,6 +135,13 @@ impl ClusterNode {
         handle(coordinator, self.now);
         self.inputs.extend(coordinator.take_inputs());
         for effect in coordinator.take_effects() {
+            let effect = match effect {
+                core::AnyEffect::Released(effect) => effect,
+                core::AnyEffect::Share(change) => {
+                    self.outgoing.supplement(Supplement::Shared(change));
+                    continue;
+                }
+            };
             match effect {
                 core::CoreEffect::Command(command) => self.outgoing.push(Message::Command(command)),
                 core::CoreEffect::StateChanged(change) => self.outgoing.push(Message::StateChanged(change)),
@@ -143,6 +171,7 @@ impl ClusterNode {
     pub(super) fn tick(&mut self) {
         self.exclude_missing_nodes();
         self.answer_from_copy();
+        self.save_again();
         self.with_coordinator(super::Coordinator::tick);
         self.send_heartbeat();
     }

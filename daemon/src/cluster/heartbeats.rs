@@ -4,14 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::{ClusterNode, Message, NodeId, View};
+use crate::core::{CorosyncState, HEARTBEAT_MS};
 use crate::node::NodeEffect;
-
-/// How long a node sends nothing at most, in milliseconds.
-const HEARTBEAT_MS: u64 = 10_000;
-/// How long the others wait for a node that sends nothing, in milliseconds.
-pub const RESPONSE_LIMIT_MS: u64 = 30_000;
-/// How long a node counts as connected after it sent a message that all have received, in milliseconds.
-const CONFIRMED_MS: u64 = 2 * HEARTBEAT_MS;
 
 /// The messages of a term, and when they came.
 #[derive(Debug, Default)]
@@ -57,8 +51,8 @@ impl Heartbeats {
     }
 
     /// Whether the others have received a message of this node a moment ago.
-    pub fn is_connected(&self, now_ms: u64) -> bool {
-        self.confirmed_ms.is_some_and(|said| now_ms < said + CONFIRMED_MS)
+    pub fn is_connected(&self, now_ms: u64, corosync: &CorosyncState) -> bool {
+        self.confirmed_ms.is_some_and(|said| now_ms < said + corosync.connected_ms())
     }
 
     /// A message of a node has arrived.
@@ -73,22 +67,28 @@ impl Heartbeats {
         self.sent_ms = now_ms;
     }
 
-    /// When the next message or check is due, in milliseconds. None for a node alone.
-    pub fn deadline(&self, id: NodeId) -> Option<u64> {
-        let last_ms = self.received.iter().filter(|(at, _)| **at != id).map(|(_, received)| received.last_ms).min()?;
-        Some((last_ms + RESPONSE_LIMIT_MS).max(self.not_before_ms).min(self.sent_ms + HEARTBEAT_MS))
+    /// When the next message or check is due, in milliseconds. A node alone sends, too: its watchdog needs to know that
+    /// corosync works (STON-7).
+    pub fn deadline(&self, id: NodeId, limit_ms: u64) -> u64 {
+        let last_ms = self.received.iter().filter(|(at, _)| **at != id).map(|(_, received)| received.last_ms).min();
+        let check_ms = last_ms.map_or(u64::MAX, |last_ms| (last_ms + limit_ms).max(self.not_before_ms));
+        check_ms.min(self.sent_ms + HEARTBEAT_MS)
     }
 
     /// The nodes that have sent nothing for too long, each with the number of its messages until then.
-    fn find_unresponsive(&mut self, now_ms: u64) -> BTreeMap<NodeId, u64> {
+    fn find_unresponsive(&mut self, now_ms: u64, limit_ms: u64) -> BTreeMap<NodeId, u64> {
         if now_ms >= self.sent_ms + 2 * HEARTBEAT_MS {
             // This node itself was hanging, so messages of others may still be on their way.
-            self.not_before_ms = now_ms + RESPONSE_LIMIT_MS;
+            self.not_before_ms = now_ms + limit_ms;
+        }
+        if self.unconfirmed.front().is_some_and(|&sent_ms| sent_ms + HEARTBEAT_MS / 2 <= now_ms) {
+            // Not even this node's own messages arrive, so corosync pauses (NODE-43).
+            self.not_before_ms = self.not_before_ms.max(now_ms + 2 * HEARTBEAT_MS);
         }
         if now_ms < self.not_before_ms {
             return BTreeMap::new();
         }
-        let unresponsive = self.received.iter().filter(|(_, received)| received.last_ms + RESPONSE_LIMIT_MS <= now_ms);
+        let unresponsive = self.received.iter().filter(|(_, received)| received.last_ms + limit_ms <= now_ms);
         let unresponsive: BTreeMap<NodeId, u64> = unresponsive.map(|(&id, received)| (id, received.count)).collect();
         if !unresponsive.is_empty() {
             self.not_before_ms = now_ms + HEARTBEAT_MS;
@@ -107,10 +107,11 @@ impl ClusterNode {
     /// Sends a message if one is due in a term. If nodes are unresponsive, the first of the others reports them.
     pub(super) fn send_heartbeat(&mut self) {
         let now_ms = self.now.monotonic_ms;
-        if self.term().is_none() || self.heartbeats.deadline(self.id).is_none_or(|at| at > now_ms) {
+        let limit_ms = self.corosync().response_limit_ms();
+        if self.term().is_none() || self.heartbeats.deadline(self.id, limit_ms) > now_ms {
             return;
         }
-        let unresponsive = self.heartbeats.find_unresponsive(now_ms);
+        let unresponsive = self.heartbeats.find_unresponsive(now_ms, limit_ms);
         let first = self.heartbeats.received.keys().find(|id| !unresponsive.contains_key(id));
         if !unresponsive.is_empty() && first == Some(&self.id) {
             self.outgoing.push(Message::Unresponsive(unresponsive));
@@ -143,6 +144,7 @@ impl ClusterNode {
 mod tests {
     use super::*;
 
+    const LIMIT_MS: u64 = 30_000;
     const ALICE: NodeId = NodeId(1);
     const BOB: NodeId = NodeId(2);
 
@@ -154,14 +156,14 @@ mod tests {
     fn a_node_without_heartbeats_is_unresponsive() {
         let mut heartbeats = both();
         for now in [10_000, 20_000] {
-            assert_eq!(heartbeats.deadline(ALICE), Some(now));
-            assert!(heartbeats.find_unresponsive(now).is_empty());
+            assert_eq!(heartbeats.deadline(ALICE, LIMIT_MS), now);
+            assert!(heartbeats.find_unresponsive(now, LIMIT_MS).is_empty());
             heartbeats.sent(now);
             heartbeats.received(ALICE, now);
         }
-        assert_eq!(heartbeats.find_unresponsive(30_000), BTreeMap::from([(BOB, 0)]));
+        assert_eq!(heartbeats.find_unresponsive(30_000, LIMIT_MS), BTreeMap::from([(BOB, 0)]));
         assert_eq!(heartbeats.still_unresponsive(&BTreeMap::from([(BOB, 0)])), BTreeSet::from([BOB]));
-        assert!(heartbeats.find_unresponsive(30_001).is_empty(), "it was said already");
+        assert!(heartbeats.find_unresponsive(30_001, LIMIT_MS).is_empty(), "it was said already");
     }
 
     #[test]
@@ -174,30 +176,45 @@ mod tests {
     #[test]
     fn a_node_that_hung_reports_no_others() {
         let mut heartbeats = both();
-        assert!(heartbeats.find_unresponsive(45_000).is_empty());
+        assert!(heartbeats.find_unresponsive(45_000, LIMIT_MS).is_empty());
         heartbeats.sent(45_000);
-        assert!(heartbeats.find_unresponsive(54_000).is_empty());
+        assert!(heartbeats.find_unresponsive(54_000, LIMIT_MS).is_empty());
     }
 
     #[test]
     fn a_node_is_assured_by_its_own_words_when_they_come_back() {
-        let mut heartbeats = both();
-        assert!(!heartbeats.is_connected(0));
+        let (mut heartbeats, corosync) = (both(), CorosyncState::default());
+        assert!(!heartbeats.is_connected(0, &corosync));
         heartbeats.sent_in_term(1_000);
         heartbeats.sent_in_term(11_000);
-        assert!(!heartbeats.is_connected(11_000));
+        assert!(!heartbeats.is_connected(11_000, &corosync));
         heartbeats.own_message_returned();
         assert!(
-            heartbeats.is_connected(20_999) && !heartbeats.is_connected(21_000),
+            heartbeats.is_connected(27_599, &corosync) && !heartbeats.is_connected(27_600, &corosync),
             "it counts when it was said, not when it was heard"
         );
         let mut next = heartbeats.next([ALICE].into_iter(), 12_000);
         next.own_message_returned();
-        assert!(next.is_connected(20_999) && !next.is_connected(21_000), "what was said in another term counts for nobody");
+        assert!(
+            next.is_connected(27_599, &corosync) && !next.is_connected(27_600, &corosync),
+            "what was said in another term counts for nobody"
+        );
     }
 
+    /// STON-7: a node that is the only one online goes on proving that it is healthy.
     #[test]
-    fn a_node_alone_says_nothing() {
-        assert_eq!(Heartbeats::new([ALICE].into_iter(), 0).deadline(ALICE), None);
+    fn a_node_alone_sends_heartbeats() {
+        assert_eq!(Heartbeats::new([ALICE].into_iter(), 0).deadline(ALICE, LIMIT_MS), HEARTBEAT_MS);
+    }
+
+    /// NODE-43: nobody counts as unresponsive while corosync delivers nothing, however long that takes.
+    #[test]
+    fn a_pause_of_corosync_is_nobodys_fault() {
+        let mut heartbeats = both();
+        for now in (1..10).map(|beat| beat * HEARTBEAT_MS) {
+            assert!(heartbeats.find_unresponsive(now, LIMIT_MS).is_empty());
+            heartbeats.sent(now);
+            heartbeats.sent_in_term(now);
+        }
     }
 }

@@ -5,21 +5,61 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine_control::Happening;
 
 use super::agreement::{incompatible, outdated};
-use super::heartbeats::RESPONSE_LIMIT_MS;
+use super::supplement::{Envelope, JoinDetails, Supplement};
 use super::wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 use super::{Agreement, ClusterNode, Coordinator, Join, Message, NodeId, Stage, TermStart, View};
-use crate::core::ResumeState;
+use crate::core::{Core, HEARTBEAT_MS, ResumeState, SharedState, Takeover, Tickets};
 use crate::node::NodeEffect;
 
 /// A term that is being agreed on.
 #[derive(Debug, Default)]
 pub struct Joining {
     joins: BTreeMap<NodeId, Join>,
-    /// Until when the node waits for joins, in milliseconds. None if it doesn't wait any more.
+    /// Nodes before version 5 of the protocol send none.
+    details: BTreeMap<NodeId, JoinDetails>,
+    /// Until when the node waits for joins, or for the start of the term, in milliseconds. None before the first view.
     until_ms: Option<u64>,
     /// The agreement, while the configuration or the state of the term is still to come.
     agreement: Option<Agreement>,
     term_start: TermStart,
+}
+
+impl Joining {
+    /// Whether a node has the same state as the one that knows it best.
+    fn is_informed(&self, id: NodeId, agreement: &Agreement) -> bool {
+        let progress = |id: NodeId| self.joins.get(&id).map(|join| (join.term, join.position));
+        agreement.state_source.is_some_and(|source| progress(source) == progress(id))
+    }
+
+    /// The nodes whose part of the term's start is missing.
+    fn debtors(&self, agreement: &Agreement) -> BTreeSet<NodeId> {
+        let configuration = self.term_start.configuration.is_none().then_some(agreement.configuration_source);
+        let state = self.term_start.absent.is_none().then(|| agreement.state_source.unwrap_or(agreement.configuration_source));
+        configuration.into_iter().chain(state).collect()
+    }
+
+    /// The shared state of the new term.
+    fn shared_state(&self, agreement: &Agreement) -> SharedState {
+        let known = self.joins.iter().filter_map(|(id, join)| Some((*id, join, &self.details.get(id)?.shared)));
+        let (informed, others): (Vec<_>, Vec<_>) = known.partition(|&(id, ..)| self.is_informed(id, agreement));
+        let mut shared = informed.first().map(|&(.., shared)| shared.clone()).unwrap_or_default();
+        for (_, join, theirs) in others {
+            shared.merge(&join.name, &join.run.0, theirs);
+        }
+        if !self.details.contains_key(&agreement.term.coordinator) {
+            shared.forget_current();
+        }
+        shared
+    }
+
+    /// The tickets of the new term. Only daemons that were running know them (NODE-22).
+    fn tickets(&self) -> Tickets {
+        let running = || self.joins.values().filter(|join| join.position.is_some());
+        let best = running().max_by_key(|join| (join.state_term, &join.tickets));
+        let mut tickets = best.map(|join| join.tickets.clone()).unwrap_or_default();
+        running().for_each(|join| tickets.take_revocations_of(&join.tickets));
+        tickets
+    }
 }
 
 impl ClusterNode {
@@ -36,7 +76,7 @@ impl ClusterNode {
             Err(error) => self.warn(format!("a saved configuration can't be used: {error}")),
         }
         self.end_term_of_requests();
-        let until_ms = Some(self.now.monotonic_ms + RESPONSE_LIMIT_MS);
+        let until_ms = Some(self.now.monotonic_ms + self.corosync().response_limit_ms());
         self.first_view_ms.get_or_insert(self.now.monotonic_ms);
         self.stage = Stage::Joining(Joining { until_ms, ..Joining::default() });
         let open_commands = self.worker.open_commands().cloned().collect();
@@ -49,24 +89,30 @@ impl ClusterNode {
             watchdog_ms,
             ..self.replica.join(&self.settings.node, (self.settings.run_id.clone(), self.views))
         };
-        self.outgoing = vec![Message::Join(Box::new(join))];
+        let details = JoinDetails { node: self.details.clone(), shared: self.replica.shared().clone() };
+        self.outgoing = Envelope::default();
+        self.outgoing.supplement(Supplement::Join(Box::new(details)));
+        self.outgoing.push(Message::Join(Box::new(join)));
     }
 
     /// Handles the join of a node. One that was sent for an earlier view is still true, unless a term began in between. Of
     /// several joins from one node the last counts.
-    pub(super) fn handle_join(&mut self, from: NodeId, join: Join) {
+    pub(super) fn handle_join(&mut self, from: NodeId, join: Join, details: Option<JoinDetails>) {
         let Stage::Joining(joining) = &mut self.stage else { return };
         if !self.view.members.contains(&from) {
             return;
         }
         if joining.agreement.is_none() {
             joining.joins.insert(from, join);
+            joining.details.remove(&from);
+            joining.details.extend(details.map(|details| (from, details)));
             self.agree();
         }
     }
 
     /// Agrees on a term when all nodes have sent their joins.
     fn agree(&mut self) {
+        let limit_ms = self.corosync().response_limit_ms();
         let Stage::Joining(joining) = &mut self.stage else { return };
         if joining.agreement.is_some() || joining.joins.len() < self.view.members.len() {
             return;
@@ -88,14 +134,18 @@ impl ClusterNode {
         joining.joins.retain(|id, _| !incompatible.contains(id));
         let Some(agreement) = Agreement::of(&joining.joins) else { return };
         joining.agreement = Some(agreement.clone());
-        joining.until_ms = None;
+        joining.until_ms = Some(self.now.monotonic_ms + limit_ms);
         if !agreement.needs_synchronization {
             return self.begin_term(&agreement);
         }
         let names: Vec<&str> = joining.joins.values().map(|join| join.name.as_str()).collect();
         let configuration = (agreement.configuration_source == self.id).then(|| self.replica.document().configuration());
-        let absent = (agreement.state_source.unwrap_or(agreement.configuration_source) == self.id)
-            .then(|| self.replica.states_without(&names));
+        let absent = (agreement.state_source.unwrap_or(agreement.configuration_source) == self.id).then(|| {
+            // A daemon that starts has no history, except its locks (NODE-37).
+            let started = joining.joins.values().filter(|join| join.state.is_none());
+            let locks = started.filter_map(|join| self.replica.document().locks_of(&join.name));
+            self.replica.states_without(&names).into_iter().chain(locks).collect()
+        });
         if configuration.is_some() || absent.is_some() {
             self.outgoing.push(Message::TermStart(Box::new(TermStart { configuration, absent })));
         }
@@ -105,19 +155,46 @@ impl ClusterNode {
     pub(super) fn protocol_deadline(&self) -> Option<u64> {
         match &self.stage {
             Stage::Joining(joining) => joining.until_ms,
-            Stage::InTerm(_) => self.heartbeats.deadline(self.id),
+            Stage::InTerm(_) => Some(self.heartbeats.deadline(self.id, self.corosync().response_limit_ms())),
         }
     }
 
-    /// Excludes nodes that have sent no join for too long. The first of the others reports them.
+    /// Reports the nodes that keep the others from beginning a term (NODE-5). Any node does that, because any may hang.
     pub(super) fn exclude_missing_nodes(&mut self) {
         let Stage::Joining(joining) = &mut self.stage else { return };
-        if joining.until_ms.take_if(|until| *until <= self.now.monotonic_ms).is_none() {
+        let now_ms = self.now.monotonic_ms;
+        if joining.until_ms.is_none_or(|until_ms| until_ms > now_ms) {
             return;
         }
-        let Some((_, ours)) = joining.joins.first_key_value().filter(|(first, _)| **first == self.id) else { return };
-        let silent = self.view.members.iter().filter(|id| !joining.joins.contains_key(id)).copied().collect();
-        self.outgoing.push(Message::Exclude { silent, run: ours.run.clone() });
+        // If this node itself was hanging, messages of the others may still be on their way.
+        let was_hanging = joining.until_ms.is_some_and(|until_ms| until_ms + HEARTBEAT_MS <= now_ms);
+        joining.until_ms = Some(now_ms + HEARTBEAT_MS);
+        match (&joining.agreement, joining.joins.get(&self.id)) {
+            (_, None) => {}
+            _ if was_hanging => {}
+            (Some(agreement), _) => {
+                let (silent, origin) = (joining.debtors(agreement), agreement.term.origin);
+                self.outgoing.supplement(Supplement::NoTermStart { silent, origin });
+            }
+            (None, Some(ours)) => {
+                let silent = self.view.members.iter().filter(|id| !joining.joins.contains_key(id)).copied().collect();
+                self.outgoing.push(Message::Exclude { silent, run: ours.run.clone() });
+            }
+        }
+    }
+
+    /// Begins anew without the nodes that still owe the start of the term. They count as lost.
+    pub(super) fn handle_missing_term_start(&mut self, silent: &BTreeSet<NodeId>, origin: u64) {
+        let Stage::Joining(joining) = &self.stage else { return };
+        let Some(agreement) = joining.agreement.as_ref().filter(|agreement| agreement.term.origin == origin) else { return };
+        let silent: BTreeSet<NodeId> = joining.debtors(agreement).intersection(silent).copied().collect();
+        if silent.contains(&self.id) {
+            return self.handle_own_exclusion();
+        }
+        if !silent.is_empty() {
+            let members = self.view.members.difference(&silent).copied().collect();
+            self.handle_view(View { members, quorum: self.view.quorum });
+        }
     }
 
     /// Handles the exclusion of nodes. They count as lost. A node that finds itself excluded ends, and starts again.
@@ -154,8 +231,9 @@ impl ClusterNode {
         } else {
             self.replica.begin_term(agreement);
         }
-        let tickets = joining.joins.values().map(|join| &join.tickets).max().cloned().unwrap_or_default();
-        if self.replica.replace_tickets(tickets) {
+        self.replica.replace_shared(joining.shared_state(agreement));
+        self.has_shared_state = joining.details.contains_key(&agreement.term.coordinator);
+        if self.replica.replace_tickets(joining.tickets()) {
             self.effects.push(NodeEffect::KeepTickets(self.replica.tickets().clone()));
         }
         self.term_members = joining.joins.iter().map(|(&id, join)| (id, join.run.0.clone())).collect();
@@ -172,6 +250,9 @@ impl ClusterNode {
         self.coordinator_name = names.get(&coordinator).cloned().unwrap_or_default();
         self.publish(Happening::Elected { node: self.coordinator_name.clone() });
         if coordinator == self.id {
+            let details = joining.details.into_iter().filter_map(|(id, details)| Some((names.get(&id)?.clone(), details.node)));
+            let takeover =
+                Takeover { shared: self.replica.shared().clone(), nodes: details.collect(), corosync: self.corosync.clone() };
             let resume_state = ResumeState {
                 term: agreement.term.number,
                 transitions: self.transitions,
@@ -180,13 +261,17 @@ impl ClusterNode {
                 watchdogs,
             };
             let document = self.replica.document().clone();
-            self.coordinator = Some(Coordinator::new(self.settings.clone(), document, resume_state, names, self.now));
+            let core = Core::take_over(self.settings.clone(), document, resume_state, takeover, self.now);
+            self.coordinator = Some(Coordinator::new(core, names));
             self.set_node_list(self.node_list.clone());
             self.handle_quorum(self.view.quorum);
         }
-        let reports = self.worker.unconfirmed_reports().cloned().map(|report| Message::WorkerReport(Box::new(report)));
-        self.outgoing.extend(reports);
+        // An attribute that an agent has set comes before the agent's result (ATTR-6).
         self.resend_requests();
+        for report in self.worker.unconfirmed_reports() {
+            self.outgoing.push(Message::WorkerReport(Box::new(report.clone())));
+        }
+        self.forget_start_state();
         self.repeat_shutdown_request();
         if is_first {
             self.look_for_unconfigured();
@@ -197,8 +282,7 @@ impl ClusterNode {
     /// kept aside.
     fn synchronize(&mut self, agreement: &Agreement, joining: &Joining) {
         let joins: Vec<&Join> = joining.joins.values().collect();
-        let of = |id: NodeId| joining.joins.get(&id).map(|join| (join.term, join.position));
-        let is_informed = agreement.state_source.is_some_and(|source| of(source) == of(self.id));
+        let is_informed = joining.is_informed(self.id, agreement);
         match self.replica.begin_synchronized_term(agreement, &joining.term_start, &joins, is_informed) {
             Ok(None) => {}
             Ok(Some(before)) => {

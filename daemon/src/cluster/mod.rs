@@ -7,7 +7,8 @@
 //! enough nodes have saved it. Messages of earlier terms are ignored.
 //!
 //! A node keeps its reports until the coordinator has handled them. So nothing is lost with a coordinator: the next one learns
-//! what every node is doing and has done.
+//! what every node is doing and has done. What else the coordinator must remember is in the
+//! shared state, which all nodes have.
 
 pub use crate::former_paths::cluster::*;
 // These are former paths, too. A private import would hide their aliases.
@@ -22,8 +23,10 @@ mod message;
 mod replica;
 mod requests;
 mod save_confirmations;
+mod supplement;
 mod wire;
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use pengine::{Cib, CibError};
@@ -35,7 +38,9 @@ pub use replica::Replica;
 pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 
 use crate::alerts::Alerts;
-use crate::core::{Attributes, NodeList, Now, RequestSource, Settings, Step, Tickets, TransitionInput, metric};
+use crate::core::{
+    Attributes, CorosyncState, NodeDetails, NodeList, Now, RequestSource, Settings, Step, Tickets, TransitionInput, metric,
+};
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{StartedInstance, Worker, WorkerEffect};
 
@@ -43,6 +48,7 @@ use coordinator::Coordinator;
 use heartbeats::Heartbeats;
 use joining::Joining;
 use requests::Requests;
+use supplement::Envelope;
 use wire::Assembly;
 
 /// A node of a cluster.
@@ -58,6 +64,14 @@ pub struct ClusterNode {
     first_view_ms: Option<u64>,
     /// The nodes that can be part of the cluster.
     node_list: NodeList,
+    /// What corosync says beside views. None if the node was told nothing.
+    corosync: Option<CorosyncState>,
+    /// What the node says about itself when a term begins.
+    details: NodeDetails,
+    /// When the node tries again to save the configuration, in milliseconds.
+    save_again_ms: Option<u64>,
+    /// The last term's coordinator keeps the state that all nodes have. One before version 5 of the protocol doesn't.
+    has_shared_state: bool,
     stage: Stage,
     /// The members of the last term, with the runs of their daemons.
     term_members: BTreeMap<NodeId, String>,
@@ -81,7 +95,7 @@ pub struct ClusterNode {
     /// How many transitions this run of the daemon has started.
     transitions: u32,
     stopping: Option<Stopping>,
-    outgoing: Vec<Message>,
+    outgoing: Envelope,
     effects: Vec<NodeEffect>,
     inputs: Vec<TransitionInput>,
 }
@@ -113,6 +127,10 @@ impl ClusterNode {
     pub fn new(settings: Settings, id: NodeId, cib: &Cib, last: Option<LastTerm>, now: Now) -> Result<Self, CibError> {
         Ok(Self {
             worker: Worker::new(settings.node.clone()),
+            details: NodeDetails { action_limit: settings.node_limit, ..NodeDetails::default() },
+            corosync: None,
+            save_again_ms: None,
+            has_shared_state: false,
             settings,
             id,
             now,
@@ -135,7 +153,7 @@ impl ClusterNode {
             must_reset: false,
             transitions: 0,
             stopping: None,
-            outgoing: Vec::new(),
+            outgoing: Envelope::default(),
             effects: Vec::new(),
             inputs: Vec::new(),
         })
@@ -162,11 +180,36 @@ impl ClusterNode {
         &self.replica
     }
 
+    /// Sets the state in which the node joins. Must be called before the first event.
+    #[cfg(any(test, feature = "corosync"))]
+    pub(crate) fn set_start_state(&mut self, state: crate::core::StartState) {
+        self.details.start_state = Some(state);
+    }
+
+    /// The node asks for its start state only until the configuration has it.
+    fn forget_start_state(&mut self) {
+        self.details.start_state.take_if(|state| state.holds(self.replica.document(), &self.settings.node));
+    }
+
+    /// Learns what corosync says now. [`NodeEvent::NodeListChanged`] must follow, and brings the effects.
+    #[cfg(any(test, feature = "corosync"))]
+    pub(crate) fn set_corosync(&mut self, corosync: CorosyncState) {
+        self.corosync = Some(corosync);
+    }
+
+    /// What corosync says, or else its defaults.
+    fn corosync(&self) -> Cow<'_, CorosyncState> {
+        self.corosync.as_ref().map_or_else(Cow::default, Cow::Borrowed)
+    }
+
     /// Handles a change of the list of possible nodes.
     fn set_node_list(&mut self, node_list: NodeList) {
         self.node_list = node_list.clone();
-        let protocol = self.protocol;
-        self.with_coordinator(|coordinator, now| coordinator.set_node_list(now, node_list, protocol));
+        let (protocol, corosync) = (self.protocol, self.corosync.clone());
+        self.with_coordinator(|coordinator, now| {
+            corosync.into_iter().for_each(|corosync| coordinator.set_corosync(corosync));
+            coordinator.set_node_list(now, node_list, protocol);
+        });
     }
 
     /// Saves a configuration.
@@ -233,7 +276,8 @@ impl ClusterNode {
             return;
         }
         self.heartbeats.sent(self.now.monotonic_ms);
-        let batch = Batch { term: self.term(), messages: std::mem::take(&mut self.outgoing) };
+        let mut batch = std::mem::take(&mut self.outgoing);
+        batch.term = self.term();
         match wire::parts(&batch) {
             Ok(parts) => {
                 if batch.term.is_some() {
@@ -263,14 +307,15 @@ impl Node for ClusterNode {
         match self.worker.runs_nothing() {
             _ if self.must_reset => Reliability::Unreliable,
             true => Reliability::NothingRuns,
-            false if self.view.quorum && self.heartbeats.is_connected(now.monotonic_ms) => Reliability::Connected,
+            false if self.view.quorum && self.heartbeats.is_connected(now.monotonic_ms, &self.corosync()) => {
+                Reliability::Connected
+            }
             false => Reliability::Unreliable,
         }
     }
 
-    fn restore_tickets(&mut self, tickets: Tickets) {
-        self.replica.replace_tickets(tickets);
-    }
+    /// Other nodes may have revoked a ticket meanwhile, so only running daemons know the tickets (NODE-22).
+    fn restore_tickets(&mut self, _: Tickets) {}
 
     /// A lost node comes back without its attributes, as in Pacemaker.
     fn restore_attributes(&mut self, _: Attributes) {}
@@ -281,6 +326,7 @@ impl Node for ClusterNode {
 
     fn step(&mut self, now: Now, event: NodeEvent) -> Step<NodeEffect> {
         self.now = now;
+        self.replica.set_time(now.epoch_s);
         match event {
             NodeEvent::ViewChanged(view) => self.handle_view(view),
             NodeEvent::QuorumChanged(quorum) => self.handle_quorum(quorum),
@@ -320,9 +366,16 @@ impl Node for ClusterNode {
 
     fn deadline(&self) -> Option<u64> {
         let core = self.coordinator.as_ref().and_then(Coordinator::deadline);
-        [core, self.worker.deadline(), self.protocol_deadline(), self.requests.deadline(), self.shutdown_timeout.deadline()]
-            .into_iter()
-            .flatten()
-            .min()
+        [
+            core,
+            self.worker.deadline(),
+            self.protocol_deadline(),
+            self.requests.deadline(),
+            self.shutdown_timeout.deadline(),
+            self.save_again_ms,
+        ]
+        .into_iter()
+        .flatten()
+        .min()
     }
 }

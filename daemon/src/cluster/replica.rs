@@ -7,13 +7,14 @@ use pengine::{Cib, CibError};
 use pengine_control::Version;
 
 use super::{Agreement, Join, LastTerm, Term, TermStart, wire};
-use crate::core::{Document, Draft, StateChange, Tickets, version_of};
+use crate::core::{Document, Draft, SharedChange, SharedState, StateChange, Tickets, version_of};
 use crate::digest::sha256;
 
 /// A copy of the document, and the terms that it comes from.
 #[derive(Debug)]
 pub struct Replica {
     document: Document,
+    shared: SharedState,
     /// The node's last term.
     term: Option<Term>,
     /// How much the coordinator has decided in that term. None if the node was in no term since its start.
@@ -51,6 +52,7 @@ impl Replica {
         let (term, configured) = (last.map(|last| last.term), last.and_then(|last| last.quorate));
         Ok(Self {
             document: Document::new(cib)?,
+            shared: SharedState::default(),
             term,
             position: None,
             configuration_term: configured,
@@ -67,6 +69,29 @@ impl Replica {
     #[must_use]
     pub fn document(&self) -> &Document {
         &self.document
+    }
+
+    /// The state that all nodes have beside the document.
+    pub(crate) fn shared(&self) -> &SharedState {
+        &self.shared
+    }
+
+    pub(super) fn replace_shared(&mut self, shared: SharedState) {
+        self.shared = shared;
+    }
+
+    pub(super) fn apply_shared(&mut self, change: &SharedChange) {
+        self.shared.apply(change, &mut self.document);
+    }
+
+    /// Sets the time for the rules of options, in seconds since the epoch.
+    pub(super) fn set_time(&mut self, epoch_s: i64) {
+        self.document.set_time(epoch_s);
+    }
+
+    /// Whether a configuration waits to take effect.
+    pub(super) fn has_pending_configuration(&self) -> bool {
+        self.pending.is_some()
     }
 
     /// The version of the document.

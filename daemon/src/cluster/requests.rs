@@ -2,21 +2,29 @@
 
 use std::collections::BTreeMap;
 
-use pengine_control::{AgentAnswer, Change, NodeChange, Refusal, Reply, Request, Version};
+use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, Refusal, Reply, Request, Version};
 
+use super::supplement::Supplement;
 use super::{ClusterNode, Message};
-use crate::core::{LocalCopy, RequestId, RequestSource, acls_are_enabled, may_follow};
+use crate::core::{LocalCopy, RequestDetails, RequestId, RequestSource, acls_are_enabled, may_follow};
 use crate::node::NodeEffect;
 
-/// After this many milliseconds without an answer the node answers from its own copy.
-const COORDINATOR_TIMEOUT_MS: u64 = 1_500;
+/// After this many milliseconds without an answer the node shows the state from its own copy.
+const STATUS_PATIENCE_MS: u64 = 1_500;
+/// After this many milliseconds without an answer the node answers a tool itself. Monitors call tools, so they would time out
+/// on all nodes while the cluster waits for one (EXEC-16).
+const TOOL_PATIENCE_MS: u64 = 250;
+/// After this many milliseconds the node tries again to save a configuration.
+const SAVE_AGAIN_MS: u64 = 30_000;
 /// The oldest version of the protocol with access control lists.
 const ACLS: u32 = 3;
 
-/// Requests without an answer.
+/// Requests that the coordinator has not answered.
 #[derive(Debug, Default)]
 pub struct Requests {
     open: BTreeMap<RequestId, OpenRequest>,
+    /// Since when the node has waited for a word of the coordinator, in milliseconds.
+    waiting_since_ms: Option<u64>,
 }
 
 #[derive(Debug)]
@@ -27,6 +35,8 @@ struct OpenRequest {
     is_delivered: bool,
     /// When this node answers from its own copy, in milliseconds. None if only the coordinator can answer.
     until_ms: Option<u64>,
+    /// This node has accepted the update itself. It still has to reach the coordinator.
+    is_accepted: bool,
 }
 
 impl Requests {
@@ -37,17 +47,21 @@ impl Requests {
         }
     }
 
+    /// A message of the coordinator has arrived, so the next request may wait for it again.
+    pub fn coordinator_heard(&mut self) {
+        self.waiting_since_ms = None;
+    }
+
     /// When this node must answer the next request itself, in milliseconds.
     pub fn deadline(&self) -> Option<u64> {
         self.open.values().filter_map(|open| open.until_ms).min()
     }
+}
 
-    /// Takes the requests that this node must answer itself.
-    fn take_due(&mut self, now_ms: u64) -> BTreeMap<RequestId, OpenRequest> {
-        let is_due = |open: &OpenRequest| open.until_ms.is_some_and(|until| until <= now_ms);
-        let due: Vec<RequestId> = self.open.iter().filter(|(_, open)| is_due(open)).map(|(&request, _)| request).collect();
-        due.into_iter().filter_map(|request| Some((request, self.open.remove(&request)?))).collect()
-    }
+/// Whether a request changes only a node's transient attributes. A node may accept that before the coordinator has it.
+fn is_transient_update(what: &Request) -> bool {
+    let Request::Agent(AgentRequest::SetAttribute { lifetime, private, .. }) = what else { return false };
+    *private || *lifetime == Lifetime::Reboot
 }
 
 /// The oldest version of the protocol that has a request.
@@ -79,28 +93,46 @@ impl ClusterNode {
             Request::Agent(what) => Request::Agent(what.on(&self.settings.node)),
             what => what,
         };
-        let copy_can_answer = matches!(what, Request::Status | Request::Health | Request::Cib { .. });
-        let until_ms = copy_can_answer.then(|| self.now.monotonic_ms + COORDINATOR_TIMEOUT_MS);
-        self.requests
-            .open
-            .insert(request, OpenRequest { what: what.clone(), source: source.clone(), is_delivered: false, until_ms });
+        let now_ms = self.now.monotonic_ms;
+        let since_ms = *self.requests.waiting_since_ms.get_or_insert(now_ms);
+        let until_ms = self.patience_ms(&source, &what).map(|patience_ms| now_ms.max(since_ms + patience_ms));
+        let open = OpenRequest { what: what.clone(), source: source.clone(), is_delivered: false, until_ms, is_accepted: false };
+        self.requests.open.insert(request, open);
         if self.term().is_some() {
             self.send_request(request, source, what);
         }
     }
 
+    /// How long the coordinator may be silent before this node answers a request itself. None if it can't.
+    fn patience_ms(&self, source: &RequestSource, what: &Request) -> Option<u64> {
+        match what {
+            _ if source.details.extended.is_some() => None,
+            Request::Status | Request::Health => Some(STATUS_PATIENCE_MS),
+            Request::Cib { .. } => Some(TOOL_PATIENCE_MS),
+            // An older coordinator keeps private values to itself.
+            Request::Agent(AgentRequest::GetAttribute { .. }) if !self.has_shared_state => None,
+            Request::Agent(AgentRequest::ClearFailCount { .. }) => None,
+            Request::Agent(_) => Some(TOOL_PATIENCE_MS),
+            _ => None,
+        }
+    }
+
     /// Sends a request to the coordinator, if all nodes of the term support it.
     fn send_request(&mut self, request: RequestId, source: RequestSource, what: Request) {
-        let RequestSource { limited: by, author, .. } = source;
         // An older coordinator would ignore the lists.
-        let is_limited = by.is_some() && acls_are_enabled(self.replica.document().cib());
+        let is_limited = source.limited.is_some() && acls_are_enabled(self.replica.document().cib());
         let needed = if is_limited { protocol_of(&what).max(ACLS) } else { protocol_of(&what) };
-        if needed <= self.protocol {
+        let is_understood = source.details.extended.is_none() || self.has_shared_state;
+        if needed <= self.protocol && is_understood {
+            let RequestSource { limited: by, author, details, .. } = source;
+            if details != RequestDetails::default() {
+                self.outgoing.supplement(Supplement::Request(details));
+            }
             return self.outgoing.push(Message::Request { request, what: Box::new(what), by, author });
         }
         self.requests.open.remove(&request);
         let reason = "a node of the cluster runs an older version of pengined, which doesn't know this request";
-        let reply = self.local_copy().answer(self.now, by.as_ref(), &what, reason);
+        let reply = self.local_copy().answer(self.now, source.limited.as_ref(), &what, reason);
         let refusal = || Reply::Refused(Refusal::Invalid { reason: format!("{reason}; update it first") });
         self.effects.push(NodeEffect::Reply(request, reply.unwrap_or_else(refusal)));
     }
@@ -114,24 +146,44 @@ impl ClusterNode {
         }
     }
 
-    /// Answers requests from this node's copy if the coordinator takes too long.
+    /// Answers requests from this node's copy if the coordinator takes too long. The answers include the updates that this node
+    /// has accepted.
     pub(super) fn answer_from_copy(&mut self) {
+        let now_ms = self.now.monotonic_ms;
+        if self.requests.deadline().is_none_or(|until_ms| until_ms > now_ms) {
+            return;
+        }
         let reason = match self.term() {
             Some(_) => format!("the node that decides, {}, does not answer", self.coordinator_name),
             None => "the nodes are still agreeing on which of them decides".to_owned(),
         };
-        for (request, OpenRequest { what, source, .. }) in self.requests.take_due(self.now.monotonic_ms) {
-            let reply = self.local_copy().answer(self.now, source.limited.as_ref(), &what, &reason);
-            self.effects.extend(reply.map(|reply| NodeEffect::Reply(request, reply)));
-        }
+        let mut open = std::mem::take(&mut self.requests.open);
+        let copy = self.local_copy();
+        let mut core = copy.core(self.now, self.replica.shared().clone());
+        let mut replies = Vec::new();
+        open.retain(|&request, open| {
+            let is_due = open.until_ms.take_if(|until_ms| *until_ms <= now_ms).is_some();
+            if !is_due && !open.is_accepted {
+                return true;
+            }
+            let reply = copy.answer_with(&mut core, &open.source, &open.what, &reason);
+            let Some(reply) = reply.filter(|_| is_due) else { return true };
+            open.is_accepted = is_transient_update(&open.what) && !matches!(reply, Reply::Refused(_));
+            replies.push(NodeEffect::Reply(request, reply));
+            open.is_accepted
+        });
+        self.requests.open = open;
+        self.effects.extend(replies);
     }
 
-    /// Handles the end of a term. A change that the coordinator received may have been made or not. All other requests are sent
-    /// again.
+    /// Handles the end of a term. A change of the configuration that the coordinator received may have been made or not. All
+    /// other requests are sent again.
     pub(super) fn end_term_of_requests(&mut self) {
         let mut uncertain = Vec::new();
         for (&request, open) in &mut self.requests.open {
-            if open.is_delivered && matches!(open.what, Request::Change { dry_run: false, .. }) {
+            // Any other change of the state comes in one batch with its answer, so it was not made.
+            let is_saved = matches!(&open.what, Request::Change { change, dry_run: false } if !change.is_of_state());
+            if open.is_delivered && is_saved {
                 uncertain.push(request);
             }
             open.is_delivered = false;
@@ -151,7 +203,7 @@ impl ClusterNode {
 
     /// Handles an answer of the coordinator.
     pub(super) fn handle_reply(&mut self, request: RequestId, reply: Reply) {
-        if self.requests.open.remove(&request).is_none() {
+        if self.requests.open.remove(&request).is_none_or(|open| open.is_accepted) {
             return;
         }
         let node = &self.settings.node;
@@ -172,11 +224,32 @@ impl ClusterNode {
 
     /// A configuration was saved, or could not be.
     pub(super) fn handle_save_result(&mut self, version: Version, result: Result<(), String>) {
-        if let Err(reason) = &result {
-            self.warn(format!("configuration {version} could not be saved: {reason}"));
+        let error = result.clone().err();
+        self.save_again_ms = error.is_some().then_some(self.now.monotonic_ms + SAVE_AGAIN_MS);
+        if error != self.details.disk_error {
+            if let Some(reason) = &error {
+                self.warn(format!("configuration {version} could not be saved: {reason}"));
+            }
+            self.details.disk_error.clone_from(&error);
+            if self.term().is_some() {
+                self.outgoing.supplement(Supplement::Disk(error));
+            }
         }
         if self.replica.finish_save(result.is_ok()) && self.term().is_some() {
             self.outgoing.push(Message::Saved(version, result));
+        }
+    }
+
+    /// Saves the configuration if that has failed a while ago. A change that is under way does it anyway.
+    pub(super) fn save_again(&mut self) {
+        let now_ms = self.now.monotonic_ms;
+        if self.save_again_ms.take_if(|due_ms| *due_ms <= now_ms).is_none() {
+            return;
+        }
+        if self.replica.has_pending_configuration() {
+            self.save_again_ms = Some(now_ms + SAVE_AGAIN_MS);
+        } else {
+            self.save_present();
         }
     }
 }

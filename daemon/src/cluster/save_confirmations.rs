@@ -6,6 +6,17 @@ use pengine_control::Version;
 
 use super::NodeId;
 
+/// How many nodes must save a configuration.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Enough {
+    /// Any one.
+    One,
+    /// So many. If all have answered, half of them are enough, too: one full disk must not stop all changes (NODE-20).
+    Majority(usize),
+    /// All that are online.
+    All,
+}
+
 /// The nodes' results of saving a configuration.
 #[derive(Debug)]
 pub struct SaveConfirmations {
@@ -14,16 +25,17 @@ pub struct SaveConfirmations {
     missing: BTreeSet<NodeId>,
     /// How many nodes have saved it.
     saved: usize,
-    /// How many are enough. None if all nodes must save it.
-    sufficient: Option<usize>,
+    /// How many could not.
+    failed: usize,
+    enough: Enough,
     /// The first error.
     first_error: Option<String>,
 }
 
 impl SaveConfirmations {
     /// Waits for the results of these nodes.
-    pub fn new(version: Version, nodes: BTreeSet<NodeId>, enough: Option<usize>) -> Self {
-        Self { version, missing: nodes, saved: 0, sufficient: enough, first_error: None }
+    pub fn new(version: Version, nodes: BTreeSet<NodeId>, enough: Enough) -> Self {
+        Self { version, missing: nodes, saved: 0, failed: 0, enough, first_error: None }
     }
 
     /// Adds the result of a node. Returns the common result as soon as it is certain.
@@ -33,9 +45,17 @@ impl SaveConfirmations {
         }
         match result {
             Ok(()) => self.saved += 1,
-            Err(reason) => drop(self.first_error.get_or_insert(reason)),
+            Err(reason) => {
+                self.failed += 1;
+                self.first_error.get_or_insert(reason);
+            }
         }
-        if self.sufficient.is_some_and(|enough| self.saved >= enough) {
+        let is_enough = match self.enough {
+            Enough::One => self.saved > 0,
+            Enough::Majority(majority) => self.saved >= majority || (self.missing.is_empty() && self.saved >= self.failed),
+            Enough::All => false,
+        };
+        if is_enough {
             return Some(Ok(()));
         }
         self.missing.is_empty().then(|| self.first_error.take().map_or(Ok(()), Err))
@@ -49,7 +69,7 @@ mod tests {
     const VERSION: Version = Version { admin_epoch: 0, epoch: 7, num_updates: 0 };
 
     /// The common result after each node's result.
-    fn outcomes(enough: Option<usize>, said: &[bool]) -> Vec<Option<bool>> {
+    fn outcomes(enough: Enough, said: &[bool]) -> Vec<Option<bool>> {
         let nodes = || (1..).map(NodeId).take(said.len());
         let mut confirmations = SaveConfirmations::new(VERSION, nodes().collect(), enough);
         let said = nodes().zip(said).map(|(id, &worked)| (id, if worked { Ok(()) } else { Err(format!("{id} is full")) }));
@@ -58,21 +78,29 @@ mod tests {
 
     #[test]
     fn more_than_half_are_enough_if_they_can_be() {
-        assert_eq!(outcomes(Some(2), &[false, true, true]), [None, None, Some(true)]);
-        assert_eq!(outcomes(Some(2), &[true, true]), [None, Some(true)]);
-        assert_eq!(outcomes(Some(2), &[true, false, false]), [None, None, Some(false)]);
+        assert_eq!(outcomes(Enough::Majority(2), &[false, true, true]), [None, None, Some(true)]);
+        assert_eq!(outcomes(Enough::Majority(2), &[true, true]), [None, Some(true)]);
+        assert_eq!(outcomes(Enough::Majority(2), &[true, false, false]), [None, None, Some(false)]);
+    }
+
+    /// NODE-20: a full disk on one node doesn't keep a change from taking effect.
+    #[test]
+    fn one_full_disk_stops_no_change() {
+        assert_eq!(outcomes(Enough::Majority(usize::MAX), &[true, false]), [None, Some(true)]);
+        assert_eq!(outcomes(Enough::Majority(2), &[false]), [Some(false)]);
+        assert_eq!(outcomes(Enough::One, &[false, true]), [None, Some(true)]);
     }
 
     #[test]
     fn all_online_nodes_are_always_enough() {
-        assert_eq!(outcomes(Some(2), &[true]), [Some(true)]);
-        assert_eq!(outcomes(None, &[true, true, true]), [None, None, Some(true)]);
-        assert_eq!(outcomes(None, &[true, false, true]), [None, None, Some(false)]);
+        assert_eq!(outcomes(Enough::Majority(2), &[true]), [Some(true)]);
+        assert_eq!(outcomes(Enough::All, &[true, true, true]), [None, None, Some(true)]);
+        assert_eq!(outcomes(Enough::All, &[true, false, true]), [None, None, Some(false)]);
     }
 
     #[test]
     fn confirmations_of_other_versions_are_ignored() {
-        let mut confirmations = SaveConfirmations::new(VERSION, BTreeSet::from([NodeId(1)]), None);
+        let mut confirmations = SaveConfirmations::new(VERSION, BTreeSet::from([NodeId(1)]), Enough::All);
         assert_eq!(confirmations.add(NodeId(1), Version { epoch: 6, ..VERSION }, Ok(())), None);
         assert_eq!(confirmations.add(NodeId(2), VERSION, Ok(())), None);
         assert_eq!(confirmations.add(NodeId(1), VERSION, Ok(())), Some(Ok(())));

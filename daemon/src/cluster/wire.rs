@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::{Batch, NodeId};
+use super::NodeId;
+use super::supplement::Envelope;
 
 /// The oldest version of the protocol that this program speaks.
 pub const OLDEST_PROTOCOL: u32 = 1;
 /// The newest version of the protocol that this program speaks.
-pub const NEWEST_PROTOCOL: u32 = 4;
+pub const NEWEST_PROTOCOL: u32 = 5;
 
 /// The size of a part.
 const MAX_PART_BYTES: usize = 256 * 1024;
@@ -22,7 +23,7 @@ const LAST: u8 = 2;
 /// # Errors
 ///
 /// The batch can't be written as JSON. This doesn't happen, because it has only texts and numbers.
-pub fn parts(batch: &Batch) -> Result<Vec<Vec<u8>>, serde_json::Error> {
+pub(super) fn parts(batch: &Envelope) -> Result<Vec<Vec<u8>>, serde_json::Error> {
     let bytes = serde_json::to_vec(batch)?;
     let chunks: Vec<&[u8]> = bytes.chunks(MAX_PART_BYTES).collect();
     let last = chunks.len().saturating_sub(1);
@@ -45,7 +46,7 @@ impl Assembly {
     /// # Errors
     ///
     /// What was sent is no message of this protocol.
-    pub fn take(&mut self, from: NodeId, part: &[u8]) -> Result<Option<Batch>, serde_json::Error> {
+    pub(super) fn take(&mut self, from: NodeId, part: &[u8]) -> Result<Option<Envelope>, serde_json::Error> {
         let Some((flags, chunk)) = part.split_first() else { return Ok(None) };
         if flags & FIRST != 0 {
             self.begun.insert(from, Vec::new());
@@ -76,9 +77,11 @@ mod tests {
     use super::super::{Message, Term};
     use super::*;
 
-    fn batch(text: &str) -> Batch {
-        let term = Some(Term { number: 3, coordinator: NodeId(1), origin: 9 });
-        Batch { term, messages: vec![Message::ShutdownAllowed(text.to_owned())] }
+    fn batch(text: &str) -> Envelope {
+        let mut batch = Envelope::default();
+        batch.term = Some(Term { number: 3, coordinator: NodeId(1), origin: 9 });
+        batch.push(Message::ShutdownAllowed(text.to_owned()));
+        batch
     }
 
     #[test]

@@ -4,15 +4,14 @@ use pengine::cib::ElementRef;
 use pengine::record::remembers_failures;
 use pengine::report::document::Role;
 use pengine::{Cib, Snapshot};
-use pengine_control::{AgentAnswer, AgentRequest, Dampening, Lifetime, NodeName, NodeValue, Refusal, Reply, UtilizationOwner};
+use pengine_control::{AgentAnswer, AgentRequest, Lifetime, NodeName, NodeValue, Refusal, Reply, UtilizationOwner};
 
+use super::attributes::{INFINITY, new_value, number, transient_attributes};
 use super::change::{Editor, primitives_below, set_option, set_permanent_attribute};
 use super::configuration::{ConfigurationChange, PendingChange};
 use super::document::base_name;
+use super::known_nodes::configured_nodes;
 use super::{Core, RequestId, RequestSource};
-
-/// The number for `INFINITY`.
-const INFINITY: i64 = 1_000_000;
 
 impl Core {
     pub(super) fn answer_agent(&mut self, request: RequestId, source: &RequestSource, what: AgentRequest) {
@@ -25,7 +24,7 @@ impl Core {
                 return self.change_configuration(PendingChange { request: Some(request), source: source.clone(), change });
             }
             AgentRequest::SetAttribute { name, value, node, private, dampening, .. } => {
-                self.set_attribute(&name, value.as_deref(), node, private, dampening);
+                self.update_attribute(&self.node_name(node.as_deref()), &name, value.as_deref(), private, dampening);
                 Ok(AgentAnswer::Done)
             }
             AgentRequest::GetOption { name, set } => self.option_values(&name, set.as_deref()),
@@ -70,60 +69,27 @@ impl Core {
         }
     }
 
-    fn set_attribute(
-        &mut self,
-        name: &str,
-        value: Option<&str>,
-        node: Option<String>,
-        private: bool,
-        dampening: Option<Dampening>,
-    ) {
-        let node = node.unwrap_or_else(|| self.settings.node.clone());
-        let known = self.attributes.private(&node, name).map(str::to_owned);
-        // A private attribute stays private, even if another node changes it.
-        let private = private || known.is_some();
-        let transient = || self.newest_attribute(&node, name).map(str::to_owned);
-        let present = if private { known } else { transient() };
-        let value = value.map(|value| new_value(present.as_deref(), value));
-        if private {
-            return self.attributes.set_private(node, name, value);
-        }
-        let counts_at_once =
-            dampening.is_some_and(|Dampening { delay_ms, anew }| self.attributes.set_delay(name, delay_ms, anew));
-        if !counts_at_once && (value == present || self.attributes.hold_back(self.now, &node, name, value.as_deref())) {
-            return;
-        }
-        self.attributes.drop_held(&node, name);
-        self.update_transient_attribute(&node, name, value.as_deref());
-    }
-
-    /// Changes a transient attribute, unless it has this value already.
-    pub(super) fn update_transient_attribute(&mut self, node: &str, name: &str, value: Option<&str>) {
-        if transient_attribute(self.document.cib(), node, name) != value {
-            self.set_transient_attribute(node, name, value);
-            self.request_decision(&format!("the attribute {name} of {node} changed"));
-        }
-    }
-
-    /// The newest value of a transient attribute, even if the change still waits.
-    fn newest_attribute(&self, node: &str, name: &str) -> Option<&str> {
-        self.attributes.held(node, name).unwrap_or_else(|| transient_attribute(self.document.cib(), node, name))
+    /// The name of a node as the cluster spells it (NODE-42). Without a name, this node.
+    pub(super) fn node_name(&self, given: Option<&str>) -> String {
+        let Some(given) = given else { return self.settings.node.clone() };
+        let members = self.membership.members.iter().map(|member| member.name.as_str());
+        let mut names = members.chain(configured_nodes(self.document.cib()).filter_map(|node| node.attr("uname")));
+        names.find(|name| name.eq_ignore_ascii_case(given)).unwrap_or(given).to_owned()
     }
 
     fn attribute(&self, name: &str, node: Option<&str>, lifetime: Option<Lifetime>) -> Result<AgentAnswer, Refusal> {
         let cib = self.document.cib();
         let nodes = match node {
-            Some(node) => vec![node.to_owned()],
+            Some(_) => vec![self.node_name(node)],
             None => self.known_nodes().into_iter().map(|node| node.name).collect(),
         };
         let value = |node: &str| {
             let permanent = || permanent_attribute(cib, node, name);
             let transient = || self.newest_attribute(node, name);
-            let private = || self.attributes.private(node, name);
             match lifetime {
-                None => permanent().or_else(transient).or_else(private),
+                None => permanent().or_else(transient),
                 Some(Lifetime::Forever) => permanent(),
-                Some(Lifetime::Reboot) => transient().or_else(private),
+                Some(Lifetime::Reboot) => transient(),
             }
         };
         let values = nodes.iter().filter_map(|node| Some(NodeValue { node: node.clone(), value: value(node)?.to_owned() }));
@@ -201,10 +167,7 @@ impl Core {
     pub(super) fn fail_count(&self, resource: &str, node: &str) -> i64 {
         let counts = transient_attributes(self.document.cib(), node)
             .filter(|(name, _)| name.starts_with("fail-count-") && remembers_failures(name, resource));
-        counts.fold(0, |sum: i64, (_, value)| {
-            let value = if value == "INFINITY" { INFINITY } else { value.parse().unwrap_or(0) };
-            sum.saturating_add(value).min(INFINITY)
-        })
+        counts.fold(0, |sum: i64, (_, value)| sum.saturating_add(number(value).unwrap_or(0)).min(INFINITY))
     }
 
     fn fail_count_answer(&self, resource: &str, node: Option<String>) -> AgentAnswer {
@@ -225,54 +188,16 @@ fn named_value<'t>(owner: ElementRef<'t>, kind: &str, name: &str) -> Option<&'t 
     pairs.filter(|pair| pair.attr("name") == Some(name)).find_map(|pair| pair.attr("value"))
 }
 
-fn permanent_attribute<'c>(cib: &'c Cib, node: &str, name: &str) -> Option<&'c str> {
+pub(super) fn permanent_attribute<'c>(cib: &'c Cib, node: &str, name: &str) -> Option<&'c str> {
     let nodes = cib.root().child("configuration")?.child("nodes")?;
     let mut meant = nodes.children_named("node");
     let node = meant.find(|at| at.attr("uname").is_some_and(|uname| uname.eq_ignore_ascii_case(node)))?;
     named_value(node, "instance_attributes", name)
 }
 
-fn transient_attribute<'c>(cib: &'c Cib, node: &str, name: &str) -> Option<&'c str> {
-    transient_attributes(cib, node).find(|(at, _)| *at == name).map(|(_, value)| value)
-}
-
-fn transient_attributes<'c>(cib: &'c Cib, node: &str) -> impl Iterator<Item = (&'c str, &'c str)> {
-    let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-    let states = states.filter(|state| state.attr("uname").is_some_and(|uname| uname.eq_ignore_ascii_case(node)));
-    let sets = states.flat_map(|state| state.children_named("transient_attributes")).flat_map(ElementRef::descendants);
-    sets.filter(|at| at.name() == "nvpair").filter_map(|pair| Some((pair.attr("name")?, pair.attr("value")?)))
-}
-
-/// The value that a text stands for. `++` and `+=N` add to the present value, with or without a name in front.
-fn new_value(present: Option<&str>, value: &str) -> String {
-    let step = match (value.strip_suffix("++"), value.rsplit_once("+=")) {
-        (Some(_), _) => Some(1),
-        (None, Some((_, step))) => step.parse::<i64>().ok(),
-        (None, None) => None,
-    };
-    let Some(step) = step else { return value.to_owned() };
-    let present = present.map_or(0, |text| if text == "INFINITY" { INFINITY } else { text.parse().unwrap_or(0) });
-    let sum = present.saturating_add(step).clamp(-INFINITY, INFINITY);
-    match sum {
-        INFINITY => "INFINITY".to_owned(),
-        _ if sum == -INFINITY => "-INFINITY".to_owned(),
-        sum => sum.to_string(),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn values_count_on_from_the_present_one() {
-        assert_eq!(new_value(None, "++"), "1");
-        assert_eq!(new_value(Some("4"), "value++"), "5");
-        assert_eq!(new_value(Some("4"), "value+=-6"), "-2");
-        assert_eq!(new_value(Some("INFINITY"), "+=5"), "INFINITY");
-        assert_eq!(new_value(Some("4"), "plain"), "plain");
-        assert_eq!(new_value(Some("4"), "a+=b"), "a+=b");
-    }
 
     #[test]
     fn instances_have_the_name_of_their_resource() {

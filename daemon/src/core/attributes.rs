@@ -1,103 +1,143 @@
-//! Values of node attributes that the document doesn't have: private ones, and changes that wait for further changes (dampening).
+//! Updates of transient attributes: private ones, and those whose changes wait for further changes (dampening).
 
-use std::collections::BTreeMap;
+use pengine::Cib;
+use pengine::cib::ElementRef;
+use pengine_control::Dampening;
 
-use super::{Core, Now};
+use super::shared::{Attribute, Deadline, SharedChange};
+use super::status_change::node_state;
+use super::{Core, StateChange};
 
-/// A change that waits.
-#[derive(Debug)]
-struct Held {
-    until_ms: u64,
-    /// The new value; none removes the attribute.
-    value: Option<String>,
-}
-
-/// Values of node attributes that the document doesn't have.
-#[derive(Debug, Default)]
-pub struct NodeAttributes {
-    /// Attributes that agents keep for themselves, by node and name.
-    private: BTreeMap<(String, String), String>,
-    /// How long changes wait, by attribute, in milliseconds. This is forgotten when the daemon ends.
-    delays: BTreeMap<String, u64>,
-    /// Changes that wait, by node and attribute.
-    held: BTreeMap<(String, String), Held>,
-}
-
-impl NodeAttributes {
-    /// The value of a private attribute.
-    pub fn private(&self, node: &str, name: &str) -> Option<&str> {
-        self.private.get(&(node.to_owned(), name.to_owned())).map(String::as_str)
-    }
-
-    /// Sets a private attribute, or removes it.
-    pub fn set_private(&mut self, node: String, name: &str, value: Option<String>) {
-        match value {
-            Some(value) => self.private.insert((node, name.to_owned()), value),
-            None => self.private.remove(&(node, name.to_owned())),
-        };
-    }
-
-    /// Sets how long changes of an attribute wait. An attribute keeps its present delay unless `replace` is set. Returns whether
-    /// the delay changed.
-    pub fn set_delay(&mut self, name: &str, delay_ms: u64, replace: bool) -> bool {
-        let known = self.delays.get(name).copied();
-        if known.is_none() || replace {
-            self.delays.insert(name.to_owned(), delay_ms);
-        }
-        replace && known.is_some_and(|known| known != delay_ms)
-    }
-
-    /// Holds a change back if changes of the attribute wait, and returns whether it did. A later change replaces the one
-    /// that waits, and takes effect at the same time.
-    pub fn hold_back(&mut self, now: Now, node: &str, name: &str, value: Option<&str>) -> bool {
-        let delay = self.delays.get(name).copied().unwrap_or(0);
-        if delay == 0 {
-            return false;
-        }
-        let held = self.held.entry((node.to_owned(), name.to_owned()));
-        let until_ms = now.monotonic_ms.saturating_add(delay);
-        held.or_insert(Held { until_ms, value: None }).value = value.map(str::to_owned);
-        true
-    }
-
-    /// The value that waits for an attribute. `Some(None)` means that its removal waits.
-    #[must_use]
-    pub fn held(&self, node: &str, name: &str) -> Option<Option<&str>> {
-        let held = self.held.get(&(node.to_owned(), name.to_owned()))?;
-        Some(held.value.as_deref())
-    }
-
-    /// When the next change has waited long enough, in milliseconds.
-    #[must_use]
-    pub fn deadline(&self) -> Option<u64> {
-        self.held.values().map(|held| held.until_ms).min()
-    }
-
-    /// Takes the changes that have waited long enough: node, attribute and value.
-    fn take_due(&mut self, now: Now) -> Vec<(String, String, Option<String>)> {
-        let is_due = |held: &Held| held.until_ms <= now.monotonic_ms;
-        let (due, held): (BTreeMap<_, _>, _) = std::mem::take(&mut self.held).into_iter().partition(|(_, held)| is_due(held));
-        self.held = held;
-        due.into_iter().map(|((node, name), held)| (node, name, held.value)).collect()
-    }
-
-    /// Drops the change that waits for an attribute.
-    pub fn drop_held(&mut self, node: &str, name: &str) {
-        self.held.remove(&(node.to_owned(), name.to_owned()));
-    }
-
-    /// Drops all changes that wait for a node.
-    pub fn drop_all_held(&mut self, node: &str) {
-        self.held.retain(|(of, _), _| of != node);
-    }
-}
+/// The number for `INFINITY`.
+pub(super) const INFINITY: i64 = 1_000_000;
 
 impl Core {
-    /// Makes the changes that have waited long enough.
-    pub(super) fn make_delayed_attribute_changes(&mut self) {
-        for (node, name, value) in self.attributes.take_due(self.now) {
-            self.update_transient_attribute(&node, &name, value.as_deref());
+    /// Sets or removes a transient attribute, as a tool asks.
+    pub(super) fn update_attribute(
+        &mut self,
+        node: &str,
+        name: &str,
+        value: Option<&str>,
+        is_private: bool,
+        dampening: Option<Dampening>,
+    ) {
+        let known = self.shared.attributes.get(name).cloned();
+        // The update that creates an attribute decides about these two (ATTR-9, ATTR-10).
+        let created = || Attribute { is_private, delay_ms: dampening.map_or(0, |new| new.delay_ms), ..Attribute::default() };
+        let mut attribute = known.clone().unwrap_or_else(created);
+        let present = self.newest_attribute(node, name);
+        let value = value.map(|value| new_value(present, value));
+        let is_changed = value.as_deref() != present;
+        if is_changed && attribute.is_private && value.is_none() {
+            attribute.hidden.remove(node);
+        } else if is_changed {
+            attribute.hidden.insert(node.to_owned(), value);
         }
+        let new_delay = dampening.filter(|new| new.anew && new.delay_ms != attribute.delay_ms);
+        attribute.delay_ms = new_delay.map_or(attribute.delay_ms, |new| new.delay_ms);
+        if attribute.is_private {
+            // Its values never become visible.
+        } else if new_delay.is_some() || attribute.delay_ms == 0 {
+            self.make_visible(name, &mut attribute);
+        } else if is_changed {
+            // Each change on any node starts the delay anew (ATTR-8).
+            attribute.release = Some(Deadline::after(attribute.delay_ms, &self.settings.run_id, self.now));
+        }
+        let creates_nothing = known.is_none() && !is_changed && dampening.is_none();
+        if known.as_ref() != Some(&attribute) && !creates_nothing {
+            self.share(SharedChange::Attribute { name: name.to_owned(), attribute });
+        }
+    }
+
+    /// Makes the values visible whose delay ends by this moment, in milliseconds.
+    pub(super) fn release_attributes(&mut self, until_ms: u64) {
+        let is_due = |attribute: &Attribute| attribute.release.as_ref().is_some_and(|release| release.at_ms() <= until_ms);
+        let due = self.shared.attributes.iter().filter(|(_, attribute)| is_due(attribute));
+        let due: Vec<(String, Attribute)> = due.map(|(name, attribute)| (name.clone(), attribute.clone())).collect();
+        for (name, mut attribute) in due {
+            self.make_visible(&name, &mut attribute);
+            self.share(SharedChange::Attribute { name, attribute });
+        }
+    }
+
+    fn make_visible(&mut self, name: &str, attribute: &mut Attribute) {
+        attribute.release = None;
+        for (node, value) in std::mem::take(&mut attribute.hidden) {
+            if transient_attribute(self.document.cib(), &node, name) != value.as_deref() {
+                self.set_transient_attribute(&node, name, value.as_deref());
+                self.request_decision(&format!("the attribute {name} of {node} changed"));
+            }
+        }
+    }
+
+    /// Sets or removes a visible attribute of a node at once.
+    pub(super) fn set_transient_attribute(&mut self, node: &str, name: &str, value: Option<&str>) {
+        let (node, name, value) = (node.to_owned(), name.to_owned(), value.map(str::to_owned));
+        self.change_state(StateChange::Attribute { node, name, value });
+    }
+
+    /// Drops the value that waits for an attribute of a node, because an administrator sets another one.
+    pub(super) fn drop_waiting_value(&mut self, node: &str, name: &str) {
+        let waiting = self.shared.attributes.get(name).filter(|known| !known.is_private && known.hidden.contains_key(node));
+        if let Some(mut attribute) = waiting.cloned() {
+            attribute.hidden.remove(node);
+            self.share(SharedChange::Attribute { name: name.to_owned(), attribute });
+        }
+    }
+
+    /// Drops the values of a node that aren't visible, because it has left, or was lost or fenced (ATTR-2).
+    pub(super) fn drop_hidden_attributes(&mut self, node: &str) {
+        if self.shared.attributes.has_values_of(node) {
+            self.share(SharedChange::AttributesDropped { node: node.to_owned() });
+        }
+    }
+
+    /// The newest value of a transient attribute, even if it is private or still waits.
+    pub(super) fn newest_attribute(&self, node: &str, name: &str) -> Option<&str> {
+        match self.shared.attributes.get(name).and_then(|attribute| attribute.hidden.get(node)) {
+            Some(hidden) => hidden.as_deref(),
+            None => transient_attribute(self.document.cib(), node, name),
+        }
+    }
+
+    /// The names of all transient attributes that a node has.
+    pub(super) fn attribute_names(&self, node: &str) -> impl Iterator<Item = &str> {
+        let hidden = self.shared.attributes.iter().filter(move |(_, attribute)| attribute.hidden.contains_key(node));
+        transient_attributes(self.document.cib(), node).map(|(name, _)| name).chain(hidden.map(|(name, _)| name.as_str()))
+    }
+}
+
+fn transient_attribute<'c>(cib: &'c Cib, node: &str, name: &str) -> Option<&'c str> {
+    transient_attributes(cib, node).find(|(known, _)| *known == name).map(|(_, value)| value)
+}
+
+/// The names and values of the visible attributes of a node.
+pub(super) fn transient_attributes<'c>(cib: &'c Cib, node: &str) -> impl Iterator<Item = (&'c str, &'c str)> + use<'c> {
+    let sets = node_state(cib, node).into_iter().flat_map(|state| state.children_named("transient_attributes"));
+    let pairs = sets.flat_map(ElementRef::descendants).filter(|element| element.name() == "nvpair");
+    pairs.filter_map(|pair| Some((pair.attr("name")?, pair.attr("value")?)))
+}
+
+/// The value that a text stands for. `++` and `+=N` add to the present value, alone or after the word `value` (ATTR-11).
+pub(super) fn new_value(present: Option<&str>, value: &str) -> String {
+    let step = match value.strip_prefix("value").unwrap_or(value) {
+        "++" => Some(1),
+        other => other.strip_prefix("+=").and_then(number),
+    };
+    let Some(step) = step else { return value.to_owned() };
+    match present.and_then(number).unwrap_or(0).saturating_add(step) {
+        INFINITY.. => "INFINITY".to_owned(),
+        sum if sum <= -INFINITY => "-INFINITY".to_owned(),
+        sum => sum.to_string(),
+    }
+}
+
+/// A score as a number.
+pub(super) fn number(text: &str) -> Option<i64> {
+    match text {
+        "INFINITY" | "+INFINITY" => Some(INFINITY),
+        "-INFINITY" => Some(-INFINITY),
+        _ => text.parse().ok(),
     }
 }
 
@@ -105,39 +145,15 @@ impl Core {
 mod tests {
     use super::*;
 
-    fn at(monotonic_ms: u64) -> Now {
-        Now { monotonic_ms, epoch_s: 0 }
-    }
-
+    /// ATTR-11: only `value++` and `value+=N` add, and at most up to INFINITY.
     #[test]
-    fn the_first_change_sets_the_time_and_the_last_one_the_value() {
-        let mut attributes = NodeAttributes::default();
-        assert!(!attributes.hold_back(at(0), "alice", "ping", Some("1")));
-        assert!(!attributes.set_delay("ping", 5_000, true));
-        assert!(attributes.hold_back(at(100), "alice", "ping", Some("1")));
-        assert!(attributes.hold_back(at(4_000), "alice", "ping", None));
-        assert_eq!(attributes.held("alice", "ping"), Some(None));
-        assert!(attributes.take_due(at(5_099)).is_empty());
-        assert_eq!(attributes.deadline(), Some(5_100));
-        assert_eq!(attributes.take_due(at(5_100)), [("alice".to_owned(), "ping".to_owned(), None)]);
-        assert_eq!((attributes.deadline(), attributes.held("alice", "ping")), (None, None));
-        assert!(
-            attributes.hold_back(at(6_000), "alice", "ping", Some("2"))
-                && attributes.hold_back(at(6_000), "bob", "ping", Some("2"))
-        );
-        attributes.drop_held("alice", "ping");
-        assert_eq!((attributes.held("alice", "ping"), attributes.held("bob", "ping")), (None, Some(Some("2"))));
-        attributes.drop_all_held("bob");
-        assert_eq!(attributes.deadline(), None);
-    }
-
-    #[test]
-    fn an_attribute_keeps_its_time_until_it_is_set_anew() {
-        let mut attributes = NodeAttributes::default();
-        assert!(!attributes.set_delay("ping", 5_000, false) && !attributes.set_delay("ping", 1_000, false));
-        assert!(attributes.hold_back(at(0), "alice", "ping", Some("1")));
-        assert_eq!(attributes.deadline(), Some(5_000));
-        assert!(attributes.set_delay("ping", 0, true));
-        assert!(!attributes.hold_back(at(0), "bob", "ping", Some("1")));
+    fn values_count_on_from_the_present_one() {
+        assert_eq!(new_value(None, "++"), "1");
+        assert_eq!(new_value(Some("4"), "value++"), "5");
+        assert_eq!(new_value(Some("4"), "value+=-6"), "-2");
+        assert_eq!(new_value(Some("INFINITY"), "+=5"), "INFINITY");
+        for text in ["plain", "a+=b", "C++", "a+=1"] {
+            assert_eq!(new_value(Some("4"), text), text);
+        }
     }
 }

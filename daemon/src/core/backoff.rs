@@ -10,6 +10,8 @@ use pengine::transition::{ElementKind, GraphAction, Transition};
 
 /// An action that is needed again only after this time had a lasting effect, in milliseconds.
 const LASTING_MS: u64 = 10_000;
+/// A streak outlasts so many pauses, because several nodes may try in turn.
+const TURNS: u64 = 8;
 /// How often an action runs without a pause.
 const WITHOUT_PAUSE: u32 = 2;
 
@@ -52,7 +54,7 @@ impl Streak {
     }
 
     fn lasts(self, now_ms: u64, longest_ms: u64) -> bool {
-        now_ms <= self.last_ms + self.pause_ms(longest_ms) + LASTING_MS
+        now_ms <= self.last_ms + TURNS * self.pause_ms(longest_ms) + LASTING_MS
     }
 }
 
@@ -110,10 +112,11 @@ impl Backoff {
         self.worked.insert((resource.to_owned(), node.to_owned()));
     }
 
-    /// An operation of a resource failed.
-    pub fn operation_failed(&mut self, resource: &str, node: &str) {
+    /// An operation of a resource failed. Only a recurring monitor can say that a service worked until now: an instance whose
+    /// promotion fails each time runs well before it.
+    pub fn operation_failed(&mut self, resource: &str, node: &str, is_recurring: bool) {
         self.failed.insert(resource.to_owned());
-        if self.worked.remove(&(resource.to_owned(), node.to_owned())) {
+        if self.worked.remove(&(resource.to_owned(), node.to_owned())) && is_recurring {
             self.streaks.retain(|action, _| action.resource != resource || action.node != node);
         }
     }
@@ -184,7 +187,7 @@ mod tests {
         let restart = plan(&["web_stop_0", "web_start_0"]);
         assert_eq!(pauses(&mut backoff, &restart, &mut now, 8), [0, 0, 1_000, 2_000, 4_000, 8_000, 8_000, 8_000]);
         // What ran for a while may be restarted at once.
-        now += LONGEST_MS + LASTING_MS + 1;
+        now += TURNS * LONGEST_MS + LASTING_MS + 1;
         assert_eq!(pauses(&mut backoff, &restart, &mut now, 3), [0, 0, 1_000]);
         backoff.reset();
         assert_eq!(pauses(&mut backoff, &restart, &mut now, 3), [0, 0, 1_000]);
@@ -213,13 +216,13 @@ mod tests {
         for _ in 0..5 {
             assert_eq!(pauses(&mut backoff, &restart, &mut now, 1), [0]);
             backoff.monitor_succeeded("web", "alice");
-            backoff.operation_failed("web", "alice");
+            backoff.operation_failed("web", "alice", true);
         }
         // What depends on a service that never works doesn't speed up its restarts.
         let mut repetition = || {
             let pause = pauses(&mut backoff, &restart, &mut now, 1);
             backoff.monitor_succeeded("site", "alice");
-            backoff.operation_failed("web", "alice");
+            backoff.operation_failed("web", "alice", true);
             pause
         };
         assert_eq!([(); 4].map(|()| repetition()), [[0], [0], [1_000], [2_000]]);

@@ -1,7 +1,11 @@
-//! What a cleanup will find, for changes that are only tried.
+//! Cleanups and refreshes (EXEC-12), and what they will find if they are only tried.
 
+use std::collections::BTreeSet;
+
+use pengine::Snapshot;
 use pengine::cib::ElementRef;
-use pengine::record::{AgentName, Outcome, StatusSection};
+use pengine::record::{AgentName, Outcome, StatusSection, last_failure_entry};
+use pengine_control::{Change, Refusal, ResourceChange};
 
 use super::change::Forget;
 use super::document::base_name;
@@ -9,33 +13,81 @@ use super::recording::ORIGIN;
 use super::{Core, Document, StateChange};
 
 impl Core {
-    /// Changes a document as a cleanup does, and as the probes that follow. Healthy primitives are found where they are. A primitive whose stop
-    /// failed is found there, too, because nobody has stopped it.
-    pub(super) fn clean_up(&self, document: &mut Document, primitives: &[String], node: Option<&str>) {
-        let resources = self.status().resources;
-        let is_well = |primitive: &&String| {
-            let mut instances = resources.iter().filter(|at| base_name(&at.id) == primitive.as_str());
-            instances.all(|at| at.node.is_some() && !at.failed && !at.blocked)
-        };
-        let (well, others): (Vec<&String>, Vec<&String>) = primitives.iter().partition(is_well);
-        for resource in well {
-            document.apply(&StateChange::FailuresForgotten { resource: resource.clone(), node: node.map(str::to_owned) });
+    /// The changes that a cleanup makes. It forgets all failures, and the histories where a primitive has failed.
+    pub(super) fn cleanup_changes(&self, primitives: &[String], node: Option<&str>) -> Vec<StateChange> {
+        let failed = self.failed_primitives();
+        let mut changes = Vec::new();
+        for node in self.nodes_to_clean(node) {
+            let (dropped, kept): (Vec<String>, Vec<String>) =
+                primitives.iter().cloned().partition(|primitive| failed.contains(&(primitive.clone(), node.clone())));
+            let node = Some(node);
+            changes.extend(kept.into_iter().map(|resource| StateChange::FailuresForgotten { resource, node: node.clone() }));
+            if !dropped.is_empty() {
+                changes.push(StateChange::Forgotten { primitives: dropped, node, what: Forget::History });
+            }
         }
-        let primitives: Vec<String> = others.into_iter().cloned().collect();
-        let is_forgotten = |(at, history): &(&str, ElementRef<'_>)| {
-            let is_there = node.is_none_or(|node| at.eq_ignore_ascii_case(node));
-            is_there && history.id().is_some_and(|id| primitives.iter().any(|primitive| primitive == base_name(id)))
-        };
-        let forgotten = self.document.histories().filter(is_forgotten);
-        let running: Vec<_> = forgotten.filter_map(|(at, history)| Some((at, history, failed_stop(history)?))).collect();
-        let node = node.map(str::to_owned);
-        document.apply(&StateChange::Forgotten { primitives: primitives.clone(), node, what: Forget::History });
+        changes
+    }
+
+    /// Drops the history of a resource, whether it has failed or not.
+    pub(super) fn refresh(&mut self, resource: &str, node: Option<&str>) -> Result<(), Refusal> {
+        let cleanup = ResourceChange::Cleanup { node: node.map(str::to_owned) };
+        let change = self.state_change_for(&Change::Resource { resource: resource.to_owned(), change: cleanup })?;
+        let Some(StateChange::Forgotten { primitives, .. }) = change else { return Ok(()) };
+        self.backoff.reset();
+        self.forget_failed_fencing_by(&primitives);
+        for node in self.nodes_to_clean(node) {
+            self.change_state(StateChange::Forgotten { primitives: primitives.clone(), node: Some(node), what: Forget::History });
+        }
+        self.request_decision(&format!("somebody refreshed {resource}"));
+        Ok(())
+    }
+
+    /// The named node, or else those that are online. The history of a lost node is the only evidence of what it runs.
+    fn nodes_to_clean(&self, node: Option<&str>) -> Vec<String> {
+        match node {
+            Some(_) => vec![self.node_name(node)],
+            None => self.membership.members.iter().map(|member| member.name.clone()).collect(),
+        }
+    }
+
+    /// The primitives that need a new probe, with the nodes: those that have failed, are blocked, or aren't configured.
+    fn failed_primitives(&self) -> BTreeSet<(String, String)> {
+        let configured = self.document.primitives();
+        let histories = self.document.histories().filter_map(|(node, history)| Some((node, history, history.id()?)));
+        let failed = histories.filter(|&(_, history, name)| {
+            let failure = last_failure_entry(name);
+            !configured.have(name) || history.children().any(|entry| entry.id() == Some(&failure) || is_failed_migration(entry))
+        });
+        let mut failed: BTreeSet<(String, String)> =
+            failed.map(|(node, _, name)| (base_name(name).to_owned(), node.to_owned())).collect();
+        let settings = self.engine_settings();
+        let status = Snapshot::read(self.document.cib(), &settings).status();
+        for primitive in status.primitives().into_iter().filter(|primitive| primitive.blocked || primitive.nodes.len() > 1) {
+            failed.extend(primitive.nodes.iter().map(|node| (base_name(&primitive.name).to_owned(), node.name.clone())));
+        }
+        failed
+    }
+
+    /// Changes a document as a cleanup does, and as the probes that follow. A primitive whose stop failed is found where it
+    /// was, because nobody has stopped it.
+    pub(super) fn clean_up(&self, document: &mut Document, primitives: &[String], node: Option<&str>) {
+        self.cleanup_changes(primitives, node).iter().for_each(|change| document.apply(change));
+        let failed = self.document.histories().filter_map(|(node, history)| Some((node, history, failed_stop(history)?)));
+        let running: Vec<_> =
+            failed.filter(|(node, history, _)| history.id().is_some_and(|name| document.history(node, name).is_none())).collect();
         document.change_state(|section| {
             for (node, history, stop) in running {
                 find(section, node, history, stop, self.now.epoch_s);
             }
         });
     }
+}
+
+/// A migration keeps its failure in its own entry.
+fn is_failed_migration(entry: ElementRef<'_>) -> bool {
+    let has_failed = entry.attr("rc-code") != Some("0") && entry.attr("op-status") != Some("-1");
+    has_failed && entry.attr("operation").is_some_and(|operation| operation.starts_with("migrate_"))
 }
 
 /// The last operation of a history, if it is a stop that failed.

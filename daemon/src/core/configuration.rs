@@ -12,9 +12,6 @@ use super::document::Draft;
 use super::known_nodes::{KnownNodes, Reconciliation};
 use super::{Core, CoreEffect, RequestId, RequestSource};
 
-/// After how many milliseconds the core tries again to save the nodes.
-const NODES_AGAIN_MS: u64 = 30_000;
-
 /// A change that is not saved yet.
 #[derive(Debug)]
 pub(super) struct PendingChange {
@@ -31,8 +28,18 @@ pub(super) enum ConfigurationChange {
     Command(Change),
     /// By an agent.
     Agent(AgentRequest),
+    /// By an agent, in the words of an administrator.
+    AgentCommand(Change),
     /// Makes the configured nodes match the nodes of the cluster.
     ReconcileNodes,
+}
+
+impl ConfigurationChange {
+    /// A person learns that a change was refused, and can try again. For an agent or for the cluster itself, a refusal does
+    /// more harm than a change that may not last: a database would keep an old promotion score.
+    fn is_by_person(&self) -> bool {
+        matches!(self, Self::Command(_))
+    }
 }
 
 /// Changes of the configuration that are not finished.
@@ -41,8 +48,6 @@ pub(super) struct ConfigurationChanges {
     /// The change that is being saved.
     current: Option<(PendingChange, Draft)>,
     waiting: VecDeque<PendingChange>,
-    /// The nodes of the cluster could not be saved.
-    lacks_nodes: bool,
     /// Warnings about the present configuration that were published. Each is published once.
     warnings: BTreeSet<String>,
 }
@@ -71,29 +76,33 @@ impl ConfigurationChanges {
 }
 
 impl Core {
-    /// Makes a change as soon as the earlier ones are saved. Without quorum it is refused: other nodes may change the
-    /// configuration at the same time, and only one change would last.
+    /// Makes a change as soon as the earlier ones are saved. Without quorum, other nodes may change the configuration at the
+    /// same time, and only one change would last. So people must force it; agents can't wait (NODE-20).
     pub(super) fn change_configuration(&mut self, pending: PendingChange) {
-        if !self.membership.quorum {
+        if !self.acts_as_with_quorum() && pending.change.is_by_person() && !pending.source.details.is_forced {
             return self.reply_to(pending.request, Reply::Refused(Refusal::NoQuorum));
         }
         self.configuration.waiting.push_back(pending);
         self.save_next();
     }
 
-    /// Makes the configured nodes match the nodes of the cluster.
-    pub(super) fn configure_nodes(&mut self) {
-        let draft = self.draft(&ConfigurationChange::ReconcileNodes);
-        if self.membership.quorum && draft.is_ok_and(|draft| self.document.differs(&draft)) {
-            let (source, change) = (RequestSource::default(), ConfigurationChange::ReconcileNodes);
-            self.change_configuration(PendingChange { request: None, source, change });
-        }
+    fn acts_as_with_quorum(&self) -> bool {
+        self.membership.quorum || self.document.has_quorum_policy(&["ignore"])
     }
 
-    /// Tries again to save the nodes of the cluster if that has failed.
-    pub(super) fn retry_configuring_nodes(&mut self) {
-        if std::mem::take(&mut self.configuration.lacks_nodes) {
-            self.configure_nodes();
+    /// Whether the change that is being saved takes effect only if it is on enough disks.
+    pub(crate) fn needs_safe_save(&self) -> bool {
+        self.configuration.current.as_ref().is_some_and(|(pending, _)| pending.change.is_by_person())
+    }
+
+    /// Makes the configured nodes match the nodes of the cluster. That needs quorum: otherwise a node that boots alone would get
+    /// a higher version, and replace the configuration of the others.
+    pub(super) fn configure_nodes(&mut self) {
+        self.forget_start_states();
+        let draft = self.draft(&ConfigurationChange::ReconcileNodes);
+        if self.acts_as_with_quorum() && draft.is_ok_and(|draft| self.document.differs(&draft)) {
+            let (source, change) = (RequestSource::default(), ConfigurationChange::ReconcileNodes);
+            self.change_configuration(PendingChange { request: None, source, change });
         }
     }
 
@@ -116,7 +125,7 @@ impl Core {
                 Ok(mut draft) => {
                     let node = pending.source.node.as_ref().unwrap_or(&self.settings.node);
                     draft.sign(pending.source.author.as_ref(), node, self.now.epoch_s);
-                    self.effects.push(CoreEffect::Save { version: draft.version, xml: draft.configuration() });
+                    self.emit(CoreEffect::Save { version: draft.version, xml: draft.configuration() });
                     self.configuration.current = Some((pending, draft));
                 }
                 Err(refusal) => {
@@ -134,11 +143,17 @@ impl Core {
         let mut corrections = Vec::new();
         let draft = self.document.draft(|cib| {
             match change {
-                ConfigurationChange::Command(change) => change::configure(cib, change, &self.active_resources(), present)?,
+                ConfigurationChange::Command(change) | ConfigurationChange::AgentCommand(change) => {
+                    change::configure(cib, change, &self.active_resources(), present)?;
+                }
                 ConfigurationChange::Agent(request) => self.configure_for_agent(cib, request)?,
                 ConfigurationChange::ReconcileNodes => reconciliation = Reconciliation::Present,
             }
             corrections = self.known_cluster_nodes().reconcile(cib, reconciliation)?;
+            self.write_own_options(cib);
+            if matches!(change, ConfigurationChange::ReconcileNodes) {
+                self.write_start_states(cib);
+            }
             Ok(())
         })?;
         Ok(Draft { corrections, ..draft })
@@ -153,25 +168,25 @@ impl Core {
     /// A configuration was saved, or could not be.
     pub(super) fn saved(&mut self, version: Version, result: Result<(), String>) {
         let Some((pending, draft)) = self.configuration.take_saved(version) else { return };
+        let result = if pending.change.is_by_person() { result } else { Ok(()) };
         let adopted = result.and_then(|()| self.document.adopt(&draft).map_err(|error| error.to_string()));
         match adopted {
             Ok(()) => {
-                self.effects.push(CoreEffect::Adopted(version));
+                self.emit(CoreEffect::Adopted(version));
                 self.configuration.warnings.clear();
                 draft.corrections.into_iter().for_each(|text| self.publish(Happening::Warning { text }));
                 let what = describe(&pending);
                 self.publish(Happening::Configured { version, what });
                 self.reply_to(pending.request, success_reply(&pending.change, version));
                 self.forget_replaced_agents();
+                self.forget_removed_nodes();
+                self.forget_start_states();
+                self.note_quorum_panic();
                 self.request_decision("the configuration changed");
             }
             Err(reason) => {
                 self.document.abandon(version);
-                self.effects.push(CoreEffect::Abandoned(version));
-                if matches!(pending.change, ConfigurationChange::ReconcileNodes) {
-                    self.configuration.lacks_nodes = true;
-                    self.timer.request(self.now, NODES_AGAIN_MS, "the nodes that are there could not be saved");
-                }
+                self.emit(CoreEffect::Abandoned(version));
                 self.reply_to(pending.request, Reply::Refused(Refusal::NotSaved { reason }));
             }
         }
@@ -180,7 +195,7 @@ impl Core {
 
     pub(super) fn reply_to(&mut self, request: Option<RequestId>, reply: Reply) {
         match (request, reply) {
-            (Some(request), reply) => self.effects.push(CoreEffect::Reply(request, reply)),
+            (Some(request), reply) => self.emit(CoreEffect::Reply(request, reply)),
             (None, Reply::Refused(refusal)) => self.publish(Happening::Warning { text: refusal.to_string() }),
             (None, _) => {}
         }
@@ -189,7 +204,7 @@ impl Core {
 
 fn success_reply(change: &ConfigurationChange, version: Version) -> Reply {
     match change {
-        ConfigurationChange::Agent(_) => Reply::Agent(AgentAnswer::Done),
+        ConfigurationChange::Agent(_) | ConfigurationChange::AgentCommand(_) => Reply::Agent(AgentAnswer::Done),
         ConfigurationChange::Command(_) | ConfigurationChange::ReconcileNodes => Reply::Changed { version },
     }
 }
@@ -198,7 +213,7 @@ fn success_reply(change: &ConfigurationChange, version: Version) -> Reply {
 fn describe(pending: &PendingChange) -> String {
     let what = match &pending.change {
         ConfigurationChange::Command(change) => change::describe(change),
-        ConfigurationChange::Agent(_) => "an attribute, by an agent".to_owned(),
+        ConfigurationChange::Agent(_) | ConfigurationChange::AgentCommand(_) => "an attribute, by an agent".to_owned(),
         ConfigurationChange::ReconcileNodes => "members".to_owned(),
     };
     match &pending.source.author {

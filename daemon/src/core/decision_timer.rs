@@ -58,12 +58,13 @@ impl DecisionTimer {
         }
     }
 
-    /// Notes whether there is quorum. Returns since when nodes that never came may be starting, if they are still waited for.
-    pub fn note_quorum(&mut self, now: Now, quorum: bool) -> Option<u64> {
-        if quorum {
-            self.without_quorum_since = None;
-            return Some(now.monotonic_ms);
-        }
+    /// Notes whether there is quorum.
+    pub fn note_quorum(&mut self, quorum: bool) {
+        self.without_quorum_since.take_if(|_| quorum);
+    }
+
+    /// Since when there has been no quorum, if there has been none since the daemon was started.
+    pub fn without_quorum_since(&self) -> Option<u64> {
         self.without_quorum_since
     }
 

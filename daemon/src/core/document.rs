@@ -4,16 +4,18 @@ use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use jiff::Timestamp;
-use pengine::cib::{ElementId, ElementRef, write_xml};
+use pengine::cib::{ElementId, ElementRef, Escaped, write_xml};
 use pengine::record::{StatusSection, TicketStates, is_instance, ticket_states};
 use pengine::{Cib, CibError, Planner, Schedule, Settings};
 use pengine_control::Version;
 use pengine_files::TextPart;
 
 use super::input_writer::InputWriter;
+use super::option::OptionValues;
+use super::status_change::{QUORUM_PANIC, SHUTDOWN_LOCK, StatusChange, histories_in, history_in, node_state, node_states};
 use super::tickets::replace_tickets;
 use super::unsupported::{Unsupported, unsupported};
-use super::{Attributes, Author, StateChange};
+use super::{Attributes, Author, Member, StateChange};
 
 /// The prefixes of attributes that count failures and keep their times.
 const FAILURES: [&str; 2] = ["fail-count-", "last-failure-"];
@@ -22,7 +24,7 @@ const FAILURES: [&str; 2] = ["fail-count-", "last-failure-"];
 const MIN_UPDATES: usize = 5_000;
 
 /// Attributes of the root element that belong to the state.
-const STATE: [&str; 2] = ["have-quorum", "dc-uuid"];
+const STATE: [&str; 3] = ["have-quorum", "dc-uuid", QUORUM_PANIC];
 
 /// Attributes of the root element that say when, where, with what program and by whom the configuration was changed last.
 const LAST_CHANGE: [&str; 4] = ["cib-last-written", "update-origin", "update-client", "update-user"];
@@ -39,6 +41,7 @@ pub struct Document {
     abandoned: Version,
     inputs: InputWriter,
     unsupported: OnceLock<Vec<Unsupported>>,
+    pub(super) options: OptionValues,
 }
 
 /// The ids of the primitives that are configured.
@@ -90,11 +93,18 @@ impl Document {
 
     fn of(cib: Cib) -> Self {
         let updates_left = MIN_UPDATES + cib.root().descendants().count();
-        Self { cib, updates_left, abandoned: Version::default(), inputs: InputWriter::default(), unsupported: OnceLock::new() }
+        let (inputs, options) = (InputWriter::default(), OptionValues::read(&cib, 0));
+        Self { cib, updates_left, abandoned: Version::default(), inputs, unsupported: OnceLock::new(), options }
     }
 
     fn replace(&mut self, cib: Cib) {
-        *self = Self { abandoned: self.abandoned, ..Self::of(cib) };
+        let options = OptionValues::read(&cib, self.options.epoch_s());
+        *self = Self { abandoned: self.abandoned, options, ..Self::of(cib) };
+    }
+
+    /// Sets the time for the rules of options, in seconds since the epoch.
+    pub(crate) fn set_time(&mut self, epoch_s: i64) {
+        self.options.set_time(&self.cib, epoch_s);
     }
 
     /// Creates a document from a configuration and the states of nodes, all as text.
@@ -137,12 +147,28 @@ impl Document {
 
     /// The histories of resources, with the names of their nodes.
     pub fn histories(&self) -> impl Iterator<Item = (&str, ElementRef<'_>)> {
-        let states = self.cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-        states.flat_map(|state| {
-            let histories = state.child("lrm").into_iter().flat_map(|lrm| lrm.children_named("lrm_resources"));
-            let histories = histories.flat_map(|histories| histories.children_named("lrm_resource"));
-            histories.map(move |history| (state.attr("uname").unwrap_or_default(), history))
-        })
+        node_states(&self.cib)
+            .flat_map(|state| histories_in(state).map(move |history| (state.attr("uname").unwrap_or_default(), history)))
+    }
+
+    /// The history of a resource on a node.
+    pub(super) fn history(&self, node: &str, resource: &str) -> Option<ElementRef<'_>> {
+        history_in(node_state(&self.cib, node)?, resource)
+    }
+
+    /// The nodes that the state has as online.
+    pub(super) fn online_members(&self) -> Vec<Member> {
+        let online = node_states(&self.cib).filter(|state| state.attr("crmd") == Some("online"));
+        online.filter_map(|state| Some(Member { name: state.attr("uname")?.to_owned(), id: state.id()?.to_owned() })).collect()
+    }
+
+    /// The state of a node with only the histories that lock a resource to it, as text. None if it has no such history.
+    pub(crate) fn locks_of(&self, node: &str) -> Option<String> {
+        let state = node_state(&self.cib, node)?;
+        let locks: String = histories_in(state).filter(|history| history.attr(SHUTDOWN_LOCK).is_some()).map(write_xml).collect();
+        let (id, name) = (Escaped(state.id()?), Escaped(state.attr("uname")?));
+        let histories = format!(r#"<lrm id="{id}"><lrm_resources>{locks}</lrm_resources></lrm>"#);
+        (!locks.is_empty()).then(|| format!(r#"<node_state id="{id}" uname="{name}">{histories}</node_state>"#))
     }
 
     /// The states of nodes as text, with the nodes' names.
@@ -191,6 +217,17 @@ impl Document {
     pub fn apply(&mut self, change: &StateChange) {
         apply(&mut self.cib, change);
         self.inputs.note(change);
+        self.count_update();
+    }
+
+    /// Like [`Self::apply`], for the other kind of change.
+    pub(super) fn apply_status_change(&mut self, change: &StatusChange) {
+        change.apply(&mut self.cib);
+        self.inputs.note_status_change(change);
+        self.count_update();
+    }
+
+    fn count_update(&mut self) {
         self.updates_left -= 1;
         if self.updates_left == 0 {
             // The text was just written, so it can be parsed. If it can't, the old document still works.
@@ -349,6 +386,9 @@ fn apply(cib: &mut Cib, change: &StateChange) {
 fn configuration_text(cib: &Cib) -> String {
     let mut kept = cib.clone();
     remove_status(&mut kept);
+    // A node that starts with it would fence itself, although it never had quorum.
+    let root = kept.root().element_id();
+    kept.tree_mut().unset(root, QUORUM_PANIC);
     kept.to_xml()
 }
 

@@ -4,7 +4,7 @@ use pengine_control::{Event as ClusterEvent, Reply, Request, Version};
 
 use serde::{Deserialize, Serialize};
 
-use super::{Command, NodeList, RequestSource, StateChange, WorkerReport};
+use super::{Command, NodeList, RequestSource, SharedChange, StateChange, WorkerReport};
 
 /// The present time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -80,6 +80,25 @@ pub enum CoreEffect {
     Publish(ClusterEvent),
     /// A node that wants to leave may do so.
     ShutdownAllowed(String),
+}
+
+/// Any effect of the core.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum AnyEffect {
+    /// One that programs know.
+    Released(CoreEffect),
+    /// The other nodes must make a change, too.
+    Share(SharedChange),
+}
+
+impl AnyEffect {
+    /// The effect for a caller without other nodes.
+    pub(crate) fn released(self) -> Option<CoreEffect> {
+        match self {
+            Self::Released(effect) => Some(effect),
+            Self::Share(_) => None,
+        }
+    }
 }
 
 /// The nodes that are online, as far as this node can see.

@@ -1,8 +1,46 @@
-//! Forgets failures of resources.
+//! Forgets failures of resources, and records those that other programs report.
 
-use super::{Core, StateChange};
+use pengine_control::Refusal;
+
+use super::document::base_name;
+use super::{CallEnd, CallResult, Core, Digests, Operation, StateChange};
 
 impl Core {
+    /// Records a failure that no monitor has found (EXEC-13).
+    pub(super) fn fail_resource(&mut self, resource: &str, node: &str) -> Result<(), Refusal> {
+        let active = self.active_resources().active;
+        let instance = active.iter().find(|(name, on)| on == node && (name == resource || base_name(name) == resource));
+        let history = instance.and_then(|(name, _)| Some((name, self.document.history(node, name)?)));
+        let Some((name, history)) = history.filter(|_| self.membership.has(node)) else {
+            let reason = format!("no primitive '{resource}' runs on {node}; name a primitive, and the node where it has failed");
+            return Err(Refusal::Invalid { reason });
+        };
+        let text = |name| history.attr(name).unwrap_or_default().to_owned();
+        let operation = Operation {
+            resource: name.clone(),
+            class: text("class"),
+            provider: history.attr("provider").map(str::to_owned),
+            kind: text("type"),
+            action: "asyncmon".to_owned(),
+            interval_ms: 0,
+            timeout_ms: 0,
+            node: node.to_owned(),
+            expected: 0,
+            digest: String::new(),
+            parameters: [].into(),
+            number: 0,
+            transition: 0,
+            owner: self.settings.run_id.clone(),
+            is_fatal: false,
+        };
+        let reason = "somebody has reported a failure".to_owned();
+        let result = CallResult { end: CallEnd::Exited, exit_status: 1, reason, output: String::new(), exec_ms: 0, queue_ms: 0 };
+        self.publish_result(&operation, &result, false);
+        self.record(operation, result, Digests::default());
+        self.request_decision(&format!("somebody reported that {resource} has failed on {node}"));
+        Ok(())
+    }
+
     /// Forgets the failures of a resource, on one node or on all.
     pub(super) fn clear_fail_counts(&mut self, resource: &str, node: Option<&str>) {
         self.change_state(StateChange::FailuresForgotten { resource: resource.to_owned(), node: node.map(str::to_owned) });

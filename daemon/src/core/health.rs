@@ -14,6 +14,7 @@ impl Core {
         problems.extend(repeated);
         problems.extend(self.unsupported());
         problems.extend(self.unheeded_options());
+        problems.extend(self.unsaved_configurations());
         problems.sort_by_key(|problem| problem.kind);
         Health { problems, failed_fencing, local_copy: None }
     }
@@ -30,6 +31,26 @@ impl Core {
             remedy: format!("pengine resource cleanup {resource}"),
         };
         self.backoff.repeated().iter().map(problem).collect()
+    }
+
+    /// A node could save the configuration, or could not.
+    pub(crate) fn note_disk(&mut self, node: &str, error: Option<String>) {
+        if let Some(details) = self.nodes.get_mut(node) {
+            details.disk_error = error;
+        }
+    }
+
+    /// The nodes that have an old configuration on their disks.
+    fn unsaved_configurations(&self) -> impl Iterator<Item = Problem> {
+        self.nodes.iter().filter_map(|(node, details)| {
+            Some(Problem {
+                kind: ProblemKind::Other,
+                subject: node.clone(),
+                text: format!("{node} can't save the configuration, and has it only in memory"),
+                cause: details.disk_error.clone()?,
+                remedy: format!("make room in the state folder of {node}, or repair its disk; it then saves by itself"),
+            })
+        })
     }
 
     /// Options that are configured and have no effect.

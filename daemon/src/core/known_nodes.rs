@@ -93,8 +93,13 @@ impl<'a> KnownNodes<'a> {
         entries.into_iter().filter(is_strange).map(|entry| entry.name).collect()
     }
 
-    /// Corrects names and ids if the right ones are clear, and adds missing nodes that are online. Returns the corrections as
-    /// text.
+    /// Whether corosync's list has no node with this name and id. One that has only one of them is another node.
+    pub(super) fn excludes(&self, name: &str, id: &str) -> bool {
+        self.kind == Kind::All
+            && self.of_id(id).is_none_or(|node| node.name.is_some_and(|known| !known.eq_ignore_ascii_case(name)))
+    }
+
+    /// Corrects names and ids if the right ones are clear, and adds missing nodes. Returns the corrections as text.
     ///
     /// # Errors
     ///
@@ -103,9 +108,16 @@ impl<'a> KnownNodes<'a> {
         let mut corrections = Vec::new();
         self.reconcile_known(cib, reconciliation, &mut corrections)?;
         self.reconcile_unknown(cib, reconciliation, &mut corrections)?;
+        let before = match reconciliation {
+            Reconciliation::Present => Vec::new(),
+            Reconciliation::Change(before) => entries(before),
+        };
+        let present = entries(cib);
         let mut editor = Editor::new(cib);
-        for node in self.nodes.iter().filter(|node| node.is_online) {
-            let name = node.name.unwrap_or_default();
+        // The cluster fences only nodes that are configured, so none may be missing (NODE-2, NODE-4).
+        for node in self.nodes.iter().filter(|node| present.iter().all(|entry| entry.id != node.id)) {
+            let earlier = before.iter().find(|entry| entry.id == node.id).map(|entry| entry.name.as_str());
+            let Some(name) = earlier.filter(|_| !node.is_online).or(node.name) else { continue };
             if editor.node(name).is_err() {
                 let nodes = editor.section("nodes");
                 editor.tree().add_child_with(nodes, "node", &[("id", node.id), ("uname", name)]);
@@ -291,11 +303,12 @@ mod tests {
         Ok((nodes.iter().map(ToString::to_string).collect(), corrected))
     }
 
+    /// NODE-2: the cluster knows every node of corosync's list.
     #[test]
-    fn online_nodes_are_added_and_correct_entries_stay() {
+    fn listed_nodes_are_added_and_correct_entries_stay() {
         let before = cib("");
         for reconciliation in [Reconciliation::Present, Reconciliation::Change(&before)] {
-            assert_eq!(settled("", reconciliation), expect(&["1 alice", "2 bob"], 0));
+            assert_eq!(settled("", reconciliation), expect(&["1 alice", "2 bob", "3 carol"], 0));
             let right = r#"<node id="1" uname="alice"/><node id="3" uname="Carol"/><node id="far" uname="far" type="remote"/>"#;
             assert_eq!(settled(right, reconciliation), expect(&["1 alice", "2 bob", "3 Carol"], 0));
         }
@@ -309,11 +322,11 @@ mod tests {
             )
         };
         let text = format!(r#"<node id="1" uname="bob">{}</node><node id="2" uname="alice">{}</node>"#, set(1, "b"), set(2, "a"));
-        assert_eq!(settled(&text, Reconciliation::Present), expect(&["1 alice", "2 bob"], 2));
+        assert_eq!(settled(&text, Reconciliation::Present), expect(&["1 alice", "2 bob", "3 carol"], 2));
         let (node_list, membership) = node_list();
         let mut cib = cib(&text);
         KnownNodes::new(&node_list, &membership, false).reconcile(&mut cib, Reconciliation::Present).unwrap();
-        let racks = configured_nodes(&cib).map(|node| {
+        let racks = configured_nodes(&cib).take(2).map(|node| {
             let pair = node.descendants().find(|at| at.name() == "nvpair").unwrap();
             format!("{} {} {}", node.attr("uname").unwrap(), pair.id().unwrap(), pair.attr("value").unwrap())
         });
@@ -331,13 +344,16 @@ mod tests {
     #[test]
     fn impossible_nodes_are_refused_in_changes_only() {
         let clash = r#"<node id="2" uname="bob"/><node id="2" uname="eve"/>"#;
-        assert_eq!(settled(clash, Reconciliation::Present), expect(&["1 alice", "2 bob"], 1));
+        assert_eq!(settled(clash, Reconciliation::Present), expect(&["1 alice", "2 bob", "3 carol"], 1));
         assert!(settled(clash, Reconciliation::Change(&cib(""))).unwrap_err().contains("which is that of bob"));
         let stranger = r#"<node id="9" uname="eve"/>"#;
-        assert_eq!(settled(stranger, Reconciliation::Present), expect(&["1 alice", "2 bob", "9 eve"], 0));
+        assert_eq!(settled(stranger, Reconciliation::Present), expect(&["1 alice", "2 bob", "3 carol", "9 eve"], 0));
         assert!(settled(stranger, Reconciliation::Change(&cib(""))).unwrap_err().contains("alice, bob, carol"));
         // A node that was configured before does not block other changes.
-        assert_eq!(settled(stranger, Reconciliation::Change(&cib(stranger))), expect(&["1 alice", "2 bob", "9 eve"], 0));
+        assert_eq!(
+            settled(stranger, Reconciliation::Change(&cib(stranger))),
+            expect(&["1 alice", "2 bob", "3 carol", "9 eve"], 0)
+        );
         let (node_list, membership) = node_list();
         assert_eq!(KnownNodes::new(&node_list, &membership, false).unlisted(&cib(stranger)), ["eve"]);
     }
@@ -345,7 +361,7 @@ mod tests {
     #[test]
     fn a_node_that_is_there_twice_is_put_together() {
         let twice = r#"<node id="7" uname="bob"><utilization id="u"/></node><node id="2" uname="bob"><instance_attributes id="a"/></node>"#;
-        assert_eq!(settled(twice, Reconciliation::Present), expect(&["1 alice", "2 bob"], 1));
+        assert_eq!(settled(twice, Reconciliation::Present), expect(&["1 alice", "2 bob", "3 carol"], 1));
         assert!(settled(twice, Reconciliation::Change(&cib(""))).unwrap_err().contains("two nodes are called bob"));
         let (node_list, membership) = node_list();
         let mut cib = cib(twice);

@@ -3,7 +3,8 @@
 use pengine_control::{Reply, Request};
 
 use super::{
-    Core, CoreEffect, CoreEvent, Document, Membership, NodeList, Now, RequestId, RequestSource, Requester, ResumeState, Settings,
+    AnyEffect, Core, CoreEffect, Document, Membership, NodeList, Now, RequestId, RequestSource, Requester, ResumeState, Settings,
+    SharedState, Takeover,
 };
 
 /// A node's copy of the document, and what else an answer needs.
@@ -27,17 +28,25 @@ impl LocalCopy<'_> {
             question,
             Request::Status | Request::Health | Request::Cib { .. } | Request::Preview { .. } | Request::Outcome { .. }
         );
-        if !can_answer {
-            return None;
-        }
-        let mut core = Core::resume(self.settings.clone(), self.document.clone(), ResumeState::default(), now);
-        core.membership = Membership { members: Vec::new(), quorum: self.quorum };
-        core.node_list = self.node_list.clone();
-        let (request, question) = (RequestId(0), question.clone());
         let source = RequestSource { limited: by.cloned(), ..RequestSource::default() };
-        let effects = core.handle(now, CoreEvent::UserRequest(source, request, question));
+        can_answer.then(|| self.answer_with(&mut self.core(now, SharedState::default()), &source, question, reason)).flatten()
+    }
+
+    /// A core for answers only. What it changes stays in it.
+    pub(crate) fn core(&self, now: Now, shared: SharedState) -> Core {
+        let takeover = Takeover { shared, ..Takeover::default() };
+        let mut core = Core::take_over(self.settings.clone(), self.document.clone(), ResumeState::default(), takeover, now);
+        core.membership = Membership { members: self.document.online_members(), quorum: self.quorum };
+        core.node_list = self.node_list.clone();
+        core
+    }
+
+    /// The answer of such a core. None if the request has to be saved first.
+    pub(crate) fn answer_with(&self, core: &mut Core, source: &RequestSource, what: &Request, reason: &str) -> Option<Reply> {
+        core.answer_for(source, RequestId(0), what.clone());
+        let effects = std::mem::take(&mut core.effects);
         let reply = effects.into_iter().find_map(|effect| match effect {
-            CoreEffect::Reply(_, reply) => Some(reply),
+            AnyEffect::Released(CoreEffect::Reply(_, reply)) => Some(reply),
             _ => None,
         })?;
         Some(match reply {

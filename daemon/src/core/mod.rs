@@ -6,6 +6,7 @@
 pub use crate::former_paths::core::*;
 
 mod acl;
+mod actions;
 mod agent;
 mod agent_requests;
 mod attributes;
@@ -14,40 +15,49 @@ pub(crate) mod change;
 mod cleanup;
 mod command;
 mod configuration;
+mod corosync;
 mod decision;
 mod decision_timer;
 mod document;
 mod event;
+mod extended_requests;
 mod failure_counts;
 mod fencing;
 mod health;
 mod independence;
 mod input_writer;
 mod known_nodes;
+mod load;
 mod local_copy;
 mod membership;
 mod metrics;
 mod name;
+mod notifications;
 mod open_commands;
 mod operation;
 mod option;
+mod own_settings;
 mod precedence;
 mod problems;
 mod recording;
 mod replaced_agents;
 mod request_source;
 mod requests;
+mod results;
 mod runner;
 mod settings;
+mod shared;
 mod shutdown;
 mod state_change;
 mod status;
+mod status_change;
 mod step;
+mod takeover;
 mod tickets;
 mod transitions;
 mod unsupported;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::record::TicketStates;
 use pengine::{Cib, CibError, Planner};
@@ -57,6 +67,7 @@ pub use acl::{Requester, are_enabled as acls_are_enabled, may_follow};
 pub use agent::*;
 pub use change::Forget;
 pub use command::{Command, Digests, ReportSource, Work, WorkerReport};
+pub(crate) use corosync::{CorosyncState, HEARTBEAT_MS};
 pub use document::{Document, Draft, Primitives, version_of};
 pub(crate) use document::{base_name, section};
 pub use event::*;
@@ -70,11 +81,12 @@ pub use recording::execution_status;
 pub(crate) use request_source::RequestDetails;
 pub use request_source::{Author, RequestSource};
 pub use settings::{ResumeState, Settings};
+pub(crate) use shared::{SharedChange, SharedState};
 pub use state_change::{RecordedResult, StateChange};
 pub use step::{Step, TransitionInput};
+pub(crate) use takeover::{NodeDetails, StartState, Takeover};
 pub use tickets::Tickets;
 
-use attributes::NodeAttributes;
 use backoff::Backoff;
 use configuration::ConfigurationChanges;
 use decision_timer::DecisionTimer;
@@ -82,6 +94,7 @@ use fencing::FencingState;
 use metrics::Counters;
 use open_commands::{OpenCommands, Purpose};
 use runner::TransitionRunner;
+use shared::TransitionKey;
 use shutdown::Shutdown;
 use transitions::{ActionPlace, Transitions};
 
@@ -99,16 +112,21 @@ pub struct Core {
     planner: Planner,
     membership: Membership,
     node_list: NodeList,
+    /// What the online nodes have said about themselves, by name.
+    nodes: BTreeMap<String, NodeDetails>,
+    corosync: Option<CorosyncState>,
     commands: OpenCommands,
     transitions: Transitions,
     timer: DecisionTimer,
     backoff: Backoff,
     fencing: FencingState,
-    attributes: NodeAttributes,
+    shared: SharedState,
+    /// The transitions of earlier terms that still owe notifications.
+    inherited: BTreeSet<TransitionKey>,
     configuration: ConfigurationChanges,
     shutdown: Shutdown,
     counters: Counters,
-    effects: Vec<CoreEffect>,
+    effects: Vec<AnyEffect>,
     inputs: Vec<TransitionInput>,
 }
 
@@ -125,7 +143,19 @@ impl Core {
     /// Creates a core that continues with a document. It decides when all earlier commands have ended.
     #[must_use]
     pub fn resume(settings: Settings, document: Document, resume_state: ResumeState, now: Now) -> Self {
-        Self {
+        Self::take_over(settings, document, resume_state, Takeover::default(), now)
+    }
+
+    /// Like [`Core::resume`], with the state that all nodes have.
+    pub(crate) fn take_over(
+        settings: Settings,
+        mut document: Document,
+        resume_state: ResumeState,
+        takeover: Takeover,
+        now: Now,
+    ) -> Self {
+        document.set_time(now.epoch_s);
+        let mut core = Self {
             commands: OpenCommands::resume(resume_state.term, resume_state.open_commands, &document, now),
             fencing: FencingState::new(&document, resume_state.watchdogs),
             settings,
@@ -137,13 +167,18 @@ impl Core {
             transitions: Transitions::new(resume_state.transitions),
             timer: DecisionTimer::new(now, resume_state.without_quorum_since),
             backoff: Backoff::default(),
-            attributes: NodeAttributes::default(),
+            inherited: takeover.shared.notifications.transitions(),
+            shared: takeover.shared,
+            nodes: takeover.nodes,
+            corosync: takeover.corosync,
             configuration: ConfigurationChanges::default(),
             shutdown: Shutdown::default(),
             counters: Counters::default(),
             effects: Vec::new(),
             inputs: Vec::new(),
-        }
+        };
+        core.share(SharedChange::Coordinator { run: core.settings.run_id.clone(), now_ms: now.monotonic_ms });
+        core
     }
 
     /// The document.
@@ -173,7 +208,8 @@ impl Core {
 
     /// Handles an event. Returns the effects in the order in which they must be carried out.
     pub fn handle(&mut self, now: Now, event: CoreEvent) -> Vec<CoreEffect> {
-        let step = Step { effects: self.react(now, event), inputs: self.take_inputs() };
+        let effects = self.react(now, event).into_iter().filter_map(AnyEffect::released).collect();
+        let step = Step { effects, inputs: self.take_inputs() };
         step.into_effects(|transition, xml| CoreEffect::Archive { transition, xml })
     }
 
@@ -183,8 +219,9 @@ impl Core {
     }
 
     /// Like [`Core::handle`], but leaves inputs for [`Core::take_inputs`].
-    pub(crate) fn react(&mut self, now: Now, event: CoreEvent) -> Vec<CoreEffect> {
+    pub(crate) fn react(&mut self, now: Now, event: CoreEvent) -> Vec<AnyEffect> {
         self.now = now;
+        self.document.set_time(now.epoch_s);
         match event {
             CoreEvent::MembershipChanged(membership) => self.handle_membership(membership),
             CoreEvent::NodeListChanged(node_list) => self.handle_node_list(node_list),
@@ -206,7 +243,8 @@ impl Core {
         if self.shutdown.leaves_services() {
             return None;
         }
-        let deadlines = [self.next_decision(), self.fencing.deadline(), self.commands.deadline(), self.attributes.deadline()];
+        let deadlines =
+            [self.next_decision(), self.fencing.deadline(), self.commands.deadline(), self.shared.attributes.deadline()];
         deadlines.into_iter().flatten().min()
     }
 
@@ -215,7 +253,7 @@ impl Core {
             return;
         }
         self.continue_fencing_after_delays();
-        self.make_delayed_attribute_changes();
+        self.release_attributes(self.now.monotonic_ms);
         self.give_up_late_commands();
         if self.next_decision().is_some_and(|at| at <= self.now.monotonic_ms)
             && let Some(cause) = self.timer.take_due(self.now)
@@ -254,7 +292,17 @@ impl Core {
     /// Changes the state.
     fn change_state(&mut self, change: StateChange) {
         self.document.apply(&change);
-        self.effects.push(CoreEffect::StateChanged(Box::new(change)));
+        self.emit(CoreEffect::StateChanged(Box::new(change)));
+    }
+
+    /// Changes the state that all nodes have.
+    fn share(&mut self, change: SharedChange) {
+        self.shared.apply(&change, &mut self.document);
+        self.effects.push(AnyEffect::Share(change));
+    }
+
+    fn emit(&mut self, effect: CoreEffect) {
+        self.effects.push(AnyEffect::Released(effect));
     }
 
     /// Whether this is the name of the core's own node.
@@ -276,6 +324,6 @@ impl Core {
     }
 
     fn publish(&mut self, what: Happening) {
-        self.effects.push(CoreEffect::Publish(ClusterEvent { at: self.now.epoch_s, what }));
+        self.emit(CoreEffect::Publish(ClusterEvent { at: self.now.epoch_s, what }));
     }
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::record::is_instance;
 
+use super::load::{Demand, Load};
 use super::{
     ActionPlace, CallEnd, CallId, CallResult, ClusterOption, Command, Core, CoreEffect, Digests, Document, Forget, Now,
     Operation, RecurringKey, ReportSource, StateChange, Work, WorkerReport,
@@ -22,6 +23,7 @@ pub struct OpenCommands {
     /// Commands that are not waited for any longer. Their results may still arrive.
     given_up: BTreeSet<Identity>,
     last: CallId,
+    load: Load,
     /// Recurring operations that begin after a delay and have no result yet, by node.
     delayed: BTreeSet<(String, RecurringKey)>,
 }
@@ -41,6 +43,17 @@ impl OpenCommand {
     fn new(purpose: Purpose, command: Command, now: Now, cluster_delay_ms: u64) -> Self {
         let due_ms = now.monotonic_ms.saturating_add(command.timeout_ms()).saturating_add(cluster_delay_ms);
         Self { purpose, command, due_ms, afterwards: None }
+    }
+
+    fn operation(&self) -> Option<&Operation> {
+        match &self.command.work {
+            Work::Operation(operation) => Some(operation),
+            Work::Fencing { .. } => None,
+        }
+    }
+
+    fn demand(&self) -> Option<Demand> {
+        self.operation().map(Demand::of_operation)
     }
 }
 
@@ -64,13 +77,36 @@ impl OpenCommands {
     /// The commands that an earlier coordinator gave and whose results have not arrived.
     pub fn resume(term: u64, open: Vec<Command>, document: &Document, now: Now) -> Self {
         let delay_ms = cluster_delay_ms(document);
-        let open_command = |command: Command| (command.identity(), OpenCommand::new(Purpose::Earlier, command, now, delay_ms));
-        Self {
-            open: open.into_iter().map(open_command).collect(),
+        let mut commands = Self {
+            open: BTreeMap::new(),
+            load: Load::default(),
             given_up: BTreeSet::new(),
             last: CallId::before(term),
             delayed: BTreeSet::new(),
-        }
+        };
+        open.into_iter().for_each(|command| commands.insert(OpenCommand::new(Purpose::Earlier, command, now, delay_ms)));
+        commands
+    }
+
+    fn insert(&mut self, open: OpenCommand) {
+        open.demand().iter().for_each(|demand| self.load.add(demand));
+        self.open.insert(open.command.identity(), open);
+    }
+
+    fn remove(&mut self, identity: &Identity) -> Option<OpenCommand> {
+        let open = self.open.remove(identity)?;
+        open.demand().iter().for_each(|demand| self.load.remove(demand));
+        Some(open)
+    }
+
+    /// How busy the nodes are.
+    pub fn load(&self) -> &Load {
+        &self.load
+    }
+
+    /// The operations of resources whose results are waited for.
+    pub fn operations(&self) -> impl Iterator<Item = &Operation> {
+        self.open.values().filter_map(OpenCommand::operation)
     }
 
     /// The number of the last command.
@@ -97,8 +133,7 @@ impl OpenCommands {
         self.last = CallId(self.last.0 + 1);
         let command = Command { id: self.last, node, work };
         if let Some(purpose) = purpose {
-            let open = OpenCommand::new(purpose, command.clone(), now, cluster_delay_ms(document));
-            self.open.insert(command.identity(), open);
+            self.insert(OpenCommand::new(purpose, command.clone(), now, cluster_delay_ms(document)));
         }
         command
     }
@@ -107,18 +142,17 @@ impl OpenCommands {
     fn finish(&mut self, command: &Command) -> (Option<Purpose>, Option<StateChange>) {
         let identity = command.identity();
         let was_given_up = self.given_up.remove(&identity);
-        match self.open.remove(&identity) {
+        match self.remove(&identity) {
             Some(OpenCommand { purpose, afterwards, .. }) => (Some(purpose), afterwards),
             None => (was_given_up.then_some(Purpose::Earlier), None),
         }
     }
 
     fn give_up(&mut self, is_meant: impl Fn(&OpenCommand) -> bool) -> Vec<OpenCommand> {
-        let (given_up, open): (BTreeMap<_, _>, _) =
-            std::mem::take(&mut self.open).into_iter().partition(|(_, open)| is_meant(open));
-        self.open = open;
-        self.given_up.extend(given_up.keys().cloned());
-        given_up.into_values().collect()
+        let meant: Vec<Identity> = self.open.values().filter(|open| is_meant(open)).map(|open| open.command.identity()).collect();
+        let given_up = meant.iter().filter_map(|identity| self.remove(identity)).collect();
+        self.given_up.extend(meant);
+        given_up
     }
 
     /// Waits no longer for the steps of one fencing action.
@@ -144,6 +178,15 @@ impl OpenCommands {
         self.delayed.insert((node, key));
     }
 
+    /// Removes the delayed operations of a resource on a node, and returns them.
+    pub fn take_delayed_of(&mut self, node: &str, resource: &str) -> Vec<RecurringKey> {
+        let first = (node.to_owned(), RecurringKey { resource: resource.to_owned(), action: String::new(), interval_ms: 0 });
+        let own = self.delayed.range(first..).take_while(|(on, key)| on == node && key.resource == resource);
+        let keys: Vec<RecurringKey> = own.map(|(_, key)| key.clone()).collect();
+        keys.iter().for_each(|key| self.remove_delayed(node, key.clone()));
+        keys
+    }
+
     /// A delayed operation has its first result.
     pub fn remove_delayed(&mut self, node: &str, key: RecurringKey) {
         self.delayed.remove(&(node.to_owned(), key));
@@ -167,12 +210,12 @@ impl Core {
     /// Commands a node to do something. With a purpose, the result is waited for.
     pub(super) fn command(&mut self, node: String, work: Work, purpose: Option<Purpose>) {
         let command = self.commands.add(node, work, purpose, &self.document, self.now);
-        self.effects.push(CoreEffect::Command(Box::new(command)));
+        self.emit(CoreEffect::Command(Box::new(command)));
     }
 
     /// Handles what a worker reports.
     pub(super) fn handle_report(&mut self, report: WorkerReport) {
-        self.effects.push(CoreEffect::ReportHandled { node: report.node.clone(), number: report.number });
+        self.emit(CoreEffect::ReportHandled { node: report.node.clone(), number: report.number });
         let WorkerReport { source, result, digests, .. } = report;
         match source {
             ReportSource::Recurring { operation, is_first } => {

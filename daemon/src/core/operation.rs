@@ -12,6 +12,9 @@ use super::{Agent, AgentCall, AgentClass, CallEnd, CallId, CallResult};
 /// The timeout of an operation if the configuration has none.
 const DEFAULT_TIMEOUT_MS: u32 = 20_000;
 
+/// The meta-attribute that says what follows a failure.
+pub(super) const ON_FAIL: &str = "CRM_meta_on_fail";
+
 /// An operation of a resource on a node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Operation {
@@ -63,6 +66,21 @@ impl Operation {
     #[must_use]
     pub fn is_reload(&self) -> bool {
         matches!(self.action.as_str(), "reload" | "reload-agent")
+    }
+
+    /// Whether it is one of the two halves of a live migration.
+    pub(crate) fn is_migration(&self) -> bool {
+        matches!(self.action.as_str(), "migrate_to" | "migrate_from")
+    }
+
+    /// Whether it starts or stops an instance, or changes its role.
+    pub(super) fn changes_role(&self) -> bool {
+        self.is_migration() || matches!(self.action.as_str(), "start" | "stop" | "promote" | "demote")
+    }
+
+    /// Whether the cluster goes on after its failure as after a success.
+    pub(super) fn ignores_failure(&self) -> bool {
+        self.meta(ON_FAIL) == Some("ignore")
     }
 
     /// The operation for an action of a transition. None if the action isn't an operation of a resource on a node.

@@ -120,12 +120,12 @@ fn fencing_before_stops(transition: &Transition) -> Vec<Precedence> {
 }
 
 /// The inputs of each action, by its number.
-fn inputs(transition: &Transition) -> BTreeMap<u32, &[u32]> {
+pub(super) fn inputs(transition: &Transition) -> BTreeMap<u32, &[u32]> {
     transition.synapses.iter().map(|synapse| (synapse.action.id, synapse.inputs.as_slice())).collect()
 }
 
 /// The numbers of some actions and of all that they wait for.
-fn with_inputs(inputs: &BTreeMap<u32, &[u32]>, actions: &[u32]) -> BTreeSet<u32> {
+pub(super) fn with_inputs(inputs: &BTreeMap<u32, &[u32]>, actions: &[u32]) -> BTreeSet<u32> {
     let mut waiting = actions.to_vec();
     let mut found = BTreeSet::new();
     while let Some(action) = waiting.pop() {

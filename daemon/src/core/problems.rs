@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::{ElementRef, is_true};
 use pengine::record::ticket_states;
-use pengine::report::document::{self, NodeType, PrimitiveStatus};
+use pengine::report::document::{self, NodeType, PrimitiveStatus, Role};
 use pengine::{Cib, Snapshot};
 use pengine_control::{FailedFencing, Failure, Problem, ProblemKind, TransitionState};
 
 use super::document::base_name;
 use super::independence::connected_to;
 use super::known_nodes::configured_nodes;
+use super::membership::is_pending;
 use super::status::failures;
 use super::{Core, Document, Operation};
 
@@ -57,7 +58,7 @@ struct MissingNode<'d> {
 
 fn missing_nodes<'d>(document: &'d Document, unlisted: &[String]) -> Vec<MissingNode<'d>> {
     let states = document.cib().section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-    let seen: BTreeSet<&str> = states.filter_map(|state| state.attr("uname")).collect();
+    let seen: BTreeSet<&str> = states.filter(|state| !is_pending(*state)).filter_map(|state| state.attr("uname")).collect();
     let nodes = configured_nodes(document.cib()).filter_map(|node| Some((node.id()?, node.attr("uname")?)));
     let nodes = nodes.map(|(id, name)| MissingNode { id, name, is_unlisted: unlisted.iter().any(|unlisted| unlisted == name) });
     nodes.filter(|node| node.is_unlisted || !seen.contains(node.name)).collect()
@@ -65,14 +66,21 @@ fn missing_nodes<'d>(document: &'d Document, unlisted: &[String]) -> Vec<Missing
 
 fn missing_node(node: &MissingNode<'_>) -> Problem {
     let MissingNode { id, name, is_unlisted } = node;
-    let what =
-        if *is_unlisted { "is not in corosync's list of nodes: add it there" } else { "was never there: start pengined on it" };
+    let (text, remedy) = if *is_unlisted {
+        let text = "is configured, but is not in corosync's list of nodes: add it there, or remove it from the configuration";
+        (text, patch(&format!(r#"<delete><node id="{id}"/></delete>"#)))
+    } else {
+        (
+            "has not joined the cluster",
+            format!("start pengined on {name}, or remove it from corosync's list and the configuration"),
+        )
+    };
     Problem {
         kind: ProblemKind::UnknownNode,
         subject: (*name).to_owned(),
-        text: format!("{name} is configured, but {what}, or remove it from the configuration"),
+        text: format!("{name} {text}"),
         cause: String::new(),
-        remedy: patch(&format!(r#"<delete><node id="{id}"/></delete>"#)),
+        remedy,
     }
 }
 
@@ -217,6 +225,9 @@ fn of_failure(failure: &Failure, instances: &[&PrimitiveStatus]) -> Problem {
     } else {
         let now = match instances {
             _ if instances.iter().any(|at| at.failure_ignored) => "the failure is ignored",
+            _ if operation == "promote" && instances.iter().all(|instance| instance.role != Role::Promoted) => {
+                "is promoted nowhere"
+            }
             _ if instances.iter().any(|at| at.active && !at.failed) => "runs again",
             _ if instances.iter().any(|at| at.active) => "has not recovered",
             _ => "does not run",

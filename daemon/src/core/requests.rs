@@ -19,6 +19,9 @@ const TERMINATE: &str = "terminate";
 impl Core {
     /// Answers a request. Access control lists allow it, or will be asked when a change of the configuration is made.
     pub(super) fn answer(&mut self, request: RequestId, source: &RequestSource, what: Request) {
+        if let Some(extended) = source.details.extended.clone() {
+            return self.answer_extended(request, source, extended);
+        }
         let reply = match what {
             Request::Status => Reply::Status(Box::new(self.status())),
             Request::Health => Reply::Health(Box::new(self.health())),
@@ -126,10 +129,10 @@ impl Core {
             }
             Ok(Some(state)) => {
                 if let StateChange::Attribute { node, name, .. } = &state {
-                    self.attributes.drop_held(node, name);
+                    self.drop_waiting_value(node, name);
                 }
                 self.make_requested_state_change(state);
-                self.reply_to(Some(request), Reply::Changed { version: self.document.version() });
+                self.reply_to(Some(request), self.changed());
                 self.request_decision("somebody changed the state");
             }
         }
@@ -140,7 +143,13 @@ impl Core {
         match &change {
             StateChange::Fenced { node } => return self.confirm_off(node),
             StateChange::Attribute { node, name, .. } if name == TERMINATE => self.fencing.retry_now(node),
-            StateChange::Forgotten { primitives, what: Forget::History, .. } => self.forget_failed_fencing_by(primitives),
+            StateChange::Forgotten { primitives, what: Forget::History, node } => {
+                self.forget_failed_fencing_by(primitives);
+                return self
+                    .cleanup_changes(primitives, node.as_deref())
+                    .into_iter()
+                    .for_each(|change| self.change_state(change));
+            }
             StateChange::Forgotten { primitives, what: Forget::Parameters, .. } => self.commands.restart_after_start(primitives),
             _ => {}
         }
@@ -208,12 +217,6 @@ impl Core {
             return Ok(());
         };
         Err(Refusal::Invalid { reason: reason.to_owned() })
-    }
-
-    /// Sets or removes a transient attribute of a node.
-    pub(super) fn set_transient_attribute(&mut self, node: &str, name: &str, value: Option<&str>) {
-        let (node, name, value) = (node.to_owned(), name.to_owned(), value.map(str::to_owned));
-        self.change_state(StateChange::Attribute { node, name, value });
     }
 }
 

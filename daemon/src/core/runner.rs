@@ -5,26 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::transition::{ElementKind, GraphAction, Transition};
 
+use super::load::{Demand, Limits, Load};
 use super::precedence::precedence;
-
-/// How many actions may run at once.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Limits {
-    /// In the whole cluster (`batch-limit`); 0 is no limit.
-    pub total: usize,
-    /// On one node; 0 is no limit.
-    pub node: usize,
-    /// Live migrations from or to one node (`migration-limit`); 0 is no limit.
-    pub migrations: usize,
-}
-
-/// A queue of actions that wait to start.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Queue {
-    node: String,
-    /// It is for live migrations, which have their own limit.
-    migrates: bool,
-}
 
 /// The priority of actions that belong to finished ones, such as notifications.
 const INFINITE_PRIORITY: i32 = 1_000_000;
@@ -48,11 +30,8 @@ pub struct TransitionRunner {
     missing: Vec<usize>,
     /// The synapses that wait for an action, by its number.
     dependents: BTreeMap<u32, Vec<usize>>,
-    /// Actions that may start, by queue, the most urgent first. Actions without a queue have no limit.
-    ready: BTreeMap<Option<Queue>, BTreeSet<(Reverse<i32>, usize)>>,
-    /// The number of running actions, by queue.
-    load: BTreeMap<Queue, usize>,
-    total_load: usize,
+    /// Actions that may start, by the nodes that they need, the most urgent first.
+    ready: BTreeMap<Option<Demand>, BTreeSet<(Reverse<i32>, usize)>>,
     running: usize,
     done: usize,
     /// Why no new actions start, except notifications about finished ones.
@@ -83,8 +62,6 @@ impl TransitionRunner {
             missing,
             dependents,
             ready: BTreeMap::new(),
-            load: BTreeMap::new(),
-            total_load: 0,
             running: 0,
             done: 0,
             aborted: None,
@@ -104,7 +81,7 @@ impl TransitionRunner {
         if self.is_halted || self.aborted.is_some() && !self.only_notifies(priority, at) {
             return;
         }
-        self.ready.entry(self.queue_of(at)).or_default().insert((Reverse(priority), at));
+        self.ready.entry(self.action(at).and_then(Demand::of_action)).or_default().insert((Reverse(priority), at));
     }
 
     /// The transition's number.
@@ -165,10 +142,15 @@ impl TransitionRunner {
         self.running == 0 && self.ready.is_empty()
     }
 
-    /// Whether an action only tells instances about something that has ended.
+    /// Whether an action calls no agent, or only tells an instance about something that has ended (NODE-30).
     fn only_notifies(&self, priority: i32, at: usize) -> bool {
-        let tells = |action: &GraphAction| action.kind == ElementKind::Pseudo || action.attribute("operation") == Some("notify");
-        priority >= INFINITE_PRIORITY && self.action(at).is_some_and(tells)
+        let tells = |action: &GraphAction| priority >= INFINITE_PRIORITY && action.attribute("operation") == Some("notify");
+        self.action(at).is_some_and(|action| action.kind == ElementKind::Pseudo || tells(action))
+    }
+
+    /// The actions that wait only for room on their nodes.
+    pub fn ready_actions(&self) -> impl Iterator<Item = &GraphAction> {
+        self.ready.values().flatten().filter_map(|&(_, at)| self.action(at))
     }
 
     /// Whether all actions have succeeded.
@@ -178,43 +160,24 @@ impl TransitionRunner {
     }
 
     /// Starts the most urgent action that may start, and returns its index.
-    pub fn start_next(&mut self) -> Option<usize> {
-        let queues = self.ready.iter().filter(|(queue, _)| self.has_room(queue.as_ref()));
+    pub fn start_next(&mut self, load: &Load) -> Option<usize> {
+        let has_room = |demand: &Demand| load.has_room(demand, &self.limits);
+        let queues = self.ready.iter().filter(|(demand, _)| demand.as_ref().is_none_or(has_room));
         let (next, queue) = queues.filter_map(|(queue, waiting)| Some((*waiting.first()?, queue.clone()))).min()?;
         self.take(next, &queue);
         let (_, at) = next;
         self.states[at] = ActionState::Running;
         self.running += 1;
-        if let Some(queue) = queue {
-            *self.load.entry(queue).or_default() += 1;
-            self.total_load += 1;
-        }
         Some(at)
     }
 
-    fn take(&mut self, next: (Reverse<i32>, usize), queue: &Option<Queue>) {
+    fn take(&mut self, next: (Reverse<i32>, usize), queue: &Option<Demand>) {
         if let Some(waiting) = self.ready.get_mut(queue) {
             waiting.remove(&next);
             if waiting.is_empty() {
                 self.ready.remove(queue);
             }
         }
-    }
-
-    fn has_room(&self, queue: Option<&Queue>) -> bool {
-        let Some(Queue { node, migrates }) = queue else { return true };
-        let load = |migrates| self.load.get(&Queue { node: node.clone(), migrates }).copied().unwrap_or(0);
-        let fits = |load: usize, limit: usize| limit == 0 || load < limit;
-        fits(self.total_load, self.limits.total)
-            && fits(load(false) + load(true), self.limits.node)
-            && (!migrates || fits(load(true), self.limits.migrations))
-    }
-
-    /// The queue of an action. Only calls of agents have one.
-    fn queue_of(&self, at: usize) -> Option<Queue> {
-        let action = self.action(at).filter(|action| action.kind == ElementKind::Resource)?;
-        let node = action.attribute("router_node").or_else(|| action.attribute("on_node"))?.to_owned();
-        Some(Queue { node, migrates: matches!(action.attribute("operation"), Some("migrate_to" | "migrate_from")) })
     }
 
     /// Ends an action. Actions that wait for it may start if it succeeded.
@@ -224,12 +187,6 @@ impl TransitionRunner {
         }
         self.states[at] = ActionState::Ended;
         self.running -= 1;
-        if let Some(queue) = self.queue_of(at)
-            && let Some(load) = self.load.get_mut(&queue)
-        {
-            *load = load.saturating_sub(1);
-            self.total_load = self.total_load.saturating_sub(1);
-        }
         if success {
             self.done += 1;
             self.release(at);
@@ -268,12 +225,13 @@ mod tests {
         TransitionRunner::new(1, Transition { synapses, ..Transition::default() }, limits)
     }
 
-    const NONE: Limits = Limits { total: 0, node: 0, migrations: 0 };
+    const NONE: Limits = Limits { total: 0, node: 0, of_nodes: BTreeMap::new(), migrations: 0 };
 
     fn all_that_can_begin(runner: &mut TransitionRunner) -> Vec<usize> {
-        std::iter::from_fn(|| runner.start_next()).collect()
+        std::iter::from_fn(|| runner.start_next(&Load::default())).collect()
     }
 
+    /// NODE-27: an action begins when its inputs have succeeded, beside those that it doesn't depend on.
     #[test]
     fn an_action_begins_once_all_that_it_waits_for_is_done() {
         let mut runner = runner(&[("a", &[]), ("a", &[1]), ("b", &[1, 2]), ("b", &[])], NONE);
@@ -295,37 +253,6 @@ mod tests {
         runner.end_action(0, false);
         assert!(all_that_can_begin(&mut runner).is_empty());
         assert!(runner.is_over() && !runner.is_complete());
-    }
-
-    #[test]
-    fn limits_hold_for_each_node_and_for_all() {
-        let actions: [(&str, &[u32]); 5] = [("a", &[]), ("a", &[]), ("b", &[]), ("c", &[]), ("c", &[])];
-        let mut one_each = runner(&actions, Limits { node: 1, ..NONE });
-        assert_eq!(all_that_can_begin(&mut one_each), [0, 2, 3]);
-        one_each.end_action(0, true);
-        assert_eq!(all_that_can_begin(&mut one_each), [1]);
-        let mut two_in_all = runner(&actions, Limits { total: 2, ..NONE });
-        assert_eq!(all_that_can_begin(&mut two_in_all), [0, 1]);
-    }
-
-    #[test]
-    fn migrations_have_a_limit_of_their_own() {
-        let synapse = |(id, operation): (u32, &'static str)| Synapse {
-            priority: 0,
-            action: GraphAction {
-                kind: ElementKind::Resource,
-                id,
-                attributes: vec![("operation", operation.into()), ("on_node", "a".into())],
-                details: None,
-            },
-            inputs: Vec::new(),
-        };
-        let synapses = [(1, "migrate_to"), (2, "migrate_from"), (3, "start")].map(synapse).into();
-        let limits = Limits { migrations: 1, ..NONE };
-        let mut runner = TransitionRunner::new(1, Transition { synapses, ..Transition::default() }, limits);
-        assert_eq!(all_that_can_begin(&mut runner), [0, 2]);
-        runner.end_action(0, true);
-        assert_eq!(all_that_can_begin(&mut runner), [1]);
     }
 
     #[test]
@@ -357,6 +284,7 @@ mod tests {
         assert_eq!(all_that_can_begin(&mut runner), [3]);
     }
 
+    /// NODE-30: pseudo-actions of any priority and notifications go on after an interruption.
     #[test]
     fn instances_are_notified_of_what_was_done_before_an_abort() {
         let synapse = |(priority, kind, operation): (i32, ElementKind, &'static str), id: u32, inputs: &[u32]| Synapse {
@@ -366,7 +294,7 @@ mod tests {
         };
         let synapses = vec![
             synapse((0, ElementKind::Resource, "start"), 1, &[]),
-            synapse((INFINITE_PRIORITY, ElementKind::Pseudo, "running"), 2, &[1]),
+            synapse((0, ElementKind::Pseudo, "running"), 2, &[1]),
             synapse((INFINITE_PRIORITY, ElementKind::Resource, "notify"), 3, &[2]),
             synapse((0, ElementKind::Resource, "monitor"), 4, &[1]),
             synapse((INFINITE_PRIORITY, ElementKind::Resource, "start"), 5, &[1]),
@@ -377,7 +305,7 @@ mod tests {
         runner.abort("a promotion score changed");
         runner.end_action(0, true);
         assert!(!runner.is_over());
-        assert_eq!(runner.start_next(), Some(1));
+        assert_eq!(runner.start_next(&Load::default()), Some(1));
         runner.end_action(1, true);
         assert_eq!(all_that_can_begin(&mut runner), [2]);
         runner.end_action(2, true);
@@ -390,10 +318,11 @@ mod tests {
         assert!(halted.is_over());
     }
 
+    /// NODE-29: an interruption ends no action that runs, and begins no other.
     #[test]
     fn an_aborted_transition_waits_for_what_is_under_way() {
-        let mut runner = runner(&[("a", &[]), ("b", &[])], Limits { total: 1, ..NONE });
-        assert_eq!(all_that_can_begin(&mut runner), [0]);
+        let mut runner = runner(&[("a", &[]), ("b", &[])], NONE);
+        assert_eq!(runner.start_next(&Load::default()), Some(0));
         runner.abort("the configuration changed");
         runner.abort("later");
         assert!(!runner.is_over() && all_that_can_begin(&mut runner).is_empty());

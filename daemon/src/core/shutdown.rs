@@ -2,16 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use pengine::transition::{ElementKind, Transition};
+use pengine::Snapshot;
+use pengine::report::document::PrimitiveStatus;
+use pengine::transition::{ElementKind, GraphAction, Transition};
 use pengine_control::Happening;
 
-use super::{Command, Core, CoreEffect, StateChange};
+use super::{Core, CoreEffect, Membership, StateChange, TransitionRunner};
 
 /// What is shutting down.
 #[derive(Debug, Default)]
 pub struct Shutdown {
     /// The nodes that want to leave the cluster.
     leaving: BTreeSet<String>,
+    /// The members that were fenced or allowed to leave. Their daemons are about to end.
+    departed: BTreeSet<String>,
     /// The daemon ends, its services continue, and nothing is started any more.
     leaves_services: bool,
 }
@@ -27,15 +31,14 @@ impl Shutdown {
         self.leaves_services
     }
 
-    /// Removes a node from those that want to leave. Returns whether it was one.
-    pub fn remove(&mut self, node: &str) -> bool {
-        self.leaving.remove(node)
+    /// Whether a node may still be a member, but was fenced or allowed to leave.
+    pub fn has_departed(&self, node: &str) -> bool {
+        self.departed.contains(node)
     }
 
-    fn take_all_but(&mut self, busy: &BTreeSet<&str>) -> BTreeSet<String> {
-        let (busy, others) = std::mem::take(&mut self.leaving).into_iter().partition(|node| busy.contains(node.as_str()));
-        self.leaving = busy;
-        others
+    /// Forgets departed nodes that are no members any more.
+    pub fn keep_departed_of(&mut self, membership: &Membership) {
+        self.departed.retain(|node| membership.has(node));
     }
 }
 
@@ -56,50 +59,81 @@ impl Core {
         self.transitions.halt("the daemon is to end");
     }
 
-    /// Lets a node leave that wants to.
-    pub(super) fn allow_shutdown(&mut self, node: String) {
-        let active = self.active_resources().active;
-        let left: Vec<&str> = active.iter().filter(|(_, at)| *at == node).map(|(resource, _)| resource.as_str()).collect();
-        if !left.is_empty() {
-            let text = format!("{node} ends without stopping these unmanaged or blocked services: {}", left.join(", "));
-            self.publish(Happening::Warning { text });
-        }
-        self.change_state(StateChange::ShutdownAllowed { node: node.clone() });
-        self.effects.push(CoreEffect::ShutdownAllowed(node));
-    }
-
-    /// Nothing is left to do: lets all nodes leave that want to.
-    pub(super) fn allow_all_shutdowns(&mut self) {
-        if !self.is_busy() {
-            self.allow_shutdowns_except(&BTreeSet::new());
+    /// Lets the nodes leave that want to, and for which a decision has nothing to do. `whole` also has the actions that must
+    /// wait for running agents or for a pause (NODE-9).
+    pub(super) fn allow_shutdowns(&mut self, whole: &Transition) {
+        if !self.shutdown.leaving.is_empty() {
+            let planned: BTreeSet<&str> = working_nodes(whole).collect();
+            let idle = self.shutdown.leaving.iter().filter(|node| !planned.contains(node.as_str()));
+            self.allow_shutdowns_among(idle.cloned().collect());
         }
     }
 
-    fn allow_shutdowns_except(&mut self, busy: &BTreeSet<&str>) {
-        self.shutdown.take_all_but(busy).into_iter().for_each(|node| self.allow_shutdown(node));
+    /// Decides again if a transition had work for a node that is still there. Its shutdown may have waited for something else.
+    pub(super) fn look_at_leaving_nodes_after(&mut self, runner: &TransitionRunner) {
+        let mut nodes = working_nodes(runner.transition()).filter(|node| self.shutdown.is_leaving(node));
+        if let Some(node) = nodes.next().filter(|node| self.failed_fencing().iter().all(|failed| failed.node != *node)) {
+            self.timer.request(self.now, 0, &format!("{node} is to end"));
+        }
     }
 
-    /// Lets nodes leave for which a transition has no actions. They need not wait for actions that are repeated on other nodes.
-    pub(super) fn allow_shutdowns_without_actions(&mut self, transition: &Transition) {
-        let actions = transition.synapses.iter().map(|synapse| &synapse.action);
-        let planned =
-            actions.filter(|action| action.kind != ElementKind::Pseudo).filter_map(|action| action.attribute("on_node"));
-        let running: Vec<String> = self.busy_nodes();
-        self.allow_shutdowns_except(&planned.chain(running.iter().map(String::as_str)).collect());
-    }
-
-    /// Lets nodes leave that run nothing. They need not wait for what fails on others.
-    pub(super) fn allow_shutdowns_without_services(&mut self) {
-        if self.shutdown.leaving.is_empty() {
+    /// Lets those of these nodes leave that want to, unless an agent or a managed service runs there (NODE-10, NODE-36).
+    pub(super) fn allow_shutdowns_among(&mut self, mut nodes: BTreeSet<String>) {
+        nodes.retain(|node| self.shutdown.is_leaving(node));
+        for command in self.commands.iter() {
+            nodes.remove(&command.node);
+        }
+        for node in self.transitions.waiting_notifications().filter_map(working_node) {
+            nodes.remove(node);
+        }
+        if nodes.is_empty() {
             return;
         }
-        let active = self.active_resources().active;
-        let running = self.busy_nodes();
-        self.allow_shutdowns_except(&active.iter().map(|(_, node)| node).chain(&running).map(String::as_str).collect());
+        let settings = self.engine_settings();
+        let mut snapshot = Snapshot::read(self.document.cib(), &settings);
+        // Without a fence device the cluster starts and stops nothing.
+        let manages = !snapshot.misses_fence_device();
+        let status = snapshot.status();
+        let primitives = status.primitives();
+        for node in nodes {
+            let active = primitives.iter().filter(|primitive| primitive.nodes.iter().any(|active| active.name == node));
+            let (held, left): (Vec<_>, Vec<_>) =
+                active.partition(|primitive| manages && !primitive.maintenance && (primitive.managed || primitive.blocked));
+            let names = |primitives: &[&&PrimitiveStatus]| {
+                primitives.iter().map(|primitive| primitive.name.as_str()).collect::<Vec<_>>().join(", ")
+            };
+            if !held.is_empty() {
+                let text =
+                    format!("{node} can't end while these services are not stopped: {}; see 'pengine status'", names(&held));
+                self.publish_warnings(vec![text]);
+                continue;
+            }
+            if !left.is_empty() {
+                let text = format!("{node} ends without stopping these unmanaged services: {}", names(&left));
+                self.publish(Happening::Warning { text });
+            }
+            self.change_state(StateChange::ShutdownAllowed { node: node.clone() });
+            self.depart(&node);
+            self.emit(CoreEffect::ShutdownAllowed(node));
+        }
     }
 
-    /// The nodes where agents are running.
-    fn busy_nodes(&self) -> Vec<String> {
-        self.commands.iter().map(|Command { node, .. }| node.clone()).collect()
+    /// Takes a member for gone whose daemon is about to end, so that nothing marks it as online again.
+    pub(super) fn depart(&mut self, node: &str) {
+        self.shutdown.leaving.remove(node);
+        if self.membership.has(node) {
+            self.membership.members.retain(|member| member.name != node);
+            self.shutdown.departed.insert(node.to_owned());
+        }
     }
+}
+
+/// The nodes where a transition calls an agent, or that it fences.
+fn working_nodes(transition: &Transition) -> impl Iterator<Item = &str> {
+    transition.synapses.iter().filter_map(|synapse| working_node(&synapse.action))
+}
+
+fn working_node(action: &GraphAction) -> Option<&str> {
+    let works = action.kind == ElementKind::Resource || action.attribute("operation") == Some("stonith");
+    action.attribute("on_node").filter(|_| works)
 }

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use pengine::cib::ElementId;
 use pengine::record::{
     AgentName, Failure, Outcome, StatusSection, TransitionKey, is_instance, last_failure_entry, remembers_failures,
 };
 use serde::{Deserialize, Serialize};
 
+use super::attributes::new_value;
 use super::change::Forget;
 use super::recording::{self, ORIGIN};
 use super::{CallResult, Digests, Membership, Operation, RecurringKey};
@@ -208,6 +210,10 @@ impl RecordedResult {
         let agent = AgentName { class: &operation.class, provider: operation.provider.as_deref(), kind: &operation.kind };
         let history = section.find_history(state, &operation.resource, None);
         let history = history.unwrap_or_else(|| section.add_history(state, &operation.resource, agent));
+        if operation.changes_role() && !operation.is_migration() {
+            // This entry said that the operation is pending. The result of a migration replaces it.
+            section.remove_entry(history, &operation.key());
+        }
         let failed = operation.is_failure(result);
         if operation.is_reload() && failed {
             // The instance still has its old parameters, so it must restart.
@@ -233,7 +239,7 @@ impl RecordedResult {
             notify: operation.meta("CRM_meta_notify_type").zip(operation.meta("CRM_meta_notify_operation")),
             migrate_source: operation.meta("CRM_meta_migrate_source"),
             migrate_target: operation.meta("CRM_meta_migrate_target"),
-            digest: Some(operation.digest.as_str()).filter(|_| !keeps_digests),
+            digest: Some(operation.digest.as_str()).filter(|digest| !keeps_digests && !digest.is_empty()),
             restart: digests.restart,
             secure: digests.secure,
             real_now: self.at,
@@ -248,9 +254,20 @@ impl RecordedResult {
             },
         };
         outcome.record(section, history);
-        if failed && !operation.is_probe() && operation.action != "notify" {
-            self.failure().count(section, state);
+        if failed && !operation.is_probe() && !operation.is_migration() {
+            self.count_failure(section, state);
         }
+    }
+
+    /// Counts a failure with any exit status (EXEC-6, EXEC-7). A simulation leaves some out, as Pacemaker's does.
+    fn count_failure(&self, section: &mut StatusSection<'_>, state: ElementId) {
+        let [count_name, time_name] = self.failure().attribute_names();
+        if !self.operation.ignores_failure() {
+            let step = if self.operation.is_fatal { "INFINITY" } else { "value++" };
+            let count = new_value(section.transient_attribute(state, &count_name), step);
+            section.set_transient_attribute(state, &count_name, &count);
+        }
+        section.set_transient_attribute(state, &time_name, &self.at.to_string());
     }
 
     pub(super) fn failure(&self) -> Failure<'_> {

@@ -1,8 +1,8 @@
 //! The state of the cluster for people.
 
 use pengine::Snapshot;
-use pengine::report::document::{self, PrimitiveStatus};
-use pengine::report::{Chunk, Page, StatusOptions};
+use pengine::report::document::{self, PrimitiveStatus, Role};
+use pengine::report::{Chunk, Page, PendingState, StatusOptions};
 use pengine_control::{ClusterStatus, Failure, NodeStatus, ResourceStatus, TransitionStatus};
 
 use super::{Core, Operation, TransitionRunner};
@@ -43,12 +43,19 @@ impl Core {
     }
 
     fn resource_status(&self, primitive: &PrimitiveStatus) -> Vec<ResourceStatus> {
+        // The scheduler takes a pending start or promotion for done. Clients wait for the real role.
+        let role = match primitive.pending {
+            Some(PendingState::Starting) => Role::Stopped,
+            Some(PendingState::Promoting) => Role::Unpromoted,
+            _ => primitive.role,
+        };
         let nodes = primitive.nodes.iter().map(|node| Some(node.name.clone()));
-        let nodes: Vec<Option<String>> = if primitive.nodes.is_empty() { vec![None] } else { nodes.collect() };
+        let is_inactive = primitive.nodes.is_empty() || primitive.pending == Some(PendingState::Starting);
+        let nodes: Vec<Option<String>> = if is_inactive { vec![None] } else { nodes.collect() };
         let on = |node: Option<String>| ResourceStatus {
             id: primitive.id.clone(),
             agent: primitive.agent.clone(),
-            role: primitive.role.as_str().to_owned(),
+            role: role.as_str().to_owned(),
             pending: self.pending(&primitive.name, node.as_deref()),
             node,
             managed: primitive.managed,

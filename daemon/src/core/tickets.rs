@@ -1,5 +1,5 @@
-//! Tickets of this site. They are part of the state. They survive a restart of the daemons, but not a reboot of all nodes: by
-//! then another site may have them.
+//! Tickets of this site. They are part of the state. A cluster keeps them while one of its daemons runs. A standalone node
+//! keeps them until it reboots: by then another site may have them.
 
 use pengine::cib::{is_true, parse_bool};
 use pengine::record::{StatusSection, TicketStates, ticket_states};
@@ -19,8 +19,7 @@ const EXPIRES: &str = "expires";
 /// All tickets, with the time of their last change. The greater value is the newer one.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Default, Serialize, Deserialize)]
 pub struct Tickets {
-    /// The term in which they changed last, and the position in that term. Tickets change only with quorum, so no two changes
-    /// have the same pair.
+    /// The term in which they changed last, and the position in that term.
     pub changed: (u64, u64),
     /// The tickets.
     pub states: TicketStates,
@@ -38,6 +37,17 @@ impl Tickets {
         }
         self
     }
+
+    /// Takes over what another partition has revoked since the two parted (NODE-21).
+    pub(crate) fn take_revocations_of(&mut self, other: &Self) {
+        for (ticket, ours) in &mut self.states {
+            let Some(theirs) = other.states.get(ticket).filter(|_| other.changed > self.changed) else { continue };
+            let is_revoked = !theirs.get(GRANTED).is_some_and(|granted| is_true(granted));
+            if is_revoked && theirs.get(LAST_GRANTED) == ours.get(LAST_GRANTED) {
+                ours.clone_from(theirs);
+            }
+        }
+    }
 }
 
 /// Replaces the tickets of a document.
@@ -51,9 +61,6 @@ pub(super) fn replace_tickets(section: &mut StatusSection<'_>, before: &TicketSt
 impl Core {
     /// The change of the state that a request for a ticket means.
     pub(super) fn ticket_change(&self, ticket: &str, change: &TicketChange) -> Result<StateChange, Refusal> {
-        if !self.membership.quorum {
-            return Err(Refusal::NoQuorum);
-        }
         let known = ticket_states(self.document.cib());
         let mut attributes = match change {
             TicketChange::Forget if !known.contains_key(ticket) => {

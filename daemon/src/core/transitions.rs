@@ -1,8 +1,9 @@
 //! The transition that is running, and earlier ones whose agents have not ended.
 
-use pengine::transition::Transition;
+use pengine::transition::{GraphAction, Transition};
 
-use super::runner::{Limits, TransitionRunner};
+use super::load::{Limits, Load};
+use super::runner::TransitionRunner;
 
 /// All transitions that are running.
 #[derive(Debug)]
@@ -77,10 +78,16 @@ impl Transitions {
         self.current.iter_mut().chain(&mut self.earlier).for_each(|runner| runner.halt(cause));
     }
 
+    /// The notifications of replaced transitions that wait for room on their nodes.
+    pub fn waiting_notifications(&self) -> impl Iterator<Item = &GraphAction> {
+        self.current.iter().chain(&self.earlier).flat_map(TransitionRunner::ready_actions)
+    }
+
     /// Starts the next action that may start.
-    pub fn start_action(&mut self) -> Option<ActionPlace> {
-        let mut runners = self.current.iter_mut().chain(&mut self.earlier);
-        runners.find_map(|runner| Some(ActionPlace { transition: runner.number(), at: runner.start_next()? }))
+    pub fn start_action(&mut self, load: &Load) -> Option<ActionPlace> {
+        // What earlier transitions still owe comes first.
+        let mut runners = self.earlier.iter_mut().chain(&mut self.current);
+        runners.find_map(|runner| Some(ActionPlace { transition: runner.number(), at: runner.start_next(load)? }))
     }
 
     /// Ends an action.

@@ -10,6 +10,8 @@ use std::future::Future;
 use std::io;
 
 #[cfg(feature = "corosync")]
+pub(crate) use corosync::CorosyncNode;
+#[cfg(feature = "corosync")]
 pub use corosync::{Corosync, CorosyncError, Outgoing, configured_name};
 pub use standalone::{Standalone, node_id};
 

@@ -207,7 +207,7 @@ impl Core {
     }
 
     fn mark_fenced(&mut self, target: &str) {
-        self.attributes.drop_all_held(target);
+        self.drop_hidden_attributes(target);
         self.forget_failed_fencing(target);
         self.change_state(StateChange::Fenced { node: target.to_owned() });
     }

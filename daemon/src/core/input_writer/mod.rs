@@ -11,6 +11,7 @@ use pengine::cib::{ElementId, ElementRef, Escaped, write_xml};
 use pengine_files::TextPart;
 
 use super::StateChange;
+use super::status_change::StatusChange;
 use list::{ListText, key};
 
 /// The elements on the way from the root to the histories and to the attributes of nodes.
@@ -68,6 +69,15 @@ impl InputWriter {
             StateChange::RecurringCancelled { node, key } => self.note_entry(node, &key.resource),
             StateChange::Attribute { node, name, value: Some(_) } => self.note_entry(node, name),
             StateChange::Attribute { value: None, .. } => self.attributes.clear(),
+            _ => *self = Self::default(),
+        }
+    }
+
+    /// Like [`Self::note`], for the other kind of change.
+    pub fn note_status_change(&mut self, change: &StatusChange) {
+        match change {
+            _ if self.histories.is_empty() && self.attributes.is_empty() => {}
+            StatusChange::OperationPending { operation, .. } => self.note_entry(&operation.node, &operation.resource),
             _ => *self = Self::default(),
         }
     }

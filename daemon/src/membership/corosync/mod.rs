@@ -1,9 +1,11 @@
 //! Corosync: a process group for views and ordered messages, the quorum service, and the list of nodes in its map.
 
+mod node;
 mod nodes;
 mod one_way_link;
 mod own_messages;
 mod quorum_sync;
+mod state;
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -12,21 +14,23 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use rust_corosync::{CsError, DispatchFlags, TrackFlags, cfg, cmap, cpg, quorum};
+use tokio::sync::watch;
 
+pub(crate) use self::node::CorosyncNode;
 pub use self::nodes::configured_name;
 
 use self::one_way_link::OneWayLinkDetector;
 use self::own_messages::OwnMessages;
 use self::quorum_sync::{GroupEvent, QuorumSync};
-use crate::core::NodeList;
+use crate::core::{CorosyncState, NodeList};
 use crate::inbox::Inbox;
 use crate::node::NodeEvent;
 use crate::term::NodeId;
 
 /// The group that all daemons of a cluster join.
 const GROUP: &str = "pengine";
-/// How long a new view waits for its quorum.
-const QUORUM_LIMIT: Duration = Duration::from_secs(2);
+/// After this time without an event, corosync has nothing more to say.
+const QUIET: Duration = Duration::from_secs(2);
 /// How long to wait before a call is repeated because corosync is busy.
 const PAUSE: Duration = Duration::from_millis(2);
 /// How long corosync may be busy at the start.
@@ -140,6 +144,12 @@ impl Corosync {
     ///
     /// [`CorosyncError`].
     pub fn join(self, inbox: Inbox) -> Result<Outgoing, CorosyncError> {
+        self.join_with(inbox, watch::Sender::default())
+    }
+
+    /// Like [`Self::join`]. What else corosync says goes to `state`, each time before a list of nodes goes to the inbox.
+    pub(crate) fn join_with(self, inbox: Inbox, state: watch::Sender<CorosyncState>) -> Result<Outgoing, CorosyncError> {
+        refuse_shutdowns()?;
         let callbacks = cpg::Model1Data {
             flags: cpg::Model1Flags::None,
             deliver_fn: Some(|_, _, from, _, part, _| {
@@ -193,6 +203,8 @@ impl Corosync {
             map,
             own_messages: own_messages.clone(),
             node_list: NodeList::default(),
+            members: BTreeSet::new(),
+            state,
             quorum: false,
             one_way_links: OneWayLinkDetector::new(self.id),
         };
@@ -200,6 +212,23 @@ impl Corosync {
         thread::spawn(move || send_all(&group, &outgoing, &own_messages));
         Ok(Outgoing { parts })
     }
+}
+
+/// Answers no when somebody asks corosync to end, because the others would fence this node (NODE-46).
+fn refuse_shutdowns() -> Result<(), CorosyncError> {
+    let callbacks = cfg::Callbacks {
+        corosync_cfg_shutdown_callback_fn: Some(|corosync, _| {
+            tracing::warn!("somebody has asked corosync to end, and pengined refuses: end pengined first");
+            // Without an answer corosync refuses, too.
+            let _ = cfg::reply_to_shutdown(corosync, cfg::ShutdownReply::No);
+        }),
+    };
+    let corosync = retry(|| cfg::initialize(&callbacks)).map_err(CorosyncError::Unreachable)?;
+    retry(|| cfg::track_start(&corosync, cfg::TrackFlags::None))
+        .map_err(|source| CorosyncError::Refused { what: "hear of its end", source })?;
+    // The other services report a lost connection.
+    thread::spawn(move || follow(&mpsc::channel().0, || cfg::dispatch(&corosync, DispatchFlags::One)));
+    Ok(())
 }
 
 /// Waits for events of one service, until the connection is lost.
@@ -229,6 +258,9 @@ struct Listener {
     map: cmap::Handle,
     own_messages: OwnMessages,
     node_list: NodeList,
+    /// The nodes that corosync counts.
+    members: BTreeSet<NodeId>,
+    state: watch::Sender<CorosyncState>,
     quorum: bool,
     one_way_links: OneWayLinkDetector,
 }
@@ -239,12 +271,14 @@ impl Listener {
         let mut sync = QuorumSync::default();
         let mut waits_until = None;
         loop {
-            let wait = waits_until.map_or(QUORUM_LIMIT, |at: Instant| at.saturating_duration_since(Instant::now()));
+            let wait = waits_until.map_or(QUIET, |at: Instant| at.saturating_duration_since(Instant::now()));
             let events = match waiting.recv_timeout(wait) {
                 Ok(CorosyncEvent::Group(event)) => sync.handle_group_event(event),
                 Ok(CorosyncEvent::Quorum(quorum, nodes)) => {
                     self.quorum = quorum;
-                    sync.handle_quorum(quorum, nodes)
+                    self.members.clone_from(&nodes);
+                    // The node must know who is pending before it decides with this quorum.
+                    [self.read_state()].into_iter().chain(sync.handle_quorum(quorum, nodes)).collect()
                 }
                 Ok(CorosyncEvent::Ring(nodes)) => {
                     let above = self
@@ -261,7 +295,7 @@ impl Listener {
                 }
                 Ok(CorosyncEvent::ConfigurationRead) => {
                     self.node_list = nodes::node_list(&self.map);
-                    vec![NodeEvent::NodeListChanged(self.node_list.clone())]
+                    vec![self.read_state()]
                 }
                 Ok(CorosyncEvent::Lost(error)) => {
                     return self.own_messages.inbox.send_blocking(NodeEvent::ConnectionLost(error.to_string()));
@@ -274,10 +308,17 @@ impl Listener {
                 waits_until = None;
             }
             if sync.is_waiting() {
-                waits_until.get_or_insert(Instant::now() + QUORUM_LIMIT);
+                // With a quorum device the quorum may come much later than the view (NODE-44).
+                waits_until.get_or_insert(Instant::now() + Duration::from_millis(self.state.borrow().pause_ms()));
             }
             events.into_iter().for_each(|event| self.own_messages.forward(event));
         }
+    }
+
+    /// Reads corosync's state, and returns the event that makes the node look at it.
+    fn read_state(&self) -> NodeEvent {
+        self.state.send_replace(state::read(&self.map, &self.node_list, &self.members));
+        NodeEvent::NodeListChanged(self.node_list.clone())
     }
 
     /// Ends corosync, so that the other nodes can continue. Then it ends the daemon in order, with its services.
@@ -297,7 +338,7 @@ impl Listener {
             return self.own_messages.inbox.send_blocking(NodeEvent::ConnectionLost(error.to_string()));
         }
         // Messages of the other nodes don't matter any more.
-        while waiting.recv_timeout(QUORUM_LIMIT).is_ok() {}
+        while waiting.recv_timeout(QUIET).is_ok() {}
         self.own_messages.continue_alone();
         self.own_messages.inbox.send_blocking(NodeEvent::Stop { leave_running: false });
     }

@@ -64,7 +64,10 @@ impl QuorumSync {
     fn release(&mut self) -> Vec<NodeEvent> {
         let mut events = Vec::new();
         while let Some(event) = self.waiting.pop_front() {
-            if !self.is_counted(&event) {
+            // If the nodes change fast, corosync skips a count. That of a later view is no quorum of former members.
+            let is_later_view = |later: &GroupEvent| matches!(later, GroupEvent::View { .. }) && self.is_counted(later);
+            if !self.is_counted(&event) && !self.waiting.iter().any(|later| is_later_view(later) && has_come_back(&event, later))
+            {
                 self.waiting.push_front(event);
                 break;
             }
@@ -96,6 +99,11 @@ impl QuorumSync {
     }
 }
 
+/// Whether a later view has all the nodes again that a view has lost. Then no count without them need ever come.
+fn has_come_back(view: &GroupEvent, later: &GroupEvent) -> bool {
+    matches!((view, later), (GroupEvent::View { gone, .. }, GroupEvent::View { members, .. }) if gone.is_subset(members))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -112,6 +120,7 @@ mod tests {
         NodeEvent::ViewChanged(View { members: nodes(members), quorum })
     }
 
+    /// NODE-44: a view waits for its own quorum, and so do the messages after it.
     #[test]
     fn a_lost_node_is_reported_with_the_new_quorum() {
         let mut sync = QuorumSync::default();
@@ -124,6 +133,7 @@ mod tests {
         assert_eq!(sync.handle_quorum(false, nodes(&[1])), [told(&[1], false), NodeEvent::MessagePart(NodeId(1), vec![7])]);
     }
 
+    /// NODE-17: only corosync counts, and its quorum can change while the members stay.
     #[test]
     fn a_daemon_that_is_gone_changes_no_count() {
         let mut sync = QuorumSync::default();
@@ -139,7 +149,8 @@ mod tests {
         sync.handle_quorum(true, nodes(&[1, 2]));
         assert_eq!(sync.handle_group_event(view(&[1, 2], &[])), [told(&[1, 2], true)]);
         assert_eq!(sync.handle_group_event(view(&[1], &[2])), []);
-        assert_eq!(sync.handle_group_event(view(&[1, 2], &[])), []);
-        assert_eq!(sync.stop_waiting(), [told(&[1], true), told(&[1, 2], true)]);
+        assert_eq!(sync.handle_group_event(view(&[1, 2], &[])), [told(&[1], true), told(&[1, 2], true)]);
+        assert_eq!(sync.handle_group_event(view(&[1], &[2])), []);
+        assert_eq!(sync.stop_waiting(), [told(&[1], true)]);
     }
 }

@@ -1,0 +1,125 @@
+//! Counts the running actions, and says whether one more may start (NODE-33).
+
+use std::collections::BTreeMap;
+
+use pengine::transition::{ElementKind, GraphAction};
+
+use super::Operation;
+
+/// How many actions may run at once. 0 is no limit.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Limits {
+    /// In the whole cluster (`batch-limit`).
+    pub total: usize,
+    /// On a node that has no limit of its own.
+    pub node: usize,
+    /// On these nodes.
+    pub of_nodes: BTreeMap<String, usize>,
+    /// Live migrations from or to one node (`migration-limit`).
+    pub migrations: usize,
+}
+
+/// The nodes that an action keeps busy.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Demand {
+    Node(String),
+    /// A live migration counts on its source and on its target.
+    Migration([String; 2]),
+}
+
+impl Demand {
+    /// Only calls of agents have one.
+    pub fn of_action(action: &GraphAction) -> Option<Self> {
+        let node = action.attribute("on_node").filter(|_| action.kind == ElementKind::Resource)?;
+        Some(Self::new(action.attribute("operation").unwrap_or_default(), node, |name| action.detail(name)))
+    }
+
+    pub fn of_operation(operation: &Operation) -> Self {
+        Self::new(&operation.action, &operation.node, |name| operation.meta(name))
+    }
+
+    fn new<'a>(action: &str, node: &'a str, meta: impl Fn(&str) -> Option<&'a str>) -> Self {
+        match action {
+            "migrate_to" | "migrate_from" => {
+                let ends = ["CRM_meta_migrate_source", "CRM_meta_migrate_target"];
+                Self::Migration(ends.map(|end| meta(end).unwrap_or(node).to_owned()))
+            }
+            _ => Self::Node(node.to_owned()),
+        }
+    }
+
+    fn nodes(&self) -> &[String] {
+        match self {
+            Self::Node(node) => std::slice::from_ref(node),
+            Self::Migration(ends) => ends,
+        }
+    }
+}
+
+/// The actions that are running, whichever transition or coordinator began them.
+#[derive(Debug, Default)]
+pub struct Load {
+    total: usize,
+    nodes: BTreeMap<String, NodeLoad>,
+}
+
+#[derive(Debug, Clone, Copy, Default)]
+struct NodeLoad {
+    actions: usize,
+    migrations: usize,
+}
+
+impl Load {
+    pub fn add(&mut self, demand: &Demand) {
+        self.change(demand, 1);
+    }
+
+    pub fn remove(&mut self, demand: &Demand) {
+        self.change(demand, -1);
+    }
+
+    fn change(&mut self, demand: &Demand, step: isize) {
+        self.total = self.total.saturating_add_signed(step);
+        for node in demand.nodes() {
+            let load = self.nodes.entry(node.clone()).or_default();
+            load.actions = load.actions.saturating_add_signed(step);
+            if matches!(demand, Demand::Migration(_)) {
+                load.migrations = load.migrations.saturating_add_signed(step);
+            }
+        }
+    }
+
+    /// Whether one more action may start.
+    pub fn has_room(&self, demand: &Demand, limits: &Limits) -> bool {
+        let fits = |load: usize, limit: usize| limit == 0 || load < limit;
+        let fits_on = |node: &String| {
+            let load = self.nodes.get(node).copied().unwrap_or_default();
+            fits(load.actions, limits.of_nodes.get(node).copied().unwrap_or(limits.node))
+                && (matches!(demand, Demand::Node(_)) || fits(load.migrations, limits.migrations))
+        };
+        fits(self.total, limits.total) && demand.nodes().iter().all(fits_on)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// NODE-33: the limits hold for the cluster and for each node, and a migration counts on both its nodes.
+    #[test]
+    fn limits_hold_for_each_node_and_for_all() {
+        let on = |node: &str| Demand::Node(node.to_owned());
+        let between = |source: &str, target: &str| Demand::Migration([source.to_owned(), target.to_owned()]);
+        let mut load = Load::default();
+        load.add(&between("a", "b"));
+        let one_each = Limits { node: 1, ..Limits::default() };
+        assert_eq!(["a", "b", "c"].map(|node| load.has_room(&on(node), &one_each)), [false, false, true]);
+        assert!(load.has_room(&on("b"), &Limits { of_nodes: [("b".to_owned(), 2)].into(), ..one_each.clone() }));
+        assert!(!load.has_room(&on("c"), &Limits { total: 1, ..Limits::default() }));
+        let one_migration = Limits { migrations: 1, ..Limits::default() };
+        assert!(!load.has_room(&between("c", "b"), &one_migration));
+        assert!(load.has_room(&between("c", "d"), &one_migration) && load.has_room(&on("a"), &one_migration));
+        load.remove(&between("a", "b"));
+        assert!(load.has_room(&on("a"), &one_each));
+    }
+}

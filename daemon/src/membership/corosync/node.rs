@@ -1,0 +1,59 @@
+//! A node that also learns what [`NodeEvent`] can't say about corosync.
+
+use tokio::sync::watch;
+
+use crate::cluster::ClusterNode;
+use crate::core::{Attributes, CorosyncState, Now, Step, Tickets};
+use crate::node::{Node, NodeEffect, NodeEvent, Reliability};
+use crate::worker::StartedInstance;
+
+/// A node of a cluster. Each list of nodes tells it to look at corosync's state again.
+#[derive(Debug)]
+pub(crate) struct CorosyncNode {
+    pub(crate) node: ClusterNode,
+    pub(crate) state: watch::Receiver<CorosyncState>,
+}
+
+impl CorosyncNode {
+    fn inform(&mut self, event: &NodeEvent) {
+        if matches!(event, NodeEvent::NodeListChanged(_)) {
+            self.node.set_corosync(self.state.borrow().clone());
+        }
+    }
+}
+
+impl Node for CorosyncNode {
+    fn restore_instances(&mut self, instances: Vec<StartedInstance>) {
+        self.node.restore_instances(instances);
+    }
+
+    fn set_watchdog_timeout(&mut self, watchdog_ms: u64) {
+        self.node.set_watchdog_timeout(watchdog_ms);
+    }
+
+    fn reliability(&self, now: Now) -> Reliability {
+        self.node.reliability(now)
+    }
+
+    fn restore_tickets(&mut self, tickets: Tickets) {
+        self.node.restore_tickets(tickets);
+    }
+
+    fn restore_attributes(&mut self, attributes: Attributes) {
+        self.node.restore_attributes(attributes);
+    }
+
+    fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {
+        self.inform(&event);
+        self.node.handle(now, event)
+    }
+
+    fn step(&mut self, now: Now, event: NodeEvent) -> Step<NodeEffect> {
+        self.inform(&event);
+        self.node.step(now, event)
+    }
+
+    fn deadline(&self) -> Option<u64> {
+        self.node.deadline()
+    }
+}
