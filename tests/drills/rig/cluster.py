@@ -26,7 +26,7 @@ class Result(NamedTuple):
 
 class Cluster:
     def __init__(self, drill: Drill, pacemaker: bool) -> None:
-        self._pacemaker = pacemaker
+        self.under_pacemaker = pacemaker
         self._quorum_device = drill.quorum_device
         self._machines = {f"n{n}": Machine(n, pacemaker) for n in range(1, drill.nodes + 1)}
         self._trace = Trace(drill.config)
@@ -103,7 +103,7 @@ class Cluster:
             command = f"/srv/{'released' if released else 'bin'}/pengined --cib /srv/config.crm {options}"
             if self._watchdog:
                 command += f" --watchdog {self._machines[node].watchdog.path}"
-            self.launch(node, "daemon", f"env {variables} {'pacemakerd -f' if self._pacemaker else command}")
+            self.launch(node, "daemon", f"env {variables} {'pacemakerd -f' if self.under_pacemaker else command}")
 
     def stop_daemon(self, node: str) -> None:
         """Let the node leave in order. Its corosync goes on."""
@@ -114,13 +114,17 @@ class Cluster:
         self.expect(self.runs(node, program), f"{program} has ended by itself on {node}")
         record(f"{node} {program} gets {signal}")
         pids = self._machines[node].file(f"{program}.pid").read_text().strip()
-        if self._pacemaker and signal in ("KILL", "STOP", "CONT"):  # Pacemaker is several processes
+        if self.under_pacemaker and signal in ("KILL", "STOP", "CONT"):  # Pacemaker is several processes
             pids += f" $(pgrep --parent {pids})"
         self._machines[node].shell(f"kill -{signal} {pids}")
 
     def launch(self, node: str, program: str, command: str) -> None:
         """Run a command in the background under a name. The trace gets "NODE PROGRAM ends STATUS"."""
         self._machines[node].launch(program, command)
+
+    def launch_client(self, command: str) -> None:
+        """Run a shell command in the background on the switch, where no failure of a machine ends it."""
+        shell(f"({command}) >>/srv/client.log 2>&1 &")
 
     def runs(self, node: str, program: str = "daemon") -> bool:
         return self._machines[node].runs(program)
@@ -142,12 +146,23 @@ class Cluster:
 
     def admin(self, node: str, words: str) -> str:
         """Run a command that `pengine` and `crm` have in common."""
-        return self.run(node, f"{'crm --force' if self._pacemaker else 'pengine'} {words}")
+        return self.run(node, f"{'crm --force' if self.under_pacemaker else 'pengine'} {words}")
 
     def attribute(self, node: str, name: str, asked_on: str | None = None) -> str | None:
         output = self.attempt(asked_on or node, f"attrd_updater --query --node {node} --name '{name}'").output
         value = re.search(r'value="(.+)"', output)
         return value[1] if value else None
+
+    def visible(self, node: str, name: str, asked_on: str | None = None) -> str | None:
+        """The value of a transient attribute, as the scheduler reads it."""
+        path = f"status/node_state[@uname='{node}']/transient_attributes//nvpair[@name='{name}']"
+        pair = self.cib(asked_on or node).find(path)
+        return None if pair is None else pair.get("value")
+
+    def cib(self, asked_on: str) -> ElementTree.Element:
+        status, output = self._run(asked_on, "cibadmin --query")
+        self.expect(status == 0, f"'cibadmin --query' on {asked_on} exits with {status}: {output[:200]}")
+        return ElementTree.fromstring(output)
 
     def online(self, asked_on: str) -> set[str]:
         return {

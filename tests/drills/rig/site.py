@@ -100,12 +100,11 @@ def build(folder: Path, drill: Drill, programs: Path | None, released: Path | No
         mount -t overlay -o lowerdir=/srv/sbin:/usr/sbin none /usr/sbin
         mount -t overlay -o lowerdir=/srv/ocf:/usr/lib/ocf/resource.d none /usr/lib/ocf/resource.d
         ip link set lo up
-        ip link add switch up type bridge
+        ip link add switch address 02:00:00:00:00:64 up type bridge
+        ip address add 192.0.2.100/24 dev switch
     """)
     if drill.quorum_device:
         shell("""
-            ip link set switch address 02:00:00:00:00:64
-            ip address add 192.0.2.100/24 dev switch
             mkdir /run/corosync-qnetd
             corosync-qnetd -f -s off -4 -l 192.0.2.100 >qnetd.log 2>&1 &
         """)
@@ -113,7 +112,11 @@ def build(folder: Path, drill: Drill, programs: Path | None, released: Path | No
         shell("""
             mkdir /var/log/crmsh
             cibadmin --empty >config.xml
-            HOME=/run TMPDIR=/run CIB_file=/srv/config.xml crm --force configure load update config.crm
+            # On a busy machine Pacemaker would run only one action at a time.
+            echo 'property load-threshold=10000%' >unthrottled.crm
+            for file in config.crm unthrottled.crm; do
+                HOME=/run TMPDIR=/run CIB_file=/srv/config.xml crm --force configure load update $file
+            done
             grep -q '<primitive' config.xml
         """)
 

@@ -23,6 +23,9 @@ class Trace:
         self.without_storage: set[str] = set()  # what runs on these nodes can do no harm
         self.may_be_fenced: set[str] = set()
         self._cloned = set(re.findall(r"^clone \S+ (\S+)", config, re.MULTILINE))
+        for group, members in re.findall(r"^group (\S+) (.*)", config, re.MULTILINE):
+            if group in self._cloned:
+                self._cloned.update(members.split())
         self._file = (SHARED / "trace").open()
         self._rest = ""
 
