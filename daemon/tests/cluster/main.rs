@@ -1,6 +1,7 @@
 //! The web service in a cluster of three machines with the real corosync. Each machine has a separate network, mounts and
-//! processes, and a bridge connects them. A client fetches the page all the time. Each program is killed ten times;
-//! `PENGINE_ROUNDS=N` repeats everything else N times.
+//! processes, and a bridge connects them. A client fetches the page all the time. The drills of `tests/drills` check the
+//! ordinary failures. Here is what they lack, and the ignored measurements for `docs/interruptions.md`. `PENGINE_ROUNDS=N`
+//! repeats each failure N times.
 #![allow(missing_docs, clippy::unwrap_used, clippy::panic, clippy::print_stdout)]
 
 #[path = "../../../console/tests/browser/browsers.rs"]
@@ -26,9 +27,6 @@ use machine::name;
 use pengine_control::{AgentAnswer, AgentRequest, Change, ClusterStatus, Lifetime, NodeChange, Reply, Request, TransitionState};
 use site::{MEMBERS, Site};
 use support::needs::{has_agent, has_program, is_skipped};
-
-/// How often each thing is killed.
-const KILLS: usize = 10;
 
 /// The web service of the fixture, with a lock that only one machine can hold, a promotable resource, a cloned resource, and a
 /// fence device.
@@ -108,7 +106,8 @@ fn summary(mut times: Vec<Duration>) -> (Duration, Duration) {
 
 /// Does something to the machine with the service, waits until everything works again, and returns how long there was no page,
 /// and how long agents took to move the service. The power must be cut this many times.
-fn outage(site: &Site, what: &str, rounds: usize, cuts: RangeInclusive<u32>, act: impl Fn(u32)) {
+fn outage(site: &Site, what: &str, cuts: RangeInclusive<u32>, act: impl Fn(u32)) {
+    let rounds = rounds();
     let (mut outages, mut agents) = (Vec::new(), Vec::new());
     for _ in 0..rounds {
         let (begin, logged, before) = (SystemTime::now(), site.logged(), site.cuts());
@@ -168,32 +167,49 @@ fn tell_corosync(site: &Site) {
     println!("{machines} machines: corosync notices a loss after {token:?} and needs {consensus:?} more to agree on who is left");
 }
 
+/// EXEC-18: a stop gets the parameters with which the service was started.
 #[test]
-fn a_web_service_in_a_cluster() {
-    let Some(site) = site("a_web_service_in_a_cluster", 3) else { return };
-    tell_corosync(&site);
+fn changed_parameters_leave_nothing_behind() {
+    let Some(site) = site("changed_parameters_leave_nothing_behind", 2) else { return };
     parameters::leave_nothing_behind(&site);
+    assert_eq!(site.complaints(), [""; 0]);
+}
+
+/// NODE-1: a node is fenced before its services start elsewhere, also if it can only send or only receive.
+#[test]
+fn a_machine_that_is_half_cut_off_is_fenced() {
+    let Some(site) = site("a_machine_that_is_half_cut_off_is_fenced", 3) else { return };
+    half_cut_off(&site);
+    check_changes(&site);
+}
+
+#[test]
+#[ignore = "a measurement"]
+fn interruptions_with_three_machines() {
+    let Some(site) = site("interruptions_with_three_machines", 3) else { return };
+    tell_corosync(&site);
     in_order(&site);
     hanging(&site);
-    cut_off(&site);
+    half_cut_off(&site);
+    outage(&site, "network cut", 1..=1, |id| site.wire(id, false));
     killed(&site);
     check_changes(&site);
 }
 
 /// Changes that people make.
 fn in_order(site: &Site) {
-    outage(site, "standby and back", rounds(), 0..=0, |id| {
+    outage(site, "standby and back", 0..=0, |id| {
         standby(site, id, true);
         site.status_when("service elsewhere", |status| runs(status) && status.nodes.iter().any(|node| node.standby));
         assert_ne!(site.active(), id);
         standby(site, id, false);
     });
-    outage(site, "one machine ends in order", rounds(), 0..=0, |id| {
+    outage(site, "one machine ends in order", 0..=0, |id| {
         site.end(id, "pengined");
         site.status_when("service elsewhere", runs);
         site.machines().get_mut(&id).unwrap().start_daemon();
     });
-    outage(site, "rolling restart", rounds(), 0..=0, |_| {
+    outage(site, "rolling restart", 0..=0, |_| {
         for id in 1..=3 {
             site.end(id, "pengined");
             site.end(id, "corosync");
@@ -202,26 +218,26 @@ fn in_order(site: &Site) {
             site.status_when("machine that is back", is_whole);
         }
     });
-    outage(site, "fenced by hand", rounds(), 1..=1, |id| {
+    outage(site, "fenced by hand", 1..=1, |id| {
         let change = Change::Node { node: name(id), change: NodeChange::Fence };
         assert!(matches!(site.ask(&Request::Change { change, dry_run: false }), Reply::Changed { .. }));
     });
 }
 
 fn killed(site: &Site) {
-    outage(site, "web server killed", KILLS, 0..=0, |id| site.machines()[&id].signal("KILL", "nginx"));
-    outage(site, "daemon killed", KILLS, 1..=1, |id| site.machines()[&id].signal("KILL", "pengined"));
-    outage(site, "corosync killed", KILLS, 1..=1, |id| site.machines()[&id].signal("KILL", "corosync"));
-    outage(site, "machine without power", KILLS, 1..=1, |id| site.switch_off(id));
-    outage(site, "coordinator killed in the middle of a transition", rounds(), 1..=1, |id| {
+    outage(site, "web server killed", 0..=0, |id| site.machines()[&id].signal("KILL", "nginx"));
+    outage(site, "daemon killed", 1..=1, |id| site.machines()[&id].signal("KILL", "pengined"));
+    outage(site, "corosync killed", 1..=1, |id| site.machines()[&id].signal("KILL", "corosync"));
+    outage(site, "machine without power", 1..=1, |id| site.switch_off(id));
+    outage(site, "coordinator killed in the middle of a transition", 1..=1, |id| {
         standby(site, id, true);
         signal_coordinator(site, "KILL");
         site.status_when("coordinator that is back", |status| status.nodes.iter().all(|node| node.online));
         standby(site, id, false);
     });
-    outage(site, "machine without power, and fencing that fails twice", rounds(), 1..=1, |id| {
-        // A device is tried three times each time.
-        site.break_power(2 * 3);
+    outage(site, "machine without power, and fencing that fails twice", 1..=1, |id| {
+        // A device is tried twice each time.
+        site.break_power(2 * 2);
         site.switch_off(id);
     });
     assert!(site.is_power_reliable());
@@ -236,14 +252,13 @@ fn signal_coordinator(site: &Site, signal: &str) {
 
 /// The other nodes notice a daemon that hangs, even if corosync continues.
 fn hanging(site: &Site) {
-    outage(site, "coordinator that hangs", rounds(), 1..=1, |_| signal_coordinator(site, "STOP"));
+    outage(site, "coordinator that hangs", 1..=1, |_| signal_coordinator(site, "STOP"));
 }
 
-fn cut_off(site: &Site) {
+fn half_cut_off(site: &Site) {
     for (what, to_machine) in [("network cut towards the machine", true), ("network cut from the machine", false)] {
-        outage(site, what, rounds(), 1..=1, |id| site.deafen(id, to_machine));
+        outage(site, what, 1..=1, |id| site.deafen(id, to_machine));
     }
-    outage(site, "network cut", rounds(), 1..=1, |id| site.wire(id, false));
 }
 
 /// Corosync leaves one of the two out, but can't agree with the others as long as it is there.
@@ -290,13 +305,14 @@ fn questions_are_answered_while_the_coordinator_hangs() {
 }
 
 #[test]
-fn two_machines_go_on_without_each_other() {
-    let Some(site) = site("two_machines_go_on_without_each_other", 2) else { return };
+#[ignore = "a measurement"]
+fn interruptions_with_two_machines() {
+    let Some(site) = site("interruptions_with_two_machines", 2) else { return };
     tell_corosync(&site);
     for id in [1, 2] {
-        outage(&site, "one of two machines without power", rounds(), 1..=1, |_| site.switch_off(id));
+        outage(&site, "one of two machines without power", 1..=1, |_| site.switch_off(id));
     }
-    outage(&site, "both machines without power", rounds(), 0..=1, |_| {
+    outage(&site, "both machines without power", 0..=1, |_| {
         [1, 2].into_iter().for_each(|id| site.switch_off(id));
         [1, 2].into_iter().for_each(|id| site.switch_on(id));
     });
