@@ -78,6 +78,7 @@ fn a_service_that_can_not_start_stays_stopped_with_its_reason() {
     assert_eq!(world.active(), ["ip", "web"]);
 }
 
+/// NODE-32: a result that is missing after the timeout and `cluster-delay` counts as a timeout.
 #[test]
 fn a_missing_result_counts_as_timed_out() {
     let mut world = World::new(WEB, r#"<nvpair id="delay" name="cluster-delay" value="30s"/>"#);
@@ -352,6 +353,7 @@ fn the_daemon_ends_in_order_or_leaves_everything() {
     assert_eq!(world.active(), ["ip", "web"]);
 }
 
+/// NODE-36: a daemon that leaves doesn't stop unmanaged services.
 #[test]
 fn the_daemon_names_what_it_could_not_stop() {
     for (change, expected) in [(ResourceChange::Unmanage, Some("ip, web")), (ResourceChange::Manage, None)] {
@@ -361,7 +363,7 @@ fn the_daemon_names_what_it_could_not_stop() {
         world.stop(false);
         world.settle();
         assert!(world.has_exited());
-        assert_eq!(world.warnings.iter().find_map(|text| Some(text.split_once("blocked services: ")?.1)), expected);
+        assert_eq!(world.warnings.iter().find_map(|text| Some(text.split_once("unmanaged services: ")?.1)), expected);
     }
 }
 

@@ -76,6 +76,7 @@ fn changes_of_tickets_that_make_no_sense_are_refused() {
     assert!(matches!(change(&mut world, "site", TicketChange::Forget), Reply::Refused(Refusal::Unknown { .. })));
 }
 
+/// NODE-34: after an interruption the cluster waits for `transition-delay`.
 #[test]
 fn transition_delay_postpones_recovery() {
     let mut world = World::new(&primitive("web"), &option("transition-delay", "30s"));
@@ -89,6 +90,7 @@ fn transition_delay_postpones_recovery() {
     assert_eq!(world.active(), ["web"]);
 }
 
+/// NODE-11: after `shutdown-escalation` the daemon ends anyway.
 #[test]
 fn shutdown_escalation_limits_a_failing_shutdown() {
     let mut world = World::new(&primitive("web"), &option("shutdown-escalation", "5min"));

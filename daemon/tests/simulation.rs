@@ -42,6 +42,8 @@ struct Life {
     world: World,
     chance: Rng,
     waiting: Vec<RequestId>,
+    /// The requests that change the configuration.
+    saves: Vec<RequestId>,
     acknowledged: Version,
 }
 
@@ -51,7 +53,7 @@ impl Life {
         let options = r#"<nvpair id="fatal" name="start-failure-is-fatal" value="false"/>"#;
         let mut world = World::new(CONFIGURATION, if chance.bool() { options } else { "" });
         world.leave_to_chance(seed ^ 0x5eed);
-        Self { world, chance, waiting: Vec::new(), acknowledged: Version::default() }
+        Self { world, chance, waiting: Vec::new(), saves: Vec::new(), acknowledged: Version::default() }
     }
 
     fn live(&mut self) {
@@ -99,7 +101,9 @@ impl Life {
         };
         let change = Change::Resource { resource, change };
         let dry_run = self.chance.u8(..4) == 0;
+        let is_saved = !change.is_of_state();
         let request = self.world.request(Request::Change { change, dry_run });
+        self.saves.extend(is_saved.then_some(request));
         self.waiting.push(request);
     }
 
@@ -117,6 +121,7 @@ impl Life {
         };
         for request in [Request::Change { change, dry_run: false }, Request::Agent(attribute)] {
             let request = self.world.request(request);
+            self.saves.push(request);
             self.waiting.push(request);
         }
     }
@@ -127,8 +132,11 @@ impl Life {
         for request in waiting {
             match self.world.reply(request) {
                 None => self.waiting.push(request),
-                Some(Reply::Changed { version }) => self.acknowledged = self.acknowledged.max(version),
-                Some(Reply::Plan { .. } | Reply::Agent(_)) => {}
+                // A change of the state names the present version, which an agent may have made with a full disk (NODE-20).
+                Some(Reply::Changed { version }) if self.saves.contains(&request) => {
+                    self.acknowledged = self.acknowledged.max(version);
+                }
+                Some(Reply::Changed { .. } | Reply::Plan { .. } | Reply::Agent(_)) => {}
                 Some(Reply::Refused(Refusal::NotSaved { .. } | Refusal::Invalid { .. })) => {}
                 Some(other) => panic!("{other:?}"),
             }

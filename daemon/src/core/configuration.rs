@@ -48,6 +48,8 @@ pub(super) struct ConfigurationChanges {
     /// The change that is being saved.
     current: Option<(PendingChange, Draft)>,
     waiting: VecDeque<PendingChange>,
+    /// The present configuration is on no disk.
+    is_unsaved: bool,
     /// Warnings about the present configuration that were published. Each is published once.
     warnings: BTreeSet<String>,
 }
@@ -118,7 +120,9 @@ impl Core {
                 None => Ok(draft),
             };
             match self.draft(&pending.change).and_then(check) {
-                Ok(draft) if !self.document.differs(&draft) => {
+                Ok(draft)
+                    if !self.document.differs(&draft) && !(self.configuration.is_unsaved && pending.change.is_by_person()) =>
+                {
                     let version = self.document.version();
                     self.reply_to(pending.request, success_reply(&pending.change, version));
                 }
@@ -168,7 +172,16 @@ impl Core {
     /// A configuration was saved, or could not be.
     pub(super) fn saved(&mut self, version: Version, result: Result<(), String>) {
         let Some((pending, draft)) = self.configuration.take_saved(version) else { return };
-        let result = if pending.change.is_by_person() { result } else { Ok(()) };
+        self.configuration.is_unsaved &= result.is_err();
+        let result = match result {
+            Err(reason) if !pending.change.is_by_person() => {
+                self.configuration.is_unsaved = true;
+                let text = format!("configuration {version} takes effect, but is saved only with a later change: {reason}");
+                self.publish(Happening::Warning { text });
+                Ok(())
+            }
+            result => result,
+        };
         let adopted = result.and_then(|()| self.document.adopt(&draft).map_err(|error| error.to_string()));
         match adopted {
             Ok(()) => {

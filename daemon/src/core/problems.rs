@@ -33,7 +33,7 @@ impl Core {
             failed_fencing.iter().map(|failed| failed_to_fence(failed, is_online(&failed.node))).collect();
         problems.extend((!self.membership.quorum).then(no_quorum));
         problems.extend(misses_device.then(|| no_fence_device(&self.document)));
-        problems.extend(missing.iter().map(missing_node));
+        problems.extend(missing.iter().map(|node| missing_node(node, !self.node_list.nodes.is_empty())));
         let is_told = |name: &str| missing.iter().any(|at| at.name == name) || failed_fencing.iter().any(|at| at.node == name);
         let unclean = status.nodes.iter().filter(|node| node.unclean && node.kind == NodeType::Member && !is_told(&node.name));
         problems.extend(unclean.map(|node| unclean_node(&node.name, self.fencing.is_fencing(&node.name))));
@@ -64,16 +64,18 @@ fn missing_nodes<'d>(document: &'d Document, unlisted: &[String]) -> Vec<Missing
     nodes.filter(|node| node.is_unlisted || !seen.contains(node.name)).collect()
 }
 
-fn missing_node(node: &MissingNode<'_>) -> Problem {
+fn missing_node(node: &MissingNode<'_>, has_list: bool) -> Problem {
     let MissingNode { id, name, is_unlisted } = node;
-    let (text, remedy) = if *is_unlisted {
-        let text = "is configured, but is not in corosync's list of nodes: add it there, or remove it from the configuration";
-        (text, patch(&format!(r#"<delete><node id="{id}"/></delete>"#)))
-    } else {
-        (
-            "has not joined the cluster",
-            format!("start pengined on {name}, or remove it from corosync's list and the configuration"),
-        )
+    let removal = patch(&format!(r#"<delete><node id="{id}"/></delete>"#));
+    let (text, remedy) = match (is_unlisted, has_list) {
+        (true, _) => {
+            ("is configured, but is not in corosync's list of nodes: add it there, or remove it from the configuration", removal)
+        }
+        (false, false) => {
+            ("is configured, but was never there: start pengined on it, or remove it from the configuration", removal)
+        }
+        // The configuration has all nodes of the list.
+        (false, true) => ("has not joined the cluster", format!("start pengined on {name}, or take it out of corosync's list")),
     };
     Problem {
         kind: ProblemKind::UnknownNode,
