@@ -123,6 +123,7 @@ def steps(c):
     c.start()
     coordinator, primary, standby = c.coordinator_first()
     install(c, primary, [coordinator, standby])
+    c.run(primary, f"crm_attribute --node {primary} --name master-db --lifetime forever --update 1")
     c.admin("n1", "configure delete not-installed")
     c.launch_client(f"while sleep 0.5; do {INSERTS} | {PSQL} -v ON_ERROR_STOP=1 >>/srv/acknowledged; done")
     wait_for_standbys()

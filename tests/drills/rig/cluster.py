@@ -124,7 +124,7 @@ class Cluster:
 
     def launch_client(self, command: str) -> None:
         """Run a shell command in the background on the switch, where no failure of a machine ends it."""
-        shell(f"({command}) >>/srv/client.log 2>&1 &")
+        shell('sh -c "$1" >>/srv/client.log 2>&1 &', command)
 
     def runs(self, node: str, program: str = "daemon") -> bool:
         return self._machines[node].runs(program)
