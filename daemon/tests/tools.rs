@@ -214,6 +214,31 @@ fn the_agents_shell_functions_know_the_node_and_the_cluster() {
 }
 
 #[test]
+fn a_shadow_copy_keeps_all_tools_from_the_cluster() {
+    let node = Node::start(None, None);
+    let shadow = node.path().join("shadow.trial");
+    fs::write(&shadow, CIB).unwrap();
+    let tool = |name: &str, line: &str| {
+        let mut words = line.split(' ');
+        let mut command = node.command(node.path().join(words.next().unwrap()));
+        command.env("CIB_shadow", name).env("CIB_shadow_dir", node.path()).env("CIB_file", "/comes/second");
+        text(&command.args(words).output().unwrap())
+    };
+    assert_eq!(tool("trial", "cibadmin --delete --xpath //node").0, Some(0));
+    assert!(!fs::read_to_string(shadow).unwrap().contains("<node "));
+    for line in ["crm_attribute -n maintenance-mode -v true", "attrd_updater -n x -U 1", "crm_master -v 1", "crm_node -n"] {
+        let (status, _, err) = tool("trial", line);
+        assert!(status == Some(64) && err.contains("CIB_shadow"), "{line}: {err}");
+    }
+    for line in ["cibadmin --query", "crm_mon -1"] {
+        let (status, _, err) = tool("missing", line);
+        assert!(status != Some(0) && err.contains("shadow.missing"), "{line}: {err}");
+    }
+    assert!(node.values.lock().unwrap().is_empty());
+    node.end();
+}
+
+#[test]
 fn users_may_do_what_their_groups_may() {
     let (Some(operators), Some(watchers)) = (Group::from_name("daemon").unwrap(), Group::from_name("bin").unwrap()) else {
         println!("skipped: there are no groups 'daemon' and 'bin'");

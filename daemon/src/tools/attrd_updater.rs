@@ -2,8 +2,9 @@
 
 use clap::Parser;
 use pengine::cib::parse_interval_ms;
-use pengine_control::{AgentRequest, Dampening, Lifetime};
+use pengine_control::{AgentRequest, Dampening, ExtendedRequest, Lifetime};
 
+use super::attribute_update::{WaitArgs, set_matching};
 use super::session::{Session, ToolError};
 use super::{CommonArgs, Tool};
 
@@ -12,8 +13,14 @@ use super::{CommonArgs, Tool};
 #[command(name = "attrd_updater", version, disable_version_flag = true, args_override_self = true)]
 pub(super) struct AttrdUpdater {
     /// The name of the attribute
-    #[arg(short, long, value_name = "NAME")]
-    name: String,
+    #[arg(short, long, value_name = "NAME", required_unless_present_any = ["pattern", "refresh"])]
+    name: Option<String>,
+    /// Set or remove all existing attributes whose names match this regular expression
+    #[arg(short = 'P', long, value_name = "PATTERN", conflicts_with_all = ["name", "delay"])]
+    pattern: Option<String>,
+    /// Let all values count at once that wait for their delay
+    #[arg(short = 'R', long, conflicts_with_all = ["pattern", "query", "update", "update_both", "delete", "update_delay"])]
+    refresh: bool,
     /// Print the value
     #[arg(short = 'Q', long)]
     query: bool,
@@ -47,9 +54,8 @@ pub(super) struct AttrdUpdater {
     /// Without effect: it always ends with a restart of the node
     #[arg(short, long, value_name = "LIFETIME", hide = true)]
     lifetime: Option<String>,
-    /// Without effect: a new value is visible at once
-    #[arg(short = 'W', long, value_name = "UNTIL", hide = true)]
-    wait: Option<String>,
+    #[command(flatten)]
+    wait: WaitArgs,
     /// Without effect
     #[arg(short = 'q', hide = true)]
     quiet: bool,
@@ -67,13 +73,25 @@ fn time_ms(text: &str) -> Result<u64, String> {
 
 impl Tool for AttrdUpdater {
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
-        let (name, private) = (self.name, self.private);
+        if self.refresh {
+            session.extended(&ExtendedRequest::ReleaseAttributes)?;
+            return self.wait.wait(session);
+        }
         let dampening = self.delay.map(|delay_ms| Dampening { delay_ms, anew: self.update_both.is_some() });
-        let value = self.update.or(self.update_both);
+        let (value, private) = (self.update.or(self.update_both), self.private);
+        let name = match (self.name, self.pattern) {
+            (Some(name), _) => name,
+            (None, Some(pattern)) if self.delete || value.is_some() => {
+                set_matching(session, pattern, value, self.node, Lifetime::Reboot)?;
+                return self.wait.wait(session);
+            }
+            (None, _) => return Err(ToolError::usage("--pattern is for --update and --delete")),
+        };
         if self.delete || value.is_some() {
             let node = session.named_node(self.node);
             let lifetime = Lifetime::Reboot;
-            return session.make_change(AgentRequest::SetAttribute { name, value, node, lifetime, private, dampening });
+            session.make_change(AgentRequest::SetAttribute { name, value, node, lifetime, private, dampening })?;
+            return self.wait.wait(session);
         }
         if self.update_delay {
             let of = session.node(self.node)?;
@@ -81,7 +99,8 @@ impl Tool for AttrdUpdater {
             let question = AgentRequest::GetAttribute { name: name.clone(), node: Some(of.clone()), lifetime: Some(lifetime) };
             let value = session.value(question)?;
             let dampening = self.delay.map(|delay_ms| Dampening { delay_ms, anew: true });
-            return session.make_change(AgentRequest::SetAttribute { name, value, node: Some(of), lifetime, private, dampening });
+            session.make_change(AgentRequest::SetAttribute { name, value, node: Some(of), lifetime, private, dampening })?;
+            return self.wait.wait(session);
         }
         if !self.query {
             return Err(ToolError::usage("say what to do: --query, --update=VALUE or --delete"));

@@ -16,7 +16,7 @@ use crate::core::section;
 
 /// Prints the CIB or a part of it, and changes the configuration
 ///
-/// With `CIB_file` in the environment it works on that file.
+/// With `CIB_shadow` or `CIB_file` in the environment it works on that file.
 #[derive(Debug, Parser)]
 #[command(name = "cibadmin", version, disable_version_flag = true, args_override_self = true)]
 #[command(group = ArgGroup::new("task").required(true))]
@@ -31,7 +31,7 @@ pub(super) struct Cibadmin {
     /// Change the element with this name and id
     #[arg(short = 'M', long, group = "task", requires = "input")]
     modify: bool,
-    /// Replace the element with the same name and id; a `cib` element replaces the whole configuration
+    /// Replace the element with the same name and id; a `cib` element replaces the section of --scope, or else the whole configuration
     #[arg(short = 'R', long, group = "task", requires = "input")]
     replace: bool,
     /// Apply a patch of `crm_diff`
@@ -99,7 +99,7 @@ impl Tool for Cibadmin {
         }
         let text = self.input()?;
         let fragment = fragment(&text)?;
-        if self.replace && elements_of(&fragment).any(|element| element.name() == "cib") {
+        if self.replace && self.scope.is_none() && elements_of(&fragment).any(|element| element.name() == "cib") {
             return session.replace_cib(text).map(|()| String::new());
         }
         let scope = self.scope.as_deref();
@@ -107,7 +107,7 @@ impl Tool for Cibadmin {
             elements_of(&fragment).try_for_each(|element| match () {
                 () if self.create => create(cib, scope, element),
                 () if self.modify => modify(cib, scope, element, self.allow_create),
-                () if self.replace => replace(cib, element),
+                () if self.replace => replace(cib, scope, element),
                 () if self.patch => apply(cib, element),
                 () => delete(cib, element),
             })

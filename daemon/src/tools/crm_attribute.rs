@@ -3,6 +3,7 @@
 use clap::{Args, Parser, ValueEnum};
 use pengine_control::{AgentRequest, Lifetime, UtilizationOwner};
 
+use super::attribute_update::{WaitArgs, set_matching};
 use super::session::{Session, ToolError};
 use super::{CommonArgs, Tool};
 
@@ -13,8 +14,11 @@ use super::{CommonArgs, Tool};
 #[command(name = "crm_attribute", version, disable_version_flag = true, args_override_self = true)]
 pub(super) struct CrmAttribute {
     /// The name of the attribute or option
-    #[arg(short, long, value_name = "NAME", required_unless_present = "promotion")]
+    #[arg(short, long, value_name = "NAME", required_unless_present_any = ["promotion", "pattern"])]
     name: Option<String>,
+    /// Set or remove all existing attributes of the node whose names match this regular expression
+    #[arg(short = 'P', long, value_name = "PATTERN", conflicts_with_all = ["name", "promotion"])]
+    pattern: Option<String>,
     /// The promotion score of this resource, or of the one in OCF_RESOURCE_INSTANCE
     #[arg(short, long, value_name = "RESOURCE", num_args = 0..=1, default_missing_value = "", conflicts_with = "name")]
     promotion: Option<String>,
@@ -35,6 +39,8 @@ pub(super) struct CrmAttribute {
 }
 
 /// Prints, sets or removes the promotion score of a resource
+///
+/// Without a lifetime the score is permanent.
 #[derive(Debug, Parser)]
 #[command(name = "crm_master", version, disable_version_flag = true, args_override_self = true)]
 pub(super) struct CrmMaster {
@@ -66,6 +72,8 @@ struct AttributeArgs {
     /// Print only the value
     #[arg(short, long, short_alias = 'Q')]
     quiet: bool,
+    #[command(flatten)]
+    wait: WaitArgs,
     #[command(flatten)]
     common: CommonArgs,
 }
@@ -110,6 +118,9 @@ impl Target {
 impl Tool for CrmAttribute {
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
         let target = self.target();
+        if let Some(pattern) = self.pattern {
+            return self.common.set_matching(session, pattern, &target);
+        }
         let name = match (self.name, self.promotion) {
             (Some(name), _) => name,
             (None, resource) => promotion_score(&session.resource(resource)?),
@@ -121,7 +132,7 @@ impl Tool for CrmAttribute {
 impl Tool for CrmMaster {
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
         let name = promotion_score(&session.resource(self.resource.clone())?);
-        let lifetime = self.common.lifetime.unwrap_or(LifetimeArg::Reboot);
+        let lifetime = self.common.lifetime.unwrap_or(LifetimeArg::Forever);
         self.common.run(session, &name, &Target::Attribute(lifetime.into()), None)
     }
 }
@@ -175,7 +186,16 @@ impl AttributeArgs {
                 AgentRequest::SetUtilization { of: UtilizationOwner::Node(session.node(self.node)?), name, value }
             }
         };
-        session.make_change(request)
+        session.make_change(request)?;
+        self.wait.wait(session)
+    }
+
+    fn set_matching(self, session: &mut Session<'_>, pattern: String, target: &Target) -> Result<String, ToolError> {
+        let (&Target::Attribute(lifetime), true) = (target, self.delete || self.update.is_some()) else {
+            return Err(ToolError::usage("--pattern is for --update and --delete of node attributes; give --node or --lifetime"));
+        };
+        set_matching(session, pattern, self.update, self.node, lifetime)?;
+        self.wait.wait(session)
     }
 
     /// The request for the daemon, and the beginning of the error if there is no value.

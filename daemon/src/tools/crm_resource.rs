@@ -6,11 +6,14 @@ use std::time::{Duration, Instant};
 use clap::{ArgGroup, Parser};
 use pengine::cib::{ElementRef, write_xml};
 use pengine::{Settings, Snapshot};
-use pengine_control::{AgentAnswer, AgentRequest, Change, Reply, Request, ResourceChange, TransitionState, UtilizationOwner};
+use pengine_control::{
+    AgentAnswer, AgentRequest, Change, ExtendedRequest, Reply, Request, ResourceChange, TransitionState, UtilizationOwner,
+};
 
 use super::operations::operations;
 use super::session::{Session, ToolError, real_now, unexpected_reply};
 use super::{CommonArgs, Tool, time};
+use crate::core::base_name;
 use crate::core::change::Editor;
 
 /// How long to wait before looking again.
@@ -46,12 +49,15 @@ pub(super) struct CrmResource {
     /// Remove the constraints of --move and --ban
     #[arg(short = 'U', long, group = "task")]
     clear: bool,
-    /// Forget the resource's failures, and probe it again
+    /// Forget the failures of the resource, or of all, and probe it again where it has failed
     #[arg(short = 'C', long, group = "task")]
     cleanup: bool,
-    /// The same
+    /// Forget the failures and the history of the resource, or of all, and probe it again
     #[arg(short = 'R', long, group = "task")]
     refresh: bool,
+    /// Record a failure of the resource on the node, or on this one, so that the cluster recovers it
+    #[arg(short = 'F', long, group = "task")]
+    fail: bool,
     /// Print the nodes where it is active
     #[arg(short = 'W', long, group = "task")]
     locate: bool,
@@ -98,7 +104,15 @@ impl Tool for CrmResource {
         if self.wait {
             return wait(session, self.timeout);
         }
+        if self.cleanup || self.refresh {
+            return self.forget(session);
+        }
         let resource = session.resource(self.resource.clone())?;
+        if self.fail {
+            // An agent's own name may have the number of its instance.
+            let resource = base_name(&resource).to_owned();
+            return session.extended(&ExtendedRequest::FailResource { resource, node: self.node }).map(|()| String::new());
+        }
         if let Some(name) = self.set_parameter.as_ref().or(self.delete_parameter.as_ref()) {
             let value = self.parameter_value.as_deref().filter(|_| self.set_parameter.is_some());
             return self.set(session, resource, name, value);
@@ -119,14 +133,29 @@ impl Tool for CrmResource {
             () if self.query_xml_raw => return xml(session, &resource),
             () if self.move_it => ResourceChange::Move { node },
             () if self.ban => ResourceChange::Ban { node },
-            () if self.clear => ResourceChange::Clear { node },
-            () => ResourceChange::Cleanup { node },
+            () => ResourceChange::Clear { node },
         };
         session.change(Change::Resource { resource, change })
     }
 }
 
 impl CrmResource {
+    /// Makes a cleanup or a refresh.
+    fn forget(&self, session: &mut Session<'_>) -> Result<String, ToolError> {
+        let resources = match session.named_resource(self.resource.clone()) {
+            Some(resource) => vec![resource],
+            None => top_resources(session)?,
+        };
+        for resource in resources {
+            let refresh = ExtendedRequest::Refresh { resource: resource.clone(), node: self.node.clone() };
+            // The cleanup of an older daemon is a refresh.
+            if !(self.refresh && session.try_extended(&refresh)?) {
+                session.change(Change::Resource { resource, change: ResourceChange::Cleanup { node: self.node.clone() } })?;
+            }
+        }
+        Ok(String::new())
+    }
+
     fn set(&self, session: &mut Session<'_>, resource: String, name: &str, value: Option<&str>) -> Result<String, ToolError> {
         if self.utilization {
             let (of, value) = (UtilizationOwner::Resource(resource), value.map(str::to_owned));
@@ -147,6 +176,13 @@ impl CrmResource {
         })?;
         Ok(String::new())
     }
+}
+
+/// The ids of the resources that are part of no other one.
+fn top_resources(session: &mut Session<'_>) -> Result<Vec<String>, ToolError> {
+    let cib = session.cib()?;
+    let resources = cib.section("resources").into_iter().flat_map(ElementRef::children);
+    Ok(resources.filter(|element| element.name() != "template").filter_map(ElementRef::id).map(str::to_owned).collect())
 }
 
 /// Whether an element has a name in its sets of that kind.

@@ -1,7 +1,7 @@
 //! `crmadmin`: the state of a node, and the coordinator.
 
 use clap::Parser;
-use pengine_control::{NodeStatus, Reply, Request};
+use pengine_control::{NodeStatus, Reply, Request, TransitionState};
 
 use super::session::{Session, ToolError, unexpected_reply};
 use super::{CommonArgs, Tool};
@@ -28,8 +28,8 @@ pub(super) struct Crmadmin {
 
 impl Tool for Crmadmin {
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
-        let nodes = match session.ask(&Request::Status)? {
-            Reply::Status(status) => status.nodes,
+        let (nodes, transition) = match session.ask(&Request::Status)? {
+            Reply::Status(status) => (status.nodes, status.transition.state),
             other => return Err(unexpected_reply(other)),
         };
         let Some(name) = self.status else {
@@ -37,12 +37,19 @@ impl Tool for Crmadmin {
             let dc = dc.ok_or_else(|| ToolError::failed("no node decides at the moment"))?;
             return Ok(if self.quiet { format!("{dc}\n") } else { format!("Designated Controller is: {dc}\n") });
         };
+        let has_coordinator = nodes.iter().any(|node| node.dc);
         let node = nodes.into_iter().find(|node| node.name.eq_ignore_ascii_case(&name));
         match node {
             None => Err(ToolError::no_such(format_args!("there is no node '{name}'"))),
             Some(NodeStatus { online: false, .. }) => Err(ToolError::failed(format_args!("{name} is not there"))),
             Some(NodeStatus { name, dc, .. }) => {
-                let state = if dc { "S_IDLE" } else { "S_NOT_DC" };
+                let state = match transition {
+                    _ if !has_coordinator => "S_PENDING",
+                    _ if !dc => "S_NOT_DC",
+                    TransitionState::Idle => "S_IDLE",
+                    TransitionState::Starting => "S_INTEGRATION",
+                    TransitionState::Running | TransitionState::Aborting | TransitionState::Stopping => "S_TRANSITION_ENGINE",
+                };
                 // A handler of DRBD reads the last word.
                 Ok(if self.quiet { format!("{state}\n") } else { format!("Controller on {name} in state {state}: ok\n") })
             }

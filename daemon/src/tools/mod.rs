@@ -7,6 +7,7 @@
 pub use crate::former_paths::tools::*;
 
 mod attrd_updater;
+mod attribute_update;
 mod cibadmin;
 mod crm_attribute;
 mod crm_diff;
@@ -23,6 +24,7 @@ mod link;
 mod operations;
 mod pacemakerd;
 mod session;
+mod shadow;
 mod stonith_admin;
 
 use std::ffi::OsString;
@@ -137,5 +139,7 @@ fn outcome<T: Tool>(words: &[OsString], environment: &Environment) -> ToolOutput
     }
 }
 
+#[cfg(test)]
+mod request_tests;
 #[cfg(test)]
 mod tests;

@@ -9,7 +9,9 @@ pub(super) fn operations(session: &mut Session<'_>, resource: Option<&str>, node
     let cib = session.cib()?;
     let mut lines = String::new();
     let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-    for state in states.filter(|state| node.is_none_or(|node| state.attr("uname") == Some(node))) {
+    for state in
+        states.filter(|state| node.is_none_or(|node| state.attr("uname").is_some_and(|name| name.eq_ignore_ascii_case(node))))
+    {
         let history = state.child("lrm").and_then(|lrm| lrm.child("lrm_resources"));
         let resources = history.into_iter().flat_map(|history| history.children_named("lrm_resource"));
         for at in resources.filter(|at| resource.is_none_or(|resource| at.id() == Some(resource))) {

@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use pengine_control::{
-    AgentAnswer, AgentRequest, Change, Client, ClientError, DEFAULT_SOCKET, NodeName, NodeValue, Reply, Request, SOCKET_VARIABLE,
-    exit_status,
+    AgentAnswer, AgentRequest, Change, Client, ClientError, DEFAULT_SOCKET, ExtendedRequest, NodeName, NodeValue, Refusal, Reply,
+    Request, SOCKET_VARIABLE, exit_status,
 };
 
 /// What a tool knows about the agent that calls it.
@@ -18,7 +18,7 @@ pub struct Environment {
     pub resource: Option<String>,
     /// The node whose attributes the agent uses, if it isn't this one: the host of a container, or a remote node.
     pub attribute_node: Option<String>,
-    /// A file to use instead of the cluster's CIB.
+    /// A file to use instead of the cluster's CIB. With one, no tool connects to the daemon.
     pub cib_file: Option<PathBuf>,
 }
 
@@ -33,7 +33,7 @@ impl Environment {
             socket: variable(SOCKET_VARIABLE).unwrap_or_else(|| DEFAULT_SOCKET.to_owned()).into(),
             resource: variable("OCF_RESOURCE_INSTANCE"),
             attribute_node: meta("physical_host").filter(|_| is_for_host).or_else(|| meta("on_node")),
-            cib_file: variable("CIB_file").map(PathBuf::from),
+            cib_file: super::shadow::cib_file(),
         }
     }
 }
@@ -132,7 +132,9 @@ impl<'e> Session<'e> {
     pub(super) fn connect(&self) -> Result<Client, ToolError> {
         match self.file() {
             // With a file, the user doesn't want to change the cluster.
-            Some(_) => Err(ToolError::usage("that can't be done with a file, but CIB_file is set; unset it to ask the cluster")),
+            Some(_) => Err(ToolError::usage(
+                "that can't be done with a file, but CIB_shadow or CIB_file is set; unset it to ask the cluster",
+            )),
             None => Ok(Client::connect(&self.environment.socket)?),
         }
     }
@@ -150,9 +152,24 @@ impl<'e> Session<'e> {
         Ok(self.client()?.ask(request)?)
     }
 
-    /// Makes a change. The caller handles a refusal.
+    /// Sends an extended request. Returns false if the daemon is too old to know it.
+    pub(super) fn try_extended(&mut self, request: &ExtendedRequest) -> Result<bool, ToolError> {
+        match self.client()?.ask_extended(request) {
+            Ok(_) => Ok(true),
+            Err(ClientError::Refused(Refusal::Malformed { reason })) if reason.starts_with("unknown variant") => Ok(false),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    /// Sends an extended request that nothing can replace.
+    pub(super) fn extended(&mut self, request: &ExtendedRequest) -> Result<(), ToolError> {
+        let too_old = || ToolError::failed("the running daemon is too old for that; update pengined, and restart it");
+        self.try_extended(request)?.then_some(()).ok_or_else(too_old)
+    }
+
+    /// Makes a change, also without quorum: agents need that during a takeover (NODE-20). The caller handles a refusal.
     pub(super) fn try_change(&mut self, change: Change) -> Result<Result<(), ClientError>, ToolError> {
-        Ok(self.client()?.ask(&Request::Change { change, dry_run: false }).map(|_| ()))
+        Ok(self.client()?.ask_forced(&Request::Change { change, dry_run: false }).map(|_| ()))
     }
 
     /// Makes a change. There is nothing to print.
@@ -174,9 +191,9 @@ impl<'e> Session<'e> {
         Ok(self.values(request)?.into_iter().next().map(|value| value.value))
     }
 
-    /// Makes an agent's change. There is nothing to print.
+    /// Makes an agent's change, also without quorum. There is nothing to print.
     pub(super) fn make_change(&mut self, request: AgentRequest) -> Result<String, ToolError> {
-        match self.ask(&Request::Agent(request))? {
+        match self.client()?.ask_forced(&Request::Agent(request))? {
             Reply::Agent(AgentAnswer::Done) => Ok(String::new()),
             other => Err(unexpected_reply(other)),
         }
@@ -208,10 +225,14 @@ impl<'e> Session<'e> {
         }
     }
 
+    /// The resource, if the command line or the agent names one.
+    pub(super) fn named_resource(&self, given: Option<String>) -> Option<String> {
+        given.filter(|resource| !resource.is_empty()).or_else(|| self.environment.resource.clone())
+    }
+
     /// The resource from the command line, or else the agent's.
     pub(super) fn resource(&self, given: Option<String>) -> Result<String, ToolError> {
-        let own = || self.environment.resource.clone();
-        given.filter(|resource| !resource.is_empty()).or_else(own).ok_or_else(|| {
+        self.named_resource(given).ok_or_else(|| {
             ToolError::usage("no resource is named, neither by an option nor by OCF_RESOURCE_INSTANCE in the environment")
         })
     }

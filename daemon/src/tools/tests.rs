@@ -85,6 +85,7 @@ fn failed(status: u8, err: &str) -> ToolOutput {
 
 use Lifetime::{Forever, Reboot};
 
+/// ATTR-12: without a lifetime, `crm_master` sets a permanent score, and `crm_attribute --promotion` a transient one.
 #[test]
 fn promotion_scores_are_set_asked_for_and_removed() {
     for (line, request) in [
@@ -96,6 +97,7 @@ fn promotion_scores_are_set_asked_for_and_removed() {
         ("/run/tools/crm_master -l reboot -v 10", set("master-db", Some("10"), None, Reboot)),
         ("crm_master -Q -v 100 -l reboot", set("master-db", Some("100"), None, Reboot)),
         ("crm_master -N bob -l reboot -D", set("master-db", None, Some("bob"), Reboot)),
+        ("crm_master -v 1", set("master-db", Some("1"), None, Forever)),
         ("crm_master -l forever -v 1", set("master-db", Some("1"), None, Forever)),
     ] {
         assert_eq!(talk(line, vec![done(request)], None), printed(""), "{line}");
@@ -107,6 +109,7 @@ fn promotion_scores_are_set_asked_for_and_removed() {
     assert_eq!(talk("crm_attribute -p -G -N bob", vec![value(get("master-db", "bob", Reboot), None)], None), none);
 }
 
+/// ATTR-12: `crm_attribute` with a node sets a permanent attribute unless a lifetime is given.
 #[test]
 fn node_attributes_last_as_long_as_was_asked_for() {
     for (line, request) in [
@@ -393,7 +396,7 @@ fn wrong_words_are_refused_before_anything_is_asked() {
         "crm_node",
         "crm_node -R bob",
         "crm_resource -r db",
-        "crm_resource -r db --fail",
+        "crm_resource --fail",
         "crm_resource -r db -z -p cpu",
         "crm_resource -r db -B --lifetime PT1H",
         "crm_mon -1 --brief",

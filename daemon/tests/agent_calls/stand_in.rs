@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use std::thread;
 
 use pengine_control::{
-    AgentAnswer, AgentRequest, Change, CibChange, ClusterStatus, Event, Happening, NodeChange, NodeName, NodeStatus, NodeValue,
-    Refusal, Reply, Request, TransitionState, TransitionStatus, Version,
+    AgentAnswer, AgentRequest, Change, CibChange, ClusterStatus, Event, ExtendedRequest, Happening, NodeChange, NodeName,
+    NodeStatus, NodeValue, Refusal, Reply, Request, TransitionState, TransitionStatus, Version,
 };
 
 pub const CIB: &str = r#"<cib validate-with="pacemaker-4.0" crm_feature_set="3.20.5" admin_epoch="0" epoch="7" num_updates="3" have-quorum="1" dc-uuid="1">
@@ -65,7 +65,8 @@ impl StandIn {
 fn serve(stream: &UnixStream) {
     for line in BufReader::new(stream).lines() {
         let Ok(line) = line else { return };
-        let reply = reply(serde_json::from_str(&line).unwrap());
+        let extended = || serde_json::from_str::<ExtendedRequest>(&line).unwrap().with_same_rights();
+        let reply = reply(serde_json::from_str(&line).unwrap_or_else(|_| extended()));
         writeln!(&*stream, "{}", serde_json::to_string(&reply).unwrap()).unwrap();
         if reply == Reply::Following {
             let what = Happening::Succeeded { key: "reboot of bob".to_owned(), node: "alice".to_owned(), took_ms: 1 };

@@ -46,9 +46,18 @@ pub(in crate::tools) fn modify(
     }
 }
 
-/// Replaces the element with the same name and id.
-pub(in crate::tools) fn replace(cib: &mut Cib, element: ElementRef<'_>) -> Result<(), ToolError> {
+/// Replaces the element with the same name and id. Nothing outside the scope changes: of a whole document, only that section
+/// counts.
+pub(in crate::tools) fn replace(cib: &mut Cib, scope: Option<&str>, mut element: ElementRef<'_>) -> Result<(), ToolError> {
+    if let Some(scope) = scope.filter(|_| element.name() == "cib") {
+        let given = element.child(scope).or_else(|| element.child("configuration")?.child(scope));
+        element = given.ok_or_else(|| ToolError::no_such(format_args!("the new document has no <{scope}>")))?;
+    }
     let present = find(cib, element)?.ok_or_else(|| missing(element))?;
+    let mut above = std::iter::successors(Some(cib.element(present)), |inner| inner.parent());
+    if let Some(scope) = scope.filter(|&scope| !above.any(|outer| outer.name() == scope)) {
+        return Err(ToolError::no_such(format_args!("there is no {} in <{scope}>; check --scope", named(element))));
+    }
     let tree = cib.tree_mut();
     let Some(parent) = tree.get(present).parent().map(ElementRef::element_id) else { return Err(missing(element)) };
     let new = tree.add_copy(Some(parent), element);

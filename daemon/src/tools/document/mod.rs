@@ -1,4 +1,4 @@
-//! The CIB that tools read and change: that of the cluster, or the file in `CIB_file`.
+//! The CIB that tools read and change: that of the cluster, or the file of `CIB_shadow` or `CIB_file`.
 
 mod difference;
 mod edit;

@@ -149,3 +149,19 @@ fn patches_of_the_real_tool_are_understood() {
                        <rsc_order id=\"db-then-ip\" first=\"db\" then=\"ip\"/>\n";
     assert!(place.text().contains(constraints), "{}", place.text());
 }
+
+#[test]
+fn a_replacement_changes_nothing_outside_its_scope() {
+    let place = Place::new();
+    let other = CIB.replace("IPaddr2", "Dummy").replace(r#"score="5""#, r#"score="6""#);
+    assert_eq!(place.change("--replace", &other), 0);
+    let replaced = place.text();
+    assert!(replaced.contains("IPaddr2") && replaced.contains(r#"score="6""#), "{replaced}");
+    for outside in ["<resources/>", "<configuration/>", r#"<primitive id="ip"/>"#, "<cib><configuration/></cib>"] {
+        assert_eq!(place.change("--replace", outside), 105, "{outside}");
+    }
+    assert_eq!(place.run(&["cibadmin", "--replace", "--scope", "status", "-X", &other]).status, 64);
+    assert_eq!(place.text(), replaced);
+    assert_eq!(place.run(&["cibadmin", "--replace", "--scope", "configuration", "-X", &other]).status, 0);
+    assert!(place.text().contains("Dummy"));
+}
