@@ -64,3 +64,19 @@ fn the_same_input_gives_the_same_bytes() {
     let settings = Settings { now: 1_700_000_000, membership: nodes, ..Settings::default() };
     assert_eq!(schedule(&cib, &settings).graph(), schedule(&cib, &settings).transition().to_xml());
 }
+
+#[test]
+fn a_healthy_cluster_needs_no_fencing_if_the_time_is_not_set() {
+    let device = r#"<primitive id="power" class="stonith" type="fence_ipmilan"/></resources>"#;
+    let fenced = CIB.replace(r#"value="false""#, r#"value="true""#).replace("</resources>", device);
+    let state = |id, name| {
+        format!(r#"<node_state id="{id}" uname="{name}" in_ccm="true" crmd="online" join="member" expected="member"/>"#)
+    };
+    let with_status = fenced.replace("</cib>", &format!("<status>{}{}</status></cib>", state(1, "alice"), state(2, "bob")));
+    let given = vec![membership("alice", true), membership("bob", true)];
+    for (text, membership) in [(with_status, Vec::new()), (fenced, given)] {
+        let transition = schedule(&Cib::parse(text).unwrap(), &Settings { membership, ..Settings::default() }).transition();
+        let operations: Vec<_> = transition.synapses.iter().filter_map(|synapse| synapse.action.attribute("operation")).collect();
+        assert!(operations.contains(&"start") && !operations.contains(&"stonith"), "{operations:?}");
+    }
+}

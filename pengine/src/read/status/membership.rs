@@ -19,7 +19,7 @@ impl<'c> Membership<'c> {
     pub fn of_state(state: ElementRef<'c>, now: i64) -> Self {
         let since = |text: &str| leading_integer(text).map(|number| number.value).filter(|&time| time >= 0);
         let member_since = state.attr("in_ccm").and_then(|text| match parse_bool(text) {
-            Some(member) => Some(if member { now } else { 0 }),
+            Some(member) => Some(member_since(member, now)),
             None => since(text),
         });
         let controller = state
@@ -31,7 +31,7 @@ impl<'c> Membership<'c> {
     /// Takes the membership from the settings of the run.
     pub fn of_settings(settings: &'c NodeMembership, now: i64) -> Self {
         Self {
-            member_since: Some(if settings.member { now } else { 0 }),
+            member_since: Some(member_since(settings.member, now)),
             controller: settings.controller,
             join: Some(&settings.join),
             expected: Some(&settings.expected),
@@ -51,6 +51,12 @@ impl<'c> Membership<'c> {
     pub fn is_expected_up(&self, shutdown_requested: bool) -> bool {
         !shutdown_requested && self.expected.is_some_and(|expected| expected.eq_ignore_ascii_case("member"))
     }
+}
+
+/// The time for a node of which only its membership is known. 0 means that it is no member, so a member gets a later time even if
+/// the caller has not set the clock.
+fn member_since(is_member: bool, now: i64) -> i64 {
+    if is_member { now.max(1) } else { 0 }
 }
 
 /// What a node's membership means for its state.
