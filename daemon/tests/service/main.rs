@@ -5,6 +5,7 @@ mod documents;
 mod full_disk;
 mod hanging;
 mod modes;
+mod released_folder;
 #[path = "../support/mod.rs"]
 mod support;
 mod surroundings;
