@@ -9,7 +9,6 @@ use crate::access::{Session, User};
 use crate::app::App;
 use crate::change::{Draft, Edited};
 use crate::cluster::off_topic;
-use crate::merge::merge;
 use crate::problem::Problem;
 
 /// A configuration to work on, with the version that it comes from.
@@ -56,7 +55,7 @@ pub(crate) async fn bring_up_to_date(app: &App, session: &Session) -> Result<(St
         if let (Some(edited), Change::Cib(CibChange::Replace { xml, .. })) = (&mut draft.edited, &mut draft.change) {
             let text = if before.is_empty() { present.clone() } else { outcome(app, &session.user, before.clone()).await? };
             let mut merged = editable(&text)?;
-            merge(&editable(&edited.before)?, &editable(xml)?, &mut merged);
+            merged.merge(&editable(&edited.before)?, &editable(xml)?);
             *xml = merged.to_xml();
             *edited = Edited { before: text, version: Some(version) };
         }

@@ -20,7 +20,6 @@ mod findings;
 mod history;
 mod layout;
 mod links;
-mod merge;
 mod node;
 pub mod overview;
 mod plan;

@@ -225,3 +225,139 @@ fn the_configuration_says_who_changed_it() {
     let found = root(&world);
     assert!(found.contains(r#"update-client="pengined""#) && !found.contains("ann"), "{found}");
 }
+
+const DELETE_SITE: &str = r#"<delete><group id="site"/></delete>"#;
+
+/// A running group, and a service beside it.
+fn running_site(options: &str) -> World {
+    let members = ["ip", "files", "web"].map(|id| primitive(id, None)).concat();
+    let mut world = World::new(&format!(r#"<group id="site">{members}</group>{}"#, primitive("mail", None)), options);
+    world.settle();
+    world.forget_log();
+    world
+}
+
+fn make(change: Change) -> Request {
+    Request::Change { change, dry_run: false }
+}
+
+/// Replaces the configuration by the saved one, with each first text replaced by the second.
+fn replacement(world: &World, edits: &[(&str, &str)]) -> Change {
+    let xml = edits.iter().fold(world.saved().to_owned(), |xml, (old, new)| xml.replace(old, new));
+    Change::Cib(CibChange::Replace { xml, base: None })
+}
+
+fn refusal(reply: Reply) -> String {
+    let Reply::Refused(refusal) = reply else { panic!("{reply:?}") };
+    refusal.to_string()
+}
+
+#[test]
+fn a_removed_group_stops_in_order() {
+    for options in ["", r#"<nvpair id="delay" name="transition-delay" value="3s"/>"#] {
+        let mut world = running_site(options);
+        let reply = world.ask(make(patch(DELETE_SITE)));
+        assert!(matches!(reply, Reply::Changed { .. }), "{reply:?}");
+        world.settle();
+        assert_eq!(world.log(), ["web stop", "files stop", "ip stop"]);
+        assert!(!world.saved().contains("site"), "{}", world.saved());
+    }
+}
+
+#[test]
+fn a_renamed_service_stops_before_it_starts_again() {
+    let mut world = running_site("");
+    world.ask(make(replacement(&world, &[(r#""mail""#, r#""post""#)])));
+    world.settle();
+    assert_eq!(world.log(), ["mail stop", "post monitor", "post start"]);
+}
+
+#[test]
+fn changes_during_a_removal_are_made_at_once_and_kept() {
+    let mut world = running_site("");
+    let removal = world.request(make(replacement(&world, &[(r#""ip""#, r#""address""#)])));
+    let attribute =
+        NodeChange::Attribute { name: "data".to_owned(), value: Some("latest".to_owned()), lifetime: Lifetime::Forever };
+    for change in [on_alice(attribute), stop("mail")] {
+        assert!(matches!(world.ask(make(change)), Reply::Changed { .. }));
+    }
+    assert_eq!(world.reply(removal), None);
+    world.settle();
+    assert!(matches!(world.reply(removal), Some(Reply::Changed { .. })));
+    assert_eq!(world.active(), ["address", "files", "web"]);
+    assert!(world.saved().contains("latest"), "{}", world.saved());
+}
+
+#[test]
+fn a_failed_stop_ends_a_removal_until_it_is_repeated() {
+    let mut world = running_site("");
+    world.fail("web", "stop", 1, "busy");
+    let reason = refusal(world.ask(make(patch(DELETE_SITE))));
+    assert!(reason.starts_with("files, ip, web did not stop"), "{reason}");
+    assert_eq!(world.log(), ["web stop"]);
+    assert!(world.saved().contains("site"));
+    assert!(matches!(world.ask(make(patch(DELETE_SITE))), Reply::Changed { .. }));
+    assert!(!world.saved().contains("site"));
+}
+
+#[test]
+fn a_removal_that_is_interrupted_still_stops_in_order() {
+    let mut world = running_site("");
+    world.request(make(patch(DELETE_SITE)));
+    world.restart(|saved| saved);
+    world.settle();
+    let stops: Vec<String> = world.log().into_iter().filter(|call| call.ends_with("stop")).collect();
+    assert_eq!(stops, ["web stop", "files stop", "ip stop"]);
+}
+
+#[test]
+fn a_removal_that_can_not_be_saved_stops_nothing() {
+    let mut world = running_site("");
+    world.break_disk();
+    assert!(matches!(world.ask(make(patch(DELETE_SITE))), Reply::Refused(Refusal::NotSaved { .. })));
+    world.settle();
+    assert!(world.log().is_empty(), "{:?}", world.log());
+}
+
+#[test]
+fn removed_services_go_on_running_if_an_option_says_so() {
+    for (name, value) in [("stop-removed-resources", "false"), ("maintenance-mode", "true")] {
+        let mut world = running_site("");
+        let option = format!(r#"<create parent="options"><nvpair id="keep" name="{name}" value="{value}"/></create>"#);
+        assert!(matches!(world.ask(make(patch(&(option + DELETE_SITE)))), Reply::Changed { .. }));
+        world.settle();
+        assert_eq!(world.active(), ["files", "ip", "mail", "web"], "{name}");
+    }
+}
+
+#[test]
+fn the_dry_run_of_a_removal_shows_both_steps() {
+    let mut world = running_site("");
+    let change = patch(r#"<delete><primitive id="files"/></delete>"#);
+    let Reply::Plan { text } = world.ask(Request::Change { change, dry_run: true }) else { panic!() };
+    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let (first, second) = text.split_once("Step 2: remove files").unwrap();
+    assert!(first.contains("* Stop files") && first.contains("* Stop web") && second.contains("* Start web"), "{text}");
+    assert!(world.log().is_empty() && !world.saved().contains("Stopped"));
+}
+
+#[test]
+fn a_configuration_with_a_misspelled_or_missing_part_is_refused() {
+    let mut world = running_site("");
+    let mistakes: [(&[(&str, &str)], &str); 6] = [
+        (&[("resources>", "resource>")], "<resource> can't be in <configuration>"),
+        (&[("configuration>", "config>")], "<config> can't be in <cib>"),
+        (&[("<group", "<grup"), ("</group", "</grup")], r#"<grup id="site"> can't be in <resources>"#),
+        (&[(r#"<primitive id="ip""#, r#"<primtive id="ip""#)], r#"<primtive id="ip"> can't be in <group id="site">"#),
+        (&[("<resources>", "<resources/><resources>")], "<resources> is there twice"),
+        (&[("<resources>", "<!--"), ("</resources>", "-->")], "has no section <resources>"),
+    ];
+    for (edits, expected) in mistakes {
+        let reason = refusal(world.ask(make(replacement(&world, edits))));
+        assert!(reason.contains(expected), "{reason}");
+    }
+    let misplaced = patch(r#"<create parent="resources"><primtive id="new"/></create>"#);
+    assert!(refusal(world.ask(make(misplaced))).contains("use one of: primitive"));
+    world.settle();
+    assert!(world.log().is_empty(), "{:?}", world.log());
+}

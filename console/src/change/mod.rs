@@ -5,6 +5,7 @@ mod basket;
 mod configuration;
 mod pages;
 mod preview;
+mod removal;
 mod staying;
 mod wish;
 

@@ -9,6 +9,7 @@ use pengine::simulate::Injections;
 use pengine::{Cib, Settings};
 use pengine_control::{Change, ResourceChange, Version};
 
+use super::removal::{Stopping, stopping};
 use super::staying::staying;
 use super::{Draft, configuration};
 use crate::access::{Session, User};
@@ -81,10 +82,15 @@ pub(super) async fn preview(
 ) -> Result<Preview, Problem> {
     let changes = changes_of(drafts);
     let after = outcome(app, &session.user, changes.clone()).await?;
+    let stopping = stopping(app, &session.user, &changes, (before.clone(), after.clone())).await?;
     let session = session.clone();
     in_background(move || {
         let cib = Cib::parse(after.as_str()).map_err(|error| Problem::Internal(error.to_string()))?;
-        let plan = Plan::of(&after, Injections::default(), PlannedFor::Now)?.starting_from(&before)?;
+        let plan = match stopping {
+            Some(Stopping { services, document }) => Plan::after_removal(services, &document, &after)?,
+            None => Plan::of(&after, Injections::default(), PlannedFor::Now)?,
+        };
+        let plan = plan.starting_from(&before)?;
         let moves = changes.iter().any(is_move);
         let mut findings = new_findings(&before, &after);
         // The user has just asked for it.

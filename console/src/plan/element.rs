@@ -33,6 +33,23 @@ fn count(actions: &[PlannedAction]) -> String {
 
 /// The whole plan.
 pub(crate) fn element(plan: &Plan) -> Markup {
+    let Some(first) = &plan.stopping else { return step(plan) };
+    let removed: Vec<&str> = first.removed.iter().map(String::as_str).collect();
+    html! {
+        p.verdict.notable {
+            "This removes services that are running: " (removed.join(", ")) ". First they stop in their present order, and Apply waits for \
+             that. If one doesn't stop, nothing is removed."
+        }
+        (step(first))
+        @if !plan.actions().is_empty() || plan.misses_fence_device {
+            p { "When they are removed:" }
+            (step(plan))
+        }
+    }
+}
+
+/// The actions of one transition.
+fn step(plan: &Plan) -> Markup {
     let actions = plan.actions();
     html! {
         (warnings::element(plan))
@@ -80,6 +97,9 @@ fn row(plan: &Plan, action: &PlannedAction) -> Markup {
 
 /// Why something happens to a service.
 fn reason(plan: &Plan, action: &ResourceAction) -> Option<String> {
+    if plan.removed.contains(service_id(&action.resource)) {
+        return Some("it is removed".to_owned());
+    }
     let reason = action.reason.as_ref()?;
     if reason.kind != "node_availability" {
         return Some(reason.text.clone());
@@ -99,6 +119,7 @@ fn reason(plan: &Plan, action: &ResourceAction) -> Option<String> {
 fn time_without(plan: &Plan, resource: &str) -> Option<String> {
     let service = service_id(resource);
     let text = match plan.interruptions.iter().find(|at| at.resource == resource) {
+        _ if plan.returning.contains(resource) => "until the removal is done",
         Some(interruption) => return Some(interruption_text(interruption)),
         None if !plan.losses.fallen.contains(service) => return None,
         None if plan.losses.lost.contains(service) => "it is down, and stays away",

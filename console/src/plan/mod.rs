@@ -7,7 +7,7 @@ mod warnings;
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
-use pengine::cib::{ElementId, ElementRef, format_utc};
+use pengine::cib::{EditableCib, ElementId, ElementRef, format_utc};
 use pengine::interruption::{Interruption, interruptions};
 use pengine::report::document::{ClusterStatus, NodeVerb, PlannedAction, SimulationReport};
 use pengine::simulate::{Injections, SessionOptions, simulate_report};
@@ -45,11 +45,38 @@ pub(crate) struct Plan {
     misses_fence_device: bool,
     /// Services that the cluster doesn't have yet, so they have no page.
     new_services: BTreeSet<String>,
+    /// The services that stop because they are removed.
+    removed: BTreeSet<String>,
+    /// The services that a later plan starts again.
+    returning: BTreeSet<String>,
+    /// The plan that comes first, and stops the services that a change removes.
+    stopping: Option<Box<Plan>>,
 }
 
 impl Plan {
     /// Plans for a CIB, after these things have happened. This takes a while for a large cluster.
     pub(crate) fn of(document: &str, injections: Injections, time: PlannedFor) -> Result<Self, Problem> {
+        Ok(Self::with_result(document, injections, time)?.0)
+    }
+
+    /// Plans for the CIB in which some services are told to stop, and from there for the one that lacks them.
+    pub(crate) fn after_removal(removed: BTreeSet<String>, stopping: &str, changed: &str) -> Result<Self, Problem> {
+        let (mut first, stopped) = Self::with_result(stopping, Injections::default(), PlannedFor::Now)?;
+        let editable = |text: &str| EditableCib::parse(text).map_err(|error| Problem::Internal(error.to_string()));
+        let stopped = editable(&stopped.to_xml())?;
+        let mut next = stopped.clone();
+        next.merge(&stopped, &editable(changed)?);
+        let second = Self::of(&next.to_xml(), Injections::default(), PlannedFor::Now)?;
+        let running = second.report.revised_status.iter().flat_map(ClusterStatus::primitives);
+        let running: BTreeSet<&str> = running.filter(|service| service.active).map(|service| service.name.as_str()).collect();
+        (first.returning, first.losses.lost) =
+            std::mem::take(&mut first.losses.lost).into_iter().partition(|service| running.contains(service.as_str()));
+        first.removed = removed;
+        Ok(Self { stopping: Some(Box::new(first)), ..second })
+    }
+
+    /// The plan, and the CIB after it.
+    fn with_result(document: &str, injections: Injections, time: PlannedFor) -> Result<(Self, Cib), Problem> {
         let cib = parse(document)?;
         let gone = [&injections.node_fail[..], &injections.node_down].concat();
         let options = SessionOptions {
@@ -63,7 +90,7 @@ impl Plan {
         };
         let (session, report) = simulate_report(cib.clone(), &options).map_err(|error| Problem::Invalid(error.to_string()))?;
         let interruptions = session.transition.as_ref().map(|transition| interruptions(&cib, transition)).unwrap_or_default();
-        Ok(Self {
+        let plan = Self {
             losses: Losses::of(&report, &gone),
             report,
             transition: session.transition,
@@ -71,7 +98,11 @@ impl Plan {
             gone,
             misses_fence_device: misses_fence_device(cib),
             new_services: BTreeSet::new(),
-        })
+            removed: BTreeSet::new(),
+            returning: BTreeSet::new(),
+            stopping: None,
+        };
+        Ok((plan, session.cib))
     }
 
     /// The same plan for a cluster that has only the services of this document yet.
@@ -88,7 +119,7 @@ impl Plan {
     pub(crate) fn changes(&self, service: &str) -> bool {
         let is_about =
             |action: &PlannedAction| matches!(action, PlannedAction::Resource(action) if service_id(&action.resource) == service);
-        self.actions().iter().any(is_about)
+        self.actions().iter().any(is_about) || self.stopping.as_ref().is_some_and(|first| first.changes(service))
     }
 
     /// A number that differs if something else happens. The reasons don't count.
@@ -103,6 +134,7 @@ impl Plan {
             }
         }
         self.losses.lost.hash(&mut hasher);
+        self.stopping.as_ref().map(|first| first.fingerprint()).hash(&mut hasher);
         hasher.finish()
     }
 

@@ -1,7 +1,7 @@
 //! The configuration as text.
 
 use crate::cluster::{CONFIGURATION, PASSWORD, in_browser};
-use crate::steps::{add_as_text, log_in, planned_start};
+use crate::steps::{add_as_text, in_state, log_in, planned_start};
 
 #[test]
 fn errors_appear_while_somebody_types() {
@@ -39,5 +39,27 @@ fn a_text_outlives_the_session() {
         page.has("//*[@id='kept'][@hidden]").await;
         let complaints = page.complaints().await;
         assert!(complaints.len() == 1 && complaints[0].contains("401"), "{complaints:?}");
+    });
+}
+
+#[test]
+fn the_plan_says_that_a_removed_member_stops_after_those_that_need_it() {
+    in_browser(CONFIGURATION, async |page, cluster| {
+        cluster.enter(page).await;
+        page.has(&in_state("web-server", "running")).await;
+        page.press("Configuration").await;
+        page.has("//textarea").await;
+        let remove = r"const text = document.querySelector('textarea');
+                       text.value = text.value.replace(/^primitive web-ip (.*\\\n)*.*\n/m, '').replace('web web-ip ', 'web ');
+                       text.dispatchEvent(new Event('input'))";
+        page.script(remove).await;
+        page.press("Show the plan").await;
+        page.shows("This removes services that are running: web-ip.").await;
+        page.has("//tr[td[starts-with(., 'Stop web-ip on ')]][td[.='it is removed']]").await;
+        page.has("//tr[td[starts-with(., 'Stop web-server on ')]][td[.='until the removal is done']]").await;
+        page.has(&planned_start("web-server")).await;
+        page.press("Apply").await;
+        page.has(&in_state("web-server", "running")).await;
+        page.has("//main[not(contains(., 'web-ip'))]").await;
     });
 }

@@ -61,6 +61,11 @@ impl ConfigurationChanges {
         pending.into_iter().any(|pending| matches!(pending.change, ConfigurationChange::ReconcileNodes))
     }
 
+    /// Whether a change is being saved.
+    pub(super) fn is_saving(&self) -> bool {
+        self.current.is_some()
+    }
+
     /// Remembers a warning about the present configuration. Returns whether it is new.
     pub(super) fn add_warning(&mut self, text: &str) -> bool {
         self.warnings.insert(text.to_owned())
@@ -126,7 +131,8 @@ impl Core {
                     let version = self.document.version();
                     self.reply_to(pending.request, success_reply(&pending.change, version));
                 }
-                Ok(mut draft) => {
+                Ok(draft) => {
+                    let Some((pending, mut draft)) = self.first_step(pending, draft) else { continue };
                     let node = pending.source.node.as_ref().unwrap_or(&self.settings.node);
                     draft.sign(pending.source.author.as_ref(), node, self.now.epoch_s);
                     self.emit(CoreEffect::Save { version: draft.version, xml: draft.configuration() });
@@ -199,6 +205,7 @@ impl Core {
             }
             Err(reason) => {
                 self.document.abandon(version);
+                self.abandon_removal(version, &reason);
                 self.emit(CoreEffect::Abandoned(version));
                 self.reply_to(pending.request, Reply::Refused(Refusal::NotSaved { reason }));
             }

@@ -91,7 +91,7 @@ impl Document {
         Ok(Self::of(Cib::parse(configuration_text(cib))?))
     }
 
-    fn of(cib: Cib) -> Self {
+    pub(super) fn of(cib: Cib) -> Self {
         let updates_left = MIN_UPDATES + cib.root().descendants().count();
         let (inputs, options) = (InputWriter::default(), OptionValues::read(&cib, 0));
         Self { cib, updates_left, abandoned: Version::default(), inputs, unsupported: OnceLock::new(), options }

@@ -40,6 +40,7 @@ mod own_settings;
 mod precedence;
 mod problems;
 mod recording;
+mod removal;
 mod replaced_agents;
 mod request_source;
 mod requests;
@@ -124,6 +125,7 @@ pub struct Core {
     /// The transitions of earlier terms that still owe notifications.
     inherited: BTreeSet<TransitionKey>,
     configuration: ConfigurationChanges,
+    removals: removal::Removals,
     shutdown: Shutdown,
     counters: Counters,
     effects: Vec<AnyEffect>,
@@ -172,6 +174,7 @@ impl Core {
             nodes: takeover.nodes,
             corosync: takeover.corosync,
             configuration: ConfigurationChanges::default(),
+            removals: removal::Removals::default(),
             shutdown: Shutdown::default(),
             counters: Counters::default(),
             effects: Vec::new(),
@@ -234,6 +237,7 @@ impl Core {
             CoreEvent::LeaveServices => self.leave_services(),
         }
         self.start_actions();
+        self.continue_removals();
         std::mem::take(&mut self.effects)
     }
 

@@ -4,8 +4,7 @@ use std::fmt::Display;
 
 use pengine::Cib;
 use pengine::cib::write_xml;
-use pengine::report::Chunk;
-use pengine::simulate::{SessionOptions, simulate};
+use pengine::simulate::{Session, SessionOptions, simulate};
 use pengine_control::{Change, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange};
 
 use super::change::{Editor, Forget, primitives_below};
@@ -103,20 +102,19 @@ impl Core {
 
     /// What the cluster would do after a change, as the text of a simulation.
     fn plan_of(&mut self, change: Change) -> Result<Reply, Refusal> {
-        let mut cib = self.document_after(change)?.cib().clone();
+        Ok(Reply::Plan { text: self.plan_in_steps(self.document_after(change)?.cib())? })
+    }
+
+    /// Plans for a document, and carries the plan out on it if `execute` is set.
+    pub(super) fn simulation(&self, mut cib: Cib, execute: bool) -> Result<Session, Refusal> {
         let unsupported = unsupported::unsupported(&cib);
         if !unsupported.is_empty() {
             cib = unsupported::with_placeholders(&unsupported, cib);
         }
         let root = cib.root().element_id();
         cib.tree_mut().unset(root, "execution-date");
-        let options = SessionOptions { process: true, real_now: self.now.epoch_s, ..SessionOptions::default() };
-        let session = simulate(cib, &options).map_err(invalid)?;
-        let texts = session.output.into_iter().filter_map(|chunk| match chunk {
-            Chunk::Out(text) => Some(text),
-            Chunk::Err(_) => None,
-        });
-        Ok(Reply::Plan { text: texts.collect() })
+        let options = SessionOptions { process: true, execute, real_now: self.now.epoch_s, ..SessionOptions::default() };
+        simulate(cib, &options).map_err(invalid)
     }
 
     fn change(&mut self, request: RequestId, source: &RequestSource, change: Change) {

@@ -8,6 +8,7 @@ mod editable;
 mod escape;
 mod ignored_options;
 mod interval;
+mod merge;
 mod name_values;
 mod names;
 mod options;

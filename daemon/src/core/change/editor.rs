@@ -146,7 +146,7 @@ impl<'c> Editor<'c> {
 }
 
 /// The first names of a list, so that messages stay short.
-pub(super) fn short_list<'a>(names: impl Iterator<Item = &'a str>) -> String {
+pub(crate) fn short_list<'a>(names: impl Iterator<Item = &'a str>) -> String {
     const MAX_COUNT: usize = 10;
     let names: Vec<&str> = names.collect();
     match names.get(..MAX_COUNT) {

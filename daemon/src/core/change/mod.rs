@@ -7,6 +7,7 @@ mod node;
 mod option;
 mod patch;
 mod resource;
+mod sections;
 mod switch;
 
 use pengine::record::is_instance;
@@ -15,9 +16,11 @@ use pengine_control::{Change, CibChange, Refusal, Version};
 
 pub use description::describe;
 pub use editor::Editor;
+pub(super) use editor::short_list;
 pub use node::set_permanent_attribute;
 pub use option::set_option;
 pub(crate) use patch::{SECTIONS, modify as merge};
+pub(super) use resource::stop_primitives;
 pub use resource::{Forget, primitives_below};
 
 /// Where resources are active.
@@ -65,10 +68,12 @@ pub fn configure(cib: &mut Cib, change: &Change, active: &ActiveResources, prese
             let (CibChange::Replace { base, .. } | CibChange::Patch { base, .. }) = change;
             check_base(*base, present)?;
             let incomplete = complete::incomplete(cib);
+            let layout = sections::Layout::of(cib);
             match change {
                 CibChange::Replace { xml, .. } => *cib = patch::replacement(xml)?,
                 CibChange::Patch { xml, .. } => patch::apply(&mut Editor::new(cib), xml)?,
             }
+            layout.check(cib)?;
             complete::check(cib, &incomplete)
         }
         // Tickets are part of the state.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef, xml_id};
 use pengine_control::{Refusal, ResourceChange};
 use serde::{Deserialize, Serialize};
@@ -23,6 +24,15 @@ pub enum Forget {
 pub fn primitives_below(resource: ElementRef<'_>) -> Vec<String> {
     let primitives = resource.descendants().filter(|element| element.name() == "primitive");
     primitives.filter_map(ElementRef::id).map(str::to_owned).collect()
+}
+
+/// Tells the primitives with these ids to stop.
+pub(crate) fn stop_primitives(cib: &mut Cib, ids: &BTreeSet<String>) {
+    let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+    let is_meant = |element: &ElementRef<'_>| element.name() == "primitive" && element.id().is_some_and(|id| ids.contains(id));
+    let primitives: Vec<ElementId> = resources.filter(is_meant).map(ElementRef::element_id).collect();
+    let mut editor = Editor::new(cib);
+    primitives.into_iter().for_each(|primitive| TARGET_ROLE.turn_off(&mut editor, primitive));
 }
 
 /// Makes a change of a resource's configuration. Does nothing for a change of its history.

@@ -2,17 +2,19 @@
 
 use std::collections::HashMap;
 
-use pengine::cib::{EditableCib, ElementId, ElementRef, write_xml};
+use super::{EditableCib, ElementId, ElementRef, write_xml};
 
 /// The name and id of an element. They tell it from its siblings.
 type Key = (String, String);
 
-/// Makes in `present` what changed from `before` to `after`, and leaves everything else as it is. What somebody else has deleted stays
-/// deleted.
-pub(crate) fn merge(before: &EditableCib, after: &EditableCib, present: &mut EditableCib) {
-    let configuration = |cib: &EditableCib| cib.section("configuration").map(ElementRef::element_id);
-    if let (Some(old), Some(new), Some(at)) = (configuration(before), configuration(after), configuration(present)) {
-        merge_element(before.element(old), after.element(new), present, at);
+impl EditableCib {
+    /// Makes in this configuration what changed from `before` to `after`, and leaves everything else as it is. What this one has
+    /// deleted stays deleted.
+    pub fn merge(&mut self, before: &Self, after: &Self) {
+        let configuration = |cib: &Self| cib.section("configuration").map(ElementRef::element_id);
+        if let (Some(old), Some(new), Some(own)) = (configuration(before), configuration(after), configuration(self)) {
+            merge_element(before.element(old), after.element(new), self, own);
+        }
     }
 }
 
@@ -103,7 +105,7 @@ mod tests {
 
     fn merged(before: &str, after: &str, present: &str) -> String {
         let mut result = cib(present);
-        merge(&cib(before), &cib(after), &mut result);
+        result.merge(&cib(before), &cib(after));
         let resources = result.section("resources").unwrap();
         resources.children().map(write_xml).collect::<String>().replace(['\n', '"'], "").replace("  ", "")
     }

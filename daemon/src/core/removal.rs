@@ -1,0 +1,222 @@
+//! Stops resources before a change removes them.
+//!
+//! A resource that is no longer configured has lost its group, its constraints, its timeouts and its notifications. So the core first
+//! saves the present configuration with the target role `Stopped` for such resources. When they have stopped, it makes the real
+//! change and answers the request. Other changes go on meanwhile, and are kept.
+//!
+//! Only the coordinator knows of the waiting change. If its term ends, the client learns that the change is uncertain. The resources
+//! are then still configured and stop in order, so the client can safely repeat the change.
+
+use std::collections::BTreeSet;
+use std::convert::Infallible;
+
+use pengine::cib::{EditableCib, ElementRef};
+use pengine::report::Chunk;
+use pengine::report::document::PrimitiveStatus;
+use pengine::{Cib, Snapshot};
+use pengine_control::{Change, CibChange, Refusal, Reply, ResourceChange, Version};
+
+use super::change::{short_list, stop_primitives};
+use super::configuration::{ConfigurationChange, PendingChange};
+use super::document::{Draft, base_name};
+use super::{Core, Document, Work};
+
+/// The ids of primitives.
+type Ids = BTreeSet<String>;
+
+/// The changes that wait for resources to stop.
+#[derive(Debug, Default)]
+pub(super) struct Removals {
+    waiting: Vec<Removal>,
+    /// The core is making a change whose wait is over.
+    is_finishing: bool,
+}
+
+#[derive(Debug)]
+struct Removal {
+    requested: PendingChange,
+    primitives: Ids,
+    /// The configuration that stops the primitives, and its version.
+    stopping: (String, Version),
+    /// The configuration that was requested.
+    wanted: String,
+    /// The change is made even if the primitives don't stop.
+    insists: bool,
+    /// How far the core was when it last looked at the primitives. A look reads the whole document.
+    seen_at: Option<Progress>,
+}
+
+/// Differs after each decision and each transition.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Progress {
+    steps: u64,
+    /// The cluster has done all that it can do now.
+    is_at_rest: bool,
+}
+
+impl Core {
+    /// The change to save now in place of a requested one. That is the same one, unless it removes running resources.
+    pub(super) fn first_step(&mut self, requested: PendingChange, draft: Draft) -> Option<(PendingChange, Draft)> {
+        let primitives = if self.removals.is_finishing { Ids::new() } else { self.running_and_removed(&draft.cib) };
+        let Some(mut stopping) = self.draft_that_stops(&primitives) else { return Some((requested, draft)) };
+        let is_new = self.document.differs(&stopping);
+        // Whoever removes a resource that is known not to stop has no other way to get rid of it.
+        let is_blocked = |primitive: &PrimitiveStatus| primitive.blocked && primitives.contains(base_name(&primitive.name));
+        let is_stuck = (!is_new && self.progress().is_at_rest) || self.active_in(self.document.cib()).iter().any(is_blocked);
+        let insists = is_stuck || requested.source.details.is_forced;
+
+        let stop = |resource: &String| Change::Resource { resource: resource.clone(), change: ResourceChange::Stop };
+        let change = ConfigurationChange::Command(Change::Several { changes: primitives.iter().map(stop).collect(), base: None });
+        let step = PendingChange { request: None, source: requested.source.clone(), change };
+        let version = if is_new { stopping.version } else { self.document.version() };
+        let wanted = draft.configuration();
+        stopping.corrections = draft.corrections;
+        let removal =
+            Removal { requested, primitives, stopping: (stopping.configuration(), version), wanted, insists, seen_at: None };
+        self.removals.waiting.push(removal);
+        is_new.then_some((step, stopping))
+    }
+
+    /// Refuses the change that waits for a configuration that could not be saved.
+    pub(super) fn abandon_removal(&mut self, version: Version, reason: &str) {
+        let Some(place) = self.removals.waiting.iter().position(|removal| removal.stopping.1 == version) else { return };
+        let request = self.removals.waiting.remove(place).requested.request;
+        self.reply_to(request, Reply::Refused(Refusal::NotSaved { reason: reason.to_owned() }));
+    }
+
+    /// Makes the changes whose resources have stopped, and refuses those whose resources can't stop.
+    pub(super) fn continue_removals(&mut self) {
+        for mut removal in std::mem::take(&mut self.removals.waiting) {
+            let progress = self.progress();
+            // The real change is made from the present configuration, so no other may come between.
+            if self.configuration.is_saving() || removal.seen_at.replace(progress) == Some(progress) {
+                self.removals.waiting.push(removal);
+                continue;
+            }
+            let left = self.not_stopped(&removal.primitives);
+            if left.is_empty() || (progress.is_at_rest && removal.insists) {
+                self.finish_removal(removal);
+            } else if progress.is_at_rest {
+                let reason = format!(
+                    "{} did not stop, so the change is not made; what it removes is still configured, and told to stop; 'pengine \
+                     status' may say why, and the same change again removes it anyway",
+                    names(&left)
+                );
+                self.reply_to(removal.requested.request, Reply::Refused(Refusal::Invalid { reason }));
+            } else {
+                self.removals.waiting.push(removal);
+            }
+        }
+    }
+
+    fn finish_removal(&mut self, removal: Removal) {
+        let Removal { requested, stopping: (stopping, _), wanted, .. } = removal;
+        let merged = EditableCib::parse(&wanted).and_then(|mut wanted| {
+            wanted.merge(&EditableCib::parse(&stopping)?, &EditableCib::parse(&self.document.cib().to_xml())?);
+            Ok(wanted.to_xml())
+        });
+        match merged {
+            Ok(xml) => {
+                let change = ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, base: None }));
+                self.removals.is_finishing = true;
+                self.change_configuration(PendingChange { change, ..requested });
+                self.removals.is_finishing = false;
+            }
+            Err(error) => self.reply_to(requested.request, Reply::Refused(Refusal::Invalid { reason: error.to_string() })),
+        }
+    }
+
+    /// The text of a dry run that leads to this document. If running resources are removed, it has both steps.
+    pub(super) fn plan_in_steps(&self, changed: &Cib) -> Result<String, Refusal> {
+        let text = |output: Vec<Chunk>| -> String {
+            output.into_iter().filter_map(|chunk| if let Chunk::Out(text) = chunk { Some(text) } else { None }).collect()
+        };
+        let primitives = self.running_and_removed(changed);
+        let Some(stopping) = self.draft_that_stops(&primitives) else {
+            return Ok(text(self.simulation(changed.clone(), false)?.output));
+        };
+        let first = text(self.simulation(stopping.cib.clone(), false)?.output);
+        let stopped = self.simulation(stopping.cib, true)?.cib;
+        let second = text(self.simulation(with_state(changed, &stopped)?, false)?.output);
+        let names = names(&primitives);
+        Ok(format!(
+            "Step 1: stop {names} in order.\n\n{first}\nStep 2: remove {names}, and make the rest of the change.\n\n{second}"
+        ))
+    }
+
+    /// The primitives that run, and that the cluster would stop because a changed document lacks them.
+    fn running_and_removed(&self, changed: &Cib) -> Ids {
+        let mut removed = configured_primitives(self.document.cib());
+        for kept in configured_primitives(changed) {
+            removed.remove(kept);
+        }
+        for unsupported in self.document.unsupported() {
+            removed.remove(unsupported.resource.as_str());
+        }
+        if removed.is_empty() {
+            return Ids::new();
+        }
+        let Ok(changed) = with_state(changed, self.document.cib()) else { return Ids::new() };
+        // With maintenance or `stop-removed-resources=false`, the change wants them to go on running.
+        let left_alone = self.active_in(&changed).into_iter().filter(is_left_alone);
+        for primitive in left_alone {
+            removed.remove(base_name(&primitive.name));
+        }
+        let active = self.active_in(self.document.cib());
+        let managed = active.iter().filter(|primitive| !is_left_alone(primitive)).map(|primitive| base_name(&primitive.name));
+        managed.chain(self.starting()).filter(|id| removed.contains(id)).map(str::to_owned).collect()
+    }
+
+    /// The present document with some primitives told to stop. None if there are none.
+    fn draft_that_stops(&self, primitives: &Ids) -> Option<Draft> {
+        let stop = |cib: &mut Cib| {
+            stop_primitives(cib, primitives);
+            Ok::<(), Infallible>(())
+        };
+        (!primitives.is_empty()).then(|| self.document.draft(stop).ok()).flatten()
+    }
+
+    fn not_stopped(&self, primitives: &Ids) -> Ids {
+        let active = self.active_in(self.document.cib());
+        let active = active.iter().map(|primitive| base_name(&primitive.name));
+        active.chain(self.starting()).filter(|id| primitives.contains(*id)).map(str::to_owned).collect()
+    }
+
+    /// The primitives whose start is under way. Their histories may not show it yet.
+    fn starting(&self) -> impl Iterator<Item = &str> {
+        self.commands.iter().filter_map(|command| match &command.work {
+            Work::Operation(operation) if operation.action == "start" => Some(base_name(&operation.resource)),
+            _ => None,
+        })
+    }
+
+    fn active_in(&self, cib: &Cib) -> Vec<PrimitiveStatus> {
+        let status = Snapshot::read(cib, &self.engine_settings()).status();
+        status.primitives().into_iter().filter(|primitive| !primitive.nodes.is_empty()).cloned().collect()
+    }
+
+    fn progress(&self) -> Progress {
+        let is_at_rest = !self.is_busy() && !self.timer.is_due(self.now) && !self.fencing.is_active();
+        Progress { steps: self.counters.decisions + self.counters.transitions, is_at_rest }
+    }
+}
+
+/// A failed stop makes a primitive unmanaged, too, though nobody has asked for that.
+fn is_left_alone(primitive: &PrimitiveStatus) -> bool {
+    !primitive.managed && !primitive.blocked
+}
+
+fn configured_primitives(cib: &Cib) -> BTreeSet<&str> {
+    let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+    resources.filter(|element| element.name() == "primitive").filter_map(ElementRef::id).collect()
+}
+
+/// The configuration of one document with the state of another.
+fn with_state(configuration: &Cib, state: &Cib) -> Result<Cib, Refusal> {
+    let draft = Draft { cib: configuration.clone(), version: Version::default(), corrections: Vec::new() };
+    Document::of(state.clone()).with_draft(&draft).map_err(|error| Refusal::Invalid { reason: error.to_string() })
+}
+
+fn names(primitives: &Ids) -> String {
+    short_list(primitives.iter().map(String::as_str))
+}
