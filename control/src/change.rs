@@ -125,7 +125,7 @@ pub enum ResourceChange {
         /// Removes only the constraints for this node.
         node: Option<String>,
     },
-    /// Deletes the failures of the resource, and checks again where it runs.
+    /// Deletes the failures of the resource, and checks its state again where it has failed.
     Cleanup {
         /// Does this only for this node.
         node: Option<String>,

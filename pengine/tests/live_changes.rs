@@ -9,7 +9,7 @@ use std::process::{Command, Stdio};
 use std::thread;
 
 use pengine_control::{
-    Change, ClusterStatus, Failure, NodeStatus, Reply, Request, ResourceChange, ResourceStatus, TransitionState,
+    Change, ClusterStatus, Failure, NodeStatus, Refusal, Reply, Request, ResourceChange, ResourceStatus, TransitionState,
     TransitionStatus, Version,
 };
 use scripted::{Scripted, errors};
@@ -241,5 +241,45 @@ fn a_daemon_that_hangs_is_reported() {
         let output = program.join().unwrap();
         assert_eq!(output.status.code(), Some(102));
         assert!(errors(&output).contains("has not answered for"), "{}", errors(&output));
+    }
+}
+
+/// NODE-20: only `--force` asks for a change of the configuration without quorum.
+#[test]
+fn each_kind_of_change_can_be_forced() {
+    let commands: [&[&str]; 7] = [
+        &["resource", "stop", "web"],
+        &["node", "standby", "alice"],
+        &["node", "attribute", "set", "alice", "site", "north"],
+        &["property", "--force", "maintenance-mode=true"],
+        &["configure", "set", "web.meta.priority", "1"],
+        &["cib", "patch", "-"],
+        &["shell", "-F", "resource", "stop", "web"],
+    ];
+    for command in commands {
+        let plain: Vec<&str> = command.iter().copied().filter(|word| !["--force", "-F"].contains(word)).collect();
+        let forced = if plain == command { [command, &["--force"]].concat() } else { command.to_vec() };
+        for (words, is_forced) in [(plain, false), (forced, true)] {
+            let daemon = daemon_with_one_node();
+            let output = daemon.run(&words, "<modify/>");
+            assert_eq!((output.status.code(), changes(&daemon)), (Some(0), 1), "{words:?}: {}", errors(&output));
+            assert_eq!(daemon.asked().iter().any(|line| line.contains(r#""force":true"#)), is_forced, "{words:?}");
+        }
+    }
+}
+
+#[test]
+fn a_refresh_is_a_cleanup_only_for_a_daemon_that_does_not_know_it() {
+    let commands: [&[&str]; 2] =
+        [&["resource", "refresh", "web", "--node", "alice"], &["shell", "resource", "reprobe", "web", "alice"]];
+    for (command, is_old) in commands.into_iter().flat_map(|command| [(command, false), (command, true)]) {
+        let daemon = Scripted::new(move |asked, _| match serde_json::from_str::<Request>(asked) {
+            Err(error) if is_old => line(&Reply::Refused(Refusal::Malformed { reason: error.to_string() })),
+            _ => line(&Reply::Changed { version: VERSION }),
+        });
+        let output = daemon.run(command, "");
+        assert_eq!(output.status.code(), Some(0), "{}", errors(&output));
+        assert_eq!(daemon.asked()[0].trim_end(), r#"{"request":"refresh","resource":"web","node":"alice"}"#);
+        assert_eq!(changes(&daemon), usize::from(is_old));
     }
 }

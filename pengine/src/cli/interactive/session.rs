@@ -148,7 +148,9 @@ impl Session {
             (at, depth) = (next, depth + 1);
         }
         let has = |option: &&&str| at.get_arguments().any(|known| known.get_long() == option.strip_prefix("--"));
-        let added: Vec<String> = self.settings.added_options.iter().filter(has).map(|option| (*option).to_owned()).collect();
+        let is_missing = |option: &&&str| !command.iter().any(|word| word == **option);
+        let added: Vec<String> =
+            self.settings.added_options.iter().filter(has).filter(is_missing).map(|option| (*option).to_owned()).collect();
         let mut words = command.to_vec();
         words.splice(depth..depth, added);
         words

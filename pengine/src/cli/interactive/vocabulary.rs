@@ -54,7 +54,7 @@ const ENTRIES: &[Entry] = &[
     (Level::Resource, &["status", "show", "locate"], Meaning::Own(Own::ResourceStatus), "Show where resources run"),
     (Level::Resource, &["migrate"], Words(&["move"]), ""),
     (Level::Resource, &["unmove", "unmigrate", "unban"], Words(&["clear"]), ""),
-    (Level::Resource, &["refresh", "reprobe"], Words(&["cleanup"]), ""),
+    (Level::Resource, &["reprobe"], Words(&["refresh"]), ""),
     (Level::Resource, &["failcount"], Instead("'status' shows failures, and 'resource cleanup RESOURCE' forgets them"), ""),
     (Level::Resource, &["scores", "constraints"], Instead("use 'pengine cib query | pengine explain RESOURCE'"), ""),
     (

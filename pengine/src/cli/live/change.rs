@@ -3,8 +3,8 @@
 use std::io::{self, IsTerminal};
 use std::time::Instant;
 
-use clap::Args;
-use pengine_control::{Change, Reply, Request, Version, exit_status};
+use clap::{Arg, Args};
+use pengine_control::{Change, ClientError, ExtendedRequest, Refusal, Reply, Request, ResourceChange, Version, exit_status};
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -19,8 +19,16 @@ pub(super) struct ChangeArgs {
     /// Change nothing, but show what the cluster would do
     #[arg(long, conflicts_with = "wait")]
     dry_run: bool,
+    /// Change the configuration even without quorum; the change is lost if the other nodes have a newer configuration
+    #[arg(long)]
+    force: bool,
     #[command(flatten)]
     wait: WaitArgs,
+}
+
+/// Hides `--force` in the help of a command that changes only the state.
+pub(super) fn unused_force(force: Arg) -> Arg {
+    force.hide(true)
 }
 
 /// The result of a change.
@@ -39,6 +47,11 @@ impl ChangeArgs {
         self.dry_run
     }
 
+    /// Whether the user has given `--force`.
+    pub(super) fn is_forced(&self) -> bool {
+        self.force
+    }
+
     /// Returns the end of the time to wait, counted from now.
     pub(super) fn deadline(&self) -> Option<Instant> {
         self.wait.deadline()
@@ -46,8 +59,33 @@ impl ChangeArgs {
 
     /// Makes a change, or only tries it, and shows the result.
     pub(super) fn make(&self, daemon: &Daemon, change: Change) -> Result<(), CommandError> {
+        let request = Request::Change { change: change.clone(), dry_run: self.dry_run };
+        self.make_by(daemon, &change, || daemon.ask_with_force(&request, self.force))
+    }
+
+    /// Drops the history of a resource. To a dry run and to waiting, this is a cleanup.
+    pub(super) fn refresh(&self, daemon: &Daemon, resource: String, node: Option<String>) -> Result<(), CommandError> {
+        let cleanup = Change::Resource { resource: resource.clone(), change: ResourceChange::Cleanup { node: node.clone() } };
+        if self.dry_run {
+            return self.make(daemon, cleanup);
+        }
+        self.make_by(daemon, &cleanup, || match daemon.connect()?.ask_extended(&ExtendedRequest::Refresh { resource, node }) {
+            // A daemon that doesn't know the request drops the history at each cleanup.
+            Err(ClientError::Refused(Refusal::Malformed { .. })) => {
+                daemon.ask(&Request::Change { change: cleanup.clone(), dry_run: false })
+            }
+            reply => Ok(reply?),
+        })
+    }
+
+    fn make_by(
+        &self,
+        daemon: &Daemon,
+        change: &Change,
+        send: impl FnOnce() -> Result<Reply, CommandError>,
+    ) -> Result<(), CommandError> {
         let waiter = self.wait.prepare(daemon)?;
-        let outcome = match daemon.ask(&Request::Change { change: change.clone(), dry_run: self.dry_run })? {
+        let outcome = match send()? {
             Reply::Changed { version } => ChangeResult::Version(version),
             Reply::Plan { text } => ChangeResult::Plan(text),
             other => return Err(unexpected_reply(other)),
@@ -60,7 +98,7 @@ impl ChangeArgs {
             ChangeResult::Plan(text) => end_last_line(text.clone()),
         };
         if let Some(waiter) = waiter {
-            waiter.wait(daemon, &change)?;
+            waiter.wait(daemon, change)?;
         }
         daemon.show(|_| text, &outcome)
     }

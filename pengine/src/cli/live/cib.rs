@@ -22,6 +22,9 @@ Examples:
   Change one value; 'pengine cib query' shows its id:
     echo '<modify><nvpair id=\"cib-bootstrap-options-fencing-enabled\" value=\"true\"/></modify>' | pengine cib patch -";
 
+const FORCED_REPLACE: &str =
+    "Replace the configuration whatever its version is, and even without quorum; such a change can be lost";
+
 /// Show and change the CIB
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
@@ -41,17 +44,15 @@ enum CibCommand {
         section: Option<String>,
     },
     /// Replace the whole configuration
+    #[command(mut_arg("force", |force| force.help(FORCED_REPLACE).conflicts_with("base")))]
     Replace {
         /// A complete CIB, may be compressed; `-` is standard input; its status section is ignored
         file: PathBuf,
         #[command(flatten)]
         args: EditArgs,
-        /// Stop resources that the new configuration lacks while the present one still orders them
+        /// Restore the present configuration if a resource that the new one lacks doesn't stop
         #[arg(long)]
         stop_first: bool,
-        /// Replace the configuration whatever its version is
-        #[arg(long, conflicts_with = "base")]
-        force: bool,
     },
     /// Create, modify or delete elements
     Patch {
@@ -87,15 +88,17 @@ impl CibArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         match &self.command {
             CibCommand::Query { section } => query(daemon, section.clone()),
-            CibCommand::Replace { file, args, stop_first, force } => {
+            CibCommand::Replace { file, args, stop_first } => {
+                let is_forced = args.change.is_forced();
                 let source = Source::of(file);
                 let xml = source.read_text()?;
-                let base = if *force {
+                let base = if is_forced {
                     None
                 } else {
                     args.base.map_or_else(|| base_version(daemon, &source, &xml), |base| Ok(Some(base)))?
                 };
-                let base = if *stop_first && !args.change.is_dry_run() { stop_removed(daemon, &xml, base)? } else { base };
+                let base =
+                    if *stop_first && !args.change.is_dry_run() { stop_removed(daemon, &xml, base, is_forced)? } else { base };
                 args.make(daemon, CibChange::Replace { xml, base })
             }
             CibCommand::Patch { file, args } => {

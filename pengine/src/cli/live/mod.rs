@@ -167,6 +167,11 @@ impl Daemon {
         Ok(client.ask(request)?)
     }
 
+    /// Sends a change. A forced one needs no quorum.
+    fn ask_with_force(&self, request: &Request, is_forced: bool) -> Result<Reply, CommandError> {
+        if is_forced && request.needs_write() { Ok(self.connect()?.ask_forced(request)?) } else { self.ask(request) }
+    }
+
     fn status(&self) -> Result<ClusterStatus, CommandError> {
         status_over(&mut self.connect_with_timeout()?)
     }

@@ -7,7 +7,7 @@ use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, N
 use serde_json::json;
 
 use super::super::CommandError;
-use super::change::ChangeArgs;
+use super::change::{ChangeArgs, unused_force};
 use super::palette::{Palette, Tone};
 use super::table::{plain, table};
 use super::{CommonArgs, Daemon, fence, unexpected_reply};
@@ -63,6 +63,7 @@ enum NodeCommand {
         change: ChangeArgs,
     },
     /// Fence a node, and wait for the result: everything that runs there is killed
+    #[command(mut_arg("force", unused_force))]
     Fence {
         /// The node's name
         node: String,
@@ -73,6 +74,7 @@ enum NodeCommand {
         change: ChangeArgs,
     },
     /// Confirm that a node is off, if no device can fence it: other nodes take over its resources
+    #[command(mut_arg("force", unused_force))]
     ConfirmOff {
         /// The node's name
         node: String,

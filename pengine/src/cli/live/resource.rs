@@ -6,7 +6,7 @@ use clap::{Args, Subcommand};
 use pengine_control::{Change, ResourceChange, ResourceStatus};
 
 use super::super::CommandError;
-use super::change::ChangeArgs;
+use super::change::{ChangeArgs, unused_force};
 use super::palette::{Palette, Tone};
 use super::table::{plain, table};
 use super::{CommonArgs, Daemon, configure};
@@ -48,6 +48,7 @@ enum ResourceCommand {
     /// Stop a resource
     Stop(ResourceArg),
     /// Stop a resource, and start it again
+    #[command(mut_arg("force", unused_force))]
     Restart(ResourceArg),
     /// Move a resource to a node, or away from its current node, until 'clear'
     Move(MoveArgs),
@@ -55,8 +56,12 @@ enum ResourceCommand {
     Ban(MoveArgs),
     /// Remove the constraints of 'move' and 'ban', for all nodes or for one
     Clear(ResourceAndNodeArgs),
-    /// Forget the failures of a resource and check its state again, on all nodes or on one
+    /// Forget the failures of a resource and check its state again where it failed, on all nodes or on one
+    #[command(mut_arg("force", unused_force))]
     Cleanup(ResourceAndNodeArgs),
+    /// Forget all that is known about a resource and check its state again, on all nodes or on one
+    #[command(mut_arg("force", unused_force))]
+    Refresh(RefreshArgs),
     /// Manage a resource again after 'unmanage'
     Manage(ResourceArg),
     /// Don't start, stop or move a resource any more
@@ -90,6 +95,15 @@ struct MoveArgs {
     yes: bool,
 }
 
+#[derive(Debug, Args)]
+struct RefreshArgs {
+    #[command(flatten)]
+    target: ResourceAndNodeArgs,
+    /// The same as NODE; it may be down, and then this ends a shutdown lock
+    #[arg(long = "node", value_name = "NODE", conflicts_with = "node")]
+    named_node: Option<String>,
+}
+
 impl ResourceArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         match &self.command {
@@ -107,6 +121,9 @@ impl ResourceArgs {
             ResourceCommand::Ban(args) => args.make(daemon, |node| ResourceChange::Ban { node }),
             ResourceCommand::Clear(args) => args.make(daemon, |node| ResourceChange::Clear { node }),
             ResourceCommand::Cleanup(args) => args.make(daemon, |node| ResourceChange::Cleanup { node }),
+            ResourceCommand::Refresh(RefreshArgs { target, named_node }) => {
+                target.change.refresh(daemon, target.resource.clone(), named_node.clone().or_else(|| target.node.clone()))
+            }
             ResourceCommand::Manage(args) => args.make(daemon, ResourceChange::Manage),
             ResourceCommand::Unmanage(args) => args.make(daemon, ResourceChange::Unmanage),
         }

@@ -1,7 +1,7 @@
-//! Stops resources before a change removes them from the configuration.
+//! Stops resources before a change removes them from the configuration, and starts them again if one doesn't stop.
 //!
-//! A resource that is no longer configured stops without regard to others, because its constraints and its group are gone too. So it has to
-//! stop while it is still configured.
+//! The daemon stops removed resources in order, too, but it restores nothing, and a coordinator of an earlier version stops them all
+//! at once.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,12 @@ use super::{Daemon, unexpected_reply};
 
 /// Stops what runs and is missing in a new configuration, which was made from the version `base`. Returns the version that the new
 /// configuration may replace. If something doesn't stop, the old configuration is restored.
-pub(super) fn stop_removed(daemon: &Daemon, new: &str, base: Option<Version>) -> Result<Option<Version>, CommandError> {
+pub(super) fn stop_removed(
+    daemon: &Daemon,
+    new: &str,
+    base: Option<Version>,
+    is_forced: bool,
+) -> Result<Option<Version>, CommandError> {
     let (before, mut version) = match daemon.ask(&Request::Cib { section: None })? {
         Reply::Cib { xml, version } => (xml, version),
         other => return Err(unexpected_reply(other)),
@@ -33,7 +38,7 @@ pub(super) fn stop_removed(daemon: &Daemon, new: &str, base: Option<Version>) ->
     let waiter = WaitArgs::always().prepare(daemon)?;
     for resource in &removed {
         let change = Change::Resource { resource: resource.clone(), change: ResourceChange::Stop };
-        match daemon.ask(&Request::Change { change, dry_run: false }) {
+        match daemon.ask_with_force(&Request::Change { change, dry_run: false }, is_forced) {
             Ok(Reply::Changed { version: next }) if next.epoch <= version.epoch + 1 => version = next,
             Ok(Reply::Changed { .. }) => {
                 let reason = "somebody else has changed the configuration meanwhile; get it again and repeat the change";
@@ -59,7 +64,7 @@ pub(super) fn stop_removed(daemon: &Daemon, new: &str, base: Option<Version>) ->
             let restore = Change::Cib(CibChange::Replace { xml: before, base: Some(version) });
             let problem =
                 if still_active.is_empty() { error.message } else { format!("{} did not stop", still_active.join(", ")) };
-            let message = match daemon.ask(&Request::Change { change: restore, dry_run: false }) {
+            let message = match daemon.ask_with_force(&Request::Change { change: restore, dry_run: false }, is_forced) {
                 Ok(_) => {
                     format!("{problem}, so nothing was changed; 'pengine status' may say why, and --force changes it anyway")
                 }

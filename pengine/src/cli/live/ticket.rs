@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use super::super::CommandError;
 use super::super::status as exit;
-use super::change::ChangeArgs;
+use super::change::{ChangeArgs, unused_force};
 use super::palette::{Palette, Tone};
 use super::table::{plain, table};
 use super::{CommonArgs, Daemon, unexpected_reply};
@@ -53,6 +53,7 @@ enum TicketCommand {
 }
 
 #[derive(Debug, Args)]
+#[command(mut_arg("force", unused_force))]
 struct TicketChangeArgs {
     /// The ticket's name
     ticket: String,

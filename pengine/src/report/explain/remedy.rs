@@ -22,7 +22,7 @@ pub(super) fn general_advice(answer: &Answer) -> Option<String> {
             _ => None,
         }),
         MainCause::ActiveOnSeveral { resource, nodes } => Some(format!(
-            "stop {resource} by hand on all but one of {}, then: pengine resource cleanup {resource}",
+            "stop {resource} by hand on all but one of {}, then: pengine resource refresh {resource}",
             nodes.join(", ")
         )),
         MainCause::NoFenceDevice => Some("add a fence device; 'pengine agent list' shows the agents".to_owned()),

@@ -32,7 +32,7 @@ fn repeat_if_stale(mut change: impl FnMut() -> Result<(), CommandError>) -> Resu
 
 impl DeleteArgs {
     pub(super) fn run(&self, daemon: &Daemon, document: &Document<'_>) -> Result<(), CommandError> {
-        if matches!(document, Document::Cluster(_)) && !self.edit.force {
+        if matches!(document, Document::Cluster(_)) && !self.edit.change.is_forced() {
             let online = daemon.status()?.nodes.into_iter().filter(|node| node.online).map(|node| node.name);
             if let Some(node) = online.into_iter().find(|node| self.ids.contains(node)) {
                 let reason =

@@ -95,7 +95,11 @@ impl<'d> Document<'d> {
             Self::Cluster(daemon) => {
                 let xml = cib.to_xml();
                 check_change(daemon, &Change::Cib(CibChange::Replace { xml: xml.clone(), base: version }), edit.refuses())?;
-                let base = if edit.force || edit.change.is_dry_run() { version } else { stop_removed(daemon, &xml, version)? };
+                let base = if edit.change.is_forced() || edit.change.is_dry_run() {
+                    version
+                } else {
+                    stop_removed(daemon, &xml, version, false)?
+                };
                 edit.change.make(daemon, Change::Cib(CibChange::Replace { xml, base }))
             }
         }

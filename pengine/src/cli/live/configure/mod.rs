@@ -207,22 +207,23 @@ struct WordArgs {
     edit: EditArgs,
 }
 
+const FORCE_HELP: &str =
+    "Make the change although it has errors, disturbs a running service, or there is no quorum; without quorum it can be lost";
+
 /// Options of all commands that change the configuration.
 #[derive(Debug, Args)]
+#[command(mut_arg("force", |force| force.help(FORCE_HELP)))]
 struct EditArgs {
     /// Change nothing if 'pengine check' would find new problems; without this, only errors keep a change from being made
     #[arg(long, conflicts_with = "force")]
     strict: bool,
-    /// Make the change although it has errors or disturbs a running service
-    #[arg(long)]
-    force: bool,
     #[command(flatten)]
     change: ChangeArgs,
 }
 
 impl EditArgs {
     fn refuses(&self) -> Refuses {
-        match (self.strict, self.force) {
+        match (self.strict, self.change.is_forced()) {
             (true, _) => Refuses::Everything,
             (_, true) => Refuses::Nothing,
             _ => Refuses::Errors,
@@ -286,8 +287,11 @@ impl ResourceArgs {
 
     fn run(&self, word: &str, document: &Document<'_>) -> Result<(), CommandError> {
         let (cib, _) = document.read()?;
-        let new =
-            NewResource { is_bare: self.bare, force: self.command.edit.force, is_live: matches!(document, Document::Cluster(_)) };
+        let new = NewResource {
+            is_bare: self.bare,
+            force: self.command.edit.change.is_forced(),
+            is_live: matches!(document, Document::Cluster(_)),
+        };
         let text = new.complete(self.command.text(word), &cib, &AgentCatalog::new())?;
         load_text(document, &text, COMMAND, LoadMode::Add, &self.command.edit)
     }
