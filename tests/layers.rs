@@ -49,6 +49,7 @@ const DAEMON: &[&str] = &[
     "mode",
     "tools",
     "startup",
+    "simulation",
     "lib",
     "main",
 ];

@@ -44,6 +44,8 @@ pub mod observability;
 mod other_manager;
 #[doc(hidden)]
 pub mod server;
+#[cfg(test)]
+mod simulation;
 #[doc(hidden)]
 pub mod standalone;
 #[doc(hidden)]

@@ -1,0 +1,266 @@
+//! Corosync: rings of machines, their quorum, and the group of daemons in each ring.
+//!
+//! The daemons of a ring receive the same messages in the same order. A ring that loses a machine delivers nothing until token
+//! and consensus are over. A message that was under way then arrives before the new view, after it or never, in each part.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use fastrand::Rng;
+
+use super::site::{Quorum, Site};
+
+/// How long rings take to merge, in milliseconds.
+const MERGE_MS: u64 = 200;
+
+/// The runs of daemons, by node.
+pub type Group = BTreeMap<u32, u64>;
+
+/// What corosync tells a daemon.
+#[derive(Debug, Clone)]
+pub enum Heard {
+    /// Corosync counts these machines, with or without a daemon.
+    Members(BTreeSet<u32>),
+    View(BTreeSet<u32>, bool),
+    Quorum(bool),
+    Message(u32, Vec<u8>),
+}
+
+/// What a node sends to its ring.
+#[derive(Debug, Clone)]
+pub enum Sent {
+    /// This run of the daemon joins the group.
+    Join(u64),
+    Leave,
+    Message(Vec<u8>),
+}
+
+#[derive(Debug, Clone)]
+struct UnderWay {
+    sent_ms: u64,
+    due_ms: u64,
+    from: u32,
+    what: Sent,
+}
+
+/// When a ring lost a machine, and when its remains form new rings.
+#[derive(Debug, Clone, Copy)]
+struct Break {
+    since_ms: u64,
+    until_ms: u64,
+}
+
+#[derive(Debug, Default)]
+struct Ring {
+    /// The machines that still belong to it.
+    members: BTreeSet<u32>,
+    /// How many machines it began with.
+    size: usize,
+    group: Group,
+    has_quorum: bool,
+    under_way: VecDeque<UnderWay>,
+    broken: Option<Break>,
+}
+
+impl Ring {
+    /// Delivers something to the daemons on these machines.
+    fn deliver(&self, group: &mut Group, machines: &BTreeSet<u32>, item: UnderWay) -> (Group, Heard) {
+        match item.what {
+            Sent::Message(part) => return (on(group, machines), Heard::Message(item.from, part)),
+            Sent::Join(run) => group.insert(item.from, run),
+            Sent::Leave => group.remove(&item.from),
+        };
+        (on(group, machines), Heard::View(group.keys().copied().collect(), self.has_quorum))
+    }
+}
+
+fn on(group: &Group, machines: &BTreeSet<u32>) -> Group {
+    group.iter().filter(|(node, _)| machines.contains(node)).map(|(&node, &run)| (node, run)).collect()
+}
+
+/// Corosync on all machines.
+#[derive(Debug)]
+pub struct Corosync {
+    site: Site,
+    chance: Rng,
+    /// Which machines can reach each other.
+    links: Vec<BTreeSet<u32>>,
+    rings: Vec<Ring>,
+    /// The machines that have met all others since their corosync started (`wait_for_all`).
+    have_met_all: BTreeSet<u32>,
+    is_device_reachable: bool,
+    /// When rings may have to change, in milliseconds.
+    forms_at: Option<u64>,
+    heard: Vec<(Group, Heard)>,
+    /// How many parts of messages were sent.
+    pub sent: u64,
+}
+
+impl Corosync {
+    pub fn new(site: Site, chance: Rng) -> Self {
+        Self {
+            site,
+            chance,
+            links: vec![(1..=site.nodes).collect()],
+            rings: Vec::new(),
+            have_met_all: BTreeSet::new(),
+            is_device_reachable: true,
+            forms_at: None,
+            heard: Vec::new(),
+            sent: 0,
+        }
+    }
+
+    fn ring_of(&self, node: u32) -> Option<&Ring> {
+        self.rings.iter().find(|ring| ring.members.contains(&node))
+    }
+
+    /// The machines that a node's corosync counts. Empty if it doesn't run.
+    pub fn members(&self, node: u32) -> BTreeSet<u32> {
+        self.ring_of(node).map(|ring| ring.members.clone()).unwrap_or_default()
+    }
+
+    /// Whether the network connects two machines.
+    pub fn reaches(&self, node: u32, other: u32) -> bool {
+        self.links.iter().any(|part| part.contains(&node) && part.contains(&other))
+    }
+
+    pub fn start(&mut self, now: u64, node: u32) {
+        if self.ring_of(node).is_none() {
+            self.rings.push(Ring { members: [node].into(), size: 1, ..Ring::default() });
+            self.network_changed(now);
+        }
+    }
+
+    /// Ends a node's corosync without a word to the others.
+    pub fn end(&mut self, now: u64, node: u32) {
+        for ring in &mut self.rings {
+            ring.members.remove(&node);
+        }
+        self.rings.retain(|ring| !ring.members.is_empty());
+        self.have_met_all.remove(&node);
+        self.network_changed(now);
+    }
+
+    /// From now on, only the machines of each part reach each other.
+    pub fn set_links(&mut self, now: u64, links: Vec<BTreeSet<u32>>) {
+        self.links = links;
+        self.network_changed(now);
+    }
+
+    pub fn set_device_reachable(&mut self, now: u64, is_reachable: bool) {
+        self.is_device_reachable = is_reachable;
+        self.network_changed(now);
+    }
+
+    fn network_changed(&mut self, now: u64) {
+        for ring in &mut self.rings {
+            let is_whole = ring.members.len() == ring.size && self.links.iter().any(|part| ring.members.is_subset(part));
+            match ring.broken {
+                // The token was only late.
+                Some(broken) if is_whole && now < broken.since_ms + self.site.token_ms => ring.broken = None,
+                None if !is_whole => {
+                    let late_ms = if let Quorum::Device(most_ms) = self.site.quorum { self.chance.u64(..=most_ms) } else { 0 };
+                    ring.broken = Some(Break { since_ms: now, until_ms: now + self.site.pause_ms() + late_ms });
+                }
+                _ => {}
+            }
+        }
+        self.forms_at = Some(self.forms_at.map_or(now + MERGE_MS, |known| known.min(now + MERGE_MS)));
+    }
+
+    pub fn send(&mut self, now: u64, from: u32, what: Sent) {
+        let is_slow = self.site.seed.is_some() && self.chance.u8(..30) == 0;
+        let due_ms = now + if is_slow { self.chance.u64(..500) } else { self.chance.u64(..3) };
+        let Some(ring) = self.rings.iter_mut().find(|ring| ring.members.contains(&from)) else { return };
+        self.sent += u64::from(matches!(what, Sent::Message(_)));
+        ring.under_way.push_back(UnderWay { sent_ms: now, due_ms, from, what });
+    }
+
+    /// When something happens next, in milliseconds.
+    pub fn deadline(&self) -> Option<u64> {
+        let whole = self.rings.iter().filter(|ring| ring.broken.is_none());
+        whole.filter_map(|ring| Some(ring.under_way.front()?.due_ms)).chain(self.forms_at).min()
+    }
+
+    /// Does what is due. Returns what daemons hear because of it.
+    pub fn advance(&mut self, now: u64) -> Vec<(Group, Heard)> {
+        if self.forms_at.take_if(|due| *due <= now).is_some() {
+            self.form_rings(now);
+        }
+        for ring in self.rings.iter_mut().filter(|ring| ring.broken.is_none()) {
+            while ring.under_way.front().is_some_and(|item| item.due_ms <= now) {
+                let item = ring.under_way.pop_front().unwrap();
+                let mut group = std::mem::take(&mut ring.group);
+                self.heard.push(ring.deliver(&mut group, &ring.members, item));
+                ring.group = group;
+            }
+        }
+        std::mem::take(&mut self.heard)
+    }
+
+    fn form_rings(&mut self, now: u64) {
+        let running: BTreeSet<u32> = self.rings.iter().flat_map(|ring| &ring.members).copied().collect();
+        let mut parts: Vec<BTreeSet<u32>> = self.links.iter().map(|part| part & &running).collect();
+        // The part that comes first gets the vote of a quorum device.
+        self.chance.shuffle(&mut parts);
+        for part in parts.into_iter().filter(|part| !part.is_empty()) {
+            let sources = || self.rings.iter().filter(|ring| !ring.members.is_disjoint(&part));
+            let ready_ms = sources().filter_map(|ring| Some(ring.broken?.until_ms)).max();
+            match ready_ms {
+                None if sources().count() == 1 => {}
+                Some(ready_ms) if ready_ms > now => self.forms_at = self.forms_at.into_iter().chain([ready_ms]).min(),
+                _ => self.form_ring(part),
+            }
+        }
+        for place in 0..self.rings.len() {
+            let ring = &self.rings[place];
+            if ring.broken.is_none() && self.has_quorum(&ring.members) != ring.has_quorum {
+                let ring = &mut self.rings[place];
+                ring.has_quorum = !ring.has_quorum;
+                self.heard.push((ring.group.clone(), Heard::Quorum(ring.has_quorum)));
+            }
+        }
+    }
+
+    /// Takes these machines out of their rings, and makes one of them.
+    fn form_ring(&mut self, members: BTreeSet<u32>) {
+        let mut new = Ring { size: members.len(), ..Ring::default() };
+        let mut former_groups = Vec::new();
+        for old in self.rings.iter_mut().filter(|ring| !ring.members.is_disjoint(&members)) {
+            let stay = &old.members & &members;
+            let is_early = |item: &&UnderWay| old.broken.is_none_or(|broken| item.sent_ms <= broken.since_ms);
+            let delivered = self.chance.usize(..=old.under_way.iter().take_while(is_early).count());
+            let mut group = old.group.clone();
+            for item in old.under_way.iter().take(delivered) {
+                self.heard.push(old.deliver(&mut group, &stay, item.clone()));
+            }
+            new.under_way.extend(old.under_way.iter().skip(delivered).filter(|item| stay.contains(&item.from)).cloned());
+            new.group.extend(on(&group, &stay));
+            former_groups.extend(Some(group).filter(|group| !on(group, &stay).is_empty()));
+            old.members = &old.members - &stay;
+        }
+        self.rings.retain(|ring| !ring.members.is_empty());
+        if members.len() == self.site.nodes as usize {
+            self.have_met_all.clone_from(&members);
+        }
+        new.has_quorum = self.has_quorum(&members);
+        self.heard.push((new.group.clone(), Heard::Members(members.clone())));
+        let heard = match former_groups.iter().all(|group| *group == new.group) {
+            true => Heard::Quorum(new.has_quorum),
+            false => Heard::View(new.group.keys().copied().collect(), new.has_quorum),
+        };
+        self.heard.push((new.group.clone(), heard));
+        self.rings.push(Ring { members, ..new });
+    }
+
+    fn has_quorum(&self, members: &BTreeSet<u32>) -> bool {
+        let all = self.site.nodes as usize;
+        let has_vote = |ring: &Ring| ring.has_quorum && ring.size * 2 == all && ring.members != *members;
+        match self.site.quorum {
+            _ if members.len() * 2 > all => true,
+            Quorum::Majority => false,
+            Quorum::TwoNode => members.is_subset(&self.have_met_all),
+            Quorum::Device(_) => members.len() * 2 == all && self.is_device_reachable && !self.rings.iter().any(has_vote),
+        }
+    }
+}

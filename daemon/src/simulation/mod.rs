@@ -1,0 +1,37 @@
+//! Simulated clusters: real [`ClusterNode`](crate::cluster::ClusterNode)s in a world of machines, corosync, agents and fence
+//! devices. Time is simulated, and a seed determines everything.
+//!
+//! A scenario builds a [`World`](world::World), disturbs it, lets time pass, and looks at the calls of agents:
+//!
+//! ```text
+//! let mut world = Site::of(3).running("primitive power stonith:fence_power\nprimitive web Dummy op monitor interval=10s");
+//! world.fault(2, "web", "start", Fault::Exits(7));
+//! world.power_off(1);
+//! world.run_for(60_000);
+//! assert_eq!(world.active("web"), [3]);
+//! ```
+//!
+//! | file | what a scenario finds there |
+//! |---|---|
+//! | `site` | the number of nodes, corosync's token and kind of quorum, watchdogs |
+//! | `world` | time, power and the network |
+//! | `daemons` | start, stop, kill and hang a daemon |
+//! | `agents` | the agents that a configuration can name, their faults, and where services are active |
+//! | `devices` | the fence devices that a configuration can name |
+//! | `tools` | requests of people and tools |
+//! | `trace` | what has happened; a test that fails prints it |
+//!
+//! Each world fails its test if a service is active or promoted twice, if two operations of a resource overlap, or if the
+//! nodes' documents differ.
+#![allow(clippy::unwrap_used, clippy::panic)]
+
+mod agents;
+mod corosync;
+mod daemons;
+mod devices;
+mod disk;
+mod scenarios;
+mod site;
+mod tools;
+mod trace;
+mod world;

@@ -1,0 +1,290 @@
+//! Nodes that leave, hang, run other versions or have full disks.
+
+use pengine_control::{Change, NodeChange, Refusal, Reply, Request, ResourceChange};
+
+use super::{POWER, check_services, mark, usual, whole};
+use crate::simulation::agents::Fault;
+use crate::simulation::site::{Site, name, xml_of};
+use crate::simulation::tools::{node_change, replacement, resource_change};
+use crate::simulation::world::World;
+
+const UNFENCED: &str = "property stonith-enabled=false\n";
+
+#[test]
+fn a_leaving_node_first_stops_its_services_though_fencing_fails() {
+    let mut world = whole("");
+    world.change(1, resource_change("site", ResourceChange::Move { node: Some(name(2)) }));
+    world.run_for(10_000);
+    assert_eq!(world.active("web"), [2]);
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.power_off(3);
+    world.stop_daemon(2);
+    world.run_for(30_000);
+    assert!(world.daemon(2).is_some());
+    world.mend();
+    world.run_until(60_000, |world| world.daemon(2).is_none());
+    assert!(world.machine(2).services.is_empty());
+}
+
+/// NODE-10: a node doesn't leave while the stop of one of its services has failed.
+#[test]
+fn a_node_stays_while_its_stop_has_failed() {
+    let mut world = whole(&format!("{UNFENCED}location only queue rule -inf: #uname ne n2"));
+    world.fault(None, "queue", "stop", Fault::Exits(1));
+    world.stop_daemon(2);
+    world.run_for(120_000);
+    assert!(world.daemon(2).is_some());
+    world.mend();
+    world.change(1, resource_change("queue", ResourceChange::Cleanup { node: None }));
+    world.run_until(10_000, |world| world.daemon(2).is_none());
+    assert!(world.active("queue").is_empty());
+}
+
+#[test]
+fn a_node_may_leave_while_a_service_fails_after_each_start() {
+    let mut world = whole(UNFENCED);
+    world.fault(None, "db", "monitor", Fault::Exits(1));
+    world.run_for(100_000);
+    world.stop_daemon(2);
+    world.run_until(60_000, |world| world.daemon(2).is_none());
+}
+
+/// NODE-8: without fencing the cluster waits a few seconds for a lost node, whose services may still run.
+#[test]
+fn services_wait_a_moment_for_a_daemon_that_is_started_anew() {
+    for lost in 1..=3 {
+        let mut world = whole(UNFENCED);
+        world.crash_daemon(lost);
+        world.run_for(60_000);
+        check_services(&world);
+    }
+}
+
+/// Others can't take over before a coordinator is gone.
+#[test]
+fn a_node_without_services_may_leave_though_fencing_fails() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive web Dummy"));
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.power_off(3);
+    world.run_for(20_000);
+    let leaving = world.coordinators()[0];
+    world.stop_daemon(leaving);
+    world.run_until(10_000, |world| world.daemon(leaving).is_none());
+}
+
+/// NODE-5: the cluster recovers from a daemon that hangs, also if it is the coordinator.
+#[test]
+fn a_daemon_that_hangs_is_taken_for_lost() {
+    for is_coordinator in [true, false] {
+        let mut world = whole("");
+        let hanging = if is_coordinator { world.coordinators()[0] } else { 3 };
+        world.hang_daemon(hanging, 3_600_000);
+        world.run_for(45_000);
+        assert_eq!(world.fenced(), [hanging]);
+        world.run_for(60_000);
+        assert_eq!(world.online(), [1, 2, 3]);
+        check_services(&world);
+    }
+}
+
+#[test]
+fn a_daemon_that_hung_for_a_while_goes_on() {
+    let mut world = whole("");
+    world.hang_daemon(3, 15_000);
+    world.run_for(60_000);
+    assert_eq!((world.online().len(), world.fenced().len()), (3, 0));
+}
+
+#[test]
+fn a_daemon_that_hung_too_long_exits() {
+    let mut world = whole("");
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    let hanging = world.coordinators()[0];
+    world.hang_daemon(hanging, 100_000);
+    world.run_for(99_000);
+    assert_eq!(world.coordinators().len(), 2, "one that hangs, and one that the others follow");
+    world.run_for(10_000);
+    assert_eq!(world.moments(&format!("n{hanging} loses its daemon")).len(), 1);
+    world.mend();
+    world.run_for(60_000);
+    assert_eq!(world.online(), [1, 2, 3]);
+    check_services(&world);
+}
+
+/// Three nodes that speak these versions of the protocol. None is the present one.
+fn speaking(versions: [Option<(u32, u32)>; 3]) -> World {
+    let mut world = Site::of(3).off(&usual(""));
+    for (node, speaks) in world.nodes().zip(versions) {
+        world.machine_mut(node).speaks = speaks;
+        world.boot(node);
+        world.run_for(2_000);
+    }
+    world.run_for(60_000);
+    world
+}
+
+#[test]
+fn nodes_agree_on_the_newest_version_that_all_speak() {
+    for [first, last] in [[(1, 1), (1, 2)], [(1, 2), (1, 1)], [(1, 1), (1, 1)]] {
+        let world = speaking([first, first, last].map(Some));
+        assert_eq!(world.online(), [1, 2, 3]);
+        check_services(&world);
+    }
+}
+
+#[test]
+fn a_node_with_an_incompatible_version_leaves() {
+    for [first, last] in [[(1, 1), (2, 2)], [(2, 3), (1, 1)]] {
+        let world = speaking([first, first, last].map(Some));
+        assert!(!world.moments("update one or the other").is_empty());
+        assert_eq!(world.online(), [1, 2]);
+        check_services(&world);
+    }
+}
+
+#[test]
+fn older_versions_get_no_unknown_requests() {
+    let needs_update = |reply| matches!(reply, Reply::Refused(Refusal::Invalid { reason }) if reason.contains("update"));
+    for old in 1..=3 {
+        let mut world = speaking([1, 2, 3].map(|node| (node == old).then_some((1, 1))));
+        for asked in (1..=3).filter(|&node| node != old) {
+            assert!(world.health(asked).local_copy.is_some_and(|reason| reason.contains("older version")));
+            let standby = node_change(1, NodeChange::Standby { on: true });
+            for question in [Request::Preview { change: standby.clone() }, Request::Outcome { changes: vec![standby.clone()] }] {
+                assert!(matches!(world.ask(asked, question), Reply::Cib { xml, .. } if xml.contains("standby")));
+            }
+            assert!(needs_update(world.try_change(asked, Change::Several { changes: vec![standby], base: None })));
+            assert!(needs_update(world.try_change(asked, node_change(1, NodeChange::ConfirmOff))));
+        }
+        world.change(old, mark(1));
+        check_services(&world);
+    }
+}
+
+#[test]
+fn wrong_names_and_ids_of_nodes_do_no_harm() {
+    let with = |nodes: &str| xml_of(&usual("")).replace("<nodes/>", &format!("<nodes>{nodes}</nodes>"));
+    let exchanged = r#"<node id="1" uname="n2"/><node id="2" uname="n1"/>"#;
+    let stranger = r#"<node id="9" uname="elsewhere"/>"#;
+    let mut world = Site::of(3).running(&with(&format!("{exchanged}{stranger}")));
+    world.change(1, replacement(&with(exchanged)));
+    assert!(matches!(world.try_change(1, replacement(&with(stranger))), Reply::Refused(Refusal::Invalid { .. })));
+    let transitions = world.status(1).transition.number;
+    world.run_for(600_000);
+    check_services(&world);
+    assert!(world.fenced().is_empty());
+    assert!(world.status(1).transition.number <= transitions + 1, "it never rests");
+}
+
+#[test]
+fn services_go_on_while_corosync_starts_anew() {
+    let stops = |world: &World| world.all_calls.iter().filter(|call| call.action == "stop" && !call.is_of_device).count();
+    for come_back in [true, false] {
+        let mut world = whole("rsc_defaults resource-stickiness=100");
+        let before = stops(&world);
+        // Each node is alone at first.
+        for node in world.nodes() {
+            world.cut(&[node]);
+            world.crash_daemon(node);
+            world.corosync.end(world.now, node);
+        }
+        world.run_for(15_000);
+        assert_eq!(stops(&world), before);
+        if come_back {
+            world.connect();
+        }
+        world.run_for(60_000);
+        if come_back {
+            assert_eq!((stops(&world), world.fenced().len()), (before, 0));
+            check_services(&world);
+        } else {
+            assert!(world.nodes().all(|node| world.machine(node).services.is_empty()));
+        }
+    }
+}
+
+#[test]
+fn questions_are_answered_though_the_coordinator_hangs() {
+    let mut world = whole("");
+    let decides = world.coordinators()[0];
+    let asked = decides % 3 + 1;
+    world.hang_daemon(decides, 3_600_000);
+    // During the hang, until the others notice it, and until they have agreed on another coordinator.
+    while world.coordinators().iter().all(|&node| node == decides) {
+        for question in [Request::Status, Request::Health, Request::Cib { section: None }] {
+            let begin = world.now;
+            let reply = world.ask(asked, question);
+            assert!(world.now - begin <= 2_000, "it took {} ms", world.now - begin);
+            match reply {
+                Reply::Status(status) => assert_eq!((status.nodes.len(), status.resources.len()), (3, 8)),
+                Reply::Health(health) => assert!(health.local_copy.is_some() || world.coordinators() != [decides]),
+                Reply::Cib { xml, .. } => assert!(xml.contains("<status")),
+                other => panic!("{other:?}"),
+            }
+        }
+        world.run_for(1_000);
+    }
+    assert_eq!(world.health(asked).local_copy, None);
+}
+
+/// NODE-20: a full disk on one node doesn't keep a change from taking effect.
+#[test]
+fn a_full_disk_does_not_block_changes() {
+    let mut world = whole("");
+    world.machine_mut(3).disk.is_full = true;
+    world.change(3, mark(1));
+    world.machine_mut(2).disk.is_full = true;
+    assert!(matches!(world.try_change(3, mark(2)), Reply::Refused(Refusal::NotSaved { .. })));
+    // Nodes with full disks get it from the others when they start again.
+    world.machine_mut(2).disk.is_full = false;
+    [2, 3].into_iter().for_each(|node| world.crash_daemon(node));
+    world.run_for(90_000);
+    let Reply::Cib { xml, .. } = world.ask(3, Request::Cib { section: None }) else { panic!("no document") };
+    assert!(xml.contains(r#"name="mark" value="1""#));
+}
+
+#[test]
+fn nodes_are_saved_once_there_is_room() {
+    let mut world = Site::of(3).off(&usual(""));
+    for node in world.nodes() {
+        world.machine_mut(node).disk.is_full = true;
+        world.boot(node);
+    }
+    world.run_for(60_000);
+    check_services(&world);
+    world.nodes().for_each(|node| world.machine_mut(node).disk.is_full = false);
+    world.run_for(60_000);
+    assert!(world.nodes().all(|node| world.machine(node).disk.configuration.contains(r#"uname="n3""#)));
+}
+
+#[test]
+fn all_copies_say_where_and_by_whom_the_configuration_was_changed() {
+    let mut world = whole("");
+    for asked in 1..=3 {
+        world.change(asked, mark(asked));
+        world.run_for(5_000);
+        let names = ["update-origin", "update-client", "update-user", "cib-last-written"];
+        let record = |node: u32| names.map(|name| world.document(node).root().attr(name));
+        assert_eq!(record(1)[..3], [Some(name(asked).as_str()), Some("console"), Some("ann")]);
+        assert!(record(1)[3].is_some() && record(1) == record(2) && record(1) == record(3));
+    }
+}
+
+/// A node leaves if its link fails in one direction. The others then take over, and come to rest.
+#[test]
+fn a_node_that_leaves_while_it_is_cut_off_stops_its_services() {
+    for left in 1..=3 {
+        let mut world = Site { boot_ms: None, ..Site::of(3) }.running(&usual(""));
+        world.fault(None, "power", "reboot", Fault::Holds);
+        world.cut(&[left]);
+        world.stop_daemon(left);
+        world.run_until(20_000, |world| world.daemon(left).is_none());
+        assert!(world.machine(left).services.is_empty());
+        world.mend();
+        world.run_for(60_000);
+        check_services(&world);
+        let transitions = world.status(left % 3 + 1).transition.number;
+        world.run_for(60_000);
+        assert_eq!(world.status(left % 3 + 1).transition.number, transitions);
+    }
+}

@@ -1,0 +1,209 @@
+//! Fencing: who does it, what follows from failures, and what people can do.
+
+use pengine_control::{NodeChange, Refusal, Reply, ResourceChange, TransitionState};
+
+use super::{SERVICES, check_services, mark, usual, whole};
+use crate::simulation::agents::Fault;
+use crate::simulation::site::{Site, name};
+use crate::simulation::tools::{node_change, resource_change};
+use crate::simulation::world::World;
+
+const STORAGE: &str = "primitive disk stonith:fence_storage params pcmk_host_check=none meta provides=unfencing\n";
+
+/// A world whose device fails, and in which the coordinator `n1` has just noticed that `n3` has lost its power.
+fn with_a_loss(mut world: World) -> World {
+    assert_eq!(world.coordinators(), [1]);
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.power_off(3);
+    world.run_for(world.site.pause_ms());
+    world
+}
+
+fn tries(world: &World) -> Vec<u64> {
+    world.calls("power", "reboot").iter().map(|call| call.began_ms).collect()
+}
+
+#[test]
+fn pauses_between_tries_grow_and_hold_whatever_happens() {
+    let mut world = with_a_loss(whole(""));
+    for number in 0..50 {
+        world.change(1, mark(number));
+        world.run_for(1_000);
+    }
+    // Two nodes try it each time.
+    let rounds: Vec<u64> = tries(&world).into_iter().step_by(2).collect();
+    let pauses: Vec<u64> = rounds.windows(2).map(|pair| (pair[1] - pair[0]) / 1000).collect();
+    assert_eq!(pauses, [5, 10, 20], "{rounds:?}");
+    world.mend();
+    world.run_for(60_000);
+    check_services(&world);
+    assert_eq!(world.fenced(), [3]);
+}
+
+#[test]
+fn fencing_is_tried_for_as_long_as_it_is_needed() {
+    let mut world = with_a_loss(whole(""));
+    world.run_for(3_600_000);
+    assert!(tries(&world).windows(2).all(|pair| pair[1] - pair[0] < 70_000), "{:?}", tries(&world));
+    let failed = world.health(1).failed_fencing;
+    assert_eq!((failed.len(), failed[0].node.as_str()), (1, "n3"));
+    assert!(failed[0].attempts > 50 && failed[0].next_attempt.is_some(), "{failed:?}");
+    world.mend();
+    world.run_for(65_000);
+    check_services(&world);
+    assert!(world.health(1).failed_fencing.is_empty());
+}
+
+#[test]
+fn fencing_max_attempts_limits_repeated_fencing() {
+    let mut world = with_a_loss(whole("property fencing-max-attempts=3"));
+    world.run_for(600_000);
+    let failed = world.health(1).failed_fencing;
+    assert_eq!((failed[0].attempts, failed[0].next_attempt), (3, None));
+    world.change(1, mark(1));
+    world.run_for(600_000);
+    assert_eq!(world.health(1).failed_fencing[0].attempts, 4, "it is tried once more");
+    world.mend();
+    world.change(1, mark(2));
+    world.run_for(60_000);
+    check_services(&world);
+}
+
+#[test]
+fn requested_fencing_is_tried_at_once() {
+    let mut world = with_a_loss(whole(""));
+    world.run_for(300_000);
+    world.mend();
+    world.change(1, node_change(3, NodeChange::Fence));
+    world.run_for(1_000);
+    assert_eq!(world.fenced(), [3]);
+}
+
+#[test]
+fn a_device_that_one_node_does_not_reach_is_used_by_another() {
+    for fails in [1, 2] {
+        let mut world = whole("");
+        world.fault(fails, "power", "reboot", Fault::Exits(1));
+        world.power_off(3);
+        world.run_for(world.site.pause_ms() + 4_000);
+        assert_eq!(world.fenced(), [3], "without n{fails}");
+        world.run_for(60_000);
+        check_services(&world);
+    }
+}
+
+#[test]
+fn each_device_tells_why_it_failed_for_each_node() {
+    let mut world = with_a_loss(whole(""));
+    world.run_for(4_000);
+    let mut words: Vec<String> = world.health(1).failed_fencing[0].devices.iter().map(ToString::to_string).collect();
+    words.sort();
+    assert_eq!(words, ["power, used by n1: it fails on n1", "power, used by n2: it fails on n2"]);
+}
+
+#[test]
+fn a_node_that_is_banned_from_a_device_never_uses_it() {
+    let mut world = with_a_loss(whole("location ban power -inf: n1"));
+    world.run_for(20_000);
+    world.mend();
+    world.run_for(100_000);
+    check_services(&world);
+    assert_eq!(world.calls("power", "reboot").iter().map(|call| call.node).collect::<Vec<_>>(), [2; 4]);
+}
+
+#[test]
+fn the_next_coordinator_knows_of_failures() {
+    let mut world = with_a_loss(Site::of(5).running(&usual("")));
+    world.run_for(30_000);
+    let before = world.health(1).failed_fencing;
+    assert_eq!(before.len(), 1);
+    world.kill_daemon(1);
+    world.run_for(1_000);
+    let after = world.health(2).failed_fencing;
+    assert!(after.iter().any(|failed| failed.node == "n3" && failed.attempts >= before[0].attempts), "{after:?}");
+}
+
+#[test]
+fn fencing_failures_end_with_the_nodes_return_or_a_cleanup() {
+    let mut world = with_a_loss(whole(""));
+    world.run_for(30_000);
+    assert_eq!(world.health(1).failed_fencing.len(), 1);
+    let before = tries(&world).len();
+    world.change(1, resource_change("power", ResourceChange::Cleanup { node: None }));
+    world.run_for(1_000);
+    assert!(tries(&world).len() > before, "it is tried at once");
+    assert_eq!(world.health(1).failed_fencing[0].attempts, 1);
+    world.boot(3);
+    world.run_for(60_000);
+    assert!(world.health(1).failed_fencing.is_empty());
+    check_services(&world);
+}
+
+#[test]
+fn a_person_can_take_the_place_of_a_device() {
+    let mut world = with_a_loss(whole(""));
+    world.fault(None, "power", "reboot", Fault::Holds);
+    world.run_for(5_000);
+    let lives = world.try_change(1, node_change(1, NodeChange::ConfirmOff));
+    assert!(matches!(lives, Reply::Refused(Refusal::Invalid { .. })), "{lives:?}");
+    assert!(world.is_calling("power", "reboot"));
+    world.change(1, node_change(3, NodeChange::ConfirmOff));
+    world.run_for(5_000);
+    check_services(&world);
+    assert_eq!(world.status(1).transition.state, TransitionState::Idle);
+    world.run_for(120_000);
+    let status = world.status(1);
+    assert!(status.nodes.iter().all(|node| !node.unclean), "{}", status.text);
+    assert!(world.health(1).failed_fencing.is_empty());
+}
+
+#[test]
+fn a_fenced_node_is_not_fenced_again_on_return() {
+    let mut world = whole("");
+    world.power_off(3);
+    world.run_for(world.site.pause_ms() + 2_000);
+    // The device has switched it on again, but it is not online yet.
+    assert_eq!(world.fenced(), [3]);
+    let reply = world.try_change(1, node_change(3, NodeChange::Fence));
+    assert!(matches!(reply, Reply::Refused(Refusal::Invalid { .. })), "{reply:?}");
+    world.run_for(60_000);
+    assert_eq!(world.fenced(), [3]);
+    check_services(&world);
+}
+
+#[test]
+fn a_node_is_let_back_once() {
+    let mut world = Site::of(3).running(&format!("{STORAGE}{SERVICES}"));
+    for number in 0..10 {
+        world.change(1, mark(number));
+        world.run_for(5_000);
+    }
+    assert_eq!(world.calls("disk", "on").len(), 3, "each node once");
+    assert_eq!(world.calls("db", "start").len(), 1);
+    assert_eq!(world.status(1).transition.state, TransitionState::Idle);
+    // A fenced node must be unfenced afterwards, and must do that itself.
+    world.reset(3);
+    world.run_for(60_000);
+    assert_eq!(world.calls("disk", "on").iter().skip(3).map(|call| call.node).collect::<Vec<_>>(), [3]);
+    check_services(&world);
+}
+
+#[test]
+fn a_node_that_has_to_let_itself_back_is_named_if_it_may_not() {
+    let mut world = Site::of(3).running(&format!("{STORAGE}{SERVICES}location ban disk -inf: n3"));
+    let failed = world.health(1).failed_fencing;
+    assert_eq!((failed.len(), failed[0].node.as_str(), failed[0].devices.len()), (1, "n3", 1), "{failed:?}");
+    assert!(failed[0].devices[0].reason.contains("n3 has to do it"), "{failed:?}");
+}
+
+/// A service that can't start before a node is fenced must not stop before that either.
+#[test]
+fn a_service_that_moves_runs_until_a_lost_node_is_fenced() {
+    let mut world = with_a_loss(whole("location first queue 100: n1"));
+    world.run_for(120_000);
+    world.change(1, resource_change("queue", ResourceChange::Move { node: Some(name(2)) }));
+    assert!(!world.run_while(60_000, |world| world.active("queue") == [1]));
+    world.mend();
+    world.run_for(90_000);
+    assert_eq!(world.active("queue"), [2]);
+}
