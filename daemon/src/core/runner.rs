@@ -153,6 +153,12 @@ impl TransitionRunner {
         self.ready.values().flatten().filter_map(|&(_, at)| self.action(at))
     }
 
+    /// The actions that have succeeded or failed.
+    pub fn ended_actions(&self) -> impl Iterator<Item = &GraphAction> {
+        let synapses = self.transition.synapses.iter().zip(&self.states);
+        synapses.filter(|(_, state)| **state == ActionState::Ended).map(|(synapse, _)| &synapse.action)
+    }
+
     /// Whether all actions have succeeded.
     #[must_use]
     pub fn is_complete(&self) -> bool {

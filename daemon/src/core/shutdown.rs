@@ -69,9 +69,10 @@ impl Core {
         }
     }
 
-    /// Decides again if a transition had work for a node that is still there. Its shutdown may have waited for something else.
+    /// Decides again if a transition did work on a node that is still there. Its shutdown may have waited for something else.
+    /// Work that could not begin doesn't count: the next decision would be the same.
     pub(super) fn look_at_leaving_nodes_after(&mut self, runner: &TransitionRunner) {
-        let mut nodes = working_nodes(runner.transition()).filter(|node| self.shutdown.is_leaving(node));
+        let mut nodes = runner.ended_actions().filter_map(working_node).filter(|node| self.shutdown.is_leaving(node));
         if let Some(node) = nodes.next().filter(|node| self.failed_fencing().iter().all(|failed| failed.node != *node)) {
             self.timer.request(self.now, 0, &format!("{node} is to end"));
         }

@@ -16,7 +16,7 @@ use crate::term::Term;
 use crate::worker::StartedInstance;
 
 /// So many steps within one millisecond mean that the daemons never come to rest.
-const MOST_STEPS: u32 = 100_000;
+const MOST_STEPS: u32 = 20_000;
 
 /// A machine.
 #[derive(Debug, Default)]
