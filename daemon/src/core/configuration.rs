@@ -128,8 +128,14 @@ impl Core {
                 Ok(draft)
                     if !self.document.differs(&draft) && !(self.configuration.is_unsaved && pending.change.is_by_person()) =>
                 {
-                    let version = self.document.version();
-                    self.reply_to(pending.request, success_reply(&pending.change, version));
+                    // If corrections have undone the whole change, a success would be a lie.
+                    let reply = match draft.corrections.is_empty() || !pending.change.is_by_person() {
+                        true => success_reply(&pending.change, self.document.version()),
+                        false => Reply::Refused(Refusal::Invalid {
+                            reason: format!("nothing was changed: {}", draft.corrections.join("; ")),
+                        }),
+                    };
+                    self.reply_to(pending.request, reply);
                 }
                 Ok(draft) => {
                     let Some((pending, mut draft)) = self.first_step(pending, draft) else { continue };

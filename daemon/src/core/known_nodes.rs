@@ -119,6 +119,12 @@ impl<'a> KnownNodes<'a> {
             let earlier = before.iter().find(|entry| entry.id == node.id).map(|entry| entry.name.as_str());
             let Some(name) = earlier.filter(|_| !node.is_online).or(node.name) else { continue };
             if editor.node(name).is_err() {
+                // A configuration without any node leaves them to the daemon on purpose.
+                if earlier.is_some() && !present.is_empty() {
+                    corrections.push(format!(
+                        "node {name} stays in the configuration: to remove it, end its daemon and take it out of corosync's list first"
+                    ));
+                }
                 let nodes = editor.section("nodes");
                 editor.tree().add_child_with(nodes, "node", &[("id", node.id), ("uname", name)]);
             }

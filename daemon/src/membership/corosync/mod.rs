@@ -27,6 +27,8 @@ use crate::inbox::Inbox;
 use crate::node::NodeEvent;
 use crate::term::NodeId;
 
+/// The key that is 1 while corosync reads its configuration again.
+const RELOADING: &str = "config.reload_in_progress";
 /// The group that all daemons of a cluster join.
 const GROUP: &str = "pengine";
 /// After this time without an event, corosync has nothing more to say.
@@ -178,15 +180,11 @@ impl Corosync {
             .map_err(|source| CorosyncError::Refused { what: "follow quorum", source })?;
         let map = retry(|| cmap::initialize(cmap::Map::Icmap)).map_err(CorosyncError::Unreachable)?;
         let changes = map.clone();
-        let callback = cmap::NotifyCallback {
-            notify_fn: Some(|_, _, _, _, value, _, _| {
-                if matches!(value, cmap::Data::UInt8(0)) {
-                    push_event(CorosyncEvent::ConfigurationRead);
-                }
-            }),
-        };
+        // The library mixes up the old and the new value, so the listener reads the key itself.
+        let callback =
+            cmap::NotifyCallback { notify_fn: Some(|_, _, _, _, _, _, _| push_event(CorosyncEvent::ConfigurationRead)) };
         let kinds = || cmap::TrackType::ADD | cmap::TrackType::MODIFY;
-        retry(|| cmap::track_add(&map, "config.reload_in_progress", kinds(), &callback, 0))
+        retry(|| cmap::track_add(&map, RELOADING, kinds(), &callback, 0))
             .map_err(|source| CorosyncError::Refused { what: "follow its list of nodes", source })?;
         retry(|| cpg::join(&group, GROUP)).map_err(|source| CorosyncError::Refused { what: "join its group", source })?;
 
@@ -291,6 +289,9 @@ impl Listener {
                     if self.one_way_links.handle_ring(Instant::now(), &nodes, self.quorum, above) {
                         return self.leave(waiting);
                     }
+                    Vec::new()
+                }
+                Ok(CorosyncEvent::ConfigurationRead) if matches!(cmap::get(&self.map, RELOADING), Ok(cmap::Data::UInt8(1))) => {
                     Vec::new()
                 }
                 Ok(CorosyncEvent::ConfigurationRead) => {
