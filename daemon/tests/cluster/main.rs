@@ -170,7 +170,7 @@ fn tell_corosync(site: &Site) {
 /// EXEC-18: a stop gets the parameters with which the service was started.
 #[test]
 fn changed_parameters_leave_nothing_behind() {
-    let Some(site) = site("changed_parameters_leave_nothing_behind", 2) else { return };
+    let Some(site) = site("changed_parameters_leave_nothing_behind", 3) else { return };
     parameters::leave_nothing_behind(&site);
     assert_eq!(site.complaints(), [""; 0]);
 }
