@@ -126,8 +126,8 @@ fn deleted_resources_can_be_cleaned_up() {
     let mut world = with_address();
     world.fail("vip", "stop", 1, "device busy");
     // Only the second try removes a resource that doesn't stop.
-    let change = Change::Cib(CibChange::Patch { xml: REMOVED.to_owned(), base: None });
-    assert!(matches!(world.ask(Request::Change { change, dry_run: false }), Reply::Refused(_)));
+    let removal = Change::Cib(CibChange::Patch { xml: REMOVED.to_owned(), base: None });
+    assert!(matches!(world.ask(Request::Change { change: removal, dry_run: false }), Reply::Refused(_)));
     patch(&mut world, REMOVED);
     world.settle();
     assert_up(&world, &["192.0.2.8"]);
