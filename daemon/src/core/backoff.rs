@@ -2,11 +2,13 @@
 //!
 //! A service that fails directly after each start would be restarted many times a second. So the first repetitions start at
 //! once, and later ones after growing pauses. If a plan has an action that was not repeated lately, the whole plan starts at
-//! once. A restart also starts at once if a monitor found the service running since its last start.
+//! once, unless that action was planned before and has to wait for others again. A restart also starts at once if a monitor found the service running since its last start.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::transition::{ElementKind, GraphAction, Transition};
+use pengine::transition::{ElementKind, GraphAction, Synapse, Transition};
+
+use super::independence::with_dependents;
 
 /// An action that is needed again only after this time had a lasting effect, in milliseconds.
 const LASTING_MS: u64 = 10_000;
@@ -19,6 +21,8 @@ const WITHOUT_PAUSE: u32 = 2;
 #[derive(Debug, Default)]
 pub struct Backoff {
     streaks: BTreeMap<ActionOnNode, Streak>,
+    /// The actions that were planned lately, and never reached.
+    unreached: BTreeSet<ActionOnNode>,
     /// Resources whose operations failed lately.
     failed: BTreeSet<String>,
     /// Resources that a monitor found running since their last start, with the node.
@@ -77,13 +81,23 @@ impl Backoff {
         longest_ms: u64,
     ) -> Option<Postponement> {
         self.streaks.retain(|_, streak| streak.lasts(now_ms, longest_ms));
-        let is_meant = |action: &&GraphAction| is_counted(action) && can_begin(action);
-        let actions = || transition.synapses.iter().map(|synapse| &synapse.action).filter(is_meant);
+        if self.streaks.is_empty() {
+            self.unreached.clear();
+        }
+        // What comes after an action that keeps failing never runs, and is no news in the next plan.
+        let after_others = with_dependents(transition, is_counted);
+        let is_stuck = |synapse: &Synapse| {
+            synapse.inputs.iter().any(|input| after_others.contains(input)) && self.unreached.contains(&name(&synapse.action))
+        };
+        let is_meant = |synapse: &&Synapse| is_counted(&synapse.action) && can_begin(&synapse.action) && !is_stuck(synapse);
+        let meant: Vec<&GraphAction> = transition.synapses.iter().filter(is_meant).map(|synapse| &synapse.action).collect();
+        let actions = || meant.iter().copied();
         let due = |action| self.streaks.get(&name(action)).map_or(0, |streak| streak.last_ms + streak.pause_ms(longest_ms));
         let until = actions().map(due).min().filter(|&until| until > now_ms);
         let Some(until) = until else {
             self.postponed_until = None;
             self.repeated.clear();
+            self.unreached.extend(actions().map(name));
             return None;
         };
         let is_new = self.postponed_until != Some(until);
@@ -102,6 +116,7 @@ impl Backoff {
             self.worked.remove(&(resource, node));
         }
         if is_counted(action) {
+            self.unreached.remove(&name(action));
             let streak = self.streaks.entry(name(action)).or_insert(Streak { times: 0, last_ms: now_ms });
             *streak = Streak { times: streak.times.saturating_add(1), last_ms: now_ms };
         }
