@@ -119,3 +119,30 @@ fn comments_say_rules_in_words() {
         (!codes.is_empty() && others.len() < 2).then(|| (line, format!("{} needs words", codes.join(", ")))).into_iter().collect()
     });
 }
+
+/// The rules about sbd. No test has a machine that boots with it.
+const UNTESTED: [&str; 2] = ["STON-13", "STON-14"];
+
+/// The comments of test functions, and the descriptions of drills.
+fn descriptions_of_tests() -> Vec<String> {
+    let mut descriptions = Vec::new();
+    for path in files(root(), "rs") {
+        let source = fs::read_to_string(path).unwrap();
+        let lines: Vec<&str> = source.lines().collect();
+        let is_test = |line: usize| lines.get(line).is_some_and(|line| line.trim().starts_with("#[") && line.contains("test"));
+        let of_tests = comments(&source).into_iter().filter(|comment| comment.last().is_some_and(|&(line, _)| is_test(line)));
+        descriptions.extend(of_tests.flatten().map(|(_, text)| text.to_owned()));
+    }
+    for path in files(&root().join("tests/drills/cases"), "py") {
+        descriptions.extend(fs::read_to_string(path).unwrap().split(r#"""""#).nth(1).map(str::to_owned));
+    }
+    descriptions
+}
+
+#[test]
+fn each_rule_of_the_daemon_has_a_test() {
+    let (chapters, descriptions) = (chapters(), descriptions_of_tests());
+    let named: BTreeSet<&str> = descriptions.iter().flat_map(|text| words(text)).collect();
+    let of_daemon = rules(&chapters).into_iter().filter(|rule| matches!(prefix(rule), Some("NODE" | "STON" | "EXEC" | "ATTR")));
+    assert_eq!(of_daemon.filter(|rule| !named.contains(rule)).collect::<Vec<_>>(), UNTESTED);
+}

@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use nix::sys::signal::Signal;
+
 use crate::support::{Home, cib_of, is_idle, resource, wait_for};
 
 const OPTIONS: [&str; 2] = ["--agent-dir", concat!(env!("CARGO_MANIFEST_DIR"), "/tests/support/agents")];
@@ -27,4 +29,19 @@ fn a_hung_monitor_is_logged_and_ended() {
     });
     wait_for("end of all that it started", || home.processes_of("storage").is_empty().then_some(()));
     assert!(daemon.terminate().success());
+}
+
+/// NODE-13: a second SIGTERM ends the daemon at once, and leaves the services as they are.
+#[test]
+fn a_second_signal_ends_a_daemon_that_waits_for_a_stop() {
+    let slow = cib_of(&["storage"])
+        .replace("</operations>", r#"<op id="slow" name="stop" interval="0" start-delay="1h"/></operations>"#);
+    let home = Home::new(&slow);
+    let mut daemon = home.start(&[]);
+    daemon.status_with_running(&["storage"]);
+    daemon.signal(Signal::SIGTERM);
+    daemon.status_when("stop", |status| resource(status, "storage").pending.as_deref() == Some("stopping"));
+    daemon.signal(Signal::SIGTERM);
+    assert!(!daemon.wait().success());
+    assert_eq!(home.processes_of("storage").len(), 1);
 }

@@ -207,7 +207,9 @@ impl Corosync {
             one_way_links: OneWayLinkDetector::new(self.id),
         };
         thread::spawn(move || listener.run(&waiting));
-        thread::spawn(move || send_all(&group, &outgoing, &own_messages));
+        thread::spawn(move || {
+            send_all(|part| cpg::mcast_joined(&group, cpg::Guarantee::TypeAgreed, part), &outgoing, &own_messages)
+        });
         Ok(Outgoing { parts })
     }
 }
@@ -346,13 +348,13 @@ impl Listener {
 }
 
 /// Sends messages as fast as corosync accepts them.
-fn send_all(group: &cpg::Handle, outgoing: &mpsc::Receiver<Vec<u8>>, own_messages: &OwnMessages) {
+fn send_all(mut send: impl FnMut(&[u8]) -> Result<(), CsError>, outgoing: &mpsc::Receiver<Vec<u8>>, own_messages: &OwnMessages) {
     for part in outgoing {
         if !own_messages.add(&part) {
             continue;
         }
         loop {
-            match cpg::mcast_joined(group, cpg::Guarantee::TypeAgreed, &part) {
+            match send(&part) {
                 Err(CsError::CsErrTryAgain | CsError::CsErrQueueFull) if own_messages.is_in_group() => thread::sleep(PAUSE),
                 Err(error) if own_messages.is_in_group() => {
                     tracing::error!("corosync takes no messages any more: {error}");
@@ -361,5 +363,27 @@ fn send_all(group: &cpg::Handle, outgoing: &mpsc::Receiver<Vec<u8>>, own_message
                 Ok(()) | Err(_) => break,
             }
         }
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    /// NODE-45: the daemon repeats a call while corosync is busy, and keeps its messages in order.
+    #[test]
+    fn messages_wait_for_a_busy_corosync() {
+        let (parts, outgoing) = mpsc::channel();
+        (1..=3).for_each(|number| parts.send(vec![number]).unwrap());
+        drop(parts);
+        let mut answers = [Ok(()), Err(CsError::CsErrTryAgain), Err(CsError::CsErrQueueFull), Ok(()), Ok(())].into_iter();
+        let mut tried = Vec::new();
+        let send = |part: &[u8]| {
+            tried.extend_from_slice(part);
+            answers.next().unwrap()
+        };
+        send_all(send, &outgoing, &OwnMessages::new(NodeId(1), Inbox::new().0));
+        assert_eq!(tried, [1, 2, 2, 2, 3]);
     }
 }

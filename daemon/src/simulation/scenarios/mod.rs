@@ -1,5 +1,7 @@
 //! Scripted scenarios: single events in a cluster where nothing else happens.
 
+mod attributes;
+mod decisions;
 mod events;
 mod fencing;
 mod growth;
