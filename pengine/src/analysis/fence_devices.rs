@@ -57,18 +57,21 @@ impl Snapshot<'_> {
     /// All fence devices that are not disabled, in the order of the configuration.
     #[must_use]
     pub fn fence_devices(&mut self) -> Vec<FenceDevice> {
+        self.enabled_fence_devices().into_iter().map(|id| self.fence_device(id, None)).collect()
+    }
+
+    fn enabled_fence_devices(&self) -> Vec<ResourceId> {
         let cluster = &self.run.cluster;
         let is_device = |&id: &ResourceId| {
             let resource = &cluster[id];
             let disabled = resource.meta("target-role").is_some_and(|role| role.eq_ignore_ascii_case("stopped"));
             resource.is_primitive() && resource.meta("class") == Some("stonith") && !resource.removed && !disabled
         };
-        let devices: Vec<ResourceId> = cluster.resources.ids().filter(is_device).collect();
-        devices.into_iter().map(|id| self.fence_device(id)).collect()
+        cluster.resources.ids().filter(is_device).collect()
     }
 
-    fn fence_device(&mut self, id: ResourceId) -> FenceDevice {
-        let parameters = parameters(&mut self.run, id, None);
+    fn fence_device(&mut self, id: ResourceId, user: Option<NodeId>) -> FenceDevice {
+        let parameters = parameters(&mut self.run, id, user);
         let resource = &self.run[id];
         FenceDevice {
             id: resource.id.clone(),
@@ -93,16 +96,36 @@ impl Snapshot<'_> {
         constraints::read(&mut self.run);
         place::location::apply_all(&mut self.run);
         let cluster = &self.run.cluster;
-        let may_use = |device: ResourceId, node: NodeId| {
-            let scores = cluster.ancestry(device).map(|at| cluster.allowed[at].score(node));
-            scores.into_iter().all(|score| score.is_some_and(|score| !score.is_negative()))
-        };
         let users = |device: ResourceId| {
-            let nodes = cluster.node_order.iter().copied().filter(|&node| may_use(device, node));
+            let nodes = cluster.node_order.iter().copied().filter(|&node| may_use(cluster, device, node));
             nodes.map(|node| cluster[node].name.clone()).collect()
         };
         let devices = cluster.resources.ids().filter(|&id| cluster[id].is_primitive() && cluster[id].fencing_device);
         devices.map(|id| (cluster[id].id.clone(), users(id))).collect()
+    }
+
+    /// The fence devices that each node may use, by the node's name. See [`Self::fence_device_users`].
+    ///
+    /// The rules in their parameters are evaluated for that node. A cloned device is one device, with the id of its primitive.
+    #[must_use]
+    pub fn fence_devices_by_user(mut self) -> BTreeMap<String, Vec<FenceDevice>> {
+        constraints::read(&mut self.run);
+        place::location::apply_all(&mut self.run);
+        let mut instances: BTreeMap<String, Vec<ResourceId>> = BTreeMap::new();
+        for id in self.enabled_fence_devices() {
+            instances.entry(self.run[id].xml_id.clone()).or_default().push(id);
+        }
+        let mut by_user: BTreeMap<String, Vec<FenceDevice>> = BTreeMap::new();
+        for (primitive, instances) in instances {
+            let active = instances.iter().flat_map(|&id| self.run[id].active_on.iter());
+            let active_on: Vec<String> = active.map(|&node| self.run[node].name.clone()).collect();
+            for node in self.run.cluster.node_order.clone() {
+                let Some(&id) = instances.iter().find(|&&id| may_use(&self.run.cluster, id, node)) else { continue };
+                let device = FenceDevice { id: primitive.clone(), active_on: active_on.clone(), ..self.fence_device(id, Some(node)) };
+                by_user.entry(self.run[node].name.clone()).or_default().push(device);
+            }
+        }
+        by_user
     }
 
     /// The ids of the devices that fence a node, by level. All devices of a level are needed; the first level that works is enough.
@@ -134,6 +157,12 @@ impl Snapshot<'_> {
     }
 }
 
+/// Whether the location constraints let a node use a device.
+fn may_use(cluster: &Cluster, device: ResourceId, node: NodeId) -> bool {
+    let mut scores = cluster.ancestry(device).map(|resource| cluster.allowed[resource].score(node));
+    scores.all(|score| score.is_some_and(|score| !score.is_negative()))
+}
+
 fn devices_of(levels: &[ElementRef<'_>], index: i64) -> Vec<String> {
     let applies = |level: &&ElementRef<'_>| level.attr("index").and_then(parse_integer) == Some(index);
     let lists = levels.iter().filter(applies).filter_map(|level| level.attr("devices"));
@@ -148,6 +177,7 @@ mod tests {
     use crate::model::Settings;
     use crate::schedule::Snapshot;
 
+    /// STON-22: levels name a target by its name, a pattern or an attribute, and those by name win.
     #[test]
     fn levels_by_name_come_before_patterns_and_attributes() {
         let cib = Cib::parse(
@@ -183,6 +213,7 @@ mod tests {
         assert_eq!(devices[0].parameters.get("pcmk_host_list").map(String::as_str), Some("a"));
     }
 
+    /// STON-15: standby and a stopped resource don't matter, and a negative score does.
     #[test]
     fn only_location_constraints_keep_nodes_from_using_a_device() {
         let users = |options: &str, constraints: &str| {

@@ -15,14 +15,11 @@ const fn option(name: &'static str, instead: &'static str) -> UnheededOption {
     UnheededOption { name, instead }
 }
 
-const REACTION: &str = "a fenced node that is still running is treated like any other node";
 const TIMEOUTS: &str = "the timeout for nodes that don't answer is 30 seconds";
 const INPUTS: &str = "the option --archive of pengined sets how many inputs are kept";
 
 /// All ignored options, under their current and old names.
 pub const UNHEEDED_OPTIONS: &[UnheededOption] = &[
-    option("fencing-reaction", REACTION),
-    option("fence-reaction", REACTION),
     option("election-timeout", TIMEOUTS),
     option("join-integration-timeout", TIMEOUTS),
     option("crmd-integration-timeout", TIMEOUTS),

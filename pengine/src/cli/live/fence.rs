@@ -105,7 +105,12 @@ fn fencing_failure(daemon: &Daemon, node: &str, reason: String) -> CommandError 
     };
     let reasons = failed.map(|failed| failed.devices.iter().map(|device| format!("\n  {device}")).collect::<String>());
     let reasons = reasons.unwrap_or_else(|| format!("\n  {reason}"));
-    let is_online = matches!(state(daemon, node), Ok(Some(NodeStatus { online: true, .. })));
+    let state = state(daemon, node).ok().flatten();
+    // In maintenance the daemon tries only once.
+    if state.as_ref().is_some_and(|state| !state.unclean) {
+        return CommandError::new(exit_status::FAILED, format_args!("{node} could not be fenced:{reasons}"));
+    }
+    let is_online = state.is_some_and(|state| state.online);
     let hint = if is_online {
         format!("'pengine node attribute delete {node} terminate --lifetime=reboot' cancels the request")
     } else {

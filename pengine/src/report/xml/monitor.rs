@@ -137,6 +137,8 @@ fn options(document: &mut Document, cluster: &Cluster) {
         NoQuorumPolicy::Fence => "suicide",
     };
     let element = Element::new("cluster_options")
+        // Agents read one name or the other (STON-44).
+        .with("fencing-enabled", options.fencing_enabled)
         .with("stonith-enabled", options.fencing_enabled)
         .with("symmetric-cluster", options.symmetric_cluster)
         .with("no-quorum-policy", policy)
