@@ -108,7 +108,13 @@ pub struct EventLoop<N, H> {
 
 impl<N: Node, H: EffectHandler> EventLoop<N, H> {
     /// Runs until everything is done, or until the daemon must end at once.
-    pub async fn run(self, mut signals: Signals) -> (Exit, H) {
+    pub async fn run(self, signals: Signals) -> (Exit, H) {
+        let (ended, parts) = self.run_to_end(signals).await;
+        (ended, parts.effect_handler)
+    }
+
+    /// Like [`Self::run`], but returns all parts.
+    pub(crate) async fn run_to_end(self, mut signals: Signals) -> (Exit, Self) {
         let mut running = RunningLoop {
             next_keep_alive: self.notifier.keep_alive().map(|_| Instant::now()),
             parts: self,
@@ -130,7 +136,7 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
             running.handle_timers();
             if let Some(ended) = running.ended {
                 running.stop_watchdog();
-                return (ended, running.parts.effect_handler);
+                return (ended, running.parts);
             }
         }
     }
@@ -161,20 +167,31 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
         [deadline, self.next_keep_alive, self.parts.watchdog.as_ref().map(Watchdog::due)].into_iter().flatten().min()
     }
 
-    /// Stops the watchdog. If services continue to run, so does the watchdog.
+    /// Stops the watchdog. If the others may be waiting for a reset, it goes on.
     fn stop_watchdog(&mut self) {
         if self.parts.node.reliability(self.parts.clock.now()) == Reliability::NothingRuns
-            && let Some(watchdog) = self.parts.watchdog.take()
+            && let Some(mut watchdog) = self.parts.watchdog.take()
+            && watchdog.open().is_ok()
         {
             watchdog.stop();
         }
     }
 
+    fn serve_watchdog(&mut self, now: Instant) {
+        let Some(watchdog) = &mut self.parts.watchdog else { return };
+        let is_fed = self.parts.node.reliability(self.parts.clock.now()) != Reliability::Unreliable;
+        if is_fed && let Err(failure) = watchdog.open() {
+            tracing::error!("{failure}");
+            self.ended = Some(Exit::Immediate);
+        }
+        if watchdog.due() <= now {
+            watchdog.serve(now, is_fed);
+        }
+    }
+
     fn handle_timers(&mut self) {
         let now = Instant::now();
-        if let Some(watchdog) = self.parts.watchdog.as_mut().filter(|watchdog| watchdog.due() <= now) {
-            watchdog.serve(now, self.parts.node.reliability(self.parts.clock.now()) != Reliability::Unreliable);
-        }
+        self.serve_watchdog(now);
         if self.next_keep_alive.is_some_and(|due| due <= now) {
             self.parts.notifier.alive();
             self.next_keep_alive = self.parts.notifier.keep_alive().map(|interval| now + interval);

@@ -7,7 +7,7 @@ use pengine::{Cib, CibError};
 use pengine_control::{Event as ClusterEvent, Happening, Reply};
 
 use crate::alerts::{self, Alerts};
-use crate::core::{self, Attributes, Core, Now, Settings, StateChange, Step, Tickets, metric};
+use crate::core::{self, Attributes, Banishment, Core, Now, Settings, StateChange, Step, Tickets, metric};
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{StartedInstance, Worker, WorkerEffect};
 
@@ -21,6 +21,7 @@ pub struct StandaloneNode {
     shutdown_timeout: ShutdownTimeout,
     /// The daemon ends and leaves its services running. Nothing new starts.
     leaves_services: bool,
+    banishment: Option<Banishment>,
 }
 
 impl StandaloneNode {
@@ -38,6 +39,7 @@ impl StandaloneNode {
             alerts: Alerts::default(),
             shutdown_timeout: ShutdownTimeout::default(),
             leaves_services: false,
+            banishment: None,
         })
     }
 
@@ -73,6 +75,10 @@ impl StandaloneNode {
                 if let StateChange::Ticket { .. } = *change {
                     let states = ticket_states(self.core.document().cib());
                     effects.push(NodeEffect::KeepTickets(Tickets { states, ..Tickets::default() }));
+                }
+                if matches!(&*change, StateChange::Fenced { node } if *node == self.name) {
+                    self.banishment = Some(Banishment::after_fencing(self.core.document()));
+                    effects.push(NodeEffect::Abort);
                 }
                 let mut worker_effects = self.worker.handle_state_change(&change);
                 if change.forgets_history_on(&self.name) {
@@ -133,6 +139,10 @@ impl Node for StandaloneNode {
 
     fn reliability(&self, _: Now) -> Reliability {
         if self.worker.runs_nothing() { Reliability::NothingRuns } else { Reliability::Connected }
+    }
+
+    fn banishment(&self) -> Option<Banishment> {
+        self.banishment
     }
 
     fn restore_tickets(&mut self, tickets: Tickets) {

@@ -18,7 +18,7 @@ use crate::alerts::Alert;
 use crate::cli::{Cli, Options, ProcessContext, UsageError};
 #[cfg(feature = "corosync")]
 use crate::cluster;
-use crate::core::{AgentCall, Attributes, CallId, Member, Settings, Tickets, TransitionInput};
+use crate::core::{AgentCall, Attributes, Banishment, CallId, Member, Settings, Tickets, TransitionInput};
 #[cfg(feature = "corosync")]
 use crate::core::{CorosyncState, StartState};
 use crate::disk::{self, Archive, CibFile, Disk, InstanceStore, Lock, RuntimeFile, Store};
@@ -29,7 +29,7 @@ use crate::membership::{self, Standalone};
 #[cfg(feature = "corosync")]
 use crate::membership::{Corosync, CorosyncError};
 use crate::mode::{Mode, ModeError};
-use crate::node::Node;
+use crate::node::{Node, Reliability};
 use crate::observability::{Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError};
 use crate::other_manager;
 use crate::server::Server;
@@ -41,6 +41,9 @@ use crate::worker::InstanceChange;
 /// The variable that says in which state the node joins (NODE-38).
 #[cfg(feature = "corosync")]
 const START_STATE: &str = "PCMK_node_start_state";
+
+/// The exit status after which the service manager must not start the daemon again.
+const STAY_AWAY: u8 = 100;
 
 /// Why the daemon can't start.
 #[derive(Debug, thiserror::Error)]
@@ -101,8 +104,7 @@ pub fn run(words: &[OsString]) -> ExitCode {
         }
     };
     match run_daemon(cli) {
-        Ok(Exit::Finished) => ExitCode::SUCCESS,
-        Ok(Exit::Immediate) => ExitCode::from(exit_status::FAILED),
+        Ok(status) => status,
         Err(error) => {
             // The log may go elsewhere, or may not be open yet.
             eprintln!("pengined: {error}");
@@ -111,10 +113,10 @@ pub fn run(words: &[OsString]) -> ExitCode {
     }
 }
 
-fn run_daemon(cli: Cli) -> Result<Exit, StartError> {
+fn run_daemon(cli: Cli) -> Result<ExitCode, StartError> {
     if cli.manual {
         clap_mangen::Man::new(Cli::command()).section("8").render(&mut io::stdout()).map_err(StartError::io("can't write"))?;
-        return Ok(Exit::Finished);
+        return Ok(ExitCode::SUCCESS);
     }
     let options = cli.options(&ProcessContext::of_process())?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
@@ -153,6 +155,22 @@ type Network = Option<membership::Outgoing>;
 /// There can be no other nodes.
 #[cfg(not(feature = "corosync"))]
 type Network = Option<std::convert::Infallible>;
+
+impl Machine {
+    /// Follows `fencing-reaction` (STON-3). If the machine can't be reset, at least corosync ends.
+    fn react_to_fencing(&self, reaction: Banishment) {
+        if reaction == Banishment::Panic {
+            let Err(failure) = nix::sys::reboot::reboot(nix::sys::reboot::RebootMode::RB_AUTOBOOT);
+            error!("the machine can't be reset: {failure}");
+        }
+        #[cfg(feature = "corosync")]
+        if self.network.is_some()
+            && let Err(failure) = Corosync::end()
+        {
+            error!("{failure}");
+        }
+    }
+}
 
 impl EffectHandler for Machine {
     fn keep_instance(&mut self, change: &InstanceChange) {
@@ -371,7 +389,7 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
     let executor = Executor::new(settings, inbox.clone()).map_err(StartError::io("can't make agents' folders"))?;
     let (instances, started) = InstanceStore::open(&agents).map_err(StartError::io("can't keep what was started"))?;
     node.restore_instances(started);
-    let watchdog = options.watchdog.as_deref().map(Watchdog::start).transpose()?;
+    let mut watchdog = options.watchdog.as_deref().map(Watchdog::find).transpose()?;
     if let Some(watchdog) = &watchdog {
         node.set_watchdog_timeout(watchdog.timeout_ms());
     }
@@ -384,6 +402,10 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
         tokio::spawn(metrics.serve(inbox.clone()));
     }
     let network = own_node.connect(inbox.clone())?;
+    // This is the last step that can fail. If services are left from an earlier run, the watchdog must not be fed yet.
+    if let Some(watchdog) = watchdog.as_mut().filter(|_| node.reliability(clock.now()) != Reliability::Unreliable) {
+        watchdog.open()?;
+    }
     let (stop_server, stop) = oneshot::channel();
     let server = tokio::spawn(server.serve(inbox.clone(), async move {
         // The daemon has also ended if the sender was dropped.
@@ -402,11 +424,18 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
 
 impl Daemon {
     /// Runs until the end. After a normal end it closes everything.
-    async fn run(self) -> Result<Exit, StartError> {
-        let (ended, machine) = self.event_loop.run(self.signals).await;
+    async fn run(self) -> Result<ExitCode, StartError> {
+        let (ended, EventLoop { node, effect_handler: machine, receiver, .. }) = self.event_loop.run_to_end(self.signals).await;
+        // Clients that still wait learn from this that the daemon ends.
+        drop(receiver);
+        let banishment = node.banishment();
+        if let Some(reaction @ (Banishment::Fenced | Banishment::Panic)) = banishment {
+            machine.react_to_fencing(reaction);
+        }
+        let status = |usual| ExitCode::from(if banishment.is_some() { STAY_AWAY } else { usual });
         if ended == Exit::Immediate {
             error!("ends at once, and leaves everything as it is");
-            return Ok(ended);
+            return Ok(status(exit_status::FAILED));
         }
         // The server may have ended already.
         let _ = self.stop_server.send(());
@@ -417,6 +446,6 @@ impl Daemon {
         machine.alerts.close().await;
         machine.disk.close().await;
         info!("ended");
-        Ok(ended)
+        Ok(status(0))
     }
 }

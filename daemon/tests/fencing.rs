@@ -4,7 +4,10 @@
 mod support;
 
 use std::fs;
+use std::io::Write as _;
+use std::os::unix::process::CommandExt as _;
 use std::path::Path;
+use std::process::{Command, Stdio};
 
 use pengine_control::{Change, CibChange, ClusterStatus, Lifetime, NodeChange, Reply, Request};
 use support::needs::{has_program, is_skipped};
@@ -103,6 +106,50 @@ fn no_service_starts_while_fencing_fails() {
     let status = daemon.status_with_running(&["web"]);
     assert!(!is_unclean(&status));
     assert_eq!(fs::read_to_string(&power).unwrap(), "off");
+    assert!(daemon.terminate().success());
+}
+
+/// Runs a tool with this input. Returns its exit status and its output.
+fn tool(home: &Home, line: &str, input: &str) -> (Option<i32>, String) {
+    let (name, arguments) = line.split_once(' ').unwrap_or((line, ""));
+    let mut command = Command::new(env!("CARGO_BIN_EXE_pengined"));
+    command.arg0(name).args(arguments.split_whitespace()).env(pengine_control::SOCKET_VARIABLE, home.socket());
+    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
+    let output = child.wait_with_output().unwrap();
+    (output.status.code(), String::from_utf8(output.stdout).unwrap())
+}
+
+/// STON-42: the helper for DLM reads a node's number and a time. STON-43: earlier fencing is enough only if it was completed after
+/// that time. STON-38: `--fence` switches off, and `--unfence` on.
+#[test]
+fn programs_ask_for_fencing_and_its_history() {
+    if is_skipped_for_lack_of_agents("programs_ask_for_fencing_and_its_history") {
+        return;
+    }
+    let home = Home::new("");
+    let power = home.path("power");
+    fs::write(&power, "on").unwrap();
+    fs::write(home.cib(), cib(&device("power", &power, "off"), "")).unwrap();
+    let mut daemon = home.start(&[]);
+    daemon.status_with_running(&["web"]);
+    let fenced_at: i64 = tool(&home, "stonith_admin --history bob --quiet", "").1.trim().parse().unwrap();
+    let dlm = |node, fail_time| tool(&home, "pengine_dlm_fence", &format!("node={node}\nfail_time={fail_time}\n")).0;
+    assert_eq!((dlm(2, fenced_at), fs::read_to_string(&power).unwrap()), (Some(0), "off".to_owned()));
+    assert_eq!((dlm(2, fenced_at + 1000), fs::read_to_string(&power).unwrap()), (Some(0), "on".to_owned()));
+    assert_eq!((dlm(1, fenced_at), dlm(9, fenced_at)), (Some(1), Some(105)), "no device knows alice");
+    for (option, state) in [("--fence", "off"), ("--unfence", "on")] {
+        assert_eq!(tool(&home, &format!("stonith_admin {option} bob"), "").0, Some(0));
+        assert_eq!(fs::read_to_string(&power).unwrap(), state);
+    }
+    let history = tool(&home, "stonith_admin --history bob", "").1;
+    assert!(
+        history.contains("reboot of bob successful: delegate=alice, client=dlm") && history.ends_with("4 events found\n"),
+        "{history}"
+    );
+    assert!(tool(&home, "stonith_admin --last 2 --as-node-id", "").1.starts_with("Node 2 last fenced at: "));
+    tool(&home, "stonith_admin --history * --cleanup", "");
+    assert_eq!(tool(&home, "stonith_admin --last bob", "").1, "Node bob has never been fenced\n");
     assert!(daemon.terminate().success());
 }
 

@@ -1,5 +1,6 @@
 //! Handles messages in their common order.
 
+use super::banishment::WatchdogDuty;
 use super::supplement::{Envelope, Item, Supplement};
 use super::{ClusterNode, Message, NodeId, Stage, Term};
 use crate::alerts;
@@ -24,6 +25,9 @@ impl ClusterNode {
                 self.heartbeats.received(from, self.now.monotonic_ms);
                 if from == self.id {
                     self.heartbeats.own_message_returned();
+                    if self.view.quorum {
+                        self.set_watchdog_duty(WatchdogDuty::Guard);
+                    }
                 }
                 let mut details = None;
                 for item in batch.into_items() {
@@ -87,7 +91,9 @@ impl ClusterNode {
     fn handle_decision(&mut self, message: Message) {
         match message {
             Message::Command(command) if command.node == self.settings.node => {
-                self.must_reset |= command.requests_reset();
+                if command.requests_reset() {
+                    self.set_watchdog_duty(WatchdogDuty::Reset);
+                }
                 let effects = self.worker.handle_command(self.now, *command);
                 self.handle_worker_effects(effects);
             }
@@ -102,6 +108,9 @@ impl ClusterNode {
                 self.effects.extend(alerts.into_iter().map(Box::new).map(NodeEffect::Alert));
                 let effects = self.worker.handle_state_change(&change);
                 self.handle_worker_effects(effects);
+                if matches!(&*change, core::StateChange::Fenced { node } if *node == self.settings.node) {
+                    self.react_to_own_fencing();
+                }
                 if change.forgets_history_on(&self.settings.node) {
                     self.look_for_unconfigured();
                 }
@@ -116,6 +125,7 @@ impl ClusterNode {
                     self.warn(format!("a saved configuration can't be used: {error}"));
                 }
                 self.forget_start_state();
+                self.check_own_watchdog();
             }
             Message::Abandoned(_) if self.replica.abandon() => self.save_present(),
             Message::Reply { to, request, reply } if to == self.id => self.handle_reply(request, *reply),
@@ -124,7 +134,10 @@ impl ClusterNode {
                 self.effects.extend(alerts.into_iter().map(Box::new).map(NodeEffect::Alert));
                 self.effects.push(NodeEffect::Publish(event));
             }
-            Message::ShutdownAllowed(node) if node == self.settings.node => self.effects.push(NodeEffect::Exit),
+            Message::ShutdownAllowed(node) if node == self.settings.node => {
+                self.set_watchdog_duty(WatchdogDuty::None);
+                self.effects.push(NodeEffect::Exit);
+            }
             _ => {}
         }
     }

@@ -8,7 +8,7 @@ use super::agreement::{incompatible, outdated};
 use super::supplement::{Envelope, JoinDetails, Supplement};
 use super::wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 use super::{Agreement, ClusterNode, Coordinator, Join, Message, NodeId, Stage, TermStart, View};
-use crate::core::{Core, HEARTBEAT_MS, ResumeState, SharedState, Takeover, Tickets};
+use crate::core::{Core, HEARTBEAT_MS, JoinedDaemon, ResumeState, SharedState, Takeover, Tickets};
 use crate::node::NodeEffect;
 
 /// A term that is being agreed on.
@@ -49,6 +49,11 @@ impl Joining {
         if !self.details.contains_key(&agreement.term.coordinator) {
             shared.forget_current();
         }
+        let daemons = self.joins.iter().map(|(id, join)| {
+            let runs_nothing = self.details.get(id).is_some_and(|details| details.runs_nothing);
+            (join.name.clone(), JoinedDaemon { run: join.run.0.clone(), has_watchdog: join.watchdog_ms.is_some(), runs_nothing })
+        });
+        shared.fencing.note_joins(daemons.collect());
         shared
     }
 
@@ -89,7 +94,11 @@ impl ClusterNode {
             watchdog_ms,
             ..self.replica.join(&self.settings.node, (self.settings.run_id.clone(), self.views))
         };
-        let details = JoinDetails { node: self.details.clone(), shared: self.replica.shared().clone() };
+        let details = JoinDetails {
+            node: self.details.clone(),
+            shared: self.replica.shared().clone(),
+            runs_nothing: self.worker.runs_nothing(),
+        };
         self.outgoing = Envelope::default();
         self.outgoing.supplement(Supplement::Join(Box::new(details)));
         self.outgoing.push(Message::Join(Box::new(join)));
@@ -232,6 +241,9 @@ impl ClusterNode {
             self.replica.begin_term(agreement);
         }
         self.replica.replace_shared(joining.shared_state(agreement));
+        if self.replica.shared().fencing.is_fenced(&self.settings.node) {
+            return self.react_to_own_fencing();
+        }
         self.has_shared_state = joining.details.contains_key(&agreement.term.coordinator);
         if self.replica.replace_tickets(joining.tickets()) {
             self.effects.push(NodeEffect::KeepTickets(self.replica.tickets().clone()));
@@ -273,6 +285,7 @@ impl ClusterNode {
         }
         self.forget_start_state();
         self.repeat_shutdown_request();
+        self.check_own_watchdog();
         if is_first {
             self.look_for_unconfigured();
         }

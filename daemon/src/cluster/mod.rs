@@ -15,6 +15,7 @@ pub use crate::former_paths::cluster::*;
 pub use crate::term::{LastTerm, NodeId, Term, View};
 
 mod agreement;
+mod banishment;
 mod coordinator;
 mod delivery;
 mod heartbeats;
@@ -35,15 +36,18 @@ use pengine_control::{Event as ClusterEvent, Happening, Version};
 pub use agreement::Agreement;
 pub use message::*;
 pub use replica::Replica;
+pub(crate) use requests::TOO_OLD;
 pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 
 use crate::alerts::Alerts;
 use crate::core::{
-    Attributes, CorosyncState, NodeDetails, NodeList, Now, RequestSource, Settings, Step, Tickets, TransitionInput, metric,
+    Attributes, Banishment, CorosyncState, NodeDetails, NodeList, Now, RequestSource, Settings, Step, Tickets, TransitionInput,
+    metric,
 };
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{StartedInstance, Worker, WorkerEffect};
 
+use banishment::WatchdogDuty;
 use coordinator::Coordinator;
 use heartbeats::Heartbeats;
 use joining::Joining;
@@ -90,8 +94,8 @@ pub struct ClusterNode {
     assembly: Assembly,
     /// After how many milliseconds a watchdog resets this machine, if there is one.
     watchdog_ms: Option<u64>,
-    /// The watchdog must reset this machine.
-    must_reset: bool,
+    watchdog_duty: WatchdogDuty,
+    banishment: Option<Banishment>,
     /// How many transitions this run of the daemon has started.
     transitions: u32,
     stopping: Option<Stopping>,
@@ -150,7 +154,8 @@ impl ClusterNode {
             shutdown_timeout: ShutdownTimeout::default(),
             assembly: Assembly::default(),
             watchdog_ms: None,
-            must_reset: false,
+            watchdog_duty: WatchdogDuty::None,
+            banishment: None,
             transitions: 0,
             stopping: None,
             outgoing: Envelope::default(),
@@ -296,6 +301,10 @@ impl ClusterNode {
 
 impl Node for ClusterNode {
     fn restore_instances(&mut self, instances: Vec<StartedInstance>) {
+        // The others may be waiting for the watchdog that an earlier run has started.
+        if !instances.is_empty() {
+            self.set_watchdog_duty(WatchdogDuty::Guard);
+        }
         self.worker.restore_instances(instances);
     }
 
@@ -304,14 +313,11 @@ impl Node for ClusterNode {
     }
 
     fn reliability(&self, now: Now) -> Reliability {
-        match self.worker.runs_nothing() {
-            _ if self.must_reset => Reliability::Unreliable,
-            true => Reliability::NothingRuns,
-            false if self.view.quorum && self.heartbeats.is_connected(now.monotonic_ms, &self.corosync()) => {
-                Reliability::Connected
-            }
-            false => Reliability::Unreliable,
-        }
+        self.own_reliability(now)
+    }
+
+    fn banishment(&self) -> Option<Banishment> {
+        self.banishment
     }
 
     /// Other nodes may have revoked a ticket meanwhile, so only running daemons know the tickets (NODE-22).

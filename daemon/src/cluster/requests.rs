@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, Refusal, Reply, Request, Version};
+use pengine_control::{
+    AgentAnswer, AgentRequest, Change, ExtendedRequest, Lifetime, NodeChange, Refusal, Reply, Request, Version,
+};
 
 use super::supplement::Supplement;
 use super::{ClusterNode, Message};
@@ -16,6 +18,8 @@ const STATUS_PATIENCE_MS: u64 = 1_500;
 const TOOL_PATIENCE_MS: u64 = 250;
 /// After this many milliseconds the node tries again to save a configuration.
 const SAVE_AGAIN_MS: u64 = 30_000;
+/// Why a request is refused that not all nodes understand.
+pub(crate) const TOO_OLD: &str = "a node of the cluster runs an older version of pengined, which doesn't know this request";
 /// The oldest version of the protocol with access control lists.
 const ACLS: u32 = 3;
 
@@ -83,7 +87,10 @@ fn protocol_of(what: &Request) -> u32 {
 
 impl ClusterNode {
     /// Handles a request.
-    pub(super) fn handle_request(&mut self, request: RequestId, source: RequestSource, what: Request) {
+    pub(super) fn handle_request(&mut self, request: RequestId, mut source: RequestSource, what: Request) {
+        if matches!(source.details.extended, Some(ExtendedRequest::Fence { .. })) {
+            source.details.key = Some(format!("{} {}", self.settings.run_id, request.0));
+        }
         let what = match what {
             Request::Follow => {
                 let may_follow = source.limited.map_or(Ok(()), |requester| may_follow(self.replica.document().cib(), &requester));
@@ -131,7 +138,7 @@ impl ClusterNode {
             return self.outgoing.push(Message::Request { request, what: Box::new(what), by, author });
         }
         self.requests.open.remove(&request);
-        let reason = "a node of the cluster runs an older version of pengined, which doesn't know this request";
+        let reason = TOO_OLD;
         let reply = self.local_copy().answer(self.now, source.limited.as_ref(), &what, reason);
         let refusal = || Reply::Refused(Refusal::Invalid { reason: format!("{reason}; update it first") });
         self.effects.push(NodeEffect::Reply(request, reply.unwrap_or_else(refusal)));

@@ -28,6 +28,8 @@ pub(super) enum Supplement {
 pub(super) struct JoinDetails {
     pub(super) node: NodeDetails,
     pub(super) shared: SharedState,
+    /// No service runs on the node.
+    pub(super) runs_nothing: bool,
 }
 
 /// A message or a supplement.

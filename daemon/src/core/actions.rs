@@ -15,6 +15,7 @@ use super::{ActionPlace, Core, Operation, Purpose, RecurringKey, StateChange, Wo
 impl Core {
     /// Starts all actions that may start, and ends transitions that are over.
     pub(super) fn start_actions(&mut self) {
+        self.continue_fencing();
         self.send_inherited_notifications();
         while let Some(place) = self.transitions.start_action(self.commands.load()) {
             self.start_action(place);
@@ -45,13 +46,6 @@ impl Core {
         }
     }
 
-    /// An action of the present transition has ended.
-    pub(super) fn end_current_action(&mut self, at: usize, success: bool) {
-        if let Some(transition) = self.transitions.current().map(TransitionRunner::number) {
-            self.end_action(ActionPlace { transition, at }, success);
-        }
-    }
-
     pub(super) fn end_action(&mut self, place: ActionPlace, success: bool) {
         let Some(action) = self.transitions.runner(place).and_then(|runner| runner.action(place.at)) else { return };
         // Failed fencing has its own pauses.
@@ -69,7 +63,7 @@ impl Core {
     fn start_own_action(&mut self, place: ActionPlace, action: &GraphAction) {
         let node = action.attribute("on_node").unwrap_or_default().to_owned();
         match action.attribute("operation") {
-            Some("stonith") => return self.start_fencing(place.at, action),
+            Some("stonith") => return self.start_fencing(place, action),
             Some("do_shutdown") => self.allow_shutdowns_among([node].into()),
             Some("clear_failcount") => self.clear_failures_of_action(action.resource("id").unwrap_or_default(), &node),
             Some("lrm_delete") => {

@@ -100,7 +100,11 @@ impl Core {
         let section = self.document.cib().section("crm_config");
         let sets = section.into_iter().flat_map(|section| section.children_named("cluster_property_set"));
         let sets = sets.filter(|at| set.is_none() || at.id() == set);
-        let value = sets.flat_map(|set| set.children_named("nvpair")).find(|pair| pair.attr("name") == Some(name));
+        let pairs: Vec<_> = sets.flat_map(|set| set.children_named("nvpair")).collect();
+        // Agents ask for the name that their version of Pacemaker has (STON-44).
+        let other_names = super::ClusterOption::ALL.iter().map(|option| option.names()).find(|names| names.contains(&name));
+        let mut names = [name].into_iter().chain(other_names.into_iter().flatten().copied());
+        let value = names.find_map(|name| pairs.iter().find(|pair| pair.attr("name") == Some(name)));
         Ok(single_value(value.and_then(|pair| pair.attr("value"))))
     }
 

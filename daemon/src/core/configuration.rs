@@ -166,6 +166,7 @@ impl Core {
                 ConfigurationChange::ReconcileNodes => reconciliation = Reconciliation::Present,
             }
             corrections = self.known_cluster_nodes().reconcile(cib, reconciliation)?;
+            self.check_watchdogs(cib)?;
             self.write_own_options(cib);
             if matches!(change, ConfigurationChange::ReconcileNodes) {
                 self.write_start_states(cib);

@@ -7,6 +7,7 @@ use pengine_control::{AgentAnswer, AgentRequest, Change, ExtendedRequest, Lifeti
 use regex_lite::Regex;
 
 use super::configuration::{ConfigurationChange, PendingChange};
+use super::fencing::FenceRequest;
 use super::known_nodes::configured_nodes;
 use super::{Core, RequestId, RequestSource};
 
@@ -37,6 +38,14 @@ impl Core {
             }
             // All nodes receive the answer after everything that the node has sent before.
             ExtendedRequest::AwaitCluster => return self.answer_agent(request, source, AgentRequest::Nodes),
+            ExtendedRequest::Fence { node, action, enough_since, timeout_s, delay_s, client } => {
+                let what = FenceRequest { node, action, enough_since, timeout_s, delay_s, client };
+                return self.request_fencing(request, source, &what);
+            }
+            ExtendedRequest::ClearFencingHistory { node } => {
+                self.clear_fencing_history(node);
+                Ok(self.changed())
+            }
             _ => Err(Refusal::Invalid { reason: "this version of pengined doesn't know the request; update it".to_owned() }),
         };
         self.reply_to(Some(request), reply.unwrap_or_else(Reply::Refused));

@@ -26,6 +26,7 @@ impl Core {
         self.shutdown.keep_departed_of(&membership);
         membership.members.retain(|member| !self.shutdown.has_departed(&member.name));
         self.membership = membership;
+        self.shut_out_fenced_nodes();
         if self.is_fencing_off() && self.has_lost_node() {
             self.timer.wait_until(self.now.monotonic_ms + RETURN_MS);
         }
@@ -40,6 +41,7 @@ impl Core {
         self.note_quorum_panic();
         self.reconcile_nodes();
         self.wait_for_others();
+        self.review_fencing();
         self.request_decision("membership changed");
     }
 

@@ -72,7 +72,8 @@ pub(crate) use corosync::{CorosyncState, HEARTBEAT_MS};
 pub use document::{Document, Draft, Primitives, version_of};
 pub(crate) use document::{base_name, section};
 pub use event::*;
-pub use fencing::WATCHDOG_AGENT;
+pub(crate) use fencing::{ASK_AUTOMATIC, HISTORY_SECTION, IS_AUTOMATIC, lists, watchdog_problem};
+pub use fencing::{Banishment, WATCHDOG_AGENT};
 pub use known_nodes::NodeList;
 pub use local_copy::LocalCopy;
 pub use metrics::metric;
@@ -82,7 +83,7 @@ pub use recording::execution_status;
 pub(crate) use request_source::RequestDetails;
 pub use request_source::{Author, RequestSource};
 pub use settings::{ResumeState, Settings};
-pub(crate) use shared::{SharedChange, SharedState};
+pub(crate) use shared::{JoinedDaemon, SharedChange, SharedState};
 pub use state_change::{RecordedResult, StateChange};
 pub use step::{Step, TransitionInput};
 pub(crate) use takeover::{NodeDetails, StartState, Takeover};
@@ -248,7 +249,7 @@ impl Core {
             return None;
         }
         let deadlines =
-            [self.next_decision(), self.fencing.deadline(), self.commands.deadline(), self.shared.attributes.deadline()];
+            [self.next_decision(), self.fencing_deadline(), self.commands.deadline(), self.shared.attributes.deadline()];
         deadlines.into_iter().flatten().min()
     }
 
@@ -256,7 +257,7 @@ impl Core {
         if self.shutdown.leaves_services() {
             return;
         }
-        self.continue_fencing_after_delays();
+        self.continue_fencing();
         self.release_attributes(self.now.monotonic_ms);
         self.give_up_late_commands();
         if self.next_decision().is_some_and(|at| at <= self.now.monotonic_ms)
@@ -272,15 +273,15 @@ impl Core {
         // A new member must be saved in the configuration before it runs anything. Otherwise a cluster that lost all its daemons would not
         // know that this node may run services.
         let has_to_wait = self.configuration.reconciles_nodes()
-            || self.fencing.is_active()
+            || self.shared.fencing.is_active()
             || self.transitions.current().is_some_and(|runner| runner.abort_cause().is_none())
             || self.commands.iter().any(|command| matches!(command.work, Work::Fencing { .. }));
         if has_to_wait { None } else { self.timer.deadline(self.is_busy()) }
     }
 
-    /// Whether a transition or an agent is running.
+    /// Whether a transition, an agent or fencing is running.
     fn is_busy(&self) -> bool {
-        !self.transitions.is_empty() || !self.commands.is_empty()
+        !self.transitions.is_empty() || !self.commands.is_empty() || self.shared.fencing.is_active()
     }
 
     /// Requests a new decision, because something happened that may change what has to be done.

@@ -88,7 +88,7 @@ impl Core {
 
     /// The numbers of a transition's actions whose results are still to come.
     fn running_actions(&self, transition: &TransitionKey) -> BTreeSet<u32> {
-        let keys = self.commands.operations().map(ActionKey::of);
+        let keys = self.commands.operations().map(ActionKey::of).chain(self.fencing_actions());
         keys.filter(|key| key.transition == *transition).map(|key| key.action).collect()
     }
 

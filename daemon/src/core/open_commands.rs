@@ -62,8 +62,8 @@ impl OpenCommand {
 pub enum Purpose {
     /// An action of a transition.
     Action(ActionPlace),
-    /// A step of fencing, by the place of the fencing action in the transition.
-    Fencing(usize),
+    /// A step of fencing.
+    Fencing,
     /// An earlier coordinator gave the command, or this one gave it up.
     Earlier,
 }
@@ -155,9 +155,9 @@ impl OpenCommands {
         given_up
     }
 
-    /// Waits no longer for the steps of one fencing action.
-    pub fn give_up_fencing(&mut self, at: usize) {
-        self.give_up(|open| matches!(open.purpose, Purpose::Fencing(of) if of == at));
+    /// Waits no longer for one command.
+    pub fn give_up_command(&mut self, id: CallId, node: &str) {
+        self.give_up(|open| open.command.id == id && open.command.node == node);
     }
 
     /// Restarts instances of these primitives that are just starting or reloading. Their results would record parameters that are up to
@@ -216,8 +216,10 @@ impl Core {
     /// Handles what a worker reports.
     pub(super) fn handle_report(&mut self, report: WorkerReport) {
         self.emit(CoreEffect::ReportHandled { node: report.node.clone(), number: report.number });
-        let WorkerReport { source, result, digests, .. } = report;
+        let WorkerReport { node, source, result, digests, .. } = report;
         match source {
+            // A history on a fenced node would be a reason to fence it again.
+            _ if source.operation().is_some() && self.shared.fencing.is_fenced(&node) => {}
             ReportSource::Recurring { operation, is_first } => {
                 self.handle_recurring_result(*operation, is_first, result, digests)
             }
@@ -237,12 +239,18 @@ impl Core {
     fn handle_result(&mut self, purpose: Purpose, command: Command, result: CallResult, digests: Digests) {
         match (purpose, command.work) {
             (Purpose::Action(place), Work::Operation(operation)) => self.handle_action_result(place, *operation, result, digests),
-            (Purpose::Fencing(at), Work::Fencing { .. }) => self.handle_fencing_result(at, &result),
-            (Purpose::Earlier, Work::Operation(operation)) => self.handle_earlier_result(*operation, result, digests),
-            (Purpose::Earlier, Work::Fencing { call, is_enough: true }) => {
-                self.handle_earlier_fencing_result(command.id, &call, &result)
+            (_, Work::Operation(operation)) => self.handle_earlier_result(*operation, result, digests),
+            (_, work @ Work::Fencing { .. }) => self.handle_fencing_result(&Command { work, ..command }, &result),
+        }
+    }
+
+    /// Waits no longer for the operations on a node that was fenced.
+    pub(super) fn give_up_operations_on(&mut self, node: &str) {
+        for open in self.commands.give_up(|open| open.operation().is_some() && open.command.node == node) {
+            if let Purpose::Action(place) = open.purpose {
+                self.end_action(place, false);
             }
-            _ => {}
+            self.request_decision(&format!("{node} was fenced during {}", open.command.key()));
         }
     }
 

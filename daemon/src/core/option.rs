@@ -86,7 +86,7 @@ impl OptionValues {
         self.values.get(name)
     }
 
-    fn get(&self, option: ClusterOption) -> Option<&str> {
+    pub(super) fn get(&self, option: ClusterOption) -> Option<&str> {
         option.names().iter().find_map(|name| self.named(name))
     }
 }
@@ -96,6 +96,11 @@ impl Document {
     #[must_use]
     pub fn option(&self, option: ClusterOption) -> Option<&str> {
         self.options.get(option)
+    }
+
+    /// The value of any option with these names, the newest first.
+    pub(super) fn named_option(&self, names: &[&str]) -> Option<&str> {
+        names.iter().find_map(|name| self.options.named(name))
     }
 
     /// The value of an option in milliseconds, if it is a time.

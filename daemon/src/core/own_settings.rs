@@ -19,12 +19,18 @@ impl StartState {
 }
 
 impl Core {
-    /// Sets the options that describe the cluster (NODE-39).
+    /// Sets the options that describe the cluster (NODE-39, STON-10).
     pub(super) fn write_own_options(&self, cib: &mut Cib) {
         let Some(corosync) = &self.corosync else { return };
         let present = OptionValues::read(cib, self.now.epoch_s);
         let name = corosync.cluster_name.as_deref().filter(|_| present.named("cluster-name").is_none());
-        let options = [("dc-version", Some(DC_VERSION)), ("cluster-infrastructure", Some("corosync")), ("cluster-name", name)];
+        let watchdog = if self.has_watchdog() { Some("true") } else { present.named("have-watchdog").map(|_| "false") };
+        let options = [
+            ("dc-version", Some(DC_VERSION)),
+            ("cluster-infrastructure", Some("corosync")),
+            ("cluster-name", name),
+            ("have-watchdog", watchdog),
+        ];
         for (option, value) in options.into_iter().filter(|&(option, value)| value.is_some() && present.named(option) != value) {
             set_option(&mut Editor::new(cib), option, value, None);
         }

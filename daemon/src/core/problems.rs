@@ -36,7 +36,7 @@ impl Core {
         problems.extend(missing.iter().map(|node| missing_node(node, !self.node_list.nodes.is_empty())));
         let is_told = |name: &str| missing.iter().any(|at| at.name == name) || failed_fencing.iter().any(|at| at.node == name);
         let unclean = status.nodes.iter().filter(|node| node.unclean && node.kind == NodeType::Member && !is_told(&node.name));
-        problems.extend(unclean.map(|node| unclean_node(&node.name, self.fencing.is_fencing(&node.name))));
+        problems.extend(unclean.map(|node| unclean_node(&node.name, self.shared.fencing.is_fencing(&node.name))));
         problems.extend(of_resources(&status, &useless_probes(&self.document)));
         // While actions run, or none can run, nothing is known about other resources.
         let is_settled = self.transition_state() == TransitionState::Idle && self.membership.quorum && !misses_device;

@@ -196,7 +196,7 @@ impl Core {
     }
 
     fn progress(&self) -> Progress {
-        let is_at_rest = !self.is_busy() && !self.timer.is_due(self.now) && !self.fencing.is_active();
+        let is_at_rest = !self.is_busy() && !self.timer.is_due(self.now) && !self.shared.fencing.is_active();
         Progress { steps: self.counters.decisions + self.counters.transitions, is_at_rest }
     }
 }

@@ -25,6 +25,9 @@ pub(crate) struct RequestDetails {
     pub(crate) is_forced: bool,
     /// The real request. The one that comes with it only says which rights it needs.
     pub(crate) extended: Option<ExtendedRequest>,
+    /// Identifies a request that must take effect only once, although its node sends it again in each term.
+    #[serde(default)]
+    pub(crate) key: Option<String>,
 }
 
 /// The user and the program that request something, for the record of the last change in the configuration.

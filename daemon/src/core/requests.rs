@@ -10,10 +10,8 @@ use pengine_control::{Change, Lifetime, NodeChange, Refusal, Reply, Request, Res
 use super::change::{Editor, Forget, primitives_below};
 use super::configuration::{ConfigurationChange, PendingChange};
 use super::document::{self, base_name};
+use super::fencing::{HISTORY_SECTION, TERMINATE};
 use super::{ClusterOption, Core, Document, RequestId, RequestSource, StateChange, unsupported, version_of};
-
-/// The node attribute that requests fencing.
-const TERMINATE: &str = "terminate";
 
 impl Core {
     /// Answers a request. Access control lists allow it, or will be asked when a change of the configuration is made.
@@ -24,6 +22,7 @@ impl Core {
         let reply = match what {
             Request::Status => Reply::Status(Box::new(self.status())),
             Request::Health => Reply::Health(Box::new(self.health())),
+            Request::Cib { section: Some(name) } if name == HISTORY_SECTION => self.fencing_history(),
             Request::Cib { section } => self.document_text(section.as_deref()).unwrap_or_else(Reply::Refused),
             Request::Change { change, dry_run: true } => self.plan_of(change).unwrap_or_else(Reply::Refused),
             Request::Change { change, dry_run: false } => return self.change(request, source, change),
@@ -129,7 +128,10 @@ impl Core {
                 if let StateChange::Attribute { node, name, .. } = &state {
                     self.drop_waiting_value(node, name);
                 }
-                self.make_requested_state_change(state);
+                self.make_requested_state_change(state, source);
+                if let Change::Node { node, change: NodeChange::Fence } = &change {
+                    self.fence_unless_scheduled(&self.node_name(Some(node)), source);
+                }
                 self.reply_to(Some(request), self.changed());
                 self.request_decision("somebody changed the state");
             }
@@ -137,9 +139,9 @@ impl Core {
     }
 
     /// Makes a change of the state that somebody requested. Some of them also affect failed fencing.
-    fn make_requested_state_change(&mut self, change: StateChange) {
+    fn make_requested_state_change(&mut self, change: StateChange, source: &RequestSource) {
         match &change {
-            StateChange::Fenced { node } => return self.confirm_off(node),
+            StateChange::Fenced { node } => return self.confirm_off(node, source),
             StateChange::Attribute { node, name, .. } if name == TERMINATE => self.fencing.retry_now(node),
             StateChange::Forgotten { primitives, what: Forget::History, node } => {
                 self.forget_failed_fencing_by(primitives);

@@ -55,7 +55,6 @@ impl Core {
     /// Starts nothing more. Agents that are running continue: a service whose start is interrupted would neither run nor be stopped.
     pub(super) fn leave_services(&mut self) {
         self.shutdown.leaves_services = true;
-        self.fencing.give_up();
         self.transitions.halt("the daemon is to end");
     }
 

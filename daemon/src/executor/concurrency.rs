@@ -80,5 +80,5 @@ fn device_limit(call: &AgentCall) -> Option<usize> {
 }
 
 fn is_fencing(call: &AgentCall) -> bool {
-    call.agent.class == AgentClass::Stonith && matches!(call.action.as_str(), "on" | "off" | "reboot")
+    call.agent.class == AgentClass::Stonith && !matches!(call.action.as_str(), "start" | "stop" | "monitor")
 }

@@ -71,6 +71,8 @@ struct Context {
     systemd: Systemd,
     /// The fence devices that were started.
     devices: Mutex<BTreeSet<String>>,
+    /// The last good list of each fence device, with the options that it was asked with.
+    device_lists: Mutex<HashMap<String, (String, String)>>,
 }
 
 impl Executor {
@@ -88,6 +90,7 @@ impl Executor {
             metadata: MetadataCache::default(),
             systemd: Systemd::new(settings.bus.clone(), settings.unit_additions.clone()),
             devices: Mutex::default(),
+            device_lists: Mutex::default(),
             settings,
         };
         Ok(Self { context: Arc::new(context), inbox, cancels: HashMap::new() })

@@ -31,6 +31,9 @@ const LAST_WAIT: Duration = Duration::from_secs(5);
 /// How much of each stream is kept.
 const MAX_KEPT: usize = 256 * 1024;
 
+/// How much of the standard output is kept if all of it matters. Only a program that has gone wrong writes more.
+const MAX_LONG_OUTPUT: usize = 64 * 1024 * 1024;
+
 /// A program to be run.
 #[derive(Debug, Clone)]
 pub(super) struct Program {
@@ -103,8 +106,17 @@ impl Program {
         self.run_as(None, limits).await
     }
 
+    /// Like [`Self::run`], but keeps the start of a long standard output, too.
+    pub(super) async fn run_for_long_output(&self, limits: &CallLimits) -> ProgramResult {
+        self.run_keeping(None, MAX_LONG_OUTPUT, limits).await
+    }
+
     /// Runs the program as another user, with only the user's own group.
     pub(super) async fn run_as(&self, user: Option<&User>, limits: &CallLimits) -> ProgramResult {
+        self.run_keeping(user, MAX_KEPT, limits).await
+    }
+
+    async fn run_keeping(&self, user: Option<&User>, most_output: usize, limits: &CallLimits) -> ProgramResult {
         let record = self.environment.get(call_record::VARIABLE).map(Path::new).map(CallRecord::create);
         let mut child = match self.start(user) {
             Ok(child) => child,
@@ -113,7 +125,7 @@ impl Program {
         if let Some((record, process)) = record.as_ref().zip(child.id()) {
             record.set_process(process);
         }
-        let mut streams = Streams::of(&mut child);
+        let mut streams = Streams::of(&mut child, most_output);
         if let Some(mut stdin) = child.stdin.take() {
             let input = self.input.clone();
             // The program need not read all of it.
@@ -192,7 +204,7 @@ struct Streams {
 }
 
 impl Streams {
-    fn of(child: &mut Child) -> Self {
+    fn of(child: &mut Child, most_output: usize) -> Self {
         let (sender, pieces) = mpsc::channel(4);
         if let Some(stdout) = child.stdout.take() {
             tokio::spawn(forward(stdout, Stream::Stdout, sender.clone()));
@@ -200,7 +212,7 @@ impl Streams {
         if let Some(stderr) = child.stderr.take() {
             tokio::spawn(forward(stderr, Stream::Stderr, sender));
         }
-        Self { pieces, stdout: Tail::default(), stderr: Tail::default() }
+        Self { pieces, stdout: Tail { bytes: Vec::new(), most: most_output }, stderr: Tail::default() }
     }
 
     fn keep(&mut self, (stream, piece): (Stream, Vec<u8>)) {
@@ -246,24 +258,33 @@ async fn forward(mut stream: impl AsyncRead + Unpin, which: Stream, to: mpsc::Se
 }
 
 /// The end of a stream.
-#[derive(Debug, Default)]
-pub(super) struct Tail(Vec<u8>);
+#[derive(Debug)]
+pub(super) struct Tail {
+    bytes: Vec<u8>,
+    most: usize,
+}
+
+impl Default for Tail {
+    fn default() -> Self {
+        Self { bytes: Vec::new(), most: MAX_KEPT }
+    }
+}
 
 impl Tail {
     pub(super) fn add(&mut self, piece: &[u8]) {
-        self.0.extend_from_slice(piece);
-        if self.0.len() > 2 * MAX_KEPT {
+        self.bytes.extend_from_slice(piece);
+        if self.bytes.len() > 2 * self.most {
             self.cut();
         }
     }
 
     fn cut(&mut self) {
-        self.0.drain(..self.0.len().saturating_sub(MAX_KEPT));
+        self.bytes.drain(..self.bytes.len().saturating_sub(self.most));
     }
 
     pub(super) fn text(mut self) -> String {
         self.cut();
-        String::from_utf8_lossy(&self.0).into_owned()
+        String::from_utf8_lossy(&self.bytes).into_owned()
     }
 }
 
@@ -286,7 +307,7 @@ mod tests {
         let mut tail = Tail::default();
         for number in 0..100_000 {
             tail.add(format!("line {number}\n").as_bytes());
-            assert!(tail.0.len() <= 2 * MAX_KEPT);
+            assert!(tail.bytes.len() <= 2 * MAX_KEPT);
         }
         let text = tail.text();
         assert!(text.len() <= MAX_KEPT && text.ends_with("line 99999\n"));

@@ -8,8 +8,8 @@ use pengine_control::{Event as ClusterEvent, Reply, Request, Version};
 
 use crate::alerts::Alert;
 use crate::core::{
-    Agent, AgentCall, AgentMetadata, Attributes, CallId, CallResult, Membership, NodeList, Now, RequestId, RequestSource, Step,
-    Tickets,
+    Agent, AgentCall, AgentMetadata, Attributes, Banishment, CallId, CallResult, Membership, NodeList, Now, RequestId,
+    RequestSource, Step, Tickets,
 };
 use crate::term::{LastTerm, NodeId, View};
 use crate::worker::{InstanceChange, StartedInstance};
@@ -123,6 +123,11 @@ pub trait Node: Send {
     /// Whether other nodes can rely on this one.
     fn reliability(&self, now: Now) -> Reliability;
 
+    /// Why the daemon must stay away after its end, if it must.
+    fn banishment(&self) -> Option<Banishment> {
+        None
+    }
+
     /// Restores the tickets of an earlier run of the daemon. Must be called before the first event.
     fn restore_tickets(&mut self, tickets: Tickets);
 
@@ -152,6 +157,10 @@ impl Node for Box<dyn Node> {
 
     fn reliability(&self, now: Now) -> Reliability {
         self.as_ref().reliability(now)
+    }
+
+    fn banishment(&self) -> Option<Banishment> {
+        self.as_ref().banishment()
     }
 
     fn restore_tickets(&mut self, tickets: Tickets) {

@@ -1,7 +1,7 @@
 //! The watchdog of the machine: a device that resets the machine unless it is fed in time.
 //!
 //! Opening the device starts it. It stops only after a special character. So a daemon that dies has the same effect as one that
-//! hangs.
+//! hangs. Opening also feeds it, so the daemon opens it only when it would feed it anyway (STON-6).
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write as _};
@@ -50,10 +50,12 @@ pub enum WatchdogError {
     },
 }
 
-/// A running watchdog.
+/// A watchdog.
 #[derive(Debug)]
 pub struct Watchdog {
-    device: File,
+    path: PathBuf,
+    /// None until it is started.
+    device: Option<File>,
     timeout: Duration,
     due: Instant,
 }
@@ -65,10 +67,17 @@ impl Watchdog {
     ///
     /// [`WatchdogError`].
     pub fn start(device: &Path) -> Result<Self, WatchdogError> {
-        Self::start_known(device, Path::new(KNOWN))
+        let mut watchdog = Self::find(device)?;
+        watchdog.open()?;
+        Ok(watchdog)
     }
 
-    fn start_known(path: &Path, known: &Path) -> Result<Self, WatchdogError> {
+    /// Finds a watchdog, and leaves it as it is.
+    pub(crate) fn find(device: &Path) -> Result<Self, WatchdogError> {
+        Self::find_known(device, Path::new(KNOWN))
+    }
+
+    fn find_known(path: &Path, known: &Path) -> Result<Self, WatchdogError> {
         if !path.exists() {
             return Err(WatchdogError::Missing(path.to_owned()));
         }
@@ -80,9 +89,16 @@ impl Watchdog {
         if timeout < SHORTEST {
             return Err(WatchdogError::TooShort { path: path.to_owned(), timeout });
         }
-        let device = OpenOptions::new().write(true).open(path);
-        let device = device.map_err(|source| WatchdogError::Taken { path: path.to_owned(), source })?;
-        Ok(Self { device, timeout, due: Instant::now() })
+        Ok(Self { path: path.to_owned(), device: None, timeout, due: Instant::now() })
+    }
+
+    /// Starts it, unless this daemon has done so.
+    pub(crate) fn open(&mut self) -> Result<(), WatchdogError> {
+        if self.device.is_none() {
+            let device = OpenOptions::new().write(true).open(&self.path);
+            self.device = Some(device.map_err(|source| WatchdogError::Taken { path: self.path.clone(), source })?);
+        }
+        Ok(())
     }
 
     /// After how many milliseconds without food it resets the machine.
@@ -111,7 +127,7 @@ impl Watchdog {
     }
 
     fn write(&mut self, word: &[u8]) {
-        if let Err(failure) = self.device.write_all(word) {
+        if let Some(Err(failure)) = self.device.as_mut().map(|device| device.write_all(word)) {
             error!("the watchdog can't be fed: {failure}");
         }
     }
@@ -122,12 +138,12 @@ impl Watchdog {
 mod tests {
     use super::*;
 
-    /// Starts a watchdog whose device is a file, with this timeout.
+    /// Finds a watchdog whose device is a file, with this timeout.
     fn start(folder: &Path, seconds: &str) -> Result<Watchdog, WatchdogError> {
         fs::create_dir_all(folder.join("watchdog0")).unwrap();
         fs::write(folder.join("watchdog0/timeout"), seconds).unwrap();
         fs::write(folder.join("watchdog"), "").unwrap();
-        Watchdog::start_known(&folder.join("watchdog"), folder)
+        Watchdog::find_known(&folder.join("watchdog"), folder)
     }
 
     #[tokio::test]
@@ -135,6 +151,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let mut watchdog = start(folder.path(), "60\n").unwrap();
         assert_eq!(watchdog.timeout_ms(), 60_000);
+        watchdog.open().unwrap();
         let now = Instant::now();
         assert!(watchdog.due() <= now);
         [true, false, true].into_iter().for_each(|is_fed| watchdog.serve(now, is_fed));
@@ -148,11 +165,11 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         assert!(matches!(start(folder.path(), "10"), Err(WatchdogError::TooShort { .. })));
         assert!(matches!(start(folder.path(), "soon"), Err(WatchdogError::Unknown { .. })));
-        let missing = Watchdog::start_known(&folder.path().join("watchdog7"), folder.path());
+        let missing = Watchdog::find_known(&folder.path().join("watchdog7"), folder.path());
         assert!(matches!(missing, Err(WatchdogError::Missing(_))));
         fs::write(folder.path().join("watchdog0/timeout"), "60").unwrap();
         // One that can't be opened.
-        let taken = Watchdog::start_known(&folder.path().join("watchdog0"), folder.path());
+        let taken = Watchdog::find_known(&folder.path().join("watchdog0"), folder.path()).unwrap().open();
         assert!(matches!(taken, Err(WatchdogError::Taken { .. })));
     }
 }

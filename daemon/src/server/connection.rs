@@ -148,11 +148,11 @@ fn parse(line: &[u8]) -> Result<(Request, RequestDetails), serde_json::Error> {
     match serde_json::from_slice::<Request>(line) {
         Ok(request) => {
             let is_forced = request.needs_write() && serde_json::from_slice::<Flags>(line)?.force;
-            Ok((request, RequestDetails { is_forced, extended: None }))
+            Ok((request, RequestDetails { is_forced, ..RequestDetails::default() }))
         }
         Err(error) => {
             let extended: ExtendedRequest = serde_json::from_slice(line).map_err(|_| error)?;
-            Ok((extended.with_same_rights(), RequestDetails { is_forced: false, extended: Some(extended) }))
+            Ok((extended.with_same_rights(), RequestDetails { extended: Some(extended), ..RequestDetails::default() }))
         }
     }
 }

@@ -70,12 +70,20 @@ impl World {
 
     /// Sends an extended request, and doesn't wait.
     pub fn request_extended(&mut self, node: u32, request: ExtendedRequest) -> RequestId {
-        self.request_with(node, request.with_same_rights(), RequestDetails { extended: Some(request), is_forced: false })
+        self.request_with(
+            node,
+            request.with_same_rights(),
+            RequestDetails { extended: Some(request), ..RequestDetails::default() },
+        )
     }
 
     /// Sends a change, and doesn't wait. A forced one needs no quorum.
     pub fn request_change(&mut self, node: u32, change: Change, is_forced: bool) -> RequestId {
-        self.request_with(node, Request::Change { change, dry_run: false }, RequestDetails { is_forced, extended: None })
+        self.request_with(
+            node,
+            Request::Change { change, dry_run: false },
+            RequestDetails { is_forced, ..RequestDetails::default() },
+        )
     }
 
     /// The reply to a request, if it has come.

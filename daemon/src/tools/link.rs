@@ -43,9 +43,14 @@ impl Present {
     }
 }
 
+/// The names of the tools that Pacemaker has, too. The package installs the others.
+fn pacemakers_names() -> Vec<&'static str> {
+    names().into_iter().filter(|name| !name.starts_with("pengine")).collect()
+}
+
 impl Tool for LinkTools {
     fn run(self, _: &mut Session<'_>) -> Result<String, ToolError> {
-        let paths: Vec<PathBuf> = names().iter().map(|name| self.folder.join(name)).collect();
+        let paths: Vec<PathBuf> = pacemakers_names().iter().map(|name| self.folder.join(name)).collect();
         let with = |state| paths.iter().filter(move |path| Present::at(path) == state);
         let failed = |path: &Path, error| ToolError::failed(format_args!("{}: {error}", path.display()));
         if self.remove {
@@ -91,9 +96,9 @@ mod tests {
         fs::remove_file(folder.path().join("crm_mon")).unwrap();
 
         symlink("/old/place/pengined", folder.path().join("crm_node")).unwrap();
-        assert_eq!((run(&[]).status, count()), (0, names().len()));
+        assert_eq!((run(&[]).status, count()), (0, pacemakers_names().len()));
         assert_eq!(fs::read_link(folder.path().join("crm_node")).unwrap(), std::env::current_exe().unwrap());
-        for name in names() {
+        for name in pacemakers_names() {
             let path = folder.path().join(name);
             fs::remove_file(&path).unwrap();
             symlink("/usr/sbin/pengined", path).unwrap();

@@ -93,6 +93,7 @@ const TOOLS: &[(&str, Runner)] = &[
     ("crmadmin", outcome::<crmadmin::Crmadmin>),
     ("crm_ticket", outcome::<crm_ticket::CrmTicket>),
     ("pacemakerd", outcome::<pacemakerd::Pacemakerd>),
+    ("pengine_dlm_fence", outcome::<stonith_admin::DlmFence>),
     ("stonith_admin", outcome::<stonith_admin::StonithAdmin>),
 ];
 

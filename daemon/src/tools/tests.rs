@@ -407,7 +407,7 @@ fn wrong_words_are_refused_before_anything_is_asked() {
         "cibadmin -E",
         "cibadmin -C -o constraints",
         "cibadmin -Q -o nonsense",
-        "stonith_admin --unfence bob",
+        "stonith_admin --register power",
         "attrd_updater -n x -Y",
         "crm_failcount -D",
         "pacemakerd",

@@ -243,11 +243,13 @@ impl Worker {
         self.take_effects()
     }
 
-    /// After a node was fenced, cancels other calls that fence it, so that their devices are free.
+    /// After a node was fenced, cancels other calls that fence it, so that their devices are free. Calls that switch it on
+    /// again belong to the fencing that has succeeded.
     fn stop_fencing(&mut self, node: &str) {
         let is_about_it = |purpose: &CallPurpose| {
             let CallPurpose::Command(Command { work: Work::Fencing { call, .. }, .. }) = purpose else { return false };
-            call.parameters.get(AgentCall::TARGET).is_some_and(|target| target.eq_ignore_ascii_case(node))
+            !call.parameters.contains_key(AgentCall::AFTER_OFF)
+                && call.parameters.get(AgentCall::TARGET).is_some_and(|target| target.eq_ignore_ascii_case(node))
         };
         let calls = self.calls.iter().filter(|(_, purpose)| is_about_it(purpose)).map(|(&id, _)| WorkerEffect::Cancel(id));
         self.effects.extend(calls);

@@ -77,6 +77,10 @@ fn serve(stream: &UnixStream) {
 
 fn reply(request: Request) -> Reply {
     match request {
+        Request::Cib { section: Some(section) } if section == "fence_history" => {
+            let xml = r#"<fence_history><fence_event action="reboot" target="carol" origin="alice"/></fence_history>"#;
+            Reply::Cib { xml: xml.to_owned(), version: Version::default() }
+        }
         Request::Cib { .. } => {
             Reply::Cib { xml: CIB.to_owned(), version: Version { epoch: 7, num_updates: 3, ..Version::default() } }
         }

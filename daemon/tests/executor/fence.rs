@@ -80,6 +80,7 @@ async fn fence_agents_read_their_options() {
     assert_eq!(bench.expect(&device, "list", 0).await.output, "list of machines\n");
 }
 
+/// STON-27: an agent without `reboot` gets `off`. STON-18: one without `list` is asked for the status, or else serves all.
 #[tokio::test]
 async fn missing_fencing_actions_are_replaced_by_supported_ones() {
     let tell = "grep ^action= options | cut -d= -f2 >>told; ! grep -q -e plug=unknown -e action=list options";
@@ -102,17 +103,58 @@ async fn missing_fencing_actions_are_replaced_by_supported_ones() {
     assert_eq!(bench.expect(&of_alice, "list", 0).await.output, "7", "it serves any node");
 }
 
+/// STON-29: `pcmk_ACTION_retries` is the number of all tries, and none begins late.
 #[tokio::test]
 async fn failed_fencing_is_tried_again() {
-    let (mut bench, device) = device("echo x >>tries; [ $(wc -l <tries) -ge 3 ] || { echo 'ERROR: busy' >&2; exit 1; }");
-    bench.expect(&device, "off", 0).await;
-    assert_eq!(fs::read_to_string(bench.path("tries")).unwrap().lines().count(), 3);
-    fs::remove_file(bench.path("tries")).unwrap();
-    let once = device.with("pcmk_off_retries", "0");
-    assert_eq!(bench.expect(&once, "off", 1).await.reason, "busy");
-    assert_eq!(fs::read_to_string(bench.path("tries")).unwrap().lines().count(), 1);
+    let (mut bench, device) = device("echo x >>tries; echo 'ERROR: busy' >&2; exit 1");
+    for (name, value, tries) in
+        [("ip", "any", 2), ("pcmk_off_retries", "3", 3), ("pcmk_off_retries", "0", 1), ("pcmk_off_timeout", "1400ms", 1)]
+    {
+        fs::write(bench.path("tries"), "").unwrap();
+        assert_eq!(bench.expect(&device.clone().with(name, value), "off", 1).await.reason, "busy");
+        assert_eq!(fs::read_to_string(bench.path("tries")).unwrap().lines().count(), tries, "{name}={value}");
+    }
 }
 
+/// STON-18: a list counts, however long it is. STON-19: if it fails, the last good one counts, or else the status.
+#[tokio::test]
+async fn a_long_list_is_kept() {
+    let (mut bench, device) =
+        device("grep -q action=list options || exit 0; [ -e broken ] && exec sleep 1000; echo alice; seq 200000");
+    let of = |name: &str| device.clone().with(AgentCall::TARGET, name).with(AgentCall::TARGET_PORT, name);
+    assert_eq!(bench.expect(&of("alice"), "list", 0).await.output, "alice");
+    fs::write(bench.path("broken"), "").unwrap();
+    let hanging = |name: &str| of(name).with("pcmk_list_timeout", "100ms");
+    assert_eq!(bench.expect(&hanging("alice"), "list", 0).await.output, "alice");
+    assert_eq!(bench.expect(&hanging("bob"), "list", 0).await.output, "");
+    assert_eq!(bench.expect(&hanging("bob").with("ip", "another"), "list", 0).await.output, "bob");
+}
+
+/// STON-33: start and monitor call the agent's `monitor`, and stop calls nothing. A probe finds only what this daemon has started.
+#[tokio::test]
+async fn the_resource_of_a_device_only_monitors_it() {
+    let (mut bench, device) = device_that_can(&["monitor"], "grep ^action= options >>told");
+    for (action, status) in [("monitor", 7), ("start", 0), ("monitor", 0), ("stop", 0), ("monitor", 7)] {
+        bench.expect(&device, action, status).await;
+    }
+    assert_eq!(fs::read_to_string(bench.path("told")).unwrap(), "action=monitor\naction=monitor\n");
+}
+
+/// STON-34: the agent can mark `on` as automatic. STON-25: then it doesn't follow `off`. STON-35: only the target calls `on_target`.
+#[tokio::test]
+async fn agents_say_how_they_unfence() {
+    let (mut bench, device) = device_that_can(&[r#"on" automatic="1" on_target="1"#], "grep ^action= options >>told");
+    let called_by = |caller: &str| device.clone().with(AgentCall::TARGET, "alice").with(AgentCall::USER, caller);
+    assert_eq!(bench.expect(&device, "metadata", 0).await.output, "automatic");
+    bench.expect(&called_by("bob").with(AgentCall::AFTER_OFF, "true"), "on", 0).await;
+    bench.expect(&called_by("bob"), "on", 3).await;
+    bench.expect(&called_by("alice"), "on", 0).await;
+    assert_eq!(fs::read_to_string(bench.path("told")).unwrap(), "action=on\n");
+    let (mut bench, device) = device_that_can(&["on"], "exit 1");
+    assert_eq!(bench.expect(&device, "metadata", 0).await.output, "");
+}
+
+/// STON-28: each action has its own timeout, or else the usual one.
 #[tokio::test]
 async fn a_replacement_action_has_its_own_timeout() {
     let (mut bench, device) = device_that_can(&["on", "off"], "sleep 0.2");
@@ -130,6 +172,7 @@ async fn plugins_of_old_are_not_called() {
     assert!(result.reason.contains("use fence_ipmilan instead"), "{result:?}");
 }
 
+/// STON-32: a device does at most `pcmk_action_limit` actions at once.
 #[tokio::test]
 async fn a_device_does_one_thing_after_another() {
     let (mut bench, device) = device("mkdir busy || exit 2; sleep 0.05; rmdir busy");
@@ -142,6 +185,7 @@ async fn a_device_does_one_thing_after_another() {
     assert_eq!(bench.run(&unlimited, "off").await.exit_status, 1, "the test would notice");
 }
 
+/// STON-32: resource agents never hold fencing up.
 #[tokio::test]
 async fn fencing_waits_for_no_other_agents() {
     let (mut bench, device) = device("exit 0");

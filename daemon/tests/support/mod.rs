@@ -86,7 +86,7 @@ impl Home {
         self.folder.path().join("state")
     }
 
-    fn socket(&self) -> PathBuf {
+    pub fn socket(&self) -> PathBuf {
         self.folder.path().join("socket")
     }
 

@@ -121,7 +121,8 @@ impl Snapshot<'_> {
             let active_on: Vec<String> = active.map(|&node| self.run[node].name.clone()).collect();
             for node in self.run.cluster.node_order.clone() {
                 let Some(&id) = instances.iter().find(|&&id| may_use(&self.run.cluster, id, node)) else { continue };
-                let device = FenceDevice { id: primitive.clone(), active_on: active_on.clone(), ..self.fence_device(id, Some(node)) };
+                let device =
+                    FenceDevice { id: primitive.clone(), active_on: active_on.clone(), ..self.fence_device(id, Some(node)) };
                 by_user.entry(self.run[node].name.clone()).or_default().push(device);
             }
         }

@@ -9,11 +9,13 @@ use super::super::{Agent, AgentCall, AgentClass, CallId};
 
 /// A fence device as it is used for one node.
 #[derive(Debug, Clone)]
-pub struct Device {
-    pub device: FenceDevice,
+pub struct Device<'d> {
+    pub device: &'d FenceDevice,
     /// The device's own name for the node.
     pub port: String,
     pub delay: Delay,
+    /// The action that tells whether the device serves the node. None if the configuration says so (`pcmk_host_check`).
+    pub check: Option<&'static str>,
 }
 
 /// How long to wait before a device acts, in milliseconds. If nodes fence each other, the faster one wins.
@@ -25,36 +27,31 @@ pub struct Delay {
     most: u64,
 }
 
-/// Returns a random part of a time span. Tests use a fixed one.
-pub type Random<'a> = &'a dyn Fn(u64) -> u64;
-
-/// How to find out whether a device can fence a node (`pcmk_host_check`).
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Check {
-    Configured,
-    List,
-    Status,
-}
-
-impl Device {
-    /// The device for a node, and what to check first. None if the configuration says that the device can't fence the node.
-    pub fn for_node(device: &FenceDevice, target: &str) -> Option<(Self, Check)> {
+impl<'d> Device<'d> {
+    /// The device for a node. None if the configuration says that the device can't fence the node.
+    pub fn for_node(device: &'d FenceDevice, target: &str) -> Option<Self> {
         let parameter = |name: &str| device.parameters.get(name).map(String::as_str);
         let map = host_map(parameter("pcmk_host_map").unwrap_or_default());
         let list = parameter("pcmk_host_list").unwrap_or_default();
-        let mut listed = list.split([' ', ',', ';']).chain(map.keys().map(String::as_str));
+        let mut listed = list.split([' ', ',', ';', '\t', '\n']).chain(map.keys().map(String::as_str));
         let is_listed = listed.any(|name| name.eq_ignore_ascii_case(target));
-        let static_list = parameter("pcmk_host_list").is_some() || !map.is_empty();
+        let has_list = parameter("pcmk_host_list").is_some() || !map.is_empty();
         let check = match parameter("pcmk_host_check") {
-            Some("none") => Check::Configured,
-            Some("status") => Check::Status,
-            Some("dynamic-list") => Check::List,
-            _ if static_list && is_listed => Check::Configured,
-            _ if static_list => return None,
-            _ => Check::List,
+            Some("none") => None,
+            Some("status") => Some("status"),
+            Some("dynamic-list") => Some("list"),
+            _ if is_listed => None,
+            Some("static-list") => return None,
+            _ if has_list => return None,
+            _ => Some("list"),
         };
         let port = of_node(&map, target).cloned().unwrap_or_else(|| target.to_owned());
-        Some((Self { device: device.clone(), port, delay: Delay::of(device, target) }, check))
+        Some(Self { device, port, delay: Delay::of(device, target), check })
+    }
+
+    /// Whether the configuration lets the device reboot by switching off only.
+    pub fn stays_off(&self) -> bool {
+        self.device.parameters.get("pcmk_reboot_action").is_some_and(|action| action == "off")
     }
 
     /// The call that lets the device do an action to the node.
@@ -103,12 +100,21 @@ impl Delay {
         // There may be a delay for each node.
         let each = host_map(base.unwrap_or_default());
         let base = ms(of_node(&each, target).map(String::as_str).or(base));
-        Self { base, most: ms(parameter("pcmk_delay_max")) }
+        let most = ms(parameter("pcmk_delay_max"));
+        Self { base: if most > 0 { base.min(most) } else { base }, most }
     }
 
-    pub fn ms(self, random: Random<'_>) -> u64 {
+    /// `random` returns a part of a time span.
+    pub fn ms(self, random: impl FnOnce(u64) -> u64) -> u64 {
         self.base + random(self.most.saturating_sub(self.base))
     }
+}
+
+/// Whether a node is in a device's list. A line may also have its number or its state, and a name may have spaces.
+pub(crate) fn lists(output: &str, port: &str) -> bool {
+    let words = output.split([',', ' ', '\t', '\r', '\n']);
+    let names = output.split([',', '\n']).map(str::trim);
+    !port.is_empty() && words.chain(names).any(|name| name.eq_ignore_ascii_case(port))
 }
 
 /// The entry of a map for a node.
@@ -140,12 +146,45 @@ fn host_map(text: &str) -> BTreeMap<String, String> {
 mod tests {
     use super::*;
 
+    fn device(parameters: &[(&str, &str)]) -> FenceDevice {
+        let parameters = parameters.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
+        FenceDevice { id: "pdu".to_owned(), agent: "fence_apc".to_owned(), parameters, active_on: Vec::new() }
+    }
+
+    /// STON-18: `pcmk_host_check` and its default say which targets a device serves, in any case of their names.
+    #[test]
+    fn the_parameters_say_how_to_check_a_target() {
+        let check = |parameters: &[(&str, &str)]| Device::for_node(&device(parameters), "a").map(|device| device.check);
+        assert_eq!(check(&[("pcmk_host_list", "b, A")]), Some(None));
+        assert_eq!(check(&[("pcmk_host_map", "a:7")]), Some(None));
+        assert_eq!(check(&[("pcmk_host_list", "b")]), None);
+        assert_eq!(check(&[("pcmk_host_check", "static-list")]), None);
+        assert_eq!(check(&[("pcmk_host_list", "b"), ("pcmk_host_check", "none")]), Some(None));
+        assert_eq!(check(&[("pcmk_host_check", "status")]), Some(Some("status")));
+        assert_eq!(check(&[]), Some(Some("list")));
+    }
+
+    #[test]
+    fn lists_are_read_by_line_and_comma() {
+        assert!(lists("node1,\nA,up\n", "a") && lists("a", "a") && lists("7,a\n8,b\n", "a") && lists("7,My VM\n", "my vm"));
+        assert!(!lists("ab,\n", "a") && !lists("", "a") && !lists("7,My VM\n", "My V") && !lists("a,\n", ""));
+    }
+
+    /// STON-30: a delay is between the base and the maximum, a lower maximum caps the base, and the base can differ by target.
+    #[test]
+    fn delays_have_a_base_and_a_random_part() {
+        let delay = |parameters: &[(&str, &str)]| Delay::of(&device(parameters), "a").ms(|span| span / 2);
+        assert_eq!(delay(&[("pcmk_delay_base", "a:3s;b:9s")]), 3000);
+        assert_eq!(delay(&[("pcmk_delay_max", "10s")]), 5000);
+        assert_eq!(delay(&[("pcmk_delay_base", "2s"), ("pcmk_delay_max", "10s")]), 6000);
+        assert_eq!(delay(&[("pcmk_delay_base", "9s"), ("pcmk_delay_max", "1s")]), 1000);
+    }
+
+    /// STON-28: each action has its own timeout, or else the usual one.
     #[test]
     fn a_call_has_time_for_all_that_it_may_take() {
-        let times = [("pcmk_off_timeout", "90s"), ("pcmk_status_timeout", "5s")];
-        let parameters = times.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
-        let device = FenceDevice { id: "pdu".to_owned(), agent: "fence_apc".to_owned(), parameters, active_on: Vec::new() };
-        let (device, _) = Device::for_node(&device, "alice").unwrap();
+        let device = device(&[("pcmk_off_timeout", "90s"), ("pcmk_status_timeout", "5s")]);
+        let device = Device::for_node(&device, "alice").unwrap();
         let time = |action: &str| device.call("alice", "bob", action, 60_000).timeout_ms;
         assert_eq!(["on", "off", "reboot", "list", "status"].map(time), [60_000, 90_000, 90_000, 65_000, 5_000]);
     }

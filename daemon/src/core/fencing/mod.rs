@@ -1,42 +1,69 @@
-//! Fences and unfences nodes: which devices do it, which nodes use them, and when it is done.
+//! Fences and unfences nodes: which devices do it, which nodes call them, and when it is done.
 //!
-//! A node counts as fenced only if devices or a person say so. If a device fails, other devices come next, and then the same
-//! device from another node. A dead device fails for all nodes.
+//! A node counts as fenced only if devices, its watchdog or a person say so. If a device fails, other devices come next, and then
+//! the same device from another node. All nodes know how far each fencing has come, so any coordinator can continue it.
 
 mod attempt;
 mod device;
+mod devices;
 mod failures;
+mod members;
 mod permission;
-mod planning;
 mod procedure;
+mod record;
+mod requests;
 mod self_reset;
+mod steps;
+#[cfg(test)]
+mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::report::document::{NodeAction, PlannedAction};
 use pengine::transition::{GraphAction, Transition};
-use pengine_control::{FailedFencing, Happening};
+use pengine_control::{DeviceFailure, FailedFencing, Happening};
 
-use super::{AgentCall, CallId, CallResult, Core, Document, Now, Purpose, StateChange};
+use super::shared::{ActionKey, FencingChange, SharedChange};
+use super::{ActionPlace, Core, Document, Now, RequestId};
 use failures::FencingFailures;
-use procedure::{NextStep, NodeFencing, key};
+use procedure::Options;
+use record::FencingEnd;
 
 pub use device::action_timeout_ms;
+pub(crate) use device::lists;
+pub use members::Banishment;
+pub(crate) use procedure::{ASK_AUTOMATIC, Fencing, IS_AUTOMATIC};
+pub(crate) use record::{FencingId, FencingRecord, HISTORY_SECTION};
+pub(super) use requests::FenceRequest;
 pub use self_reset::AGENT as WATCHDOG_AGENT;
+pub(crate) use self_reset::watchdog_problem;
 
 /// The action that unfences a node.
 const UNFENCE: &str = "on";
+/// The name of the scheduler in the history.
+const SCHEDULER: &str = "pengined";
+/// The node attribute that asks the scheduler for fencing.
+pub(super) const TERMINATE: &str = "terminate";
 
-/// Running fencing, and fencing that failed.
+/// What only this coordinator knows about fencing.
 #[derive(Debug, Default)]
 pub struct FencingState {
-    /// Running fencing, by the index of its action in the transition.
-    active: BTreeMap<usize, NodeFencing>,
+    /// Who waits for which fencing.
+    waiters: Vec<(FencingId, Waiter)>,
+    /// How many have begun in this term.
+    count: u64,
     failures: FencingFailures,
     /// Why nodes must be fenced, by the nodes' names.
     reasons: BTreeMap<String, String>,
     /// After how many milliseconds the watchdogs of online nodes reset them, by the nodes' names.
     watchdogs: BTreeMap<String, u64>,
+}
+
+/// Who waits for the result of a fencing.
+#[derive(Debug, Clone, Copy)]
+enum Waiter {
+    Action(ActionPlace),
+    Request(RequestId),
 }
 
 impl FencingState {
@@ -57,73 +84,10 @@ impl FencingState {
         }
     }
 
-    /// When the next delay ends, in milliseconds.
-    #[must_use]
-    pub fn deadline(&self) -> Option<u64> {
-        self.active.values().filter_map(|fencing| fencing.delay_until).min()
-    }
-
-    /// Whether a node is being fenced.
-    #[must_use]
-    pub fn is_active(&self) -> bool {
-        !self.active.is_empty()
-    }
-
     /// Whether the next attempt to fence a node must wait.
     #[must_use]
     pub fn is_delayed(&self, node: &str, now: Now) -> bool {
         self.failures.delay_ms(node, now).is_some()
-    }
-
-    /// Whether devices are fencing a node.
-    #[must_use]
-    pub fn is_fencing(&self, node: &str) -> bool {
-        let is_meant = |fencing: &NodeFencing| fencing.action != UNFENCE && fencing.target.eq_ignore_ascii_case(node);
-        self.active.values().any(is_meant)
-    }
-
-    /// Why a node has to be fenced.
-    fn reason(&self, node: &str) -> Option<&str> {
-        self.reasons.get(node).map(String::as_str)
-    }
-
-    /// The node of a fencing action.
-    fn target(&self, at: usize) -> Option<&str> {
-        self.active.get(&at).map(|fencing| fencing.target.as_str())
-    }
-
-    /// The fencing actions for a node.
-    fn places_of(&self, node: &str) -> Vec<usize> {
-        let meant = self.active.iter().filter(|(_, fencing)| fencing.target.eq_ignore_ascii_case(node));
-        meant.map(|(&at, _)| at).collect()
-    }
-
-    fn start(&mut self, at: usize, fencing: NodeFencing) {
-        self.active.insert(at, fencing);
-    }
-
-    fn start_next_step(&mut self, at: usize, now: Now) -> Option<NextStep> {
-        self.active.get_mut(&at).map(|fencing| fencing.start_next_step(now.monotonic_ms))
-    }
-
-    /// Ends the delays that are over, and returns the places of their fencing actions.
-    fn end_delays(&mut self, now: Now) -> Vec<usize> {
-        let over = self.active.iter_mut().filter_map(|(&at, fencing)| fencing.end_delay(now.monotonic_ms).then_some(at));
-        over.collect()
-    }
-
-    /// Ends a step with a result. Returns whether its fencing action is still running.
-    fn end_step(&mut self, at: usize, result: &CallResult) -> bool {
-        self.active.get_mut(&at).map(|fencing| fencing.end_step(result)).is_some()
-    }
-
-    fn finish(&mut self, at: usize) -> Option<NodeFencing> {
-        self.active.remove(&at)
-    }
-
-    /// Ends all fencing without a result.
-    pub fn give_up(&mut self) {
-        self.active.clear();
     }
 
     /// Allows the next attempt to fence a node at once, because somebody requested it.
@@ -137,21 +101,84 @@ fn target(action: &GraphAction) -> Option<&str> {
     action.attribute("on_node").filter(|_| action.attribute("operation") == Some("stonith"))
 }
 
+/// The name of a fencing in reports.
+fn key(action: &str, target: &str) -> String {
+    format!("{action} of {target}")
+}
+
 impl Core {
     /// Starts to fence the target of an action.
-    pub(super) fn start_fencing(&mut self, at: usize, action: &GraphAction) {
-        let target = action.attribute("on_node").unwrap_or_default().to_owned();
+    pub(super) fn start_fencing(&mut self, place: ActionPlace, action: &GraphAction) {
+        let target = action.attribute("on_node").unwrap_or_default();
         let action_name = action.detail("CRM_meta_stonith_action").unwrap_or("reboot").to_ascii_lowercase();
-        if self.wait_for_next_attempt(&target, &format!("{} failed", key(&action_name, &target))) {
-            return self.end_current_action(at, false);
+        if self.wait_for_next_attempt(target, &format!("{} failed", key(&action_name, target))) {
+            return self.end_action(place, false);
         }
-        if let Some(reason) = self.fencing.reason(&target).filter(|_| action_name != UNFENCE) {
+        if let Some(reason) = self.fencing.reasons.get(target).filter(|_| action_name != UNFENCE) {
             self.publish(Happening::Warning { text: format!("{target} has to be fenced: {reason}") });
         }
-        let fencing = self.plan_fencing(target, action_name, action);
-        self.publish(Happening::Began { key: fencing.key(), node: self.settings.node.clone() });
-        self.fencing.start(at, fencing);
-        self.next_step(at);
+        let delay_s = action.detail("CRM_meta_priority_fencing_delay").and_then(|seconds| seconds.parse::<u64>().ok());
+        let options = Options { delay_ms: delay_s.unwrap_or(0).saturating_mul(1000), ..Options::default() };
+        let mut fencing = self.join_or_plan_fencing(target, &action_name, SCHEDULER, &self.settings.node.clone(), options);
+        if action_name == UNFENCE {
+            fencing.options.unfencing_attributes = self.unfencing_attributes(action);
+        }
+        fencing.actions.push(ActionKey { transition: self.transition_key(place.transition), action: action.id });
+        self.fencing.waiters.push((fencing.record.id.clone(), Waiter::Action(place)));
+        self.share_fencing(fencing);
+        self.continue_fencing();
+    }
+
+    /// The same action for the target if it is under way (STON-39), or else a new one. The caller shares it.
+    fn join_or_plan_fencing(&mut self, target: &str, action: &str, client: &str, origin: &str, mut options: Options) -> Fencing {
+        let is_same = |fencing: &&Fencing| fencing.record.is_for(target) && fencing.record.action == action;
+        if let Some(fencing) = self.shared.fencing.active().iter().find(is_same) {
+            return fencing.clone();
+        }
+        let record = self.new_record(target, action, client, origin);
+        self.publish(Happening::Began { key: record.key(), node: self.settings.node.clone() });
+        if record.unfences() {
+            options.delay_ms = 0;
+        }
+        let devices = self.devices_for(target);
+        let has_watchdogs = self_reset::configured_ms(self.document.cib(), self.now.epoch_s).is_some();
+        let has_last_resort = has_watchdogs && devices.levels.is_empty() && !record.unfences();
+        Fencing { has_last_resort, ..Fencing::new(record, options, attempt::plan(&devices, action)) }
+    }
+
+    fn new_record(&mut self, target: &str, action: &str, client: &str, origin: &str) -> FencingRecord {
+        self.fencing.count += 1;
+        FencingRecord {
+            id: FencingId { run: self.settings.run_id.clone(), term: self.commands.last().term(), number: self.fencing.count },
+            target: target.to_owned(),
+            action: action.to_owned(),
+            client: client.to_owned(),
+            origin: origin.to_owned(),
+            caller: None,
+            requests: BTreeSet::new(),
+            end: None,
+        }
+    }
+
+    /// The attributes of an unfenced node. They tell the scheduler when that was, and how its devices were configured
+    /// (FENCE-11, HIST-91).
+    fn unfencing_attributes(&self, action: &GraphAction) -> Vec<(String, String)> {
+        let digests = [("#digests-all", "CRM_meta_digests_all"), ("#digests-secure", "CRM_meta_digests_secure")];
+        let digests = digests.into_iter().filter_map(|(name, detail)| Some((name, action.detail(detail)?.to_owned())));
+        let marks = [("#node-unfenced", self.now.epoch_s.to_string())].into_iter().chain(digests);
+        marks.map(|(name, value)| (name.to_owned(), value)).collect()
+    }
+
+    /// Tells all nodes how far a fencing has come.
+    fn share_fencing(&mut self, fencing: Fencing) {
+        if !self.shared.fencing.active().contains(&fencing) {
+            self.share(SharedChange::Fencing(FencingChange::Progressed(Box::new(fencing))));
+        }
+    }
+
+    /// The actions of transitions that wait for fencing.
+    pub(super) fn fencing_actions(&self) -> impl Iterator<Item = ActionKey> {
+        self.shared.fencing.active().iter().flat_map(|fencing| fencing.actions.iter().cloned())
     }
 
     /// The nodes that must be fenced and could not be.
@@ -159,92 +186,70 @@ impl Core {
         self.fencing.failures.all().cloned().collect()
     }
 
-    /// Starts the next step of fencing a node.
-    fn next_step(&mut self, at: usize) {
-        match self.fencing.start_next_step(at, self.now) {
-            None | Some(NextStep::Delay { watchdog_ms: None }) => {}
-            Some(NextStep::Delay { watchdog_ms: Some(delay) }) => {
-                let target = self.fencing.target(at).unwrap_or_default();
-                let text = format!("{target} counts as fenced in {} s: its watchdog resets it", delay.div_ceil(1000));
-                self.publish(Happening::Warning { text });
+    fn fencing_succeeded(&mut self, fencing: Fencing) {
+        let Fencing { record, options, actions, .. } = fencing;
+        self.forget_failed_fencing(&record.target);
+        if self.membership.has(&record.target) {
+            for (name, value) in options.unfencing_attributes {
+                self.set_transient_attribute(&record.target, &name, Some(&value));
             }
-            Some(NextStep::Command { node, work }) => self.command(node, work, Some(Purpose::Fencing(at))),
-            Some(NextStep::Done) => self.fencing_succeeded(at),
-            Some(NextStep::Failed) => self.fencing_failed(at),
         }
-    }
-
-    /// Continues fencing where a delay has ended.
-    pub(super) fn continue_fencing_after_delays(&mut self) {
-        self.fencing.end_delays(self.now).into_iter().for_each(|at| self.next_step(at));
-    }
-
-    /// A device has answered.
-    pub(super) fn handle_fencing_result(&mut self, at: usize, result: &CallResult) {
-        if self.fencing.end_step(at, result) {
-            self.next_step(at);
-        }
-    }
-
-    fn fencing_succeeded(&mut self, at: usize) {
-        let Some(fencing) = self.fencing.finish(at) else { return };
-        let (key, target) = (fencing.key(), fencing.target);
-        if fencing.action == UNFENCE {
-            self.forget_failed_fencing(&target);
-            for (name, value) in fencing.unfencing_attributes {
-                self.set_transient_attribute(&target, &name, Some(&value));
-            }
-        } else {
-            self.mark_fenced(&target);
-        }
-        self.publish_success(key, target);
-        self.end_current_action(at, true);
-    }
-
-    fn publish_success(&mut self, key: String, node: String) {
-        self.publish(Happening::Succeeded { key, node, took_ms: 0 });
+        self.publish(Happening::Succeeded { key: record.key(), node: record.target.clone(), took_ms: 0 });
         self.counters.fenced += 1;
+        self.end_fencing(record, &actions, None);
     }
 
-    fn mark_fenced(&mut self, target: &str) {
-        self.drop_hidden_attributes(target);
-        self.forget_failed_fencing(target);
-        self.change_state(StateChange::Fenced { node: target.to_owned() });
-    }
-
-    /// Handles an administrator's statement that a node is off. Calls of devices that still try to fence it no longer matter.
-    pub(super) fn confirm_off(&mut self, node: &str) {
-        self.mark_fenced(node);
-        self.publish(Happening::Warning { text: format!("{node} counts as fenced: a person has made sure that it is off") });
-        for at in self.fencing.places_of(node) {
-            self.fencing.finish(at);
-            self.commands.give_up_fencing(at);
-            self.end_current_action(at, true);
+    fn fencing_failed(&mut self, fencing: Fencing) {
+        let Fencing { record, options, actions, mut failures, .. } = fencing;
+        if failures.is_empty() {
+            let reason = "there is no fence device for it".to_owned();
+            failures.push(DeviceFailure { device: String::new(), by: String::new(), reason });
         }
+        let reason = failures.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ");
+        let cause = format!("{} failed", record.key());
+        if options.owns_terminate {
+            self.take_back_terminate(&record.target);
+        }
+        if !actions.is_empty() {
+            self.record_failed_fencing(&record.target, failures, &cause);
+            self.transitions.abort(&cause);
+        }
+        self.publish(Happening::Failed {
+            key: record.key(),
+            node: record.target.clone(),
+            exit_status: 1,
+            reason: reason.clone(),
+        });
+        self.end_fencing(record, &actions, Some(reason));
     }
 
-    /// Handles the result of fencing that an earlier term commanded. The loss of the target began a new term. In the term right
-    /// after that the target can't have returned and been lost again, so it counts as fenced. A target that is online again
-    /// doesn't.
-    pub(super) fn handle_earlier_fencing_result(&mut self, command: CallId, call: &AgentCall, result: &CallResult) {
-        let target = call.parameters.get(AgentCall::TARGET).map(String::as_str).unwrap_or_default();
-        if attempt::has_succeeded(result) && call.action != UNFENCE {
-            if command.term() + 1 == self.commands.last().term() && !self.membership.has(target) {
-                self.mark_fenced(target);
+    /// Ends a fencing that has lost its reason. The next decision shows whether it is still needed.
+    fn call_off_fencing(&mut self, fencing: Fencing, reason: &str) {
+        let text = format!("{} is called off: {reason}", fencing.record.key());
+        self.request_decision(&text);
+        self.publish(Happening::Warning { text });
+        self.end_fencing(fencing.record, &fencing.actions, Some(format!("called off: {reason}")));
+    }
+
+    /// Moves a fencing into the history, and tells all who wait for it.
+    fn end_fencing(&mut self, mut record: FencingRecord, actions: &[ActionKey], failure: Option<String>) {
+        let succeeded = failure.is_none();
+        record.end = Some(FencingEnd { at: self.now.epoch_s, failure });
+        let waiters: Vec<Waiter> =
+            self.fencing.waiters.extract_if(.., |(id, _)| *id == record.id).map(|(_, waiter)| waiter).collect();
+        for &waiter in &waiters {
+            match waiter {
+                Waiter::Action(place) => self.end_action(place, succeeded),
+                Waiter::Request(request) => self.reply_to(Some(request), self.reply_after(&record)),
             }
-            self.publish_success(key(&call.action, target), target.to_owned());
         }
-    }
-
-    fn fencing_failed(&mut self, at: usize) {
-        let Some(fencing) = self.fencing.finish(at) else { return };
-        let key = fencing.key();
-        let cause = format!("{key} failed");
-        let reasons: Vec<String> = fencing.failures.iter().map(ToString::to_string).collect();
-        self.record_failed_fencing(&fencing.target, fencing.failures, &cause);
-        self.publish(Happening::Failed { key, node: fencing.target, exit_status: 1, reason: reasons.join("; ") });
-        self.end_current_action(at, false);
-        self.transitions.abort(&cause);
+        if succeeded {
+            actions.iter().for_each(|action| self.note_success(action.clone()));
+            if !waiters.iter().any(|waiter| matches!(waiter, Waiter::Action(_))) {
+                self.request_decision(&format!("{} has succeeded", record.key()));
+            }
+        }
+        self.share(SharedChange::Fencing(FencingChange::Ended(Box::new(record))));
     }
 
     /// Forgets failed fencing of nodes that no longer need fencing after a decision.

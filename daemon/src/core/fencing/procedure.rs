@@ -1,124 +1,225 @@
-//! Fencing one node: its attempts, step by step.
+//! One fencing that is under way: what is left to do, and what a result means for that. All nodes have it.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 
 use pengine_control::DeviceFailure;
+use serde::{Deserialize, Serialize};
 
-use super::super::{CallResult, Work};
-use super::attempt::{self, Attempt, Step, StepResult};
-use super::self_reset::SelfReset;
+use super::super::shared::{ActionKey, Deadline};
+use super::super::{CallEnd, CallId, CallResult, recording};
+use super::attempt::{Attempt, AttemptKind, Step};
+use super::device::lists;
+use super::record::FencingRecord;
 
-/// Fencing of one node.
-#[derive(Debug)]
-pub struct NodeFencing {
-    pub target: String,
-    /// What is done to the node: `reboot`, `off` or `on`.
-    pub action: String,
-    pub timeout_ms: u32,
+/// The action with which the coordinator asks for the meta-data of a device's agent.
+pub(crate) const ASK_AUTOMATIC: &str = "metadata";
+/// The output of that call if the agent marks `on` as automatic.
+pub(crate) const IS_AUTOMATIC: &str = "automatic";
+/// The exit status of a device that does something only for the node that calls it.
+const ONLY_BY_TARGET: i32 = 3;
+
+/// A fencing that is under way.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Fencing {
+    pub(crate) record: FencingRecord,
+    /// The actions of transitions that wait for it.
+    pub(super) actions: Vec<ActionKey>,
+    pub(super) options: Options,
     /// The attempts that are left, the present one first.
-    pub attempts: VecDeque<Attempt>,
-    /// The attempt that follows if all others fail.
-    pub last_resort: Option<Attempt>,
-    /// The nodes that have not failed to use a device, by the device's id, the next one first.
-    pub users: BTreeMap<String, VecDeque<String>>,
-    /// When the present delay ends, in milliseconds.
-    pub delay_until: Option<u64>,
-    pub failures: Vec<DeviceFailure>,
-    /// The attributes that the node gets once it is unfenced.
-    pub unfencing_attributes: Vec<(String, String)>,
+    pub(super) attempts: VecDeque<Attempt>,
+    /// The target's watchdog follows if all attempts fail.
+    pub(super) has_last_resort: bool,
+    pub(crate) activity: Activity,
+    /// The target counts as fenced. Devices may still have to switch it on.
+    pub(super) has_struck: bool,
+    /// The nodes that have failed to call a device, each after the device's id.
+    pub(super) failed_callers: BTreeSet<(String, String)>,
+    pub(super) failures: Vec<DeviceFailure>,
 }
 
-/// What fencing a node needs next.
-#[derive(Debug)]
-pub enum NextStep {
-    /// Time. `watchdog_ms` is set if the node counts as fenced after it, because its watchdog resets it.
-    Delay { watchdog_ms: Option<u64> },
-    /// A node has to do something.
-    Command { node: String, work: Work },
-    /// Nothing: the node is fenced.
-    Done,
-    /// Nothing: all attempts failed.
-    Failed,
+/// What the one who asked has said beside target and action.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Options {
+    /// A person or a program has asked, and not only the scheduler.
+    pub(super) is_requested: bool,
+    /// The target's attribute `terminate` stands for the request, and ends with it.
+    pub(super) owns_terminate: bool,
+    /// The timeout of devices without their own, in milliseconds. None means `fencing-timeout`.
+    pub(super) timeout_ms: Option<u32>,
+    /// How long to wait before the first device, in milliseconds.
+    pub(super) delay_ms: u64,
+    pub(super) skips_device_delays: bool,
+    /// The attributes that the target gets once it is unfenced.
+    pub(super) unfencing_attributes: Vec<(String, String)>,
 }
 
-impl NodeFencing {
-    /// The name in reports.
-    pub fn key(&self) -> String {
-        key(&self.action, &self.target)
+/// What a fencing is doing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Activity {
+    /// The next step can begin.
+    Ready,
+    Delay(Deadline),
+    /// A node carries out the next step by this command.
+    Call {
+        command: CallId,
+        node: String,
+    },
+    /// The target's watchdog needs this long. `is_asked`: the target has agreed to the reset, and so may stay online until then.
+    Reset {
+        until: Deadline,
+        is_asked: bool,
+    },
+    /// The target has joined during that wait. `is_clean`: it has a new daemon, and runs nothing.
+    Returned {
+        is_clean: bool,
+    },
+}
+
+impl Activity {
+    pub(crate) fn deadline(&self) -> Option<&Deadline> {
+        match self {
+            Self::Delay(until) | Self::Reset { until, .. } => Some(until),
+            Self::Ready | Self::Call { .. } | Self::Returned { .. } => None,
+        }
     }
 
-    /// Starts the next step of the present attempt, or of the next attempt if no node is left that could do it.
-    pub fn start_next_step(&mut self, now_ms: u64) -> NextStep {
-        loop {
-            let Some(attempt) = self.attempts.front_mut() else {
-                let Some(attempt) = self.last_resort.take() else { return NextStep::Failed };
-                self.attempts.push_back(attempt);
-                continue;
-            };
-            let Some(step) = attempt.front() else { return NextStep::Done };
-            if let Step::Wait(delay) | Step::SelfReset(SelfReset::Within(delay)) = *step {
-                self.delay_until = Some(now_ms + delay);
-                return NextStep::Delay { watchdog_ms: matches!(step, Step::SelfReset(_)).then_some(delay) };
-            }
-            if let Step::SelfReset(SelfReset::OnCommand) = step {
-                return NextStep::Command { node: self.target.clone(), work: step.reset_command(&self.target, self.timeout_ms) };
-            }
-            let user = step.device().and_then(|device| self.users.get(&device.device.id)?.front().cloned());
-            let call = user.as_ref().and_then(|user| step.call(&self.target, user, self.timeout_ms));
-            if let (Some(node), Some(call)) = (user, call) {
-                let work = Work::Fencing { call: Box::new(call), is_enough: attempt::is_fenced_by_next_step(attempt) };
-                return NextStep::Command { node, work };
-            }
-            // The node is fenced even if an optional step is left out.
-            if matches!(step, Step::ActIfPossible(..)) {
-                attempt.pop_front();
-            } else {
+    pub(crate) fn deadline_mut(&mut self) -> Option<&mut Deadline> {
+        match self {
+            Self::Delay(until) | Self::Reset { until, .. } => Some(until),
+            Self::Ready | Self::Call { .. } | Self::Returned { .. } => None,
+        }
+    }
+}
+
+/// Whether a device has done its action.
+pub(super) fn has_succeeded(result: &CallResult) -> bool {
+    result.end == CallEnd::Exited && result.exit_status == 0
+}
+
+/// Why a call failed.
+pub(super) fn reason_of(result: &CallResult) -> String {
+    Some(recording::reason_of(result))
+        .filter(|reason| !reason.is_empty())
+        .unwrap_or_else(|| "it failed without a word".to_owned())
+}
+
+impl Fencing {
+    pub(super) fn new(record: FencingRecord, options: Options, attempts: VecDeque<Attempt>) -> Self {
+        Self {
+            record,
+            actions: Vec::new(),
+            options,
+            attempts,
+            has_last_resort: false,
+            activity: Activity::Ready,
+            has_struck: false,
+            failed_callers: BTreeSet::new(),
+            failures: Vec::new(),
+        }
+    }
+
+    /// Whether nothing is lost if it ends here: the scheduler asks again if it still has a reason.
+    pub(crate) fn can_be_planned_again(&self) -> bool {
+        !self.options.is_requested && !self.has_struck && !matches!(self.activity, Activity::Call { .. })
+    }
+
+    /// A target that joins feeds its watchdog again, unless this run of its daemon has agreed not to.
+    pub(crate) fn note_join_of_target(&mut self, is_new_run: bool, runs_nothing: bool) {
+        if matches!(self.activity, Activity::Reset { is_asked, .. } if is_new_run || !is_asked) {
+            self.activity = Activity::Returned { is_clean: is_new_run && runs_nothing };
+        }
+    }
+
+    /// The next step. None if it has succeeded, or if no attempt is left.
+    pub(super) fn next_step(&mut self) -> Option<Step> {
+        // If no device unfences the target, any device may switch it on.
+        let is_void =
+            |attempt: &Attempt| attempt.steps.is_empty() && attempt.kind == AttemptKind::AllUnfencingDevices { has_acted: false };
+        if self.attempts.front().is_some_and(is_void) {
+            self.attempts.pop_front();
+        }
+        if self.attempts.is_empty() && std::mem::take(&mut self.has_last_resort) {
+            self.attempts.push_back(Attempt::of([Step::SelfReset]));
+        }
+        self.step().cloned()
+    }
+
+    pub(super) fn step(&self) -> Option<&Step> {
+        self.attempts.front()?.steps.front()
+    }
+
+    pub(super) fn strikes_with_next_step(&self) -> bool {
+        self.attempts.front().is_some_and(Attempt::fences_with_next_step)
+    }
+
+    /// The present step has succeeded, or doesn't matter.
+    pub(super) fn pass_step(&mut self) {
+        let Some(attempt) = self.attempts.front_mut() else { return };
+        if let (Some(Step::Act(..)), AttemptKind::AllUnfencingDevices { has_acted }) =
+            (attempt.steps.pop_front(), &mut attempt.kind)
+        {
+            *has_acted = true;
+        }
+    }
+
+    fn needs_all_devices(&self) -> bool {
+        self.attempts.front().is_some_and(|attempt| attempt.kind != AttemptKind::Ordinary)
+    }
+
+    /// Goes on without the other steps of a device.
+    pub(super) fn leave_out(&mut self, device: &str) {
+        if let Some(attempt) = self.attempts.front_mut() {
+            attempt.steps.retain(|step| step.device() != Some(device));
+        }
+    }
+
+    /// No node can do the present step.
+    pub(super) fn give_up_attempt(&mut self, device: &str, reason: String) {
+        if !self.failures.iter().any(|failure| failure.device == device) {
+            self.failures.push(DeviceFailure { device: device.to_owned(), by: String::new(), reason });
+        }
+        if self.needs_all_devices() {
+            self.attempts.clear();
+        }
+        self.attempts.pop_front();
+    }
+
+    /// A node has failed to call a device. Other attempts come first, and then another node (STON-20).
+    pub(super) fn fail_caller(&mut self, device: &str, caller: &str, reason: String) {
+        self.failed_callers.insert((device.to_owned(), caller.to_owned()));
+        self.failures.push(DeviceFailure { device: device.to_owned(), by: caller.to_owned(), reason });
+        if !self.needs_all_devices() && !self.attempts.is_empty() {
+            self.attempts.rotate_left(1);
+        }
+    }
+
+    /// Ends a check of a device. `port` is the name that its list must have, if it was asked for that.
+    pub(super) fn end_check(&mut self, device: &str, caller: &str, port: Option<&str>, result: &CallResult) {
+        let serves = match port {
+            Some(port) => has_succeeded(result).then(|| lists(&result.output, port)),
+            // A status of `off` is an answer, too.
+            None => (result.end == CallEnd::Exited && matches!(result.exit_status, 0 | 2 | 7)).then_some(true),
+        };
+        match serves {
+            Some(true) => self.pass_step(),
+            Some(false) if self.needs_all_devices() => self.leave_out(device),
+            Some(false) => {
+                let reason = format!("it does not know {}", self.record.target);
+                self.failures.push(DeviceFailure { device: device.to_owned(), by: caller.to_owned(), reason });
                 self.attempts.pop_front();
             }
+            None => self.fail_caller(device, caller, reason_of(result)),
         }
     }
 
-    /// Ends the present step if it is a delay that is over. Returns whether it was.
-    pub fn end_delay(&mut self, now_ms: u64) -> bool {
-        let is_over = self.delay_until.take_if(|until| *until <= now_ms).is_some();
-        if is_over {
-            self.attempts.front_mut().and_then(VecDeque::pop_front);
+    /// An action of a device has failed.
+    pub(super) fn fail_action(&mut self, device: &str, caller: &str, result: &CallResult) {
+        if result.exit_status == ONLY_BY_TARGET {
+            // The target comes first as the caller, so it has already failed.
+            self.failures.push(DeviceFailure { device: device.to_owned(), by: caller.to_owned(), reason: reason_of(result) });
+            return self.give_up_attempt(device, String::new());
         }
-        is_over
+        self.fail_caller(device, caller, reason_of(result));
     }
-
-    /// Ends the present step with a result.
-    pub fn end_step(&mut self, result: &CallResult) {
-        let Some(mut attempt) = self.attempts.pop_front() else { return };
-        let Some(step) = attempt.pop_front() else { return };
-        let end = step.result(result);
-        if end == StepResult::Succeeded {
-            return self.attempts.push_front(attempt);
-        }
-        let Some(device) = step.device().map(|device| device.device.id.clone()) else {
-            let reason = format!("{} was told to let its watchdog reset it", self.target);
-            return self.failures.push(DeviceFailure { device: "watchdog".to_owned(), by: String::new(), reason });
-        };
-        let users = self.users.entry(device.clone()).or_default();
-        let by = users.front().cloned().unwrap_or_default();
-        let reason = match end {
-            StepResult::Failed(reason) => {
-                users.pop_front();
-                // Only the target itself can do it. It comes first, so it has already failed.
-                if result.exit_status == attempt::ONLY_BY_TARGET {
-                    users.clear();
-                }
-                attempt.push_front(step);
-                self.attempts.push_back(attempt);
-                reason
-            }
-            StepResult::UnknownNode | StepResult::Succeeded => format!("it does not know {}", self.target),
-        };
-        self.failures.push(DeviceFailure { device, by, reason });
-    }
-}
-
-/// The name of fencing a node in reports.
-pub fn key(action: &str, target: &str) -> String {
-    format!("{action} of {target}")
 }

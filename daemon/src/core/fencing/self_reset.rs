@@ -6,36 +6,51 @@
 
 use std::collections::BTreeMap;
 
-use pengine::FenceDevice;
 use pengine::cib::parse_interval_ms;
+use pengine::{Cib, Settings, Snapshot};
+use pengine_control::{Happening, Refusal};
 
-use super::super::{ClusterOption, Core, Document, StateChange};
+use super::super::option::OptionValues;
+use super::super::shared::Deadline;
+use super::super::{Agent, AgentCall, AgentClass, CallId, ClusterOption, Core, Document, StateChange};
 use super::device::Device;
+use super::procedure::{Activity, Fencing};
 
 /// The agent of devices that stand for the nodes' own watchdogs.
 pub const AGENT: &str = "fence_watchdog";
 /// The name of such a device in fencing levels if none is configured.
-const DEVICE: &str = "watchdog";
+pub(super) const DEVICE: &str = "watchdog";
 /// The attribute that keeps after how many milliseconds a node's watchdog resets it.
 const ATTRIBUTE: &str = "#watchdog";
-/// How long a lost node may go on feeding its watchdog, in milliseconds (see `cluster::heartbeats`).
-const UNAWARE_MS: u64 = 20_000;
 
-/// How a node can reset itself.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum SelfReset {
-    /// The node was lost, and is off after this many milliseconds.
-    Within(u64),
-    /// The node is online, and needs a command.
-    OnCommand,
+/// What `fencing-watchdog-timeout` says, in milliseconds: 0 means as short as is safe. None if watchdogs don't fence.
+pub(super) fn configured_ms(cib: &Cib, epoch_s: i64) -> Option<u64> {
+    match OptionValues::read(cib, epoch_s).get(ClusterOption::FencingWatchdogTimeout)?.trim() {
+        text if text.starts_with('-') => Some(0),
+        text => parse_interval_ms(text).filter(|&ms| ms > 0).map(u64::from),
+    }
 }
 
-/// Whether a device in a level stands for the nodes' own watchdogs.
-pub fn is_watchdog(id: &str, devices: &[FenceDevice]) -> bool {
-    match devices.iter().find(|device| device.id == id) {
-        Some(device) => device.agent == AGENT,
-        None => id == DEVICE,
-    }
+/// Whether a node may be fenced by its watchdog. Devices of [`AGENT`] limit that to the nodes that they serve.
+fn is_covered(cib: &Cib, epoch_s: i64, node: &str) -> bool {
+    let settings = Settings { now: epoch_s, ..Settings::default() };
+    let devices = Snapshot::read(cib, &settings).fence_devices();
+    let mut limits = devices.iter().filter(|device| device.agent == AGENT).peekable();
+    limits.peek().is_none() || limits.any(|device| Device::for_node(device, node).is_some())
+}
+
+/// Why a node with this watchdog can't be part of a cluster with this configuration, and what to do (STON-9).
+pub(crate) fn watchdog_problem(cib: &Cib, epoch_s: i64, node: &str, watchdog_ms: Option<u64>) -> Option<String> {
+    let problem = match (configured_ms(cib, epoch_s)?, watchdog_ms) {
+        (_, None) => format!(
+            "fencing-watchdog-timeout relies on a watchdog that {node} lacks: start pengined there with --watchdog, or remove the option"
+        ),
+        (configured @ 1.., Some(own)) if configured < own => {
+            format!("fencing-watchdog-timeout is shorter than the {} s of the watchdog of {node}: set it to -1", own / 1000)
+        }
+        _ => return None,
+    };
+    is_covered(cib, epoch_s, node).then_some(problem)
 }
 
 /// After how many milliseconds the nodes' watchdogs reset them, as far as they have told.
@@ -67,37 +82,105 @@ impl Core {
         }
     }
 
-    /// How a node can reset itself, or why nobody can rely on that. None if `fencing-watchdog-timeout` doesn't allow it.
-    pub(super) fn self_reset(&self, target: &str, devices: &[FenceDevice]) -> Option<Result<SelfReset, String>> {
-        let configured = self.document.option(ClusterOption::FencingWatchdogTimeout)?;
-        let least_ms = match configured.trim() {
-            // As short as is safe.
-            text if text.starts_with('-') => 0,
-            text => parse_interval_ms(text).filter(|&ms| ms > 0)?,
-        };
-        Some(self.reset_within(target, devices, least_ms.into()))
+    /// Fails if a change of the configuration would make the daemon of an online node end.
+    pub(in crate::core) fn check_watchdogs(&self, changed: &Cib) -> Result<(), Refusal> {
+        let problem =
+            |cib: &Cib, node: &str| watchdog_problem(cib, self.now.epoch_s, node, self.fencing.watchdogs.get(node).copied());
+        // Only nodes that have said who they are have also said whether they have a watchdog.
+        let is_fit = |node: &&String| problem(self.document.cib(), node).is_none();
+        let mut problems = self.nodes.keys().filter_map(|node| Some((node, problem(changed, node)?)));
+        problems.find(|(node, _)| is_fit(node)).map_or(Ok(()), |(_, reason)| Err(Refusal::Invalid { reason }))
     }
 
-    fn reset_within(&self, target: &str, devices: &[FenceDevice], least_ms: u64) -> Result<SelfReset, String> {
-        let mut limits = devices.iter().filter(|device| device.agent == AGENT).peekable();
-        if limits.peek().is_some() && !limits.any(|device| Device::for_node(device, target).is_some()) {
+    /// Whether an online node has a watchdog (STON-10).
+    pub(in crate::core) fn has_watchdog(&self) -> bool {
+        !self.fencing.watchdogs.is_empty()
+    }
+
+    /// Asks an online target to let its watchdog reset it, or waits for that of a lost one.
+    pub(super) fn begin_self_reset(&mut self, fencing: &mut Fencing) {
+        let target = fencing.record.target.clone();
+        let watchdog = match &fencing.record {
+            record if record.unfences() => Err("it can't unfence".to_owned()),
+            // A request that is bound to fail must not strike. A node that asks for its own end waits for no result.
+            record if fencing.options.is_requested && record.origin != target => self.reset_time_ms(&target),
+            _ => self.watchdog_ms(&target),
+        };
+        match watchdog {
+            Err(reason) => fencing.give_up_attempt(DEVICE, reason),
+            Ok(_) if self.membership.has(&target) => {
+                let call = AgentCall {
+                    id: CallId(0),
+                    resource: AGENT.to_owned(),
+                    agent: Agent { class: AgentClass::Stonith, provider: None, name: AGENT.to_owned() },
+                    action: "reboot".to_owned(),
+                    interval_ms: 0,
+                    timeout_ms: self.fencing_timeout_ms(fencing),
+                    parameters: [(AgentCall::TARGET.to_owned(), target.clone())].into(),
+                };
+                self.command_step(fencing, target, call, false);
+            }
+            Ok(_) => self.wait_for_reset(fencing, false),
+        }
+    }
+
+    pub(super) fn wait_for_reset(&mut self, fencing: &mut Fencing, is_asked: bool) {
+        match self.reset_time_ms(&fencing.record.target) {
+            Err(reason) => fencing.give_up_attempt(DEVICE, reason),
+            Ok(wait_ms) => {
+                let text =
+                    format!("{} counts as fenced in {} s: its watchdog resets it", fencing.record.target, wait_ms.div_ceil(1000));
+                self.publish(Happening::Warning { text });
+                fencing.activity = Activity::Reset { until: Deadline::after(wait_ms, &self.settings.run_id, self.now), is_asked };
+            }
+        }
+    }
+
+    /// The wait is over. A target that ran nothing was not reset, so its daemon may join again later.
+    pub(super) fn end_reset_wait(&mut self, fencing: &mut Fencing) {
+        let target = fencing.record.target.clone();
+        if self.membership.has(&target) {
+            return fencing.give_up_attempt(DEVICE, format!("it has not reset {target}"));
+        }
+        if fencing.strikes_with_next_step() {
+            fencing.has_struck = true;
+            self.mark_fenced(&target);
+        }
+        fencing.pass_step();
+    }
+
+    /// The timeout of a node's watchdog in milliseconds, or why nobody can rely on one.
+    fn watchdog_ms(&self, target: &str) -> Result<u64, String> {
+        let (cib, epoch_s) = (self.document.cib(), self.now.epoch_s);
+        let configured_ms = configured_ms(cib, epoch_s).ok_or("fencing-watchdog-timeout is not set")?;
+        if !is_covered(cib, epoch_s, target) {
             return Err(format!("no device of {AGENT} is for {target}"));
         }
         let timeouts = watchdog_timeouts(&self.document);
-        let Some((_, watchdog_ms)) = timeouts.iter().find(|(node, _)| node.eq_ignore_ascii_case(target)) else {
-            return Err(format!("{target} has not said that a watchdog resets it (pengined --watchdog)"));
-        };
-        if self.membership.members.iter().any(|member| member.name.eq_ignore_ascii_case(target)) {
-            return Ok(SelfReset::OnCommand);
-        }
-        if self.document.option(ClusterOption::NoQuorumPolicy).is_some_and(|policy| policy.eq_ignore_ascii_case("ignore")) {
+        // A daemon doesn't run without its watchdog, so that of an unseen node counts, too. It is like those of the others, or
+        // at most as slow as the option says (STON-9).
+        let may_have_one = self.shared.fencing.daemon(target).is_none_or(|daemon| daemon.has_watchdog);
+        let assumed = timeouts.values().max().filter(|_| may_have_one).map(|&longest| longest.max(configured_ms / 2));
+        let known = timeouts.get(target).copied().or(assumed);
+        known.ok_or_else(|| format!("{target} has not said that a watchdog resets it (pengined --watchdog)"))
+    }
+
+    /// After how many milliseconds a lost node is off, or why it may go on (STON-5, STON-12).
+    pub(super) fn reset_time_ms(&self, target: &str) -> Result<u64, String> {
+        let watchdog_ms = self.watchdog_ms(target)?;
+        if self.document.has_quorum_policy(&["ignore"]) {
             return Err("with no-quorum-policy=ignore a lost node may start services".to_owned());
         }
-        if !(self.membership.quorum && self.node_list.has_majority_quorum && self.node_list.nodes.len() > 2) {
-            let reason =
-                "a lost node could have quorum, too: this takes three nodes or more, each with one vote, and no quorum device";
+        let has_majority = self.node_list.has_majority_quorum && self.node_list.nodes.len() > 2;
+        if !(self.membership.quorum && self.corosync.as_ref().map_or(has_majority, |corosync| corosync.has_exclusive_quorum)) {
+            let reason = "a lost node could have quorum: this takes a quorum device, or one vote for each node and no two_node";
             return Err(reason.to_owned());
         }
-        Ok(SelfReset::Within(least_ms.max(2 * watchdog_ms + UNAWARE_MS)))
+        let corosync = self.corosync.clone().unwrap_or_default();
+        if corosync.device_sync_ms.is_some_and(|sync_ms| watchdog_ms < sync_ms) {
+            return Err("its timeout is shorter than the sync_timeout of the quorum device: make it longer".to_owned());
+        }
+        let least_ms = configured_ms(self.document.cib(), self.now.epoch_s).unwrap_or(0);
+        Ok(least_ms.max(2 * watchdog_ms + corosync.connected_ms()))
     }
 }

@@ -5,6 +5,7 @@
 
 mod attributes;
 mod deadline;
+mod fencing;
 mod notifications;
 
 use std::collections::BTreeSet;
@@ -13,6 +14,7 @@ use serde::{Deserialize, Serialize};
 
 pub(crate) use attributes::{Attribute, NodeAttributes};
 pub(crate) use deadline::Deadline;
+pub(crate) use fencing::{FencingChange, JoinedDaemon, SharedFencing};
 pub(crate) use notifications::{ActionKey, NotificationChange, OwedNotifications, OwedStep, TransitionKey};
 
 use super::Document;
@@ -24,6 +26,7 @@ use super::status_change::StatusChange;
 pub(crate) struct SharedState {
     pub(crate) attributes: NodeAttributes,
     pub(crate) notifications: OwedNotifications,
+    pub(crate) fencing: SharedFencing,
     pub(crate) start_wait: StartWait,
     /// The names of the nodes that corosync counted last, with or without a daemon.
     pub(crate) corosync_members: BTreeSet<String>,
@@ -57,6 +60,7 @@ pub(crate) enum SharedChange {
         node: String,
     },
     Notifications(NotificationChange),
+    Fencing(FencingChange),
     StartWait(StartWait),
     CorosyncMembers(BTreeSet<String>),
     /// A change of the document.
@@ -71,6 +75,7 @@ impl SharedState {
             SharedChange::Attribute { name, attribute } => self.attributes.set(name, attribute.clone()),
             SharedChange::AttributesDropped { node } => self.attributes.drop_node(node),
             SharedChange::Notifications(change) => self.notifications.apply(change),
+            SharedChange::Fencing(change) => self.fencing.apply(change),
             SharedChange::StartWait(wait) => self.start_wait = wait.clone(),
             SharedChange::CorosyncMembers(members) => self.corosync_members.clone_from(members),
             SharedChange::Status(change) => document.apply_status_change(change),
@@ -82,17 +87,18 @@ impl SharedState {
             StartWait::Until(deadline) => Some(deadline),
             StartWait::NotBegun | StartWait::Over => None,
         };
-        self.attributes.deadlines().chain(start)
+        self.attributes.deadlines().chain(self.fencing.deadlines()).chain(start)
     }
 
     /// Adds what a node brings along that has just started, or comes from another partition. `run` is the run of its daemon.
     pub(crate) fn merge(&mut self, node: &str, run: &str, theirs: &Self) {
         self.attributes.take_values_of(node, &theirs.attributes);
         self.notifications.take_transitions_of(run, &theirs.notifications);
+        self.fencing.merge(&theirs.fencing);
     }
 
     /// Forgets what would go out of date under a coordinator that doesn't keep this state.
     pub(crate) fn forget_current(&mut self) {
-        *self = Self { start_wait: StartWait::Over, ..Self::default() };
+        *self = Self { start_wait: StartWait::Over, fencing: self.fencing.without_active(), ..Self::default() };
     }
 }

@@ -3,14 +3,16 @@
 mod options;
 mod plugins;
 
+use std::time::Duration;
+
 use super::Context;
 use super::call_limits::CallLimits;
 use super::environment;
 use super::outcome::{CallOutcome, ocf_status};
 use super::process::{Program, ProgramResult};
 use super::settings::ExecutorSettings;
-use crate::core::{Agent, AgentCall, AgentMetadata, CallEnd, WATCHDOG_AGENT};
-use options::{Device, OFF_OR_WRONG_OPTIONS};
+use crate::core::{ASK_AUTOMATIC, Agent, AgentAction, AgentCall, AgentMetadata, CallEnd, IS_AUTOMATIC, WATCHDOG_AGENT, lists};
+use options::{Device, OFF};
 
 pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
     let settings = &context.settings;
@@ -42,7 +44,8 @@ pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits
         "on" => device_call.unfence().await,
         // A device that can't reboot a node can cut it off from something, which is enough.
         "reboot" if device_call.lacks("reboot") => device_call.act("off").await,
-        "list" => device_call.list().await,
+        "list" => device_call.list(context).await,
+        ASK_AUTOMATIC => answer(if device_call.on().is_some_and(|on| on.automatic) { IS_AUTOMATIC } else { "" }),
         action => device_call.act(action).await,
     };
     if call.action == "start" && has_succeeded(&outcome) {
@@ -53,6 +56,20 @@ pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits
 
 fn has_succeeded(outcome: &CallOutcome) -> bool {
     (outcome.end, outcome.exit_status) == (CallEnd::Exited, ocf_status::FINE)
+}
+
+/// A success with this output.
+fn answer(output: &str) -> CallOutcome {
+    CallOutcome { output: output.to_owned(), ..CallOutcome::exited(ocf_status::FINE, "") }
+}
+
+/// The outcome of an action in OCF's terms.
+fn outcome_of(action: &str, result: ProgramResult) -> CallOutcome {
+    CallOutcome::of_program(only_standard_output(result), |status, _| match status {
+        0 => ocf_status::FINE,
+        OFF if action == "status" => ocf_status::NOT_RUNNING,
+        _ => ocf_status::FAILED,
+    })
 }
 
 /// An action of a device. It may take several calls of the agent.
@@ -77,9 +94,14 @@ impl DeviceCall<'_> {
         self.call.parameters.get(name).map(String::as_str)
     }
 
+    /// What the agent says about its action `on`.
+    fn on(&self) -> Option<&AgentAction> {
+        self.metadata?.actions.iter().find(|action| action.name == "on")
+    }
+
     /// Unfences a node.
     async fn unfence(&self) -> CallOutcome {
-        let on = self.metadata.iter().flat_map(|metadata| &metadata.actions).find(|action| action.name == "on");
+        let on = self.on();
         // Some devices unfence a node after it has joined, and not before.
         let is_for_later = on.is_some_and(|on| on.automatic) || self.lacks("on");
         if self.parameter(AgentCall::AFTER_OFF).is_some() && is_for_later {
@@ -99,14 +121,23 @@ impl DeviceCall<'_> {
         self.act("on").await
     }
 
-    /// Finds out which nodes the device knows. If the agent has no usable list, the device must tell the status of the target.
-    /// If it can't do that either, it counts as knowing the target.
-    async fn list(&self) -> CallOutcome {
-        if !self.lacks("list") {
-            let listed = self.act("list").await;
-            let is_list_wanted = self.parameter("pcmk_host_check") == Some("dynamic-list");
-            if has_succeeded(&listed) || is_list_wanted || listed.end != CallEnd::Exited {
-                return listed;
+    /// Finds out whether the device knows the target: then the output is its name there. If the agent has no usable list, the
+    /// device must tell the status of the target. If it can't do that either, it counts as knowing the target (STON-18, STON-19).
+    async fn list(&self, context: &Context) -> CallOutcome {
+        let Some(port) = self.parameter(AgentCall::TARGET_PORT) else { return self.act("list").await };
+        let is_list_wanted = self.parameter("pcmk_host_check") == Some("dynamic-list");
+        if is_list_wanted || !self.lacks("list") {
+            let (result, options) = (self.call_agent("list").await, self.device("list").options());
+            let mut known = context.device_lists.lock().await;
+            if let ProgramResult::Exited(0, output) = &result {
+                known.insert(self.call.resource.clone(), (options.clone(), output.stdout.clone()));
+            }
+            if let Some((_, list)) = known.get(&self.call.resource).filter(|(asked_with, _)| *asked_with == options) {
+                return answer(if lists(list, port) { port } else { "" });
+            }
+            let failure = outcome_of("list", result);
+            if is_list_wanted || matches!(failure.end, CallEnd::Cancelled | CallEnd::NotInstalled) {
+                return failure;
             }
         }
         if !self.lacks("status") {
@@ -115,26 +146,22 @@ impl DeviceCall<'_> {
                 return status;
             }
         }
-        let output = self.parameter(AgentCall::TARGET_PORT).unwrap_or_default().to_owned();
-        CallOutcome { output, ..CallOutcome::exited(ocf_status::FINE, "") }
+        answer(port)
     }
 
     /// Calls the agent for an action.
     async fn act(&self, action: &str) -> CallOutcome {
+        outcome_of(action, self.call_agent(action).await)
+    }
+
+    async fn call_agent(&self, action: &str) -> ProgramResult {
         let Self { settings, call, limits, .. } = self;
         let device = self.device(action);
         let Some(program) = program(settings, &call.agent, device.options()) else {
-            return CallOutcome::not_installed(
-                plugins::advice(&call.agent.name).unwrap_or_else(|| missing(settings, &call.agent)),
-            );
+            return ProgramResult::NotFound(plugins::advice(&call.agent.name).unwrap_or_else(|| missing(settings, &call.agent)));
         };
-        let limits = device.timeout().map_or_else(|| (*limits).clone(), |time| limits.with_time(time));
-        let result = device.run(&program, &limits).await;
-        CallOutcome::of_program(only_standard_output(result), |status, _| match status {
-            0 => ocf_status::FINE,
-            OFF_OR_WRONG_OPTIONS if action == "status" => ocf_status::NOT_RUNNING,
-            _ => ocf_status::FAILED,
-        })
+        let time = device.timeout().unwrap_or_else(|| Duration::from_millis(call.timeout_ms.into()));
+        device.run(&program, time, limits).await
     }
 }
 

@@ -5,19 +5,20 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use pengine::cib::parse_interval_ms;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
 use super::super::call_limits::CallLimits;
 use super::super::process::{Program, ProgramResult};
 use crate::core::{AgentCall, AgentMetadata};
 
-/// How often to repeat a failed action, unless the device has its own number.
-const DEFAULT_RETRIES: u32 = 2;
+/// How often to try an action in all, unless the device has its own number.
+const DEFAULT_TRIES: u32 = 2;
+/// No try begins after this part of the time.
+const LAST_START: f64 = 0.7;
 /// How long to wait before an action is repeated.
 const PAUSE: Duration = Duration::from_secs(1);
-/// The exit status of fence agents for wrong options, which a repetition doesn't help. For `status` it means that the machine
-/// is off.
-pub(super) const OFF_OR_WRONG_OPTIONS: i32 = 2;
+/// The exit status of `status` for a machine that is off.
+pub(super) const OFF: i32 = 2;
 
 /// A device for one action.
 pub(super) struct Device<'a> {
@@ -43,17 +44,23 @@ impl Device<'_> {
         configured.or_else(usual).map(Duration::from_millis)
     }
 
-    /// Runs a program until it succeeds, was repeated often enough, or runs out of time.
-    pub(super) async fn run(&self, program: &Program, limits: &CallLimits) -> ProgramResult {
-        let mut retries = self.setting("retries").and_then(|retries| retries.trim().parse().ok()).unwrap_or(DEFAULT_RETRIES);
+    /// Runs a program until it succeeds, was tried often enough, or has used up most of `time` (STON-29).
+    pub(super) async fn run(&self, program: &Program, time: Duration, limits: &CallLimits) -> ProgramResult {
+        let mut tries = self.setting("retries").and_then(|tries| tries.trim().parse().ok()).unwrap_or(DEFAULT_TRIES);
+        let (limits, last_start) = (limits.with_time(time), Instant::now() + time.mul_f64(LAST_START));
         loop {
-            let result = program.run(limits).await;
-            let may_work_later =
-                matches!(result, ProgramResult::Exited(status, _) if status != 0 && status != OFF_OR_WRONG_OPTIONS);
-            if !may_work_later || retries == 0 || timeout(PAUSE, limits.reached()).await.is_ok() {
+            let result =
+                if self.action == "list" { program.run_for_long_output(&limits).await } else { program.run(&limits).await };
+            let may_work_later = match result {
+                ProgramResult::Exited(OFF, _) => self.action != "status",
+                ProgramResult::Exited(status, _) => status != 0,
+                _ => false,
+            };
+            let has_time = Instant::now() + PAUSE <= last_start;
+            if !may_work_later || tries <= 1 || !has_time || timeout(PAUSE, limits.reached()).await.is_ok() {
                 return result;
             }
-            retries -= 1;
+            tries -= 1;
         }
     }
 
@@ -69,7 +76,7 @@ impl Device<'_> {
             Some("none") => None,
             Some(configured) => Some(configured),
             None => match self.metadata {
-                Some(metadata) => ["port", "plug"].into_iter().find(|option| metadata.parameter(option).is_some()),
+                Some(metadata) => ["plug", "port"].into_iter().find(|option| metadata.parameter(option).is_some()),
                 None => Some("port"),
             },
         }
@@ -82,18 +89,25 @@ impl Device<'_> {
             // Writing to a string can't fail.
             let _ = writeln!(options, "{name}={value}");
         };
+        let mut filled = None;
         // These actions are about the device itself.
         let has_target = !matches!(self.action, "monitor" | "list");
         if let Some(target) = self.parameters.get(AgentCall::TARGET).filter(|_| has_target) {
             set("nodename", target);
             let port = self.parameters.get(AgentCall::TARGET_PORT).unwrap_or(target);
             match self.host_option() {
-                Some(option) if !self.parameters.contains_key(option) => set(option, port),
+                Some(option) if self.parameters.get(option).is_none_or(String::is_empty) => {
+                    set(option, port);
+                    filled = Some(option);
+                }
                 _ => {}
             }
         }
         let ours = |name: &str| {
-            name == "action" || name == "crm_feature_set" || name.starts_with("pcmk_") || name.starts_with("CRM_meta_")
+            matches!(name, "action" | "crm_feature_set" | "provides")
+                || Some(name) == filled
+                || name.starts_with("pcmk_")
+                || name.starts_with("CRM_meta_")
         };
         for (name, value) in self.parameters.iter().filter(|(name, _)| !ours(name)) {
             set(name, value);
@@ -130,6 +144,7 @@ mod tests {
         Device { parameters: &call.parameters, action, metadata }.options()
     }
 
+    /// STON-26: an agent gets the action, the target and its own parameters. STON-27: a parameter `action` is ignored.
     #[test]
     fn agents_are_told_what_is_theirs() {
         let call = call(&[("ip", "192.0.2.9"), ("action", "reboot"), ("pcmk_off_timeout", "9s"), ("CRM_meta_on_node", "alice")]);
@@ -138,6 +153,7 @@ mod tests {
         assert_eq!(told(&call, "off", Some(&metadata("ip"))), "action=off\nnodename=alice\nip=192.0.2.9\n");
     }
 
+    /// STON-26: `pcmk_host_argument` names the parameter for the target, unless that has a value.
     #[test]
     fn a_device_may_want_to_be_told_otherwise() {
         let parameters = [
@@ -151,6 +167,10 @@ mod tests {
         assert_eq!(told(&call(&parameters), "off", None), "action=off\nnodename=alice\n");
         let parameters = [("port", "fixed"), ("CRM_meta_on_node", "alice")];
         assert_eq!(told(&call(&parameters), "off", None), "action=off\nnodename=alice\nport=fixed\n");
+        let parameters = [("plug", ""), ("CRM_meta_on_node", "alice")];
+        let mut both = metadata("port");
+        both.parameters.extend(metadata("plug").parameters);
+        assert_eq!(told(&call(&parameters), "off", Some(&both)), "action=off\nnodename=alice\nplug=alice\n");
     }
 
     #[test]

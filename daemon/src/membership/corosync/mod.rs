@@ -140,6 +140,11 @@ impl Corosync {
         Ok(Self { id, name, host })
     }
 
+    /// Ends corosync, so that this node has no vote any more.
+    pub(crate) fn end() -> Result<(), CorosyncError> {
+        end_corosync(START).map_err(|source| CorosyncError::Refused { what: "end it", source })
+    }
+
     /// Joins the group. Its events go to the inbox.
     ///
     /// # Errors
@@ -212,6 +217,14 @@ impl Corosync {
         });
         Ok(Outgoing { parts })
     }
+}
+
+/// Ends corosync, whoever objects. It refuses that while it forms a ring, so this tries for some time.
+fn end_corosync(limit: Duration) -> Result<(), CsError> {
+    let callbacks = cfg::Callbacks { corosync_cfg_shutdown_callback_fn: None };
+    retry_for(limit, || {
+        cfg::initialize(&callbacks).and_then(|corosync| cfg::try_shutdown(&corosync, cfg::ShutdownFlags::Regardless))
+    })
 }
 
 /// Answers no when somebody asks corosync to end, because the others would fence this node (NODE-46).
@@ -331,12 +344,7 @@ impl Listener {
              the nodes, and then start corosync and pengined here"
         );
         self.own_messages.leave();
-        let callbacks = cfg::Callbacks { corosync_cfg_shutdown_callback_fn: None };
-        // Corosync refuses this while it forms a ring, which it does again and again with such a link.
-        let ended = retry_for(END, || {
-            cfg::initialize(&callbacks).and_then(|corosync| cfg::try_shutdown(&corosync, cfg::ShutdownFlags::Regardless))
-        });
-        if let Err(error) = ended {
+        if let Err(error) = end_corosync(END) {
             tracing::error!("corosync can't be ended: {error}");
             return self.own_messages.inbox.send_blocking(NodeEvent::ConnectionLost(error.to_string()));
         }

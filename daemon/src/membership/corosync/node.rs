@@ -3,7 +3,7 @@
 use tokio::sync::watch;
 
 use crate::cluster::ClusterNode;
-use crate::core::{Attributes, CorosyncState, Now, Step, Tickets};
+use crate::core::{Attributes, Banishment, CorosyncState, Now, Step, Tickets};
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability};
 use crate::worker::StartedInstance;
 
@@ -33,6 +33,10 @@ impl Node for CorosyncNode {
 
     fn reliability(&self, now: Now) -> Reliability {
         self.node.reliability(now)
+    }
+
+    fn banishment(&self) -> Option<Banishment> {
+        self.node.banishment()
     }
 
     fn restore_tickets(&mut self, tickets: Tickets) {

@@ -15,18 +15,18 @@ const RESET_MS: u64 = 2 * WATCHDOG_MS;
 const RESET: &str = "is reset by its watchdog";
 
 /// Three nodes. `n1` is the coordinator, and `n3` runs `db`.
-fn world(watchdog_ms: Option<u64>, options: &str) -> World {
+fn world(options: &str) -> World {
     let device = "primitive dog stonith:fence_watchdog params pcmk_host_check=none";
     let configuration =
         format!("{device}\n{SERVICES}location db-home db 100: n3\nproperty fencing-watchdog-timeout=-1 {options}");
-    let world = Site { watchdog_ms, ..Site::of(3) }.running(&configuration);
+    let world = Site { watchdog_ms: Some(WATCHDOG_MS), ..Site::of(3) }.running(&configuration);
     check_services(&world);
     world
 }
 
 #[test]
 fn a_lost_node_is_waited_for_until_its_watchdog_has_reset_it() {
-    let mut world = world(Some(WATCHDOG_MS), "");
+    let mut world = world("");
     world.power_off(3);
     world.run_for(RESET_MS);
     assert!(world.active("db").is_empty());
@@ -37,7 +37,7 @@ fn a_lost_node_is_waited_for_until_its_watchdog_has_reset_it() {
 
 #[test]
 fn a_node_that_can_not_stop_its_services_alone_is_reset() {
-    let mut world = world(Some(WATCHDOG_MS), "");
+    let mut world = world("");
     world.fault(3, "db", "stop", Fault::Holds);
     world.cut(&[3]);
     world.run_for(RESET_MS);
@@ -48,7 +48,7 @@ fn a_node_that_can_not_stop_its_services_alone_is_reset() {
 
 #[test]
 fn a_node_that_runs_nothing_any_more_is_left_on() {
-    let mut world = world(Some(WATCHDOG_MS), "");
+    let mut world = world("");
     world.cut(&[3]);
     world.run_for(3 * RESET_MS);
     assert!(world.moments(RESET).is_empty());
@@ -57,7 +57,7 @@ fn a_node_that_runs_nothing_any_more_is_left_on() {
 
 #[test]
 fn a_node_that_is_there_is_told_to_let_its_watchdog_reset_it() {
-    let mut world = world(Some(WATCHDOG_MS), "");
+    let mut world = world("");
     world.change(1, node_change(3, NodeChange::Fence));
     world.run_for(WATCHDOG_MS + 5_000);
     assert_eq!(world.moments(&format!("n3 {RESET}")).len(), 1);
@@ -67,15 +67,10 @@ fn a_node_that_is_there_is_told_to_let_its_watchdog_reset_it() {
 }
 
 #[test]
-fn a_node_without_a_known_watchdog_does_not_count_as_fenced() {
-    for (watchdog_ms, options, reason) in [
-        (None, "", "has not said that a watchdog resets it"),
-        (Some(WATCHDOG_MS), "no-quorum-policy=ignore", "no-quorum-policy=ignore"),
-    ] {
-        let mut world = world(watchdog_ms, options);
-        world.power_off(3);
-        world.run_for(5 * RESET_MS);
-        let failed = &world.health(1).failed_fencing[0];
-        assert!(failed.node == "n3" && failed.devices.iter().any(|device| device.reason.contains(reason)), "{failed:?}");
-    }
+fn a_node_that_may_run_services_without_quorum_does_not_count_as_fenced() {
+    let mut world = world("no-quorum-policy=ignore");
+    world.power_off(3);
+    world.run_for(5 * RESET_MS);
+    let failed = &world.health(1).failed_fencing[0];
+    assert!(failed.node == "n3" && failed.devices.iter().any(|device| device.reason.contains("=ignore")), "{failed:?}");
 }

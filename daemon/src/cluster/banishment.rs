@@ -1,0 +1,145 @@
+//! When a node must not go on: it was fenced (STON-3), or lacks the watchdog that the others rely on (STON-9).
+
+use super::ClusterNode;
+use crate::core::{Banishment, Now, watchdog_problem};
+use crate::node::{NodeEffect, Reliability};
+
+/// What a node's watchdog has to ensure.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum WatchdogDuty {
+    /// Nothing: the node has had no quorum yet, or has left in order (STON-8).
+    None,
+    /// The node must not run services without a partition that has quorum (STON-6).
+    Guard,
+    /// The node has agreed to be reset (STON-11).
+    Reset,
+}
+
+impl ClusterNode {
+    /// Ends the daemon at once, because its node was fenced. Its services may have lost their storage, so it stops none.
+    pub(super) fn react_to_own_fencing(&mut self) {
+        self.banishment = Some(Banishment::after_fencing(self.replica.document()));
+        self.warn("this node was fenced, but is still running: restart the machine to let it join again".to_owned());
+        self.effects.push(NodeEffect::Abort);
+    }
+
+    /// Leaves in order if the configuration relies on a watchdog that this node lacks.
+    pub(super) fn check_own_watchdog(&mut self) {
+        let problem = watchdog_problem(self.replica.document().cib(), self.now.epoch_s, &self.settings.node, self.watchdog_ms);
+        if let Some(problem) = problem.filter(|_| self.banishment.is_none()) {
+            self.banishment = Some(Banishment::NoWatchdog);
+            self.warn(problem);
+            self.stop(false);
+        }
+    }
+
+    /// Changes the watchdog's duty, unless the node has agreed to be reset.
+    pub(super) fn set_watchdog_duty(&mut self, duty: WatchdogDuty) {
+        if self.watchdog_duty != WatchdogDuty::Reset {
+            self.watchdog_duty = duty;
+        }
+    }
+
+    pub(super) fn own_reliability(&self, now: Now) -> Reliability {
+        let is_connected = || self.view.quorum && self.heartbeats.is_connected(now.monotonic_ms, &self.corosync());
+        match self.watchdog_duty {
+            WatchdogDuty::None => Reliability::NothingRuns,
+            WatchdogDuty::Guard if self.worker.runs_nothing() => Reliability::NothingRuns,
+            WatchdogDuty::Guard if is_connected() => Reliability::Connected,
+            WatchdogDuty::Guard | WatchdogDuty::Reset => Reliability::Unreliable,
+        }
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::collections::{BTreeMap, VecDeque};
+
+    use pengine::Cib;
+
+    use super::super::{NodeId, View};
+    use super::*;
+    use crate::core::Settings;
+    use crate::node::{Node, NodeEvent};
+    use crate::worker::StartedInstance;
+
+    const ID: NodeId = NodeId(1);
+
+    /// A node in maintenance with these further options. `has_service`: an earlier run has left a service.
+    fn node(options: &str, has_service: bool) -> ClusterNode {
+        let cib = Cib::parse(format!(
+            r#"<cib validate-with="pacemaker-4.0"><configuration><crm_config><cluster_property_set id="options">
+                 <nvpair id="maintenance" name="maintenance-mode" value="true"/>{options}
+               </cluster_property_set></crm_config><nodes><node id="1" uname="n1"/></nodes></configuration></cib>"#
+        ));
+        let settings = Settings {
+            node: "n1".to_owned(),
+            node_id: "1".to_owned(),
+            node_limit: 0,
+            run_id: "run".to_owned(),
+            has_cluster: true,
+        };
+        let mut node = ClusterNode::new(settings, ID, &cib.unwrap(), None, Now::default()).unwrap();
+        let (resource, class, kind) = ("web".to_owned(), "lsb".to_owned(), "web".to_owned());
+        let web = StartedInstance { resource, class, provider: None, kind, parameters: BTreeMap::new() };
+        node.restore_instances(has_service.then_some(web).into_iter().collect());
+        node
+    }
+
+    /// Lets a node that is alone handle an event and all that follows. Returns whether it ends in order.
+    fn handle(node: &mut ClusterNode, event: NodeEvent) -> bool {
+        let (mut events, mut ends) = (VecDeque::from([event, NodeEvent::Tick]), false);
+        while let Some(event) = events.pop_front() {
+            for effect in node.handle(Now::default(), event) {
+                match effect {
+                    NodeEffect::Send(part) => events.extend([NodeEvent::MessagePart(ID, part), NodeEvent::Tick]),
+                    NodeEffect::Save { version, .. } => events.push_back(NodeEvent::Saved(version, Ok(()))),
+                    NodeEffect::Exit => ends = true,
+                    _ => {}
+                }
+            }
+        }
+        ends
+    }
+
+    fn view(quorum: bool) -> NodeEvent {
+        NodeEvent::ViewChanged(View { members: [ID].into(), quorum })
+    }
+
+    /// STON-6: a node with services feeds its watchdog only with quorum and a working corosync. A restart doesn't change that.
+    #[test]
+    fn a_node_with_services_needs_quorum() {
+        let mut node = node("", true);
+        node.set_watchdog_timeout(30_000);
+        assert_eq!(node.reliability(Now::default()), Reliability::Unreliable);
+        handle(&mut node, view(true));
+        assert_eq!(node.reliability(Now::default()), Reliability::Connected);
+        assert_eq!(node.reliability(Now { monotonic_ms: 30_000, epoch_s: 0 }), Reliability::Unreliable);
+        handle(&mut node, NodeEvent::QuorumChanged(false));
+        assert_eq!(node.reliability(Now::default()), Reliability::Unreliable);
+    }
+
+    /// STON-8: no reset before the first quorum, and none after a leave in order, whatever runs.
+    #[test]
+    fn a_node_is_not_reset_before_its_first_quorum_or_after_it_has_left() {
+        let mut fresh = node("", false);
+        handle(&mut fresh, view(false));
+        // A probe has found a service.
+        fresh.worker = node("", true).worker;
+        assert_eq!(fresh.reliability(Now::default()), Reliability::NothingRuns);
+
+        let mut leaving = node("", true);
+        handle(&mut leaving, view(true));
+        assert!(handle(&mut leaving, NodeEvent::Stop { leave_running: false }));
+        assert_eq!(leaving.reliability(Now::default()), Reliability::NothingRuns);
+    }
+
+    /// STON-9: a daemon without the watchdog that the cluster relies on leaves, and stays away.
+    #[test]
+    fn a_node_without_its_watchdog_leaves() {
+        let mut node = node(r#"<nvpair id="wait" name="fencing-watchdog-timeout" value="-1"/>"#, false);
+        assert!(handle(&mut node, view(true)));
+        assert_eq!(node.banishment(), Some(Banishment::NoWatchdog));
+    }
+}

@@ -1,0 +1,192 @@
+//! Carries out the steps of fencing: chooses callers, gives commands, and takes their results.
+
+use std::collections::BTreeSet;
+use std::hash::{DefaultHasher, Hash, Hasher};
+
+use pengine::cib::parse_interval_ms;
+use pengine_control::Happening;
+
+use super::super::shared::Deadline;
+use super::super::{AgentCall, CallResult, Command, Core, Purpose, Work};
+use super::attempt::Step;
+use super::device::Device;
+use super::devices::Devices;
+use super::procedure::{ASK_AUTOMATIC, Activity, Fencing, IS_AUTOMATIC, has_succeeded, reason_of};
+use super::{UNFENCE, key};
+
+/// The timeout of a device's action if none is configured.
+const DEFAULT_TIMEOUT_MS: u32 = 60_000;
+
+impl Core {
+    /// Continues each fencing that waits for nothing.
+    pub(in crate::core) fn continue_fencing(&mut self) {
+        while let Some(fencing) = self.next_ready_fencing() {
+            self.advance_fencing(fencing);
+        }
+    }
+
+    /// When the next wait of a fencing ends, in milliseconds.
+    pub(in crate::core) fn fencing_deadline(&self) -> Option<u64> {
+        self.fencing_in_turn().filter_map(|fencing| fencing.activity.deadline()).map(Deadline::at_ms).min()
+    }
+
+    /// The fencing that may take steps. Actions for one target take turns, so that an earlier `on` can't undo a later `off`.
+    fn fencing_in_turn(&self) -> impl Iterator<Item = &Fencing> {
+        let may_act = !self.membership.members.is_empty() && !self.shutdown.leaves_services();
+        let mut targets = BTreeSet::new();
+        self.shared.fencing.active().iter().filter(move |fencing| may_act && targets.insert(&fencing.record.target))
+    }
+
+    fn next_ready_fencing(&self) -> Option<Fencing> {
+        let is_ready = |fencing: &&Fencing| match &fencing.activity {
+            Activity::Ready | Activity::Returned { .. } => true,
+            Activity::Delay(until) | Activity::Reset { until, .. } => until.at_ms() <= self.now.monotonic_ms,
+            Activity::Call { .. } => false,
+        };
+        self.fencing_in_turn().find(is_ready).cloned()
+    }
+
+    /// Takes steps until the fencing has to wait, or ends.
+    fn advance_fencing(&mut self, mut fencing: Fencing) {
+        match std::mem::replace(&mut fencing.activity, Activity::Ready) {
+            Activity::Reset { .. } => self.end_reset_wait(&mut fencing),
+            Activity::Returned { is_clean: true } => fencing.pass_step(),
+            Activity::Returned { is_clean: false } if fencing.can_be_planned_again() => {
+                return self.call_off_fencing(fencing, "it has come back");
+            }
+            _ => {}
+        }
+        if let Some(reason) = self.reason_to_call_off(&fencing) {
+            return self.call_off_fencing(fencing, reason);
+        }
+        let delay_ms = std::mem::take(&mut fencing.options.delay_ms);
+        self.delay_fencing(&mut fencing, delay_ms);
+        let devices = self.devices_for(&fencing.record.target);
+        while fencing.activity == Activity::Ready {
+            match fencing.next_step() {
+                Some(step) => self.begin_step(&mut fencing, &step, &devices),
+                None if fencing.attempts.is_empty() => return self.fencing_failed(fencing),
+                None => return self.fencing_succeeded(fencing),
+            }
+        }
+        self.share_fencing(fencing);
+    }
+
+    fn delay_fencing(&self, fencing: &mut Fencing, delay_ms: u64) {
+        if delay_ms > 0 {
+            fencing.activity = Activity::Delay(Deadline::after(delay_ms, &self.settings.run_id, self.now));
+        }
+    }
+
+    fn begin_step(&mut self, fencing: &mut Fencing, step: &Step, devices: &Devices) {
+        let Some(id) = step.device() else { return self.begin_self_reset(fencing) };
+        let Some((caller, device)) = self.choose_caller(fencing, step, id, devices) else {
+            return match step {
+                Step::CheckAutomatic(_) | Step::SwitchOn(_) => fencing.leave_out(id),
+                _ => fencing.give_up_attempt(id, devices.obstacle(id)),
+            };
+        };
+        let action = match step {
+            Step::CheckAutomatic(_) => Some(ASK_AUTOMATIC),
+            Step::Check(_) => device.check,
+            Step::Act(_, action) => Some(action.as_str()),
+            Step::SwitchOn(_) => (!device.stays_off()).then_some(UNFENCE),
+            Step::Delay(_) if !fencing.options.skips_device_delays => {
+                let delay_ms = device.delay.ms(|span| self.random_part(fencing, id, span));
+                self.delay_fencing(fencing, delay_ms);
+                None
+            }
+            Step::Delay(_) | Step::SelfReset => None,
+        };
+        let Some(action) = action else { return fencing.pass_step() };
+        let mut call = device.call(&fencing.record.target, &caller, action, self.fencing_timeout_ms(fencing));
+        match step {
+            Step::SwitchOn(_) => drop(call.parameters.insert(AgentCall::AFTER_OFF.to_owned(), "true".to_owned())),
+            Step::Act(..) => fencing.record.caller = Some(caller.clone()),
+            _ => {}
+        }
+        let is_enough = fencing.strikes_with_next_step();
+        self.command_step(fencing, caller, call, is_enough);
+    }
+
+    pub(super) fn command_step(&mut self, fencing: &mut Fencing, node: String, call: AgentCall, is_enough: bool) {
+        self.command(node.clone(), Work::Fencing { call: Box::new(call), is_enough }, Some(Purpose::Fencing));
+        fencing.activity = Activity::Call { command: self.commands.last(), node };
+    }
+
+    pub(super) fn fencing_timeout_ms(&self, fencing: &Fencing) -> u32 {
+        let configured = || self.document.named_option(&["fencing-timeout", "stonith-timeout"]).and_then(parse_interval_ms);
+        fencing.options.timeout_ms.or_else(configured).unwrap_or(DEFAULT_TIMEOUT_MS)
+    }
+
+    /// The best node to call a device: one where the device is active and so known to work, then this one, then any other. The
+    /// target comes last, because it can't report its own end (STON-21). For unfencing it comes first, because some agents can
+    /// do that only there (STON-35).
+    fn choose_caller<'d>(&self, fencing: &Fencing, step: &Step, id: &str, devices: &'d Devices) -> Option<(String, Device<'d>)> {
+        let (record, members) = (&fencing.record, &self.membership.members);
+        let may_be_target = match step {
+            Step::SwitchOn(_) => false,
+            _ => record.unfences() || fencing.options.is_requested || members.len() == 1,
+        };
+        let names = members.iter().map(|member| &member.name).filter(|name| may_be_target || !record.is_for(name));
+        let untried = names.filter(|&name| !fencing.failed_callers.contains(&(id.to_owned(), name.clone())));
+        let callers = untried.filter_map(|name| Some((name.clone(), devices.as_called_by(id, name)?)));
+        callers.min_by_key(|(name, used)| {
+            (record.is_for(name) != record.unfences(), !used.device.active_on.contains(name), !self.is_local(name))
+        })
+    }
+
+    /// A random part of a time span. Other nodes get other values.
+    fn random_part(&self, fencing: &Fencing, device: &str, span: u64) -> u64 {
+        let mut mixed = DefaultHasher::new();
+        (&self.settings.run_id, self.commands.last().0, &fencing.record.target, device).hash(&mut mixed);
+        mixed.finish() % span.saturating_add(1)
+    }
+
+    /// Handles the result of a step, whichever coordinator has commanded it.
+    pub(in crate::core) fn handle_fencing_result(&mut self, command: &Command, result: &CallResult) {
+        let Work::Fencing { call, is_enough } = &command.work else { return };
+        let (caller, succeeded) = (command.node.as_str(), has_succeeded(result));
+        let activity = Activity::Call { command: command.id, node: caller.to_owned() };
+        let Some(mut fencing) = self.shared.fencing.active().iter().find(|fencing| fencing.activity == activity).cloned() else {
+            // The call was given up. People should still learn that it has worked.
+            if let Some(target) = call.parameters.get(AgentCall::TARGET).filter(|_| succeeded && *is_enough) {
+                self.publish(Happening::Succeeded { key: key(&call.action, target), node: target.clone(), took_ms: 0 });
+            }
+            return;
+        };
+        fencing.activity = Activity::Ready;
+        match fencing.step().cloned() {
+            Some(Step::SelfReset) if succeeded => self.wait_for_reset(&mut fencing, true),
+            Some(Step::SelfReset) => fencing.give_up_attempt(super::self_reset::DEVICE, reason_of(result)),
+            Some(Step::CheckAutomatic(_)) if succeeded && result.output == IS_AUTOMATIC => fencing.pass_step(),
+            Some(Step::CheckAutomatic(id)) => fencing.leave_out(&id),
+            Some(Step::Check(id)) => {
+                let port = call.parameters.get(AgentCall::TARGET_PORT).filter(|_| call.action == "list");
+                fencing.end_check(&id, caller, port.map(String::as_str), result);
+            }
+            Some(Step::Act(id, _)) if !succeeded => fencing.fail_action(&id, caller, result),
+            Some(Step::Act(..)) => {
+                // The target may be back before all devices have switched it on.
+                if fencing.strikes_with_next_step() {
+                    fencing.has_struck = true;
+                    self.shut_out(&fencing.record.target);
+                }
+                fencing.pass_step();
+            }
+            Some(Step::SwitchOn(id)) => {
+                if !succeeded {
+                    let text = format!("{id} could not switch {} on again: {}", fencing.record.target, reason_of(result));
+                    self.publish(Happening::Warning { text });
+                }
+                fencing.pass_step();
+            }
+            Some(Step::Delay(_)) | None => {}
+        }
+        // If this node is the target and was the last member, nobody would continue.
+        if fencing.has_struck && fencing.step().is_none() {
+            return self.fencing_succeeded(fencing);
+        }
+        self.share_fencing(fencing);
+    }
+}
