@@ -54,7 +54,7 @@ pub type Faults = BTreeMap<(String, String, Option<u32>), Fault>;
 #[derive(Debug)]
 enum Stage {
     /// It waits for the answer to this request.
-    Asking(RequestId),
+    Asking(RequestId, AgentRequest),
     Held,
     /// It ends at this moment.
     Working(u64),
@@ -75,7 +75,7 @@ impl Running {
     fn deadline(&self) -> u64 {
         match self.stage {
             Stage::Working(end) | Stage::Dying(end) => end.min(self.times_out_at),
-            Stage::Asking(_) | Stage::Held => self.times_out_at,
+            Stage::Asking(..) | Stage::Held => self.times_out_at,
         }
     }
 }
@@ -114,7 +114,7 @@ impl World {
         }
     }
 
-    fn fault_of(&self, call: &Call) -> Option<Fault> {
+    pub(super) fn fault_of(&self, call: &Call) -> Option<Fault> {
         let is_meant = |(resource, action, node): &(String, String, Option<u32>)| {
             *resource == call.resource && *action == call.action && node.is_none_or(|node| node == call.node)
         };
@@ -123,8 +123,9 @@ impl World {
 
     /// A service dies on a node.
     pub fn crash_service(&mut self, node: u32, resource: &str) {
-        if self.machine_mut(node).services.remove(resource).is_some() {
+        if self.role(node, resource).is_some() {
             self.record(node, Event::Crashed(resource.to_owned()));
+            self.machine_mut(node).services.remove(resource);
         }
     }
 
@@ -228,7 +229,7 @@ impl World {
         let running = self.executor(node).running.get_mut(&id).unwrap();
         let call = running.call;
         let stage = match (running.tools.pop_front(), self.fault_of(&self.all_calls[call])) {
-            (Some(tool), _) => Stage::Asking(self.request(node, Request::Agent(tool))),
+            (Some(tool), _) => Stage::Asking(self.request(node, Request::Agent(tool.clone())), tool),
             (None, Some(Fault::Holds)) => Stage::Held,
             (None, Some(Fault::Takes(span_ms))) => Stage::Working(self.now + span_ms),
             (None, _) => Stage::Working(self.now + self.duration(USUAL_MS)),
@@ -238,10 +239,19 @@ impl World {
 
     /// Passes a reply to the agent that waits for it, or keeps it for the scenario.
     pub(super) fn pass_reply(&mut self, node: u32, request: RequestId, reply: Reply) {
-        let waits = |running: &Running| matches!(running.stage, Stage::Asking(asked) if asked == request);
-        match self.executor(node).running.iter().find(|(_, running)| waits(running)) {
-            Some((&id, _)) => self.continue_call(node, id),
+        let waits = |running: &Running| matches!(running.stage, Stage::Asking(asked, _) if asked == request);
+        match self.daemon(node).unwrap().executor.running.iter().find(|(_, running)| waits(running)) {
+            Some((&id, running)) => {
+                self.judge_answer(running, Some(&reply));
+                self.continue_call(node, id);
+            }
             None => drop(self.daemon_mut(node).unwrap().replies.insert(request, reply)),
+        }
+    }
+
+    fn judge_answer(&self, running: &Running, reply: Option<&Reply>) {
+        if let (Some(judge), Stage::Asking(_, request)) = (&self.judge, &running.stage) {
+            judge.observe_answer(&self.all_calls[running.call], request, reply);
         }
     }
 
@@ -256,7 +266,9 @@ impl World {
     pub(super) fn advance_agents(&mut self, node: u32) {
         let now = self.now;
         let due = self.executor(node).running.extract_if(.., |_, running| running.deadline() <= now).next();
-        let Some((id, Running { call, stage, .. })) = due else { return };
+        let Some((id, running)) = due else { return };
+        self.judge_answer(&running, None);
+        let Running { call, stage, .. } = running;
         let (how, (status, output)) = match stage {
             Stage::Working(end) if end <= now => (CallEnd::Exited, self.act(call)),
             Stage::Dying(_) => (CallEnd::Cancelled, (1, String::new())),
@@ -321,7 +333,8 @@ impl World {
             Role::Started if !call.is_of_clone() => (self.active(resource), "active"),
             _ => (Vec::new(), ""),
         };
-        if let Some(other) = others.into_iter().find(|&other| other != node && !self.allows_twice) {
+        let is_allowed = self.allows_twice || self.judge.as_ref().is_some_and(|judge| judge.stops.may_be_twice(resource));
+        if let Some(other) = others.into_iter().find(|&other| other != node && !is_allowed) {
             panic!("NODE-1: {resource} is {state} on n{other} and on n{node}");
         }
         self.machine_mut(node).services.insert(resource.clone(), role);

@@ -119,6 +119,16 @@ impl Corosync {
         self.ring_of(node).map(|ring| ring.members.clone()).unwrap_or_default()
     }
 
+    /// Whether a node's ring has lost a machine, and delivers nothing.
+    pub fn is_pausing(&self, node: u32) -> bool {
+        self.ring_of(node).is_some_and(|ring| ring.broken.is_some())
+    }
+
+    /// Whether a node's ring is about to fall into several.
+    pub fn is_pausing_apart(&self, node: u32) -> bool {
+        self.members(node).into_iter().any(|other| !self.reaches(node, other))
+    }
+
     /// Whether the network connects two machines.
     pub fn reaches(&self, node: u32, other: u32) -> bool {
         self.links.iter().any(|part| part.contains(&node) && part.contains(&other))

@@ -16,7 +16,7 @@ use super::world::World;
 use crate::cluster::ClusterNode;
 use crate::core::{CorosyncState, NodeList, Now, RequestId, Settings};
 use crate::node::{Node as _, NodeEffect, NodeEvent, Reliability};
-use crate::term::{NodeId, View};
+use crate::term::{NodeId, Term, View};
 use crate::worker::InstanceChange;
 
 /// Documents are compared after so many decisions of a term. Those that differ once will always differ.
@@ -36,6 +36,8 @@ pub struct Daemon {
     pub node: ClusterNode,
     /// No other run of any daemon has this number.
     pub run: u64,
+    /// The terms that it was in.
+    pub(super) terms: BTreeSet<Term>,
     pub(super) executor: Executor,
     pub(super) replies: BTreeMap<RequestId, Reply>,
     inbox: VecDeque<Input>,
@@ -79,6 +81,11 @@ impl World {
         self.nodes().filter(|&node| self.daemon(node).is_some_and(|daemon| daemon.node.is_coordinator())).collect()
     }
 
+    /// Whether a node has a daemon that doesn't hang, and a corosync that doesn't pause.
+    pub fn is_responsive(&self, node: u32) -> bool {
+        self.daemon(node).is_some_and(|daemon| daemon.wakes_at <= self.now) && !self.corosync.is_pausing(node)
+    }
+
     /// A node's own copy of the document.
     pub fn document(&self, node: u32) -> &Cib {
         self.daemon(node).unwrap().node.replica().document().cib()
@@ -111,6 +118,7 @@ impl World {
         let daemon = Daemon {
             node: state,
             run,
+            terms: BTreeSet::new(),
             executor: Executor::default(),
             replies: BTreeMap::new(),
             inbox: [Input::Corosync(self.corosync_state(&self.corosync.members(node)))].into(),
@@ -258,6 +266,10 @@ impl World {
         let (deadline, has_advanced) = (state.deadline(), state.replica().position() != position);
         self.daemon_mut(node).unwrap().ticks_at = deadline.map(|due| due.saturating_sub(skew_ms(node)));
         if has_advanced {
+            let machine = self.machine_mut(node);
+            let daemon = machine.daemon.as_mut().unwrap();
+            daemon.terms.extend(daemon.node.term());
+            machine.terms.extend(daemon.node.term());
             self.compare_document(node);
         }
         for effect in effects {

@@ -52,9 +52,9 @@ impl World {
             }
             return;
         }
-        machine.dead_supplies.insert(call.resource.clone());
-        let loses_power = call.agent != SUPPLY || machine.dead_supplies.len() > 1;
-        if call.action == "reboot" {
+        let was_live = machine.dead_supplies.insert(call.resource.clone());
+        let loses_power = call.agent != SUPPLY || (was_live && machine.dead_supplies.len() > 1);
+        if call.action == "reboot" || call.agent != SUPPLY {
             machine.dead_supplies.remove(&call.resource);
         }
         if loses_power {

@@ -22,7 +22,7 @@
 //! | `trace` | what has happened; a test that fails prints it |
 //!
 //! Each world fails its test if a service is active or promoted twice, if two operations of a resource overlap, or if the
-//! nodes' documents differ.
+//! nodes' documents differ. The random `lives` also have a `judge`, which checks more rules.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod agents;
@@ -30,6 +30,8 @@ mod corosync;
 mod daemons;
 mod devices;
 mod disk;
+mod judge;
+mod lives;
 mod scenarios;
 mod site;
 mod tools;

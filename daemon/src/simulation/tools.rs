@@ -59,6 +59,9 @@ impl World {
         self.last_number += 1;
         let id = RequestId(self.last_number);
         let source = RequestSource { details, ..RequestSource::new(None, Author::new("ann", "console")) };
+        if let Some(judge) = &mut self.judge {
+            judge.observe_request(node, &request);
+        }
         self.post(node, NodeEvent::UserRequest(source, id, request));
         id
     }

@@ -63,6 +63,10 @@ impl Call {
         self.parameters.contains_key("CRM_meta_clone")
     }
 
+    pub fn is_notification(&self) -> bool {
+        self.parameters.contains_key("CRM_meta_notify_type")
+    }
+
     /// Whether it has ended with 0, or with 8 for a promoted instance.
     pub fn has_succeeded(&self) -> bool {
         self.ended.is_some_and(|ended| ended.how == CallEnd::Exited && matches!(ended.status, 0 | 8))
@@ -109,7 +113,12 @@ pub struct Entry {
 
 impl World {
     pub(super) fn record(&mut self, node: u32, event: Event) {
-        self.trace.push(Entry { at_ms: self.now, node, event });
+        let entry = Entry { at_ms: self.now, node, event };
+        self.trace.push(entry.clone());
+        if let Some(mut judge) = self.judge.take() {
+            judge.observe(self, &entry);
+            self.judge = Some(judge);
+        }
     }
 
     /// The calls of one action of a resource on all nodes, the oldest first.
@@ -154,7 +163,8 @@ impl World {
             Event::Published(what) => format!("says {what:?}"),
             Event::Note(text) => text.clone(),
         };
-        format!("n{node} {text}")
+        // Node 0 stands for all.
+        if *node == 0 { text } else { format!("n{node} {text}") }
     }
 
     /// The trace as text. It leaves out monitors that succeed, and what daemons say about single actions.
@@ -175,7 +185,7 @@ impl Drop for World {
         if std::thread::panicking() {
             let lines = self.lines();
             let first = if std::env::var_os("PENGINE_SEED").is_some() { 0 } else { lines.len().saturating_sub(PRINTED) };
-            println!("{:?}\n{}", self.site, lines[first..].join("\n"));
+            println!("{}\n{}", self.title, lines[first..].join("\n"));
         }
     }
 }

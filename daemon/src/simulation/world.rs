@@ -9,6 +9,7 @@ use super::agents::{Faults, Role};
 use super::corosync::Corosync;
 use super::daemons::Daemon;
 use super::disk::Disk;
+use super::judge::Judge;
 use super::site::Site;
 use super::trace::{Call, Entry, Event};
 use crate::core::StartState;
@@ -36,6 +37,8 @@ pub struct Machine {
     pub(super) started: BTreeMap<String, StartedInstance>,
     /// The power supplies that are switched off.
     pub(super) dead_supplies: BTreeSet<String>,
+    /// The terms that its daemons were in since it booted.
+    pub(super) terms: BTreeSet<Term>,
     pub(super) boots_at: Option<u64>,
     /// When systemd starts its daemon again.
     pub(super) restarts_at: Option<u64>,
@@ -62,6 +65,9 @@ pub struct World {
     pub corosync: Corosync,
     /// A service may be active or promoted twice, because the scenario does something that the rules don't protect from.
     pub allows_twice: bool,
+    /// The first line of the trace.
+    pub title: String,
+    pub(super) judge: Option<Judge>,
     pub(super) chance: Rng,
     pub(super) faults: Faults,
     /// The last number that a request or the run of a daemon has got.
@@ -82,6 +88,8 @@ impl World {
             all_calls: Vec::new(),
             corosync: Corosync::new(site, chance.fork()),
             allows_twice: false,
+            title: format!("{site:?}"),
+            judge: None,
             chance,
             faults: Faults::default(),
             last_number: 0,
@@ -128,6 +136,7 @@ impl World {
         machine.disk.close();
         machine.services.clear();
         machine.started.clear();
+        machine.terms.clear();
         (machine.boots_at, machine.restarts_at, machine.resets_at) = (None, None, None);
         self.corosync.end(self.now, node);
     }

@@ -7,7 +7,7 @@ use std::sync::Mutex;
 use std::thread::{available_parallelism, scope};
 
 /// Plays many runs, several at once, and names those that fail.
-pub fn all_end_well(usual: u64, live: fn(u64) -> Vec<String>) {
+pub fn all_end_well<T>(usual: u64, live: fn(u64) -> T) {
     let seeds = match number("PENGINE_SEED") {
         Some(seed) => seed..seed + 1,
         None => 0..number("PENGINE_LIVES").unwrap_or(usual),

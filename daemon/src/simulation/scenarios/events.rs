@@ -1,6 +1,6 @@
 //! Nodes that leave, hang, run other versions or have full disks.
 
-use pengine_control::{Change, NodeChange, Refusal, Reply, Request, ResourceChange};
+use pengine_control::{Change, ExtendedRequest, NodeChange, Refusal, Reply, Request, ResourceChange};
 
 use super::{POWER, check_services, mark, usual, whole};
 use crate::simulation::agents::Fault;
@@ -289,4 +289,16 @@ fn a_node_that_leaves_while_it_is_cut_off_stops_its_services() {
         world.run_for(60_000);
         assert_eq!(world.status(left % 3 + 1).transition.number, transitions);
     }
+}
+
+/// EXEC-12: after a refresh the cluster probes, and starts the monitors again.
+#[test]
+fn a_refresh_restarts_nothing() {
+    let mut world = whole("");
+    world.ask_extended(2, ExtendedRequest::Refresh { resource: "queue".to_owned(), node: None });
+    let refreshed_ms = world.now;
+    world.run_for(30_000);
+    let calls = world.all_calls.iter().filter(|call| call.resource == "queue" && call.began_ms >= refreshed_ms);
+    let calls: Vec<(&str, u32)> = calls.map(|call| (call.action.as_str(), call.interval_ms)).collect();
+    assert_eq!(calls, [[("probe", 0); 3], [("monitor", 11_000); 3]].concat());
 }

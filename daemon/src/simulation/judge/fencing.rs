@@ -1,0 +1,129 @@
+//! Each fencing has a reason and happens once (STON-2). A fenced node ends (STON-3). No watchdog resets a healthy node (STON-7).
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Rules, failed, is_cut, loses_daemon};
+use crate::simulation::trace::{Entry, Event};
+use crate::simulation::world::World;
+
+/// Why nodes may be fenced.
+#[derive(Debug, Default)]
+pub struct Reasons {
+    /// Nodes that any other may fence.
+    suspects: BTreeSet<u32>,
+    /// Pairs of nodes that the network has parted.
+    parted: BTreeSet<(u32, u32)>,
+    /// How often people have asked to fence each node.
+    requests: BTreeMap<u32, u32>,
+    /// Nodes that have been without quorum.
+    without_quorum: BTreeSet<u32>,
+    /// Nodes that are down, with the nodes that know it for sure. Without those a node is lost again, or unseen (NODE-3).
+    down: BTreeMap<u32, BTreeSet<u32>>,
+    /// Nodes whose daemons must hear of their fencing, with the callers.
+    must_end: BTreeMap<u32, u32>,
+    /// The node whose power a device is just cutting.
+    being_fenced: Option<u32>,
+}
+
+impl Reasons {
+    /// A node has a new reason to be fenced.
+    pub fn suspect(&mut self, node: u32) {
+        self.suspects.insert(node);
+        self.down.remove(&node);
+    }
+
+    /// A person asks to fence a node.
+    pub fn request(&mut self, node: u32) {
+        *self.requests.entry(node).or_default() += 1;
+    }
+
+    pub(super) fn observe(&mut self, world: &World, rules: &Rules, entry: &Entry) {
+        let node = entry.node;
+        let is_by_device = self.being_fenced.take() == Some(node);
+        if loses_daemon(&entry.event) || matches!(entry.event, Event::DaemonEnded { .. }) {
+            self.forget_knowledge_of(node);
+        }
+        match &entry.event {
+            Event::Fenced(_, caller) => self.fenced(world, node, *caller),
+            Event::WatchdogReset => self.check_reset(node),
+            Event::PowerLost if is_by_device || (world.daemon(node).is_none() && self.down.contains_key(&node)) => {
+                self.must_end.remove(&node);
+            }
+            Event::DaemonEnded { .. } if self.must_end.remove(&node).is_some() => {}
+            // Services that a node has left may become managed (NODE-36).
+            Event::DaemonEnded { is_in_order: true } if !world.machine(node).services.is_empty() => self.suspect(node),
+            Event::DaemonEnded { is_in_order: true } if self.suspects.contains(&node) => {}
+            Event::DaemonEnded { is_in_order: true } => {
+                let term = world.machine(node).disk.last_term.map(|last| last.term);
+                let knows = |other: &u32| world.daemon(*other).is_some_and(|daemon| daemon.node.term() == term);
+                self.down.insert(node, world.nodes().filter(knows).filter(|other| !self.suspects.contains(other)).collect());
+            }
+            Event::View(_, false) | Event::Quorum(false) => {
+                self.without_quorum.insert(node);
+                if rules.policy == "fence" {
+                    self.suspect(node);
+                }
+            }
+            Event::Reaches(reached) if is_cut(world, &entry.event) => {
+                self.parted.extend(world.nodes().filter(|other| !reached.contains(other)).map(|other| (node, other)));
+                self.forget_knowledge_of(node);
+            }
+            Event::Began(call) if world.all_calls[*call].action == "on" => {
+                assert!(!self.must_end.contains_key(&node), "STON-3: n{node} was fenced, and unfences a node");
+            }
+            event if loses_daemon(event) => {
+                self.must_end.remove(&node);
+                self.suspect(node);
+            }
+            _ => {}
+        }
+        if failed(world, entry).is_some_and(|call| call.action == "stop") {
+            self.suspect(node);
+        }
+    }
+
+    /// What a node knows may never reach the others.
+    fn forget_knowledge_of(&mut self, node: u32) {
+        for witnesses in self.down.values_mut() {
+            witnesses.remove(&node);
+        }
+        self.must_end.retain(|_, caller| *caller != node);
+    }
+
+    fn fenced(&mut self, world: &World, target: u32, caller: u32) {
+        let ring = world.corosync.members(caller);
+        let is_parted = self.is_parted(target);
+        let objection = match self.down.get(&target) {
+            Some(witnesses) => (!witnesses.is_disjoint(&ring)).then_some("though it was down"),
+            None => (!self.suspects.contains(&target) && !is_parted).then_some("without a reason"),
+        };
+        if let Some(objection) = objection {
+            let requests = self.requests.entry(target).or_default();
+            assert!(*requests > 0, "STON-2: n{caller} fences n{target} {objection}");
+            *requests -= 1;
+        }
+        // The others may have given up a caller that is lost for them.
+        let is_heard = caller != target && !self.suspects.contains(&caller) && !world.corosync.is_pausing_apart(caller);
+        self.down.insert(target, is_heard.then_some(caller).into_iter().collect());
+        self.being_fenced = Some(target);
+        if is_heard && !is_parted && !self.suspects.contains(&target) && world.daemon(target).is_some() {
+            self.must_end.insert(target, caller);
+        }
+    }
+
+    fn is_parted(&self, node: u32) -> bool {
+        self.parted.iter().any(|&(parted, _)| parted == node)
+    }
+
+    fn check_reset(&self, node: u32) {
+        let is_requested = self.requests.contains_key(&node);
+        let has_reason = self.suspects.contains(&node) || self.without_quorum.contains(&node) || is_requested;
+        assert!(has_reason || self.is_parted(node), "STON-7: the watchdog resets the healthy n{node}");
+    }
+
+    pub(super) fn check_ended(&self) {
+        if let Some(node) = self.must_end.keys().next() {
+            panic!("STON-3: n{node} was fenced, and its daemon goes on");
+        }
+    }
+}
