@@ -53,8 +53,8 @@ struct Break {
 struct Ring {
     /// The machines that still belong to it.
     members: BTreeSet<u32>,
-    /// How many machines it began with.
-    size: usize,
+    /// The machines that it began with.
+    founders: BTreeSet<u32>,
     group: Group,
     has_quorum: bool,
     under_way: VecDeque<UnderWay>,
@@ -136,7 +136,7 @@ impl Corosync {
 
     pub fn start(&mut self, now: u64, node: u32) {
         if self.ring_of(node).is_none() {
-            self.rings.push(Ring { members: [node].into(), size: 1, ..Ring::default() });
+            self.rings.push(Ring { members: [node].into(), founders: [node].into(), ..Ring::default() });
             self.network_changed(now);
         }
     }
@@ -164,7 +164,7 @@ impl Corosync {
 
     fn network_changed(&mut self, now: u64) {
         for ring in &mut self.rings {
-            let is_whole = ring.members.len() == ring.size && self.links.iter().any(|part| ring.members.is_subset(part));
+            let is_whole = ring.members == ring.founders && self.links.iter().any(|part| ring.members.is_subset(part));
             match ring.broken {
                 // The token was only late.
                 Some(broken) if is_whole && now < broken.since_ms + self.site.token_ms => ring.broken = None,
@@ -215,10 +215,16 @@ impl Corosync {
         self.chance.shuffle(&mut parts);
         for part in parts.into_iter().filter(|part| !part.is_empty()) {
             let sources = || self.rings.iter().filter(|ring| !ring.members.is_disjoint(&part));
-            let ready_ms = sources().filter_map(|ring| Some(ring.broken?.until_ms)).max();
-            match ready_ms {
-                None if sources().count() == 1 => {}
-                Some(ready_ms) if ready_ms > now => self.forms_at = self.forms_at.into_iter().chain([ready_ms]).min(),
+            // Machines wait only for those that don't answer.
+            let waiting = sources().filter(|ring| !ring.founders.is_subset(&part));
+            match waiting.filter_map(|ring| Some(ring.broken?.until_ms)).max() {
+                None if sources().count() == 1 && sources().all(|ring| ring.broken.is_none()) => {}
+                Some(until_ms) if until_ms > now => {
+                    for ring in self.rings.iter_mut().filter(|ring| !ring.members.is_disjoint(&part)) {
+                        ring.broken.get_or_insert(Break { since_ms: now, until_ms });
+                    }
+                    self.forms_at = self.forms_at.into_iter().chain([until_ms]).min();
+                }
                 _ => self.form_ring(part),
             }
         }
@@ -234,7 +240,7 @@ impl Corosync {
 
     /// Takes these machines out of their rings, and makes one of them.
     fn form_ring(&mut self, members: BTreeSet<u32>) {
-        let mut new = Ring { size: members.len(), ..Ring::default() };
+        let mut new = Ring { founders: members.clone(), ..Ring::default() };
         let mut former_groups = Vec::new();
         for old in self.rings.iter_mut().filter(|ring| !ring.members.is_disjoint(&members)) {
             let stay = &old.members & &members;
@@ -265,7 +271,7 @@ impl Corosync {
 
     fn has_quorum(&self, members: &BTreeSet<u32>) -> bool {
         let all = self.site.nodes as usize;
-        let has_vote = |ring: &Ring| ring.has_quorum && ring.size * 2 == all && ring.members != *members;
+        let has_vote = |ring: &Ring| ring.has_quorum && ring.founders.len() * 2 == all && ring.members != *members;
         match self.site.quorum {
             _ if members.len() * 2 > all => true,
             Quorum::Majority => false,

@@ -14,7 +14,7 @@ use super::site::{Quorum, name};
 use super::trace::Event;
 use super::world::World;
 use crate::cluster::ClusterNode;
-use crate::core::{CorosyncState, NodeList, Now, RequestId, Settings};
+use crate::core::{Banishment, CorosyncState, NodeList, Now, RequestId, Settings};
 use crate::node::{Node as _, NodeEffect, NodeEvent, Reliability};
 use crate::term::{NodeId, Term, View};
 use crate::worker::InstanceChange;
@@ -174,7 +174,15 @@ impl World {
         if self.daemon(node).is_some_and(|daemon| daemon.node.reliability(clock) == Reliability::NothingRuns) {
             self.machine_mut(node).resets_at = None;
         }
-        if is_in_order { self.end_daemon(node, true) } else { self.crash_daemon(node) }
+        match self.daemon(node).and_then(|daemon| daemon.node.banishment()) {
+            Some(Banishment::Panic) => self.reset(node),
+            Some(Banishment::Fenced) => {
+                self.kill_daemon(node);
+                self.corosync.end(self.now, node);
+            }
+            None if !is_in_order => self.crash_daemon(node),
+            _ => self.end_daemon(node, is_in_order),
+        }
     }
 
     /// Puts an event into the inbox of a daemon.
