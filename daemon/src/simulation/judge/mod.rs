@@ -35,7 +35,7 @@ pub struct Judge {
     pub stops: stops::Causes,
     pub fencing: fencing::Reasons,
     pub failures: failures::Failures,
-    notifications: notifications::Debts,
+    pub notifications: notifications::Debts,
     attributes: attributes::Values,
 }
 

@@ -20,12 +20,14 @@ struct Debt {
 
 /// The notifications that the cluster owes.
 #[derive(Debug, Default)]
-pub(super) struct Debts {
+pub struct Debts {
     open: Vec<Debt>,
     /// Where an action has succeeded so far, by resource, action and all nodes that are to do it.
     done: BTreeMap<(String, String, BTreeSet<u32>), BTreeSet<u32>>,
     /// Nodes that may have been lost for the others, so that their results come too late.
     unreliable: BTreeSet<u32>,
+    /// Nodes that may be in maintenance. No agent is called there, not even for a notification.
+    pub in_maintenance: BTreeSet<u32>,
 }
 
 /// The nodes in one of the lists that tell an agent what the transition does.
@@ -66,7 +68,8 @@ impl Debts {
         }
         self.done.remove(&key);
         for node in &(&listed(call, "active") - &listed(call, "stop")) | &actors {
-            if world.role(node, &call.resource).is_some() && !self.unreliable.contains(&node) {
+            let can_hear = !self.unreliable.contains(&node) && !self.in_maintenance.contains(&node);
+            if can_hear && world.role(node, &call.resource).is_some() {
                 let (resource, action) = (call.resource.clone(), call.action.clone());
                 self.open.push(Debt { node, resource, action, actors: actors.clone(), since_ms: world.now });
             }

@@ -152,9 +152,11 @@ impl Life {
             }
             6 if self.has_device() || self.episode.leaving.is_empty() => {
                 self.episode.has_maintenance = true;
-                match self.chance.bool() {
-                    true => self.reconfigure(|life| life.setup.is_in_maintenance ^= true),
-                    false => self.send(node_change(node, NodeChange::Maintenance { on: true })),
+                if self.chance.bool() {
+                    self.reconfigure(|life| life.setup.is_in_maintenance ^= true);
+                } else {
+                    self.world.judge().notifications.in_maintenance.insert(node);
+                    self.send(node_change(node, NodeChange::Maintenance { on: true }));
                 }
             }
             7 => self.reconfigure(|life| life.setup.level += 1),
