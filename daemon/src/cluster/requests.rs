@@ -88,7 +88,7 @@ fn protocol_of(what: &Request) -> u32 {
 impl ClusterNode {
     /// Handles a request.
     pub(super) fn handle_request(&mut self, request: RequestId, mut source: RequestSource, what: Request) {
-        if matches!(source.details.extended, Some(ExtendedRequest::Fence { .. })) {
+        if matches!(source.details.extended.as_deref(), Some(ExtendedRequest::Fence { .. })) {
             source.details.key = Some(format!("{} {}", self.settings.run_id, request.0));
         }
         let what = match what {

@@ -24,7 +24,7 @@ pub(crate) struct RequestDetails {
     /// A change of the configuration needs no quorum.
     pub(crate) is_forced: bool,
     /// The real request. The one that comes with it only says which rights it needs.
-    pub(crate) extended: Option<ExtendedRequest>,
+    pub(crate) extended: Option<Box<ExtendedRequest>>,
     /// Identifies a request that must take effect only once, although its node sends it again in each term.
     #[serde(default)]
     pub(crate) key: Option<String>,

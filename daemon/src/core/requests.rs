@@ -16,7 +16,7 @@ use super::{ClusterOption, Core, Document, RequestId, RequestSource, StateChange
 impl Core {
     /// Answers a request. Access control lists allow it, or will be asked when a change of the configuration is made.
     pub(super) fn answer(&mut self, request: RequestId, source: &RequestSource, what: Request) {
-        if let Some(extended) = source.details.extended.clone() {
+        if let Some(extended) = source.details.extended.as_deref().cloned() {
             return self.answer_extended(request, source, extended);
         }
         let reply = match what {

@@ -152,7 +152,7 @@ fn parse(line: &[u8]) -> Result<(Request, RequestDetails), serde_json::Error> {
         }
         Err(error) => {
             let extended: ExtendedRequest = serde_json::from_slice(line).map_err(|_| error)?;
-            Ok((extended.with_same_rights(), RequestDetails { extended: Some(extended), ..RequestDetails::default() }))
+            Ok((extended.with_same_rights(), RequestDetails { extended: Some(Box::new(extended)), ..RequestDetails::default() }))
         }
     }
 }

@@ -76,7 +76,7 @@ impl World {
         self.request_with(
             node,
             request.with_same_rights(),
-            RequestDetails { extended: Some(request), ..RequestDetails::default() },
+            RequestDetails { extended: Some(Box::new(request)), ..RequestDetails::default() },
         )
     }
 

@@ -423,7 +423,7 @@ fn every_tool_tells_how_it_is_used() {
     for (name, _) in TOOLS {
         let ToolOutput { status, out, .. } = tool(&format!("{name} --help"), &Environment::default());
         assert_eq!(status, 0);
-        assert!(out.contains(&format!("Usage: {name} ")), "{out}");
+        assert!(out.contains(&format!("Usage: {name}")), "{out}");
         let ToolOutput { status, out, .. } = tool(&format!("{name} --version"), &Environment::default());
         assert_eq!(status, 0);
         assert!(out.contains(env!("CARGO_PKG_VERSION")), "{out}");

@@ -178,7 +178,8 @@ impl Bench {
     /// Sends a request with this number, which is also its key.
     fn request(&mut self, number: u64, what: ExtendedRequest) {
         let plain = what.with_same_rights();
-        let details = RequestDetails { extended: Some(what), key: Some(number.to_string()), ..RequestDetails::default() };
+        let details =
+            RequestDetails { extended: Some(Box::new(what)), key: Some(number.to_string()), ..RequestDetails::default() };
         self.handle(CoreEvent::UserRequest(RequestSource { details, ..RequestSource::default() }, RequestId(number), plain));
     }
 
