@@ -118,6 +118,11 @@ impl Core {
         KnownNodes::new(&self.node_list, &self.membership, !self.settings.has_cluster)
     }
 
+    /// A person's change is acknowledged only when it is on a disk, even if an agent has made the same one.
+    fn needs_saving(&self, pending: &PendingChange, draft: &Draft) -> bool {
+        self.document.differs(draft) || (self.configuration.is_unsaved && pending.change.is_by_person())
+    }
+
     fn save_next(&mut self) {
         while let Some(pending) = self.configuration.take_next() {
             let check = |draft: Draft| match &pending.source.limited {
@@ -125,15 +130,14 @@ impl Core {
                 None => Ok(draft),
             };
             match self.draft(&pending.change).and_then(check) {
-                Ok(draft)
-                    if !self.document.differs(&draft) && !(self.configuration.is_unsaved && pending.change.is_by_person()) =>
-                {
+                Ok(draft) if !self.needs_saving(&pending, &draft) => {
                     // If corrections have undone the whole change, a success would be a lie.
-                    let reply = match draft.corrections.is_empty() || !pending.change.is_by_person() {
-                        true => success_reply(&pending.change, self.document.version()),
-                        false => Reply::Refused(Refusal::Invalid {
+                    let reply = if pending.change.is_by_person() && !draft.corrections.is_empty() {
+                        Reply::Refused(Refusal::Invalid {
                             reason: format!("nothing was changed: {}", draft.corrections.join("; ")),
-                        }),
+                        })
+                    } else {
+                        success_reply(&pending.change, self.document.version())
                     };
                     self.reply_to(pending.request, reply);
                 }

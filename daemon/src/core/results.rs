@@ -5,7 +5,7 @@ use pengine_control::Happening;
 use super::operation::ON_FAIL;
 use super::shared::{ActionKey, SharedChange};
 use super::status_change::{SHUTDOWN_LOCK, StatusChange};
-use super::{ActionPlace, CallResult, Core, Digests, Operation, RecordedResult, RecurringKey, StateChange, recording};
+use super::{ActionPlace, CallEnd, CallResult, Core, Digests, Operation, RecordedResult, RecurringKey, StateChange, recording};
 
 /// The meta-attribute of a stop that locks its resource to the node, with the time. It travels with the command, so that any
 /// coordinator can record the lock with the result.
@@ -24,6 +24,9 @@ impl Core {
         result: CallResult,
         digests: Digests,
     ) {
+        if self.handle_cancelled(&operation, &result) {
+            return self.end_action(place, false);
+        }
         let expected = operation.is_expected(&result);
         self.publish_result(&operation, &result, expected);
         let outcome = if expected { "has ended" } else { "had an unexpected result" };
@@ -40,6 +43,9 @@ impl Core {
 
     /// Handles the result of a command that no transition waits for.
     pub(super) fn handle_earlier_result(&mut self, operation: Operation, result: CallResult, digests: Digests) {
+        if self.handle_cancelled(&operation, &result) {
+            return;
+        }
         let expected = operation.is_expected(&result);
         self.publish_result(&operation, &result, expected);
         let cause = format!("{} on {} has ended, which an earlier coordinator commanded", operation.key(), operation.node);
@@ -48,6 +54,15 @@ impl Core {
         }
         self.record(operation, result, digests);
         self.request_decision(&cause);
+    }
+
+    /// A monitor that was cancelled in its first run has not failed (EXEC-3). Returns whether this is such a result.
+    fn handle_cancelled(&mut self, operation: &Operation, result: &CallResult) -> bool {
+        let is_cancelled = result.end == CallEnd::Cancelled && operation.interval_ms > 0;
+        if is_cancelled {
+            self.request_decision(&format!("{} on {} was cancelled", operation.key(), operation.node));
+        }
+        is_cancelled
     }
 
     pub(super) fn handle_recurring_result(

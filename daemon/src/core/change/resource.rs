@@ -49,10 +49,10 @@ pub(super) fn configure(
         ResourceChange::Manage => IS_MANAGED.turn_on(editor, resource),
         ResourceChange::Unmanage => IS_MANAGED.turn_off(editor, resource),
         ResourceChange::Move { node: Some(node) } => {
-            editor.node(node)?;
+            let node = editor.node_name(node)?;
             let id = placement_id(editor, resource);
             clear(editor, |at| at == id, None);
-            locate(editor, &format!("cli-prefer-{id}"), &id, node, "INFINITY");
+            locate(editor, &format!("cli-prefer-{id}"), &id, &node, "INFINITY");
         }
         ResourceChange::Move { node: None } => {
             let node = only_node(editor, resource, id, active)?;
@@ -65,7 +65,7 @@ pub(super) fn configure(
                 Some(node) => node.clone(),
                 None => only_node(editor, resource, id, active)?,
             };
-            editor.node(&node)?;
+            let node = editor.node_name(&node)?;
             let id = placement_id(editor, resource);
             ban(editor, &id, &node);
         }
@@ -120,7 +120,9 @@ fn clear(editor: &mut Editor<'_>, is_meant: impl Fn(&str) -> bool, node: Option<
         let id = constraint.id().unwrap_or_default();
         let by_command = id.starts_with("cli-prefer-") || id.starts_with("cli-ban-");
         let at = constraint.attr("node");
-        by_command && constraint.attr("rsc").is_some_and(&is_meant) && (node.is_none() || at == node)
+        by_command
+            && constraint.attr("rsc").is_some_and(&is_meant)
+            && node.is_none_or(|node| at.is_some_and(|named| named.eq_ignore_ascii_case(node)))
     };
     let locations = editor.tree().get(constraints).children_named("rsc_location").filter(is_ours);
     let locations: Vec<ElementId> = locations.map(ElementRef::element_id).collect();
