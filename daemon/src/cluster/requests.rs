@@ -20,6 +20,8 @@ const TOOL_PATIENCE_MS: u64 = 250;
 const SAVE_AGAIN_MS: u64 = 30_000;
 /// Why a request is refused that not all nodes understand.
 pub(crate) const TOO_OLD: &str = "a node of the cluster runs an older version of pengined, which doesn't know this request";
+/// The beginning of the names of promotion scores.
+const PROMOTION_SCORE: &str = "master-";
 /// The oldest version of the protocol with access control lists.
 const ACLS: u32 = 3;
 
@@ -62,10 +64,11 @@ impl Requests {
     }
 }
 
-/// Whether a request changes only a node's transient attributes. A node may accept that before the coordinator has it.
-fn is_transient_update(what: &Request) -> bool {
-    let Request::Agent(AgentRequest::SetAttribute { lifetime, private, .. }) = what else { return false };
-    *private || *lifetime == Lifetime::Reboot
+/// Whether a node may accept an update before the coordinator has it. Monitors of databases set permanent promotion scores, so
+/// these count, too. Other permanent values wait: an agent may rely on them to outlast its node.
+fn may_be_accepted(what: &Request) -> bool {
+    let Request::Agent(AgentRequest::SetAttribute { name, lifetime, private, .. }) = what else { return false };
+    *private || *lifetime == Lifetime::Reboot || name.starts_with(PROMOTION_SCORE)
 }
 
 /// The oldest version of the protocol that has a request.
@@ -118,7 +121,7 @@ impl ClusterNode {
             Request::Cib { .. } => Some(TOOL_PATIENCE_MS),
             // An older coordinator keeps private values to itself.
             Request::Agent(AgentRequest::GetAttribute { .. }) if !self.has_shared_state => None,
-            Request::Agent(AgentRequest::ClearFailCount { .. }) => None,
+            Request::Agent(update) if update.needs_write() && !may_be_accepted(what) => None,
             Request::Agent(_) => Some(TOOL_PATIENCE_MS),
             _ => None,
         }
@@ -175,7 +178,7 @@ impl ClusterNode {
             }
             let reply = copy.answer_with(&mut core, &open.source, &open.what, &reason);
             let Some(reply) = reply.filter(|_| is_due) else { return true };
-            open.is_accepted = is_transient_update(&open.what) && !matches!(reply, Reply::Refused(_));
+            open.is_accepted = open.what.needs_write() && !matches!(reply, Reply::Refused(_));
             replies.push(NodeEffect::Reply(request, reply));
             open.is_accepted
         });

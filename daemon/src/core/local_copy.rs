@@ -41,9 +41,14 @@ impl LocalCopy<'_> {
         core
     }
 
-    /// The answer of such a core. None if the request has to be saved first.
+    /// The answer of such a core. It takes a change of the configuration for saved.
     pub(crate) fn answer_with(&self, core: &mut Core, source: &RequestSource, what: &Request, reason: &str) -> Option<Reply> {
         core.answer_for(source, RequestId(0), what.clone());
+        let saved = core.effects.iter().find_map(|effect| match effect {
+            AnyEffect::Released(CoreEffect::Save { version, .. }) => Some(*version),
+            _ => None,
+        });
+        saved.into_iter().for_each(|version| core.saved(version, Ok(())));
         let effects = std::mem::take(&mut core.effects);
         let reply = effects.into_iter().find_map(|effect| match effect {
             AnyEffect::Released(CoreEffect::Reply(_, reply)) => Some(reply),

@@ -1,6 +1,6 @@
 //! Attributes of nodes and fail counts, while members come and go.
 
-use pengine_control::{Dampening, Lifetime};
+use pengine_control::{AgentAnswer, AgentRequest, Dampening, Lifetime, Request};
 
 use super::{POWER, whole};
 use crate::simulation::agents::Fault;
@@ -65,6 +65,21 @@ fn updates_are_accepted_while_the_cluster_is_held_up() {
     world.power_off(1);
     world.run_for(30_000);
     assert_eq!(world.visible_attribute(3, 2, "count"), Some("3"));
+}
+
+/// EXEC-16: the same holds for a permanent promotion score. Any other permanent attribute waits for the cluster.
+#[test]
+fn a_permanent_score_is_accepted_while_corosync_pauses() {
+    let mut world = whole("");
+    let update = |name| attribute_update(name, Some("7"), Lifetime::Forever, false, None);
+    world.power_off(3);
+    let waiting = world.request(2, Request::Agent(update("data-status")));
+    world.tool(2, update("master-db"));
+    let query = AgentRequest::GetAttribute { name: "master-db".to_owned(), node: None, lifetime: Some(Lifetime::Forever) };
+    assert!(matches!(world.tool(2, query), AgentAnswer::Values { values } if values[0].value == "7"));
+    assert_eq!((world.permanent_attribute(2, "master-db"), world.reply(2, waiting)), (None, None));
+    world.run_for(10_000);
+    assert_eq!(["master-db", "data-status"].map(|name| world.permanent_attribute(2, name)), [Some("7"); 2]);
 }
 
 /// ATTR-6: the next decision after a start sees the promotion score that the start has set, even across a change of the term.
