@@ -359,7 +359,7 @@ fn the_daemon_names_what_it_could_not_stop() {
     for (change, expected) in [(ResourceChange::Unmanage, Some("ip, web")), (ResourceChange::Manage, None)] {
         let mut world = World::new(WEB, "");
         world.settle();
-        world.ask(resource("web", change));
+        world.ask(resource("site", change));
         world.stop(false);
         world.settle();
         assert!(world.has_exited());

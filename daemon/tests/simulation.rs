@@ -164,15 +164,19 @@ impl Life {
         for change in changes {
             self.change(change);
         }
-        self.world.settle();
-        for name in RESOURCES {
-            self.change(Change::Resource { resource: name.to_owned(), change: ResourceChange::Cleanup { node: None } });
+        // A cleanup keeps a history without failures, even if an agent has lied. Monitors and a restart find that out.
+        for change in [ResourceChange::Cleanup { node: None }, ResourceChange::Restart, ResourceChange::Cleanup { node: None }] {
+            self.world.run_for(12_000);
+            self.world.settle();
+            for name in RESOURCES {
+                self.change(Change::Resource { resource: name.to_owned(), change: change.clone() });
+            }
         }
         self.world.settle();
-        self.world.run_for(30_000);
+        self.world.run_for(12_000);
         self.world.settle();
-        assert_eq!(self.world.active(), ["db", "ip", "queue", "web"]);
         let status = self.world.status();
+        assert_eq!(self.world.active(), ["db", "ip", "queue", "web"], "{}{:?}", status.text, self.world.log());
         assert!(status.failures.is_empty(), "{:?}", status.failures);
         assert!(status.resources.iter().all(|resource| resource.role == "Started" && resource.managed && !resource.blocked));
     }

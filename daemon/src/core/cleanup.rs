@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use pengine::Snapshot;
 use pengine::cib::ElementRef;
-use pengine::record::{AgentName, Outcome, StatusSection, last_failure_entry};
+use pengine::record::{AgentName, Outcome, StatusSection};
 use pengine_control::{Change, Refusal, ResourceChange};
 
 use super::change::Forget;
@@ -55,10 +55,7 @@ impl Core {
     fn failed_primitives(&self) -> BTreeSet<(String, String)> {
         let configured = self.document.primitives();
         let histories = self.document.histories().filter_map(|(node, history)| Some((node, history, history.id()?)));
-        let failed = histories.filter(|&(_, history, name)| {
-            let failure = last_failure_entry(name);
-            !configured.have(name) || history.children().any(|entry| entry.id() == Some(&failure) || is_failed_migration(entry))
-        });
+        let failed = histories.filter(|&(_, history, name)| !configured.have(name) || history.children().any(has_failed));
         let mut failed: BTreeSet<(String, String)> =
             failed.map(|(node, _, name)| (base_name(name).to_owned(), node.to_owned())).collect();
         let settings = self.engine_settings();
@@ -84,10 +81,16 @@ impl Core {
     }
 }
 
-/// A migration keeps its failure in its own entry.
-fn is_failed_migration(entry: ElementRef<'_>) -> bool {
-    let has_failed = entry.attr("rc-code") != Some("0") && entry.attr("op-status") != Some("-1");
-    has_failed && entry.attr("operation").is_some_and(|operation| operation.starts_with("migrate_"))
+/// Whether an entry has another result than its action expected. A probe may find its resource in any role.
+fn has_failed(entry: ElementRef<'_>) -> bool {
+    let is_probe = entry.attr("operation") == Some("monitor") && entry.attr("interval") == Some("0");
+    let expected = entry.attr("transition-key").and_then(|key| key.split(':').nth(2));
+    match (entry.attr("op-status"), entry.attr("rc-code")) {
+        (Some("-1"), _) => false,
+        (Some("0"), Some("0" | "7" | "8")) if is_probe => false,
+        (Some("0"), status) => status != expected,
+        _ => true,
+    }
 }
 
 /// The last operation of a history, if it is a stop that failed.
