@@ -15,7 +15,7 @@ const fn option(name: &'static str, instead: &'static str) -> UnheededOption {
     UnheededOption { name, instead }
 }
 
-const TIMEOUTS: &str = "the timeout for nodes that don't answer is 30 seconds";
+const TIMEOUTS: &str = "the timeout for nodes that don't answer follows from corosync's token";
 const INPUTS: &str = "the option --archive of pengined sets how many inputs are kept";
 
 /// All ignored options, under their current and old names.
