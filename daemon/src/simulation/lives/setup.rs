@@ -46,7 +46,7 @@ impl Setup {
         let nodes = pick(chance, &[2, 2, 3, 3, 3, 3, 4, 5]);
         let mut site = Site { seed: Some(chance.u64(..)), boot_ms: Some(chance.u64(3_000..40_000)), ..Site::of(nodes) };
         site.token_ms = pick(chance, &[1_000, 3_000, 3_000, 10_000, 30_000]);
-        if nodes % 2 == 0 && chance.bool() {
+        if nodes.is_multiple_of(2) && chance.bool() {
             site.quorum = Quorum::Device(pick(chance, &[3_000, 30_000]));
         }
         let policy = pick(chance, &["stop", "stop", "stop", "demote", "freeze", "ignore", "fence"]);
