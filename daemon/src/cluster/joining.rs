@@ -53,7 +53,9 @@ impl Joining {
             let runs_nothing = self.details.get(id).is_some_and(|details| details.runs_nothing);
             (join.name.clone(), JoinedDaemon { run: join.run.0.clone(), has_watchdog: join.watchdog_ms.is_some(), runs_nothing })
         });
-        shared.fencing.note_joins(daemons.collect());
+        let ended = self.details.iter().filter_map(|(id, details)| Some((&self.joins.get(id)?.name, &details.ended_fencing)));
+        let ended = ended.flat_map(|(caller, commands)| commands.iter().map(|&command| (command, caller.clone())));
+        shared.fencing.note_joins(daemons.collect(), &ended.collect());
         shared
     }
 
@@ -98,6 +100,7 @@ impl ClusterNode {
             node: self.details.clone(),
             shared: self.replica.shared().clone(),
             runs_nothing: self.worker.runs_nothing(),
+            ended_fencing: self.worker.ended_fencing().collect(),
         };
         self.outgoing = Envelope::default();
         self.outgoing.supplement(Supplement::Join(Box::new(details)));

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use super::{Message, NodeId, Term};
-use crate::core::{NodeDetails, RequestDetails, SharedChange, SharedState};
+use crate::core::{CallId, NodeDetails, RequestDetails, SharedChange, SharedState};
 
 /// A message that older nodes don't know.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -30,6 +30,8 @@ pub(super) struct JoinDetails {
     pub(super) shared: SharedState,
     /// No service runs on the node.
     pub(super) runs_nothing: bool,
+    /// The commands of fencing whose results it has yet to tell.
+    pub(super) ended_fencing: BTreeSet<CallId>,
 }
 
 /// A message or a supplement.

@@ -4,6 +4,8 @@
 //! leave the other entries in the history, so no plan would start those again. That is why the worker only suspends what the
 //! coordinator hasn't cancelled, unless the resource stops.
 
+use pengine::record::is_instance;
+
 use super::{CallPurpose, Worker, WorkerEffect, unanswered};
 use crate::core::{CallEnd, CallResult, Command, Operation, RecurringKey, ReportSource, Work};
 
@@ -87,6 +89,17 @@ impl Worker {
         for key in keys.cloned().collect::<Vec<_>>() {
             if !self.unconfirmed_recurring.contains_key(&key) {
                 self.stop_repeating(&key);
+            }
+        }
+    }
+
+    /// The history of a primitive has lost its failures, and shows its recurring operations as successful. One that still
+    /// fails must say so again, or nobody would recover the service.
+    pub(super) fn report_failures_again(&mut self, primitive: &str) {
+        let keys = self.recurring.with_prefix(primitive).filter(|key| is_instance(&key.resource, primitive));
+        for key in keys.cloned().collect::<Vec<_>>() {
+            if !self.unconfirmed_recurring.contains_key(&key) {
+                self.recurring.forget_failure(&key);
             }
         }
     }

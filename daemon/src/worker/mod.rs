@@ -233,6 +233,9 @@ impl Worker {
                 names.iter().for_each(|name| self.forget_recurring(name, |resource| resource == name))
             }
             StateChange::Fenced { node } => self.stop_fencing(node),
+            StateChange::FailuresForgotten { resource, node } if node.as_deref().is_none_or(is_here) => {
+                self.report_failures_again(resource);
+            }
             StateChange::Forgotten { primitives, .. } if change.forgets_history_on(&self.node) => {
                 for primitive in primitives {
                     self.forget_recurring(primitive, |resource| is_instance(resource, primitive));
@@ -266,6 +269,14 @@ impl Worker {
     /// Reports that the coordinator has not handled.
     pub fn unconfirmed_reports(&self) -> impl Iterator<Item = &WorkerReport> {
         self.unconfirmed.values()
+    }
+
+    /// The commands of fencing that have ended, and whose results the coordinator has not handled.
+    pub(crate) fn ended_fencing(&self) -> impl Iterator<Item = CallId> {
+        self.unconfirmed.values().filter_map(|report| match &report.source {
+            ReportSource::Command(Command { id, work: Work::Fencing { .. }, .. }) => Some(*id),
+            _ => None,
+        })
     }
 
     /// Commands that wait or have begun, and whose results the coordinator has not handled.

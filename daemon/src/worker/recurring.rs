@@ -112,6 +112,13 @@ impl RecurringOperations {
         self.due.insert((due, key.clone()));
     }
 
+    /// Takes the last result of an operation for a success, so that the next failure counts as a change.
+    pub fn forget_failure(&mut self, key: &RecurringKey) {
+        if let Some(Recurring { operation, last: Some(last), .. }) = self.operations.get_mut(key) {
+            *last = (CallEnd::Exited, operation.expected);
+        }
+    }
+
     /// When the next operation is due, in milliseconds.
     #[must_use]
     pub fn deadline(&self) -> Option<u64> {

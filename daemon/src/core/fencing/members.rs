@@ -7,7 +7,7 @@ use super::super::status_change::node_state;
 use super::super::{AgentCall, CallId, Command, Core, Document, StateChange, Work};
 use super::attempt::{Attempt, Step};
 use super::procedure::{Activity, Fencing, Options};
-use super::{SCHEDULER, self_reset};
+use super::{SCHEDULER, UNFENCED, self_reset};
 
 /// Why a daemon ends and must stay away.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -53,6 +53,18 @@ impl Core {
             if is_expected || self.membership.has(&node) {
                 self.shut_out(&node);
             }
+        }
+        self.forget_unfencing_of_returned_nodes();
+    }
+
+    /// A daemon that the cluster had never met may have unfenced its node in another partition, before the cluster fenced it.
+    /// So a node needs unfencing when it returns, whatever its attributes say (STON-36).
+    fn forget_unfencing_of_returned_nodes(&mut self) {
+        for node in self.shared.fencing.away().filter(|node| self.membership.has(node)).cloned().collect::<Vec<_>>() {
+            if self.newest_attribute(&node, UNFENCED).is_some() {
+                self.set_transient_attribute(&node, UNFENCED, None);
+            }
+            self.share(SharedChange::Fencing(FencingChange::Returned(node)));
         }
     }
 

@@ -40,6 +40,8 @@ pub(crate) use self_reset::watchdog_problem;
 
 /// The action that unfences a node.
 const UNFENCE: &str = "on";
+/// The attribute that says when a node was unfenced.
+const UNFENCED: &str = "#node-unfenced";
 /// The name of the scheduler in the history.
 const SCHEDULER: &str = "pengined";
 /// The node attribute that asks the scheduler for fencing.
@@ -165,7 +167,7 @@ impl Core {
     fn unfencing_attributes(&self, action: &GraphAction) -> Vec<(String, String)> {
         let digests = [("#digests-all", "CRM_meta_digests_all"), ("#digests-secure", "CRM_meta_digests_secure")];
         let digests = digests.into_iter().filter_map(|(name, detail)| Some((name, action.detail(detail)?.to_owned())));
-        let marks = [("#node-unfenced", self.now.epoch_s.to_string())].into_iter().chain(digests);
+        let marks = [(UNFENCED, self.now.epoch_s.to_string())].into_iter().chain(digests);
         marks.map(|(name, value)| (name.to_owned(), value)).collect()
     }
 

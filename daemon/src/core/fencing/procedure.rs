@@ -32,6 +32,9 @@ pub(crate) struct Fencing {
     pub(crate) activity: Activity,
     /// The target counts as fenced. Devices may still have to switch it on.
     pub(super) has_struck: bool,
+    /// The target has joined with a new daemon and without services after the present call had ended. A machine can boot
+    /// within corosync's pause, which holds the result back.
+    pub(super) has_rebooted: bool,
     /// The nodes that have failed to call a device, each after the device's id.
     pub(super) failed_callers: BTreeSet<(String, String)>,
     pub(super) failures: Vec<DeviceFailure>,
@@ -114,6 +117,7 @@ impl Fencing {
             has_last_resort: false,
             activity: Activity::Ready,
             has_struck: false,
+            has_rebooted: false,
             failed_callers: BTreeSet::new(),
             failures: Vec::new(),
         }
@@ -125,7 +129,10 @@ impl Fencing {
     }
 
     /// A target that joins feeds its watchdog again, unless this run of its daemon has agreed not to.
-    pub(crate) fn note_join_of_target(&mut self, is_new_run: bool, runs_nothing: bool) {
+    pub(crate) fn note_join_of_target(&mut self, is_new_run: bool, runs_nothing: bool, ended: &BTreeSet<(CallId, String)>) {
+        if let Activity::Call { command, node } = &self.activity {
+            self.has_rebooted |= is_new_run && runs_nothing && ended.contains(&(*command, node.clone()));
+        }
         if matches!(self.activity, Activity::Reset { is_asked, .. } if is_new_run || !is_asked) {
             self.activity = Activity::Returned { is_clean: is_new_run && runs_nothing };
         }

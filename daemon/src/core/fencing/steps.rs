@@ -156,6 +156,7 @@ impl Core {
             return;
         };
         fencing.activity = Activity::Ready;
+        let has_rebooted = std::mem::take(&mut fencing.has_rebooted);
         match fencing.step().cloned() {
             Some(Step::SelfReset) if succeeded => self.wait_for_reset(&mut fencing, true),
             Some(Step::SelfReset) => fencing.give_up_attempt(super::self_reset::DEVICE, reason_of(result)),
@@ -170,7 +171,9 @@ impl Core {
                 // The target may be back before all devices have switched it on.
                 if fencing.strikes_with_next_step() {
                     fencing.has_struck = true;
-                    self.shut_out(&fencing.record.target);
+                    if !has_rebooted {
+                        self.shut_out(&fencing.record.target);
+                    }
                 }
                 fencing.pass_step();
             }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::Deadline;
+use crate::core::CallId;
 use crate::core::fencing::{Fencing, FencingId, FencingRecord};
 
 /// How many entries the history has at most.
@@ -22,6 +23,8 @@ pub(crate) struct SharedFencing {
     daemons: BTreeMap<String, JoinedDaemon>,
     /// The runs of those of them whose nodes were fenced.
     fenced_runs: BTreeSet<String>,
+    /// The names of the nodes that have not been online since they were fenced.
+    away: BTreeSet<String>,
 }
 
 /// A daemon as it has joined a term.
@@ -41,6 +44,8 @@ pub(crate) enum FencingChange {
     Ended(Box<FencingRecord>),
     /// The last daemon of this node must not go on.
     Fenced(String),
+    /// A node that was fenced is online again.
+    Returned(String),
     /// The history of one target is dropped, or that of all.
     HistoryCleared(Option<String>),
 }
@@ -73,6 +78,11 @@ impl SharedFencing {
         self.daemons.keys().filter(|node| self.is_fenced(node))
     }
 
+    /// The names of the nodes that have not been online since they were fenced.
+    pub(crate) fn away(&self) -> impl Iterator<Item = &String> {
+        self.away.iter()
+    }
+
     /// Whether a node is being fenced.
     pub(crate) fn is_fencing(&self, node: &str) -> bool {
         self.active.iter().any(|fencing| !fencing.record.unfences() && fencing.record.is_for(node))
@@ -94,7 +104,13 @@ impl SharedFencing {
                 self.history.push((**record).clone());
                 self.trim_history();
             }
-            FencingChange::Fenced(node) => self.fenced_runs.extend(self.daemons.get(node).map(|daemon| daemon.run.clone())),
+            FencingChange::Fenced(node) => {
+                self.fenced_runs.extend(self.daemons.get(node).map(|daemon| daemon.run.clone()));
+                self.away.insert(node.clone());
+            }
+            FencingChange::Returned(node) => {
+                self.away.remove(node);
+            }
             FencingChange::HistoryCleared(node) => {
                 self.history.retain(|record| node.as_ref().is_some_and(|node| !record.is_for(node)));
             }
@@ -125,12 +141,13 @@ impl SharedFencing {
         self.active.extend(needed.cloned());
     }
 
-    /// Notes the daemons that begin a term, by the names of their nodes.
-    pub(crate) fn note_joins(&mut self, joined: BTreeMap<String, JoinedDaemon>) {
+    /// Notes the daemons that begin a term, by the names of their nodes. `ended` has the calls of devices whose results are
+    /// still to be told, with their callers.
+    pub(crate) fn note_joins(&mut self, joined: BTreeMap<String, JoinedDaemon>, ended: &BTreeSet<(CallId, String)>) {
         for fencing in &mut self.active {
             if let Some(daemon) = joined.get(&fencing.record.target) {
                 let is_new_run = self.daemons.get(&fencing.record.target).is_none_or(|known| known.run != daemon.run);
-                fencing.note_join_of_target(is_new_run, daemon.runs_nothing);
+                fencing.note_join_of_target(is_new_run, daemon.runs_nothing, ended);
             }
         }
         self.daemons.extend(joined);

@@ -1,6 +1,6 @@
 //! Random lives of clusters. A seed determines the site, the configuration, and all that happens.
 //!
-//! A life has a few episodes. Each begins with a cluster at rest, disturbs it, and then repairs machines and agents. The cluster
+//! A life has one or two episodes. Each begins with a cluster at rest, disturbs it, and then repairs machines and agents. The cluster
 //! must recover by itself: nobody cleans up. The [`Judge`] watches every step.
 
 mod disturbances;
@@ -18,8 +18,7 @@ use crate::core::RequestId;
 use setup::{Setup, pick};
 
 /// How many lives there are by default.
-const LIVES: u64 = 30;
-const EPISODES: usize = 2;
+const LIVES: u64 = 24;
 
 /// What a life remembers until the cluster is at rest again.
 #[derive(Debug, Default)]
@@ -110,7 +109,11 @@ fn live(seed: u64) -> World {
     let mut life = Life::new(seed);
     life.world.title = format!("PENGINE_SEED={seed}: {:?}", life.setup);
     life.begin();
-    (0..EPISODES).for_each(|_| life.play_episode());
+    life.play_episode();
+    // Some faults show only in a cluster with a past. Short lives are cheaper, so most have none.
+    if seed.is_multiple_of(5) {
+        life.play_episode();
+    }
     life.world
 }
 

@@ -1,6 +1,6 @@
 //! The end of an episode: people repair machines and agents, and the cluster must recover.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::record::ticket_states;
 use pengine_control::{ClusterStatus, Reply, TransitionState};

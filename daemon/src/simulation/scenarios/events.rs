@@ -302,3 +302,16 @@ fn a_refresh_restarts_nothing() {
     let calls: Vec<(&str, u32)> = calls.map(|call| (call.action.as_str(), call.interval_ms)).collect();
     assert_eq!(calls, [[("probe", 0); 3], [("monitor", 11_000); 3]].concat());
 }
+
+/// EXEC-4, EXEC-8: a failure may expire before the cluster can recover the service. The monitor then reports it again.
+#[test]
+fn a_service_is_recovered_though_its_failure_has_expired() {
+    let mut world = whole("rsc_defaults failure-timeout=20s resource-stickiness=100");
+    let node = world.active("queue")[0];
+    world.fault(None, "power", "reboot", Fault::Takes(50_000));
+    world.power_off(node % 3 + 1);
+    world.run_until(20_000, |world| world.is_calling("power", "reboot"));
+    world.crash_service(node, "queue");
+    world.run_for(180_000);
+    check_services(&world);
+}

@@ -207,3 +207,29 @@ fn a_service_that_moves_runs_until_a_lost_node_is_fenced() {
     world.run_for(90_000);
     assert_eq!(world.active("queue"), [2]);
 }
+
+/// STON-3: only the daemon that was fenced has to end. A machine that boots within corosync's pause has another one.
+#[test]
+fn a_node_that_is_back_before_the_result_of_its_fencing_stays() {
+    let mut world = Site { token_ms: 30_000, ..Site::of(3) }.running(&usual(""));
+    world.kill_daemon(3);
+    world.run_for(120_000);
+    assert_eq!((world.fenced(), world.online()), (vec![3], vec![1, 2, 3]));
+    check_services(&world);
+}
+
+/// STON-36: a node is unfenced again after its fencing, even if it had unfenced itself in another partition before.
+#[test]
+fn a_node_that_was_fenced_unseen_is_let_back() {
+    let mut world = Site::of(3).off(&format!("{STORAGE}{SERVICES}property no-quorum-policy=freeze"));
+    world.cut(&[3]);
+    world.boot(3);
+    world.run_for(30_000);
+    assert_eq!(world.calls("disk", "on").len(), 1);
+    [1, 2].into_iter().for_each(|node| world.boot(node));
+    world.run_for(60_000);
+    assert!(world.machine(3).is_cut_off);
+    world.connect();
+    world.run_for(60_000);
+    assert_eq!(world.active("stateful"), [1, 2, 3]);
+}

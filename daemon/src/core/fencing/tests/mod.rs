@@ -97,7 +97,7 @@ impl Bench {
             let run = self.runs.get(node).unwrap_or(node).to_string();
             (node.to_string(), JoinedDaemon { run, has_watchdog: self.watchdog_ms.is_some(), runs_nothing: true })
         };
-        shared.fencing.note_joins(nodes.iter().map(daemon).collect());
+        shared.fencing.note_joins(nodes.iter().map(daemon).collect(), &[].into());
         let watchdogs = nodes.iter().filter_map(|node| Some((node.to_string(), self.watchdog_ms?))).collect();
         let transitions = self.core.transitions();
         let resume =
