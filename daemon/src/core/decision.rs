@@ -7,6 +7,7 @@ use pengine::transition::{GraphAction, Transition};
 use pengine::{NodeMembership, Settings, Severity};
 use pengine_control::Happening;
 
+use super::fencing::unfences_absent_node;
 use super::health::unheeded_text;
 use super::independence::{BusyResource, independent_part, without_actions};
 use super::input_writer::InputWriter;
@@ -49,7 +50,9 @@ impl Core {
         let next_check = schedule.next_check();
         let diagnostics = schedule.diagnostics().iter().filter(|at| at.severity >= Severity::Warning);
         warnings.extend(diagnostics.map(ToString::to_string));
-        let whole = without_actions(schedule.transition(), unsupported::is_for_placeholder);
+        let is_left_out =
+            |action: &GraphAction| unsupported::is_for_placeholder(action) || unfences_absent_node(action, &self.membership);
+        let whole = without_actions(schedule.transition(), is_left_out);
         self.fencing.set_reasons(&whole, || schedule.summary());
         drop(schedule);
         let parts = match changed {

@@ -38,6 +38,8 @@ pub struct Daemon {
     pub run: u64,
     /// The terms that it was in.
     pub(super) terms: BTreeSet<Term>,
+    /// The nodes that its corosync has counted.
+    pub(super) counted: BTreeSet<u32>,
     pub(super) executor: Executor,
     pub(super) replies: BTreeMap<RequestId, Reply>,
     inbox: VecDeque<Input>,
@@ -119,6 +121,7 @@ impl World {
             node: state,
             run,
             terms: BTreeSet::new(),
+            counted: self.corosync.members(node),
             executor: Executor::default(),
             replies: BTreeMap::new(),
             inbox: [Input::Corosync(self.corosync_state(&self.corosync.members(node)))].into(),
@@ -231,7 +234,9 @@ impl World {
 
     fn tell_members(&mut self, node: u32, members: &BTreeSet<u32>) {
         let state = self.corosync_state(members);
-        self.daemon_mut(node).unwrap().inbox.push_back(Input::Corosync(state));
+        let daemon = self.daemon_mut(node).unwrap();
+        daemon.counted.extend(members);
+        daemon.inbox.push_back(Input::Corosync(state));
     }
 
     fn node_list(&self) -> NodeList {

@@ -24,7 +24,7 @@ use pengine::transition::{GraphAction, Transition};
 use pengine_control::{DeviceFailure, FailedFencing, Happening};
 
 use super::shared::{ActionKey, FencingChange, SharedChange};
-use super::{ActionPlace, Core, Document, Now, RequestId};
+use super::{ActionPlace, Core, Document, Membership, Now, RequestId};
 use failures::FencingFailures;
 use procedure::Options;
 use record::FencingEnd;
@@ -101,6 +101,11 @@ impl FencingState {
 /// The target of an action, if it is a fencing action.
 fn target(action: &GraphAction) -> Option<&str> {
     action.attribute("on_node").filter(|_| action.attribute("operation") == Some("stonith"))
+}
+
+/// The scheduler also unfences a pending node. That has to wait for its daemon, whose join leads to a new decision.
+pub(super) fn unfences_absent_node(action: &GraphAction, membership: &Membership) -> bool {
+    action.detail("CRM_meta_stonith_action") == Some(UNFENCE) && target(action).is_some_and(|node| !membership.has(node))
 }
 
 /// The name of a fencing in reports.

@@ -44,7 +44,7 @@ impl Reasons {
             self.forget_knowledge_of(node);
         }
         match &entry.event {
-            Event::Fenced(_, caller) => self.fenced(world, node, *caller),
+            Event::Fenced(_, caller) => self.fenced(world, rules, node, *caller),
             Event::WatchdogReset => self.check_reset(node),
             Event::PowerLost if is_by_device || (world.daemon(node).is_none() && self.down.contains_key(&node)) => {
                 self.must_end.remove(&node);
@@ -90,12 +90,15 @@ impl Reasons {
         self.must_end.retain(|_, caller| *caller != node);
     }
 
-    fn fenced(&mut self, world: &World, target: u32, caller: u32) {
+    fn fenced(&mut self, world: &World, rules: &Rules, target: u32, caller: u32) {
         let ring = world.corosync.members(caller);
         let is_parted = self.is_parted(target);
+        // A caller in another partition could not know of this fencing. If both partitions decide, each has its own (NODE-18).
+        let both_decide = rules.policy == "ignore" && (self.is_parted(caller) || self.without_quorum.contains(&caller));
+        let has_told = |witness: &u32| ring.contains(witness) && !self.parted.contains(&(*witness, caller)) && !both_decide;
         let objection = match self.down.get(&target) {
-            Some(witnesses) => (!witnesses.is_disjoint(&ring)).then_some("though it was down"),
-            None => (!self.suspects.contains(&target) && !is_parted).then_some("without a reason"),
+            Some(witnesses) => witnesses.iter().any(has_told).then_some("though it was down"),
+            None => (!self.suspects.contains(&target) && !is_parted && !both_decide).then_some("without a reason"),
         };
         if let Some(objection) = objection {
             let requests = self.requests.entry(target).or_default();

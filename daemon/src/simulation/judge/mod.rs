@@ -8,11 +8,14 @@ mod fencing;
 mod notifications;
 mod stops;
 
-use pengine_control::{AgentRequest, Reply, Request};
+use pengine_control::{AgentRequest, Happening, Reply, Request};
 
 use super::trace::{Call, Entry, Event};
 use super::world::World;
 use crate::core::CallEnd;
+
+/// No disturbance takes so many transitions.
+const MOST_TRANSITIONS: u32 = 1_000;
 
 /// What the judge must know of the configuration.
 #[derive(Debug, Clone, Default)]
@@ -37,6 +40,8 @@ pub struct Judge {
     pub failures: failures::Failures,
     pub notifications: notifications::Debts,
     attributes: attributes::Values,
+    /// How many transitions there were since the cluster was at rest.
+    transitions: u32,
 }
 
 impl Judge {
@@ -50,6 +55,8 @@ impl Judge {
         self.failures.observe(world, &self.rules, entry);
         self.notifications.observe(world, entry);
         self.attributes.observe(entry);
+        self.transitions += u32::from(matches!(entry.event, Event::Published(Happening::Planned { .. })));
+        assert!(self.transitions < MOST_TRANSITIONS, "the cluster decides again and again");
     }
 
     pub(super) fn observe_request(&mut self, node: u32, request: &Request) {
@@ -74,7 +81,7 @@ impl World {
         let judge = self.judge();
         std::mem::take(&mut judge.notifications).check_paid();
         std::mem::take(&mut judge.fencing).check_ended();
-        (judge.stops, judge.failures) = Default::default();
+        (judge.stops, judge.failures, judge.transitions) = Default::default();
     }
 }
 

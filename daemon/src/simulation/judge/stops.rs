@@ -84,7 +84,8 @@ impl Causes {
         }
     }
 
-    /// The cluster doesn't fence a pending node (NODE-6). If no daemon remembers it, its services are not protected.
+    /// The cluster doesn't fence a pending node (NODE-6), not even when it goes away. If no daemon remembers it from before,
+    /// its services are not protected.
     fn note_pending_nodes(&mut self, world: &World, call: &Call) {
         let is_pending = |other: &u32| world.is_pending_stranger(call.node, *other);
         if world.active(&call.resource).iter().any(is_pending) {
@@ -117,13 +118,11 @@ impl World {
         self.all_calls.iter().find(|call| call.resource == resource).is_some_and(Call::is_of_clone)
     }
 
-    /// Whether a node takes another one for pending, and no daemon of its ring has met that one since it booted.
+    /// Whether the daemons of a node's ring know another node only as a member of corosync. It is pending, or has been.
     fn is_pending_stranger(&self, node: u32, other: u32) -> bool {
-        let states = self.document(node).section("status").into_iter().flat_map(|status| status.children());
-        let mut states = states.filter(|state| state.id() == Some(&other.to_string()));
-        let is_pending = states.any(|state| state.attr("in_ccm").is_some_and(|since| since.parse::<u64>().is_ok()));
-        let fellows = self.corosync.members(node).into_iter().filter(|&fellow| fellow != other);
-        is_pending
-            && fellows.filter_map(|fellow| self.daemon(fellow)).all(|daemon| daemon.terms.is_disjoint(&self.machine(other).terms))
+        let ring = self.corosync.members(node);
+        let fellows = || ring.iter().filter_map(|&fellow| self.daemon(fellow).filter(|_| fellow != other));
+        let has_met = fellows().any(|daemon| !daemon.terms.is_disjoint(&self.machine(other).terms));
+        other != node && !has_met && fellows().any(|daemon| daemon.counted.contains(&other))
     }
 }

@@ -29,6 +29,9 @@ impl Life {
         }
         let end = self.world.now + RECOVERY_MS;
         loop {
+            for node in self.world.nodes().filter(|&node| self.is_fenced_unnoticed(node)).collect::<Vec<_>>() {
+                self.world.reset(node);
+            }
             let stopped: Vec<u32> = self.world.nodes().filter(|&node| self.world.daemon(node).is_none()).collect();
             stopped.into_iter().for_each(|node| self.world.boot(node));
             let first_call = self.world.all_calls.len();
@@ -44,6 +47,20 @@ impl Life {
         self.episode = Default::default();
     }
 
+    /// Whether a node has lost its storage, and the caller of the device has ended before the node heard of it. Only running
+    /// daemons remember a fencing (STON-41), so a person may have to reboot the node.
+    fn is_fenced_unnoticed(&self, node: u32) -> bool {
+        let mut ended = BTreeSet::new();
+        for entry in self.world.trace.iter().rev().filter(|_| self.world.machine(node).is_cut_off) {
+            match entry.event {
+                Event::PowerLost | Event::DaemonEnded { .. } => ended.extend([entry.node]),
+                Event::Fenced(_, caller) if entry.node == node => return ended.contains(&caller) && !ended.contains(&node),
+                _ => {}
+            }
+        }
+        false
+    }
+
     /// Whether all nodes are in one term, and stay.
     fn is_whole(&self) -> Result<(), String> {
         let stays = |node| self.world.daemon(node).filter(|daemon| !self.episode.leaving.contains(&daemon.run));
@@ -55,8 +72,7 @@ impl Life {
     /// Allows all services to run again. It fails if there was something to do.
     fn undo_changes(&mut self) -> Result<(), String> {
         self.check_marks();
-        let is_granted =
-            |state: &std::collections::BTreeMap<String, String>| state.get("granted").is_some_and(|value| value == "true");
+        let is_granted = |state: &BTreeMap<String, String>| state.get("granted").is_some_and(|value| value == "true");
         if self.setup.has("mail") && !ticket_states(self.world.document(1)).get(TICKET).is_some_and(is_granted) {
             // The ticket may have ended with the daemons that knew it (NODE-22).
             self.world.request_change(1, ticket_change(TICKET, true), false);

@@ -221,15 +221,31 @@ fn a_node_that_is_back_before_the_result_of_its_fencing_stays() {
 /// STON-36: a node is unfenced again after its fencing, even if it had unfenced itself in another partition before.
 #[test]
 fn a_node_that_was_fenced_unseen_is_let_back() {
-    let mut world = Site::of(3).off(&format!("{STORAGE}{SERVICES}property no-quorum-policy=freeze"));
+    let mut world = Site::of(3).running(&format!("{STORAGE}{SERVICES}property no-quorum-policy=freeze"));
+    world.nodes().for_each(|node| world.power_off(node));
     world.cut(&[3]);
     world.boot(3);
     world.run_for(30_000);
-    assert_eq!(world.calls("disk", "on").len(), 1);
+    assert_eq!(world.calls("disk", "on").len(), 4, "n3 has unfenced itself again");
     [1, 2].into_iter().for_each(|node| world.boot(node));
     world.run_for(60_000);
     assert!(world.machine(3).is_cut_off);
     world.connect();
     world.run_for(60_000);
+    assert_eq!(world.active("stateful"), [1, 2, 3]);
+}
+
+/// NODE-6, STON-34: a pending node is unfenced when its daemon joins. Until then the cluster rests.
+#[test]
+fn a_pending_node_is_let_back_when_it_joins() {
+    let mut world = Site::of(3).running(&format!("{STORAGE}{SERVICES}"));
+    world.power_off(3);
+    world.run_for(30_000);
+    let transitions = world.status(1).transition.number;
+    world.start_corosync(3);
+    world.run_for(2_000);
+    assert!(world.status(1).transition.number <= transitions + 1);
+    world.boot(3);
+    world.run_for(30_000);
     assert_eq!(world.active("stateful"), [1, 2, 3]);
 }
