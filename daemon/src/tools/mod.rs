@@ -1,6 +1,6 @@
 //! Pacemaker's tools, as far as resource agents use them, as clients of the daemon.
 //!
-//! The program is each of the tools when it is called by the tool's name. [`install`] creates a folder of links to it. That
+//! The program is each of the tools when it is called by the tool's name. `install` creates a folder of links to it. That
 //! folder comes first in the `PATH` of agents, and is their `HA_SBIN_DIR`, since many agents call `$HA_SBIN_DIR/crm_attribute`
 //! and the like. Each tool has the options that the agents of the `resource-agents` package use, and refuses others.
 
