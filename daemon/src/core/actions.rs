@@ -6,6 +6,7 @@ use pengine::cib::{ElementRef, parse_bool};
 use pengine::transition::{ElementKind, GraphAction, Transition};
 use pengine_control::Happening;
 
+use super::document::base_name;
 use super::results::LOCK;
 use super::runner::TransitionRunner;
 use super::shared::{ActionKey, SharedChange};
@@ -35,6 +36,23 @@ impl Core {
         self.publish(Happening::Ended { number: runner.number(), complete });
         self.note_end(self.transition_key(runner.number()));
         self.look_at_leaving_nodes_after(runner);
+        if complete && self.has_recovered_from_promotion(runner.transition()) {
+            self.timer.request(self.now, 0, "an instance has recovered from a failed promotion");
+        }
+    }
+
+    /// Whether a transition restarts an instance whose promotion has failed, and promotes no other. The scheduler tries it
+    /// again only in its next plan.
+    fn has_recovered_from_promotion(&self, transition: &Transition) -> bool {
+        let named = |name: &'static str| {
+            let actions = transition.synapses.iter().map(|synapse| &synapse.action);
+            actions.filter(move |action| action.kind == ElementKind::Resource && action.attribute("operation") == Some(name))
+        };
+        let promoted: BTreeSet<&str> = named("promote").filter_map(|action| action.resource("id")).map(base_name).collect();
+        named("demote").filter_map(|action| action.attribute("on_node").zip(action.resource("id"))).any(|(node, resource)| {
+            let mut entries = self.document.history(node, resource).into_iter().flat_map(ElementRef::children);
+            !promoted.contains(base_name(resource)) && entries.any(|entry| entry.attr("operation") == Some("promote"))
+        })
     }
 
     fn start_action(&mut self, place: ActionPlace) {
@@ -98,6 +116,11 @@ impl Core {
         let node = operation.node.clone();
         if let Some(since) = action.attribute(SHUTDOWN_LOCK).filter(|_| operation.action == "stop") {
             operation.parameters.insert(LOCK.to_owned(), since.to_owned());
+        }
+        if let Some(target) = operation.meta("CRM_meta_migrate_target").filter(|_| operation.action == "migrate_to") {
+            // After an interruption the scheduler would take the arrival of an earlier migration for that of this one.
+            let key = RecurringKey { resource: operation.resource.clone(), action: "migrate_from".to_owned(), interval_ms: 0 };
+            self.change_state(StateChange::RecurringCancelled { node: target.to_owned(), key });
         }
         if operation.changes_role() || operation.is_reload() {
             self.cancel_all_recurring(&operation);

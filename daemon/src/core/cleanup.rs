@@ -10,7 +10,7 @@ use pengine_control::{Change, Refusal, ResourceChange};
 use super::change::Forget;
 use super::document::base_name;
 use super::recording::ORIGIN;
-use super::{Core, Document, StateChange};
+use super::{Core, Document, Operation, StateChange};
 
 impl Core {
     /// The changes that a cleanup makes. It forgets all failures, and the histories where a primitive has failed.
@@ -34,6 +34,12 @@ impl Core {
         let cleanup = ResourceChange::Cleanup { node: node.map(str::to_owned) };
         let change = self.state_change_for(&Change::Resource { resource: resource.to_owned(), change: cleanup })?;
         let Some(StateChange::Forgotten { primitives, .. }) = change else { return Ok(()) };
+        let is_meant = |operation: &&Operation| primitives.iter().any(|primitive| primitive == base_name(&operation.resource));
+        if let Some(migration) = self.commands.operations().filter(is_meant).find(|operation| operation.is_migration()) {
+            // Only the history tells the scheduler how far a migration has come.
+            let reason = format!("{} is migrating; refresh it when that has ended", migration.resource);
+            return Err(Refusal::Invalid { reason });
+        }
         self.backoff.reset();
         self.forget_failed_fencing_by(&primitives);
         for node in self.nodes_to_clean(node) {

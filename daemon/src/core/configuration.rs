@@ -93,7 +93,7 @@ impl Core {
         self.save_next();
     }
 
-    fn acts_as_with_quorum(&self) -> bool {
+    pub(super) fn acts_as_with_quorum(&self) -> bool {
         self.membership.quorum || self.document.has_quorum_policy(&["ignore"])
     }
 

@@ -15,6 +15,7 @@ impl Core {
         problems.extend(self.unsupported());
         problems.extend(self.unheeded_options());
         problems.extend(self.unsaved_configurations());
+        problems.extend(self.nodes_that_cannot_leave());
         problems.sort_by_key(|problem| problem.kind);
         Health { problems, failed_fencing, local_copy: None }
     }
@@ -31,6 +32,19 @@ impl Core {
             remedy: format!("pengine resource cleanup {resource}"),
         };
         self.backoff.repeated().iter().map(problem).collect()
+    }
+
+    /// The nodes that want to leave, and stay although the cluster has done all that it can.
+    fn nodes_that_cannot_leave(&self) -> impl Iterator<Item = Problem> {
+        let is_at_rest = !self.is_busy() && !self.timer.is_due(self.now);
+        let leaving = self.membership.members.iter().filter(move |member| is_at_rest && self.shutdown.is_leaving(&member.name));
+        leaving.map(|member| Problem {
+            kind: ProblemKind::Other,
+            subject: member.name.clone(),
+            text: format!("{} wants to leave, and stays because its services can't be stopped", member.name),
+            cause: String::new(),
+            remedy: "repair these services, or make them unmanaged so that they go on without the daemon".to_owned(),
+        })
     }
 
     /// A node could save the configuration, or could not.

@@ -47,9 +47,22 @@ impl Core {
 
     /// Handles a change of the list of possible nodes.
     pub(super) fn handle_node_list(&mut self, node_list: NodeList) {
-        self.node_list = node_list;
+        let before = std::mem::replace(&mut self.node_list, node_list);
         if !self.membership.members.is_empty() {
+            self.note_added_nodes(&before);
             self.reconcile_nodes();
+        }
+    }
+
+    /// A node that an administrator adds to a running cluster has never run its services, so it needs no fencing (NODE-2).
+    fn note_added_nodes(&mut self, before: &NodeList) {
+        let added = self.node_list.nodes.iter().filter(|(id, _)| !before.nodes.is_empty() && !before.nodes.contains_key(*id));
+        let unseen = added.filter_map(|(id, name)| {
+            let node = name.clone().filter(|name| node_state(self.document.cib(), name).is_none())?;
+            Some(StatusChange::NodePending { node, id: id.clone(), since: None })
+        });
+        for change in unseen.collect::<Vec<_>>() {
+            self.share(SharedChange::Status(change));
         }
     }
 

@@ -62,8 +62,7 @@ impl Core {
         let is_new = self.document.differs(&stopping);
         // Whoever removes a resource that is known not to stop has no other way to get rid of it.
         let is_blocked = |primitive: &PrimitiveStatus| primitive.blocked && primitives.contains(base_name(&primitive.name));
-        let is_stuck = (!is_new && self.progress().is_at_rest) || self.active_in(self.document.cib()).iter().any(is_blocked);
-        let insists = is_stuck || requested.source.details.is_forced;
+        let insists = (!is_new && self.progress().is_at_rest) || self.active_in(self.document.cib()).iter().any(is_blocked);
 
         let stop = |resource: &String| Change::Resource { resource: resource.clone(), change: ResourceChange::Stop };
         let change = ConfigurationChange::Command(Change::Several { changes: primitives.iter().map(stop).collect(), base: None });
@@ -99,7 +98,7 @@ impl Core {
             } else if progress.is_at_rest {
                 let reason = format!(
                     "{} did not stop, so the change is not made; what it removes is still configured, and told to stop; 'pengine \
-                     status' may say why, and the same change again removes it anyway",
+                     status' may say why; to remove it anyway, make the change again from the present configuration",
                     names(&left)
                 );
                 self.reply_to(removal.requested.request, Reply::Refused(Refusal::Invalid { reason }));
@@ -163,8 +162,8 @@ impl Core {
             removed.remove(base_name(&primitive.name));
         }
         let active = self.active_in(self.document.cib());
-        let managed = active.iter().filter(|primitive| !is_left_alone(primitive)).map(|primitive| base_name(&primitive.name));
-        managed.chain(self.starting()).filter(|id| removed.contains(id)).map(str::to_owned).collect()
+        let running = active.iter().map(|primitive| base_name(&primitive.name));
+        running.chain(self.starting()).filter(|id| removed.contains(id)).map(str::to_owned).collect()
     }
 
     /// The present document with some primitives told to stop. None if there are none.

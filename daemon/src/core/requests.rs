@@ -11,7 +11,8 @@ use super::change::{Editor, Forget, primitives_below};
 use super::configuration::{ConfigurationChange, PendingChange};
 use super::document::{self, base_name};
 use super::fencing::{HISTORY_SECTION, TERMINATE};
-use super::{ClusterOption, Core, Document, RequestId, RequestSource, StateChange, unsupported, version_of};
+use super::status_change::{StatusChange, last_demotion};
+use super::{ClusterOption, Core, Document, RequestId, RequestSource, SharedChange, StateChange, unsupported, version_of};
 
 impl Core {
     /// Answers a request. Access control lists allow it, or will be asked when a change of the configuration is made.
@@ -101,7 +102,12 @@ impl Core {
 
     /// What the cluster would do after a change, as the text of a simulation.
     fn plan_of(&mut self, change: Change) -> Result<Reply, Refusal> {
-        Ok(Reply::Plan { text: self.plan_in_steps(self.document_after(change)?.cib())? })
+        // In maintenance the scheduler plans no fencing, but the request is carried out.
+        let fencing = match &change {
+            Change::Node { node, change: NodeChange::Fence } => format!("{node} is fenced, also in maintenance.\n\n"),
+            _ => String::new(),
+        };
+        Ok(Reply::Plan { text: fencing + self.plan_in_steps(self.document_after(change)?.cib())?.as_str() })
     }
 
     /// Plans for a document, and carries the plan out on it if `execute` is set.
@@ -150,10 +156,23 @@ impl Core {
                     .into_iter()
                     .for_each(|change| self.change_state(change));
             }
-            StateChange::Forgotten { primitives, what: Forget::Parameters, .. } => self.commands.restart_after_start(primitives),
+            StateChange::Forgotten { primitives, what: Forget::Parameters, .. } => self.prepare_restart(primitives),
             _ => {}
         }
         self.change_state(change);
+    }
+
+    /// Makes sure that outdated parameters restart all instances of these primitives.
+    fn prepare_restart(&mut self, primitives: &[String]) {
+        self.commands.restart_after_start(primitives);
+        let demoted = self.document.histories().filter(|(_, history)| last_demotion(*history).is_some());
+        let changes = demoted.filter_map(|(node, history)| {
+            let resource = history.id().filter(|name| primitives.iter().any(|primitive| primitive == base_name(name)))?;
+            Some(StatusChange::DemotionAsStart { node: node.to_owned(), resource: resource.to_owned() })
+        });
+        for change in changes.collect::<Vec<_>>() {
+            self.share(SharedChange::Status(change));
+        }
     }
 
     /// The change of the state that a request means. None if it is about the configuration.
@@ -175,6 +194,10 @@ impl Core {
                 let element = editor.resource(resource)?;
                 let primitives = primitives_below(editor.tree().get(element));
                 self.are_managed(resource, &primitives)?;
+                if !self.acts_as_with_quorum() {
+                    let reason = format!("without quorum '{resource}' would stop, and could not start again");
+                    return Err(Refusal::Invalid { reason });
+                }
                 StateChange::Forgotten { primitives, node: None, what: Forget::Parameters }
             }
             Change::Node { node, change: NodeChange::Fence } => {

@@ -33,8 +33,9 @@ impl Core {
     fn node_status(&self, node: &document::NodeStatus) -> NodeStatus {
         NodeStatus {
             name: node.name.clone(),
-            online: node.online,
-            standby: node.standby,
+            // The scheduler takes a pending node for online and in standby.
+            online: node.online && !node.pending,
+            standby: node.standby && !node.pending,
             maintenance: node.maintenance,
             // Only the coordinator answers, so this node is it.
             dc: self.is_local(&node.name),

@@ -21,6 +21,9 @@ pub(crate) enum StatusChange {
     OperationPending { operation: Box<Operation>, at: i64 },
     /// A resource is locked to a node since this time, or no longer.
     Lock { node: String, resource: String, since: Option<String> },
+    /// The last result of a resource on a node was a demotion, and counts as a start. The scheduler compares only the
+    /// parameters of the latter.
+    DemotionAsStart { node: String, resource: String },
     /// Corosync counts a node since this time, and its daemon has not joined. Without a time, corosync counts it no longer.
     NodePending { node: String, id: String, since: Option<i64> },
     /// A node is no part of the cluster any more.
@@ -42,6 +45,13 @@ impl StatusChange {
                 let history = node_state(cib, node).and_then(|state| history_in(state, resource));
                 if let Some(history) = history.map(ElementRef::element_id) {
                     set(cib, history, SHUTDOWN_LOCK, since.as_deref());
+                }
+            }
+            Self::DemotionAsStart { node, resource } => {
+                let history = node_state(cib, node).and_then(|state| history_in(state, resource));
+                if let Some(entry) = history.and_then(last_demotion).map(ElementRef::element_id) {
+                    set(cib, entry, "operation", Some("start"));
+                    set(cib, entry, "operation_key", Some(&format!("{resource}_start_0")));
                 }
             }
             Self::NodePending { node, id, since } => {
@@ -89,6 +99,12 @@ pub(super) fn histories_in(state: ElementRef<'_>) -> impl Iterator<Item = Elemen
 /// The history of a resource in the state of a node.
 pub(super) fn history_in<'c>(state: ElementRef<'c>, resource: &str) -> Option<ElementRef<'c>> {
     histories_in(state).find(|history| history.id() == Some(resource))
+}
+
+/// The last result in a history, if it is that of a demotion that succeeded.
+pub(super) fn last_demotion(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
+    let last = history.children().find(|entry| entry.id().is_some_and(|id| id.ends_with("_last_0")))?;
+    (last.attr("operation") == Some("demote") && last.attr("rc-code") == Some("0")).then_some(last)
 }
 
 /// The entry has the operation's key as its id. So the last result stays beside it, and tells what runs until this one comes.

@@ -1,6 +1,7 @@
 """A node that was removed is forgotten, and never fenced.
 
 Situation: n3 leaves, is switched off, and is taken out of corosync's list and of the cluster. Then all daemons restart.
+Later n3 is added to the list again, a while before it is switched on.
 Right result: the cluster no longer lists n3, fences nobody, and runs web.
 Rules: NODE-41 (the cluster forgets a removed node).
 """
@@ -23,7 +24,8 @@ def steps(c):
     c.run("n3", "corosync-cfgtool -H")
     c.wait(lambda: not c.runs("n3", "corosync"), "corosync does not end on n3")
     c.power_off("n3")
-    c.write("corosync/corosync.conf", re.sub(r"node \{\s*name: n3[^}]*\}", "", c.read("corosync/corosync.conf")))
+    with_all = c.read("corosync/corosync.conf")
+    c.write("corosync/corosync.conf", re.sub(r"node \{\s*name: n3[^}]*\}", "", with_all))
     c.run("n1", "corosync-cfgtool -R")
     c.settle()
     c.admin("n1", "configure delete n3")
@@ -36,3 +38,10 @@ def steps(c):
     c.wait_online("n1", "n2")
     c.wait_running("web", "n2")
     c.expect(c.cib("n1").find(".//*[@uname='n3']") is None, "n3 is back in the CIB")
+
+    c.write("corosync/corosync.conf", with_all)
+    c.run("n1", "corosync-cfgtool -R")
+    c.watch(10)
+    c.boot("n3")
+    c.start_daemon("n3")
+    c.wait_online(*c.nodes)

@@ -5,6 +5,7 @@ mod decisions;
 mod events;
 mod fencing;
 mod growth;
+mod requests;
 mod tickets;
 mod watchdogs;
 

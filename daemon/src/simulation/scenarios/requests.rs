@@ -1,0 +1,90 @@
+//! Requests of people that meet something else: a migration, a lost quorum, a failed promotion.
+
+use pengine_control::{ExtendedRequest, Lifetime, Refusal, Reply, ResourceChange};
+
+use super::{POWER, mark, whole};
+use crate::simulation::agents::Fault;
+use crate::simulation::site::{Site, name};
+use crate::simulation::tools::{attribute_update, replacement, resource_change};
+use crate::simulation::world::World;
+
+const DATABASE: &str = "primitive db Dummy\nclone dbs db meta promotable=true";
+
+fn move_guest(world: &mut World, node: u32) {
+    world.change(1, resource_change("vm", ResourceChange::Move { node: Some(name(node)) }));
+    world.run_for(5_000);
+}
+
+fn score(world: &mut World, node: u32, value: &str) {
+    world.tool(node, attribute_update("master-db", Some(value), Lifetime::Reboot, false, None));
+    world.run_for(5_000);
+}
+
+#[test]
+fn an_interrupted_migration_goes_on_although_there_was_one_before() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive vm Dummy meta allow-migrate=true\nlocation home vm 100: n2"));
+    move_guest(&mut world, 3);
+    move_guest(&mut world, 2);
+    world.fault(2, "vm", "migrate_to", Fault::Holds);
+    move_guest(&mut world, 3);
+    world.change(1, mark(1));
+    let refresh = world.ask_extended(1, ExtendedRequest::Refresh { resource: "vm".to_owned(), node: None });
+    assert!(matches!(refresh, Reply::Refused(Refusal::Invalid { .. })), "{refresh:?}");
+    world.mend();
+    world.run_for(5_000);
+    assert_eq!((world.active("vm"), world.calls("vm", "migrate_from").len(), world.calls("vm", "start").len()), (vec![3], 3, 1));
+}
+
+#[test]
+fn a_failed_promotion_is_tried_again_without_another_event() {
+    let mut world = Site::of(3).running(&format!("{POWER}{DATABASE}"));
+    world.fault(2, "db", "promote", Fault::Exits(1));
+    world.tool(2, attribute_update("master-db", Some("10"), Lifetime::Reboot, false, None));
+    world.run_until(5_000, |world| world.is_calling("db", "demote"));
+    world.mend();
+    world.run_until(5_000, |world| world.promoted("db") == [2]);
+}
+
+#[test]
+fn a_restart_includes_an_instance_that_was_demoted() {
+    let mut world = Site::of(3).running(&format!("{POWER}{DATABASE}"));
+    score(&mut world, 2, "10");
+    score(&mut world, 3, "1000");
+    assert_eq!(world.promoted("db"), [3]);
+    world.change(1, resource_change("dbs", ResourceChange::Restart));
+    world.run_for(10_000);
+    let mut stopped: Vec<u32> = world.calls("db", "stop").iter().map(|call| call.node).collect();
+    stopped.sort_unstable();
+    assert_eq!((stopped, world.active("db")), (vec![1, 2, 3], vec![1, 2, 3]));
+}
+
+#[test]
+fn nothing_is_restarted_without_quorum() {
+    let mut world = whole("property no-quorum-policy=freeze");
+    let home = world.active("queue")[0];
+    world.nodes().filter(|&node| node != home).for_each(|node| world.power_off(node));
+    world.run_for(20_000);
+    assert!(matches!(world.try_change(home, resource_change("queue", ResourceChange::Restart)), Reply::Refused(_)));
+    assert_eq!(world.active("queue"), [home]);
+}
+
+const GROUP: &str = "property stonith-enabled=false\nprimitive a Dummy\nprimitive b Dummy\ngroup both a b";
+
+/// Pacemaker's tools force each change, because they work without quorum.
+#[test]
+fn a_forced_removal_ends_at_a_failed_stop() {
+    let mut world = Site::of(3).running(GROUP);
+    world.fault(None, "b", "stop", Fault::Exits(1));
+    let request = world.request_change(1, replacement("property stonith-enabled=false"), true);
+    assert!(matches!(world.wait_for_reply(1, request), Reply::Refused(_)));
+    assert_eq!(world.active("a").len(), 1);
+}
+
+#[test]
+fn an_unmanaged_group_is_removed_in_order() {
+    let mut world = Site::of(3).running(GROUP);
+    world.change(1, resource_change("both", ResourceChange::Unmanage));
+    world.change(1, replacement("property stonith-enabled=false"));
+    world.run_for(5_000);
+    assert!(world.calls("b", "stop")[0].ended.unwrap().at_ms <= world.calls("a", "stop")[0].began_ms);
+}
