@@ -9,8 +9,8 @@ use std::process::{Command, Stdio};
 use std::thread;
 
 use pengine_control::{
-    Change, ClusterStatus, Failure, NodeStatus, Refusal, Reply, Request, ResourceChange, ResourceStatus, TransitionState,
-    TransitionStatus, Version,
+    Change, ClusterStatus, Failure, Health, NodeStatus, Problem, ProblemKind, Refusal, Reply, Request, ResourceChange,
+    ResourceStatus, TransitionState, TransitionStatus, Version,
 };
 use scripted::{Scripted, errors};
 
@@ -129,7 +129,8 @@ fn waited(words: &[&str], states: Vec<ClusterStatus>) -> (Option<i32>, String) {
                 Reply::Status(Box::new(state.clone()))
             }
             Request::Cib { .. } => {
-                let xml = r#"<resources><group id="site"><primitive id="web"/><primitive id="log"/></group></resources>"#;
+                let xml = r#"<resources><group id="site"><primitive id="web"/><primitive id="log">
+                    <meta_attributes><nvpair name="target-role" value="Stopped"/></meta_attributes></primitive></group></resources>"#;
                 Reply::Cib { xml: xml.to_owned(), version: VERSION }
             }
             Request::Change { .. } => Reply::Changed { version: VERSION },
@@ -155,8 +156,14 @@ fn waiting_fails_if_the_resource_stays_as_it_was() {
         let (code, text) = waited(words, vec![on_alice.clone()]);
         assert_eq!((code, text.contains(complaint)), (Some(1), true), "{text}");
         assert_eq!(waited(words, vec![on_alice.clone(), on_bob.clone()]).0, Some(0));
-        assert_eq!(waited(words, vec![status(TransitionState::Idle, "Stopped", vec![])]).0, Some(0));
     }
+    let stopped = || vec![status(TransitionState::Idle, "Stopped", vec![])];
+    assert_eq!(waited(&["resource", "ban", "web", "alice"], stopped()).0, Some(0));
+    assert_eq!(waited(&["resource", "move", "web"], stopped()).0, Some(0));
+    // Only `log` is told to stop. Something else holds `web` back, such as a shutdown lock.
+    assert_eq!(waited(&["resource", "move", "log", "bob"], stopped()).0, Some(0));
+    let (code, text) = waited(&["resource", "move", "web", "bob"], stopped());
+    assert_eq!((code, text.contains("web does not run on bob")), (Some(1), true), "{text}");
     let (code, text) = waited(&["resource", "start", "site"], vec![on_alice.clone()]);
     assert_eq!((code, text.contains("log does not run; 'pengine explain log'")), (Some(1), true), "{text}");
     assert_eq!(waited(&["resource", "manage", "web"], vec![blocked.clone()]).0, Some(0));
@@ -282,4 +289,95 @@ fn a_refresh_is_a_cleanup_only_for_a_daemon_that_does_not_know_it() {
         assert_eq!(daemon.asked()[0].trim_end(), r#"{"request":"refresh","resource":"web","node":"alice"}"#);
         assert_eq!(changes(&daemon), usize::from(is_old));
     }
+}
+
+#[test]
+fn nothing_changes_the_cluster_while_a_shadow_copy_is_named() {
+    let commands: [&[&str]; 9] = [
+        &["resource", "stop", "web"],
+        &["resource", "stop", "web", "--force"],
+        &["resource", "refresh", "web"],
+        &["ticket", "revoke", "site-a"],
+        &["node", "standby", "alice"],
+        &["configure", "set", "web.meta.priority", "1"],
+        &["configure", "delete", "web"],
+        &["shell", "resource", "stop", "web"],
+        &["crm_mon", "-1"],
+    ];
+    for command in commands {
+        let daemon = daemon_where_web_runs(TransitionState::Idle, || Reply::Changed { version: VERSION });
+        let output = daemon.run_with(&[("CIB_shadow", "test")], command, "");
+        assert_eq!((output.status.code(), changes(&daemon)), (Some(64), 0), "{command:?}: {}", errors(&output));
+        assert!(errors(&output).contains("unset CIB_shadow"), "{}", errors(&output));
+    }
+}
+
+/// A daemon whose service never stops. After the first look, a node has a full disk.
+fn daemon_where_web_runs(state: TransitionState, answer_change: fn() -> Reply) -> Scripted {
+    let was_asked = std::sync::atomic::AtomicBool::new(false);
+    Scripted::new(move |asked, _| {
+        line(&match serde_json::from_str(asked).unwrap() {
+            Request::Status => {
+                let name = "alice".to_owned();
+                let alice = NodeStatus { name, online: true, standby: false, maintenance: false, dc: true, unclean: false };
+                Reply::Status(Box::new(ClusterStatus { nodes: vec![alice], ..status(state, "Started", vec![]) }))
+            }
+            Request::Cib { .. } | Request::Preview { .. } => Reply::Cib { xml: cib("", ""), version: VERSION },
+            Request::Change { .. } => answer_change(),
+            Request::Health if was_asked.swap(true, std::sync::atomic::Ordering::Relaxed) => {
+                let full = Problem {
+                    kind: ProblemKind::Other,
+                    subject: "alice".to_owned(),
+                    text: "alice can't save the configuration".to_owned(),
+                    cause: "the disk is full; repeat the change".to_owned(),
+                    remedy: "make room".to_owned(),
+                };
+                Reply::Health(Box::new(Health { problems: vec![full], ..Health::default() }))
+            }
+            Request::Health => Reply::Health(Box::default()),
+            other => panic!("{other:?}"),
+        })
+    })
+}
+
+fn next_version() -> Reply {
+    Reply::Changed { version: Version { epoch: VERSION.epoch + 1, ..VERSION } }
+}
+
+#[test]
+fn a_full_disk_of_one_node_is_a_warning_after_a_change() {
+    let output =
+        daemon_where_web_runs(TransitionState::Idle, next_version).run(&["resource", "move", "web", "alice", "--wait"], "");
+    assert_eq!(output.status.code(), Some(0), "{}", errors(&output));
+    assert_eq!(errors(&output), "pengine: warning: alice can't save the configuration; make room\n");
+}
+
+#[test]
+fn a_removal_that_fails_gives_the_true_reason() {
+    let delete = |state, answer: fn() -> Reply, options: &[&str]| {
+        let daemon = daemon_where_web_runs(state, answer);
+        let output = daemon.run(&[&["configure", "delete", "web"], options].concat(), "");
+        assert_eq!(output.status.code(), Some(1), "{}", errors(&output));
+        (errors(&output), changes(&daemon))
+    };
+    let (text, sent) = delete(TransitionState::Idle, || Reply::Refused(Refusal::NoQuorum), &[]);
+    assert!(text.contains("without quorum") && !text.contains("not stop") && !text.contains("restored") && sent == 1, "{text}");
+
+    let (text, sent) = delete(TransitionState::Idle, next_version, &[]);
+    assert!(text.contains("web did not stop, so") && text.contains("is restored") && sent == 2, "{text}");
+
+    let (text, sent) = delete(TransitionState::Running, next_version, &["--wait", "--timeout=1s"]);
+    assert!(text.contains("web did not stop in time") && text.contains("is restored") && sent == 2, "{text}");
+
+    let never = || loop {
+        thread::park();
+    };
+    let (text, _) = delete(TransitionState::Running, never, &["--force", "--wait", "--timeout=1s"]);
+    assert!(text.contains("the time is up"), "{text}");
+}
+
+#[test]
+fn fencing_takes_a_timeout_without_the_option_to_wait() {
+    let output = daemon_with_one_node().run(&["node", "fence", "alice", "--timeout=20s", "--no-wait"], "");
+    assert_eq!(output.status.code(), Some(0), "{}", errors(&output));
 }

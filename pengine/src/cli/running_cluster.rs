@@ -23,6 +23,17 @@ pub(super) fn named_by_environment(socket: Option<&Path>) -> Option<PathBuf> {
     file.filter(|_| socket.is_none() && OTHER_CIBS.into_iter().all(|name| variable(name).is_none()))
 }
 
+/// Fails if `CIB_shadow` is set: the user then means a copy, and not the running cluster. `instead` says how to work on the copy.
+pub(super) fn refuse_shadow(instead: &str) -> Result<(), CommandError> {
+    let Some(name) = variable("CIB_shadow") else { return Ok(()) };
+    let reason = format_args!(
+        "CIB_shadow is set, but this command can't work on a shadow copy; unset CIB_shadow to work on the running cluster, or \
+         {instead}, where FILE is the copy's file shadow.{}",
+        name.to_string_lossy()
+    );
+    Err(CommandError::new(status::USAGE, reason))
+}
+
 /// Reads the CIB of the running cluster.
 pub(super) fn read_text(socket: Option<&Path>) -> Result<String, CommandError> {
     if named_socket(socket).is_none() && OTHER_CIBS.into_iter().any(|name| variable(name).is_some()) {

@@ -52,8 +52,13 @@ impl Scripted {
 
     /// Runs a command with an input.
     pub fn run(&self, words: &[&str], input: &str) -> Output {
+        self.run_with(&[], words, input)
+    }
+
+    /// Runs a command with more variables in its environment.
+    pub fn run_with(&self, variables: &[(&str, &str)], words: &[&str], input: &str) -> Output {
         let mut command = Command::new(env!("CARGO_BIN_EXE_pengine"));
-        command.env("PENGINE_SOCKET", self.socket()).args(words);
+        command.envs(variables.iter().copied()).env("PENGINE_SOCKET", self.socket()).args(words);
         let mut program = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
         // A program that does not read its input closes it.
         let _ = program.stdin.take().unwrap().write_all(input.as_bytes());

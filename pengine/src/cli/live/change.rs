@@ -59,8 +59,16 @@ impl ChangeArgs {
 
     /// Makes a change, or only tries it, and shows the result.
     pub(super) fn make(&self, daemon: &Daemon, change: Change) -> Result<(), CommandError> {
+        self.make_until(daemon, change, self.deadline())
+    }
+
+    /// The same for a command that has used a part of its time already.
+    pub(super) fn make_until(&self, daemon: &Daemon, change: Change, deadline: Option<Instant>) -> Result<(), CommandError> {
         let request = Request::Change { change: change.clone(), dry_run: self.dry_run };
-        self.make_by(daemon, &change, || daemon.ask_with_force(&request, self.force))
+        self.make_by(daemon, &change, deadline, || match (&change, deadline) {
+            (Change::Cib(_), Some(deadline)) if !self.dry_run => daemon.ask_until(&request, self.force, deadline),
+            _ => daemon.ask_with_force(&request, self.force),
+        })
     }
 
     /// Drops the history of a resource. To a dry run and to waiting, this is a cleanup.
@@ -69,12 +77,14 @@ impl ChangeArgs {
         if self.dry_run {
             return self.make(daemon, cleanup);
         }
-        self.make_by(daemon, &cleanup, || match daemon.connect()?.ask_extended(&ExtendedRequest::Refresh { resource, node }) {
-            // A daemon that doesn't know the request drops the history at each cleanup.
-            Err(ClientError::Refused(Refusal::Malformed { .. })) => {
-                daemon.ask(&Request::Change { change: cleanup.clone(), dry_run: false })
+        self.make_by(daemon, &cleanup, self.deadline(), || {
+            match daemon.connect_to_change()?.ask_extended(&ExtendedRequest::Refresh { resource, node }) {
+                // A daemon that doesn't know the request drops the history at each cleanup.
+                Err(ClientError::Refused(Refusal::Malformed { .. })) => {
+                    daemon.ask(&Request::Change { change: cleanup.clone(), dry_run: false })
+                }
+                reply => Ok(reply?),
             }
-            reply => Ok(reply?),
         })
     }
 
@@ -82,9 +92,10 @@ impl ChangeArgs {
         &self,
         daemon: &Daemon,
         change: &Change,
+        deadline: Option<Instant>,
         send: impl FnOnce() -> Result<Reply, CommandError>,
     ) -> Result<(), CommandError> {
-        let waiter = self.wait.prepare(daemon)?;
+        let waiter = self.wait.prepare(daemon, deadline)?;
         let outcome = match send()? {
             Reply::Changed { version } => ChangeResult::Version(version),
             Reply::Plan { text } => ChangeResult::Plan(text),

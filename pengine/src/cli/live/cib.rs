@@ -1,6 +1,7 @@
 //! `pengine cib`: shows and changes the CIB.
 
 use std::path::PathBuf;
+use std::time::Instant;
 
 use clap::{Args, Subcommand};
 use pengine_control::{Change, CibChange, Reply, Request, Version, exit_status};
@@ -77,10 +78,10 @@ struct EditArgs {
 }
 
 impl EditArgs {
-    fn make(&self, daemon: &Daemon, change: CibChange) -> Result<(), CommandError> {
+    fn make(&self, daemon: &Daemon, change: CibChange, deadline: Option<Instant>) -> Result<(), CommandError> {
         let change = Change::Cib(change);
         check_change(daemon, &change, Refuses::of_strict(self.strict))?;
-        self.change.make(daemon, change)
+        self.change.make_until(daemon, change, deadline)
     }
 }
 
@@ -97,13 +98,17 @@ impl CibArgs {
                 } else {
                     args.base.map_or_else(|| base_version(daemon, &source, &xml), |base| Ok(Some(base)))?
                 };
-                let base =
-                    if *stop_first && !args.change.is_dry_run() { stop_removed(daemon, &xml, base, is_forced)? } else { base };
-                args.make(daemon, CibChange::Replace { xml, base })
+                let deadline = args.change.deadline();
+                let base = if *stop_first && !args.change.is_dry_run() {
+                    stop_removed(daemon, &xml, base, is_forced, deadline)?
+                } else {
+                    base
+                };
+                args.make(daemon, CibChange::Replace { xml, base }, deadline)
             }
             CibCommand::Patch { file, args } => {
                 let (xml, base) = (Source::of(file).read_text()?, args.base);
-                args.make(daemon, CibChange::Patch { xml, base })
+                args.make(daemon, CibChange::Patch { xml, base }, args.change.deadline())
             }
         }
     }

@@ -9,15 +9,17 @@ use pengine_monitor::{Source, answer, refusal};
 
 use super::super::CommandError;
 use super::super::output::{print_stderr, print_stdout};
+use super::super::running_cluster::refuse_shadow;
 use super::{SocketArg, daemon_socket};
 
 /// The name of the tool.
 const NAME: &str = "crm_mon";
 
 /// Returns the source of the state: the file in `CIB_file`, or the daemon.
-fn source(socket: Option<&Path>) -> Source {
+fn source(socket: Option<&Path>) -> Result<Source, CommandError> {
+    refuse_shadow("unset it and set CIB_file=FILE")?;
     let file = std::env::var_os("CIB_file").filter(|path| !path.is_empty());
-    Source { socket: daemon_socket(socket), file: file.map(Into::into) }
+    Ok(Source { socket: daemon_socket(socket), file: file.map(Into::into) })
 }
 
 /// Runs the tool if the program is called by its name. Returns `None` otherwise.
@@ -25,7 +27,13 @@ pub(in super::super) fn run_if_called_as_crm_mon(arguments: &[OsString]) -> Opti
     if Path::new(arguments.first()?).file_name()? != NAME {
         return None;
     }
-    let (status, out, err) = answer::<CrmMon>(arguments, &source(None));
+    let (status, out, err) = match source(None) {
+        Ok(source) => answer::<CrmMon>(arguments, &source),
+        Err(error) => {
+            print_stderr(&format!("{NAME}: {}", error.message));
+            return Some(ExitCode::from(error.status));
+        }
+    };
     if !err.is_empty() {
         print_stderr(err.trim_end());
     }
@@ -40,7 +48,7 @@ pub(in super::super) fn run_if_called_as_crm_mon(arguments: &[OsString]) -> Opti
 pub(in super::super) fn run(command: &CrmMon, arguments: &[OsString], socket: &SocketArg) -> Result<u8, CommandError> {
     let start = arguments.iter().position(|word| word == NAME).unwrap_or(0);
     let arguments = arguments.get(start..).unwrap_or_default();
-    match pengine_monitor::run(command, arguments, &source(socket.socket.as_deref())) {
+    match pengine_monitor::run(command, arguments, &source(socket.socket.as_deref())?) {
         Ok(text) => print_stdout(text).map(|_| 0),
         Err(error) => {
             print_stdout(refusal(command, arguments, &error))?;

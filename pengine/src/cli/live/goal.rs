@@ -45,8 +45,7 @@ impl<'a> Goal<'a> {
                 let is_there = after.iter().any(|at| at.role == "Promoted" && is_on(at, node));
                 (!is_there).then(|| format!("is not promoted on {node}"))
             }
-            // A stopped resource stays stopped.
-            Self::On(node) => (!before.is_empty() && !runs_on(node)).then(|| format!("does not run on {node}")),
+            Self::On(node) => (!runs_on(node)).then(|| format!("does not run on {node}")),
             Self::Elsewhere if !before.is_empty() && after.is_empty() => Self::Runs.missed(before, after),
             Self::Elsewhere => Self::AwayFrom(None).missed(before, after),
             Self::AwayFrom(node) => {
@@ -78,6 +77,10 @@ pub(super) fn missed_goal(
     if let Some(lost) = ran.iter().find_map(|at| lost(at.node.as_ref()?, before, after)) {
         return Ok(Some(lost));
     }
+    // A resource that was told to stop stays stopped after a move.
+    if matches!(goal, Goal::On(_)) && ran.is_empty() && is_told_to_stop(daemon, resource)? {
+        return Ok(None);
+    }
     let missed = goal.missed(&ran, &active(after, &primitives));
     let missed = missed.filter(|_| !primitives.is_empty()).map(|instead| (resource, instead));
     // A start is for all members of a group.
@@ -100,11 +103,28 @@ fn is_on(resource: &ResourceStatus, node: &str) -> bool {
     resource.node.as_ref().is_some_and(|at| at.eq_ignore_ascii_case(node))
 }
 
+fn section(daemon: &Daemon, name: &str) -> Result<String, CommandError> {
+    match daemon.ask(&Request::Cib { section: Some(name.to_owned()) })? {
+        Reply::Cib { xml, .. } => Ok(xml),
+        other => Err(unexpected_reply(other)),
+    }
+}
+
+/// Whether the target role `Stopped` is set for a resource, for a member, for what it belongs to, or as the default.
+fn is_told_to_stop(daemon: &Daemon, resource: &str) -> Result<bool, CommandError> {
+    let configuration = section(daemon, "configuration")?;
+    let Ok(configuration) = roxmltree::Document::parse(&configuration) else { return Ok(false) };
+    let named = |name: &'static str| configuration.descendants().filter(move |element| element.has_tag_name(name));
+    let meant = named("resources").flat_map(|all| all.descendants()).find(|element| element.attribute("id") == Some(resource));
+    let family = meant.into_iter().flat_map(|element| element.ancestors().chain(element.descendants()));
+    let sets =
+        family.chain(named("rsc_defaults")).flat_map(|owner| owner.children()).filter(|set| set.has_tag_name("meta_attributes"));
+    let mut roles = sets.flat_map(|set| set.children()).filter(|pair| pair.attribute("name") == Some("target-role"));
+    Ok(roles.any(|pair| pair.attribute("value").is_some_and(|role| role.eq_ignore_ascii_case("Stopped"))))
+}
+
 fn primitives_of(daemon: &Daemon, resource: &str) -> Result<Vec<String>, CommandError> {
-    let section = match daemon.ask(&Request::Cib { section: Some("resources".to_owned()) })? {
-        Reply::Cib { xml, .. } => xml,
-        other => return Err(unexpected_reply(other)),
-    };
+    let section = section(daemon, "resources")?;
     let Ok(section) = roxmltree::Document::parse(&section) else { return Ok(Vec::new()) };
     let element = section.descendants().find(|at| at.attribute("id") == Some(resource));
     let parts = element.into_iter().flat_map(|element| element.descendants()).filter(|at| at.has_tag_name("primitive"));

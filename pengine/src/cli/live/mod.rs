@@ -21,13 +21,16 @@ mod watch;
 
 use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use clap::{Args, Subcommand, ValueEnum};
-use pengine_control::{Client, ClientError, ClusterStatus, DEFAULT_SOCKET, Refusal, Reply, Request, SOCKET_VARIABLE};
+use pengine_control::{
+    Client, ClientError, ClusterStatus, DEFAULT_SOCKET, Refusal, Reply, Request, SOCKET_VARIABLE, exit_status,
+};
 use serde::Serialize;
 
 use super::output::print_stdout;
+use super::running_cluster::refuse_shadow;
 use super::{CommandError, status as exit};
 use palette::Palette;
 
@@ -45,6 +48,9 @@ Exit status of the commands that control a running cluster:
 
 /// How long to wait for an answer to a simple request.
 pub(super) const REPLY_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The daemon gets this long to save a change, however little is left of `--timeout`.
+const SHORTEST_PATIENCE: Duration = Duration::from_secs(1);
 
 const SOCKET_HELP: &str =
     "Socket of the daemon [default: $PENGINE_SOCKET, the socket of your own daemon, or /run/pengine/socket]";
@@ -154,6 +160,12 @@ impl Daemon {
         Ok(Client::connect(&self.socket)?)
     }
 
+    /// Connects for a request that changes the cluster. Each change must come through here.
+    fn connect_to_change(&self) -> Result<Client, CommandError> {
+        refuse_shadow("change the copy with 'pengine configure --xml-file FILE'")?;
+        self.connect()
+    }
+
     /// Connects for requests that the daemon can answer at once.
     fn connect_with_timeout(&self) -> Result<Client, CommandError> {
         let mut client = self.connect()?;
@@ -163,13 +175,29 @@ impl Daemon {
 
     /// Sends a request. A change has no timeout, because it would be unknown whether the change was made.
     fn ask(&self, request: &Request) -> Result<Reply, CommandError> {
-        let mut client = if request.needs_write() { self.connect()? } else { self.connect_with_timeout()? };
+        let mut client = if request.needs_write() { self.connect_to_change()? } else { self.connect_with_timeout()? };
         Ok(client.ask(request)?)
     }
 
     /// Sends a change. A forced one needs no quorum.
     fn ask_with_force(&self, request: &Request, is_forced: bool) -> Result<Reply, CommandError> {
-        if is_forced && request.needs_write() { Ok(self.connect()?.ask_forced(request)?) } else { self.ask(request) }
+        if is_forced && request.needs_write() { Ok(self.connect_to_change()?.ask_forced(request)?) } else { self.ask(request) }
+    }
+
+    /// Sends a change whose answer may take long, because the daemon first stops the resources that it removes.
+    fn ask_until(&self, request: &Request, is_forced: bool, deadline: Instant) -> Result<Reply, CommandError> {
+        let mut client = self.connect_to_change()?;
+        let patience = deadline.saturating_duration_since(Instant::now()).max(SHORTEST_PATIENCE);
+        client.set_patience(Some(patience))?;
+        let reply = if is_forced { client.ask_forced(request) } else { client.ask(request) };
+        reply.map_err(|error| match error {
+            ClientError::Silent { .. } => CommandError::new(
+                exit_status::FAILED,
+                "the time is up, and the change is not saved yet; the cluster may still be stopping what it removes, and then \
+                 makes it; see 'pengine status'",
+            ),
+            error => error.into(),
+        })
     }
 
     fn status(&self) -> Result<ClusterStatus, CommandError> {

@@ -10,6 +10,7 @@ use super::super::CommandError;
 use super::change::{ChangeArgs, unused_force};
 use super::palette::{Palette, Tone};
 use super::table::{plain, table};
+use super::wait::timeout_alone;
 use super::{CommonArgs, Daemon, fence, unexpected_reply};
 
 const EXAMPLES: &str = "\
@@ -63,7 +64,7 @@ enum NodeCommand {
         change: ChangeArgs,
     },
     /// Fence a node, and wait for the result: everything that runs there is killed
-    #[command(mut_arg("force", unused_force))]
+    #[command(mut_arg("force", unused_force), mut_arg("timeout", timeout_alone))]
     Fence {
         /// The node's name
         node: String,

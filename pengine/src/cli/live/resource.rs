@@ -47,7 +47,7 @@ enum ResourceCommand {
     Start(ResourceArg),
     /// Stop a resource
     Stop(ResourceArg),
-    /// Stop a resource, and start it again
+    /// Stop a resource, and start it again; needs quorum, unless no-quorum-policy is ignore
     #[command(mut_arg("force", unused_force))]
     Restart(ResourceArg),
     /// Move a resource to a node, or away from its current node, until 'clear'

@@ -4,6 +4,7 @@
 //! at once.
 
 use std::collections::BTreeSet;
+use std::time::Instant;
 
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::record::is_instance;
@@ -11,7 +12,7 @@ use pengine_control::{Change, CibChange, Reply, Request, ResourceChange, Version
 
 use super::super::output::print_message;
 use super::super::{CommandError, status};
-use super::wait::WaitArgs;
+use super::wait::Waiter;
 use super::{Daemon, unexpected_reply};
 
 /// Stops what runs and is missing in a new configuration, which was made from the version `base`. Returns the version that the new
@@ -21,6 +22,7 @@ pub(super) fn stop_removed(
     new: &str,
     base: Option<Version>,
     is_forced: bool,
+    deadline: Option<Instant>,
 ) -> Result<Option<Version>, CommandError> {
     let (before, mut version) = match daemon.ask(&Request::Cib { section: None })? {
         Reply::Cib { xml, version } => (xml, version),
@@ -32,47 +34,63 @@ pub(super) fn stop_removed(
     }
     let removed = removed_and_active(daemon, &before, new)?;
     let Some(last) = removed.last() else { return Ok(base) };
-    let names: Vec<&str> = removed.iter().map(String::as_str).collect();
-    print_message(&format!("stopping {} first", names.join(", ")));
-    let mut result = Ok(());
-    let waiter = WaitArgs::always().prepare(daemon)?;
+    let stop = |resource: &String| Change::Resource { resource: resource.clone(), change: ResourceChange::Stop };
+    let send = |change| daemon.ask_with_force(&Request::Change { change, dry_run: false }, is_forced);
+    let first_epoch = version.epoch;
+    let waiter = Waiter::new(daemon, deadline)?;
+    let mut refusal = None;
     for resource in &removed {
-        let change = Change::Resource { resource: resource.clone(), change: ResourceChange::Stop };
-        match daemon.ask_with_force(&Request::Change { change, dry_run: false }, is_forced) {
+        match send(stop(resource)) {
             Ok(Reply::Changed { version: next }) if next.epoch <= version.epoch + 1 => version = next,
             Ok(Reply::Changed { .. }) => {
                 let reason = "somebody else has changed the configuration meanwhile; get it again and repeat the change";
                 return Err(CommandError::stale(exit_status::FAILED, reason));
             }
-            Ok(other) => result = Err(unexpected_reply(other)),
-            Err(error) => result = Err(error),
+            answer => {
+                refusal = Some(answer.map_or_else(|error| error, unexpected_reply));
+                break;
+            }
         }
     }
-    if let (Ok(()), Some(waiter)) = (&result, waiter) {
-        result = waiter.wait(daemon, &Change::Resource { resource: last.clone(), change: ResourceChange::Stop });
-    }
-    if result.is_ok() {
-        let left = removed_and_active(daemon, &before, new)?;
-        if !left.is_empty() {
-            result = Err(CommandError::new(exit_status::FAILED, format_args!("{} still runs", left.join(", "))));
+    let error = match refusal {
+        Some(refusal) => refusal,
+        None => {
+            print_message(&format!("stopping {} first", removed.join(", ")));
+            let outcome = waiter.what_went_wrong(daemon, &stop(last));
+            match outcome.and_then(|trouble| Ok(why_not_stopped(&removed_and_active(daemon, &before, new)?, trouble, deadline))) {
+                Ok(None) => return Ok(Some(version)),
+                Ok(Some(reason)) => CommandError::new(exit_status::FAILED, reason),
+                Err(error) => error,
+            }
         }
+    };
+    if version.epoch == first_epoch {
+        return Err(error);
     }
-    match result {
-        Ok(()) => Ok(Some(version)),
-        Err(error) => {
-            let still_active = removed_and_active(daemon, &before, new).unwrap_or_default();
-            let restore = Change::Cib(CibChange::Replace { xml: before, base: Some(version) });
-            let problem =
-                if still_active.is_empty() { error.message } else { format!("{} did not stop", still_active.join(", ")) };
-            let message = match daemon.ask_with_force(&Request::Change { change: restore, dry_run: false }, is_forced) {
-                Ok(_) => {
-                    format!("{problem}, so nothing was changed; 'pengine status' may say why, and --force changes it anyway")
-                }
-                Err(failure) => format!("{problem}, and the old configuration can't be restored: {}", failure.message),
-            };
-            Err(CommandError { message, ..error })
-        }
+    let message = match send(Change::Cib(CibChange::Replace { xml: before, base: Some(version) })) {
+        Ok(_) => format!("{}. The old configuration is restored", error.message),
+        Err(failure) => format!(
+            "{}. The old configuration can't be restored, so resources are still told to stop: {}",
+            error.message, failure.message
+        ),
+    };
+    Err(CommandError { message, ..error })
+}
+
+/// Says why the change can't go on after the wait, if so. `left` are the resources that still run.
+fn why_not_stopped(left: &[String], trouble: Option<String>, deadline: Option<Instant>) -> Option<String> {
+    if left.is_empty() {
+        return trouble.map(|trouble| format!("nothing was removed, because the stop did not end well: {trouble}"));
     }
+    let left = left.join(", ");
+    Some(if deadline.is_some_and(|deadline| deadline <= Instant::now()) {
+        format!("{left} did not stop in time, so nothing was removed; repeat the change with a longer --timeout")
+    } else {
+        format!(
+            "{left} did not stop, so nothing was removed; 'pengine status' may say why. To remove what doesn't stop, make the \
+             change with --force, and once more if that is refused"
+        )
+    })
 }
 
 /// The primitives that run, are configured, and are missing in the new configuration.

@@ -3,7 +3,8 @@
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use clap::Args;
+use clap::builder::Resettable;
+use clap::{Arg, Args, Id};
 use pengine::cib::parse_interval_ms;
 use pengine::record::is_instance;
 use pengine_control::{
@@ -11,6 +12,7 @@ use pengine_control::{
 };
 
 use super::super::CommandError;
+use super::super::output::print_message;
 use super::Daemon;
 use super::goal::missed_goal;
 use super::health::health_over;
@@ -30,6 +32,16 @@ pub(super) struct WaitArgs {
     timeout: Option<Duration>,
 }
 
+/// Allows `--timeout` without `--wait`, for a command that waits by default.
+pub(super) fn timeout_alone(timeout: Arg) -> Arg {
+    timeout.requires(Resettable::<Id>::Reset)
+}
+
+/// Whether a problem is one of a node that doesn't keep the cluster from carrying a change out, such as a full disk.
+fn is_warning(problem: &Problem, status: &ClusterStatus) -> bool {
+    problem.kind == ProblemKind::Other && status.nodes.iter().any(|node| node.name == problem.subject)
+}
+
 fn duration(text: &str) -> Result<Duration, String> {
     let ms = parse_interval_ms(text).ok_or_else(|| format!("'{text}' is not a duration; use for example 90s or 5min"))?;
     Ok(Duration::from_millis(ms.into()))
@@ -43,18 +55,9 @@ pub(super) struct Waiter {
 }
 
 impl WaitArgs {
-    /// Waits without a limit.
-    pub(super) fn always() -> Self {
-        Self { wait: true, timeout: None }
-    }
-
     /// Looks at the cluster before a change, if the user wants to wait for it.
-    pub(super) fn prepare(&self, daemon: &Daemon) -> Result<Option<Waiter>, CommandError> {
-        if !self.wait {
-            return Ok(None);
-        }
-        let problems = health_over(&mut daemon.connect_with_timeout()?)?.map(|health| health.problems).unwrap_or_default();
-        Ok(Some(Waiter { before: daemon.status()?, problems, deadline: self.deadline() }))
+    pub(super) fn prepare(&self, daemon: &Daemon, deadline: Option<Instant>) -> Result<Option<Waiter>, CommandError> {
+        self.wait.then(|| Waiter::new(daemon, deadline)).transpose()
     }
 
     /// Returns the end of the time to wait, counted from now.
@@ -64,9 +67,22 @@ impl WaitArgs {
 }
 
 impl Waiter {
+    /// Looks at the cluster before a change.
+    pub(super) fn new(daemon: &Daemon, deadline: Option<Instant>) -> Result<Self, CommandError> {
+        let problems = health_over(&mut daemon.connect_with_timeout()?)?.map(|health| health.problems).unwrap_or_default();
+        Ok(Self { before: daemon.status()?, problems, deadline })
+    }
+
     /// Waits until nothing is left to do. Fails if the change has caused a failure or a problem.
     pub(super) fn wait(self, daemon: &Daemon, change: &Change) -> Result<(), CommandError> {
-        let failed = |reason: String| Err(CommandError::new(exit_status::FAILED, reason));
+        match self.what_went_wrong(daemon, change)? {
+            Some(reason) => Err(CommandError::new(exit_status::FAILED, format_args!("the change is saved, but {reason}"))),
+            None => Ok(()),
+        }
+    }
+
+    /// Waits until nothing is left to do. Returns the failure or the problem that the change has caused, if any.
+    pub(super) fn what_went_wrong(self, daemon: &Daemon, change: &Change) -> Result<Option<String>, CommandError> {
         let mut client = daemon.connect_with_timeout()?;
         let mut known = self.before.failures.clone();
         loop {
@@ -79,23 +95,26 @@ impl Waiter {
                         status.failures.iter().filter(|failure| !known.contains(failure) && self.is_caused(failure));
                     let new_failures: Vec<String> = new_failures.map(failed_operation).collect();
                     if !new_failures.is_empty() {
-                        return failed(format!("the change is saved, but {}", new_failures.join("; ")));
+                        return Ok(Some(new_failures.join("; ")));
                     }
                     let problems = health_over(&mut client)?.map(|health| health.problems).unwrap_or_default();
-                    if let Some(Problem { text, cause, .. }) = problems.iter().find(|problem| self.is_due_to(problem, change)) {
-                        let cause = if cause.is_empty() { String::new() } else { format!(": {cause}") };
-                        return failed(format!("the change is saved, but {text}{cause}"));
+                    let due = problems.iter().filter(|problem| self.is_due_to(problem, change));
+                    let (warnings, failures): (Vec<_>, Vec<_>) = due.partition(|problem| is_warning(problem, &status));
+                    for Problem { text, remedy, .. } in warnings {
+                        let remedy = if remedy.is_empty() { String::new() } else { format!("; {remedy}") };
+                        print_message(&format!("warning: {text}{remedy}"));
                     }
-                    return match missed_goal(daemon, change, &self.before, &status)? {
-                        Some(missed) => failed(format!("the change is saved, but {missed}")),
-                        None => Ok(()),
-                    };
+                    if let Some(Problem { text, cause, .. }) = failures.first() {
+                        let cause = if cause.is_empty() { String::new() } else { format!(": {cause}") };
+                        return Ok(Some(format!("{text}{cause}")));
+                    }
+                    return missed_goal(daemon, change, &self.before, &status);
                 }
-                TransitionState::Stopping => return failed("the change is saved, but the daemon stops".to_owned()),
+                TransitionState::Stopping => return Ok(Some("the daemon stops".to_owned())),
                 TransitionState::Starting | TransitionState::Running | TransitionState::Aborting => {}
             }
             if self.deadline.is_some_and(|deadline| deadline <= Instant::now()) {
-                return failed("the change is saved, but the cluster is still carrying it out; see 'pengine status'".to_owned());
+                return Ok(Some("the cluster is still carrying it out; see 'pengine status'".to_owned()));
             }
             sleep(POLL_INTERVAL);
         }
