@@ -48,6 +48,7 @@ const DAEMON: &[&str] = &[
     "cli",
     "mode",
     "tools",
+    "other_manager",
     "startup",
     "simulation",
     "lib",

@@ -15,6 +15,8 @@ use world::World;
 const CHAPTERS: [&str; 2] = ["../docs/behaviour", "../../shared/design/behaviour"];
 /// Options that a cluster records for people and tools, and its name, which rules can use as an attribute.
 const NOTES: [&str; 3] = ["dc-version", "cluster-infrastructure", "cluster-name"];
+/// Options that the daemon uses, and that the released `ClusterOption` has no variant for.
+const FURTHER: [&str; 2] = ["fencing-reaction", "fence-reaction"];
 
 fn primitive(id: &str) -> String {
     format!(
@@ -147,7 +149,7 @@ fn each_documented_option_is_heeded_or_reported() {
     assert!(documented.len() > 50, "{documented:?}");
     let used = ClusterOption::ALL.iter().flat_map(|option| option.names()).copied();
     let known: Vec<&str> =
-        option_names().chain(used).chain(UNHEEDED_OPTIONS.iter().map(|option| option.name)).chain(NOTES).collect();
+        option_names().chain(used).chain(UNHEEDED_OPTIONS.iter().map(|option| option.name)).chain(NOTES).chain(FURTHER).collect();
     let is_known = |name: &str| match name.split_once('*') {
         Some((begin, end)) => known.iter().any(|known| known.starts_with(begin) && known.ends_with(end)),
         None => known.contains(&name),

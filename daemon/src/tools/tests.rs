@@ -487,3 +487,14 @@ fn tickets_change_at_once_and_a_grant_needs_certainty() {
         assert_eq!(tool(line, &environment).status, 64, "{line}");
     }
 }
+
+/// STON-44: agents learn from the XML of `crm_mon` whether fencing is enabled.
+#[test]
+fn crm_mon_says_whether_fencing_is_enabled() {
+    let (cib, _) = pengine::crm_language::parse("property fencing-enabled=false").unwrap();
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, cib.to_xml()).unwrap();
+    let environment = super::Environment { cib_file: Some(file.path().to_owned()), ..Default::default() };
+    let shown = super::answer(&["crm_mon".into(), "--output-as=xml".into()], &environment).unwrap();
+    assert!(shown.out.contains(r#"<cluster_options fencing-enabled="false""#), "{shown:?}");
+}

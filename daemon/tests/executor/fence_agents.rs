@@ -92,7 +92,7 @@ impl Known {
         if word != "list" && wanted != "monitor" {
             // All agents accept this one, even if their meta-data don't have it.
             told.push(("nodename", "alice"));
-            told.extend(["port", "plug"].into_iter().find(|&name| self.options.contains(name)).map(|name| (name, "7")));
+            told.extend(["plug", "port"].into_iter().find(|&name| self.options.contains(name)).map(|name| (name, "7")));
         }
         Some(told.into_iter().map(|(name, value)| (name.to_owned(), value.to_owned())).collect())
     }

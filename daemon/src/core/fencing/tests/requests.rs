@@ -1,5 +1,6 @@
 //! Requests of people and programs, and the history.
 
+use pengine::transition::{Details, ElementKind, GraphAction};
 use pengine_control::{AgentAnswer, AgentRequest, Change, NodeChange};
 
 use super::super::HISTORY_SECTION;
@@ -107,17 +108,16 @@ fn the_history_tells_what_has_happened() {
 #[test]
 fn a_request_does_not_wait_for_agents() {
     let mut bench = with_power(&[]);
-    let operation = crate::worker::StartedInstance {
-        resource: "dlm".to_owned(),
-        class: "ocf".to_owned(),
-        provider: Some("pacemaker".to_owned()),
-        kind: "controld".to_owned(),
-        parameters: BTreeMap::new(),
+    let details = Details {
+        resource: Some(vec![("id", "dlm".into()), ("class", "ocf".into()), ("type", "controld".into())]),
+        ..Details::default()
     };
+    let attributes = vec![("operation", "monitor".into()), ("on_node", "n3".into())];
+    let probe = GraphAction { kind: ElementKind::Resource, id: 1, attributes, details: Some(Box::new(details)) };
     bench.open.push(Command {
         id: crate::core::CallId(1),
         node: "n3".to_owned(),
-        work: Work::Operation(Box::new(operation.probe("n3"))),
+        work: Work::Operation(Box::new(crate::core::Operation::of(&probe, 1, "").unwrap())),
     });
     bench.begin_term(&["n1", "n2", "n3"]);
     let monitor = bench.open.remove(0);
@@ -128,15 +128,10 @@ fn a_request_does_not_wait_for_agents() {
     assert!(bench.core.document.history("n3", "dlm").is_none());
 }
 
-/// STON-44: agents learn in both ways whether fencing is enabled.
+/// STON-44: agents learn by the old name of the option whether fencing is enabled.
 #[test]
 fn agents_learn_whether_fencing_is_enabled() {
     let mut bench = with_power(&[("fencing-enabled", "false")]);
     let reply = bench.ask(Request::Agent(AgentRequest::GetOption { name: "stonith-enabled".to_owned(), set: None }));
     assert!(matches!(&reply, Reply::Agent(AgentAnswer::Values { values }) if values[0].value == "false"), "{reply:?}");
-    let file = tempfile::NamedTempFile::new().unwrap();
-    std::fs::write(&file, pengine::cib::write_xml(bench.core.document.cib().root())).unwrap();
-    let environment = crate::tools::Environment { cib_file: Some(file.path().to_owned()), ..Default::default() };
-    let shown = crate::tools::answer(&["crm_mon".into(), "--output-as=xml".into()], &environment).unwrap();
-    assert!(shown.out.contains(r#"<cluster_options fencing-enabled="false""#), "{shown:?}");
 }
