@@ -360,7 +360,7 @@ pub enum Refusal {
     /// There is no quorum.
     #[error(
         "without quorum the configuration can't be changed: the other nodes may be changing it, too; if they are not there, tell \
-         corosync so (corosync-quorumtool -e VOTES); with --force, 'pengine' changes the configuration anyway (but no ticket), \
+         corosync so (corosync-quorumtool -e VOTES); with --force, 'pengine' changes the configuration anyway, \
          and that change can be lost when the other nodes return"
     )]
     NoQuorum,

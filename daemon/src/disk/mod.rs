@@ -142,7 +142,7 @@ fn save_all(mut store: Store, mut waiting: mpsc::UnboundedReceiver<SaveRequest>,
 fn not_saved(error: &io::Error, folder: &Path) -> String {
     match error.kind() {
         io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => {
-            format!("the disk is full; make room for {} and repeat the change. What runs goes on meanwhile", folder.display())
+            format!("the disk is full; make room for {}. What runs goes on meanwhile", folder.display())
         }
         _ => error.to_string(),
     }
