@@ -117,11 +117,7 @@ impl Core {
         if let Some(since) = action.attribute(SHUTDOWN_LOCK).filter(|_| operation.action == "stop") {
             operation.parameters.insert(LOCK.to_owned(), since.to_owned());
         }
-        if let Some(target) = operation.meta("CRM_meta_migrate_target").filter(|_| operation.action == "migrate_to") {
-            // After an interruption the scheduler would take the arrival of an earlier migration for that of this one.
-            let key = RecurringKey { resource: operation.resource.clone(), action: "migrate_from".to_owned(), interval_ms: 0 };
-            self.change_state(StateChange::RecurringCancelled { node: target.to_owned(), key });
-        }
+        self.note_departure(&operation);
         if operation.changes_role() || operation.is_reload() {
             self.cancel_all_recurring(&operation);
         }

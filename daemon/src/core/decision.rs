@@ -38,6 +38,7 @@ impl Core {
     /// Decides what to do, and starts it.
     pub(super) fn decide(&mut self, cause: &str) {
         self.end_start_wait();
+        self.probe_after_lost_migrations();
         let settings = self.engine_settings();
         let unsupported = self.document.unsupported();
         let changed = (!unsupported.is_empty()).then(|| unsupported::with_placeholders(unsupported, self.document.cib().clone()));
@@ -55,6 +56,11 @@ impl Core {
         let whole = without_actions(schedule.transition(), is_left_out);
         self.fencing.set_reasons(&whole, || schedule.summary());
         drop(schedule);
+        let whole = if self.shared.migrations.is_empty() {
+            whole
+        } else {
+            without_actions(whole, |action| self.starts_departed_guest(action))
+        };
         let parts = match changed {
             _ if whole.synapses.is_empty() => Vec::new(),
             None => self.document.input_parts(self.now.epoch_s),

@@ -31,6 +31,7 @@ mod load;
 mod local_copy;
 mod membership;
 mod metrics;
+mod migrations;
 mod name;
 mod notifications;
 mod open_commands;

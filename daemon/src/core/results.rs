@@ -92,6 +92,7 @@ impl Core {
     }
 
     pub(super) fn record(&mut self, operation: Operation, result: CallResult, digests: Digests) {
+        self.note_arrival(&operation, &result);
         let Operation { node, resource, action, .. } = operation.clone();
         let has_older_nodes = !self.nodes.is_empty() && self.nodes.len() < self.membership.members.len();
         if has_older_nodes && operation.changes_role() && !operation.is_migration() {

@@ -7,6 +7,7 @@ use pengine::report::document::PrimitiveStatus;
 use pengine::transition::{ElementKind, GraphAction, Transition};
 use pengine_control::Happening;
 
+use super::migrations::destination;
 use super::{Core, CoreEffect, Membership, StateChange, TransitionRunner};
 
 /// What is shutting down.
@@ -82,6 +83,9 @@ impl Core {
         nodes.retain(|node| self.shutdown.is_leaving(node));
         for command in self.commands.iter() {
             nodes.remove(&command.node);
+        }
+        for node in self.commands.operations().filter_map(destination) {
+            nodes.remove(node);
         }
         for node in self.transitions.waiting_notifications().filter_map(working_node) {
             nodes.remove(node);

@@ -8,7 +8,7 @@ mod deadline;
 mod fencing;
 mod notifications;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -27,9 +27,18 @@ pub(crate) struct SharedState {
     pub(crate) attributes: NodeAttributes,
     pub(crate) notifications: OwedNotifications,
     pub(crate) fencing: SharedFencing,
+    /// The live migrations whose targets have not confirmed them, by resource.
+    pub(crate) migrations: BTreeMap<String, Migration>,
     pub(crate) start_wait: StartWait,
     /// The names of the nodes that corosync counted last, with or without a daemon.
     pub(crate) corosync_members: BTreeSet<String>,
+}
+
+/// The nodes of a live migration.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Migration {
+    pub(crate) source: String,
+    pub(crate) target: String,
 }
 
 /// A cluster waits for further nodes only once, when it starts (NODE-7).
@@ -61,6 +70,11 @@ pub(crate) enum SharedChange {
     },
     Notifications(NotificationChange),
     Fencing(FencingChange),
+    /// A live migration begins, or is over.
+    Migration {
+        resource: String,
+        migration: Option<Migration>,
+    },
     StartWait(StartWait),
     CorosyncMembers(BTreeSet<String>),
     /// A change of the document.
@@ -76,6 +90,10 @@ impl SharedState {
             SharedChange::AttributesDropped { node } => self.attributes.drop_node(node),
             SharedChange::Notifications(change) => self.notifications.apply(change),
             SharedChange::Fencing(change) => self.fencing.apply(change),
+            SharedChange::Migration { resource, migration } => {
+                self.migrations.remove(resource);
+                self.migrations.extend(migration.clone().map(|migration| (resource.clone(), migration)));
+            }
             SharedChange::StartWait(wait) => self.start_wait = wait.clone(),
             SharedChange::CorosyncMembers(members) => self.corosync_members.clone_from(members),
             SharedChange::Status(change) => document.apply_status_change(change),

@@ -1,11 +1,11 @@
 //! Requests of people that meet something else: a migration, a lost quorum, a failed promotion.
 
-use pengine_control::{ExtendedRequest, Lifetime, Refusal, Reply, ResourceChange};
+use pengine_control::{ExtendedRequest, Lifetime, NodeChange, Refusal, Reply, ResourceChange};
 
 use super::{POWER, mark, whole};
 use crate::simulation::agents::Fault;
 use crate::simulation::site::{Site, name};
-use crate::simulation::tools::{attribute_update, replacement, resource_change};
+use crate::simulation::tools::{attribute_update, node_change, replacement, resource_change};
 use crate::simulation::world::World;
 
 const DATABASE: &str = "primitive db Dummy\nclone dbs db meta promotable=true";
@@ -33,6 +33,50 @@ fn an_interrupted_migration_goes_on_although_there_was_one_before() {
     world.mend();
     world.run_for(5_000);
     assert_eq!((world.active("vm"), world.calls("vm", "migrate_from").len(), world.calls("vm", "start").len()), (vec![3], 3, 1));
+}
+
+/// NODE-9: a node doesn't leave while a guest is on its way there.
+#[test]
+fn the_target_of_a_migration_waits_before_it_leaves() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive vm Dummy meta allow-migrate=true\nlocation home vm 100: n2"));
+    world.fault(2, "vm", "migrate_to", Fault::Holds);
+    move_guest(&mut world, 3);
+    world.stop_daemon(3);
+    world.run_for(5_000);
+    assert!(world.daemon(3).is_some());
+    world.mend();
+    world.run_until(10_000, |world| world.daemon(3).is_none());
+    world.run_for(10_000);
+    assert_eq!(world.active("vm").len(), 1);
+}
+
+/// EXEC-11: a guest that has arrived on the target is found there, although the source has lost its history.
+#[test]
+fn a_guest_is_found_after_the_source_has_rebooted() {
+    let configuration = "property stonith-enabled=false\nprimitive vm Dummy meta allow-migrate=true\nlocation home vm 100: n2\n\
+                         location next vm 50: n3";
+    let mut world = Site { token_ms: 10_000, boot_ms: Some(5_000), ..Site::of(3) }.running(configuration);
+    world.change(1, node_change(2, NodeChange::Standby { on: true }));
+    world.run_until(5_000, |world| world.is_calling("vm", "migrate_to"));
+    world.hang_daemon(1, 1_000);
+    world.run_until(500, |world| !world.is_calling("vm", "migrate_to"));
+    world.run_for(100);
+    world.reset(2);
+    world.run_for(60_000);
+    assert_eq!((world.active("vm"), world.calls("vm", "start").len()), (vec![3], 1), "the guest is not started anew");
+}
+
+/// NODE-18: with `freeze`, the source of a migration doesn't start a guest that may run on a lost target.
+#[test]
+fn a_frozen_source_does_not_start_its_departed_guest() {
+    let guest = "property no-quorum-policy=freeze\nprimitive vm Dummy meta allow-migrate=true\nlocation home vm 100: n2";
+    let mut world = Site::of(3).running(&format!("{POWER}{guest}"));
+    world.fault(3, "vm", "migrate_from", Fault::Takes(6_000));
+    move_guest(&mut world, 3);
+    world.power_off(1);
+    world.cut(&[3]);
+    world.run_for(60_000);
+    assert_eq!(world.active("vm"), [3]);
 }
 
 #[test]
