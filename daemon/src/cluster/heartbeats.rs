@@ -69,10 +69,11 @@ impl Heartbeats {
 
     /// When the next message or check is due, in milliseconds. A node alone sends, too: its watchdog needs to know that
     /// corosync works (STON-7).
-    pub fn deadline(&self, id: NodeId, limit_ms: u64) -> u64 {
+    pub fn deadline(&self, id: NodeId, corosync: &CorosyncState) -> u64 {
+        let limit_ms = corosync.response_limit_ms();
         let last_ms = self.received.iter().filter(|(at, _)| **at != id).map(|(_, received)| received.last_ms).min();
         let check_ms = last_ms.map_or(u64::MAX, |last_ms| (last_ms + limit_ms).max(self.not_before_ms));
-        check_ms.min(self.sent_ms + HEARTBEAT_MS)
+        check_ms.min(self.sent_ms + corosync.heartbeat_ms())
     }
 
     /// The nodes that have sent nothing for too long, each with the number of its messages until then.
@@ -108,7 +109,7 @@ impl ClusterNode {
     pub(super) fn send_heartbeat(&mut self) {
         let now_ms = self.now.monotonic_ms;
         let limit_ms = self.corosync().response_limit_ms();
-        if self.term().is_none() || self.heartbeats.deadline(self.id, limit_ms) > now_ms {
+        if self.term().is_none() || self.heartbeats.deadline(self.id, &self.corosync()) > now_ms {
             return;
         }
         let unresponsive = self.heartbeats.find_unresponsive(now_ms, limit_ms);
@@ -156,7 +157,7 @@ mod tests {
     fn a_node_without_heartbeats_is_unresponsive() {
         let mut heartbeats = both();
         for now in [10_000, 20_000] {
-            assert_eq!(heartbeats.deadline(ALICE, LIMIT_MS), now);
+            assert_eq!(heartbeats.deadline(ALICE, &CorosyncState::default()), now);
             assert!(heartbeats.find_unresponsive(now, LIMIT_MS).is_empty());
             heartbeats.sent(now);
             heartbeats.received(ALICE, now);
@@ -204,7 +205,7 @@ mod tests {
     /// STON-7: a node that is the only one online goes on proving that it is healthy.
     #[test]
     fn a_node_alone_sends_heartbeats() {
-        assert_eq!(Heartbeats::new([ALICE].into_iter(), 0).deadline(ALICE, LIMIT_MS), HEARTBEAT_MS);
+        assert_eq!(Heartbeats::new([ALICE].into_iter(), 0).deadline(ALICE, &CorosyncState::default()), HEARTBEAT_MS);
     }
 
     /// NODE-43: nobody counts as unresponsive while corosync delivers nothing, however long that takes.

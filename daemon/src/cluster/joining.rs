@@ -167,7 +167,7 @@ impl ClusterNode {
     pub(super) fn protocol_deadline(&self) -> Option<u64> {
         match &self.stage {
             Stage::Joining(joining) => joining.until_ms,
-            Stage::InTerm(_) => Some(self.heartbeats.deadline(self.id, self.corosync().response_limit_ms())),
+            Stage::InTerm(_) => Some(self.heartbeats.deadline(self.id, &self.corosync())),
         }
     }
 

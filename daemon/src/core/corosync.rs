@@ -5,6 +5,9 @@ use std::collections::BTreeSet;
 /// How long a daemon sends nothing at most, in milliseconds.
 pub(crate) const HEARTBEAT_MS: u64 = 10_000;
 
+/// The same with a long token.
+const SHORT_HEARTBEAT_MS: u64 = 3_000;
+
 /// What corosync says beside the daemons that are online, and quorum.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct CorosyncState {
@@ -39,6 +42,12 @@ impl CorosyncState {
     /// How long corosync delivers nothing after a node has failed, in milliseconds (NODE-43, NODE-44).
     pub(crate) fn pause_ms(&self) -> u64 {
         self.token_ms + self.consensus_ms + self.device_sync_ms.unwrap_or(0)
+    }
+
+    /// How long a daemon sends nothing, in milliseconds. An idle ring holds its token for up to a fifth of `token`, and that
+    /// time shortens the pause that corosync tolerates. A message ends the hold, so a long token needs more messages.
+    pub(crate) fn heartbeat_ms(&self) -> u64 {
+        if self.token_ms / 5 > SHORT_HEARTBEAT_MS { SHORT_HEARTBEAT_MS } else { HEARTBEAT_MS }
     }
 
     /// How long a node counts as connected after it sent a message that all have received, in milliseconds. The next message
