@@ -334,7 +334,10 @@ impl World {
             _ => (Vec::new(), ""),
         };
         let is_allowed = self.allows_twice || self.judge.as_ref().is_some_and(|judge| judge.stops.may_be_twice(resource));
-        if let Some(other) = others.into_iter().find(|&other| other != node && !is_allowed) {
+        // With `ignore`, a fenced machine that boots into a lasting split needs no quorum, and the others take it for down (NODE-18).
+        let ignores_quorum = self.judge.as_ref().is_some_and(|judge| judge.rules.policy == "ignore");
+        let is_back_unseen = |other: u32| ignores_quorum && !self.corosync.reaches(node, other) && self.fenced().contains(&other);
+        if let Some(other) = others.into_iter().find(|&other| other != node && !is_allowed && !is_back_unseen(other)) {
             panic!("NODE-1: {resource} is {state} on n{other} and on n{node}");
         }
         self.machine_mut(node).services.insert(resource.clone(), role);

@@ -34,7 +34,7 @@ pub struct Rules {
 /// Fails the test as soon as the cluster breaks a rule.
 #[derive(Debug, Default)]
 pub struct Judge {
-    rules: Rules,
+    pub rules: Rules,
     pub stops: stops::Causes,
     pub fencing: fencing::Reasons,
     pub failures: failures::Failures,

@@ -135,6 +135,8 @@ impl Life {
             2 if is_primitive => {
                 self.world.judge().stops.allow_resource(service);
                 let change = pick(&mut self.chance, &[&ResourceChange::Restart, &ResourceChange::Stop]).clone();
+                // A restart counts as a change of the parameters, after which the scheduler forgets failures.
+                self.world.judge().failures.are_cleaned |= change == ResourceChange::Restart;
                 self.send(resource_change(service, change));
             }
             3 => {
