@@ -174,7 +174,7 @@ impl Document {
     /// The states of nodes as text, with the nodes' names.
     #[must_use]
     pub fn states(&self) -> Vec<(String, String)> {
-        let states = self.cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+        let states = node_states(&self.cib);
         states.filter_map(|state| Some((state.attr("uname")?.to_owned(), write_xml(state)))).collect()
     }
 
@@ -241,7 +241,7 @@ impl Document {
     /// The transient attributes of a node, except those that count failures: they belong to the history.
     #[must_use]
     pub fn attributes(&self, node: &str) -> Attributes {
-        let states = self.cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+        let states = node_states(&self.cib);
         let state = states.into_iter().find(|state| state.attr("uname") == Some(node));
         let told = state.into_iter().flat_map(|state| state.children_named("transient_attributes"));
         let pairs = told.flat_map(ElementRef::descendants).filter(|element| element.name() == "nvpair");

@@ -13,6 +13,7 @@ use super::independence::connected_to;
 use super::known_nodes::configured_nodes;
 use super::membership::is_pending;
 use super::status::failures;
+use super::status_change::node_states;
 use super::{Core, Document, Operation};
 
 /// The exit status of an agent that lacks something it needs.
@@ -57,7 +58,7 @@ struct MissingNode<'d> {
 }
 
 fn missing_nodes<'d>(document: &'d Document, unlisted: &[String]) -> Vec<MissingNode<'d>> {
-    let states = document.cib().section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+    let states = node_states(document.cib());
     let seen: BTreeSet<&str> = states.filter(|state| !is_pending(*state)).filter_map(|state| state.attr("uname")).collect();
     let nodes = configured_nodes(document.cib()).filter_map(|node| Some((node.id()?, node.attr("uname")?)));
     let nodes = nodes.map(|(id, name)| MissingNode { id, name, is_unlisted: unlisted.iter().any(|unlisted| unlisted == name) });

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use pengine_control::{DeviceFailure, FailedFencing};
 
+use super::super::status_change::node_states;
 use super::super::{ClusterOption, Core, Document, Now, StateChange};
 
 /// The node attribute that keeps failed fencing.
@@ -81,7 +82,7 @@ impl FencingFailures {
 
 /// The failures that a document records.
 pub fn failed_fencing(document: &Document) -> Vec<FailedFencing> {
-    let states = document.cib().section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+    let states = node_states(document.cib());
     let attributes = states.flat_map(|state| state.children_named("transient_attributes")).flat_map(|at| at.descendants());
     let kept = attributes.filter(|at| at.attr("name") == Some(ATTRIBUTE)).filter_map(|at| at.attr("value"));
     // Another version of the daemon may have recorded them in another form. Then counting begins again.

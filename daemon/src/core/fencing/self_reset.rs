@@ -12,6 +12,7 @@ use pengine_control::{Happening, Refusal};
 
 use super::super::option::OptionValues;
 use super::super::shared::Deadline;
+use super::super::status_change::node_states;
 use super::super::{Agent, AgentCall, AgentClass, CallId, ClusterOption, Core, Document, StateChange};
 use super::device::Device;
 use super::procedure::{Activity, Fencing};
@@ -55,7 +56,7 @@ pub(crate) fn watchdog_problem(cib: &Cib, epoch_s: i64, node: &str, watchdog_ms:
 
 /// After how many milliseconds the nodes' watchdogs reset them, as far as they have told.
 fn watchdog_timeouts(document: &Document) -> BTreeMap<String, u64> {
-    let states = document.cib().section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+    let states = node_states(document.cib());
     let timeout = |state: pengine::cib::ElementRef<'_>| {
         let mut attributes = state.children_named("transient_attributes").flat_map(|at| at.descendants());
         let timeout = attributes.find(|at| at.attr("name") == Some(ATTRIBUTE))?.attr("value")?;
