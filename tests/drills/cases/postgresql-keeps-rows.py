@@ -131,7 +131,8 @@ def steps(c):
     lag(standby)
     c.mark()
     c.hold(primary, "db", "promote")
-    c.run(primary, f"first=$(head -1 {DATA}/postmaster.pid); kill -KILL $first $(pgrep --parent $first)")
+    # The stopped server starts no more processes. Some of those that it has may end by themselves meanwhile.
+    c.run(primary, f"first=$(head -1 {DATA}/postmaster.pid); kill -STOP $first; pkill -KILL --parent $first; kill -KILL $first")
     c.wait(f"{primary} db promote begins", "the primary is not recovered", within=120)
     c.may_fence(coordinator)
     c.power_off(coordinator)
