@@ -50,6 +50,12 @@ impl Heartbeats {
         self.confirmed_ms = self.unconfirmed.pop_front().or(self.confirmed_ms);
     }
 
+    /// The join that this node sent at `sent_ms` has come back. That counts only for a daemon that has been in a term, so that
+    /// restarts don't postpone a reset (STON-6).
+    pub fn own_join_returned(&mut self, sent_ms: u64) {
+        self.confirmed_ms = self.confirmed_ms.map(|confirmed_ms| confirmed_ms.max(sent_ms));
+    }
+
     /// Whether the others have received a message of this node a moment ago.
     pub fn is_connected(&self, now_ms: u64, corosync: &CorosyncState) -> bool {
         self.confirmed_ms.is_some_and(|said| now_ms < said + corosync.connected_ms())

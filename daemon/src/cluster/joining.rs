@@ -17,6 +17,8 @@ pub struct Joining {
     joins: BTreeMap<NodeId, Join>,
     /// Nodes before version 5 of the protocol send none.
     details: BTreeMap<NodeId, JoinDetails>,
+    /// When this node sent its join, in milliseconds.
+    sent_ms: u64,
     /// Until when the node waits for joins, or for the start of the term, in milliseconds. None before the first view.
     until_ms: Option<u64>,
     /// The agreement, while the configuration or the state of the term is still to come.
@@ -83,9 +85,13 @@ impl ClusterNode {
             Err(error) => self.warn(format!("a saved configuration can't be used: {error}")),
         }
         self.end_term_of_requests();
+        if self.term().is_none() {
+            // A lost node may have been in the last view, and has fed its watchdog if its join came back there.
+            self.replica.renew_waits_for_watchdogs();
+        }
         let until_ms = Some(self.now.monotonic_ms + self.corosync().response_limit_ms());
         self.first_view_ms.get_or_insert(self.now.monotonic_ms);
-        self.stage = Stage::Joining(Joining { until_ms, ..Joining::default() });
+        self.stage = Stage::Joining(Joining { sent_ms: self.now.monotonic_ms, until_ms, ..Joining::default() });
         let open_commands = self.worker.open_commands().cloned().collect();
         self.views += 1;
         let members = self.term_members.clone();
@@ -113,6 +119,10 @@ impl ClusterNode {
         let Stage::Joining(joining) = &mut self.stage else { return };
         if !self.view.members.contains(&from) {
             return;
+        }
+        if from == self.id && join.run.0 == self.settings.run_id && join.run.1 == self.views {
+            // The next node may fail before the term begins, and corosync then pauses again (STON-8).
+            self.heartbeats.own_join_returned(joining.sent_ms);
         }
         if joining.agreement.is_none() {
             joining.joins.insert(from, join);

@@ -80,6 +80,10 @@ impl Replica {
         self.shared = shared;
     }
 
+    pub(super) fn renew_waits_for_watchdogs(&mut self) {
+        self.shared.fencing.renew_waits_for_watchdogs();
+    }
+
     pub(super) fn apply_shared(&mut self, change: &SharedChange) {
         self.shared.apply(change, &mut self.document);
     }

@@ -73,6 +73,8 @@ pub(crate) enum Activity {
         until: Deadline,
         is_asked: bool,
     },
+    /// The target may have fed its watchdog during that wait, without joining a term. So the wait has to begin anew.
+    ResetPostponed,
     /// The target has joined during that wait. `is_clean`: it has a new daemon, and runs nothing.
     Returned {
         is_clean: bool,
@@ -83,14 +85,14 @@ impl Activity {
     pub(crate) fn deadline(&self) -> Option<&Deadline> {
         match self {
             Self::Delay(until) | Self::Reset { until, .. } => Some(until),
-            Self::Ready | Self::Call { .. } | Self::Returned { .. } => None,
+            Self::Ready | Self::Call { .. } | Self::ResetPostponed | Self::Returned { .. } => None,
         }
     }
 
     pub(crate) fn deadline_mut(&mut self) -> Option<&mut Deadline> {
         match self {
             Self::Delay(until) | Self::Reset { until, .. } => Some(until),
-            Self::Ready | Self::Call { .. } | Self::Returned { .. } => None,
+            Self::Ready | Self::Call { .. } | Self::ResetPostponed | Self::Returned { .. } => None,
         }
     }
 }
@@ -133,8 +135,16 @@ impl Fencing {
         if let Activity::Call { command, node } = &self.activity {
             self.has_rebooted |= is_new_run && runs_nothing && ended.contains(&(*command, node.clone()));
         }
-        if matches!(self.activity, Activity::Reset { is_asked, .. } if is_new_run || !is_asked) {
+        let was_waiting = matches!(self.activity, Activity::Reset { is_asked, .. } if is_new_run || !is_asked);
+        if was_waiting || self.activity == Activity::ResetPostponed {
             self.activity = Activity::Returned { is_clean: is_new_run && runs_nothing };
+        }
+    }
+
+    /// The target may have been in contact with the cluster. One that has agreed to its reset feeds no watchdog anyway.
+    pub(crate) fn renew_wait_for_watchdog(&mut self) {
+        if matches!(self.activity, Activity::Reset { is_asked: false, .. }) {
+            self.activity = Activity::ResetPostponed;
         }
     }
 

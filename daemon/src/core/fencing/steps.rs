@@ -39,7 +39,7 @@ impl Core {
 
     fn next_ready_fencing(&self) -> Option<Fencing> {
         let is_ready = |fencing: &&Fencing| match &fencing.activity {
-            Activity::Ready | Activity::Returned { .. } => true,
+            Activity::Ready | Activity::ResetPostponed | Activity::Returned { .. } => true,
             Activity::Delay(until) | Activity::Reset { until, .. } => until.at_ms() <= self.now.monotonic_ms,
             Activity::Call { .. } => false,
         };

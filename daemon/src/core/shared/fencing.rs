@@ -155,6 +155,11 @@ impl SharedFencing {
         self.fenced_runs.retain(|run| runs.contains(run));
     }
 
+    /// Lets each wait for the watchdog of a lost node begin anew.
+    pub(crate) fn renew_waits_for_watchdogs(&mut self) {
+        self.active.iter_mut().for_each(Fencing::renew_wait_for_watchdog);
+    }
+
     /// What stays true under a coordinator that doesn't keep this state.
     pub(super) fn without_active(&self) -> Self {
         Self { active: Vec::new(), ..self.clone() }

@@ -16,10 +16,14 @@ const RESET: &str = "is reset by its watchdog";
 
 /// Three nodes. `n1` is the coordinator, and `n3` runs `db`.
 fn world(options: &str) -> World {
+    world_at(Site::of(3), options)
+}
+
+fn world_at(site: Site, options: &str) -> World {
     let device = "primitive dog stonith:fence_watchdog params pcmk_host_check=none";
     let configuration =
         format!("{device}\n{SERVICES}location db-home db 100: n3\nproperty fencing-watchdog-timeout=-1 {options}");
-    let world = Site { watchdog_ms: Some(WATCHDOG_MS), ..Site::of(3) }.running(&configuration);
+    let world = Site { watchdog_ms: Some(WATCHDOG_MS), ..site }.running(&configuration);
     check_services(&world);
     world
 }
@@ -73,4 +77,34 @@ fn a_node_that_may_run_services_without_quorum_does_not_count_as_fenced() {
     world.run_for(5 * RESET_MS);
     let failed = &world.health(1).failed_fencing[0];
     assert!(failed.node == "n3" && failed.devices.iter().any(|device| device.reason.contains("=ignore")), "{failed:?}");
+}
+
+/// STON-8: the second node fails when corosync has just ended its pause, before a new term has begun.
+#[test]
+fn two_pauses_in_a_row_reset_no_healthy_node() {
+    let mut world = world_at(Site { token_ms: 30_000, ..Site::of(5) }, "");
+    world.power_off(5);
+    world.hang_daemon(4, 3 * RESET_MS);
+    world.run_until(2 * RESET_MS, |world| !world.corosync.is_pausing(1));
+    world.run_for(100);
+    world.power_off(4);
+    world.run_for(10 * RESET_MS);
+    assert!(world.moments(RESET).is_empty());
+    check_services(&world);
+}
+
+/// STON-5: the lost node returns while another one holds up the new term, and is lost again.
+#[test]
+fn a_short_return_of_a_lost_node_lets_the_wait_begin_anew() {
+    let mut world = world("");
+    world.fault(3, "db", "stop", Fault::Holds);
+    world.cut(&[3]);
+    world.run_for(20_000);
+    world.hang_daemon(2, 12_000);
+    world.connect();
+    world.run_for(1_000);
+    world.cut(&[3]);
+    world.run_for(3 * RESET_MS);
+    assert_eq!(world.moments("n3 counts as fenced in").len(), 2);
+    check_services(&world);
 }
