@@ -23,6 +23,7 @@ pub use diagnosis::{
     Answer, AttributeTest, Bond, Companion, Condition, Dependency, Diagnosis, FailureNote, Hint, LaterAction, LocationNote,
     MainCause, Measure, NodeObstacle, Obstacle, PromotionNote, Remedy, SettingNote, SettingPlace, diagnose,
 };
+pub(crate) use diagnosis::{Doubt, Doubts};
 pub use difference::{ActionNote, ClusterDifference, NodeDifference, ResourceDifference, ScoreDifference, explain_difference};
 pub use placement::{PlacementLink, PlacementReason};
 pub use resource::{Explanation, NodeVerdict, Part, ResourceKind, explain};

@@ -30,7 +30,7 @@ impl Diagnosis {
         // What holds for all resources must not look like a setting of this one.
         let cause = self.answer.as_ref().map(|answer| &answer.cause);
         let is_general = matches!(cause, Some(MainCause::NoFenceDevice | MainCause::MaintenanceMode));
-        page.line(self.explanation.headline(!is_general));
+        page.line(self.explanation.headline(!is_general, &self.doubts));
         // The details begin with the comparison of scores, so it isn't said twice.
         if let Some(answer) = self.answer.as_ref().filter(|answer| !matches!(answer.cause, MainCause::Scores { .. })) {
             self.write_answer(&mut page, answer);
@@ -41,7 +41,7 @@ impl Diagnosis {
         });
         let has_remedy = self.answer.as_ref().is_some_and(|answer| !answer.remedies.is_empty());
         let with_change = !has_remedy && (self.explanation.change.is_some() || self.hints.is_empty());
-        self.explanation.write_details(&mut page, !is_general, with_change);
+        self.explanation.write_details(&mut page, !is_general, with_change, &self.doubts);
         section(&mut page, "What changes with it", &self.companions, |page, at| {
             page.item(format_args!("{} ({})", part_text(&at.part), at.constraint));
         });
@@ -179,6 +179,7 @@ fn cause_text(cause: &MainCause) -> String {
         MainCause::NotPromoted { resource, .. } => format!("No instance of {resource} is promoted:"),
         MainCause::Promoted { resource, nodes } => {
             let promoted = nodes.iter().filter(|note| note.next_role == Some(Role::Promoted));
+            let verb = if promoted.clone().all(|note| note.is_promoted) { "is" } else { "is to be" };
             let promoted: Vec<&str> = promoted.map(|note| note.node.as_str()).collect();
             let online = nodes.iter().filter(|note| note.condition == NodeCondition::Online);
             let best = online.map(|note| note.agent_score).max().flatten();
@@ -189,7 +190,7 @@ fn cause_text(cause: &MainCause) -> String {
                 (false, true) => ", because its promotion score is the highest there",
                 (false, false) => ", because no node has a higher promotion score",
             };
-            format!("{resource} is promoted on {}{reason}:", promoted.join(", "))
+            format!("{resource} {verb} promoted on {}{reason}:", promoted.join(", "))
         }
         MainCause::Scores { link } => format!("{}.", link_text(link)),
     }

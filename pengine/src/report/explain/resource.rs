@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::explain::{Change, Explanation, NodeCondition, NodeVerdict, Part, ResourceKind, Verdict};
+use crate::analysis::explain::{Change, Doubt, Doubts, Explanation, NodeCondition, NodeVerdict, Part, ResourceKind, Verdict};
 use crate::cib::Score;
-use crate::model::Role;
+use crate::model::{Role, Task};
 use crate::report::page::Page;
 
 use super::action::write_action;
@@ -17,14 +17,14 @@ impl Explanation {
     #[must_use]
     pub fn to_text(&self) -> String {
         let mut page = Page::new(false);
-        page.line(self.headline(true));
-        self.write_details(&mut page, true, true);
+        page.line(self.headline(true, &Doubts::new()));
+        self.write_details(&mut page, true, true, &Doubts::new());
         text_of(page)
     }
 
     /// Writes all but the first line. The causes and the smallest change can be left out if there is a better answer.
-    pub(super) fn write_details(&self, page: &mut Page, with_causes: bool, with_change: bool) {
-        self.write_parts(page);
+    pub(super) fn write_details(&self, page: &mut Page, with_causes: bool, with_change: bool, doubts: &Doubts) {
+        section(page, "It consists of", &self.parts, |page, part| page.item(self.part_line(part, doubts.get(&part.resource))));
         if with_causes {
             section(page, "Why", &self.causes, |page, link| page.item(link_text(link)));
         }
@@ -35,7 +35,7 @@ impl Explanation {
         }
     }
 
-    pub(super) fn headline(&self, tells_management: bool) -> String {
+    pub(super) fn headline(&self, tells_management: bool, doubts: &Doubts) -> String {
         let is_left_alone = tells_management && !self.managed && !self.blocked;
         let remarks = [(self.failed, "failed"), (self.blocked, "blocked"), (is_left_alone, "not managed")];
         let remarks: Vec<&str> = remarks.into_iter().filter(|(is_so, _)| *is_so).map(|(_, remark)| remark).collect();
@@ -47,7 +47,7 @@ impl Explanation {
             ResourceKind::Bundle => ", a bundle,",
         };
         let now = match (self.kind, &self.active_on[..]) {
-            (ResourceKind::Primitive, nodes) => place_text(self.role, nodes),
+            (ResourceKind::Primitive, nodes) => present_text(self.role, nodes, doubts.get(&self.resource)),
             (_, []) => "stopped".to_owned(),
             (_, nodes) => format!("active on {}", nodes.join(", ")),
         };
@@ -112,25 +112,18 @@ impl Explanation {
         !self.actions.iter().any(|action| action.verdict == Verdict::Impossible && action.node.is_some())
     }
 
-    fn write_parts(&self, page: &mut Page) {
-        section(page, "It consists of", &self.parts, |page, part| {
-            page.item(self.part_line(part));
-        });
-    }
-
     /// Describes a part, and whether it restarts or can't be started.
-    fn part_line(&self, part: &Part) -> String {
-        let Some(node) = part.assigned_to.as_deref() else { return part_text(part) };
+    fn part_line(&self, part: &Part, doubt: Option<&Doubt>) -> String {
+        let now = present_text(part.role, &part.active_on, doubt);
+        let whole = format!("{}: {}", part.resource, movement_from(now.clone(), part));
+        let Some(node) = part.assigned_to.as_deref() else { return whole };
         let has = |task: &str, verdict: Verdict| self.has_action(&part.resource, task, node, verdict);
-        let now = place_text(part.role, &part.active_on);
         match () {
             () if has("start", Verdict::Impossible) => {
                 format!("{}: {now}, and should be on {node}, but can't be started there", part.resource)
             }
-            () if has("start", Verdict::Planned) && has("stop", Verdict::Planned) => {
-                format!("{}, restarts there", part_text(part))
-            }
-            () => part_text(part),
+            () if has("start", Verdict::Planned) && has("stop", Verdict::Planned) => format!("{whole}, restarts there"),
+            () => whole,
         }
     }
 
@@ -204,7 +197,23 @@ pub(super) fn part_text(part: &Part) -> String {
 
 /// Describes the current and the planned state of a primitive, without its name.
 pub(super) fn movement_text(part: &Part) -> String {
-    let now = place_text(part.role, &part.active_on);
+    movement_from(place_text(part.role, &part.active_on), part)
+}
+
+fn movement_from(now: String, part: &Part) -> String {
     let next = place_text(part.next_role, part.assigned_to.as_slice());
     if now == next { now } else { format!("{now}, will be {next}") }
+}
+
+/// Describes the current state of a primitive, as far as it is known.
+fn present_text(role: Role, nodes: &[String], doubt: Option<&Doubt>) -> String {
+    let (doing, node) = match doubt {
+        Some(Doubt::LostNode) => return format!("possibly still {} (the node is lost)", place_text(role, nodes)),
+        Some(Doubt::Pending(Task::Start, node)) => ("starting", node),
+        Some(Doubt::Pending(Task::Stop, node)) => ("stopping", node),
+        Some(Doubt::Pending(Task::Promote, node)) => ("being promoted", node),
+        Some(Doubt::Pending(Task::Demote, node)) => ("being demoted", node),
+        Some(Doubt::Pending(..)) | None => return place_text(role, nodes),
+    };
+    format!("{doing} on {node}")
 }

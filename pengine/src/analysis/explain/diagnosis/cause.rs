@@ -340,6 +340,9 @@ pub enum SettingPlace {
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[non_exhaustive]
 pub struct PromotionNote {
+    /// The instance is promoted there now.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) is_promoted: bool,
     /// The node.
     pub node: String,
     /// The role that the instance there will have; `None` if no instance will run there.

@@ -2,7 +2,7 @@
 
 use crate::analysis::record::remembers_failures;
 use crate::cib::{ElementRef, Score, parse_integer};
-use crate::model::{NodeId, ResourceId, Role, amount};
+use crate::model::{NodeId, ResourceId, Role, Task, amount};
 use crate::place::promotion_score::agent_score;
 
 use super::super::NodeCondition;
@@ -112,7 +112,12 @@ impl ExplainContext<'_, '_> {
             let ticket = run.cluster.tickets.get(usage.ticket).filter(|ticket| !ticket.granted || ticket.standby)?;
             (usage.role == Some(Role::Promoted)).then(|| ticket.id.clone())
         };
+        let is_promoted = |leaf: ResourceId| {
+            let is_promoting = run[leaf].pending.as_ref().is_some_and(|pending| pending.task == Task::Promote);
+            run[leaf].role == Role::Promoted && run[leaf].active_on.contains(&node) && !is_promoting
+        };
         PromotionNote {
+            is_promoted: run.cluster.leaves(instance).into_iter().any(is_promoted),
             node: self.node_name(node),
             next_role: Some(run.cluster.next_role_of(instance)),
             condition: self.condition(node),

@@ -1,6 +1,7 @@
 //! The short answer to "why?": the main cause, the way to it, and what helps.
 
 mod cause;
+mod doubts;
 mod facts;
 #[cfg(feature = "check")]
 mod hints;
@@ -12,6 +13,7 @@ pub use cause::{
     AttributeTest, Bond, Companion, Dependency, FailureNote, Hint, LaterAction, LocationNote, MainCause, NodeObstacle, Obstacle,
     PromotionNote, SettingNote, SettingPlace,
 };
+pub(crate) use doubts::{Doubt, Doubts};
 pub use remedy::{Condition, Measure, Remedy};
 
 use crate::cib::Cib;
@@ -38,6 +40,8 @@ pub struct Diagnosis {
     pub later: Vec<LaterAction>,
     /// What `check` finds about the resource and its constraints.
     pub hints: Vec<Hint>,
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) doubts: Doubts,
 }
 
 /// A main cause, and what helps.
@@ -74,5 +78,5 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
     let hints = hints::about(cib, settings.now, &context, asked);
     #[cfg(not(feature = "check"))]
     let hints = Vec::new();
-    Ok(Diagnosis { explanation, answer, companions, later, hints })
+    Ok(Diagnosis { explanation, answer, companions, later, hints, doubts: context.doubts(asked) })
 }

@@ -1,0 +1,32 @@
+//! Primitives whose state the engine only assumes.
+
+use std::collections::BTreeMap;
+
+use crate::model::{ResourceId, Task};
+
+use super::super::context::ExplainContext;
+
+/// Why a primitive may not be in the role that the plan starts from.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Doubt {
+    /// This action has begun on a node, and has no result yet.
+    Pending(Task, String),
+    /// Its only node is lost, and not fenced yet.
+    LostNode,
+}
+
+/// The doubts about primitives, by their ids.
+pub(crate) type Doubts = BTreeMap<String, Doubt>;
+
+impl ExplainContext<'_, '_> {
+    /// The doubts about the primitives of a resource.
+    pub(super) fn doubts(&self, resource: ResourceId) -> Doubts {
+        let run = self.run;
+        let doubt = |leaf: ResourceId| match (&run[leaf].active_on[..], &run[leaf].pending) {
+            (&[node], _) if run[node].unclean && !run[node].online => Some(Doubt::LostNode),
+            ([] | [_], Some(pending)) => Some(Doubt::Pending(pending.task, self.node_name(pending.node))),
+            _ => None,
+        };
+        run.cluster.leaves(resource).into_iter().filter_map(|leaf| Some((run[leaf].id.clone(), doubt(leaf)?))).collect()
+    }
+}
