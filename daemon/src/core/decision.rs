@@ -12,7 +12,7 @@ use super::health::unheeded_text;
 use super::independence::{BusyResource, independent_part, without_actions};
 use super::input_writer::InputWriter;
 use super::load::Limits;
-use super::{ClusterOption, Core, TransitionInput, unsupported};
+use super::{ClusterOption, Core, TransitionInput, removed_order, unsupported};
 
 /// How often to decide even if nothing happens, in seconds, unless `cluster-recheck-interval` is set.
 const RECHECK_S: i64 = 15 * 60;
@@ -72,13 +72,16 @@ impl Core {
         self.cancel_unwanted_delayed(&whole);
         self.forget_needless_fencing(&whole);
         self.allow_shutdowns(&whole);
-        let transition = independent_part(whole, self.document.cib(), &self.busy_resources());
+        let busy = self.busy_resources();
+        let transition = independent_part(whole, self.document.cib(), &busy);
+        let transition = removed_order::after_running_stops(transition, &self.document, &busy);
         self.transitions.replace_current();
         if transition.synapses.is_empty() || self.postpone_repeated(&transition) {
             return;
         }
         let (actions, limits) = (transition.synapses.len(), self.limits(&transition));
-        let number = self.transitions.start(transition, limits);
+        let orderings = removed_order::stops_in_order(&transition, &self.document);
+        let number = self.transitions.start(transition, orderings, limits);
         self.note_owed_notifications();
         self.inputs.push(TransitionInput { transition: number, parts });
         self.publish(Happening::Planned { number, actions, cause: cause.to_owned() });

@@ -42,6 +42,7 @@ mod precedence;
 mod problems;
 mod recording;
 mod removal;
+mod removed_order;
 mod replaced_agents;
 mod request_source;
 mod requests;

@@ -7,7 +7,7 @@ use pengine::transition::{GraphAction, Transition};
 use super::independence::with_dependents;
 
 /// The number of an action, and the index of the synapse that waits for it.
-type Precedence = (u32, usize);
+pub(super) type Precedence = (u32, usize);
 
 /// All additional orderings.
 pub fn precedence(transition: &Transition) -> Vec<Precedence> {

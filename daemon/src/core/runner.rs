@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::transition::{ElementKind, GraphAction, Transition};
 
 use super::load::{Demand, Limits, Load};
-use super::precedence::precedence;
+use super::precedence::{Precedence, precedence};
 
 /// The priority of actions that belong to finished ones, such as notifications.
 const INFINITE_PRIORITY: i32 = 1_000_000;
@@ -41,9 +41,9 @@ pub struct TransitionRunner {
 }
 
 impl TransitionRunner {
-    /// A transition that has not started.
+    /// A transition that has not started. `orderings` add to those that follow from the transition.
     #[must_use]
-    pub fn new(number: u32, transition: Transition, limits: Limits) -> Self {
+    pub fn new(number: u32, transition: Transition, orderings: Vec<Precedence>, limits: Limits) -> Self {
         let mut dependents: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
         for (at, synapse) in transition.synapses.iter().enumerate() {
             for &input in &synapse.inputs {
@@ -51,7 +51,7 @@ impl TransitionRunner {
             }
         }
         let mut missing: Vec<usize> = transition.synapses.iter().map(|synapse| synapse.inputs.len()).collect();
-        for (first, at) in precedence(&transition) {
+        for (first, at) in precedence(&transition).into_iter().chain(orderings) {
             dependents.entry(first).or_default().push(at);
             missing[at] += 1;
         }
@@ -228,7 +228,7 @@ mod tests {
             inputs: inputs.to_vec(),
         };
         let synapses = actions.iter().enumerate().map(synapse).collect();
-        TransitionRunner::new(1, Transition { synapses, ..Transition::default() }, limits)
+        TransitionRunner::new(1, Transition { synapses, ..Transition::default() }, Vec::new(), limits)
     }
 
     const NONE: Limits = Limits { total: 0, node: 0, of_nodes: BTreeMap::new(), migrations: 0 };
@@ -280,7 +280,7 @@ mod tests {
             action(4, "db:2", "monitor", "c", &[1]),
             action(5, "", "do_shutdown", "b", &[]),
         ];
-        let mut runner = TransitionRunner::new(1, Transition { synapses, ..Transition::default() }, NONE);
+        let mut runner = TransitionRunner::new(1, Transition { synapses, ..Transition::default() }, Vec::new(), NONE);
         assert_eq!(all_that_can_begin(&mut runner), [1, 2]);
         runner.end_action(1, true);
         assert_eq!(all_that_can_begin(&mut runner), [0]);
@@ -306,7 +306,7 @@ mod tests {
             synapse((INFINITE_PRIORITY, ElementKind::Resource, "start"), 5, &[1]),
         ];
         let transition = Transition { synapses, ..Transition::default() };
-        let mut runner = TransitionRunner::new(1, transition.clone(), NONE);
+        let mut runner = TransitionRunner::new(1, transition.clone(), Vec::new(), NONE);
         assert_eq!(all_that_can_begin(&mut runner), [0]);
         runner.abort("a promotion score changed");
         runner.end_action(0, true);
@@ -317,7 +317,7 @@ mod tests {
         runner.end_action(2, true);
         assert!(runner.is_over());
 
-        let mut halted = TransitionRunner::new(2, transition, NONE);
+        let mut halted = TransitionRunner::new(2, transition, Vec::new(), NONE);
         assert_eq!(all_that_can_begin(&mut halted), [0]);
         halted.halt("the daemon is to end");
         halted.end_action(0, true);

@@ -3,6 +3,7 @@
 use pengine::transition::{GraphAction, Transition};
 
 use super::load::{Limits, Load};
+use super::precedence::Precedence;
 use super::runner::TransitionRunner;
 
 /// All transitions that are running.
@@ -56,9 +57,9 @@ impl Transitions {
     }
 
     /// Starts a transition, and returns its number.
-    pub fn start(&mut self, transition: Transition, limits: Limits) -> u32 {
+    pub fn start(&mut self, transition: Transition, orderings: Vec<Precedence>, limits: Limits) -> u32 {
         self.count += 1;
-        self.current = Some(TransitionRunner::new(self.count, transition, limits));
+        self.current = Some(TransitionRunner::new(self.count, transition, orderings, limits));
         self.count
     }
 

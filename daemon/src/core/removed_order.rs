@@ -1,0 +1,65 @@
+//! Orders the stops of resources that were removed while they ran, for example in maintenance.
+//!
+//! Their groups and constraints are gone, but their histories still say in which order they started. So each node stops them one
+//! at a time, the last one first.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use pengine::cib::ElementRef;
+use pengine::transition::{GraphAction, Transition};
+
+use super::Document;
+use super::document::base_name;
+use super::independence::{BusyResource, without_actions};
+use super::precedence::Precedence;
+
+/// Makes each removed resource wait for the stop of the one that started after it.
+pub(super) fn stops_in_order(transition: &Transition, document: &Document) -> Vec<Precedence> {
+    let actions = transition.synapses.iter().map(|synapse| &synapse.action).enumerate();
+    let ending: Vec<_> = actions.filter_map(|(index, action)| Some((ended_by(action)?, index, action))).collect();
+    if ending.is_empty() {
+        return Vec::new();
+    }
+    let configured = document.primitives();
+    let histories =
+        document.histories().filter_map(|(node, history)| Some((BusyResource { resource: history.id()?, node }, history)));
+    let calls: BTreeMap<_, _> = histories
+        .filter(|(place, _)| !configured.have(place.resource))
+        .map(|(place, history)| ((place.node, base_name(place.resource)), last_call(history)))
+        .collect();
+    let mut in_order: BTreeMap<_, Vec<(usize, &GraphAction)>> = BTreeMap::new();
+    for (BusyResource { resource, node }, index, action) in ending {
+        if let Some(call) = calls.get(&(node, resource)) {
+            in_order.entry((node, *call, resource)).or_default().push((index, action));
+        }
+    }
+    let neighbours = in_order.iter().zip(in_order.iter().skip(1)).filter(|((earlier, _), (later, _))| earlier.0 == later.0);
+    let mut orderings = Vec::new();
+    for ((_, earlier), (_, later)) in neighbours {
+        orderings.extend(later.iter().flat_map(|(_, first)| earlier.iter().map(|&(index, _)| (first.id, index))));
+    }
+    orderings
+}
+
+/// A transition that stops no removed resource on a node where an agent still works on one.
+pub(super) fn after_running_stops(transition: Transition, document: &Document, busy: &BTreeSet<BusyResource<'_>>) -> Transition {
+    if busy.is_empty() {
+        return transition;
+    }
+    let configured = document.primitives();
+    let nodes: BTreeSet<&str> = busy.iter().filter(|busy| !configured.have(busy.resource)).map(|busy| busy.node).collect();
+    let has_to_wait = |place: BusyResource<'_>| nodes.contains(place.node) && !configured.have(place.resource);
+    without_actions(transition, |action| ended_by(action).is_some_and(has_to_wait))
+}
+
+/// The primitive that an agent stops or demotes by this action.
+fn ended_by(action: &GraphAction) -> Option<BusyResource<'_>> {
+    let resource = action.resource("id").filter(|_| matches!(action.attribute("operation"), Some("stop" | "demote")))?;
+    Some(BusyResource { resource: base_name(resource), node: action.attribute("on_node")? })
+}
+
+/// The number of the last call that was no recurring monitor. A node counts its calls.
+fn last_call(history: ElementRef<'_>) -> Option<i64> {
+    let once = history.children().filter(|entry| entry.attr("interval") == Some("0"));
+    once.filter_map(|entry| entry.attr("call-id")?.parse().ok()).max()
+}
