@@ -358,6 +358,8 @@ fn a_configuration_with_a_misspelled_or_missing_part_is_refused() {
     }
     let misplaced = patch(r#"<create parent="resources"><primtive id="new"/></create>"#);
     assert!(refusal(world.ask(make(misplaced))).contains("use one of: primitive"));
+    let ordering = patch(r#"<create parent="constraints"><rsc_ordre id="new" first="site" then="mail"/></create>"#);
+    assert!(refusal(world.ask(make(ordering))).contains("use one of: rsc_location"));
     world.settle();
     assert!(world.log().is_empty(), "{:?}", world.log());
 }

@@ -42,7 +42,7 @@ fn section<'c>(cib: &'c Cib, name: &str) -> Option<ElementRef<'c>> {
     cib.root().child("configuration")?.child(name)
 }
 
-/// The elements that can be in an element, if it leads to resources.
+/// The elements that can be in an element, if it leads to resources or to the rules for them.
 fn allowed_in(parent: &str) -> Option<&'static [&'static str]> {
     Some(match parent {
         "cib" => &["configuration", "status"],
@@ -50,6 +50,15 @@ fn allowed_in(parent: &str) -> Option<&'static [&'static str]> {
         "resources" => &["primitive", "group", "clone", "master", "bundle", "template"],
         "group" => &["primitive", "meta_attributes", "instance_attributes", "utilization", "description"],
         "clone" | "master" => &["primitive", "group", "meta_attributes", "instance_attributes", "utilization", "description"],
+        "primitive" | "template" => &["operations", "meta_attributes", "instance_attributes", "utilization", "description"],
+        "operations" => &["op"],
+        "constraints" => &["rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"],
+        "crm_config" => &["cluster_property_set"],
+        "nodes" => &["node"],
+        "rsc_defaults" | "op_defaults" => &["meta_attributes"],
+        "fencing-topology" => &["fencing-level"],
+        "tags" => &["tag"],
+        "alerts" => &["alert"],
         _ => return None,
     })
 }
