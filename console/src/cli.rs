@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
-use pengine_control::{DEFAULT_SOCKET, SOCKET_VARIABLE};
+use pengine_control::{DEFAULT_SOCKET, SOCKET_VARIABLE, copy_variable};
 
 use crate::access::{Accounts, UserCommand};
 use crate::app::App;
@@ -93,6 +93,9 @@ pub fn run(arguments: impl Iterator<Item = OsString>) -> ExitCode {
 
 /// Serves the console. Returns the message and the exit status of a failure.
 fn serve(cli: Cli) -> Result<(), (String, u8)> {
+    if let Some(name) = copy_variable().filter(|_| !cli.pacemaker) {
+        return Err((format!("{name} is set, but the console changes the running cluster and no copy; unset {name}"), USAGE));
+    }
     // If there is a subscriber already, it gets the log.
     let _ = tracing_subscriber::fmt().with_writer(io::stderr).with_target(false).try_init();
     let accounts = Accounts::new(cli.accounts);

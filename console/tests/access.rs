@@ -10,7 +10,7 @@ use std::os::unix::net::UnixListener;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use client::{Console, file, run};
+use client::{Console, file, program, run};
 
 fn folder() -> tempfile::TempDir {
     tempfile::tempdir().unwrap()
@@ -19,6 +19,16 @@ fn folder() -> tempfile::TempDir {
 fn add(folder: &Path, words: &[&str], password: &str) {
     let output = run(folder, &[&["user", "add"], words].concat(), &format!("{password}\n"));
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+}
+
+#[test]
+fn the_console_does_not_start_while_a_copy_of_the_cib_is_named() {
+    for name in ["CIB_shadow", "CIB_file"] {
+        // With this address, a console that doesn't refuse ends, too.
+        let output = program(folder().path(), &["--listen", "0.0.0.0:0"]).env(name, "copy").output().unwrap();
+        let errors = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(64) && errors.contains(&format!("unset {name}")), "{errors}");
+    }
 }
 
 #[test]

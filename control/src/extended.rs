@@ -18,6 +18,13 @@ pub enum ExtendedRequest {
         /// The node, which may be down. Without a node, all that are online.
         node: Option<String>,
     },
+    /// Changes nothing, and says what the cluster would do after [`Self::Refresh`]: [`Reply::Plan`](crate::Reply::Plan).
+    TryRefresh {
+        /// The id of the resource.
+        resource: String,
+        /// The node, which may be down. Without a node, all that are online.
+        node: Option<String>,
+    },
     /// Records a failure of a resource, so that the cluster recovers it: [`Reply::Changed`](crate::Reply::Changed).
     FailResource {
         /// The id of a primitive.
@@ -86,6 +93,9 @@ impl ExtendedRequest {
         let change = |change| Request::Change { change, dry_run: false };
         match self.clone() {
             Self::Refresh { resource, node } => change(Change::Resource { resource, change: ResourceChange::Cleanup { node } }),
+            Self::TryRefresh { resource, node } => {
+                Request::Change { change: Change::Resource { resource, change: ResourceChange::Cleanup { node } }, dry_run: true }
+            }
             Self::FailResource { resource, node } => Request::Agent(AgentRequest::ClearFailCount { resource, node }),
             Self::SetMatchingAttributes { pattern, value, node, lifetime } => Request::Agent(AgentRequest::SetAttribute {
                 name: pattern,

@@ -9,6 +9,7 @@
 
 mod change;
 mod client;
+mod copy;
 mod event;
 mod extended;
 mod request;
@@ -16,6 +17,7 @@ mod status;
 
 pub use change::*;
 pub use client::{Client, ClientError, exit_status};
+pub use copy::copy_variable;
 pub use event::*;
 pub use extended::{ExtendedRequest, FenceAction};
 pub use request::*;

@@ -292,7 +292,7 @@ fn a_refresh_is_a_cleanup_only_for_a_daemon_that_does_not_know_it() {
 }
 
 #[test]
-fn nothing_changes_the_cluster_while_a_shadow_copy_is_named() {
+fn nothing_changes_the_cluster_while_a_copy_is_named() {
     let commands: [&[&str]; 9] = [
         &["resource", "stop", "web"],
         &["resource", "stop", "web", "--force"],
@@ -310,6 +310,46 @@ fn nothing_changes_the_cluster_while_a_shadow_copy_is_named() {
         assert_eq!((output.status.code(), changes(&daemon)), (Some(64), 0), "{command:?}: {}", errors(&output));
         assert!(errors(&output).contains("unset CIB_shadow"), "{}", errors(&output));
     }
+    for command in &commands[..5] {
+        let daemon = daemon_where_web_runs(TransitionState::Idle, || Reply::Changed { version: VERSION });
+        let output = daemon.run_with(&[("CIB_file", "cib.xml")], command, "");
+        assert_eq!((output.status.code(), changes(&daemon)), (Some(64), 0), "{command:?}: {}", errors(&output));
+        assert!(errors(&output).contains("unset CIB_file"), "{}", errors(&output));
+    }
+}
+
+/// A daemon at rest, whose status a function has changed.
+fn daemon_with_status(change: fn(&mut ClusterStatus)) -> Scripted {
+    Scripted::new(move |asked, _| {
+        line(&match serde_json::from_str(asked).unwrap() {
+            Request::Status => {
+                let mut status = status(TransitionState::Idle, "Started", vec![]);
+                change(&mut status);
+                Reply::Status(Box::new(status))
+            }
+            Request::Cib { .. } | Request::Preview { .. } => Reply::Cib { xml: cib("", ""), version: VERSION },
+            other => panic!("{other:?}"),
+        })
+    })
+}
+
+#[test]
+fn the_removal_of_an_unmanaged_service_is_refused_as_its_dry_run_says() {
+    for options in [&[][..], &["--dry-run"]] {
+        let daemon = daemon_with_status(|status| status.resources[0].managed = false);
+        let output = daemon.run(&[&["configure", "delete", "web"], options].concat(), "");
+        assert!(output.status.code() == Some(1) && errors(&output).contains("doesn't manage web"), "{}", errors(&output));
+    }
+}
+
+#[test]
+fn a_service_on_a_lost_node_is_not_listed_as_started() {
+    let daemon = daemon_with_status(|status| {
+        let name = "alice".to_owned();
+        status.nodes.push(NodeStatus { name, online: false, standby: false, maintenance: false, dc: false, unclean: true });
+    });
+    let text = String::from_utf8(daemon.run(&["resource", "list"], "").stdout).unwrap();
+    assert!(text.contains("Unknown") && text.contains("node lost, was started") && !text.contains("Started"), "{text}");
 }
 
 /// A daemon whose service never stops. After the first look, a node has a full disk.

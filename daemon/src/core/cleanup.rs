@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use pengine::Snapshot;
 use pengine::cib::ElementRef;
 use pengine::record::{AgentName, Outcome, StatusSection};
-use pengine_control::{Change, Refusal, ResourceChange};
+use pengine_control::{Change, Refusal, Reply, ResourceChange};
 
 use super::change::Forget;
 use super::document::base_name;
@@ -31,15 +31,7 @@ impl Core {
 
     /// Drops the history of a resource, whether it has failed or not.
     pub(super) fn refresh(&mut self, resource: &str, node: Option<&str>) -> Result<(), Refusal> {
-        let cleanup = ResourceChange::Cleanup { node: node.map(str::to_owned) };
-        let change = self.state_change_for(&Change::Resource { resource: resource.to_owned(), change: cleanup })?;
-        let Some(StateChange::Forgotten { primitives, .. }) = change else { return Ok(()) };
-        let is_meant = |operation: &&Operation| primitives.iter().any(|primitive| primitive == base_name(&operation.resource));
-        if let Some(migration) = self.commands.operations().filter(is_meant).find(|operation| operation.is_migration()) {
-            // Only the history tells the scheduler how far a migration has come.
-            let reason = format!("{} is migrating; refresh it when that has ended", migration.resource);
-            return Err(Refusal::Invalid { reason });
-        }
+        let primitives = self.primitives_to_refresh(resource, node)?;
         self.backoff.reset();
         self.forget_failed_fencing_by(&primitives);
         for node in self.nodes_to_clean(node) {
@@ -47,6 +39,30 @@ impl Core {
         }
         self.request_decision(&format!("somebody refreshed {resource}"));
         Ok(())
+    }
+
+    /// What the cluster would do after a refresh. Probes find again what an online node runs, but nobody probes any other node.
+    pub(super) fn plan_of_refresh(&self, resource: &str, node: Option<&str>) -> Result<Reply, Refusal> {
+        let primitives = self.primitives_to_refresh(resource, node)?;
+        let mut next = self.document.clone();
+        match node.map(|node| self.node_name(Some(node))).filter(|node| !self.membership.has(node)) {
+            Some(absent) => next.apply(&StateChange::Forgotten { primitives, node: Some(absent), what: Forget::History }),
+            None => self.clean_up(&mut next, &primitives, node),
+        }
+        Ok(Reply::Plan { text: self.plan_in_steps(next.cib())? })
+    }
+
+    fn primitives_to_refresh(&self, resource: &str, node: Option<&str>) -> Result<Vec<String>, Refusal> {
+        let cleanup = ResourceChange::Cleanup { node: node.map(str::to_owned) };
+        let change = self.state_change_for(&Change::Resource { resource: resource.to_owned(), change: cleanup })?;
+        let Some(StateChange::Forgotten { primitives, .. }) = change else { return Ok(Vec::new()) };
+        let is_meant = |operation: &&Operation| primitives.iter().any(|primitive| primitive == base_name(&operation.resource));
+        if let Some(migration) = self.commands.operations().filter(is_meant).find(|operation| operation.is_migration()) {
+            // Only the history tells the scheduler how far a migration has come.
+            let reason = format!("{} is migrating; refresh it when that has ended", migration.resource);
+            return Err(Refusal::Invalid { reason });
+        }
+        Ok(primitives)
     }
 
     /// The named node, or else those that are online. The history of a lost node is the only evidence of what it runs.

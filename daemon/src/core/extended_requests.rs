@@ -15,6 +15,7 @@ impl Core {
     pub(super) fn answer_extended(&mut self, request: RequestId, source: &RequestSource, what: ExtendedRequest) {
         let reply = match what {
             ExtendedRequest::Refresh { resource, node } => self.refresh(&resource, node.as_deref()).map(|()| self.changed()),
+            ExtendedRequest::TryRefresh { resource, node } => self.plan_of_refresh(&resource, node.as_deref()),
             ExtendedRequest::FailResource { resource, node } => {
                 let node = self.node_name(node.as_deref().or(source.node.as_deref()));
                 self.fail_resource(&resource, &node).map(|()| self.changed())

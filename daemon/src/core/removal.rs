@@ -60,9 +60,7 @@ impl Core {
         let primitives = if self.removals.is_finishing { Ids::new() } else { self.running_and_removed(&draft.cib) };
         let Some(mut stopping) = self.draft_that_stops(&primitives) else { return Some((requested, draft)) };
         let is_new = self.document.differs(&stopping);
-        // Whoever removes a resource that is known not to stop has no other way to get rid of it.
-        let is_blocked = |primitive: &PrimitiveStatus| primitive.blocked && primitives.contains(base_name(&primitive.name));
-        let insists = (!is_new && self.progress().is_at_rest) || self.active_in(self.document.cib()).iter().any(is_blocked);
+        let insists = self.is_known_not_to_stop(&primitives, &stopping);
 
         let stop = |resource: &String| Change::Resource { resource: resource.clone(), change: ResourceChange::Stop };
         let change = ConfigurationChange::Command(Change::Several { changes: primitives.iter().map(stop).collect(), base: None });
@@ -74,6 +72,14 @@ impl Core {
             Removal { requested, primitives, stopping: (stopping.configuration(), version), wanted, insists, seen_at: None };
         self.removals.waiting.push(removal);
         is_new.then_some((step, stopping))
+    }
+
+    /// Whether a primitive is blocked, or all were told to stop before. Then there is no other way to get rid of them than to remove
+    /// them while they run.
+    fn is_known_not_to_stop(&self, primitives: &Ids, stopping: &Draft) -> bool {
+        let is_blocked = |primitive: &PrimitiveStatus| primitive.blocked && primitives.contains(base_name(&primitive.name));
+        (!self.document.differs(stopping) && self.progress().is_at_rest)
+            || self.active_in(self.document.cib()).iter().any(is_blocked)
     }
 
     /// Refuses the change that waits for a configuration that could not be saved.
@@ -135,7 +141,18 @@ impl Core {
             return Ok(text(self.simulation(changed.clone(), false)?.output));
         };
         let first = text(self.simulation(stopping.cib.clone(), false)?.output);
+        let insists = self.is_known_not_to_stop(&primitives, &stopping);
         let stopped = self.simulation(stopping.cib, true)?.cib;
+        let left = self.active_in(&stopped);
+        let left = left.iter().map(|primitive| base_name(&primitive.name)).filter(|id| primitives.contains(*id));
+        let left: Ids = left.map(str::to_owned).collect();
+        if !left.is_empty() && !insists {
+            let reason = format!(
+                "{} would not stop, so the change would not be made; something that depends on it may be unmanaged",
+                names(&left)
+            );
+            return Err(Refusal::Invalid { reason });
+        }
         let second = text(self.simulation(with_state(changed, &stopped)?, false)?.output);
         let names = names(&primitives);
         Ok(format!(

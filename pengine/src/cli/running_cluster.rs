@@ -8,7 +8,7 @@ use std::os::fd::AsFd;
 use std::os::unix::fs::FileTypeExt;
 use std::path::{Path, PathBuf};
 
-use pengine_control::{Client, ClientError, Reply, Request};
+use pengine_control::{Client, ClientError, Reply, Request, copy_variable};
 use pengine_pacemaker::{LiveCibError, live_cib};
 
 use super::live::{REPLY_TIMEOUT, daemon_socket, named_socket};
@@ -30,6 +30,17 @@ pub(super) fn refuse_shadow(instead: &str) -> Result<(), CommandError> {
         "CIB_shadow is set, but this command can't work on a shadow copy; unset CIB_shadow to work on the running cluster, or \
          {instead}, where FILE is the copy's file shadow.{}",
         name.to_string_lossy()
+    );
+    Err(CommandError::new(status::USAGE, reason))
+}
+
+/// Fails if the environment names a copy of the CIB. A socket on the command line comes before `CIB_file`.
+pub(super) fn refuse_change_of_copy(socket: Option<&Path>) -> Result<(), CommandError> {
+    let instead = "change the copy with 'pengine configure --xml-file FILE'";
+    refuse_shadow(instead)?;
+    let Some(name) = copy_variable().filter(|_| socket.is_none()) else { return Ok(()) };
+    let reason = format_args!(
+        "{name} is set, but this command can't work on a file; unset {name} to work on the running cluster, or {instead}"
     );
     Err(CommandError::new(status::USAGE, reason))
 }

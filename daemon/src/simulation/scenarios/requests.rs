@@ -1,6 +1,6 @@
 //! Requests of people that meet something else: a migration, a lost quorum, a failed promotion.
 
-use pengine_control::{ExtendedRequest, Lifetime, NodeChange, Refusal, Reply, ResourceChange};
+use pengine_control::{ExtendedRequest, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange};
 
 use super::{POWER, mark, whole};
 use crate::simulation::agents::Fault;
@@ -131,4 +131,45 @@ fn an_unmanaged_group_is_removed_in_order() {
     world.change(1, replacement("property stonith-enabled=false"));
     world.run_for(5_000);
     assert!(world.calls("b", "stop")[0].ended.unwrap().at_ms <= world.calls("a", "stop")[0].began_ms);
+}
+
+#[test]
+fn what_is_removed_in_maintenance_stops_in_the_reverse_order_of_its_start() {
+    let services = "primitive a Dummy\nprimitive b Dummy\nprimitive c Dummy\norder first c a\norder second a b";
+    let mut world = Site::of(1).running(&format!("property stonith-enabled=false\n{services}"));
+    world.change(1, replacement("property stonith-enabled=false maintenance-mode=true"));
+    world.fault(None, "b", "stop", Fault::Takes(8_000));
+    world.change(1, replacement("property stonith-enabled=false"));
+    // This brings a new decision while the first stop runs.
+    world.run_for(2_000);
+    world.change(1, mark(1));
+    world.run_for(30_000);
+    let [b, a, c] = ["b", "a", "c"].map(|service| world.calls(service, "stop")[0]);
+    assert!(b.ended.unwrap().at_ms <= a.began_ms && a.ended.unwrap().at_ms <= c.began_ms);
+}
+
+#[test]
+fn the_dry_run_of_a_removal_that_would_be_refused_says_so() {
+    let kept = "property stonith-enabled=false\nprimitive b Dummy meta is-managed=false";
+    let mut world = Site::of(3).running(GROUP);
+    world.change(1, replacement(&format!("{kept}\nprimitive a Dummy\ngroup both a b")));
+    for dry_run in [true, false] {
+        let reply = world.ask(1, Request::Change { change: replacement(kept), dry_run });
+        assert!(matches!(&reply, Reply::Refused(Refusal::Invalid { reason }) if reason.contains("not stop")), "{reply:?}");
+    }
+}
+
+#[test]
+fn the_dry_run_of_a_refresh_shows_the_end_of_a_shutdown_lock() {
+    let mut world =
+        Site::of(3).running(&format!("{POWER}primitive a Dummy\nlocation home a 100: n3\nproperty shutdown-lock=true"));
+    world.stop_daemon(3);
+    world.run_for(20_000);
+    let (resource, node) = ("a".to_owned(), Some(name(3)));
+    let plan = world.ask_extended(1, ExtendedRequest::TryRefresh { resource: resource.clone(), node: node.clone() });
+    assert!(matches!(&plan, Reply::Plan { text } if text.contains("* Start ")), "{plan:?}");
+    assert!(world.active("a").is_empty());
+    world.ask_extended(1, ExtendedRequest::Refresh { resource, node });
+    world.run_for(5_000);
+    assert_eq!(world.active("a").len(), 1);
 }

@@ -71,17 +71,19 @@ impl ChangeArgs {
         })
     }
 
-    /// Drops the history of a resource. To a dry run and to waiting, this is a cleanup.
+    /// Drops the history of a resource. To waiting, this is a cleanup.
     pub(super) fn refresh(&self, daemon: &Daemon, resource: String, node: Option<String>) -> Result<(), CommandError> {
         let cleanup = Change::Resource { resource: resource.clone(), change: ResourceChange::Cleanup { node: node.clone() } };
-        if self.dry_run {
-            return self.make(daemon, cleanup);
-        }
         self.make_by(daemon, &cleanup, self.deadline(), || {
-            match daemon.connect_to_change()?.ask_extended(&ExtendedRequest::Refresh { resource, node }) {
+            let reply = if self.dry_run {
+                daemon.connect_with_timeout()?.ask_extended(&ExtendedRequest::TryRefresh { resource, node })
+            } else {
+                daemon.connect_to_change()?.ask_extended(&ExtendedRequest::Refresh { resource, node })
+            };
+            match reply {
                 // A daemon that doesn't know the request drops the history at each cleanup.
                 Err(ClientError::Refused(Refusal::Malformed { .. })) => {
-                    daemon.ask(&Request::Change { change: cleanup.clone(), dry_run: false })
+                    daemon.ask(&Request::Change { change: cleanup.clone(), dry_run: self.dry_run })
                 }
                 reply => Ok(reply?),
             }

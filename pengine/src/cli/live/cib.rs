@@ -99,11 +99,7 @@ impl CibArgs {
                     args.base.map_or_else(|| base_version(daemon, &source, &xml), |base| Ok(Some(base)))?
                 };
                 let deadline = args.change.deadline();
-                let base = if *stop_first && !args.change.is_dry_run() {
-                    stop_removed(daemon, &xml, base, is_forced, deadline)?
-                } else {
-                    base
-                };
+                let base = if *stop_first { stop_removed(daemon, &xml, base, &args.change, deadline)? } else { base };
                 args.make(daemon, CibChange::Replace { xml, base }, deadline)
             }
             CibCommand::Patch { file, args } => {

@@ -30,7 +30,7 @@ use pengine_control::{
 use serde::Serialize;
 
 use super::output::print_stdout;
-use super::running_cluster::refuse_shadow;
+use super::running_cluster::refuse_change_of_copy;
 use super::{CommandError, status as exit};
 use palette::Palette;
 
@@ -162,7 +162,7 @@ impl Daemon {
 
     /// Connects for a request that changes the cluster. Each change must come through here.
     fn connect_to_change(&self) -> Result<Client, CommandError> {
-        refuse_shadow("change the copy with 'pengine configure --xml-file FILE'")?;
+        refuse_change_of_copy(self.named_socket.as_deref())?;
         self.connect()
     }
 

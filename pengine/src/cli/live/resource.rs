@@ -1,9 +1,9 @@
 //! `pengine resource`: shows and changes resources.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use clap::{Args, Subcommand};
-use pengine_control::{Change, ResourceChange, ResourceStatus};
+use pengine_control::{Change, ClusterStatus, ResourceChange, ResourceStatus};
 
 use super::super::CommandError;
 use super::change::{ChangeArgs, unused_force};
@@ -108,8 +108,8 @@ impl ResourceArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         match &self.command {
             ResourceCommand::List => {
-                let resources = daemon.status()?.resources;
-                daemon.show(|palette| resource_table(palette, &resources), &BTreeMap::from([("resources", &resources)]))
+                let status = daemon.status()?;
+                daemon.show(|palette| resource_table(palette, &status), &BTreeMap::from([("resources", &status.resources)]))
             }
             ResourceCommand::Create(args) => args.add(daemon),
             ResourceCommand::Param(args) => args.run(daemon, "params"),
@@ -153,15 +153,25 @@ impl MoveArgs {
     }
 }
 
-fn resource_table(palette: Palette, resources: &[ResourceStatus]) -> String {
-    let rows: Vec<_> = resources
+fn resource_table(palette: Palette, status: &ClusterStatus) -> String {
+    let lost = status.nodes.iter().filter(|node| node.unclean && !node.online);
+    let lost: BTreeSet<&str> = lost.map(|node| node.name.as_str()).collect();
+    let rows: Vec<_> = status
+        .resources
         .iter()
         .map(|resource| {
             let node = resource.node.as_deref().unwrap_or("-");
-            [plain(&resource.id), role(resource), plain(node), plain(&resource.agent), state(resource)]
+            let (role, state) = if lost.contains(node) { on_lost_node(resource) } else { (role(resource), state(resource)) };
+            [plain(&resource.id), role, plain(node), plain(&resource.agent), state]
         })
         .collect();
     table(palette, ["RESOURCE", "ROLE", "NODE", "AGENT", "STATE"], &rows)
+}
+
+/// The role and the state of a primitive whose node is lost. It may run until the node is fenced.
+fn on_lost_node(resource: &ResourceStatus) -> ((Tone, String), (Tone, String)) {
+    let state = format!("node lost, was {}", resource.role.to_lowercase());
+    ((Tone::Bad, "Unknown".to_owned()), (Tone::Bad, state))
 }
 
 fn role(resource: &ResourceStatus) -> (Tone, String) {

@@ -8,20 +8,22 @@ use std::time::Instant;
 
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::record::is_instance;
-use pengine_control::{Change, CibChange, Reply, Request, ResourceChange, Version, exit_status};
+use pengine_control::{Change, CibChange, Reply, Request, ResourceChange, ResourceStatus, Version, exit_status};
 
 use super::super::output::print_message;
 use super::super::{CommandError, status};
+use super::change::ChangeArgs;
 use super::wait::Waiter;
 use super::{Daemon, unexpected_reply};
 
 /// Stops what runs and is missing in a new configuration, which was made from the version `base`. Returns the version that the new
-/// configuration may replace. If something doesn't stop, the old configuration is restored.
+/// configuration may replace. If something doesn't stop, the old configuration is restored. A dry run only fails for what is known
+/// not to stop.
 pub(super) fn stop_removed(
     daemon: &Daemon,
     new: &str,
     base: Option<Version>,
-    is_forced: bool,
+    args: &ChangeArgs,
     deadline: Option<Instant>,
 ) -> Result<Option<Version>, CommandError> {
     let (before, mut version) = match daemon.ask(&Request::Cib { section: None })? {
@@ -32,10 +34,20 @@ pub(super) fn stop_removed(
     if base.is_some_and(|base| (base.admin_epoch, base.epoch) != (version.admin_epoch, version.epoch)) {
         return Ok(base);
     }
-    let removed = removed_and_active(daemon, &before, new)?;
-    let Some(last) = removed.last() else { return Ok(base) };
+    let running = removed_and_active(daemon, &before, new)?;
+    let unmanaged = ids(running.iter().filter(|resource| !resource.managed && !resource.blocked));
+    if !unmanaged.is_empty() {
+        let reason = format!(
+            "nothing was removed, because the cluster doesn't manage {} now, and so can't stop it; end the maintenance or use 'pengine \
+             resource manage', or see with --force --dry-run what a forced change would do",
+            unmanaged.join(", ")
+        );
+        return Err(CommandError::new(exit_status::FAILED, reason));
+    }
+    let removed = ids(running.iter());
+    let Some(last) = removed.last().filter(|_| !args.is_dry_run()) else { return Ok(base) };
     let stop = |resource: &String| Change::Resource { resource: resource.clone(), change: ResourceChange::Stop };
-    let send = |change| daemon.ask_with_force(&Request::Change { change, dry_run: false }, is_forced);
+    let send = |change| daemon.ask_with_force(&Request::Change { change, dry_run: false }, args.is_forced());
     let first_epoch = version.epoch;
     let waiter = Waiter::new(daemon, deadline)?;
     let mut refusal = None;
@@ -57,7 +69,8 @@ pub(super) fn stop_removed(
         None => {
             print_message(&format!("stopping {} first", removed.join(", ")));
             let outcome = waiter.what_went_wrong(daemon, &stop(last));
-            match outcome.and_then(|trouble| Ok(why_not_stopped(&removed_and_active(daemon, &before, new)?, trouble, deadline))) {
+            let left = || removed_and_active(daemon, &before, new).map(|running| ids(running.iter()));
+            match outcome.and_then(|trouble| Ok(why_not_stopped(&left()?, trouble, deadline))) {
                 Ok(None) => return Ok(Some(version)),
                 Ok(Some(reason)) => CommandError::new(exit_status::FAILED, reason),
                 Err(error) => error,
@@ -94,7 +107,7 @@ fn why_not_stopped(left: &[String], trouble: Option<String>, deadline: Option<In
 }
 
 /// The primitives that run, are configured, and are missing in the new configuration.
-fn removed_and_active(daemon: &Daemon, before: &str, new: &str) -> Result<Vec<String>, CommandError> {
+fn removed_and_active(daemon: &Daemon, before: &str, new: &str) -> Result<Vec<ResourceStatus>, CommandError> {
     let invalid = |error| CommandError::new(status::UNREADABLE, error);
     let (before, new) =
         (primitives(&EditableCib::parse(before).map_err(invalid)?), primitives(&EditableCib::parse(new).map_err(invalid)?));
@@ -102,9 +115,17 @@ fn removed_and_active(daemon: &Daemon, before: &str, new: &str) -> Result<Vec<St
     if removed.is_empty() {
         return Ok(Vec::new());
     }
-    let resources = daemon.status()?.resources;
-    let runs = |id: &str| resources.iter().any(|resource| is_instance(&resource.id, id) && resource.node.is_some());
-    Ok(removed.into_iter().filter(|id| runs(id)).cloned().collect())
+    let running = daemon.status()?.resources.into_iter().filter(|resource| resource.node.is_some());
+    let as_configured = |resource: ResourceStatus| {
+        let id = removed.iter().find(|id| is_instance(&resource.id, id))?;
+        Some(ResourceStatus { id: (*id).clone(), ..resource })
+    };
+    Ok(running.filter_map(as_configured).collect())
+}
+
+/// The ids of primitives, sorted and each once.
+fn ids<'r>(resources: impl Iterator<Item = &'r ResourceStatus>) -> Vec<String> {
+    resources.map(|resource| resource.id.clone()).collect::<BTreeSet<_>>().into_iter().collect()
 }
 
 fn primitives(cib: &EditableCib) -> BTreeSet<String> {

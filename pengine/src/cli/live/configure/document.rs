@@ -96,11 +96,8 @@ impl<'d> Document<'d> {
                 let xml = cib.to_xml();
                 check_change(daemon, &Change::Cib(CibChange::Replace { xml: xml.clone(), base: version }), edit.refuses())?;
                 let deadline = edit.change.deadline();
-                let base = if edit.change.is_forced() || edit.change.is_dry_run() {
-                    version
-                } else {
-                    stop_removed(daemon, &xml, version, false, deadline)?
-                };
+                let base =
+                    if edit.change.is_forced() { version } else { stop_removed(daemon, &xml, version, &edit.change, deadline)? };
                 edit.change.make_until(daemon, Change::Cib(CibChange::Replace { xml, base }), deadline)
             }
         }
