@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use pengine::agent::{AgentClass, AgentMetadata, AgentName, check, nearest};
 use pengine::cib::{EditableCib, ElementRef, write_xml};
-use pengine_agents::{Agent, AgentFolders, Class};
+use pengine_host::agents::{Agent, AgentFolders, Class};
 
 use crate::addresses::{self, primitives};
 

@@ -12,7 +12,7 @@ use pengine::crm_language::difference;
 use pengine::history::{HistoryEntry, Moment, causes};
 use pengine::simulate::{EffectiveTime, Injections};
 use pengine::{Cib, Settings};
-use pengine_pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, UnreadableFolder, newest_inputs};
+use pengine_host::pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, UnreadableFolder, newest_inputs};
 
 use crate::access::{Rights, Session, Visitor};
 use crate::app::{App, Shared};
@@ -141,7 +141,7 @@ fn record(input: SavedInput) -> Result<Recorded, Problem> {
 }
 
 fn read(input: &SavedInput) -> Result<String, Problem> {
-    pengine_files::read(&input.path).map_err(|error| Problem::Internal(format!("{}: {error}", input.path.display())))
+    pengine_host::files::read(&input.path).map_err(|error| Problem::Internal(format!("{}: {error}", input.path.display())))
 }
 
 /// The changes since the input before, with their causes. `None` if there are none.

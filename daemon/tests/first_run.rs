@@ -122,7 +122,7 @@ fn each_decision_can_be_looked_at_again() {
     let mut inputs: Vec<_> = fs::read_dir(home.state().join("inputs")).unwrap().map(|entry| entry.unwrap().path()).collect();
     inputs.sort();
     let keys = inputs.iter().map(|input| {
-        let cib = Cib::parse(pengine_files::read(input).unwrap()).unwrap();
+        let cib = Cib::parse(pengine_host::files::read(input).unwrap()).unwrap();
         let now = cib.root().attr("execution-date").unwrap().parse().unwrap();
         let transition = schedule(&cib, &Settings { now, ..Settings::default() }).transition();
         let keys = transition.synapses.iter().filter_map(|synapse| synapse.action.attribute("operation_key").map(str::to_owned));

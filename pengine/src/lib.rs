@@ -46,48 +46,24 @@
 //! If the document doesn't hold the membership of the nodes, pass it in [`Settings::membership`].
 #![forbid(unsafe_code)]
 
-mod actions;
-pub mod agent;
-mod analysis;
-mod base;
-pub mod cib;
 #[cfg(feature = "configure")]
-pub mod convert;
-#[cfg(feature = "configure")]
-pub mod crm_language;
-mod model;
-mod place;
-mod plan;
-mod read;
-pub mod report;
-mod schedule;
-pub mod transition;
-
+#[doc(inline)]
+pub use pengine_convert as convert;
 #[cfg(feature = "check")]
-pub use analysis::check;
-pub use analysis::fence_devices::FenceDevice;
-pub use analysis::{audit, comparison, explain, interruption, record};
-pub use base::limits::Limits;
-pub use cib::{Cib, CibError};
-pub use model::{Diagnostic, NodeMembership, Problem, Settings, Severity};
-pub use schedule::{Placement, Planned, Planner, Schedule, Snapshot, schedule};
-
-/// Simulation: changes a copy of the CIB, schedules it, and carries out the transition on the copy.
-pub mod simulate {
-    pub use crate::analysis::simulate::{EffectiveTime, Injections, Refusal, SimulateError, TicketChange, TimeSource};
-    pub use crate::report::session::{Session, SessionOptions, simulate, simulate_report};
-}
-
-/// What a cluster did and why, from the inputs that its scheduler saved.
+#[doc(inline)]
+pub use pengine_engine::check;
+#[doc(inline)]
+pub use pengine_engine::{
+    Cib, CibError, Diagnostic, FenceDevice, Limits, NodeMembership, Placement, Planned, Planner, Problem, Schedule, Settings,
+    Severity, Snapshot, agent, audit, cib, comparison, explain, interruption, record, report, schedule, simulate, transition,
+};
 #[cfg(feature = "configure")]
-pub mod history {
-    pub use crate::report::history::{
-        Author, Cause, History, HistoryEntry, Moment, NodeChange, PlannedChange, TransitionDetails, causes,
-    };
-}
+#[doc(inline)]
+pub use pengine_engine::{crm_language, history};
 
-/// The options and the output of Pacemaker's `crm_mon`. The crate `pengine-monitor` runs the command.
+/// The options and the output of Pacemaker's `crm_mon`. `pengine_host::monitor` runs the command.
 #[cfg(feature = "monitor")]
 pub mod crm_mon {
-    pub use crate::report::crm_mon::CrmMon;
+    #[doc(inline)]
+    pub use pengine_host::monitor::CrmMon;
 }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
-use pengine_pacemaker::SAVED_INPUTS;
+use pengine_host::pacemaker::SAVED_INPUTS;
 
 use crate::install::Place;
 use crate::record::RUN_FOLDER;

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 use std::{fs, io};
 
-use pengine_files::NewFile;
+use pengine_host::files::NewFile;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 

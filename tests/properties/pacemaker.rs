@@ -5,7 +5,7 @@ use std::time::Duration;
 use std::{env, fs};
 
 use pengine::comparison::compare;
-use pengine_pacemaker::CrmSimulate;
+use pengine_host::pacemaker::CrmSimulate;
 use pengine_tests::REAL_NOW;
 use proptest::prelude::*;
 use proptest::test_runner::{TestError, TestRunner};

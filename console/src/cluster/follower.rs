@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use pengine::Cib;
 use pengine_control::{Client, ClientError, Happening, Reply, Request};
-use pengine_pacemaker::live_cib;
+use pengine_host::pacemaker::live_cib;
 use tokio::sync::watch;
 
 use super::ClusterName;

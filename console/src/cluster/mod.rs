@@ -14,7 +14,7 @@ use std::time::Duration;
 
 use pengine::Cib;
 use pengine_control::{Client, ClientError, Reply, Request, Version};
-use pengine_pacemaker::live_cib;
+use pengine_host::pacemaker::live_cib;
 use tokio::sync::{Mutex as AsyncMutex, watch};
 
 use crate::access::{Rights, User};

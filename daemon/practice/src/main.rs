@@ -51,7 +51,7 @@ fn xml_of(text: &str, file: &Path) -> Result<String, String> {
 }
 
 fn run(cli: &Cli) -> Result<(), Box<dyn std::error::Error>> {
-    let text = pengine_files::read(&cli.file).map_err(|error| format!("{}: {error}", cli.file.display()))?;
+    let text = pengine_host::files::read(&cli.file).map_err(|error| format!("{}: {error}", cli.file.display()))?;
     let text = if is_language(&text) { xml_of(&text, &cli.file)? } else { text };
     let cib = Cib::parse(text).map_err(|error| format!("{}: {error}", cli.file.display()))?;
     println!("The cluster answers at {}. Ctrl+C ends it.", cli.socket.display());

@@ -8,7 +8,7 @@ use pengine::cib::{ElementId, ElementRef, Escaped, write_xml};
 use pengine::record::{StatusSection, TicketStates, is_instance, ticket_states};
 use pengine::{Cib, CibError, Planner, Schedule, Settings};
 use pengine_control::Version;
-use pengine_files::TextPart;
+use pengine_host::files::TextPart;
 
 use super::input_writer::InputWriter;
 use super::option::OptionValues;

@@ -1,6 +1,6 @@
 //! What follows from one event.
 
-use pengine_files::TextPart;
+use pengine_host::files::TextPart;
 
 /// The document that a transition was planned from.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use nix::sys::statvfs::statvfs;
-use pengine_files::{GzipPacker, TextPart};
+use pengine_host::files::{GzipPacker, TextPart};
 
 use super::folder::{self, Access, Durability};
 use crate::core::TransitionInput;
@@ -106,7 +106,7 @@ mod tests {
         let mut archive = Archive::open(state.path(), 2).unwrap();
         let path = archive.keep(1, "<cib epoch=\"7\"/>").unwrap().unwrap();
         assert_eq!(names(state.path()), ["pe-input-000003-transition-3.xml.gz", "pe-input-000004-transition-1.xml.gz"]);
-        assert_eq!(pengine_files::read(&path).unwrap(), "<cib epoch=\"7\"/>");
+        assert_eq!(pengine_host::files::read(&path).unwrap(), "<cib epoch=\"7\"/>");
         Archive::open(state.path(), 1).unwrap();
         assert_eq!(names(state.path()), ["pe-input-000004-transition-1.xml.gz"]);
     }

@@ -5,7 +5,7 @@ use std::{fs, io};
 
 use pengine::crm_language::{is_language, parse};
 use pengine::{Cib, CibError};
-use pengine_files::ReadError;
+use pengine_host::files::ReadError;
 
 use super::folder::{self, Durability};
 use super::store::Store;
@@ -106,7 +106,7 @@ impl CibFile {
     /// [`ConfigurationError::Unreadable`] and [`ConfigurationError::Invalid`].
     pub fn read(&self) -> Result<String, ConfigurationError> {
         let unreadable = |source| ConfigurationError::Unreadable { file: self.file.clone(), source };
-        let text = pengine_files::read(&self.file).map_err(unreadable)?;
+        let text = pengine_host::files::read(&self.file).map_err(unreadable)?;
         if !is_language(&text) {
             return Ok(text);
         }
@@ -187,7 +187,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("cib.xml.bz2");
         for (text, is_news) in [(ONE, false), (TWO, true)] {
-            fs::write(&path, pengine_files::pack_bzip2(text).unwrap()).unwrap();
+            fs::write(&path, pengine_host::files::pack_bzip2(text).unwrap()).unwrap();
             let (mut store, loaded) = Store::open(folder.path(), 10).unwrap();
             let file = CibFile::new(path.clone(), &store);
             let cib = first_configuration(&mut store, loaded.document, Some(&file), EMPTY_STANDALONE).unwrap();

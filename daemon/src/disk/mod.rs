@@ -16,7 +16,7 @@ use std::io;
 use std::path::Path;
 
 use pengine_control::Version;
-use pengine_files::TextPart;
+use pengine_host::files::TextPart;
 use tokio::sync::mpsc;
 use tokio::task::{JoinHandle, spawn_blocking};
 use tracing::{error, info, warn};
@@ -199,7 +199,7 @@ mod tests {
         ];
         files.iter().for_each(|(name, text)| std::fs::write(configuration.join(name), text).unwrap());
         let old_input = inputs.join("pe-input-000123-transition-7.bz2");
-        std::fs::write(&old_input, pengine_files::pack_bzip2(cib).unwrap()).unwrap();
+        std::fs::write(&old_input, pengine_host::files::pack_bzip2(cib).unwrap()).unwrap();
 
         let (store, loaded) = Store::open(state.path(), 10).unwrap();
         assert_eq!(loaded, Loaded { document: Some(cib.to_owned()), skipped: Vec::new() });
@@ -207,7 +207,7 @@ mod tests {
         let mut archive = Archive::open(state.path(), 2).unwrap();
         let new_input = archive.keep(1, cib).unwrap().unwrap();
         assert_eq!(new_input, inputs.join("pe-input-000124-transition-1.xml.gz"));
-        assert_eq!([&old_input, &new_input].map(|input| pengine_files::read(input).unwrap()), [cib, cib]);
+        assert_eq!([&old_input, &new_input].map(|input| pengine_host::files::read(input).unwrap()), [cib, cib]);
         archive.keep(2, cib).unwrap();
         assert!(!old_input.exists() && new_input.exists(), "the oldest input is removed first");
     }

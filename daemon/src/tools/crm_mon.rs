@@ -2,8 +2,8 @@
 
 use std::ffi::OsString;
 
-use pengine::crm_mon::CrmMon;
-use pengine_monitor::{Source, answer};
+use pengine_host::monitor::CrmMon;
+use pengine_host::monitor::{Source, answer};
 
 use super::{Environment, ToolOutput};
 

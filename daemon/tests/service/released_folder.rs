@@ -25,5 +25,5 @@ fn a_folder_of_the_last_release_is_read_whole() {
     inputs.sort();
     assert!(inputs[0].ends_with("pe-input-000001-transition-1.xml.gz"), "{inputs:?}");
     assert!(inputs[1].to_str().unwrap().contains("pe-input-000002-"), "{inputs:?}");
-    assert!(inputs.iter().all(|input| pengine::Cib::parse(pengine_files::read(input).unwrap()).is_ok()));
+    assert!(inputs.iter().all(|input| pengine::Cib::parse(pengine_host::files::read(input).unwrap()).is_ok()));
 }

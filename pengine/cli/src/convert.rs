@@ -7,8 +7,8 @@ use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use pengine::convert::{Advice, Conversion, ConvertError, InputFile, convert};
-use pengine_files::ReadError;
+use pengine_convert::{Advice, Conversion, ConvertError, InputFile, convert};
+use pengine_host::files::ReadError;
 
 use super::cluster::converted::Converted;
 use super::output::{print_stderr, print_stdout};
@@ -86,7 +86,7 @@ pub(super) fn run(args: &ConvertArgs) -> Result<u8, CommandError> {
 fn read(path: &Path) -> Result<(String, String), CommandError> {
     let name = path.display().to_string();
     let unreadable = |error: &dyn Display| CommandError::new(status::UNREADABLE, format_args!("{name}: {error}"));
-    match pengine_files::read(path) {
+    match pengine_host::files::read(path) {
         Ok(text) => Ok((name, text)),
         Err(ReadError::NoText { .. }) => {
             let bytes = fs::read(path).map_err(|error| unreadable(&error))?;

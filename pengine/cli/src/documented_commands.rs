@@ -12,7 +12,7 @@ use super::command_line::options_first;
 
 /// Returns the texts of the README, the pages in `docs/` and the daemon's pages.
 fn documentation() -> Vec<String> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let entries = ["docs", "daemon"].into_iter().flat_map(|folder| fs::read_dir(root.join(folder)).unwrap());
     let pages =
         entries.map(|entry| entry.unwrap().path()).filter(|path| path.extension().is_some_and(|extension| extension == "md"));

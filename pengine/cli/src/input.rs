@@ -1,4 +1,4 @@
-//! Reading CIBs from files, standard input and the running cluster. Here bytes become a [`Cib`]: `pengine_files` reads, unpacks and decodes them and refuses
+//! Reading CIBs from files, standard input and the running cluster. Here bytes become a [`Cib`]: `pengine_host::files` reads, unpacks and decodes them and refuses
 //! files of other kinds, and [`Source::parse`] recognises XML and the configuration language.
 
 use std::io::{self, IsTerminal};
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use pengine::crm_language::{is_language, parse, put_nodes_online};
 use pengine::{Cib, CibError};
-use pengine_files::ReadError;
+use pengine_host::files::ReadError;
 
 use super::live::SocketArg;
 use super::output::print_message;
@@ -99,7 +99,7 @@ impl Source {
 
     /// Whether the file name is that of a compressed file.
     pub(super) fn is_compressed(&self) -> bool {
-        matches!(self, Self::File(path) if pengine_files::is_packed(path))
+        matches!(self, Self::File(path) if pengine_host::files::is_packed(path))
     }
 
     /// Whether private parameters may be missing: a saved CIB may be sanitized, the running cluster's is not (SIM-13).
@@ -143,9 +143,9 @@ impl Source {
                 if io::stdin().is_terminal() {
                     print_message("reading from this terminal; end the text with Ctrl-D");
                 }
-                pengine_files::read_stream(io::stdin().lock())
+                pengine_host::files::read_stream(io::stdin().lock())
             }
-            Self::File(path) => pengine_files::read(path),
+            Self::File(path) => pengine_host::files::read(path),
             Self::RunningCluster { socket } => return running_cluster::read_text(socket.as_deref()),
         };
         text.map_err(|error| self.failure(error))

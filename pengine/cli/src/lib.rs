@@ -31,7 +31,7 @@ use std::process::ExitCode;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
-use pengine::crm_mon::CrmMon;
+use pengine_host::monitor::CrmMon;
 
 /// Exit statuses (SIM-9).
 mod status {

@@ -3,7 +3,7 @@
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 
 use pengine::report::Chunk;
-pub(super) use pengine_files::NewFile;
+pub(super) use pengine_host::files::NewFile;
 
 use super::{CommandError, status};
 

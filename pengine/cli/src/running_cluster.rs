@@ -9,7 +9,7 @@ use std::os::unix::fs::FileTypeExt;
 use std::path::{Path, PathBuf};
 
 use pengine_control::{Client, ClientError, Reply, Request, copy_variable};
-use pengine_pacemaker::{LiveCibError, live_cib};
+use pengine_host::pacemaker::{LiveCibError, live_cib};
 
 use super::live::{REPLY_TIMEOUT, daemon_socket, named_socket};
 use super::{CommandError, status};

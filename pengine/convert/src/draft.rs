@@ -4,7 +4,7 @@ use super::agents::{Advised, Monitor};
 use super::commands::{Command, Operation, Pairs, Place, Primitive};
 use super::ids::Ids;
 use super::notes::{Advice, Note};
-use crate::cib::Score;
+use pengine::cib::Score;
 
 /// The commands so far, and what they have in common.
 pub(super) struct Draft<'a> {

@@ -1,7 +1,7 @@
 //! Converts the configurations of older cluster systems: heartbeat 1 to 3, and cman with rgmanager.
 //!
 //! ```
-//! use pengine::convert::{InputFile, convert};
+//! use pengine_convert::{InputFile, convert};
 //!
 //! let file = InputFile { name: "haresources", text: "alice 192.0.2.10 httpd\n" };
 //! let conversion = convert(&[file], &|_| None)?;
@@ -9,7 +9,7 @@
 //! for note in conversion.notes {
 //!     println!("{note}");
 //! }
-//! # Ok::<(), pengine::convert::ConvertError>(())
+//! # Ok::<(), pengine_convert::ConvertError>(())
 //! ```
 
 mod agents;

@@ -4,7 +4,7 @@ use roxmltree::{Document, NodeId, ParsingOptions};
 
 use super::ConvertError;
 use super::input::InputFile;
-use crate::cib::{ElementId, ElementRef, Tree};
+use pengine::cib::{ElementId, ElementRef, Tree};
 
 /// Far more than any real file has, so that a hostile one can't fill the memory.
 const MAX_NODES: u32 = 5_000_000;

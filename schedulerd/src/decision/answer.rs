@@ -5,7 +5,7 @@ use std::path::Path;
 
 use pengine::Severity;
 use pengine::cib::Escaped;
-use pengine_pacemaker::Series;
+use pengine_host::pacemaker::Series;
 
 use super::decide::Decision;
 use crate::protocol::Envelope;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use pengine::cib::{NextChange, Options, RuleInput};
 use pengine::report::{Chunk, Page};
 use pengine::{Cib, CibError, Problem, Schedule, Settings, Severity, Snapshot};
-use pengine_pacemaker::{CrmSimulate, CrmSimulateError, Series};
+use pengine_host::pacemaker::{CrmSimulate, CrmSimulateError, Series};
 
 use super::trouble;
 

@@ -10,7 +10,7 @@ use std::io::{self, BufRead as _, Read as _, Write};
 use std::path::Path;
 
 use pengine::Severity;
-use pengine_pacemaker::Series;
+use pengine_host::pacemaker::Series;
 use rustix::process::{Resource, Rlimit, nice, setrlimit};
 
 use self::answer::Answer;

@@ -11,8 +11,8 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
 use pengine::cib::EditableCib;
-use pengine_files::NewFile;
-use pengine_pacemaker::Series;
+use pengine_host::files::NewFile;
+use pengine_host::pacemaker::Series;
 use rustix::fs::{FallocateFlags, fallocate};
 use rustix::io::Errno;
 use tempfile::NamedTempFile;
@@ -95,7 +95,7 @@ impl Input<'_> {
 
     /// Writes the input into the reserved file, and gives the file its name.
     pub fn write(&self, path: &Path, mut draft: NamedTempFile) -> io::Result<()> {
-        let packed = pengine_files::pack_bzip2(&self.dated())?;
+        let packed = pengine_host::files::pack_bzip2(&self.dated())?;
         draft.write_all(&packed)?;
         draft.as_file().set_len(packed.len() as u64)?;
         draft.persist(path)?;
@@ -159,7 +159,7 @@ mod tests {
         let names = saved.map(|saved| saved.path.file_name().unwrap().to_str().unwrap().to_owned());
         assert_eq!(names, ["pe-warn-0.bz2", "pe-warn-1.bz2", "pe-warn-0.bz2"]);
         assert_eq!(fs::read_to_string(folder.path().join("pe-warn.last")).unwrap(), "1");
-        let text = pengine_files::read(&folder.path().join("pe-warn-0.bz2")).unwrap();
+        let text = pengine_host::files::read(&folder.path().join("pe-warn-0.bz2")).unwrap();
         assert_eq!(text, "<cib execution-date=\"7\" a=\"3\"/>");
     }
 

@@ -1,7 +1,7 @@
 //! What was wrong with the cluster. It decides the name of the saved input, as with Pacemaker's own scheduler (SVC-36).
 
 use pengine::report::document::{ClusterStatus, NodeType};
-use pengine_pacemaker::Series;
+use pengine_host::pacemaker::Series;
 
 /// Returns the series for a cluster in this state.
 ///

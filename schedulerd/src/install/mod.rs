@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use pengine_pacemaker::{find_program, output};
+use pengine_host::pacemaker::{find_program, output};
 
 pub use self::launcher::{Mode, installed_mode};
 use crate::original::{kept_path, scheduler_path};

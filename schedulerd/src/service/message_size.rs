@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::time::SystemTime;
 
-use pengine_pacemaker::saved_inputs;
+use pengine_host::pacemaker::saved_inputs;
 
 /// Every Linux allows a message of this size.
 const USUAL: u64 = 200_000;

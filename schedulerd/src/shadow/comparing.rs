@@ -8,7 +8,7 @@ use std::time::Duration;
 use pengine::comparison::compare;
 use pengine::simulate::EffectiveTime;
 use pengine::{Cib, Settings, schedule};
-use pengine_pacemaker::CrmSimulate;
+use pengine_host::pacemaker::CrmSimulate;
 use serde::{Deserialize, Serialize};
 
 use crate::record::now;
@@ -36,7 +36,7 @@ pub fn compare_file(path: &Path) -> Verdict {
 }
 
 fn comparison(path: &Path) -> Result<Verdict, Box<dyn Error>> {
-    let text = pengine_files::read(path)?;
+    let text = pengine_host::files::read(path)?;
     // `crm_simulate` needs a file that the scheduler doesn't replace meanwhile.
     let mut copy = tempfile::Builder::new().suffix(".xml").tempfile()?;
     copy.write_all(text.as_bytes())?;

@@ -14,7 +14,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use pengine_pacemaker::{SavedInput, output};
+use pengine_host::pacemaker::{SavedInput, output};
 use rustix::fs::{FlockOperation, flock};
 use rustix::process::{Pid, nice, setsid};
 

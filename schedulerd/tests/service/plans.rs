@@ -50,7 +50,7 @@ fn inputs_are_saved_once() {
         assert_eq!(fs::read_to_string(service.inputs().join("pe-input.last")).unwrap(), "2");
         // The file gets its name when it is complete, which is after the answer.
         while !Path::new(&files[2]).exists() {}
-        let saved = pengine_files::read(Path::new(&files[2])).unwrap();
+        let saved = pengine_host::files::read(Path::new(&files[2])).unwrap();
         assert!(saved.contains(" execution-date=\"") && saved.contains("id=\"r1\""));
     });
 }

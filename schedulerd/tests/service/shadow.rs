@@ -17,7 +17,7 @@ fn new_inputs_are_compared_until_the_scheduler_ends() {
         // The original only has to live for a while. It saves nothing, so the test does.
         let mut service = Service::start_silent(&["--shadow", "--original", "/usr/bin/cat"]);
         service.wait_for_log("pengine compares its plans");
-        fs::write(service.inputs().join("pe-input-0.bz2"), pengine_files::pack_bzip2(&cib(3)).unwrap()).unwrap();
+        fs::write(service.inputs().join("pe-input-0.bz2"), pengine_host::files::pack_bzip2(&cib(3)).unwrap()).unwrap();
         service.wait_for_log("pengine agrees with the plan for pe-input-0.bz2");
         fs::write(service.inputs().join("pe-input-1.bz2"), "garbage").unwrap();
         service.wait_for_log("pengine can't compare the plan for pe-input-1.bz2");

@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 
 use pengine::cib::{ElementId, ElementRef, xml_id};
-use pengine_files::TextPart;
+use pengine_host::files::TextPart;
 
 use super::write_indented;
 

@@ -8,7 +8,7 @@ use std::fmt::Write;
 
 use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef, Escaped, write_xml};
-use pengine_files::TextPart;
+use pengine_host::files::TextPart;
 
 use super::StateChange;
 use super::status_change::StatusChange;

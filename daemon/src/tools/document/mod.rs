@@ -10,7 +10,7 @@ use std::path::Path;
 use pengine::Cib;
 use pengine::cib::ElementRef;
 use pengine_control::{Change, CibChange, ClientError, Refusal, Reply, Request, Version};
-use pengine_files::NewFile;
+use pengine_host::files::NewFile;
 
 use super::session::{Session, ToolError, unexpected_reply};
 
@@ -87,7 +87,7 @@ fn version_of(element: ElementRef<'_>) -> Version {
 
 /// Reads a file from a command line.
 pub(super) fn read(path: &Path) -> Result<String, ToolError> {
-    pengine_files::read(path).map_err(|error| ToolError::no_such(format_args!("can't read {}: {error}", path.display())))
+    pengine_host::files::read(path).map_err(|error| ToolError::no_such(format_args!("can't read {}: {error}", path.display())))
 }
 
 pub(super) fn parse(text: String) -> Result<Cib, ToolError> {

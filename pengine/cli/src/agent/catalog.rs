@@ -5,22 +5,22 @@ use std::collections::HashMap;
 use std::rc::Rc;
 
 use pengine::agent::{AgentClass, AgentMetadata, AgentName, AgentNameError, nearest};
-use pengine_agents::{Agent, AgentFolders, Class, MetadataError};
+use pengine_host::agents::{Agent, AgentFolders, Class, MetadataError};
 use thiserror::Error;
 
 /// Why the meta-data of an agent are unknown.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("{agent} {problem}")]
-pub(in crate::cli) struct AgentError {
+pub(crate) struct AgentError {
     agent: AgentName,
-    pub(in crate::cli) problem: MetadataError,
+    pub(crate) problem: MetadataError,
 }
 
 type Answer = Result<Rc<AgentMetadata>, AgentError>;
 
 /// The agents of this machine. Each is asked for its meta-data at most once.
 #[derive(Debug)]
-pub(in crate::cli) struct AgentCatalog {
+pub(crate) struct AgentCatalog {
     folders: AgentFolders,
     language: String,
     answers: RefCell<HashMap<AgentName, Answer>>,
@@ -28,7 +28,7 @@ pub(in crate::cli) struct AgentCatalog {
 
 impl AgentCatalog {
     /// The agents of this machine, with texts in the user's language.
-    pub(in crate::cli) fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self::of(AgentFolders::of_machine(), user_language())
     }
 
@@ -37,29 +37,29 @@ impl AgentCatalog {
     }
 
     /// The classes that have agents.
-    pub(in crate::cli) fn classes(&self) -> Vec<AgentClass> {
+    pub(crate) fn classes(&self) -> Vec<AgentClass> {
         AgentClass::ALL.into_iter().filter(|&class| !self.types(class, None).is_empty()).collect()
     }
 
     /// The names of the agents of a class. `provider` limits OCF agents to those of one provider.
-    pub(in crate::cli) fn types(&self, class: AgentClass, provider: Option<&str>) -> Vec<String> {
+    pub(crate) fn types(&self, class: AgentClass, provider: Option<&str>) -> Vec<String> {
         self.folders.types(class_of(class), provider)
     }
 
     /// The providers that have an OCF agent of this name.
-    pub(in crate::cli) fn providers(&self, type_name: &str) -> Vec<String> {
+    pub(crate) fn providers(&self, type_name: &str) -> Vec<String> {
         let mut providers = self.folders.providers();
         providers.retain(|provider| self.is_installed(&AgentName::ocf(provider, type_name)));
         providers
     }
 
     /// Whether an agent is installed.
-    pub(in crate::cli) fn is_installed(&self, agent: &AgentName) -> bool {
+    pub(crate) fn is_installed(&self, agent: &AgentName) -> bool {
         self.folders.find(installed(agent)).is_some()
     }
 
     /// The full names of the agents that a class, and perhaps a provider, has. `None` means all classes.
-    pub(in crate::cli) fn names(&self, class: Option<AgentClass>, provider: Option<&str>) -> Vec<AgentName> {
+    pub(crate) fn names(&self, class: Option<AgentClass>, provider: Option<&str>) -> Vec<AgentName> {
         // Agents of the class `service` are those of other classes.
         let all = || self.classes().into_iter().filter(|&class| class != AgentClass::Service).collect();
         let classes: Vec<AgentClass> = class.map_or_else(all, |class| vec![class]);
@@ -78,7 +78,7 @@ impl AgentCatalog {
     }
 
     /// The installed agents that a full or short name can mean, such as `IPaddr2` or `ocf:IPaddr2`. The likeliest comes first.
-    pub(in crate::cli) fn find(&self, name: &str) -> Vec<AgentName> {
+    pub(crate) fn find(&self, name: &str) -> Vec<AgentName> {
         let of_ocf = |name: &str| self.providers(name).into_iter().map(|provider| AgentName::ocf(provider, name)).collect();
         let mut found: Vec<AgentName> = match name.parse() {
             Ok(agent) => vec![agent],
@@ -96,7 +96,7 @@ impl AgentCatalog {
     }
 
     /// The installed agent with the most similar name, as a suggestion for a name that no agent has.
-    pub(in crate::cli) fn similar(&self, name: &str) -> Option<String> {
+    pub(crate) fn similar(&self, name: &str) -> Option<String> {
         let names = self.names(None, None);
         if name.contains(':') {
             let names: Vec<String> = names.iter().map(AgentName::to_string).collect();
@@ -107,7 +107,7 @@ impl AgentCatalog {
     }
 
     /// What an agent says about itself.
-    pub(in crate::cli) fn metadata(&self, agent: &AgentName) -> Answer {
+    pub(crate) fn metadata(&self, agent: &AgentName) -> Answer {
         if let Some(answer) = self.answers.borrow().get(agent) {
             return answer.clone();
         }

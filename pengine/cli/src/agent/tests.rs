@@ -7,7 +7,7 @@ use std::path::Path;
 use std::thread;
 
 use pengine::agent::{AgentClass, AgentFinding, AgentName, check};
-use pengine_agents::{AgentFolders, MetadataError};
+use pengine_host::agents::{AgentFolders, MetadataError};
 use tempfile::TempDir;
 
 use super::catalog::AgentCatalog;

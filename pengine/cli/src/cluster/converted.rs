@@ -3,7 +3,7 @@
 use std::net::{IpAddr, ToSocketAddrs as _};
 use std::path::Path;
 
-use pengine::convert::{Corosync, CorosyncNode};
+use pengine_convert::{Corosync, CorosyncNode};
 
 use super::super::{CommandError, status};
 use super::corosync_conf::Section;
@@ -13,14 +13,14 @@ use super::usage;
 
 /// The configuration of corosync, with an address for each node.
 #[derive(Debug)]
-pub(in crate::cli) struct Converted {
+pub(crate) struct Converted {
     configuration: Section,
     links: usize,
 }
 
 impl Converted {
     /// Finds the addresses of all nodes. `given` has texts such as `alice=192.0.2.11`, which count most.
-    pub(in crate::cli) fn new(corosync: &Corosync, given: &[String]) -> Result<Self, CommandError> {
+    pub(crate) fn new(corosync: &Corosync, given: &[String]) -> Result<Self, CommandError> {
         let mut given: Vec<Node> = given.iter().map(|text| parse_given(text)).collect::<Result<_, _>>()?;
         let mut nodes = Vec::new();
         for old in &corosync.nodes {
@@ -40,12 +40,12 @@ impl Converted {
     }
 
     /// The number of links between the nodes.
-    pub(in crate::cli) fn links(&self) -> usize {
+    pub(crate) fn links(&self) -> usize {
         self.links
     }
 
     /// Writes the configuration and a new key to a folder. Replaced files are kept beside them.
-    pub(in crate::cli) fn write(&self, directory: &Path) -> Result<(), CommandError> {
+    pub(crate) fn write(&self, directory: &Path) -> Result<(), CommandError> {
         let files = Files { configuration: self.configuration.to_string(), key: files::new_key()? };
         let folder = Folder { address: None, directory };
         // Corosync can't check them here: it would create the log file that they name, which may be meant for another machine.

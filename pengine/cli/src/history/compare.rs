@@ -5,7 +5,7 @@ use std::time::Duration;
 use pengine::comparison::{Comparison, compare};
 use pengine::report::ComparisonReport;
 use pengine::schedule;
-use pengine_pacemaker::{CrmSimulate, SavedInput};
+use pengine_host::pacemaker::{CrmSimulate, SavedInput};
 
 use super::super::answer::{Format, answer_text, write};
 use super::super::{CommandError, parallel, status};

@@ -7,7 +7,7 @@ use std::time::{Duration, UNIX_EPOCH};
 use pengine::history::Moment;
 use pengine::simulate::EffectiveTime;
 use pengine::{Cib, Settings};
-use pengine_pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, newest_inputs, saved_inputs};
+use pengine_host::pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, newest_inputs, saved_inputs};
 
 use super::super::input::Source;
 use super::super::live::user_state_folder;

@@ -11,7 +11,7 @@ use clap::{Args, Subcommand};
 use pengine::cib::{EditableCib, is_instance};
 use pengine::crm_language::{CommandChange, difference};
 use pengine::history::{Cause, History, HistoryEntry, PlannedChange, causes};
-use pengine_pacemaker::SavedInput;
+use pengine_host::pacemaker::SavedInput;
 
 use super::answer::{Format, write};
 use super::input::Source;

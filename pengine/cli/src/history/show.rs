@@ -6,7 +6,7 @@ use clap::Args;
 use pengine::explain::explain;
 use pengine::history::{HistoryEntry, TransitionDetails};
 use pengine::report::document::PlannedAction;
-use pengine_pacemaker::SavedInput;
+use pengine_host::pacemaker::SavedInput;
 
 use super::super::answer::{Format, answer_text, write};
 use super::super::{CommandError, status};

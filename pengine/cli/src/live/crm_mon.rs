@@ -4,8 +4,8 @@ use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
 
-use pengine::crm_mon::CrmMon;
-use pengine_monitor::{Source, answer, refusal};
+use pengine_host::monitor::CrmMon;
+use pengine_host::monitor::{Source, answer, refusal};
 
 use super::super::CommandError;
 use super::super::output::{print_stderr, print_stdout};
@@ -48,7 +48,7 @@ pub(in super::super) fn run_if_called_as_crm_mon(arguments: &[OsString]) -> Opti
 pub(in super::super) fn run(command: &CrmMon, arguments: &[OsString], socket: &SocketArg) -> Result<u8, CommandError> {
     let start = arguments.iter().position(|word| word == NAME).unwrap_or(0);
     let arguments = arguments.get(start..).unwrap_or_default();
-    match pengine_monitor::run(command, arguments, &source(socket.socket.as_deref())?) {
+    match pengine_host::monitor::run(command, arguments, &source(socket.socket.as_deref())?) {
         Ok(text) => print_stdout(text).map(|_| 0),
         Err(error) => {
             print_stdout(refusal(command, arguments, &error))?;

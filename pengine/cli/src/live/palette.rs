@@ -1,6 +1,6 @@
 //! Colours for output on a terminal.
 
-use crate::cli::output::wants_colour;
+use crate::output::wants_colour;
 
 /// How important a text is. Each tone has a colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

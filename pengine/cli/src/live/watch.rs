@@ -6,7 +6,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use pengine_control::{ClientError, Event, Happening};
-use pengine_monitor::screen;
+use pengine_host::monitor::screen;
 
 use super::super::CommandError;
 use super::super::output::print_message;

@@ -8,7 +8,7 @@ use super::super::draft::Draft;
 use super::super::node_names::{NodeNames, short};
 use super::super::notes::Advice;
 use super::{Source, is_on, text};
-use crate::cib::Score;
+use pengine::cib::Score;
 
 /// The difference between two priorities. It outweighs whatever else speaks for a node.
 const STEP: i64 = 1000;

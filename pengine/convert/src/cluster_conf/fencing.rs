@@ -7,7 +7,7 @@ use super::super::draft::Draft;
 use super::super::node_names::short;
 use super::super::notes::Advice;
 use super::{Source, text};
-use crate::cib::ElementRef;
+use pengine::cib::ElementRef;
 
 /// The names that fence agents have today for some parameters.
 const RENAMED: &[(&str, &str)] = &[

@@ -10,8 +10,8 @@ use super::corosync::{Corosync, CorosyncNode, Logging};
 use super::draft::Draft;
 use super::notes::Advice;
 use super::xml::XmlFile;
-use crate::base::spelling::nearest;
-use crate::cib::ElementRef;
+use pengine::cib::ElementRef;
+use pengine::spelling::nearest;
 
 /// Elements that say how the old programs work. Nothing of it is needed today.
 const NOT_NEEDED: &[&str] = &["dlm", "fence_daemon", "fence_xvmd", "gfs_controld", "group", "multicast", "rrp", "uidgid"];

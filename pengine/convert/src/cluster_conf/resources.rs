@@ -3,7 +3,7 @@
 use super::super::commands::{Pairs, pairs};
 use super::super::notes::Advice;
 use super::kinds::{KINDS, Kind};
-use crate::cib::ElementRef;
+use pengine::cib::ElementRef;
 
 /// Attributes that say where a resource belongs, or that are converted in another place.
 const STRUCTURE: &[&str] = &[

@@ -10,7 +10,7 @@ use super::domains::{Domain, read_domains};
 use super::kinds::start_order;
 use super::resources::{Attributes, convert};
 use super::{Source, is_on, text};
-use crate::cib::{ElementRef, Score};
+use pengine::cib::{ElementRef, Score};
 
 /// More exclusive services than any cluster needs. Each gets a constraint for each other service.
 const MOST_EXCLUSIVE: usize = 32;

@@ -2,16 +2,16 @@
 
 mod text;
 
-pub(in crate::convert) use text::text;
+pub(crate) use text::text;
 
-use crate::cib::Score;
+use pengine::cib::Score;
 
 /// Names with values, in their order.
-pub(in crate::convert) type Pairs = Vec<(String, String)>;
+pub(crate) type Pairs = Vec<(String, String)>;
 
 /// A command.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::convert) enum Command {
+pub(crate) enum Command {
     /// The node with this name.
     Node(String),
     Primitive(Primitive),
@@ -55,48 +55,48 @@ pub(in crate::convert) enum Command {
 
 /// A resource that runs one agent.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(in crate::convert) struct Primitive {
-    pub(in crate::convert) id: String,
+pub(crate) struct Primitive {
+    pub(crate) id: String,
     /// The agent, such as `IPaddr2` or `systemd:nginx`.
-    pub(in crate::convert) agent: String,
-    pub(in crate::convert) parameters: Pairs,
-    pub(in crate::convert) meta: Pairs,
-    pub(in crate::convert) operations: Vec<Operation>,
+    pub(crate) agent: String,
+    pub(crate) parameters: Pairs,
+    pub(crate) meta: Pairs,
+    pub(crate) operations: Vec<Operation>,
 }
 
 /// An operation of a primitive, with its attributes.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::convert) struct Operation {
-    pub(in crate::convert) name: String,
-    pub(in crate::convert) attributes: Pairs,
+pub(crate) struct Operation {
+    pub(crate) name: String,
+    pub(crate) attributes: Pairs,
 }
 
 /// A resource in a constraint, with its role or action.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::convert) struct Member {
-    pub(in crate::convert) resource: String,
-    pub(in crate::convert) state: Option<String>,
+pub(crate) struct Member {
+    pub(crate) resource: String,
+    pub(crate) state: Option<String>,
 }
 
 /// What a location says about nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::convert) enum Place {
+pub(crate) enum Place {
     Node(Score, String),
     Rules(Vec<Rule>),
 }
 
 /// A score for all nodes that pass the tests.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::convert) struct Rule {
-    pub(in crate::convert) score: Score,
+pub(crate) struct Rule {
+    pub(crate) score: Score,
     /// Whether one test is enough.
-    pub(in crate::convert) is_any: bool,
-    pub(in crate::convert) tests: Vec<Test>,
+    pub(crate) is_any: bool,
+    pub(crate) tests: Vec<Test>,
 }
 
 /// A test of a node attribute.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::convert) enum Test {
+pub(crate) enum Test {
     /// `defined` or `not_defined`, and the attribute.
     Presence(String, String),
     /// The attribute, the comparison, such as `eq` or `number:lte`, and the value.
@@ -104,23 +104,23 @@ pub(in crate::convert) enum Test {
 }
 
 impl Member {
-    pub(in crate::convert) fn new(resource: &str) -> Self {
+    pub(crate) fn new(resource: &str) -> Self {
         Self { resource: resource.to_owned(), state: None }
     }
 
-    pub(in crate::convert) fn with_state(resource: &str, state: &str) -> Self {
+    pub(crate) fn with_state(resource: &str, state: &str) -> Self {
         Self { resource: resource.to_owned(), state: Some(state.to_owned()) }
     }
 }
 
 /// Makes pairs from texts.
-pub(in crate::convert) fn pairs(pairs: &[(&str, &str)]) -> Pairs {
+pub(crate) fn pairs(pairs: &[(&str, &str)]) -> Pairs {
     pairs.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect()
 }
 
 impl Command {
     /// Returns the place of the command in the text (LANG-61: resources, constraints, options).
-    pub(in crate::convert) fn rank(&self) -> u8 {
+    pub(crate) fn rank(&self) -> u8 {
         match self {
             Self::Node(_) => 0,
             Self::Primitive(_) => 1,

@@ -3,7 +3,7 @@
 use std::fmt::{self, Write};
 
 use super::{Command, Member, Operation, Pairs, Place, Primitive, Rule, Test};
-use crate::cib::Score;
+use pengine::cib::Score;
 
 impl Command {
     /// Returns the head and the parts, each of which gets a line (LANG-62 to LANG-64).
@@ -69,7 +69,7 @@ fn options(head: &str, pairs: &Pairs) -> Vec<String> {
 }
 
 /// Writes the commands as text. Each command has a line of its own, and its parts have indented ones.
-pub(in crate::convert) fn text(commands: &[Command]) -> String {
+pub(crate) fn text(commands: &[Command]) -> String {
     commands.iter().map(|command| format!("{}\n", command.parts().join(" \\\n\t"))).collect()
 }
 

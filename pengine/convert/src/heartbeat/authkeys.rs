@@ -5,7 +5,7 @@ use super::super::input::{InputFile, Word, lines};
 use super::super::notes::Advice;
 
 /// Whether a line is one of `authkeys`: `auth N`, or `N METHOD [SECRET]`.
-pub(in crate::convert) fn is_authkeys_line(words: &[Word<'_>]) -> bool {
+pub(crate) fn is_authkeys_line(words: &[Word<'_>]) -> bool {
     let is_number = |word: &Word<'_>| word.text.parse::<u32>().is_ok();
     match words {
         [auth, number] if auth.text == "auth" => is_number(number),
@@ -15,7 +15,7 @@ pub(in crate::convert) fn is_authkeys_line(words: &[Word<'_>]) -> bool {
 }
 
 /// Notes that corosync gets a new key (OLD-10).
-pub(in crate::convert) fn note_authkeys(file: InputFile<'_>, draft: &mut Draft<'_>) {
+pub(crate) fn note_authkeys(file: InputFile<'_>, draft: &mut Draft<'_>) {
     let lines = lines(file.text);
     let line = lines.iter().flatten().next().map_or(1, |word| word.line);
     draft.note(file.name, line, Advice::NewKey);

@@ -4,9 +4,9 @@ use super::super::commands::Pairs;
 
 /// A plugin with its parameters in the order of `stonith_host` lines, each with the agent's name for it.
 #[derive(Debug, Clone, Copy)]
-pub(in crate::convert) struct FencePlugin {
+pub(crate) struct FencePlugin {
     name: &'static str,
-    pub(in crate::convert) agent: &'static str,
+    pub(crate) agent: &'static str,
     pub(super) parameters: &'static [(&'static str, &'static str)],
 }
 
@@ -51,23 +51,23 @@ const PLUGINS: &[FencePlugin] = &[
 ];
 
 impl FencePlugin {
-    pub(in crate::convert) fn find(name: &str) -> Option<Self> {
+    pub(crate) fn find(name: &str) -> Option<Self> {
         PLUGINS.iter().find(|plugin| plugin.name == name).copied()
     }
 
     /// Whether a plugin only pretends to fence, or asks a person to do it.
-    pub(in crate::convert) fn is_for_tests(name: &str) -> bool {
+    pub(crate) fn is_for_tests(name: &str) -> bool {
         matches!(name.trim_start_matches("external/"), "ssh" | "null" | "meatware")
     }
 
     /// Whether the device finds a node's outlet by the node's name.
-    pub(in crate::convert) fn needs_outlets(self) -> bool {
+    pub(crate) fn needs_outlets(self) -> bool {
         !self.parameters.iter().any(|(_, name)| *name == "pcmk_host_list")
     }
 }
 
 /// Renames the parameters of a plugin to those of its agent. Returns also the names that the agent doesn't have.
-pub(in crate::convert) fn convert_parameters(plugin: FencePlugin, old: &[(String, String)]) -> (Pairs, Vec<String>) {
+pub(crate) fn convert_parameters(plugin: FencePlugin, old: &[(String, String)]) -> (Pairs, Vec<String>) {
     let mut new = Pairs::new();
     let mut unknown = Vec::new();
     for (name, value) in old {

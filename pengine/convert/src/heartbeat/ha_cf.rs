@@ -5,7 +5,7 @@ use super::super::draft::Draft;
 use super::super::input::{InputFile, Word, lines};
 use super::super::node_names::NodeNames;
 use super::super::notes::Advice;
-use crate::base::spelling::nearest;
+use pengine::spelling::nearest;
 
 /// All directives.
 const DIRECTIVES: &[&str] = &[
@@ -60,7 +60,7 @@ const MOST_LINKS: usize = 8;
 
 /// The content of `ha.cf`.
 #[derive(Debug, Default)]
-pub(in crate::convert) struct HaCf<'t> {
+pub(crate) struct HaCf<'t> {
     pub(super) nodes: Vec<Word<'t>>,
     names: NodeNames,
     pub(super) cluster: Option<&'t str>,
@@ -70,7 +70,7 @@ pub(in crate::convert) struct HaCf<'t> {
     /// Whether services return to their preferred node.
     pub(super) returns_home: Option<bool>,
     /// The line that switches the newer cluster manager on.
-    pub(in crate::convert) crm: Option<u32>,
+    pub(crate) crm: Option<u32>,
     pub(super) links: Vec<Link<'t>>,
     /// The hosts to ping, with the line of the first.
     pub(super) pinged: Vec<Word<'t>>,
@@ -89,13 +89,13 @@ pub(super) struct Link<'t> {
 }
 
 /// Whether a line begins with a directive.
-pub(in crate::convert) fn is_ha_cf_line(words: &[Word<'_>]) -> bool {
+pub(crate) fn is_ha_cf_line(words: &[Word<'_>]) -> bool {
     words.first().is_some_and(|word| DIRECTIVES.contains(&word.text))
 }
 
 impl<'t> HaCf<'t> {
     /// Reads the file, and notes what has no counterpart.
-    pub(in crate::convert) fn read(file: InputFile<'t>, draft: &mut Draft<'_>) -> Self {
+    pub(crate) fn read(file: InputFile<'t>, draft: &mut Draft<'_>) -> Self {
         let mut all = Self::default();
         for line in lines(file.text) {
             let Some((directive, values)) = line.split_first() else { continue };

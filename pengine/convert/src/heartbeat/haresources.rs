@@ -6,7 +6,7 @@ use super::super::input::{InputFile, Word, lines};
 use super::super::notes::Advice;
 use super::ha_cf::HaCf;
 use super::scripts::{Naming, Service, is_address};
-use crate::cib::Score;
+use pengine::cib::Score;
 
 /// The score of the preferred node (OLD-6).
 const HOME: i64 = 100;
@@ -28,12 +28,12 @@ const PURPOSES: &[(&str, &str)] = &[
 ];
 
 /// Whether a line is one of `haresources`. Two words are not enough, unless one of them looks like a resource with arguments.
-pub(in crate::convert) fn is_haresources_line(words: &[Word<'_>]) -> bool {
+pub(crate) fn is_haresources_line(words: &[Word<'_>]) -> bool {
     words.iter().skip(1).any(|word| is_address(word.text) || word.text.contains("::"))
 }
 
 /// Converts all lines. `ha_cf` has the nodes, if there is such a file.
-pub(in crate::convert) fn convert_haresources(file: InputFile<'_>, ha_cf: Option<&HaCf<'_>>, draft: &mut Draft<'_>) {
+pub(crate) fn convert_haresources(file: InputFile<'_>, ha_cf: Option<&HaCf<'_>>, draft: &mut Draft<'_>) {
     for line in lines(file.text) {
         let Some((node, resources)) = line.split_first() else { continue };
         if resources.is_empty() || is_address(node.text) || node.text.contains("::") {

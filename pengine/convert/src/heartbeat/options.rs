@@ -7,7 +7,7 @@ use super::super::input::{InputFile, Word};
 use super::super::notes::{Advice, Note};
 use super::fence_plugins::{FencePlugin, convert_parameters};
 use super::ha_cf::HaCf;
-use crate::cib::Score;
+use pengine::cib::Score;
 
 /// Keeps a service where it is, against the score of its preferred node (OLD-6).
 const STAY: &str = "200";
@@ -16,7 +16,7 @@ const STAY: &str = "200";
 const PING_ATTRIBUTE: &str = "pingd";
 
 /// Decides whether services return to their preferred node. `ha_cf` is missing if there is no such file.
-pub(in crate::convert) fn set_stickiness(haresources: InputFile<'_>, ha_cf: Option<&HaCf<'_>>, draft: &mut Draft<'_>) {
+pub(crate) fn set_stickiness(haresources: InputFile<'_>, ha_cf: Option<&HaCf<'_>>, draft: &mut Draft<'_>) {
     let returns_home = ha_cf.and_then(|ha_cf| ha_cf.returns_home);
     if returns_home.is_none() {
         draft.notes.push(Note { file: haresources.name.to_owned(), line: None, advice: Advice::NoFailback });
@@ -29,7 +29,7 @@ pub(in crate::convert) fn set_stickiness(haresources: InputFile<'_>, ha_cf: Opti
 impl HaCf<'_> {
     /// Adds options, fence devices, and the rules about pinged hosts. Call this when all services are there. A `cib.xml` has such rules
     /// itself.
-    pub(in crate::convert) fn convert(&self, file: InputFile<'_>, has_cib: bool, draft: &mut Draft<'_>) {
+    pub(crate) fn convert(&self, file: InputFile<'_>, has_cib: bool, draft: &mut Draft<'_>) {
         if let Some(ms) = self.initdead_ms {
             draft.properties.extend(pairs(&[("dc-deadtime", &time(ms))]));
         }
@@ -63,7 +63,7 @@ impl HaCf<'_> {
     }
 
     /// Returns the settings of corosync.
-    pub(in crate::convert) fn corosync(&self, file: InputFile<'_>, draft: &mut Draft<'_>) -> Corosync {
+    pub(crate) fn corosync(&self, file: InputFile<'_>, draft: &mut Draft<'_>) -> Corosync {
         let mut nodes: Vec<CorosyncNode> =
             self.nodes.iter().map(|node| CorosyncNode { name: node.text.to_owned(), ..CorosyncNode::default() }).collect();
         for link in &self.links {

@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 
 use super::super::commands::{Command, Member, Operation, Pairs, Place, Primitive, Rule, Test};
 use super::super::draft::Draft;
-use crate::cib::{Cib, ElementRef, HealthWords, Score, write_xml};
+use pengine::cib::{Cib, ElementRef, HealthWords, Score, write_xml};
 
 /// Adds a command for each resource and constraint, and the options.
 pub(super) fn add_commands(cib: &Cib, draft: &mut Draft<'_>) {

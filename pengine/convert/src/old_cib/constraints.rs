@@ -2,7 +2,7 @@
 
 use super::super::xml::XmlFile;
 use super::resources::role;
-use crate::cib::ElementId;
+use pengine::cib::ElementId;
 
 pub(super) fn normalize_colocation(file: &mut XmlFile<'_>, id: ElementId) {
     for (old, new) in [("from", "rsc"), ("to", "with-rsc"), ("from_role", "rsc-role"), ("to_role", "with-rsc-role")] {

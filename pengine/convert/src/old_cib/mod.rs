@@ -12,7 +12,7 @@ use super::corosync::{Corosync, CorosyncNode};
 use super::draft::Draft;
 use super::notes::{Advice, Note};
 use super::xml::XmlFile;
-use crate::cib::{Cib, write_xml};
+use pengine::cib::{Cib, write_xml};
 
 /// Converts the file. Returns the nodes for corosync.
 pub(super) fn convert_old_cib(mut file: XmlFile<'_>, draft: &mut Draft<'_>) -> Result<Corosync, ConvertError> {

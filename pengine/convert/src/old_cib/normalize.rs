@@ -4,7 +4,7 @@ use super::super::draft::Draft;
 use super::super::notes::Advice;
 use super::super::xml::XmlFile;
 use super::{constraints, resources};
-use crate::cib::{ElementId, ElementRef, HealthWords, Score, option_names};
+use pengine::cib::{ElementId, ElementRef, HealthWords, Score, option_names};
 
 /// Options that parts of a cluster other than the scheduler use, or that the upgrade changes.
 const OTHER_OPTIONS: &[&str] = &[

@@ -6,7 +6,7 @@ use super::super::heartbeat::{FencePlugin, convert_parameters};
 use super::super::notes::Advice;
 use super::super::xml::XmlFile;
 use super::normalize::migration_threshold;
-use crate::cib::{ElementId, ElementRef, HealthWords, Score};
+use pengine::cib::{ElementId, ElementRef, HealthWords, Score};
 
 /// Attributes of resources that are still attributes.
 const KEPT: &[&str] = &["id", "class", "provider", "type", "description"];

@@ -1,6 +1,7 @@
 //! The language of `crm configure`: reads a text into a CIB, and writes a CIB as text.
 //!
 //! ```
+//! # use pengine_engine as pengine;
 //! use pengine::cib::EditableCib;
 //! use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, load, write};
 //!

@@ -7,8 +7,6 @@ mod attributes;
 mod audit;
 mod clones;
 mod comparison;
-#[cfg(feature = "monitor")]
-pub(crate) mod crm_mon;
 pub mod document;
 pub(crate) mod execution;
 mod exit_text;

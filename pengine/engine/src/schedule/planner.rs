@@ -15,6 +15,7 @@ use crate::plan::known_histories::has_rules;
 /// The decisions are the same. Only the numbers of the actions differ, and diagnostics about unchanged resources come only once.
 ///
 /// ```
+/// # use pengine_engine as pengine;
 /// use pengine::record::StatusSection;
 /// use pengine::{Cib, Planner, Settings};
 ///

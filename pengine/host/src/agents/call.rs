@@ -44,7 +44,7 @@ impl AgentFolders {
             }
             Class::Heartbeat => return Err(MetadataError::NoMetadata("scripts of Heartbeat 1 have none".to_owned())),
         }
-        let output = pengine_pacemaker::output(&mut command(agent, &path, self.ocf_root()), PATIENCE);
+        let output = crate::pacemaker::output(&mut command(agent, &path, self.ocf_root()), PATIENCE);
         let output = output.map_err(|problem| MetadataError::CannotRun(problem.to_string()))?;
         if !output.status.success() {
             let complaint = String::from_utf8_lossy(&output.stderr);

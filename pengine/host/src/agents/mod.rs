@@ -1,7 +1,6 @@
 //! Finds the agents that are installed on this machine, and asks them for their meta-data.
 //!
-//! The crate returns the meta-data as text, and the library `pengine` reads them. Several threads can use the same [`AgentFolders`].
-#![forbid(unsafe_code)]
+//! This module returns the meta-data as text, and the library `pengine` reads them. Several threads can use the same [`AgentFolders`].
 
 mod agent;
 mod call;

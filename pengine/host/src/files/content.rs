@@ -1,10 +1,10 @@
 //! Recognises files that people take for a CIB.
 
-use crate::ReadError;
-use crate::packing::{Packing, archive};
+use crate::files::ReadError;
+use crate::files::packing::{Packing, archive};
 
 /// Refuses packed files and archives.
-pub(crate) fn refuse_packed(bytes: &[u8]) -> Result<(), ReadError> {
+pub(super) fn refuse_packed(bytes: &[u8]) -> Result<(), ReadError> {
     if let Some(packing) = Packing::of_content(bytes) {
         return Err(ReadError::Packed(packing));
     }
@@ -12,7 +12,7 @@ pub(crate) fn refuse_packed(bytes: &[u8]) -> Result<(), ReadError> {
 }
 
 /// Refuses texts that hold no CIB in any language. Other XML is left to the parser.
-pub(crate) fn refuse_foreign(text: &str) -> Result<(), ReadError> {
+pub(super) fn refuse_foreign(text: &str) -> Result<(), ReadError> {
     let start = text.trim_start();
     if start.is_empty() {
         Err(ReadError::Empty)

@@ -5,7 +5,7 @@ use std::ops::Range;
 use encoding_rs::{DecoderResult, Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use memchr::memchr;
 
-use crate::ReadError;
+use crate::files::ReadError;
 
 /// How UTF-32 begins. `encoding_rs` doesn't know it.
 const UTF_32_MARKS: [&[u8]; 4] = [b"\xff\xfe\0\0", b"\0\0\xfe\xff", b"<\0\0\0", b"\0\0\0<"];
@@ -15,7 +15,7 @@ const START: usize = 1000;
 
 /// Converts bytes to text without a byte order mark. A declaration loses the name of another encoding: spaces replace it, so that each
 /// character keeps its place. Lines end with a line feed alone.
-pub(crate) fn decode(bytes: Vec<u8>) -> Result<String, ReadError> {
+pub(super) fn decode(bytes: Vec<u8>) -> Result<String, ReadError> {
     if UTF_32_MARKS.iter().any(|mark| bytes.starts_with(mark)) {
         return Err(ReadError::UnknownEncoding("UTF-32".to_owned()));
     }

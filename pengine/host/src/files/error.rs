@@ -2,7 +2,7 @@
 
 use std::io;
 
-use crate::Packing;
+use crate::files::Packing;
 
 /// Why a file or stream has no usable text. The message doesn't name the file: the caller knows it.
 #[derive(Debug, thiserror::Error)]

@@ -6,7 +6,7 @@ use std::io::{self, Read};
 
 use flate2::{Compression, bufread::GzEncoder};
 
-use crate::TextPart;
+use crate::files::TextPart;
 
 /// Higher levels take twice the time, and make files a tenth smaller.
 const LEVEL: Compression = Compression::new(3);
@@ -56,7 +56,7 @@ fn gzip(text: &str) -> io::Result<Vec<u8>> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::Packing;
+    use crate::files::Packing;
 
     fn unpacked(packed: &[u8]) -> String {
         String::from_utf8(Packing::Gzip.unpack(packed).unwrap()).unwrap()

@@ -1,7 +1,6 @@
 //! Reads and writes CIB files, as people have them: packed or not, in many encodings.
 //!
 //! A file becomes text in steps: read, unpack, decode, and refuse what is no CIB. [`ReadError`] has all messages.
-#![forbid(unsafe_code)]
 
 mod content;
 mod encoding;

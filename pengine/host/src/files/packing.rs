@@ -4,7 +4,7 @@ use std::fmt;
 use std::io::{self, Read};
 use std::path::Path;
 
-use crate::ReadError;
+use crate::files::ReadError;
 
 /// How a file is packed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,7 +30,7 @@ impl Packing {
     }
 
     /// What the content of a file says.
-    pub(crate) fn of_content(bytes: &[u8]) -> Option<Self> {
+    pub(super) fn of_content(bytes: &[u8]) -> Option<Self> {
         Self::ALL.into_iter().find(|packing| bytes.starts_with(packing.mark()))
     }
 
@@ -54,7 +54,7 @@ impl Packing {
     }
 
     /// Unpacks a file.
-    pub(crate) fn unpack(self, packed: &[u8]) -> Result<Vec<u8>, ReadError> {
+    pub(super) fn unpack(self, packed: &[u8]) -> Result<Vec<u8>, ReadError> {
         let mut bytes = Vec::new();
         let read = match self {
             Self::Bzip2 => bzip2::read::MultiBzDecoder::new(packed).read_to_end(&mut bytes),
@@ -78,7 +78,7 @@ impl fmt::Display for Packing {
 }
 
 /// Returns the name of the archive that a file is.
-pub(crate) fn archive(bytes: &[u8]) -> Option<&'static str> {
+pub(super) fn archive(bytes: &[u8]) -> Option<&'static str> {
     let (at, mark) = TAR_MARK;
     let is_tar = bytes.get(at..).is_some_and(|rest| rest.starts_with(mark));
     let known = ARCHIVES.iter().find(|(mark, _)| bytes.starts_with(mark));

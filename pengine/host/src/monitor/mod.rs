@@ -1,20 +1,23 @@
 //! Shows the state of a cluster: once, continuously on a terminal, or in a file that a background process writes.
 //!
-//! A [`Monitor`] reads the command line and formats the state. It has no side effects: this crate reads, writes and waits.
+//! A [`Monitor`] reads the command line and formats the state. It has no side effects: this module reads, writes and waits.
 
 mod background;
 mod live;
+mod options;
 mod screen;
+mod sections;
 
 use std::ffi::OsString;
 use std::io::{IsTerminal, stdout};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
+use crate::files::{NewFile, ReadError};
 use clap::Parser;
 use pengine_control::{Client, ClientError, Reply, Request, exit_status};
-use pengine_files::{NewFile, ReadError};
 
+pub use options::CrmMon;
 pub use screen::screen;
 
 /// Reads a command line and formats a CIB.
@@ -174,7 +177,7 @@ pub fn run<M: Monitor>(command: &M, words: &[OsString], source: &Source) -> Resu
 impl Source {
     fn cib(&self) -> Result<String, MonitorError> {
         if let Some(path) = &self.file {
-            return pengine_files::read(path).map_err(|error| MonitorError::File { path: path.clone(), error });
+            return crate::files::read(path).map_err(|error| MonitorError::File { path: path.clone(), error });
         }
         match Client::connect(&self.socket)?.ask(&Request::Cib { section: None })? {
             Reply::Cib { xml, .. } => Ok(xml),

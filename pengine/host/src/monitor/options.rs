@@ -6,13 +6,13 @@ use std::time::Duration;
 
 use clap::{ArgAction, Parser, ValueEnum};
 
-use pengine_monitor::{Monitor, Repetition, Way};
+use crate::monitor::{Monitor, Repetition, Way};
 
 use super::sections::{Choices, apply_choices};
-use crate::cib::{Cib, parse_interval_ms};
-use crate::model::Settings;
-use crate::report::monitor::{Form, Section, View};
-use crate::schedule::Snapshot;
+use pengine::Settings;
+use pengine::Snapshot;
+use pengine::cib::{Cib, parse_interval_ms};
+use pengine::report::monitor::{Form, Section, View};
 
 const EXAMPLES: &str = "\
 Examples:

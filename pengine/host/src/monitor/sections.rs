@@ -2,7 +2,7 @@
 
 use clap::{Arg, ArgAction, ArgMatches, Args, Command, Error, FromArgMatches};
 
-use crate::report::monitor::{Section, View};
+use pengine::report::monitor::{Section, View};
 
 /// The lists of sections, each with a flag: true for `--include`, false for `--exclude`.
 #[derive(Debug, Clone, Default)]

@@ -4,7 +4,7 @@ use std::io;
 use std::process::Command;
 use std::time::Duration;
 
-use crate::process::{complaint, find_program, output};
+use crate::pacemaker::process::{complaint, find_program, output};
 
 /// `cibadmin` itself waits up to half a minute for an answer.
 const TIME_LIMIT: Duration = Duration::from_secs(60);

@@ -5,7 +5,7 @@ use std::process::Command;
 use std::time::Duration;
 use std::{fs, io};
 
-use crate::process::{complaint, find_program, output};
+use crate::pacemaker::process::{complaint, find_program, output};
 
 /// An installed `crm_simulate`.
 #[derive(Debug, Clone)]

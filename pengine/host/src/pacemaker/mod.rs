@@ -1,5 +1,4 @@
 //! Asks an installed Pacemaker for its live CIB and its own decisions, and finds the inputs that its scheduler saved.
-#![forbid(unsafe_code)]
 
 mod cibadmin;
 mod crm_simulate;

@@ -45,7 +45,7 @@ pub fn output(command: &mut Command, time_limit: Duration) -> io::Result<Output>
 }
 
 /// Returns the first line that a failed program wrote to standard error, or else its exit status.
-pub(crate) fn complaint(output: &Output) -> String {
+pub(super) fn complaint(output: &Output) -> String {
     let text = String::from_utf8_lossy(&output.stderr);
     let first = text.lines().map(str::trim).find(|line| !line.is_empty());
     first.map_or_else(|| output.status.to_string(), str::to_owned)

@@ -19,7 +19,7 @@ use super::{CommonArgs, Daemon};
 use changes::{change, load_text, save};
 use document::Document;
 use new_resource::NewResource;
-pub(in crate::cli) use short_forms::PropertyArgs;
+pub(crate) use short_forms::PropertyArgs;
 pub(super) use short_forms::ValueArgs;
 
 /// What messages call a command that was typed.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use pengine::agent::{AgentFinding, AgentMetadata, AgentName, advised_operations, check};
 use pengine::cib::{EditableCib, ElementRef, write_xml};
 use pengine::crm_language::{LoadMode, LoadOptions, load};
-use pengine_agents::MetadataError;
+use pengine_host::agents::MetadataError;
 
 use super::super::super::agent::catalog::AgentCatalog;
 use super::super::super::output::print_message;

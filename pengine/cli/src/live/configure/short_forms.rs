@@ -18,7 +18,7 @@ Examples:
 /// Set options of the cluster, or show them
 #[derive(Debug, Args)]
 #[command(after_help = PROPERTY_EXAMPLES)]
-pub(in crate::cli) struct PropertyArgs {
+pub(crate) struct PropertyArgs {
     #[command(flatten)]
     pub(in super::super) common: CommonArgs,
     #[command(flatten)]

@@ -161,7 +161,7 @@ mod tests {
     #[test]
     fn scenarios_end_as_if_all_was_read_and_planned_again() {
         let settings = Settings { now: 1_700_000_000, ..Settings::default() };
-        let fixtures = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../fixtures")).unwrap();
+        let fixtures = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../fixtures")).unwrap();
         let files = fixtures.map(|folder| folder.unwrap().path().join("cib.xml")).filter(|file| file.exists());
         let (mut compared, mut excerpts) = (0, 0);
         for file in files {

@@ -1,0 +1,45 @@
+//! The engine of `pengine`: it reads a CIB, decides what the cluster has to do, and explains why.
+//!
+//! It reads no clock, no files and no environment variables. Programs use it through the crate `pengine`, which has the manual.
+#![forbid(unsafe_code)]
+
+mod actions;
+pub mod agent;
+mod analysis;
+mod base;
+pub mod cib;
+#[cfg(feature = "configure")]
+pub mod crm_language;
+mod model;
+mod place;
+mod plan;
+mod read;
+pub mod report;
+mod schedule;
+pub mod transition;
+
+#[cfg(feature = "check")]
+pub use analysis::check;
+pub use analysis::fence_devices::FenceDevice;
+pub use analysis::{audit, comparison, explain, interruption, record};
+pub use base::limits::Limits;
+#[cfg(feature = "check")]
+#[doc(hidden)]
+pub use base::spelling;
+pub use cib::{Cib, CibError};
+pub use model::{Diagnostic, NodeMembership, Problem, Settings, Severity};
+pub use schedule::{Placement, Planned, Planner, Schedule, Snapshot, schedule};
+
+/// Simulation: changes a copy of the CIB, schedules it, and carries out the transition on the copy.
+pub mod simulate {
+    pub use crate::analysis::simulate::{EffectiveTime, Injections, Refusal, SimulateError, TicketChange, TimeSource};
+    pub use crate::report::session::{Session, SessionOptions, simulate, simulate_report};
+}
+
+/// What a cluster did and why, from the inputs that its scheduler saved.
+#[cfg(feature = "configure")]
+pub mod history {
+    pub use crate::report::history::{
+        Author, Cause, History, HistoryEntry, Moment, NodeChange, PlannedChange, TransitionDetails, causes,
+    };
+}

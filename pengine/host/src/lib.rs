@@ -1,0 +1,8 @@
+//! What the programs of `pengine` need of a machine: its files, its agents, and an installed Pacemaker.
+#![forbid(unsafe_code)]
+
+pub mod agents;
+pub mod files;
+#[cfg(feature = "monitor")]
+pub mod monitor;
+pub mod pacemaker;
