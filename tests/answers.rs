@@ -2,20 +2,19 @@
 //!
 //! `answers/NAME.xml` is a cluster in which somebody wonders about something. Its first comment has the question and the resource, as in
 //! `<!-- web: Why does nothing start? -->`. `answers/NAME.txt` has the output of `pengine explain` for that resource.
-#![allow(clippy::unwrap_used, clippy::expect_used)]
 
 use std::fs;
 use std::path::Path;
-use std::process::ExitCode;
 
-use libtest_mimic::{Arguments, Failed, Trial};
 use pengine::explain::diagnose;
 use pengine::simulate::EffectiveTime;
 use pengine::{Cib, Settings};
+use pengine_testing::expected::compare_with_file;
+use pengine_testing::{Failed, Trial};
 use pengine_tests::REAL_NOW;
-use pengine_tests::expected::compare_with_file;
 
-fn main() -> ExitCode {
+#[cases]
+fn questions() -> Vec<Trial> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("answers");
     let files = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let mut files: Vec<_> = files.filter(|path| path.extension().is_some_and(|extension| extension == "xml")).collect();
@@ -23,9 +22,9 @@ fn main() -> ExitCode {
     assert!(files.len() > 10, "{files:?}");
     let trials = files.into_iter().map(|path| {
         let name = path.file_stem().unwrap().to_string_lossy().into_owned();
-        Trial::test(name, move || compare(&path))
+        Trial::test(format!("answers::{name}"), move || compare(&path))
     });
-    libtest_mimic::run(&Arguments::from_args(), trials.collect()).exit_code()
+    trials.collect()
 }
 
 fn compare(path: &Path) -> Result<(), Failed> {

@@ -1,38 +1,33 @@
 //! Compares audits of fixtures with their files, and audits every fixture.
 //!
-//! The file `audit.txt` of a fixture has the output of `pengine audit --depth 2`. Each file is a test with the name `FIXTURE/audit.txt`.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+//! The file `audit.txt` of a fixture has the output of `pengine audit --depth 2`. Each file is a test with the name `audits::FIXTURE/audit.txt`.
 
 use std::fs;
-use std::process::ExitCode;
 
-use libtest_mimic::{Arguments, Completion, Failed, Trial};
 use pengine::audit::{Audit, AuditReport, End, Scenario};
 use pengine::simulate::EffectiveTime;
 use pengine::{Cib, Settings};
-use pengine_tests::expected::compare_with_file;
+use pengine_testing::expected::compare_with_file;
+use pengine_testing::{Failed, Trial};
 use pengine_tests::{Fixture, REAL_NOW, recorded_cases};
 
-fn main() -> ExitCode {
-    let mut trials = vec![
-        Trial::test("services_survive_the_loss_of_one_of_two_nodes", services_survive_the_loss_of_one_of_two_nodes),
-        Trial::test("services_that_only_one_node_can_run_are_reported", services_that_only_one_node_can_run_are_reported),
-        Trial::test("failed_stops_and_starts_do_not_change_the_verdict", failed_stops_and_starts_do_not_change_the_verdict),
-        Trial::ignorable_test("the_resources_on_a_failed_guest_recover", the_resources_on_a_failed_guest_recover),
-    ];
+#[cases]
+fn fixtures() -> Vec<Trial> {
+    let mut trials = Vec::new();
     let fixtures = Fixture::all();
     assert!(fixtures.iter().any(|fixture| fixture.folder.join("audit.txt").exists()), "no fixture has an expected audit");
     for fixture in fixtures {
         let name = fixture.name.clone();
         if fixture.folder.join("audit.txt").exists() {
             let fixture = fixture.clone();
-            trials.push(Trial::test(format!("{name}/audit.txt"), move || {
+            trials.push(Trial::test(format!("audits::{name}/audit.txt"), move || {
                 Ok(compare_with_file(&fixture.folder.join("audit.txt"), &audit(&fixture, 2).to_text())?)
             }));
         }
-        trials.push(Trial::test(format!("{name}/audit-lists-every-service"), move || audit_lists_every_service(&fixture)));
+        trials
+            .push(Trial::test(format!("audits::{name}/audit-lists-every-service"), move || audit_lists_every_service(&fixture)));
     }
-    libtest_mimic::run(&Arguments::from_args(), trials).exit_code()
+    trials
 }
 
 fn audit(fixture: &Fixture, depth: usize) -> AuditReport {
@@ -55,6 +50,7 @@ fn audit_lists_every_service(fixture: &Fixture) -> Result<(), Failed> {
     Ok(())
 }
 
+#[test]
 fn services_survive_the_loss_of_one_of_two_nodes() -> Result<(), Failed> {
     let report = audit(&Fixture::named("web-location-n"), 1);
     let failure = Scenario::NodeFailure { node: "snn.abc.com".to_owned() };
@@ -64,6 +60,7 @@ fn services_survive_the_loss_of_one_of_two_nodes() -> Result<(), Failed> {
     Ok(())
 }
 
+#[test]
 fn services_that_only_one_node_can_run_are_reported() -> Result<(), Failed> {
     let report = audit(&Fixture::named("asymmetric-cluster"), 1);
     let single: Vec<_> = report.single_node_services.iter().map(|at| (at.service.as_str(), at.node.as_str())).collect();
@@ -73,6 +70,7 @@ fn services_that_only_one_node_can_run_are_reported() -> Result<(), Failed> {
 }
 
 /// A failed stop blocks a resource without fencing, and costs the node with it. A service that can't start takes along what needs it.
+#[test]
 fn failed_stops_and_starts_do_not_change_the_verdict() -> Result<(), Failed> {
     let lost = |fixture: &str, is_meant: &dyn Fn(&Scenario) -> bool| {
         let report = audit(&Fixture::named(fixture), 1);
@@ -91,15 +89,13 @@ fn failed_stops_and_starts_do_not_change_the_verdict() -> Result<(), Failed> {
 }
 
 /// A service moves to another node while the virtual machine that it ran on restarts.
-fn the_resources_on_a_failed_guest_recover() -> Result<Completion, Failed> {
-    let folder = match recorded_cases() {
-        Ok(folder) => folder,
-        Err(skipped) => return Ok(Completion::ignored_with(skipped)),
-    };
+#[test]
+fn the_resources_on_a_failed_guest_recover() -> Result<(), Failed> {
+    let folder = recorded_cases();
     let cib = Cib::parse(fs::read_to_string(folder.join("xml/bug-rh-1097457.xml"))?)?;
     let now = EffectiveTime::of(&cib, None, REAL_NOW).now;
     let audit = Audit::begin(&cib, &Settings { now, ..Settings::default() });
     let report = audit.report(audit.scenarios(1).iter().map(|scenario| audit.carry_out(scenario)).collect());
     assert!(report.scenarios.iter().all(|at| at.end == End::Settled), "{report:?}");
-    Ok(Completion::Completed)
+    Ok(())
 }

@@ -3,15 +3,14 @@
 //!
 //! The pairs are not part of the project. The tests look for them in the folder that the environment variable `PENGINE_CRM_LANGUAGE`
 //! names, or else in `../shared/crm-language` beside the workspace.
-#![allow(clippy::unwrap_used)]
 
-use std::path::{Path, PathBuf};
-use std::process::ExitCode;
-use std::{env, fs};
+use std::fs;
+use std::path::PathBuf;
 
-use libtest_mimic::{Arguments, Failed, Trial};
 use pengine::cib::EditableCib;
 use pengine::crm_language::{Dialect, LoadMode, LoadOptions, WriteOptions, load, write};
+use pengine_testing::needs;
+use pengine_testing::{Failed, Trial};
 use pengine_tests::description::{Strictness, describe};
 
 /// Each folder with the version of crmsh that its pairs were recorded from.
@@ -29,20 +28,9 @@ struct Pair {
     free: String,
 }
 
-fn main() -> ExitCode {
-    let arguments = Arguments::from_args();
-    let beside_workspace = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/crm-language");
-    let folder = env::var_os("PENGINE_CRM_LANGUAGE").map_or_else(beside_workspace, PathBuf::from);
-    if !folder.join("cases.tsv").is_file() {
-        if !arguments.list {
-            println!(
-                "skipped: there are no pairs recorded from crmsh, because {} does not exist; set PENGINE_CRM_LANGUAGE to the folder \
-                 that has them",
-                folder.join("cases.tsv").display()
-            );
-        }
-        return ExitCode::SUCCESS;
-    }
+#[cases]
+fn recorded() -> Vec<Trial> {
+    let folder = needs::recorded("PENGINE_CRM_LANGUAGE", "crm-language");
     let mut trials = Vec::new();
     for (name, dialect) in FOLDERS {
         let list = fs::read_to_string(folder.join(name).join("cases.tsv")).unwrap_or_default();
@@ -56,11 +44,11 @@ fn main() -> ExitCode {
             };
             let name = if name == "." { column(0).to_owned() } else { format!("{name}/{}", column(0)) };
             let (reads, writes) = (pair(), pair());
-            trials.push(Trial::test(format!("{name}/read"), move || reads.read()));
-            trials.push(Trial::test(format!("{name}/write"), move || writes.write()));
+            trials.push(Trial::test(format!("crm_language::{name}/read"), move || reads.read()));
+            trials.push(Trial::test(format!("crm_language::{name}/write"), move || writes.write()));
         }
     }
-    libtest_mimic::run(&arguments, trials).exit_code()
+    trials
 }
 
 impl Pair {

@@ -1,23 +1,22 @@
 //! Compares explanations of fixtures with their files, and explains every resource and action of every fixture.
 //!
 //! The file `explain-RESOURCE.txt` of a fixture has the output of `pengine explain RESOURCE`; `explain-action-KEY.txt` has that of
-//! `--action KEY`, and `explain-diff-FIXTURE.txt` that of `--diff FIXTURE`. Each file is a test with the name `FIXTURE/FILE`.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+//! `--action KEY`, and `explain-diff-FIXTURE.txt` that of `--diff FIXTURE`. Each file is a test with the name `explanations::FIXTURE/FILE`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::process::ExitCode;
 
-use libtest_mimic::{Arguments, Failed, Trial};
 use pengine::cib::Score;
 use pengine::explain::{AssignStep, Unknown, Verdict, diagnose, explain, explain_action, explain_difference};
 use pengine::report::document::ScoreEntry;
 use pengine::{Settings, schedule};
+use pengine_testing::expected::compare_with_file;
+use pengine_testing::{Failed, Trial};
 use pengine_tests::Fixture;
-use pengine_tests::expected::compare_with_file;
 
-fn main() -> ExitCode {
-    let mut trials = vec![Trial::test("equal_clusters_do_not_differ", equal_clusters_do_not_differ)];
+#[cases]
+fn fixtures() -> Vec<Trial> {
+    let mut trials = Vec::new();
     let mut compared = 0;
     for fixture in Fixture::all() {
         let name = &fixture.name;
@@ -26,15 +25,17 @@ fn main() -> ExitCode {
             if let Some(question) = file.strip_prefix("explain-").and_then(|rest| rest.strip_suffix(".txt")) {
                 let (fixture, question) = (fixture.clone(), question.to_owned());
                 compared += 1;
-                trials.push(Trial::test(format!("{name}/{file}"), move || compare_explanation(&fixture, &question, &file)));
+                trials.push(Trial::test(format!("explanations::{name}/{file}"), move || {
+                    compare_explanation(&fixture, &question, &file)
+                }));
             }
         }
         let (first, second) = (fixture.clone(), fixture.clone());
-        trials.push(Trial::test(format!("{name}/explain-every-resource"), move || explain_every_resource(&first)));
-        trials.push(Trial::test(format!("{name}/explain-every-action"), move || explain_every_action(&second)));
+        trials.push(Trial::test(format!("explanations::{name}/explain-every-resource"), move || explain_every_resource(&first)));
+        trials.push(Trial::test(format!("explanations::{name}/explain-every-action"), move || explain_every_action(&second)));
     }
     assert!(compared > 0, "no fixture has an expected explanation");
-    libtest_mimic::run(&Arguments::from_args(), trials).exit_code()
+    trials
 }
 
 fn compare_explanation(fixture: &Fixture, question: &str, file: &str) -> Result<(), Failed> {
@@ -94,6 +95,7 @@ fn explain_every_action(fixture: &Fixture) -> Result<(), Failed> {
     Ok(())
 }
 
+#[test]
 fn equal_clusters_do_not_differ() -> Result<(), Failed> {
     let (cib, settings) = Fixture::named("web-standby").cib();
     let difference = explain_difference([(&cib, &settings), (&cib, &settings)], None)?;

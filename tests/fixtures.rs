@@ -3,26 +3,26 @@
 //! A fixture is a folder of `fixtures/` with a `README.md` that says what the fixture shows, a `cib.xml`, and the expected outputs:
 //! `summary.txt` (`pengine simulate -S`), `scores.txt` (`-S -s -Q`) and `graph.xml` (`-S -G`). A file `options` has further options. A file
 //! `cluster.crm` has the same configuration in the language of `crm configure`.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::fs;
-use std::process::ExitCode;
 
-use libtest_mimic::{Arguments, Failed, Trial};
 use pengine::Cib;
 use pengine::crm_language::{parse, put_nodes_online};
 use pengine::simulate::{Injections, SessionOptions, TicketChange, simulate};
-use pengine_tests::expected::compare_with_file;
+use pengine_testing::expected::compare_with_file;
+use pengine_testing::{Failed, Trial};
 use pengine_tests::{Fixture, REAL_NOW, merged};
 
-fn main() -> ExitCode {
+#[cases]
+fn fixtures() -> Vec<Trial> {
     let fixtures = Fixture::all().into_iter();
     let mut trials: Vec<Trial> =
-        fixtures.map(|fixture| Trial::test(fixture.name.clone(), move || compare_outputs(&fixture))).collect();
+        fixtures.map(|fixture| Trial::test(format!("fixtures::{}", fixture.name), move || compare_outputs(&fixture))).collect();
     let with_text = Fixture::all().into_iter().filter(|fixture| fixture.folder.join("cluster.crm").exists());
-    trials.extend(with_text.map(|fixture| Trial::test(format!("{}/cluster.crm", fixture.name), move || compare_plans(&fixture))));
-    trials.push(Trial::test("the_table_lists_every_fixture", the_table_lists_every_fixture));
-    libtest_mimic::run(&Arguments::from_args(), trials).exit_code()
+    trials.extend(
+        with_text.map(|fixture| Trial::test(format!("fixtures::{}/cluster.crm", fixture.name), move || compare_plans(&fixture))),
+    );
+    trials
 }
 
 fn compare_outputs(fixture: &Fixture) -> Result<(), Failed> {
@@ -42,6 +42,7 @@ fn compare_plans(fixture: &Fixture) -> Result<(), Failed> {
     Ok(())
 }
 
+#[test]
 fn the_table_lists_every_fixture() -> Result<(), Failed> {
     let table = fs::read_to_string(Fixture::root().join("README.md"))?;
     let fixtures = Fixture::all();

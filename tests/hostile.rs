@@ -2,7 +2,6 @@
 //!
 //! The seed is fixed, so each run is the same. The environment variable `PROPTEST_RNG_SEED` sets another seed, and `PROPTEST_CASES` the
 //! number of cases.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod repeatable;
 
@@ -15,7 +14,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 
-use repeatable::config;
+use crate::repeatable::config;
 
 /// Texts that a change inserts anywhere.
 const TOKENS: [&str; 24] = [

@@ -1,6 +1,5 @@
 //! The layers of the engine and of the daemon: a module uses only modules that come before it in these lists.
 //! `ARCHITECTURE.md` has the same order.
-#![allow(clippy::unwrap_used)]
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -156,7 +155,7 @@ fn check(crate_folder: &str, layers: &[&str]) {
 
 #[test]
 fn modules_of_the_engine_use_only_lower_ones() {
-    check("pengine", ENGINE);
+    check("pengine/engine", ENGINE);
 }
 
 #[test]

@@ -1,5 +1,4 @@
 //! Very large and deeply nested CIBs. Each is planned or refused, and needs time and memory in proportion to its plan.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::fmt::Write as _;
 

@@ -1,12 +1,11 @@
 //! A planner that remembers earlier plans decides as one that plans for all again.
 
 use std::fs;
-use std::process::ExitCode;
 
-use libtest_mimic::{Arguments, Completion, Failed, Trial};
 use pengine::simulate::EffectiveTime;
 use pengine::{Cib, Planner, Settings};
 use pengine_benches::{Kind, State, Synthetic};
+use pengine_testing::{Failed, Trial};
 use pengine_tests::walk::{Step, difference_on_walk};
 use pengine_tests::{Fixture, REAL_NOW, recorded_cases};
 
@@ -15,18 +14,16 @@ const STEPS: usize = 12;
 /// One of so many recorded inputs is tried.
 const RECORDED: usize = 4;
 
-fn main() -> ExitCode {
-    let mut trials = vec![
-        Trial::ignorable_test("recorded_inputs", recorded_inputs),
-        Trial::test("other_resources_are_not_read", other_resources_are_not_read),
-    ];
+#[cases]
+fn fixtures() -> Vec<Trial> {
+    let mut trials = Vec::new();
     for fixture in Fixture::all() {
-        trials.push(Trial::test(fixture.name.clone(), move || {
+        trials.push(Trial::test(format!("planner::{}", fixture.name), move || {
             let (cib, settings) = fixture.cib();
             check(cib, &settings, fixture.name.len())
         }));
     }
-    libtest_mimic::run(&Arguments::from_args(), trials).exit_code()
+    trials
 }
 
 fn check(cib: Cib, settings: &Settings, seed: usize) -> Result<(), Failed> {
@@ -36,6 +33,7 @@ fn check(cib: Cib, settings: &Settings, seed: usize) -> Result<(), Failed> {
 }
 
 /// Reading a history numbers an action for each running monitor. So equal numbers show that other resources aren't even read.
+#[test]
 fn other_resources_are_not_read() -> Result<(), Failed> {
     let graph_after_failure = |resources: usize| -> Result<String, Failed> {
         let mut cib = Cib::parse(Synthetic { kind: Kind::Groups, nodes: 3, resources, state: State::Warm }.cib())?;
@@ -50,11 +48,9 @@ fn other_resources_are_not_read() -> Result<(), Failed> {
     Ok(())
 }
 
-fn recorded_inputs() -> Result<Completion, Failed> {
-    let folder = match recorded_cases() {
-        Ok(folder) => folder,
-        Err(skipped) => return Ok(Completion::ignored_with(skipped)),
-    };
+#[test]
+fn recorded_inputs() -> Result<(), Failed> {
+    let folder = recorded_cases();
     let mut differences = Vec::new();
     let mut files: Vec<_> =
         fs::read_dir(folder.join("xml"))?.map(|file| file.map(|file| file.path())).collect::<Result<_, _>>()?;
@@ -66,5 +62,5 @@ fn recorded_inputs() -> Result<Completion, Failed> {
             differences.push(format!("{}: {}", file.display(), difference.message().unwrap_or_default()));
         }
     }
-    if differences.is_empty() { Ok(Completion::Completed) } else { Err(differences.join("\n").into()) }
+    if differences.is_empty() { Ok(()) } else { Err(differences.join("\n").into()) }
 }

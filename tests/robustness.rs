@@ -1,5 +1,4 @@
 //! Damages every fixture in many ways. Each damaged CIB is simulated or refused, and nothing panics.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::fs;
 use std::path::{Path, PathBuf};

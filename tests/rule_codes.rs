@@ -1,13 +1,12 @@
 //! Comments in the code name rules of `docs/behaviour/` by codes such as COLO-37. Each of these rules exists, and the comment also says it in
 //! words.
-#![allow(clippy::unwrap_used)]
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Returns the files with this extension in a folder and the folders below it, but not build products.
-fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
+pub fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder).unwrap().map(Result::unwrap) {
         let (path, name) = (entry.path(), entry.file_name());
@@ -56,7 +55,7 @@ fn chapters() -> Vec<String> {
     files(&root().join("docs/behaviour"), "md").iter().map(|path| fs::read_to_string(path).unwrap()).collect()
 }
 
-fn root() -> &'static Path {
+pub fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap()
 }
 

@@ -1,38 +1,32 @@
 //! The contributions in a score trace add up to the score, and keeping the trace changes no decision.
 //!
-//! Each fixture and each recorded case is a test with the name `NAME/score-trace`.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+//! Each fixture and each recorded case is a test with the name `score_trace::NAME`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::ExitCode;
 
-use libtest_mimic::{Arguments, Trial};
 use pengine::cib::Score;
 use pengine::explain::{NodeScore, ScoreSheet};
 use pengine::report::document::ScoreEntry;
 use pengine::simulate::EffectiveTime;
 use pengine::{Cib, Settings, schedule};
+use pengine_testing::Trial;
 use pengine_tests::{Fixture, REAL_NOW, recorded_cases};
 
-fn main() -> ExitCode {
-    let arguments = Arguments::from_args();
-    let mut trials: Vec<Trial> =
-        Fixture::all().iter().map(|fixture| trial(&fixture.name, fixture.folder.join("cib.xml"))).collect();
-    match recorded_cases() {
-        Ok(folder) => {
-            let files = fs::read_dir(folder.join("xml")).unwrap().map(|entry| entry.unwrap().path());
-            let files = files.filter(|path| path.extension().is_some_and(|extension| extension == "xml"));
-            trials.extend(files.map(|path| trial(path.file_stem().unwrap().to_str().unwrap(), path.clone())));
-        }
-        Err(skipped) if !arguments.list => println!("{skipped}"),
-        Err(_) => {}
-    }
-    libtest_mimic::run(&arguments, trials).exit_code()
+#[cases]
+fn fixtures() -> Vec<Trial> {
+    Fixture::all().iter().map(|fixture| trial(&fixture.name, fixture.folder.join("cib.xml"))).collect()
+}
+
+#[cases]
+fn recorded() -> Vec<Trial> {
+    let files = fs::read_dir(recorded_cases().join("xml")).unwrap().map(|entry| entry.unwrap().path());
+    let files = files.filter(|path| path.extension().is_some_and(|extension| extension == "xml"));
+    files.map(|path| trial(path.file_stem().unwrap().to_str().unwrap(), path.clone())).collect()
 }
 
 fn trial(name: &str, path: PathBuf) -> Trial {
-    Trial::test(format!("{name}/score-trace"), move || {
+    Trial::test(format!("score_trace::{name}"), move || {
         let problems = check(&path);
         if problems.is_empty() { Ok(()) } else { Err(problems.join("\n").into()) }
     })

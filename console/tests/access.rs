@@ -1,8 +1,4 @@
 //! Starts the console, and logs in to it as a browser does.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-#[path = "access/client.rs"]
-mod client;
 
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
@@ -10,7 +6,7 @@ use std::os::unix::net::UnixListener;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use client::{Console, file, program, run};
+use crate::client::{Console, file, program, run};
 
 fn folder() -> tempfile::TempDir {
     tempfile::tempdir().unwrap()

@@ -1,16 +1,11 @@
 //! Logs in with accounts of the system. Debian's packages libpam-wrapper and libnss-wrapper pretend that the system has them.
-#![cfg(feature = "pam")]
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-// The other tests use all of it.
-#[allow(dead_code)]
-#[path = "access/client.rs"]
-mod client;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use client::{Console, program};
+use pengine_testing::needs;
+
+use crate::client::{Console, program};
 
 /// The folder with the libraries of the two packages.
 fn libraries() -> Option<PathBuf> {
@@ -20,10 +15,10 @@ fn libraries() -> Option<PathBuf> {
 
 #[test]
 fn members_of_the_groups_log_in_with_their_own_passwords() {
-    let Some(libraries) = libraries() else {
-        println!("skipped: libpam-wrapper or libnss-wrapper is not installed");
-        return;
-    };
+    if !cfg!(feature = "pam") {
+        needs::not_offered("a console with PAM: add --features pengine-console/pam");
+    }
+    let libraries = libraries().unwrap_or_else(|| needs::not_installed("libpam-wrapper and libnss-wrapper"));
     let folder = tempfile::tempdir().unwrap();
     let write = |name: &str, text: &str| {
         let path: PathBuf = folder.path().join(name);

@@ -1,5 +1,4 @@
 //! Alert agents in real processes: their environment, and that nothing waits for them.
-#![allow(clippy::unwrap_used)]
 
 use std::collections::BTreeMap;
 use std::fs::{self, Permissions};
@@ -7,6 +6,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use pengine_testing::needs;
 use pengined::alerts::Alert;
 use pengined::executor::{AlertRunner, ExecutorSettings};
 use tempfile::TempDir;
@@ -53,7 +53,7 @@ async fn content(path: &Path) -> String {
     }
 }
 
-#[tokio::test]
+#[test]
 async fn an_agent_finds_all_in_its_environment() {
     let folder = folder();
     let told = folder.path().join("told");
@@ -72,7 +72,7 @@ async fn an_agent_finds_all_in_its_environment() {
     runner.close().await;
 }
 
-#[tokio::test]
+#[test]
 async fn an_agent_with_a_timeout_is_ended_with_its_children() {
     let folder = folder();
     let agent = script(folder.path(), r#"sleep 1234 & echo $! > "$CRM_alert_recipient"; wait"#);
@@ -86,7 +86,7 @@ async fn an_agent_with_a_timeout_is_ended_with_its_children() {
     runner.close().await;
 }
 
-#[tokio::test]
+#[test]
 async fn many_agents_run_in_the_end_though_few_run_at_once() {
     let folder = folder();
     let agent = script(folder.path(), r#"echo x >> "$CRM_alert_recipient""#);
@@ -100,12 +100,10 @@ async fn many_agents_run_in_the_end_though_few_run_at_once() {
     runner.close().await;
 }
 
-#[tokio::test]
+#[test]
 async fn pacemakers_sample_agent_works() {
-    let Ok(sample) = fs::read_to_string(SAMPLE) else {
-        println!("skipped: there is no {SAMPLE}");
-        return;
-    };
+    needs::file(SAMPLE);
+    let sample = fs::read_to_string(SAMPLE).unwrap();
     let folder = folder();
     let agent = script(folder.path(), &sample);
     let told = folder.path().join("told");

@@ -1,12 +1,9 @@
 //! The effects of administrators' changes on the parts of a resource, and what a dry run shows.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
-mod world;
-
+use crate::world::World;
 use pengine_control::{Change, CibChange, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange, TicketChange, Version};
 use pengined::core::{Author, RequestId, RequestSource};
 use pengined::node::NodeEvent;
-use world::World;
 
 fn primitive(id: &str, role: Option<&str>) -> String {
     let role = role.map(|role| {

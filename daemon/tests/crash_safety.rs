@@ -1,16 +1,13 @@
 //! The daemon is killed again and again, at any moment. Acknowledged changes stay, services continue, and nothing runs twice.
-#![allow(missing_docs, clippy::unwrap_used, clippy::panic)]
-
-mod support;
 
 use std::fs;
 use std::thread::{self, sleep};
 use std::time::Duration;
 
+use crate::support::{Daemon, Home, cib_of, is_idle, resource};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use pengine_control::{Change, Client, ClientError, Lifetime, NodeChange, Reply, Request, ResourceChange};
-use support::{Daemon, Home, cib_of, is_idle, resource};
 
 /// How often the daemon is killed.
 const ROUNDS: u64 = 200;

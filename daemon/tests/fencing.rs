@@ -1,7 +1,4 @@
 //! Fencing by a whole daemon: a configured node is missing, and Debian's `fence_dummy` writes the power state into a file.
-#![allow(missing_docs, clippy::unwrap_used, clippy::panic, clippy::print_stdout)]
-
-mod support;
 
 use std::fs;
 use std::io::Write as _;
@@ -9,9 +6,9 @@ use std::os::unix::process::CommandExt as _;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
+use crate::support::{Daemon, Home, primitive, resource, wait_for};
 use pengine_control::{Change, CibChange, ClusterStatus, Lifetime, NodeChange, Reply, Request};
-use support::needs::{has_program, is_skipped};
-use support::{Daemon, Home, primitive, resource, wait_for};
+use pengine_testing::needs;
 
 /// Alice has a service and devices, and Bob is missing.
 fn cib(devices: &str, topology: &str) -> String {
@@ -43,10 +40,6 @@ fn device(id: &str, file: &Path, action: &str) -> String {
     )
 }
 
-fn is_skipped_for_lack_of_agents(test: &str) -> bool {
-    is_skipped(test, &[("the package fence-agents", has_program("fence_dummy"))])
-}
-
 fn is_unclean(status: &ClusterStatus) -> bool {
     status.nodes.iter().any(|node| node.name == "bob" && node.unclean)
 }
@@ -58,9 +51,7 @@ fn line(log: &str, words: &[&str]) -> Option<usize> {
 
 #[test]
 fn a_node_that_was_never_seen_is_fenced_before_anything_starts() {
-    if is_skipped_for_lack_of_agents("a_node_that_was_never_seen_is_fenced_before_anything_starts") {
-        return;
-    }
+    needs::programs(&["fence_dummy"]);
     let home = Home::new("");
     let power = home.path("power");
     let devices = [device("broken", &power, "nonsense"), device("working", &power, "off")].concat();
@@ -83,9 +74,7 @@ fn a_node_that_was_never_seen_is_fenced_before_anything_starts() {
 
 #[test]
 fn no_service_starts_while_fencing_fails() {
-    if is_skipped_for_lack_of_agents("no_service_starts_while_fencing_fails") {
-        return;
-    }
+    needs::programs(&["fence_dummy"]);
     let home = Home::new("");
     let power = home.path("power");
     fs::write(&power, "on").unwrap();
@@ -124,9 +113,7 @@ fn tool(home: &Home, line: &str, input: &str) -> (Option<i32>, String) {
 /// that time. STON-38: `--fence` switches off, and `--unfence` on.
 #[test]
 fn programs_ask_for_fencing_and_its_history() {
-    if is_skipped_for_lack_of_agents("programs_ask_for_fencing_and_its_history") {
-        return;
-    }
+    needs::programs(&["fence_dummy"]);
     let home = Home::new("");
     let power = home.path("power");
     fs::write(&power, "on").unwrap();
@@ -161,9 +148,7 @@ fn change_node(daemon: &mut Daemon<'_>, node: &str, change: NodeChange) {
 
 #[test]
 fn a_person_can_take_the_place_of_a_device_that_hangs() {
-    if is_skipped_for_lack_of_agents("a_person_can_take_the_place_of_a_device_that_hangs") {
-        return;
-    }
+    needs::programs(&["fence_dummy"]);
     let home = Home::new("");
     let power = home.path("power");
     fs::write(&power, "on").unwrap();
@@ -183,9 +168,7 @@ fn a_person_can_take_the_place_of_a_device_that_hangs() {
 
 #[test]
 fn a_node_is_let_back_once_and_its_services_start_once() {
-    if is_skipped_for_lack_of_agents("a_node_is_let_back_once_and_its_services_start_once") {
-        return;
-    }
+    needs::programs(&["fence_dummy"]);
     let home = Home::new("");
     let power = home.path("power");
     fs::write(&power, "off").unwrap();

@@ -1,7 +1,4 @@
 //! The daemon as an ordinary process, from its first start.
-#![allow(missing_docs, clippy::unwrap_used, clippy::panic)]
-
-mod support;
 
 use std::fs;
 use std::os::unix::net::UnixDatagram;
@@ -9,10 +6,10 @@ use std::process::Command;
 use std::thread::sleep;
 use std::time::Duration;
 
+use crate::support::{Home, cib_of, is_idle, primitive, resource, wait_for};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use pengine::{Cib, Settings, schedule};
-use support::{Home, cib_of, is_idle, primitive, resource, wait_for};
 
 #[test]
 fn a_service_comes_up_is_recovered_and_stops_with_the_daemon() {

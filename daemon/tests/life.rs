@@ -1,14 +1,11 @@
 //! The core with simulated agents: its reactions to events, without processes, files or clocks.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
-mod world;
-
+use crate::world::World;
 use pengine_control::{
     AgentAnswer, AgentRequest, Change, CibChange, Dampening, Lifetime, NodeChange, Reply, Request, ResourceChange,
 };
 use pengined::core::{Agent, AgentAction, AgentClass, AgentMetadata, AgentParameter};
 use pengined::node::NodeEvent;
-use world::World;
 
 /// A group of an address and a web server.
 const WEB: &str = r#"

@@ -1,12 +1,9 @@
 //! Clients of the first released version and today's daemon. The daemon understands their requests, and its answers have
 //! everything that they read.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
-mod world;
-
+use crate::world::World;
 use pengine_control::Reply;
 use serde_json::Value;
-use world::World;
 
 const WEB: &str = r#"<primitive id="web" class="ocf" provider="heartbeat" type="apache">
       <operations><op id="web-monitor" name="monitor" interval="10s"/></operations>

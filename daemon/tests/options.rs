@@ -1,18 +1,14 @@
 //! Cluster options and tickets on a standalone node.
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-mod world;
 
 use std::fs;
-use std::path::Path;
 
+use crate::world::World;
 use pengine::cib::{UNHEEDED_OPTIONS, option_names};
 use pengine_control::{Change, ProblemKind, Refusal, Reply, Request, TicketChange};
 use pengined::core::ClusterOption;
-use world::World;
 
-/// Where options are described: in the project, or beside it.
-const CHAPTERS: [&str; 2] = ["../docs/behaviour", "../../shared/design/behaviour"];
+/// Where options are described.
+const CHAPTER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/behaviour/01-cib-input.md");
 /// Options that a cluster records for people and tools, and its name, which rules can use as an attribute.
 const NOTES: [&str; 3] = ["dc-version", "cluster-infrastructure", "cluster-name"];
 /// Options that the daemon uses, and that the released `ClusterOption` has no variant for.
@@ -129,23 +125,19 @@ fn options_without_effect_are_named() {
 
 /// The names in back quotes in the description of cluster options: those of the table, and those of the next paragraph, which
 /// has the options that the scheduler doesn't use.
-fn documented() -> Option<Vec<String>> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let text = CHAPTERS.iter().find_map(|chapters| fs::read_to_string(folder.join(chapters).join("01-cib-input.md")).ok())?;
+fn documented() -> Vec<String> {
+    let text = fs::read_to_string(CHAPTER).unwrap();
     let (_, options) = text.split_once("## 8. Cluster options").unwrap();
     let (table, rest) = options.split_once("**CIB-91**").unwrap();
     let rows = table.lines().filter_map(|line| line.strip_prefix("| `")?.split(" |").next().map(|cell| format!("`{cell}")));
     let (_, others) = rest.split_once("**CIB-93**").unwrap();
     let text = rows.collect::<String>() + others.split_once("* **").unwrap().0;
-    Some(text.split('`').skip(1).step_by(2).map(str::to_owned).collect())
+    text.split('`').skip(1).step_by(2).map(str::to_owned).collect()
 }
 
 #[test]
 fn each_documented_option_is_heeded_or_reported() {
-    let Some(documented) = documented() else {
-        println!("skipped: the chapters on the behaviour are not there");
-        return;
-    };
+    let documented = documented();
     assert!(documented.len() > 50, "{documented:?}");
     let used = ClusterOption::ALL.iter().flat_map(|option| option.names()).copied();
     let known: Vec<&str> =

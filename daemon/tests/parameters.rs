@@ -1,12 +1,9 @@
 //! Running instances are probed and stopped with the parameters that they were started with, whatever is configured by then.
-#![allow(missing_docs, clippy::unwrap_used, clippy::panic)]
-
-mod world;
 
 use std::collections::BTreeSet;
 
+use crate::world::World;
 use pengine_control::{Change, CibChange, Reply, Request, ResourceChange};
-use world::World;
 
 const ADDRESS: &str = r#"
     <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">

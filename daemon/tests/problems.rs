@@ -1,10 +1,7 @@
 //! Problems in the status, and whether the command that comes with each of them helps.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
-mod world;
-
+use crate::world::World;
 use pengine_control::{Change, CibChange, Problem, ProblemKind, Reply, Request, ResourceChange};
-use world::World;
 
 const WEB: &str = r#"<primitive id="web" class="ocf" provider="heartbeat" type="apache">
       <operations><op id="web-monitor" name="monitor" interval="10s"/></operations>

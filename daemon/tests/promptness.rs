@@ -1,11 +1,8 @@
 //! How much time the daemon itself needs, with agents that record the times of their actions.
-#![allow(missing_docs, clippy::unwrap_used, clippy::panic)]
-
-mod support;
 
 use std::fs;
 
-use support::{Home, cib_of, is_idle, resource};
+use crate::support::{Home, cib_of, is_idle, resource};
 
 const OPTIONS: [&str; 2] = ["--agent-dir", concat!(env!("CARGO_MANIFEST_DIR"), "/tests/support/agents")];
 

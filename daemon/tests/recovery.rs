@@ -1,10 +1,7 @@
 //! Recovery is fast where that helps, pauses where it doesn't, and waits for nothing unrelated.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
-mod world;
-
+use crate::world::World;
 use pengine_control::{AgentRequest, Change, CibChange, Lifetime, ProblemKind, Reply, Request, ResourceChange};
-use world::World;
 
 const WEB: &str = r#"<primitive id="web" class="ocf" provider="heartbeat" type="apache">
     <operations><op id="web-m" name="monitor" interval="10s"/></operations>

@@ -1,14 +1,11 @@
 //! Thousands of simulated runs of a standalone daemon: agents fail, hang and lie, the disk fails, and people change their
 //! minds.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
-mod lives;
-mod world;
-
+use crate::world::World;
 use fastrand::Rng;
 use pengine_control::{AgentRequest, Change, Dampening, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange, Version};
+use pengine_testing::lives;
 use pengined::core::RequestId;
-use world::World;
 
 /// How many runs there are by default.
 const LIVES: u64 = 2_000;

@@ -1,5 +1,4 @@
 //! The tools as agents and users call them, over a socket with a simulated core that only stores values.
-#![allow(clippy::unwrap_used, clippy::print_stdout)]
 
 use std::collections::BTreeMap;
 use std::fs::{self, Permissions};
@@ -14,6 +13,7 @@ use nix::unistd::{Group, Uid};
 use pengine_control::{
     AgentAnswer, AgentRequest, NodeName, NodeValue, Refusal, Reply, Request, SOCKET_VARIABLE, UtilizationOwner, Version,
 };
+use pengine_testing::needs;
 use pengined::inbox::{Inbox, InboxReceiver, Input};
 use pengined::server::{Server, ServerSettings};
 use tokio::sync::oneshot;
@@ -138,14 +138,6 @@ fn agent_reply(request: AgentRequest, values: &mut BTreeMap<String, String>) -> 
 }
 
 /// Whether an agent is installed. A test that needs a missing one says so.
-fn is_installed(agent: &str) -> bool {
-    let path = PathBuf::from(AGENTS).join(agent);
-    if !path.exists() {
-        println!("skipped: there is no {} (packages resource-agents and pacemaker-resource-agents)", path.display());
-    }
-    path.exists()
-}
-
 fn text(output: &Output) -> (Option<i32>, String, String) {
     let read = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     (output.status.code(), read(&output.stdout), read(&output.stderr))
@@ -154,9 +146,7 @@ fn text(output: &Output) -> (Option<i32>, String, String) {
 #[test]
 fn promotable_agents_set_their_scores() {
     for agent in ["heartbeat/Stateful", "pacemaker/Stateful"] {
-        if !is_installed(agent) {
-            continue;
-        }
+        needs::agents(&[agent]);
         let node = Node::start(None, None);
         for (action, status, score) in [
             ("monitor", 7, None),
@@ -175,9 +165,7 @@ fn promotable_agents_set_their_scores() {
 
 #[test]
 fn agents_find_their_attributes_again() {
-    if !is_installed("pacemaker/attribute") {
-        return;
-    }
+    needs::agents(&["pacemaker/attribute"]);
     let node = Node::start(None, None);
     let parameters =
         [("OCF_RESKEY_name", "opinion"), ("OCF_RESKEY_active_value", "very good"), ("OCF_RESKEY_inactive_value", "none")];
@@ -197,10 +185,7 @@ fn agents_find_their_attributes_again() {
 #[test]
 fn the_agents_shell_functions_know_the_node_and_the_cluster() {
     let functions = Path::new("/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs");
-    if !functions.exists() {
-        println!("skipped: there is no {} (package resource-agents)", functions.display());
-        return;
-    }
+    needs::file(functions);
     let node = Node::start(None, None);
     let shell = |script: &str| {
         let script = format!(". {}; {script}", functions.display());
@@ -241,13 +226,9 @@ fn a_shadow_copy_keeps_all_tools_from_the_cluster() {
 #[test]
 fn users_may_do_what_their_groups_may() {
     let (Some(operators), Some(watchers)) = (Group::from_name("daemon").unwrap(), Group::from_name("bin").unwrap()) else {
-        println!("skipped: there are no groups 'daemon' and 'bin'");
-        return;
+        needs::not_offered("the groups 'daemon' and 'bin'");
     };
-    if !Uid::effective().is_root() {
-        println!("skipped: only root can run programs as other users");
-        return;
-    }
+    needs::root();
     let node = Node::start(Some("daemon"), Some("bin"));
     let tool = |line: &str, group: u32| {
         let mut words = line.split(' ');

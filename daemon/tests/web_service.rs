@@ -1,16 +1,13 @@
 //! A web service: a virtual address, a mount and a web server. Debian's agents run it in a separate network with separate
 //! mounts and processes. Another machine fetches the page.
-#![allow(missing_docs, clippy::unwrap_used, clippy::panic, clippy::print_stdout)]
-
-mod support;
 
 use std::fs;
 
+use crate::support::{Daemon, Home, is_idle, resource, wait_for};
 use nix::sys::signal::Signal;
 use pengine_control::{Change, ClusterStatus, Failure, Reply, Request, ResourceChange};
-use support::namespace::Namespace;
-use support::needs::{has_agent, has_program, is_skipped};
-use support::{Daemon, Home, is_idle, resource, wait_for};
+use pengine_testing::namespace::Namespace;
+use pengine_testing::needs;
 
 const FIXTURE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../fixtures/daemon-web");
 
@@ -28,15 +25,17 @@ struct Site {
 }
 
 impl Site {
-    /// The machines. None if this machine doesn't allow them.
-    fn new() -> Option<Self> {
-        let site = Self { inside: Namespace::with_processes()?, outside: Namespace::new()? };
+    /// The machines.
+    fn new() -> Self {
+        let site = Self { inside: Namespace::with_processes(), outside: Namespace::with_network() };
         let wire = format!("ip link add out0 type veth peer name web0 netns {}", site.inside.pid());
-        site.outside.run(&format!("{wire} && ip address add 192.168.1.1/24 dev out0 && ip link set out0 up"))?;
-        site.inside.run("ip address add 192.168.1.5/24 dev web0 && ip link set web0 up")?;
-        site.inside.run("mount -t tmpfs none /srv && mkdir -p /srv/web/exported /srv/web/htdocs")?;
-        site.inside.run(&format!("echo hello >/srv/web/exported/index.html && cp {FIXTURE}/nginx.conf /srv/web"))?;
-        Some(site)
+        site.outside
+            .run(&format!("{wire} && ip address add 192.168.1.1/24 dev out0 && ip link set out0 up"))
+            .unwrap_or_else(|| needs::not_offered("a kernel with veth devices"));
+        site.inside.run("ip address add 192.168.1.5/24 dev web0 && ip link set web0 up").unwrap();
+        site.inside.run("mount -t tmpfs none /srv && mkdir -p /srv/web/exported /srv/web/htdocs").unwrap();
+        site.inside.run(&format!("echo hello >/srv/web/exported/index.html && cp {FIXTURE}/nginx.conf /srv/web")).unwrap();
+        site
     }
 
     /// The page, as the other machine gets it.
@@ -114,18 +113,9 @@ fn is_back_when_all_is_well_again(daemon: &mut Daemon<'_>, site: &Site) {
 
 #[test]
 fn a_web_service() {
+    needs::agents(&["heartbeat/Filesystem", "heartbeat/IPaddr2", "heartbeat/nginx"]);
+    needs::programs(&["curl", "modprobe", "nginx"]);
     let site = Site::new();
-    let needs = [
-        (
-            "the package resource-agents",
-            ["IPaddr2", "Filesystem", "nginx"].iter().all(|name| has_agent(&format!("heartbeat/{name}"))),
-        ),
-        ("the package kmod", has_program("modprobe")),
-        ("nginx", has_program("nginx")),
-        ("curl", has_program("curl")),
-        ("root and network, mount and process namespaces", site.is_some()),
-    ];
-    let (false, Some(site)) = (is_skipped("a_web_service", &needs), site) else { return };
     let home = Home::new(&fs::read_to_string(format!("{FIXTURE}/cib.xml")).unwrap());
     let mut daemon = home.start_in(&site.inside);
     comes_up_in_order(&home, &mut daemon, &site);

@@ -1,5 +1,4 @@
 //! The names in messages between daemons and in the files of the state folder. Other versions of the daemon read them.
-#![allow(clippy::unwrap_used)]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;

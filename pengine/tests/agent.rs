@@ -1,7 +1,4 @@
 //! Tests of `pengine agent` with agents in a scratch folder.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-mod schema_check;
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;
@@ -63,7 +60,7 @@ fn a_short_name_is_enough_to_show_an_agent() {
 #[test]
 fn programs_read_a_page_as_json() {
     let page: Value = serde_json::from_str(&text(&["show", "TestLamp", "--output-as=json"])).unwrap();
-    schema_check::assert_valid("agent", &page, "TestLamp");
+    crate::schema_check::assert_valid("agent", &page, "TestLamp");
     assert_eq!(page["parameters"][0]["choices"], json!(["red"]));
     assert_eq!(page["advised_operations"][1]["interval"], "9s");
 }

@@ -1,14 +1,11 @@
 //! Tests of `pengine audit`: its JSON follows the schema and doesn't depend on the number of threads.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-mod schema_check;
 
 use std::path::Path;
 use std::process::{Command, Output};
 
 use serde_json::Value;
 
-use schema_check::assert_valid;
+use crate::schema_check::assert_valid;
 
 fn audit(name: &str, words: &[&str]) -> Output {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../fixtures").join(name).join("cib.xml");

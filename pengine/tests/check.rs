@@ -1,9 +1,4 @@
 //! Tests of `pengine check`: `tests/check` has a small configuration for each code, with the expected output.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-#[path = "../../tests/src/expected.rs"]
-mod expected;
-mod schema_check;
 
 use std::fs;
 use std::io::Write;
@@ -11,9 +6,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
 use pengine::check::{Code, check};
+use pengine_testing::expected;
 use serde_json::Value;
 
-use schema_check::assert_valid;
+use crate::schema_check::assert_valid;
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/check")

@@ -1,5 +1,4 @@
 //! Tests of the program `pengine`: output, files, exit statuses and messages.
-#![allow(clippy::unwrap_used)]
 
 use std::fs;
 use std::io::Write;

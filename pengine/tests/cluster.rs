@@ -1,13 +1,11 @@
 //! Tests of `pengine cluster`. Each machine is a folder, and a script takes the place of ssh.
-#![allow(missing_docs, clippy::unwrap_used)]
-
-mod needs;
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use pengine_testing::needs;
 use tempfile::TempDir;
 
 /// A script in place of ssh and corosync-cfgtool. It finds the folder of a machine by name.
@@ -144,11 +142,7 @@ fn a_configuration_that_corosync_refuses_is_not_copied() {
 fn the_installed_corosync_checks_configurations() {
     let machines = Machines::new();
     fs::remove_file(machines.folder("corosync")).unwrap();
-    let is_there = ["/usr/sbin", "/sbin", "/usr/local/sbin"].iter().any(|place| Path::new(place).join("corosync").exists());
-    if !is_there {
-        needs::skipped("corosync is not installed");
-        return;
-    }
+    needs::programs(&["corosync"]);
     assert_eq!(machines.run(&["init", "alice=192.0.2.1", "bob=192.0.2.2"]).0, Some(0));
     assert_eq!(machines.run(&["propagate"]).0, Some(0));
     let file = machines.folder("alice").join("corosync.conf");

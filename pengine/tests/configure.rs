@@ -1,11 +1,11 @@
 //! Tests of `pengine configure` on files.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
+use pengine_testing::needs;
 use tempfile::TempDir;
 
 const TWO_NODES: &str = r#"<cib validate-with="SCHEMA" crm_feature_set="3.16.1" epoch="1" num_updates="0" admin_epoch="0">
@@ -210,10 +210,7 @@ fn the_commands_of_the_tutorial_build_the_web_service() {
 /// The real crmsh shows the same text for a file that pengine wrote.
 #[test]
 fn crmsh_reads_what_is_written() {
-    if Command::new("crm").arg("--version").output().is_err() {
-        println!("skipped: crmsh is not installed, so it can't read the configuration");
-        return;
-    }
+    needs::programs(&["crm"]);
     let scratch = Scratch::new("pacemaker-3.9");
     let text = r#"node alice utilization cpu=4
 # the address

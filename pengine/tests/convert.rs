@@ -1,44 +1,28 @@
 //! Tests of `pengine convert`. Each folder in `tests/convert` has the files of an old cluster, the expected results, and in `options` more
 //! words for the command line.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-#[path = "../../tests/src/expected.rs"]
-mod expected;
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
-use std::process::{Command, ExitCode, Output};
+use std::process::{Command, Output};
 
-use libtest_mimic::{Arguments, Failed, Trial};
 use pengine::convert::{InputFile, convert as convert_text};
+use pengine_testing::expected;
+use pengine_testing::{Failed, Trial};
 
 /// Files in the folders that are no input.
 const OTHER_FILES: &[&str] = &["cluster.crm", "corosync.conf", "notes.txt", "options"];
 
-fn main() -> ExitCode {
+#[cases]
+fn old_clusters() -> Vec<Trial> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/convert");
     let mut folders: Vec<PathBuf> = fs::read_dir(root).unwrap().map(|entry| entry.unwrap().path()).collect();
     folders.sort();
     let cluster = |folder: PathBuf| {
         let name = folder.file_name().unwrap().to_string_lossy().into_owned();
-        Trial::test(name, move || gives_the_expected_files(&folder))
+        Trial::test(format!("convert::{name}"), move || gives_the_expected_files(&folder))
     };
-    let mut trials: Vec<Trial> = folders.into_iter().map(cluster).collect();
-    for (name, test) in [
-        ("standard_output_has_the_configuration_only", standard_output_has_the_configuration_only as fn()),
-        ("existing_files_are_replaced_only_with_force", existing_files_are_replaced_only_with_force),
-        ("secrets_are_for_the_owner_only", secrets_are_for_the_owner_only),
-        ("a_node_without_address_is_an_error_that_names_the_option", a_node_without_address_is_an_error_that_names_the_option),
-        ("files_that_do_not_fit_are_refused", files_that_do_not_fit_are_refused),
-        ("damaged_files_never_cause_a_panic", damaged_files_never_cause_a_panic),
-    ] {
-        trials.push(Trial::test(name, move || {
-            test();
-            Ok(())
-        }));
-    }
-    libtest_mimic::run(&Arguments::from_args(), trials).exit_code()
+    folders.into_iter().map(cluster).collect()
 }
 
 fn convert(folder: &Path, words: &[&str]) -> Output {
@@ -79,6 +63,7 @@ fn small_cluster() -> tempfile::TempDir {
     folder
 }
 
+#[test]
 fn standard_output_has_the_configuration_only() {
     let folder = small_cluster();
     let output = convert(folder.path(), &["ha.cf", "haresources"]);
@@ -88,6 +73,7 @@ fn standard_output_has_the_configuration_only() {
     assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 2);
 }
 
+#[test]
 fn existing_files_are_replaced_only_with_force() {
     let folder = small_cluster();
     fs::write(folder.path().join("authkey"), "old").unwrap();
@@ -102,6 +88,7 @@ fn existing_files_are_replaced_only_with_force() {
     assert_eq!(fs::read(folder.path().join("authkey")).unwrap().len(), 256);
 }
 
+#[test]
 fn secrets_are_for_the_owner_only() {
     let folder = small_cluster();
     for results in ["one", "two"] {
@@ -115,6 +102,7 @@ fn secrets_are_for_the_owner_only() {
     assert_ne!(keys[0], keys[1]);
 }
 
+#[test]
 fn a_node_without_address_is_an_error_that_names_the_option() {
     let folder = small_cluster();
     // This name always leads to the machine itself, so other nodes can't use it.
@@ -128,6 +116,7 @@ fn a_node_without_address_is_an_error_that_names_the_option() {
     assert!(!folder.path().join("new").exists());
 }
 
+#[test]
 fn files_that_do_not_fit_are_refused() {
     let folder = small_cluster();
     let write = |name: &str, text: &str| fs::write(folder.path().join(name), text).unwrap();
@@ -149,6 +138,7 @@ fn files_that_do_not_fit_are_refused() {
     }
 }
 
+#[test]
 fn damaged_files_never_cause_a_panic() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/convert");
     for folder in fs::read_dir(root).unwrap() {

@@ -1,5 +1,4 @@
 //! Tests of `pengine crm_mon`: with files, without a daemon, and in the background.
-#![allow(clippy::unwrap_used)]
 
 use std::fs;
 use std::os::unix::fs::symlink;

@@ -1,14 +1,11 @@
 //! Tests of `pengine explain`: its JSON follows the schema, and its exit status shows the kind of error.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-mod schema_check;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use serde_json::{Value, json};
 
-use schema_check::assert_valid;
+use crate::schema_check::assert_valid;
 
 fn fixture(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../fixtures").join(name).join("cib.xml")

@@ -1,7 +1,4 @@
 //! Tests of `pengine node fence` and `pengine node confirm-off`. The daemon here gives prepared answers.
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-mod needs;
 
 use std::io::{BufRead, BufReader, Write};
 use std::os::unix::net::{UnixListener, UnixStream};
@@ -16,6 +13,7 @@ use pengine_control::{
     Change, ClusterStatus, DeviceFailure, Event, FailedFencing, Happening, Health, NodeChange, NodeStatus, Refusal, Reply,
     Request, ResourceStatus, Version,
 };
+use pengine_testing::needs;
 use tempfile::TempDir;
 
 /// A daemon of a cluster in which `bob` must be fenced.
@@ -220,9 +218,7 @@ fn confirm_off_needs_a_confirmation() {
 
 #[test]
 fn on_a_terminal_confirm_off_asks_for_the_confirmation() {
-    if !needs::has_terminal() {
-        return;
-    }
+    needs::programs(&["script"]);
     for (answer, is_changed) in [("yes\n", true), ("no\n", false), ("\n", false)] {
         let daemon = Daemon::start(node("bob", false, true), None);
         let program = format!("'{}' node confirm-off bob", env!("CARGO_BIN_EXE_pengine"));

@@ -1,14 +1,11 @@
 //! `pengine history`: the life of a small cluster, told from its saved inputs. `tests/history/NAME.txt` has the expected output.
-#![allow(missing_docs, clippy::unwrap_used, clippy::expect_used)]
-
-#[path = "../../tests/src/expected.rs"]
-mod expected;
-mod schema_check;
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+
+use pengine_testing::expected;
 
 /// The state of the cluster when a decision was due.
 #[derive(Clone)]
@@ -162,7 +159,7 @@ fn the_json_is_what_its_schema_says() {
         stand_in_for_crm_simulate(folder.path());
         let output = history(folder.path(), &[words, &["--output-as=json"]].concat());
         let (json, _) = output.split_once("-- stderr").unwrap();
-        schema_check::assert_valid("history", &serde_json::from_str(json).unwrap(), &words.join(" "));
+        crate::schema_check::assert_valid("history", &serde_json::from_str(json).unwrap(), &words.join(" "));
     }
 }
 

@@ -1,6 +1,4 @@
 //! Tests of the program `pengine` with files as people have them: named in several ways, in several encodings, and damaged.
-#![cfg(feature = "cli")]
-#![allow(clippy::unwrap_used)]
 
 use std::fs;
 use std::path::Path;

@@ -1,5 +1,4 @@
 //! Tests of `pengine shell` and of completion: with files, and with a daemon that gives prepared answers.
-#![allow(clippy::unwrap_used)]
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write};

@@ -1,7 +1,5 @@
 //! Tests of the library as other programs use it.
 
-#![allow(clippy::unwrap_used)]
-
 use pengine::report::document::{PlannedAction, ScoreEntry};
 use pengine::{Cib, NodeMembership, Settings, Snapshot, schedule};
 

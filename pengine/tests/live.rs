@@ -1,12 +1,6 @@
 //! Tests of the commands that talk to a daemon. The daemon here gives prepared answers.
 //! `tests/live/NAME.txt` has the expected requests and output of each command.
 
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-#[path = "../../tests/src/expected.rs"]
-mod expected;
-mod needs;
-
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::os::unix::net::{UnixListener, UnixStream};
@@ -21,6 +15,8 @@ use pengine_control::{
     NodeStatus, NodeValue, Problem, ProblemKind, Refusal, Reply, Request, ResourceStatus, TransitionState, TransitionStatus,
     Version,
 };
+use pengine_testing::expected;
+use pengine_testing::needs;
 use serde_json::Value;
 
 /// Name, words, and standard input.
@@ -473,9 +469,7 @@ fn a_reader_of_events_that_goes_away_is_no_error() {
 
 #[test]
 fn terminals_get_colours_unless_they_are_unwanted() {
-    if !needs::has_terminal() {
-        return;
-    }
+    needs::programs(&["script"]);
     let folder = tempfile::tempdir().unwrap();
     let socket = folder.path().join("socket");
     let _daemon = Daemon::start(&socket, false);

@@ -1,18 +1,15 @@
 //! Tests of the commands that change a running cluster: what they check before the change, and what they wait for after it.
-#![allow(dead_code, clippy::unwrap_used, clippy::panic)]
-
-mod needs;
-mod scripted;
 
 use std::os::unix::net::UnixListener;
 use std::process::{Command, Stdio};
 use std::thread;
 
+use crate::scripted::{Scripted, errors};
 use pengine_control::{
     Change, ClusterStatus, Failure, Health, NodeStatus, Problem, ProblemKind, Refusal, Reply, Request, ResourceChange,
     ResourceStatus, TransitionState, TransitionStatus, Version,
 };
-use scripted::{Scripted, errors};
+use pengine_testing::needs;
 
 const VERSION: Version = Version { admin_epoch: 0, epoch: 12, num_updates: 0 };
 
@@ -69,9 +66,7 @@ fn a_ban_from_the_last_node_is_reported_and_made_in_scripts() {
 
 #[test]
 fn on_a_terminal_a_ban_from_the_last_node_needs_a_confirmation() {
-    if !needs::has_terminal() {
-        return;
-    }
+    needs::programs(&["script"]);
     for (options, answer, expected) in [("", "n\n", 0), ("", "y\n", 1), ("--yes", "", 1)] {
         let daemon = daemon_with_one_node();
         let program = format!("'{}' resource ban web alice {options}", env!("CARGO_BIN_EXE_pengine"));

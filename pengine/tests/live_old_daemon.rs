@@ -1,9 +1,6 @@
 //! Tests of the commands with a daemon of the first released version. This file has the lines that this daemon sends.
-#![allow(dead_code, clippy::unwrap_used, clippy::panic)]
 
-mod scripted;
-
-use scripted::{Scripted, errors};
+use crate::scripted::{Scripted, errors};
 
 const STATUS: &str = concat!(
     r#"{"reply":"status","local_node":"alice","#,

@@ -1,13 +1,10 @@
 //! Runs every option of `pengine simulate` with a fixture. `tests/options/NAME.txt` has the expected output.
 
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-#[path = "../../tests/src/expected.rs"]
-mod expected;
-
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+
+use pengine_testing::expected;
 
 /// Name, fixture, and options. `%` in an option is replaced by a new folder. The output includes the files in this folder.
 const CASES: &[(&str, &str, &[&str])] = &[

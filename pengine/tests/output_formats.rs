@@ -1,7 +1,4 @@
 //! Tests of the output formats for programs: JSON that follows its schema, and XML as Pacemaker writes it.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-mod schema_check;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -9,7 +6,7 @@ use std::process::{Command, Output};
 
 use serde_json::Value;
 
-use schema_check::assert_valid;
+use crate::schema_check::assert_valid;
 
 fn fixture(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../fixtures").join(name).join("cib.xml")

@@ -1,13 +1,11 @@
 //! Tests of `pengine report`: the page needs no other files, and works in a browser.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-mod needs;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use pengine::report::web;
+use pengine_testing::needs;
 
 fn fixture(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../fixtures").join(name).join("cib.xml")
@@ -164,8 +162,8 @@ fn exit_statuses_show_the_kind_of_error() {
     assert_eq!(report(&["-x", cib.to_str().unwrap(), "-o", "no-such-folder/page.html"]).status.code(), Some(105));
 }
 
-/// Runs a script in the page, and returns what it puts into `told`. `None` if there is no browser.
-fn tell(page: &str, script: &str) -> Option<Vec<String>> {
+/// Runs a script in the page, and returns what it puts into `told`.
+fn tell(page: &str, script: &str) -> Vec<String> {
     let script = format!(
         "<script>addEventListener('load', () => {{ const told = []; {script}\ndocument.body.dataset.told = told.join('|'); }});</script></body>"
     );
@@ -173,13 +171,12 @@ fn tell(page: &str, script: &str) -> Option<Vec<String>> {
 }
 
 /// Opens the first of these files in a browser, and returns what the page told.
-fn told(files: &[(&str, &str)]) -> Option<Vec<String>> {
+fn told(files: &[(&str, &str)]) -> Vec<String> {
     let browser = ["chromium", "chromium-browser", "google-chrome"]
         .into_iter()
         .find(|name| Command::new(name).arg("--version").output().is_ok_and(|output| output.status.success()));
     let Some(browser) = browser else {
-        needs::skipped("no chromium, chromium-browser or google-chrome is installed");
-        return None;
+        needs::not_installed("chromium, chromium-browser or google-chrome");
     };
     let folder = tempfile::tempdir().unwrap();
     files.iter().for_each(|(name, text)| fs::write(folder.path().join(name), text).unwrap());
@@ -190,7 +187,7 @@ fn told(files: &[(&str, &str)]) -> Option<Vec<String>> {
     let dom = String::from_utf8_lossy(&output.stdout);
     let told = dom.split("data-told=\"").nth(1).and_then(|rest| rest.split('"').next());
     let told = told.unwrap_or_else(|| panic!("{}", String::from_utf8_lossy(&output.stderr)));
-    Some(told.split('|').map(str::to_owned).collect())
+    told.split('|').map(str::to_owned).collect()
 }
 
 /// Presses keys in the drawing, and collects the messages of the page.
@@ -205,7 +202,7 @@ told.push(output.textContent);"#;
 
 #[test]
 fn the_transition_can_be_followed_by_keyboard() {
-    let Some(told) = tell(&page("web-standby"), KEYS) else { return };
+    let told = tell(&page("web-standby"), KEYS);
     let expected =
         ["Step 1 of 7/1", "Step 2 of 7/1", "Step 1 of 7/1", "Step 7 of 7/1", "Step 7 of 7/1", "All 7 steps/0", "Step 1 of 7"];
     assert_eq!(told, expected);
@@ -231,7 +228,7 @@ form.reset(); document.querySelector("[data-state=Move]").click(); tell();"##;
 #[test]
 fn the_page_hides_what_stays_the_same_and_can_be_searched() {
     let page = page("promotable-failover");
-    let Some(told) = tell(&page, SEARCH) else { return };
+    let told = tell(&page, SEARCH);
     // Each entry has the names in the plan, and the number of actions in the drawing.
     assert_eq!(told, ["db,ip 14", "n1,n2,db,ip 14", "ip 0", "db 1", "db,ip 5", "ip 14"]);
 }
@@ -287,7 +284,7 @@ fn the_script_works_as_a_file_and_without_some_sections() {
              </head><body>{sections}</body></html>"
         );
         let files = [("page.html", &*page), ("style.css", web::STYLE), ("page.js", web::SCRIPT), ("watch.js", WATCH)];
-        let Some(told) = told(&files) else { return };
+        let told = told(&files);
         assert_eq!(told, [expected]);
     }
 }

@@ -1,5 +1,4 @@
 //! Without a file, commands use the running cluster. Here a small script stands for Pacemaker's `cibadmin`.
-#![allow(missing_docs, clippy::unwrap_used)]
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;

@@ -1,5 +1,4 @@
 //! Tests of completions, manual pages, examples in the help, colours, and a closed output.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::fs;
 use std::process::{Command, Output, Stdio};

@@ -6,17 +6,13 @@
 //! Both run alone in a network of their own, so this needs root. The time includes packing and unpacking of messages on both sides.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
-#[path = "../tests/support/client.rs"]
-#[allow(dead_code)]
-mod client;
-
 use std::path::Path;
 use std::process::{Child, Command};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 use std::{env, fs};
 
-use client::{Client, Form};
+use pengine_testing::controller::{Client, Form};
 
 /// Says to a second process which scheduler it measures.
 const MARK: &str = "PENGINE_MEASURED_SCHEDULER";

@@ -1,14 +1,12 @@
 //! `install` and `uninstall` in a system of its own.
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-#[path = "support/isolated.rs"]
-mod isolated;
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
+use crate::support::isolated::isolated;
+use pengine_testing::needs;
 use tempfile::TempDir;
 
 const DAEMONS: &str = "usr/lib/pacemaker";
@@ -106,12 +104,9 @@ fn without_pacemaker_there_is_nothing_to_replace() {
 /// The script starts the original if it gets arguments, and if our program is missing or broken.
 #[test]
 fn the_original_runs_if_the_program_is_broken() {
-    isolated::isolated("the_original_runs_if_the_program_is_broken", || {
+    isolated(|| {
         let real = Path::new("/").join(DAEMONS);
-        if !real.exists() {
-            println!("skipped: the_original_runs_if_the_program_is_broken needs the folder {}", real.display());
-            return;
-        }
+        needs::file(&real);
         let system = System::new();
         let program = system.0.path().join("pengine-schedulerd");
         fs::copy(env!("CARGO_BIN_EXE_pengine-schedulerd"), &program).unwrap();

@@ -1,10 +1,7 @@
 //! Compares the scores and nodes of primitives with those of a simple model. The model follows only the written rules.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod cluster;
 mod model;
-#[path = "../repeatable.rs"]
-mod repeatable;
 
 use pengine::report::document::ScoreEntry;
 use pengine::simulate::{SessionOptions, simulate};
@@ -20,7 +17,7 @@ use model::Table;
 const CASES: u32 = 3000;
 
 fn config() -> Config {
-    repeatable::config(CASES, Some("oracle/regressions.txt"))
+    crate::repeatable::config(CASES, Some("oracle/regressions.txt"))
 }
 
 proptest! {

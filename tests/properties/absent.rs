@@ -3,9 +3,9 @@
 
 use pengine::transition::GraphAction;
 
-use crate::graph::Action;
-use crate::plan::Plan;
-use crate::random_cluster::{Constraint, NodeState, PartRole};
+use super::graph::Action;
+use super::plan::Plan;
+use super::random_cluster::{Constraint, NodeState, PartRole};
 
 /// An action that others wait for, but that is not in the graph.
 pub struct Absent<'p> {

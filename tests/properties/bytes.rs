@@ -3,8 +3,8 @@
 use pengine_tests::Arrangement;
 use proptest::prelude::*;
 
-use crate::random_cluster::clusters;
-use crate::{config, outputs, parse, settings};
+use super::random_cluster::clusters;
+use super::{config, outputs, parse, settings};
 
 proptest! {
     #![proptest_config(config(96))]

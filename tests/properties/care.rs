@@ -2,10 +2,10 @@
 
 use proptest::prelude::*;
 
-use crate::config;
-use crate::graph::Action;
-use crate::plan::Plan;
-use crate::random_cluster::clusters;
+use super::config;
+use super::graph::Action;
+use super::plan::Plan;
+use super::random_cluster::clusters;
 
 proptest! {
     #![proptest_config(config(160))]

@@ -2,10 +2,10 @@
 
 use proptest::prelude::*;
 
-use crate::config;
-use crate::graph::Action;
-use crate::plan::Plan;
-use crate::random_cluster::{NodeState, Part, PartRole, clusters};
+use super::config;
+use super::graph::Action;
+use super::plan::Plan;
+use super::random_cluster::{NodeState, Part, PartRole, clusters};
 
 /// The actions of a primitive that call its agent with one of these tasks.
 fn agent_calls<'p>(plan: &'p Plan<'_>, part: &Part, tasks: &[&str]) -> Vec<&'p Action> {

@@ -2,10 +2,10 @@
 
 use proptest::prelude::*;
 
-use crate::config;
-use crate::graph::Action;
-use crate::plan::Plan;
-use crate::random_cluster::{Constraint, History, Link, Pair, Part, PartRole, clusters};
+use super::config;
+use super::graph::Action;
+use super::plan::Plan;
+use super::random_cluster::{Constraint, History, Link, Pair, Part, PartRole, clusters};
 
 /// One side of a constraint: a resource, or its promoted instances.
 #[derive(Debug, Clone, Copy)]

@@ -2,10 +2,10 @@
 
 use proptest::prelude::*;
 
-use crate::config;
-use crate::graph::Action;
-use crate::plan::Plan;
-use crate::random_cluster::{Fencing, History, Management, NodeState, RandomCluster, clusters};
+use super::config;
+use super::graph::Action;
+use super::plan::Plan;
+use super::random_cluster::{Fencing, History, Management, NodeState, RandomCluster, clusters};
 
 /// Whether a lost node can be fenced (STATE-60).
 fn can_be_fenced(cluster: &RandomCluster, node: usize) -> bool {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use pengine::transition::{ElementKind, GraphAction, Transition};
 
-use crate::random_cluster::Part;
+use super::random_cluster::Part;
 
 /// The number of bits in a word.
 const WORD: usize = 64;

@@ -5,8 +5,8 @@ use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, load, write};
 use pengine_tests::description::{Strictness, describe};
 use proptest::prelude::*;
 
-use crate::config;
-use crate::random_cluster::clusters;
+use super::config;
+use super::random_cluster::clusters;
 
 /// Any letters, among them those with a meaning in the language.
 fn text() -> impl Strategy<Value = String> {

@@ -2,7 +2,6 @@
 //!
 //! The seed is fixed, so each run is the same. The environment variable `PROPTEST_RNG_SEED` sets another seed, and
 //! `PROPTEST_CASES` sets the number of clusters. `regressions.txt` keeps the seeds of failures, and each run begins with them.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod absent;
 mod bytes;
@@ -21,8 +20,6 @@ mod plan;
 mod quorum;
 mod random_cluster;
 mod remedies;
-#[path = "../repeatable.rs"]
-mod repeatable;
 mod rest;
 mod scores;
 mod shape;
@@ -34,7 +31,7 @@ use proptest::test_runner::Config;
 
 /// Settings with this number of clusters, unless the environment sets another one.
 fn config(cases: u32) -> Config {
-    repeatable::config(cases, Some("properties/regressions.txt"))
+    crate::repeatable::config(cases, Some("properties/regressions.txt"))
 }
 
 fn parse(text: &str) -> Cib {

@@ -2,10 +2,10 @@
 
 use proptest::prelude::*;
 
-use crate::config;
-use crate::graph::Action;
-use crate::plan::Plan;
-use crate::random_cluster::{Fencing, History, Link, Part, clusters};
+use super::config;
+use super::graph::Action;
+use super::plan::Plan;
+use super::random_cluster::{Fencing, History, Link, Part, clusters};
 
 /// The reason why a primitive may start without a stop or fencing on a node where it may be active, if there is one.
 fn excuse(plan: &Plan<'_>, part: &Part, node: usize, start: &Action) -> Option<&'static str> {

@@ -6,18 +6,18 @@ use std::{env, fs};
 
 use pengine::comparison::compare;
 use pengine_host::pacemaker::CrmSimulate;
+use pengine_testing::needs;
 use pengine_tests::REAL_NOW;
 use proptest::prelude::*;
 use proptest::test_runner::{TestError, TestRunner};
 
-use crate::random_cluster::{RandomCluster, clusters};
-use crate::{config, parse, settings};
+use super::random_cluster::{RandomCluster, clusters};
+use super::{config, parse, settings};
 
 #[test]
 fn pacemaker_plans_the_same() {
     let Some(program) = env::var_os("PENGINE_CRM_SIMULATE") else {
-        println!("skipped: PENGINE_CRM_SIMULATE names no crm_simulate to compare with");
-        return;
+        needs::not_offered("PENGINE_CRM_SIMULATE, the path of a crm_simulate to compare with");
     };
     let pacemaker = CrmSimulate::at(program.into());
     let result = TestRunner::new(config(512)).run(&clusters(), |cluster| {

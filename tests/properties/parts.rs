@@ -5,9 +5,9 @@ use pengine_tests::walk::{Step, difference_on_walk};
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use crate::loose_cluster::loose_clusters;
-use crate::random_cluster::clusters;
-use crate::{config, parse, settings};
+use super::loose_cluster::loose_clusters;
+use super::random_cluster::clusters;
+use super::{config, parse, settings};
 
 /// This changes nothing. But with a rule outside the constraints, an audit reads and plans everything for each scenario.
 const RULE: &str = "<alerts><alert id='alert' path='/bin/true'><meta_attributes id='alert-meta'><rule id='alert-rule'/>\

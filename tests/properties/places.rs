@@ -2,9 +2,9 @@
 
 use proptest::prelude::*;
 
-use crate::config;
-use crate::plan::Plan;
-use crate::random_cluster::{Constraint, History, NodeState, Part, RandomCluster, clusters};
+use super::config;
+use super::plan::Plan;
+use super::random_cluster::{Constraint, History, NodeState, Part, RandomCluster, clusters};
 
 /// Whether a location constraint bans a resource from a node.
 pub fn is_banned(cluster: &RandomCluster, resource: usize, at: usize) -> bool {

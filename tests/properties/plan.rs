@@ -6,11 +6,11 @@ use pengine::report::document::{ActiveNode, PlannedAction, Role, Verb};
 use pengine::transition::{GraphAction, Transition};
 use pengine::{Cib, Snapshot};
 
-use crate::graph::{Action, Graph};
-use crate::random_cluster::{
+use super::graph::{Action, Graph};
+use super::random_cluster::{
     Constraint, Fencing, History, Kind, Link, Management, Meta, NodeState, Part, RandomCluster, RemoteState, Resource,
 };
-use crate::{parse, settings};
+use super::{parse, settings};
 
 /// The reason to leave a resource alone after its ticket was lost.
 const FROZEN: &str = "frozen";

@@ -2,9 +2,9 @@
 
 use proptest::prelude::*;
 
-use crate::config;
-use crate::plan::Plan;
-use crate::random_cluster::{Fencing, History, Management, NodeState, Options, Part, RandomCluster, clusters};
+use super::config;
+use super::plan::Plan;
+use super::random_cluster::{Fencing, History, Management, NodeState, Options, Part, RandomCluster, clusters};
 
 /// Clusters without quorum.
 fn partitions(policy: &'static str) -> impl Strategy<Value = RandomCluster> {

@@ -6,8 +6,8 @@ use pengine::explain::{Part, diagnose, explain_difference};
 use pengine::report::document::Role;
 use proptest::prelude::*;
 
-use crate::random_cluster::clusters;
-use crate::{config, parse, settings};
+use super::random_cluster::clusters;
+use super::{config, parse, settings};
 
 /// The constraints that make resources depend on each other or on tickets, as text.
 fn dependencies(cib: &Cib) -> Vec<String> {

@@ -10,11 +10,11 @@ use pengine::{Cib, Snapshot};
 use pengine_tests::REAL_NOW;
 use proptest::prelude::*;
 
-use crate::graph::{Action, Graph};
-use crate::places::is_banned;
-use crate::plan::Plan;
-use crate::random_cluster::{Constraint, Fencing, History, Kind, NodeState, Part, PartRole, RandomCluster, Resource, clusters};
-use crate::{config, parse, settings};
+use super::graph::{Action, Graph};
+use super::places::is_banned;
+use super::plan::Plan;
+use super::random_cluster::{Constraint, Fencing, History, Kind, NodeState, Part, PartRole, RandomCluster, Resource, clusters};
+use super::{config, parse, settings};
 
 /// The number of transitions after which there must be nothing left to do.
 const TRANSITIONS: usize = 4;

@@ -4,8 +4,8 @@ use pengine::Settings;
 use pengine::cib::Score;
 use proptest::prelude::*;
 
-use crate::random_cluster::clusters;
-use crate::{config, parse, settings};
+use super::random_cluster::clusters;
+use super::{config, parse, settings};
 
 proptest! {
     #![proptest_config(config(96))]

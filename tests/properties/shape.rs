@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use proptest::prelude::*;
 
-use crate::absent::Absent;
-use crate::config;
-use crate::graph::Action;
-use crate::plan::Plan;
-use crate::random_cluster::{PartRole, clusters};
+use super::absent::Absent;
+use super::config;
+use super::graph::Action;
+use super::plan::Plan;
+use super::random_cluster::{PartRole, clusters};
 
 proptest! {
     #![proptest_config(config(192))]

@@ -1,7 +1,7 @@
 //! Recorded cases: each has an input and the expected outputs.
 
 use std::path::{Path, PathBuf};
-use std::{env, fs, io};
+use std::{fs, io};
 
 use pengine::Cib;
 use pengine::report::Chunk;
@@ -21,23 +21,10 @@ pub struct Case {
     datetime: Option<String>,
 }
 
-/// The folder of the recorded cases.
-///
-/// # Errors
-///
-/// A message for the user that tests are skipped because there is no such folder.
-pub fn recorded_cases() -> Result<PathBuf, String> {
-    let beside_workspace = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/conformance");
-    let folder = env::var_os("PENGINE_CONFORMANCE").map_or_else(beside_workspace, PathBuf::from);
-    let list = folder.join("cases.tsv");
-    if !list.is_file() {
-        return Err(format!(
-            "skipped: there are no cases recorded from Pacemaker 3.0.2, because {} does not exist; \
-             set PENGINE_CONFORMANCE to the folder that has them",
-            list.display()
-        ));
-    }
-    Ok(fs::canonicalize(&folder).unwrap_or(folder))
+/// The folder of the recorded cases. The test is skipped if there is none.
+#[must_use]
+pub fn recorded_cases() -> PathBuf {
+    pengine_testing::needs::recorded("PENGINE_CONFORMANCE", "conformance")
 }
 
 /// Reads the list of the cases in a folder.

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::fmt;
 
-use crate::expected;
+use pengine_testing::expected;
 
 /// An output of a case.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! What the tests share: recorded cases, fixtures, expected outputs, documents as trees, and the functions that fuzzers call.
+//! What the tests share: recorded cases, fixtures, documents as trees, and the functions that fuzzers call.
 //!
 //! The recorded cases were recorded from Pacemaker 3.0.2 and are not part of the project. Tests look for them in the folder that the
 //! environment variable `PENGINE_CONFORMANCE` names, or else in `../shared/conformance` beside the workspace.
@@ -8,7 +8,6 @@ mod compare;
 pub mod description;
 mod element;
 pub mod entry;
-pub mod expected;
 mod fixture;
 pub mod walk;
 

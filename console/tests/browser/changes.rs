@@ -1,9 +1,9 @@
 //! Changes of nodes and services: first the plan, then the change.
 
 use pengine_control::{Change, Lifetime, NodeChange};
+use pengine_testing::browser::steps::{in_state, running, start, stop};
 
-use crate::cluster::{CONFIGURATION, in_browser};
-use crate::steps::{in_state, running, start, stop};
+use super::cluster::{CONFIGURATION, in_browser};
 
 #[test]
 fn a_node_goes_into_standby() {

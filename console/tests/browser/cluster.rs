@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use pengine::Cib;
 use pengine_control::{Change, Client, ClusterStatus, Reply, Request, TransitionState, Version};
+use pengine_testing::browser::Page;
+use pengine_testing::browser::{RUNTIME, with_browser};
 use tempfile::TempDir;
 use tokio::sync::oneshot;
 
-use crate::browsers::{RUNTIME, with_browser};
 use crate::client::{Console, run};
-use crate::page::Page;
 
 /// Three nodes with a web service, which prefers alice, a database and a mail server.
 pub const CONFIGURATION: &str = include_str!("cluster.xml");

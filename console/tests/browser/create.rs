@@ -1,7 +1,8 @@
 //! New services.
 
-use crate::cluster::{CONFIGURATION, in_browser};
-use crate::steps::create_address;
+use pengine_testing::browser::steps::create_address;
+
+use super::cluster::{CONFIGURATION, in_browser};
 
 #[test]
 fn a_recipe_makes_a_service() {

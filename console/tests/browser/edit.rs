@@ -1,7 +1,8 @@
 //! The configuration as text.
 
-use crate::cluster::{CONFIGURATION, PASSWORD, in_browser};
-use crate::steps::{add_as_text, in_state, log_in, planned_start};
+use pengine_testing::browser::steps::{add_as_text, in_state, log_in, planned_start};
+
+use super::cluster::{CONFIGURATION, PASSWORD, in_browser};
 
 #[test]
 fn errors_appear_while_somebody_types() {

@@ -1,7 +1,8 @@
 //! A service that fails.
 
-use crate::cluster::{CONFIGURATION, in_browser};
-use crate::steps::{clean_up, in_state};
+use pengine_testing::browser::steps::{clean_up, in_state};
+
+use super::cluster::{CONFIGURATION, in_browser};
 
 /// The usual configuration, with a service that can't be started.
 pub fn with_failing_service() -> String {

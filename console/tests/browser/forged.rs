@@ -1,6 +1,6 @@
 //! Forms that don't come from a page of the console.
 
-use crate::cluster::{CONFIGURATION, in_browser};
+use super::cluster::{CONFIGURATION, in_browser};
 
 #[test]
 fn forms_without_the_right_token_do_nothing() {

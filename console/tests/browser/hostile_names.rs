@@ -1,6 +1,6 @@
 //! Names and messages that look like HTML are only text.
 
-use crate::cluster::{CONFIGURATION, in_browser};
+use super::cluster::{CONFIGURATION, in_browser};
 
 const SCRIPT: &str = "<script>document.title='ran'</script>";
 const IMAGE: &str = "\"><img src=x onerror=alert(1)>";

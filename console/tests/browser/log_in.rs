@@ -1,7 +1,8 @@
 //! Logging in and out.
 
-use crate::cluster::{CONFIGURATION, PASSWORD, in_browser};
-use crate::steps::{log_in, log_out, running};
+use pengine_testing::browser::steps::{log_in, log_out, running};
+
+use super::cluster::{CONFIGURATION, PASSWORD, in_browser};
 
 #[test]
 fn a_user_logs_in_and_out() {

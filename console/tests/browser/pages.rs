@@ -1,7 +1,7 @@
 //! Every page works without complaints of the browser.
 
-use crate::cluster::{CONFIGURATION, in_browser};
-use crate::failure::with_failing_service;
+use super::cluster::{CONFIGURATION, in_browser};
+use super::failure::with_failing_service;
 
 #[test]
 fn no_page_makes_the_browser_complain() {

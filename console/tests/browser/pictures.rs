@@ -6,10 +6,11 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use crate::cluster::{Cluster, in_browser};
-use crate::failure::with_failing_service;
-use crate::page::Page;
-use crate::steps::in_state;
+use pengine_testing::browser::Page;
+use pengine_testing::browser::steps::in_state;
+
+use super::cluster::{Cluster, in_browser};
+use super::failure::with_failing_service;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/console");
 /// In pixels.

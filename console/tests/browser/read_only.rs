@@ -1,7 +1,8 @@
 //! Users who may only look.
 
-use crate::cluster::{CONFIGURATION, PASSWORD, in_browser};
-use crate::steps::{log_in, running};
+use pengine_testing::browser::steps::{log_in, running};
+
+use super::cluster::{CONFIGURATION, PASSWORD, in_browser};
 
 #[test]
 fn who_may_only_look_changes_nothing() {

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::cluster::{CONFIGURATION, in_browser};
+use super::cluster::{CONFIGURATION, in_browser};
 
 #[test]
 fn a_page_recovers_by_itself() {

@@ -128,10 +128,10 @@ mod tests {
     /// EXEC-20: a daemon that runs as root leaves marks in the agents' usual folder.
     #[test]
     fn only_a_private_daemon_has_marks_of_its_own() {
-        if std::env::var_os(folders::MARKS).is_some() {
-            return println!("skipped: only_a_private_daemon_has_marks_of_its_own needs an environment without HA_RSCTMP");
-        }
+        // A folder in the environment of the test wins.
+        let given = std::env::var(folders::MARKS).ok().filter(|folder| folder.starts_with('/'));
         for (private, marks) in [(false, "/run/resource-agents"), (true, "/state/rsctmp")] {
+            let marks = given.as_deref().unwrap_or(marks);
             let environment = basic(&ExecutorSettings { private, ..ExecutorSettings::new("/state".into(), "/socket".into()) });
             assert_eq!(environment["HA_RSCTMP"], marks);
             assert!(Path::new(&environment[call_record::VARIABLE]).starts_with(marks));

@@ -4,7 +4,7 @@ use std::ffi::OsString;
 
 use pengined::tools::{Environment, ToolOutput, answer};
 
-use crate::stand_in::StandIn;
+use super::stand_in::StandIn;
 
 /// The agent reads only the exit status.
 const DONE: &str = "";

@@ -1,5 +1,4 @@
 //! The calls of cluster tools in the installed agents. Each must work, and give the output that the agent reads.
-#![allow(clippy::unwrap_used, clippy::panic, clippy::print_stdout)]
 
 mod answers;
 mod script;
@@ -9,6 +8,7 @@ use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use pengine_testing::needs;
 use pengined::tools::{Environment, answer, names};
 
 use script::{Word, calls, variables};
@@ -81,7 +81,7 @@ fn installed_agents_call_nothing_that_is_refused() {
         }
     }
     if count == 0 {
-        println!("skipped: there are no agents (packages resource-agents and fence-agents)");
+        needs::not_installed("the package resource-agents or fence-agents");
     }
     assert!(refused.is_empty(), "{} of {count} calls are refused:\n{}", refused.len(), refused.join("\n"));
 }

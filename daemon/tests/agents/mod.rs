@@ -1,21 +1,18 @@
 //! Debian's resource agents, as the daemon calls them: all that can run on one machine without special hardware, side by side, in a
 //! network, mounts and processes of their own.
-#![allow(missing_docs, clippy::unwrap_used, clippy::panic, clippy::print_stdout)]
 
 mod cases;
-#[path = "../support/mod.rs"]
-mod support;
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
+use crate::support::{Home, is_idle, wait_for};
 use cases::{CASES, Case, NOT_TRIED, PROMOTABLE};
 use nix::sys::signal::Signal;
 use pengine_control::{Change, CibChange, ClusterStatus, Reply, Request};
-use support::namespace::Namespace;
-use support::needs::{has_agent, has_program, is_skipped};
-use support::{Home, is_idle, wait_for};
+use pengine_testing::namespace::Namespace;
+use pengine_testing::needs;
 
 const SERVICES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/agents/services");
 const AGENTS: &str = "/usr/lib/ocf/resource.d/heartbeat";
@@ -43,9 +40,9 @@ fn prepare(home: &Home, namespace: &Namespace, script: &str) -> bool {
 
 /// Prepares what an agent manages. Returns whether the agent can be tested here.
 fn is_ready(case: &Case, home: &Home, namespace: &Namespace) -> bool {
-    let missing: Vec<&str> = case.needs.iter().copied().filter(|program| !has_program(program)).collect();
+    let missing: Vec<&str> = case.needs.iter().copied().filter(|program| !needs::has_program(program)).collect();
     let agent = case.agent;
-    if !has_agent(&format!("heartbeat/{agent}")) {
+    if !Path::new(AGENTS).join(agent).is_file() {
         println!("{agent}: skipped, it is not installed");
     } else if !missing.is_empty() {
         println!("{agent}: skipped, it needs {}", missing.join(", "));
@@ -104,20 +101,15 @@ fn tell_of_others() {
 
 #[test]
 fn agents_of_debian() {
+    needs::agents(&["heartbeat/Dummy"]);
     let namespace = Namespace::with_processes();
-    let needs = [
-        ("the package resource-agents", has_agent("heartbeat/Dummy")),
-        ("the package iproute2", has_program("ip")),
-        ("root and network, mount and process namespaces", namespace.is_some()),
-    ];
-    let (false, Some(namespace)) = (is_skipped("agents_of_debian", &needs), namespace) else { return };
     let home = home();
     let script = fs::read_to_string(Path::new(SERVICES).join("prepare")).unwrap();
     assert!(prepare(&home, &namespace, &script), "{}", fs::read_to_string(home.path("prepared")).unwrap());
     let cases: Vec<&Case> = CASES.iter().filter(|case| is_ready(case, &home, &namespace)).collect();
     tell_of_others();
     let resources: String = cases.iter().map(|case| primitive(case, &home)).collect();
-    fs::write(home.cib(), support::cib_of(&[]).replace("<resources>", &format!("<resources>{resources}"))).unwrap();
+    fs::write(home.cib(), crate::support::cib_of(&[]).replace("<resources>", &format!("<resources>{resources}"))).unwrap();
 
     let mut daemon = home.start_in(&namespace);
     let status = daemon.status_when("all agents at rest", |status| run(status, &cases) || !status.failures.is_empty());

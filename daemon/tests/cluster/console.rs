@@ -4,14 +4,14 @@ use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
+use pengine_testing::browser::Page;
+use pengine_testing::browser::steps::{add_as_text, clean_up, create_address, in_state, log_in, log_out, running, start, stop};
+use pengine_testing::browser::with_browser;
+use pengine_testing::needs;
 use tempfile::TempDir;
 
-use crate::browsers::with_browser;
-use crate::machine::name;
-use crate::needs::skipped;
-use crate::page::Page;
-use crate::site::Site;
-use crate::steps::{add_as_text, clean_up, create_address, in_state, log_in, log_out, running, start, stop};
+use super::machine::name;
+use super::site::Site;
 use crate::support::wait_for;
 
 const USER: &str = "dora";
@@ -61,9 +61,9 @@ impl Drop for Console {
 fn an_administrator_uses_the_console() {
     let program: PathBuf = Path::new(env!("CARGO_BIN_EXE_pengined")).with_file_name("pengine-console");
     if !program.exists() {
-        return skipped("there is no console yet: cargo build --package pengine-console");
+        needs::not_installed("the console: cargo build --package pengine-console");
     }
-    let Some(site) = crate::site("an_administrator_uses_the_console", 2) else { return };
+    let site = super::site(2);
     // Otherwise nearly every change would have to be planned again.
     site.end_changes();
     let socket = site.machines()[&1].socket();

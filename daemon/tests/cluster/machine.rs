@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
 use pengine_control::{Client, ClusterStatus, Reply, Request};
+use pengine_testing::namespace::Namespace;
 
-use crate::support::namespace::Namespace;
 use crate::support::wait_for;
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_pengined");
@@ -55,7 +55,7 @@ impl Machine {
     /// Switches the machine on. Corosync and the daemon start.
     pub fn switch_on(&mut self, hub: &Namespace) {
         let Self { id, folder, .. } = &*self;
-        let machine = Namespace::with_processes().unwrap();
+        let machine = Namespace::with_processes();
         let wire =
             format!("ip link delete v{id} 2>/dev/null; ip link add v{id} type veth peer name eth0 netns {}", machine.pid());
         hub.run(&format!("{wire} && ip link set v{id} master br0 up")).unwrap();

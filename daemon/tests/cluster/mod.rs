@@ -2,31 +2,19 @@
 //! processes, and a bridge connects them. A client fetches the page all the time. The drills of `tests/drills` check the
 //! ordinary failures. Here is what they lack, and the ignored measurements for `docs/interruptions.md`. `PENGINE_ROUNDS=N`
 //! repeats each failure N times.
-#![allow(missing_docs, clippy::unwrap_used, clippy::panic, clippy::print_stdout)]
 
-#[path = "../../../console/tests/browser/browsers.rs"]
-mod browsers;
 mod console;
 mod machine;
-#[path = "../../../pengine/tests/needs/mod.rs"]
-mod needs;
-#[path = "../../../console/tests/browser/page.rs"]
-#[allow(dead_code)]
-mod page;
 mod parameters;
 mod site;
-#[path = "../../../console/tests/browser/steps.rs"]
-mod steps;
-#[path = "../support/mod.rs"]
-mod support;
 
 use std::ops::RangeInclusive;
 use std::time::{Duration, SystemTime};
 
 use machine::name;
 use pengine_control::{AgentAnswer, AgentRequest, Change, ClusterStatus, Lifetime, NodeChange, Reply, Request, TransitionState};
+use pengine_testing::needs;
 use site::{MEMBERS, Site};
-use support::needs::{has_agent, has_program, is_skipped};
 
 /// The web service of the fixture, with a lock that only one machine can hold, a promotable resource, a cloned resource, and a
 /// fence device.
@@ -113,10 +101,10 @@ fn outage(site: &Site, what: &str, cuts: RangeInclusive<u32>, act: impl Fn(u32))
         let (begin, logged, before) = (SystemTime::now(), site.logged(), site.cuts());
         act(site.active());
         std::thread::sleep(Duration::from_millis(500));
-        support::wait_for("power that is cut", || (site.cuts() >= before + cuts.start()).then_some(()));
+        crate::support::wait_for("power that is cut", || (site.cuts() >= before + cuts.start()).then_some(()));
         site.status_when(what, is_whole);
         assert!(site.is_complete(), "{what}");
-        assert!(support::wait_for("page", || site.page()).starts_with('n'));
+        assert!(crate::support::wait_for("page", || site.page()).starts_with('n'));
         std::thread::sleep(Duration::from_millis(200));
         outages.push(site.outage(begin));
         agents.push(site.agents(&logged));
@@ -133,22 +121,18 @@ fn standby(site: &Site, id: u32, on: bool) {
     assert!(matches!(reply, Reply::Changed { .. }), "{reply:?}");
 }
 
-/// A site with machines and the running service. None if this machine lacks something.
-fn site(test: &str, machines: u32) -> Option<Site> {
+/// A site with machines and the running service.
+fn site(machines: u32) -> Site {
+    needs::agents(&["heartbeat/Dummy", "heartbeat/Filesystem", "heartbeat/IPaddr2", "heartbeat/Stateful", "heartbeat/nginx"]);
+    // The agent Filesystem calls `modprobe`.
+    needs::programs(&["corosync", "curl", "modprobe", "nginx"]);
+    if !cfg!(feature = "corosync") {
+        needs::not_installed("a daemon with corosync: add --features pengined/corosync");
+    }
     let site = Site::new(machines, &configuration());
-    let agents =
-        ["Dummy", "Filesystem", "IPaddr2", "Stateful", "nginx"].iter().all(|name| has_agent(&format!("heartbeat/{name}")));
-    let needs = [
-        ("the package resource-agents", agents),
-        ("nginx", has_program("nginx")),
-        ("curl", has_program("curl")),
-        ("corosync", has_program("corosync")),
-        ("root and network, mount and process namespaces", site.is_some()),
-    ];
-    let (false, Some(site)) = (is_skipped(test, &needs), site) else { return None };
     let status = site.status_when("web service", |status| is_whole(status) && status.nodes.len() == machines as usize);
     assert_eq!(status.nodes.iter().filter(|node| node.dc).count(), 1);
-    Some(site)
+    site
 }
 
 /// Acknowledged changes are still there.
@@ -170,7 +154,7 @@ fn tell_corosync(site: &Site) {
 /// EXEC-18: a stop gets the parameters with which the service was started.
 #[test]
 fn changed_parameters_leave_nothing_behind() {
-    let Some(site) = site("changed_parameters_leave_nothing_behind", 3) else { return };
+    let site = site(3);
     parameters::leave_nothing_behind(&site);
     assert_eq!(site.complaints(), [""; 0]);
 }
@@ -178,7 +162,7 @@ fn changed_parameters_leave_nothing_behind() {
 /// NODE-1: a node is fenced before its services start elsewhere, also if it can only send or only receive.
 #[test]
 fn a_machine_that_is_half_cut_off_is_fenced() {
-    let Some(site) = site("a_machine_that_is_half_cut_off_is_fenced", 3) else { return };
+    let site = site(3);
     half_cut_off(&site);
     check_changes(&site);
 }
@@ -186,7 +170,7 @@ fn a_machine_that_is_half_cut_off_is_fenced() {
 #[test]
 #[ignore = "a measurement"]
 fn interruptions_with_three_machines() {
-    let Some(site) = site("interruptions_with_three_machines", 3) else { return };
+    let site = site(3);
     tell_corosync(&site);
     in_order(&site);
     hanging(&site);
@@ -264,7 +248,7 @@ fn half_cut_off(site: &Site) {
 /// Corosync leaves one of the two out, but can't agree with the others as long as it is there.
 #[test]
 fn a_link_that_fails_in_one_direction_settles() {
-    let Some(site) = site("a_link_that_fails_in_one_direction_settles", 3) else { return };
+    let site = site(3);
     site.machines().get_mut(&1).unwrap().mute(Some(2));
     // The node may leave before it is fenced or not. After its return it does.
     let has_left = |machine: &machine::Machine| {
@@ -273,7 +257,7 @@ fn a_link_that_fails_in_one_direction_settles() {
         let leaves = log.rfind("it leaves, so that they can go on") > log.rfind("ready version");
         is_back && leaves && !["pengined", "corosync"].iter().any(|program| machine.runs(program))
     };
-    let left = support::wait_for("machine that leaves for good", || {
+    let left = crate::support::wait_for("machine that leaves for good", || {
         std::thread::sleep(Duration::from_millis(200));
         site.machines().values().find(|machine| has_left(machine)).map(|machine| machine.id)
     });
@@ -294,7 +278,7 @@ fn a_link_that_fails_in_one_direction_settles() {
 /// Requests are answered at once, even if the coordinator hangs.
 #[test]
 fn questions_are_answered_while_the_coordinator_hangs() {
-    let Some(site) = site("questions_are_answered_while_the_coordinator_hangs", 3) else { return };
+    let site = site(3);
     let status = site.status_when("coordinator", |status| status.nodes.iter().any(|node| node.dc));
     let decides = status.nodes.iter().find(|node| node.dc).unwrap().name.clone();
     signal_coordinator(&site, "STOP");
@@ -307,7 +291,7 @@ fn questions_are_answered_while_the_coordinator_hangs() {
 #[test]
 #[ignore = "a measurement"]
 fn interruptions_with_two_machines() {
-    let Some(site) = site("interruptions_with_two_machines", 2) else { return };
+    let site = site(2);
     tell_corosync(&site);
     for id in [1, 2] {
         outage(&site, "one of two machines without power", 1..=1, |_| site.switch_off(id));

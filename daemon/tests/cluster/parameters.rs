@@ -3,8 +3,8 @@
 
 use pengine_control::{Change, CibChange, Reply, Request, ResourceChange};
 
-use crate::machine::name;
-use crate::site::Site;
+use super::machine::name;
+use super::site::Site;
 use crate::support::wait_for;
 
 const GROUP: &str = r#"<create parent="resources">

@@ -9,10 +9,10 @@ use std::thread::{self, JoinHandle, sleep};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use pengine_control::{Change, ClusterStatus, Lifetime, NodeChange, Reply, Request};
+use pengine_testing::namespace::Namespace;
 use tempfile::TempDir;
 
-use crate::machine::{Deeds, Machine, ask, name, status};
-use crate::support::namespace::Namespace;
+use super::machine::{Deeds, Machine, ask, name, status};
 use crate::support::wait_for;
 
 /// How long a machine is off when its power is cut.
@@ -50,10 +50,9 @@ pub struct Site {
 }
 
 impl Site {
-    /// Starts machines with this configuration. None if this machine doesn't allow it.
-    pub fn new(machines: u32, configuration: &str) -> Option<Self> {
-        let hub = Namespace::new()?;
-        hub.run("ip link add br0 type bridge && ip address add 192.168.1.1/24 dev br0 && ip link set br0 up")?;
+    /// Starts machines with this configuration.
+    pub fn new(machines: u32, configuration: &str) -> Self {
+        let hub = Namespace::with_bridge();
         let folder = tempfile::tempdir().unwrap();
         fs::create_dir(folder.path().join("power")).unwrap();
         fs::write(folder.path().join("lock"), "").unwrap();
@@ -78,7 +77,7 @@ impl Site {
             let shared = Arc::clone(&shared);
             thread::spawn(move || job(&shared))
         };
-        Some(Self { threads: jobs.map(start).into(), shared, client })
+        Self { threads: jobs.map(start).into(), shared, client }
     }
 
     /// The machines.

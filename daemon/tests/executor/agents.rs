@@ -4,7 +4,7 @@ use std::fs;
 
 use pengined::core::CallEnd;
 
-use crate::bench::{Bench, Resource};
+use super::bench::{Bench, Resource};
 
 /// An agent of the provider `test` that can reload.
 fn agent(bench: &Bench, standard: &str, reload: &str, body: &str) {
@@ -20,7 +20,7 @@ fn agent(bench: &Bench, standard: &str, reload: &str, body: &str) {
 }
 
 /// EXEC-24: a reload calls `reload-agent`, or `reload` for an agent of OCF 1.0.
-#[tokio::test]
+#[test]
 async fn a_reload_has_the_name_that_the_agent_knows() {
     for (standard, reload, expected) in
         [("1.0", "reload", "reload"), ("1.1", "reload-agent", "reload-agent"), ("1.1", "reload", "reload-agent")]
@@ -32,7 +32,7 @@ async fn a_reload_has_the_name_that_the_agent_knows() {
     }
 }
 
-#[tokio::test]
+#[test]
 async fn a_start_may_be_delayed() {
     let mut bench = Bench::new();
     let delayed = Resource::new("web", "ocf:pengine:Service").with("CRM_meta_start_delay", "300");

@@ -5,14 +5,13 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
+use pengine_testing::namespace::Namespace;
 use pengined::core::{Agent, AgentCall, AgentClass, AgentMetadata, CallEnd, CallId, CallResult};
 use pengined::executor::{Executor, ExecutorSettings, write_own_agents};
 use pengined::inbox::{Inbox, InboxReceiver, Input};
 use pengined::node::NodeEvent;
 use tempfile::TempDir;
 use tokio::time::{sleep, timeout};
-
-use crate::namespace::Namespace;
 
 /// How long a test waits for something that must happen, even on a slow machine.
 pub const PATIENCE: Duration = Duration::from_secs(120);
@@ -207,10 +206,6 @@ pub async fn kill_and_bury(pid: &str) {
 pub fn kill(signal: &str, pid: &str) {
     let status = Command::new("kill").args([signal, pid.trim()]).status().unwrap();
     assert!(status.success(), "kill {signal} {pid}");
-}
-
-pub fn is_root() -> bool {
-    nix::unistd::Uid::effective().is_root()
 }
 
 /// Creates an agent of the provider `inside`, which runs one of Debian's agents in a namespace.

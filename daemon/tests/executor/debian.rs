@@ -3,17 +3,14 @@
 use std::fs;
 use std::process::Command;
 
-use crate::bench::{Bench, Resource, adopt, is_root, kill_and_bury};
-use crate::namespace::Namespace;
-use crate::needs::{has_agent, has_program, is_skipped};
+use pengine_testing::namespace::Namespace;
+use pengine_testing::needs;
 
-const FOREIGN_PACKAGE: &str = "the package resource-agents";
+use super::bench::{Bench, Resource, adopt, kill_and_bury};
 
-#[tokio::test]
+#[test]
 async fn dummy() {
-    if is_skipped("dummy", &[(FOREIGN_PACKAGE, has_agent("heartbeat/Dummy"))]) {
-        return;
-    }
+    needs::agents(&["heartbeat/Dummy"]);
     let mut bench = Bench::new();
     let dummy = Resource::new("dummy", "ocf:heartbeat:Dummy");
     bench.live(&dummy).await;
@@ -30,11 +27,9 @@ async fn dummy() {
     assert_eq!((agent.name.as_str(), facts.parameter("state").map(|state| state.unique)), ("Dummy", Some(true)));
 }
 
-#[tokio::test]
+#[test]
 async fn stateful() {
-    if is_skipped("stateful", &[(FOREIGN_PACKAGE, has_agent("heartbeat/Stateful"))]) {
-        return;
-    }
+    needs::agents(&["heartbeat/Stateful"]);
     let mut bench = Bench::new();
     let log = bench.path("scores");
     bench.script("tools/crm_master", &format!("#!/bin/sh\necho \"$OCF_RESOURCE_INSTANCE $*\" >>{}\n", log.display()));
@@ -51,11 +46,10 @@ async fn stateful() {
     bench.run_out_of_time(&stateful).await;
 }
 
-#[tokio::test]
+#[test]
 async fn an_address() {
-    let namespace = Namespace::new();
-    let needs = [(FOREIGN_PACKAGE, has_agent("heartbeat/IPaddr2")), ("root and network namespaces", namespace.is_some())];
-    let (false, Some(namespace)) = (is_skipped("an_address", &needs), namespace) else { return };
+    needs::agents(&["heartbeat/IPaddr2"]);
+    let namespace = Namespace::with_network();
     let mut bench = Bench::new();
     adopt(&namespace, &bench, "heartbeat/IPaddr2");
     let address = Resource::new("vip", "ocf:inside:IPaddr2").with("ip", "192.0.2.7").with("cidr_netmask", "32").with("nic", "lo");
@@ -75,15 +69,11 @@ async fn an_address() {
     assert!(!failed.reason.is_empty(), "{failed:?}");
 }
 
-#[tokio::test]
+#[test]
 async fn a_mount() {
-    let namespace = Namespace::new();
-    let needs = [
-        (FOREIGN_PACKAGE, has_agent("heartbeat/Filesystem")),
-        ("the package kmod", has_program("modprobe")),
-        ("root and mount namespaces", namespace.is_some()),
-    ];
-    let (false, Some(namespace)) = (is_skipped("a_mount", &needs), namespace) else { return };
+    needs::agents(&["heartbeat/Filesystem"]);
+    needs::programs(&["modprobe"]);
+    let namespace = Namespace::with_network();
     let mut bench = Bench::new();
     adopt(&namespace, &bench, "heartbeat/Filesystem");
     let (device, directory) = (bench.path("device"), bench.path("mounted"));
@@ -108,16 +98,11 @@ async fn a_mount() {
     bench.expect(&incomplete, "start", 6).await;
 }
 
-#[tokio::test]
+#[test]
 async fn a_web_server() {
-    let namespace = Namespace::new();
-    let needs = [
-        (FOREIGN_PACKAGE, has_agent("heartbeat/nginx")),
-        ("nginx", has_program("nginx")),
-        ("curl", has_program("curl")),
-        ("root and network namespaces", namespace.is_some()),
-    ];
-    let (false, Some(namespace)) = (is_skipped("a_web_server", &needs), namespace) else { return };
+    needs::agents(&["heartbeat/nginx"]);
+    needs::programs(&["nginx", "curl"]);
+    let namespace = Namespace::with_network();
     let mut bench = Bench::new();
     adopt(&namespace, &bench, "heartbeat/nginx");
     let (configuration, root) = (bench.path("nginx.conf"), bench.path(""));
@@ -144,12 +129,11 @@ async fn a_web_server() {
     bench.expect(&web, "monitor", 7).await;
 }
 
-#[tokio::test]
+#[test]
 async fn a_database() {
-    let binaries = postgresql_binaries();
-    let needs =
-        [(FOREIGN_PACKAGE, has_agent("heartbeat/pgsql")), ("the package postgresql", binaries.is_some()), ("root", is_root())];
-    let (false, Some(binaries)) = (is_skipped("a_database", &needs), binaries) else { return };
+    needs::root();
+    needs::agents(&["heartbeat/pgsql"]);
+    let binaries = postgresql_binaries().unwrap_or_else(|| needs::not_installed("PostgreSQL"));
     let mut bench = Bench::new();
     let home = bench.path("postgresql");
     let shell = |command: &str| {

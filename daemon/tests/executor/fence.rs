@@ -3,16 +3,14 @@
 use std::fs;
 use std::time::Duration;
 
+use pengine_testing::needs;
 use pengined::core::{AgentCall, CallEnd};
 
-use crate::bench::{Bench, Resource, eventually};
-use crate::needs::{has_program, is_skipped};
+use super::bench::{Bench, Resource, eventually};
 
-#[tokio::test]
+#[test]
 async fn fence_dummy() {
-    if is_skipped("fence_dummy", &[("the package fence-agents", has_program("fence_dummy"))]) {
-        return;
-    }
+    needs::programs(&["fence_dummy"]);
     let mut bench = Bench::new();
     let file = bench.path("power");
     let device = Resource::new("fencing", "stonith:fence_dummy").with("status_file", &file).with("pcmk_host_list", "alice");
@@ -67,7 +65,7 @@ fn device_that_can(actions: &[&str], body: &str) -> (Bench, Resource) {
     (bench, Resource::new("device", "stonith:fence_test"))
 }
 
-#[tokio::test]
+#[test]
 async fn fence_agents_read_their_options() {
     let (mut bench, device) = device("echo list of machines; echo noise >&2");
     let device = device.with("ip", "192.0.2.9").with("pcmk_host_list", "alice").with("pcmk_off_action", "poweroff");
@@ -81,7 +79,7 @@ async fn fence_agents_read_their_options() {
 }
 
 /// STON-27: an agent without `reboot` gets `off`. STON-18: one without `list` is asked for the status, or else serves all.
-#[tokio::test]
+#[test]
 async fn missing_fencing_actions_are_replaced_by_supported_ones() {
     let tell = "grep ^action= options | cut -d= -f2 >>told; ! grep -q -e plug=unknown -e action=list options";
     let (mut bench, device) = device_that_can(&["on", "off", "status"], tell);
@@ -104,7 +102,7 @@ async fn missing_fencing_actions_are_replaced_by_supported_ones() {
 }
 
 /// STON-29: `pcmk_ACTION_retries` is the number of all tries, and none begins late.
-#[tokio::test]
+#[test]
 async fn failed_fencing_is_tried_again() {
     let (mut bench, device) = device("echo x >>tries; echo 'ERROR: busy' >&2; exit 1");
     for (name, value, tries) in
@@ -117,7 +115,7 @@ async fn failed_fencing_is_tried_again() {
 }
 
 /// STON-18: a list counts, however long it is. STON-19: if it fails, the last good one counts, or else the status.
-#[tokio::test]
+#[test]
 async fn a_long_list_is_kept() {
     let (mut bench, device) =
         device("grep -q action=list options || exit 0; [ -e broken ] && exec sleep 1000; echo alice; seq 200000");
@@ -131,7 +129,7 @@ async fn a_long_list_is_kept() {
 }
 
 /// STON-33: start and monitor call the agent's `monitor`, and stop calls nothing. A probe finds only what this daemon has started.
-#[tokio::test]
+#[test]
 async fn the_resource_of_a_device_only_monitors_it() {
     let (mut bench, device) = device_that_can(&["monitor"], "grep ^action= options >>told");
     for (action, status) in [("monitor", 7), ("start", 0), ("monitor", 0), ("stop", 0), ("monitor", 7)] {
@@ -141,7 +139,7 @@ async fn the_resource_of_a_device_only_monitors_it() {
 }
 
 /// STON-34: the agent can mark `on` as automatic. STON-25: then it doesn't follow `off`. STON-35: only the target calls `on_target`.
-#[tokio::test]
+#[test]
 async fn agents_say_how_they_unfence() {
     let (mut bench, device) = device_that_can(&[r#"on" automatic="1" on_target="1"#], "grep ^action= options >>told");
     let called_by = |caller: &str| device.clone().with(AgentCall::TARGET, "alice").with(AgentCall::USER, caller);
@@ -155,7 +153,7 @@ async fn agents_say_how_they_unfence() {
 }
 
 /// STON-28: each action has its own timeout, or else the usual one.
-#[tokio::test]
+#[test]
 async fn a_replacement_action_has_its_own_timeout() {
     let (mut bench, device) = device_that_can(&["on", "off"], "sleep 0.2");
     let device = device.with("pcmk_reboot_timeout", "1ms").with("pcmk_off_timeout", "900s");
@@ -164,7 +162,7 @@ async fn a_replacement_action_has_its_own_timeout() {
     assert_eq!(bench.run(&usual, "on").await.end, CallEnd::TimedOut);
 }
 
-#[tokio::test]
+#[test]
 async fn plugins_of_old_are_not_called() {
     let mut bench = Bench::new();
     let result = bench.run(&Resource::new("old", "stonith:external/ipmi"), "start").await;
@@ -173,7 +171,7 @@ async fn plugins_of_old_are_not_called() {
 }
 
 /// STON-32: a device does at most `pcmk_action_limit` actions at once.
-#[tokio::test]
+#[test]
 async fn a_device_does_one_thing_after_another() {
     let (mut bench, device) = device("mkdir busy || exit 2; sleep 0.05; rmdir busy");
     let calls = ["status", "off", "off"].map(|action| bench.begin(&device, action));
@@ -186,7 +184,7 @@ async fn a_device_does_one_thing_after_another() {
 }
 
 /// STON-32: resource agents never hold fencing up.
-#[tokio::test]
+#[test]
 async fn fencing_waits_for_no_other_agents() {
     let (mut bench, device) = device("exit 0");
     let held = bench.path("held");

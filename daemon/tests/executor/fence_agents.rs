@@ -9,11 +9,11 @@ use std::process::{Command, Stdio};
 use std::sync::Mutex;
 use std::thread;
 
+use pengine_testing::needs;
 use pengined::core::{AgentCall, CallEnd};
 use roxmltree::{Document, Node, ParsingOptions};
 
-use crate::bench::{Bench, Resource};
-use crate::needs::is_skipped;
+use super::bench::{Bench, Resource};
 
 /// The folder of Debian's fence agents.
 const FOLDER: &str = "/usr/sbin";
@@ -151,11 +151,11 @@ fn device(agent: &Known) -> Resource {
     device.with(AgentCall::TARGET, "alice").with(AgentCall::TARGET_PORT, "7")
 }
 
-#[tokio::test]
+#[test]
 async fn every_fence_agent_is_called_as_it_wants_to_be() {
     let agents = agents();
-    if is_skipped("every_fence_agent_is_called_as_it_wants_to_be", &[("the package fence-agents", !agents.is_empty())]) {
-        return;
+    if agents.is_empty() {
+        needs::not_installed("the package fence-agents");
     }
     let known = learn(agents);
     let mut bench = stand_in(&known);

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use pengined::core::{CallEnd, CallResult};
 
-use crate::bench::{Bench, Resource, eventually, kill, lives};
+use super::bench::{Bench, Resource, eventually, kill, lives};
 
 /// An agent that is a shell script, where `$1` is the action.
 fn agent(bench: &Bench, body: &str) -> Resource {
@@ -18,7 +18,7 @@ fn agent(bench: &Bench, body: &str) -> Resource {
 }
 
 /// EXEC-14: at the timeout the node kills the agent's process group, and records a timeout.
-#[tokio::test]
+#[test]
 async fn a_timeout_ends_the_agent_and_its_children() {
     let mut bench = Bench::new();
     let body = "sleep 1000 & echo $! >child; (trap '' TERM; echo stubborn >&2; sleep 1000; sleep 1000) & echo $! >stubborn; wait";
@@ -38,7 +38,7 @@ async fn a_timeout_ends_the_agent_and_its_children() {
     assert_eq!(result.output, "stubborn\n", "what it said is kept");
 }
 
-#[tokio::test]
+#[test]
 async fn an_agent_that_handles_sigterm_is_not_killed() {
     let mut bench = Bench::new();
     let polite =
@@ -48,7 +48,7 @@ async fn an_agent_that_handles_sigterm_is_not_killed() {
 }
 
 /// EXEC-15: an operation ends with the agent's own process, and what it left in the background lives on.
-#[tokio::test]
+#[test]
 async fn a_call_ends_with_its_process_though_others_keep_its_streams() {
     let mut bench = Bench::new();
     let starter = agent(&bench, "(while :; do echo noise; sleep 0.01; done) & echo $! >daemon; echo started; exit 0");
@@ -63,7 +63,7 @@ async fn a_call_ends_with_its_process_though_others_keep_its_streams() {
 }
 
 /// EXEC-15: no amount of output blocks an agent.
-#[tokio::test]
+#[test]
 async fn the_end_of_long_output_is_kept() {
     let mut bench = Bench::new();
     let body =
@@ -75,7 +75,7 @@ async fn the_end_of_long_output_is_kept() {
 }
 
 /// EXEC-10: an agent that dies of a signal has failed.
-#[tokio::test]
+#[test]
 async fn an_agent_ended_by_a_signal_is_an_error() {
     let mut bench = Bench::new();
     let result = bench.run(&agent(&bench, "kill -9 $$"), "monitor").await;
@@ -86,7 +86,7 @@ async fn an_agent_ended_by_a_signal_is_an_error() {
     assert!(result.reason.contains("can't be run"), "{result:?}");
 }
 
-#[tokio::test]
+#[test]
 async fn so_many_run_at_once_and_the_others_wait() {
     let mut bench = Bench::with(|settings| settings.most_at_once = 2);
     // Each agent waits until there are two, so that they reach the limit. One that finds more than two says so.
@@ -104,7 +104,7 @@ async fn so_many_run_at_once_and_the_others_wait() {
     assert!(waited[5] >= 100, "two rounds come before the last: {waited:?}");
 }
 
-#[tokio::test]
+#[test]
 async fn a_hung_agent_does_not_block_others() {
     let mut bench = Bench::with(|settings| settings.most_at_once = 1);
     let hung = bench.begin(&agent(&bench, "[ $1 = monitor ] || sleep 1000"), "start");
@@ -114,7 +114,7 @@ async fn a_hung_agent_does_not_block_others() {
 }
 
 /// A process that was stopped for a while, like one on a suspended machine.
-#[tokio::test]
+#[test]
 async fn an_agent_that_ended_while_the_daemon_was_frozen_is_not_late() {
     let mut bench = Bench::new();
     let quick = agent(&bench, "touch begun; sleep 0.1").within(Duration::from_secs(1));
@@ -126,7 +126,7 @@ async fn an_agent_that_ended_while_the_daemon_was_frozen_is_not_late() {
     assert_eq!((result.end, result.exit_status), (CallEnd::Exited, 0), "{result:?}");
 }
 
-#[tokio::test]
+#[test]
 async fn calls_are_cancelled_whether_they_run_or_wait() {
     let mut bench = Bench::with(|settings| settings.most_at_once = 1);
     let endless = agent(&bench, "echo $$ >running; while :; do sleep 0.01; done");
@@ -146,7 +146,7 @@ async fn calls_are_cancelled_whether_they_run_or_wait() {
 }
 
 /// EXEC-17: an OCF agent gets the action as its only argument, and all else in variables.
-#[tokio::test]
+#[test]
 async fn an_agent_gets_its_action_and_its_variables() {
     let mut bench = Bench::new();
     let resource = agent(&bench, "env | grep -E '^(OCF|HA|LANG|PATH|PENGINE)'; cat; echo \"arguments: $*\"")
@@ -174,7 +174,7 @@ async fn an_agent_gets_its_action_and_its_variables() {
 }
 
 /// EXEC-10: an agent that may not be run gives status 4.
-#[tokio::test]
+#[test]
 async fn an_agent_that_may_not_be_run_has_no_permission() {
     let mut bench = Bench::new();
     let resource = agent(&bench, "exit 0");
@@ -183,7 +183,7 @@ async fn an_agent_that_may_not_be_run_has_no_permission() {
 }
 
 /// EXEC-14: the timeout begins when the agent begins, not while it waits for its turn.
-#[tokio::test]
+#[test]
 async fn waiting_for_a_place_does_not_count_for_the_timeout() {
     let mut bench = Bench::with(|settings| settings.most_at_once = 1);
     let resource = agent(&bench, "[ $1 = monitor ] || sleep 1000");

@@ -4,14 +4,14 @@ use std::fs;
 
 use pengined::core::{CallEnd, CallResult};
 
-use crate::bench::{Bench, Resource, eventually, kill, lives};
+use super::bench::{Bench, Resource, eventually, kill, lives};
 
 /// The process of an instance of the agent `Service`.
 fn process(bench: &Bench, instance: &str) -> String {
     fs::read_to_string(bench.path(&format!("state/rsctmp/Service-{instance}.pid"))).unwrap()
 }
 
-#[tokio::test]
+#[test]
 async fn a_service_lives_and_dies() {
     let mut bench = Bench::new();
     let web = Resource::new("web", "ocf:pengine:Service");
@@ -31,7 +31,7 @@ async fn a_service_lives_and_dies() {
     assert!(!lives(&reborn));
 }
 
-#[tokio::test]
+#[test]
 async fn a_service_fails_as_it_is_told() {
     let mut bench = Bench::new();
     let web = Resource::new("web", "ocf:pengine:Service").with("fail_on", "start monitor");
@@ -48,7 +48,7 @@ async fn a_service_fails_as_it_is_told() {
 }
 
 /// EXEC-10: a missing agent gives status 5.
-#[tokio::test]
+#[test]
 async fn a_missing_agent_is_not_installed() {
     let mut bench = Bench::new();
     let missing = bench.run(&Resource::new("web", "ocf:pengine:Nothing"), "monitor").await;
@@ -63,7 +63,7 @@ async fn a_missing_agent_is_not_installed() {
     }
 }
 
-#[tokio::test]
+#[test]
 async fn a_stateful_service_tells_its_promotion_score() {
     let mut bench = Bench::new();
     let log = bench.path("scores");
@@ -94,7 +94,7 @@ async fn a_stateful_service_tells_its_promotion_score() {
 }
 
 /// EXEC-24: the node reads an agent's meta-data again after an update of the agent.
-#[tokio::test]
+#[test]
 async fn agents_are_told_of_once_and_again_when_they_change() {
     let mut bench = Bench::new();
     let (web, database) = (Resource::new("web", "ocf:pengine:Service"), Resource::new("db", "ocf:pengine:Stateful"));
@@ -125,7 +125,7 @@ async fn agents_are_told_of_once_and_again_when_they_change() {
     assert_eq!((output.as_str(), bench.known.len()), ("this is no meta-data\n", 3), "an agent need not be able to tell");
 }
 
-#[tokio::test]
+#[test]
 async fn state_is_forgotten_with_a_reboot() {
     let bench = Bench::new();
     let state = bench.path("state");

@@ -4,7 +4,7 @@ use std::fs;
 
 use pengined::core::CallEnd;
 
-use crate::bench::{Bench, Resource};
+use super::bench::{Bench, Resource};
 
 /// An init script that follows the standard. Its service is a file.
 fn init_script(bench: &Bench, name: &str) {
@@ -42,14 +42,14 @@ async fn check(bench: &mut Bench, service: &Resource) {
 }
 
 /// EXEC-30: an init script gets `status` for a monitor.
-#[tokio::test]
+#[test]
 async fn init_scripts_are_services() {
     let mut bench = Bench::new();
     init_script(&bench, "web");
     check(&mut bench, &Resource::new("web", "lsb:web")).await;
 }
 
-#[tokio::test]
+#[test]
 async fn without_systemd_a_service_is_an_init_script() {
     let mut bench = Bench::with(|settings| settings.bus = Some("unix:path=/nowhere/bus".to_owned()));
     init_script(&bench, "web");
@@ -59,7 +59,7 @@ async fn without_systemd_a_service_is_an_init_script() {
     assert!(unit.reason.starts_with("there is no bus to reach systemd on"), "{unit:?}");
 }
 
-#[tokio::test]
+#[test]
 async fn legacy_scripts_get_their_parameters_by_position() {
     let mut bench = Bench::new();
     let text = format!(

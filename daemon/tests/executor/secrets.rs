@@ -3,7 +3,7 @@
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
 
-use crate::bench::{Bench, Resource};
+use super::bench::{Bench, Resource};
 
 const SECRET: &str = "SecreT PASS";
 /// The MD5 digest of the secret.
@@ -35,7 +35,7 @@ fn login() -> Resource {
     Resource::new("web:0", "ocf:test:Login").with("password", "lrm://")
 }
 
-#[tokio::test]
+#[test]
 async fn the_agent_hears_a_secret_and_nobody_else() {
     let mut bench = bench();
     bench.expect(&login(), "start", 0).await;
@@ -46,7 +46,7 @@ async fn the_agent_hears_a_secret_and_nobody_else() {
 }
 
 /// EXEC-9: without its secret an operation fails with status 2, but a stop runs.
-#[tokio::test]
+#[test]
 async fn a_secret_that_can_not_be_trusted_is_not_used() {
     let mut bench = bench();
     let path = bench.path("secrets/web/password");
@@ -67,7 +67,7 @@ async fn a_secret_that_can_not_be_trusted_is_not_used() {
 }
 
 /// EXEC-26: other users can't read what agents log, and the daemon's messages have no private parameter.
-#[tokio::test]
+#[test]
 async fn private_parameters_and_logs_stay_private() {
     let mut bench = Bench::new();
     let text = r#"#!/bin/sh

@@ -8,14 +8,14 @@ use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use pengine_testing::needs;
 use pengined::core::CallEnd;
 use tempfile::TempDir;
 use zbus::object_server::SignalEmitter;
 use zbus::zvariant::{ObjectPath, OwnedObjectPath};
 use zbus::{Connection, fdo, interface};
 
-use crate::bench::{Bench, Resource};
-use crate::needs::{has_program, is_skipped};
+use super::bench::{Bench, Resource};
 
 /// A message bus, and the unit files for the systemd on it.
 struct Bus {
@@ -251,17 +251,11 @@ fn bench_on(bus: &Bus) -> Bench {
     })
 }
 
-fn is_impossible(test: &str) -> bool {
-    is_skipped(test, &[("dbus-daemon", has_program("dbus-daemon"))])
-}
-
 /// EXEC-27: a start ends with the result of systemd's job, and that of an unknown unit gives status 5.
 /// EXEC-28: `active` means running, `inactive` and `failed` don't, and a monitor waits for `activating`.
-#[tokio::test]
+#[test]
 async fn units_are_started_watched_and_stopped() {
-    if is_impossible("units_are_started_watched_and_stopped") {
-        return;
-    }
+    needs::programs(&["dbus-daemon"]);
     let bus = Bus::new();
     let mut bench = bench_on(&bus);
     let web = Resource::new("web", "systemd:web");
@@ -294,11 +288,9 @@ async fn units_are_started_watched_and_stopped() {
 }
 
 /// EXEC-29: until the unit's stop, systemd neither restarts it nor stops it before the daemon.
-#[tokio::test]
+#[test]
 async fn systemd_knows_who_manages_a_unit_as_long_as_that_is_so() {
-    if is_impossible("systemd_knows_who_manages_a_unit_as_long_as_that_is_so") {
-        return;
-    }
+    needs::programs(&["dbus-daemon"]);
     let bus = Bus::new();
     let (_systemd, states) = systemd(&bus).await;
     let (mut bench, web) = (bench_on(&bus), Resource::new("web", "systemd:web"));
@@ -324,11 +316,9 @@ async fn systemd_knows_who_manages_a_unit_as_long_as_that_is_so() {
     assert!(bus.addition_to("web.service").is_some());
 }
 
-#[tokio::test]
+#[test]
 async fn a_unit_is_started_as_its_file_is_now() {
-    if is_impossible("a_unit_is_started_as_its_file_is_now") {
-        return;
-    }
+    needs::programs(&["dbus-daemon"]);
     let bus = Bus::new();
     let (_systemd, states) = systemd(&bus).await;
     let (mut bench, web) = (bench_on(&bus), Resource::new("web", "systemd:web"));
@@ -342,11 +332,9 @@ async fn a_unit_is_started_as_its_file_is_now() {
 }
 
 /// EXEC-30: the class `service` takes an init script if there is one, and else a unit.
-#[tokio::test]
+#[test]
 async fn an_init_script_comes_before_a_unit() {
-    if is_impossible("an_init_script_comes_before_a_unit") {
-        return;
-    }
+    needs::programs(&["dbus-daemon"]);
     let bus = Bus::new();
     let (_systemd, states) = systemd(&bus).await;
     let mut bench = bench_on(&bus);
@@ -358,11 +346,9 @@ async fn an_init_script_comes_before_a_unit() {
     assert_eq!(states.lock().unwrap()["web.service"], "inactive");
 }
 
-#[tokio::test]
+#[test]
 async fn a_unit_is_stopped_while_systemd_waits_for_the_daemons_end() {
-    if is_impossible("a_unit_is_stopped_while_systemd_waits_for_the_daemons_end") {
-        return;
-    }
+    needs::programs(&["dbus-daemon"]);
     let bus = Bus::new();
     let (_systemd, states) = systemd(&bus).await;
     let (mut bench, web) = (bench_on(&bus), Resource::new("web", "systemd:web"));
@@ -373,11 +359,9 @@ async fn a_unit_is_stopped_while_systemd_waits_for_the_daemons_end() {
 }
 
 /// EXEC-27: a start doesn't end when systemd accepts the job.
-#[tokio::test]
+#[test]
 async fn a_job_that_takes_too_long_is_cancelled() {
-    if is_impossible("a_job_that_takes_too_long_is_cancelled") {
-        return;
-    }
+    needs::programs(&["dbus-daemon"]);
     let bus = Bus::new();
     let (_systemd, states) = systemd(&bus).await;
     let mut bench = bench_on(&bus);
@@ -393,11 +377,9 @@ async fn a_job_that_takes_too_long_is_cancelled() {
     assert_eq!(bench.end(call).await.end, CallEnd::Cancelled);
 }
 
-#[tokio::test]
+#[test]
 async fn a_bus_that_went_away_is_connected_to_again() {
-    if is_impossible("a_bus_that_went_away_is_connected_to_again") {
-        return;
-    }
+    needs::programs(&["dbus-daemon"]);
     let (place, web) = (tempfile::tempdir().unwrap(), Resource::new("web", "systemd:web"));
     let link = place.path().join("bus");
     let bus = Bus::new();

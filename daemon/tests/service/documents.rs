@@ -4,9 +4,8 @@ use std::fs;
 use std::process::Command;
 
 use clap::{CommandFactory, Parser};
+use pengine_testing::needs;
 use pengined::cli::Cli;
-
-use crate::support::needs::{has_program, is_skipped};
 
 const UNIT: &str = include_str!("../../pengined.service");
 const DEFAULTS: &str = include_str!("../../pengined.default");
@@ -90,9 +89,7 @@ fn the_unit_does_not_restrict_services() {
 
 #[test]
 fn systemd_understands_the_unit() {
-    if is_skipped("systemd_understands_the_unit", &[("systemd-analyze", has_program("systemd-analyze"))]) {
-        return;
-    }
+    needs::programs(&["systemd-analyze"]);
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("pengined.service");
     fs::write(&path, UNIT.replace("/usr/sbin/pengined", env!("CARGO_BIN_EXE_pengined"))).unwrap();

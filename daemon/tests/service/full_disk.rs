@@ -3,9 +3,8 @@
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use pengine_control::{Change, Client, ClientError, Lifetime, NodeChange, Refusal, Reply, Request};
+use pengine_testing::namespace::Namespace;
 
-use crate::support::namespace::Namespace;
-use crate::support::needs::is_skipped;
 use crate::support::{Home, cib_of, is_idle, resource};
 
 fn change(client: &mut Client, value: &str) -> Result<Reply, ClientError> {
@@ -18,12 +17,8 @@ fn change(client: &mut Client, value: &str) -> Result<Reply, ClientError> {
 fn services_go_on_and_the_configuration_stays_as_it_is() {
     let home = Home::new(&cib_of(&["web"]));
     let state = home.state().display().to_string();
-    let namespace = Namespace::with_processes()
-        .filter(|namespace| namespace.run(&format!("mkdir {state} && mount -t tmpfs -o size=2m none {state}")).is_some());
-    let needs = [("root, and namespaces for mounts and processes", namespace.is_some())];
-    let (false, Some(namespace)) = (is_skipped("services_go_on_and_the_configuration_stays_as_it_is", &needs), namespace) else {
-        return;
-    };
+    let namespace = Namespace::with_processes();
+    namespace.run(&format!("mkdir {state} && mount -t tmpfs -o size=2m none {state}")).unwrap();
     let mut daemon = home.start_in(&namespace);
     daemon.status_with_running(&["web"]);
     let first = home.process_of("web");

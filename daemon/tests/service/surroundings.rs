@@ -4,8 +4,9 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
-use crate::support::namespace::Namespace;
-use crate::support::needs::{has_program, is_skipped};
+use pengine_testing::namespace::Namespace;
+use pengine_testing::needs;
+
 use crate::support::{Home, PROGRAM, cib_of};
 
 /// An agent that writes down its surroundings when it starts.
@@ -46,10 +47,8 @@ fn agents_inherit_proxies_and_paths() {
 /// EXEC-22: an agent leads a process group, has normal scheduling, nice value 0 and SIGPIPE, and no open files of the daemon.
 #[test]
 fn agents_are_ordinary_processes() {
-    let needs = [("root", nix::unistd::Uid::effective().is_root()), ("chrt and ps", has_program("chrt") && has_program("ps"))];
-    if is_skipped("agents_are_ordinary_processes", &needs) {
-        return;
-    }
+    needs::root();
+    needs::programs(&["chrt", "ps"]);
     let seen = surroundings(r#"trap '' PIPE; exec nice -n 3 chrt --batch 0 "$@" 7</dev/null"#);
     // Without the right for that, root can't lower a nice value.
     let may_lower = Command::new("nice").args(["-n", "-1", "true"]).output().unwrap().stderr.is_empty();
@@ -61,9 +60,8 @@ fn agents_are_ordinary_processes() {
 
 #[test]
 fn the_daemon_does_not_start_beside_pacemaker() {
+    needs::programs(&["python3"]);
     let namespace = Namespace::with_processes();
-    let needs = [("root, and namespaces", namespace.is_some()), ("python3", has_program("python3"))];
-    let (false, Some(namespace)) = (is_skipped("the_daemon_does_not_start_beside_pacemaker", &needs), namespace) else { return };
     let home = Home::new(&cib_of(&[]));
     let controller = r#"import os, socket, time
 listener = socket.socket(socket.AF_UNIX); listener.bind(b"\0crmd".ljust(108, b"\0")); listener.listen()

@@ -1,42 +1,18 @@
 //! A daemon as an ordinary process in its own folder, and the services that it runs.
-#![allow(dead_code)]
-
-pub mod namespace;
-pub mod needs;
 
 use std::fs::{self, File};
 use std::os::unix::process::ExitStatusExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
-use std::thread::sleep;
-use std::time::{Duration, Instant};
 
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use pengine_control::{Client, ClusterStatus, Reply, Request, ResourceStatus, TransitionState};
+use pengine_testing::namespace::Namespace;
+pub use pengine_testing::wait_for;
 use tempfile::TempDir;
 
-use namespace::Namespace;
-
-/// How long to wait for something that must happen. Machines may be slow or busy.
-const PATIENCE: Duration = Duration::from_secs(120);
-
 pub const PROGRAM: &str = env!("CARGO_BIN_EXE_pengined");
-
-/// How long to wait before looking again.
-const PAUSE: Duration = Duration::from_millis(5);
-
-/// Waits until a function returns something.
-pub fn wait_for<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
-    let begin = Instant::now();
-    loop {
-        if let Some(found) = look() {
-            return found;
-        }
-        assert!(begin.elapsed() < PATIENCE, "still no {what}");
-        sleep(PAUSE);
-    }
-}
 
 /// A configuration of services that run one after the other, each with a monitor.
 pub fn cib_of(services: &[&str]) -> String {

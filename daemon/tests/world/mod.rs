@@ -1,5 +1,4 @@
 //! A simulated world for a standalone node. Its agents, its disk and its clock do what a test says.
-#![allow(dead_code, clippy::unwrap_used, clippy::panic)]
 
 use std::collections::{BTreeMap, BTreeSet};
 

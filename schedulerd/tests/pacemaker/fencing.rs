@@ -2,10 +2,10 @@
 
 use std::time::SystemTime;
 
-use crate::configuration::{cib, clones, flag, power_switch, web_service};
-use crate::machine::Scheduler;
-use crate::site::Site;
-use crate::web::{is_whole, server};
+use super::configuration::{cib, clones, flag, power_switch, web_service};
+use super::machine::Scheduler;
+use super::site::Site;
+use super::web::{is_whole, server};
 
 /// How many small services are moved all the time.
 const FLAGS: usize = 20;
@@ -14,7 +14,7 @@ const FLAGS: usize = 20;
 fn three_machines_with_fencing() {
     let flags: String = (0..FLAGS).map(|number| flag(&format!("flag-{number}"))).collect();
     let resources = web_service() + clones() + power_switch() + &flags;
-    let Some(site) = crate::site("three_machines_with_fencing", 3, Scheduler::Ours, &cib(&[], &resources, "")) else { return };
+    let site = super::site(3, Scheduler::Ours, &cib(&[], &resources, ""));
     settle(&site, "web service");
     machines_are_killed(&site);
     schedulers_are_killed(&site);
@@ -37,7 +37,7 @@ fn machines_are_killed(site: &Site) {
         let node = if decides { status.deciding() } else { server(&status) }.unwrap();
         let (begin, cuts) = (SystemTime::now(), site.cuts());
         site.switch_off(node);
-        crate::wait_for("fencing", || (site.cuts() > cuts).then_some(()));
+        super::wait_for("fencing", || (site.cuts() > cuts).then_some(()));
         settle(site, what);
         assert_eq!(site.cuts(), cuts + 1, "{what}");
         println!("{what} killed: {:.1?} without the page at worst", site.outage(begin).1);
@@ -66,7 +66,7 @@ fn killed_while_the_controller_waits(site: &Site) {
     let process = site.scheduler(node).unwrap();
     site.on(node, &format!("kill -STOP {process}"));
     site.on(node, "crm_standby --node n1 --update on");
-    crate::wait_for("request", || site.on(node, &format!("crmadmin --status {node}")).contains("S_POLICY_ENGINE").then_some(()));
+    super::wait_for("request", || site.on(node, &format!("crmadmin --status {node}")).contains("S_POLICY_ENGINE").then_some(()));
     site.on(node, &format!("kill -KILL {process}"));
     site.settled("empty machine", |status| status.instances.iter().all(|at| at.node.as_deref() != Some("n1")));
     site.run("crm_standby --node n1 --delete");

@@ -1,7 +1,7 @@
 //! A cluster with so many resources that requests and answers are large.
 
-use crate::configuration::{cib, flag};
-use crate::machine::Scheduler;
+use super::configuration::{cib, flag};
+use super::machine::Scheduler;
 
 const FLAGS: usize = 1000;
 
@@ -15,9 +15,9 @@ fn a_thousand_resources() {
         ("load-threshold", "10000%"),
         ("node-action-limit", "8"),
     ];
-    let Some(site) = crate::site("a_thousand_resources", 1, Scheduler::Ours, &cib(&options, &flags, "")) else { return };
+    let site = super::site(1, Scheduler::Ours, &cib(&options, &flags, ""));
     let running = |count: usize| {
-        move |status: &crate::status::Status| {
+        move |status: &super::status::Status| {
             status.instances.iter().filter(|at| at.role == "Started" && !at.has_failed).count() == count
         }
     };

@@ -4,8 +4,9 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
-use crate::namespace::Namespace;
-use crate::wait_for;
+use pengine_testing::namespace::Namespace;
+
+use super::wait_for;
 
 const SCHEDULER: &str = env!("CARGO_BIN_EXE_pengine-schedulerd");
 const WEB: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../fixtures/daemon-web");
@@ -93,7 +94,7 @@ impl Machine {
     /// Switches the machine on. Corosync and Pacemaker start.
     pub fn switch_on(&mut self, hub: &Namespace) {
         let Self { id, folder, .. } = &*self;
-        let machine = Namespace::with_processes().unwrap();
+        let machine = Namespace::with_processes();
         let wire =
             format!("ip link delete v{id} 2>/dev/null; ip link add v{id} type veth peer name eth0 netns {}", machine.pid());
         hub.run(&format!("{wire} && ip link set v{id} master br0 up")).unwrap();

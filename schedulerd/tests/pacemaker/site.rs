@@ -7,12 +7,12 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread::{self, JoinHandle, sleep};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
+use pengine_testing::namespace::Namespace;
 use tempfile::TempDir;
 
-use crate::machine::{Machine, Scheduler, name, run};
-use crate::namespace::Namespace;
-use crate::status::Status;
-use crate::wait_for;
+use super::machine::{Machine, Scheduler, name, run};
+use super::status::Status;
+use super::wait_for;
 
 /// How long a machine is off when it is fenced.
 const OFF: Duration = Duration::from_secs(1);
@@ -38,10 +38,9 @@ pub struct Site {
 }
 
 impl Site {
-    /// Starts machines with this configuration. None if this machine doesn't allow it.
-    pub fn new(machines: u32, scheduler: Scheduler, configuration: &str) -> Option<Self> {
-        let hub = Namespace::new()?;
-        hub.run("ip link add br0 type bridge && ip address add 192.168.1.1/24 dev br0 && ip link set br0 up")?;
+    /// Starts machines with this configuration.
+    pub fn new(machines: u32, scheduler: Scheduler, configuration: &str) -> Self {
+        let hub = Namespace::with_bridge();
         let folder = tempfile::tempdir().unwrap();
         fs::create_dir(folder.path().join("power")).unwrap();
         fs::write(folder.path().join("lock"), "").unwrap();
@@ -56,7 +55,7 @@ impl Site {
             let shared = Arc::clone(&shared);
             move || shared.cut_power()
         });
-        Some(Self { shared, power: Some(power), client })
+        Self { shared, power: Some(power), client }
     }
 
     /// The machines.

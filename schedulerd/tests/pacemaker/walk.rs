@@ -3,11 +3,11 @@
 
 use fastrand::Rng;
 
-use crate::configuration::{cib, flag};
-use crate::machine::Scheduler;
-use crate::number;
-use crate::site::Site;
-use crate::status::Status;
+use super::configuration::{cib, flag};
+use super::machine::Scheduler;
+use super::number;
+use super::site::Site;
+use super::status::Status;
 
 const SERVICES: [&str; 8] = ["a", "b", "c", "d", "e", "first", "second", "third"];
 const NODES: [&str; 3] = ["n1", "n2", "n3"];
@@ -82,7 +82,7 @@ fn clean_up(site: &Site) {
 
 #[test]
 fn a_random_walk() {
-    let Some(site) = crate::site("a_random_walk", 3, Scheduler::Shadow, &configuration()) else { return };
+    let site = super::site(3, Scheduler::Shadow, &configuration());
     site.settled("cluster", |status| status.nodes.len() == 3 && status.nodes.iter().all(|node| node.is_online));
     clean_up(&site);
     site.settled("whole cluster", is_whole);
@@ -107,7 +107,7 @@ fn a_random_walk() {
 fn compare(site: &Site) {
     let name = |line: &String| line.rsplit('/').next().unwrap().trim_end_matches(".bz2").to_owned();
     let last = site.decisions().last().map(name).unwrap();
-    crate::wait_for("comparison of the last plan", || {
+    super::wait_for("comparison of the last plan", || {
         site.lines_with(" plan for ").iter().any(|line| line.contains(&last)).then_some(())
     });
     let equal = site.lines_with("pengine agrees with the plan for").len();

@@ -2,10 +2,10 @@
 
 use std::time::SystemTime;
 
-use crate::configuration::{cib, clones, web_service};
-use crate::machine::Scheduler;
-use crate::site::Site;
-use crate::status::Status;
+use super::configuration::{cib, clones, web_service};
+use super::machine::Scheduler;
+use super::site::Site;
+use super::status::Status;
 
 /// The parts of the web service, in order.
 const MEMBERS: [&str; 4] = ["lock", "address", "pages", "server"];
@@ -62,7 +62,7 @@ fn keep(site: &Site, what: &str, act: impl FnOnce(&Status)) {
 #[test]
 fn a_web_service_on_two_machines() {
     let configuration = cib(&[("stonith-enabled", "false")], &(web_service() + clones()), "");
-    let Some(site) = crate::site("a_web_service_on_two_machines", 2, Scheduler::Original, &configuration) else { return };
+    let site = super::site(2, Scheduler::Original, &configuration);
     site.settled("web service", |status| status.nodes.len() == 2 && is_whole(status));
     replace(&site, "install");
     let before = site.decisions();

@@ -5,10 +5,11 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use pengine_testing::controller::{Client, Form};
+use pengine_testing::needs;
 use tempfile::TempDir;
 
 use crate::support::cib::cib;
-use crate::support::client::{Client, Form};
 use crate::support::isolated::isolated;
 use crate::support::service::Service;
 
@@ -37,11 +38,8 @@ impl Original {
 /// The original decides if the engine has too little memory, or too little time.
 #[test]
 fn the_original_decides_if_the_engine_fails() {
-    isolated("failures::the_original_decides_if_the_engine_fails", || {
-        if !Path::new(CRM_SIMULATE).exists() {
-            println!("skipped: the_original_decides_if_the_engine_fails needs crm_simulate");
-            return;
-        }
+    isolated(|| {
+        needs::file(CRM_SIMULATE);
         for (limit, reason) in [(["--memory-limit", "20"], "memory"), (["--time-limit", "0"], "takes longer than 0 seconds")] {
             let service = Service::start(&limit);
             let mut client = Client::connect(Form::Compressing).unwrap();
@@ -59,11 +57,8 @@ fn the_original_decides_if_the_engine_fails() {
 
 #[test]
 fn a_cib_that_nobody_can_read_has_an_empty_plan() {
-    isolated("failures::a_cib_that_nobody_can_read_has_an_empty_plan", || {
-        if !Path::new(CRM_SIMULATE).exists() {
-            println!("skipped: a_cib_that_nobody_can_read_has_an_empty_plan needs crm_simulate");
-            return;
-        }
+    isolated(|| {
+        needs::file(CRM_SIMULATE);
         let _service = Service::start(&[]);
         let plan = Client::connect(Form::Compressing).unwrap().plan("<cib validate-with=\"unknown\"><configuration/></cib>");
         assert_eq!([plan.attribute("transition_id"), plan.attribute("cluster-delay")], ["0", "0"]);
@@ -72,7 +67,7 @@ fn a_cib_that_nobody_can_read_has_an_empty_plan() {
 
 #[test]
 fn the_original_takes_over_if_nobody_can_decide() {
-    isolated("failures::the_original_takes_over_if_nobody_can_decide", || {
+    isolated(|| {
         if Path::new(CRM_SIMULATE).exists() {
             let hidden = Command::new("mount").args(["--bind", "/dev/null", CRM_SIMULATE]).status().unwrap();
             assert!(hidden.success());
@@ -89,7 +84,7 @@ fn the_original_takes_over_if_nobody_can_decide() {
 
 #[test]
 fn the_original_takes_over_after_several_crashes() {
-    isolated("failures::the_original_takes_over_after_several_crashes", || {
+    isolated(|| {
         let original = Original::new();
         let mut service = Service::start(&original.option());
         service.restart_after_crash();
@@ -102,7 +97,7 @@ fn the_original_takes_over_after_several_crashes() {
 
 #[test]
 fn nothing_is_left_over() {
-    isolated("failures::nothing_is_left_over", || {
+    isolated(|| {
         let folders = || fs::read_dir("/dev/shm").unwrap().count();
         let mut service = Service::start(&[]);
         let client = Client::connect(Form::Compressing).unwrap();

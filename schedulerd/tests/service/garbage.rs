@@ -4,9 +4,9 @@ use std::io::{Read as _, Write as _};
 use std::os::unix::net::UnixStream;
 
 use nix::unistd::{Uid, seteuid, setresuid};
+use pengine_testing::controller::{Client, Form, datagram, padded};
 
 use crate::support::cib::cib;
-use crate::support::client::{Client, Form, datagram, padded};
 use crate::support::isolated::isolated;
 use crate::support::service::Service;
 
@@ -16,7 +16,7 @@ fn still_answers() {
 
 #[test]
 fn other_users_are_refused() {
-    isolated("garbage::other_users_are_refused", || {
+    isolated(|| {
         let service = Service::start(&[]);
         seteuid(Uid::from_raw(65_534)).unwrap();
         let refused = Client::connect(Form::Compressing).err().unwrap();
@@ -29,7 +29,7 @@ fn other_users_are_refused() {
 
 #[test]
 fn datagrams_of_other_users_are_ignored() {
-    isolated("garbage::datagrams_of_other_users_are_ignored", || {
+    isolated(|| {
         let _service = Service::start(&[]);
         let mut client = Client::connect(Form::Compressing).unwrap();
         let (root, nobody) = (Uid::from_raw(0), Uid::from_raw(65_534));
@@ -44,7 +44,7 @@ fn datagrams_of_other_users_are_ignored() {
 
 #[test]
 fn damaged_greetings_end_the_connection() {
-    isolated("garbage::damaged_greetings_end_the_connection", || {
+    isolated(|| {
         let _service = Service::start(&[]);
         for garbage in [&[0_u8; 24][..], &[255; 5000], b"GET / HTTP/1.1\r\n\r\n........"] {
             let mut stream = UnixStream::connect_addr(&padded("pengine")).unwrap();
@@ -58,7 +58,7 @@ fn damaged_greetings_end_the_connection() {
 
 #[test]
 fn damaged_messages_are_ignored() {
-    isolated("garbage::damaged_messages_are_ignored", || {
+    isolated(|| {
         let service = Service::start(&[]);
         let mut client = Client::connect(Form::Compressing).unwrap();
         let good = &Form::Compressing.datagrams(1, &cib(1), client.largest)[0];
@@ -87,7 +87,7 @@ fn damaged_messages_are_ignored() {
 
 #[test]
 fn a_request_without_a_usable_cib_stops_nothing() {
-    isolated("garbage::a_request_without_a_usable_cib_stops_nothing", || {
+    isolated(|| {
         let service = Service::start(&[]);
         let mut client = Client::connect(Form::Compressing).unwrap();
         client.request("pe_calc", "<other/>");
@@ -100,7 +100,7 @@ fn a_request_without_a_usable_cib_stops_nothing() {
 /// A few bytes that unpack to gigabytes.
 #[test]
 fn bombs_are_not_unpacked() {
-    isolated("garbage::bombs_are_not_unpacked", || {
+    isolated(|| {
         let service = Service::start(&[]);
         let mut client = Client::connect(Form::Compressing).unwrap();
         let mut start = client_request_start().into_bytes();
@@ -121,7 +121,7 @@ fn client_request_start() -> String {
 
 #[test]
 fn endless_parts_don_t_fill_the_memory() {
-    isolated("garbage::endless_parts_don_t_fill_the_memory", || {
+    isolated(|| {
         let service = Service::start(&[]);
         let client = Client::connect(Form::Splitting).unwrap();
         let content = [vec![b'x'; 131_000], vec![0]].concat();
@@ -137,7 +137,7 @@ fn endless_parts_don_t_fill_the_memory() {
 
 #[test]
 fn thousands_of_connections_are_survived() {
-    isolated("garbage::thousands_of_connections_are_survived", || {
+    isolated(|| {
         let service = Service::start(&[]);
         let silent: Vec<_> = (0..900).map_while(|_| UnixStream::connect_addr(&padded("pengine")).ok()).collect();
         drop(silent);
@@ -152,7 +152,7 @@ fn thousands_of_connections_are_survived() {
 
 #[test]
 fn a_client_that_never_reads_stops_nobody() {
-    isolated("garbage::a_client_that_never_reads_stops_nobody", || {
+    isolated(|| {
         let _service = Service::start(&[]);
         let mut client = Client::connect(Form::Compressing).unwrap();
         client.requests.set_nonblocking(true).unwrap();

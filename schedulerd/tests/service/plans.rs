@@ -3,14 +3,15 @@
 use std::fs;
 use std::path::Path;
 
+use pengine_testing::controller::{Client, Form};
+
 use crate::support::cib::cib;
-use crate::support::client::{Client, Form};
 use crate::support::isolated::isolated;
 use crate::support::service::Service;
 
 #[test]
 fn both_forms_of_messages_get_plans() {
-    isolated("plans::both_forms_of_messages_get_plans", || {
+    isolated(|| {
         let _service = Service::start(&[]);
         for (form, number) in [(Form::Compressing, "1"), (Form::Splitting, "2")] {
             let mut client = Client::connect(form).unwrap();
@@ -28,7 +29,7 @@ fn both_forms_of_messages_get_plans() {
 
 #[test]
 fn large_messages_are_compressed_or_split() {
-    isolated("plans::large_messages_are_compressed_or_split", || {
+    isolated(|| {
         let _service = Service::start(&[]);
         for form in [Form::Compressing, Form::Splitting] {
             let plan = Client::connect(form).unwrap().plan(&cib(3000));
@@ -40,7 +41,7 @@ fn large_messages_are_compressed_or_split() {
 
 #[test]
 fn inputs_are_saved_once() {
-    isolated("plans::inputs_are_saved_once", || {
+    isolated(|| {
         let service = Service::start(&[]);
         let mut client = Client::connect(Form::Compressing).unwrap();
         let files = [1, 1, 2].map(|resources| client.plan(&cib(resources)).attribute("crm-tgraph-in").to_owned());
@@ -57,7 +58,7 @@ fn inputs_are_saved_once() {
 
 #[test]
 fn a_missing_folder_stops_no_plan() {
-    isolated("plans::a_missing_folder_stops_no_plan", || {
+    isolated(|| {
         let service = Service::start(&[]);
         fs::remove_dir_all(service.inputs()).unwrap();
         let plan = Client::connect(Form::Compressing).unwrap().plan(&cib(1));
@@ -68,7 +69,7 @@ fn a_missing_folder_stops_no_plan() {
 
 #[test]
 fn the_planned_actions_are_logged() {
-    isolated("plans::the_planned_actions_are_logged", || {
+    isolated(|| {
         let service = Service::start(&[]);
         Client::connect(Form::Compressing).unwrap().plan(&cib(1));
         service.wait_for_log("notice: Actions: Start      r0      (    n1 )");
@@ -77,7 +78,7 @@ fn the_planned_actions_are_logged() {
 
 #[test]
 fn memory_stays_constant() {
-    isolated("plans::memory_stays_constant", || {
+    isolated(|| {
         let service = Service::start(&[]);
         let mut client = Client::connect(Form::Compressing).unwrap();
         let mut plans = |count: usize| (0..count).for_each(|_| drop(client.plan(&cib(20))));
@@ -91,7 +92,7 @@ fn memory_stays_constant() {
 
 #[test]
 fn the_log_warns_before_a_cib_is_too_large() {
-    isolated("plans::the_log_warns_before_a_cib_is_too_large", || {
+    isolated(|| {
         let service = Service::start(&["--message-size", "50000"]);
         let mut client = Client::connect(Form::Compressing).unwrap();
         client.plan(&cib(10));

@@ -3,17 +3,16 @@
 use std::fs;
 use std::path::Path;
 
+use pengine_testing::needs;
+
 use crate::support::cib::cib;
 use crate::support::isolated::isolated;
 use crate::support::service::Service;
 
 #[test]
 fn new_inputs_are_compared_until_the_scheduler_ends() {
-    isolated("shadow::new_inputs_are_compared_until_the_scheduler_ends", || {
-        if !Path::new("/usr/sbin/crm_simulate").exists() {
-            println!("skipped: new_inputs_are_compared_until_the_scheduler_ends needs crm_simulate");
-            return;
-        }
+    isolated(|| {
+        needs::file("/usr/sbin/crm_simulate");
         // The original only has to live for a while. It saves nothing, so the test does.
         let mut service = Service::start_silent(&["--shadow", "--original", "/usr/bin/cat"]);
         service.wait_for_log("pengine compares its plans");

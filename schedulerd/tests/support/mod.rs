@@ -1,6 +1,5 @@
 //! What the tests of the service share.
 
 pub mod cib;
-pub mod client;
 pub mod isolated;
 pub mod service;

@@ -8,9 +8,9 @@ use std::time::{Duration, Instant};
 
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
+use pengine_testing::PATIENCE;
+use pengine_testing::controller::{Client, Form};
 use tempfile::TempDir;
-
-use super::client::{Client, Form, PATIENCE};
 
 /// A running service. It is killed when this is dropped.
 pub struct Service {

@@ -1,11 +1,12 @@
-//! The controller's side of the protocol (SVC sections 2 and 3), written apart from the program's own code.
+//! Pacemaker's controller, as a client of a scheduler: its side of the protocol (SVC sections 2 and 3), written apart from the program's own code.
 
 use std::io::{self, Read as _, Write as _};
 use std::os::linux::net::SocketAddrExt as _;
 use std::os::unix::net::{SocketAddr, UnixDatagram, UnixStream};
-use std::time::Duration;
 
 use nix::sys::socket::{setsockopt, sockopt};
+
+use crate::PATIENCE;
 
 /// How a version of Pacemaker writes messages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -18,9 +19,13 @@ pub enum Form {
 
 /// A connection to a scheduler. It can be used like a controller's, and it can send anything else.
 pub struct Client {
+    /// The connection that begins with the greeting.
     pub stream: UnixStream,
+    /// For requests and their acknowledgements.
     pub requests: UnixDatagram,
+    /// For plans.
     pub events: UnixDatagram,
+    /// The size of the largest datagram that the scheduler takes.
     pub largest: usize,
     form: Form,
     requests_sent: i32,
@@ -32,6 +37,7 @@ pub struct Plan {
     pub text: String,
 }
 
+/// The abstract address with this name, as Pacemaker writes it.
 pub fn padded(name: &str) -> SocketAddr {
     let mut bytes = name.as_bytes().to_vec();
     bytes.resize(107, 0);
@@ -41,9 +47,6 @@ pub fn padded(name: &str) -> SocketAddr {
 fn number(bytes: &[u8], at: usize) -> i32 {
     i32::from_ne_bytes(bytes[at..at + 4].try_into().unwrap())
 }
-
-/// Longer than any answer takes. It only keeps a test from hanging.
-pub const PATIENCE: Duration = Duration::from_secs(100);
 
 impl Client {
     /// Connects. An error is the one that the service gives as its reason.

@@ -1,7 +1,6 @@
 //! Expected outputs in files: how tests compare them, and how to accept a changed output.
 //!
 //! With `PENGINE_BLESS=1` in the environment, tests write these files instead of comparing them.
-//! The tests of the crate `pengine` include this file, too.
 
 use std::path::Path;
 use std::{env, fs};

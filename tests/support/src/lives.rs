@@ -1,6 +1,5 @@
 //! Simulated runs. The number of a run determines everything in it. `PENGINE_SEED=N` repeats one run, `PENGINE_LIVES=N` sets
 //! how many there are.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use std::panic::catch_unwind;
 use std::sync::Mutex;

@@ -3,6 +3,8 @@
 use std::io::{BufRead as _, BufReader};
 use std::process::{Child, Command, Stdio};
 
+use crate::needs;
+
 /// A separate network and separate mounts, for tests that change them.
 pub struct Namespace {
     /// This process ends when its input is closed, so at the latest with the test.
@@ -11,17 +13,29 @@ pub struct Namespace {
 }
 
 impl Namespace {
-    /// A new one with a loopback device. None if this machine doesn't allow it.
-    pub fn new() -> Option<Self> {
+    /// A new one with a loopback device. The test is skipped if this machine doesn't allow it.
+    pub fn with_network() -> Self {
         Self::unshare(&[], false)
     }
 
     /// A new one with separate processes, too. Everything that was started in it ends with it.
-    pub fn with_processes() -> Option<Self> {
+    pub fn with_processes() -> Self {
         Self::unshare(&["--pid", "--fork", "--kill-child", "--mount-proc"], true)
     }
 
-    fn unshare(more: &[&str], has_processes: bool) -> Option<Self> {
+    /// A new one with the bridge `br0` at 192.168.1.1, which connects machines.
+    pub fn with_bridge() -> Self {
+        let hub = Self::with_network();
+        let bridge = "ip link add br0 type bridge && ip address add 192.168.1.1/24 dev br0 && ip link set br0 up";
+        if hub.run(&format!("{bridge} && ip link add probe type veth && ip link delete probe")).is_none() {
+            needs::not_offered("a kernel with bridges and veth devices");
+        }
+        hub
+    }
+
+    fn unshare(more: &[&str], has_processes: bool) -> Self {
+        needs::root();
+        needs::programs(&["unshare", "nsenter", "ip"]);
         let holder = Command::new("unshare")
             .args(["--net", "--mount", "--propagation", "private"])
             .args(more)
@@ -30,10 +44,13 @@ impl Namespace {
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
             .spawn();
-        let mut namespace = Self { holder: holder.ok()?, has_processes };
+        let mut namespace = Self { holder: holder.unwrap(), has_processes };
         let mut line = String::new();
-        BufReader::new(namespace.holder.stdout.take()?).read_line(&mut line).ok()?;
-        (line == "ready\n").then_some(namespace)
+        BufReader::new(namespace.holder.stdout.take().unwrap()).read_line(&mut line).unwrap();
+        if line != "ready\n" {
+            needs::not_offered("the right to make namespaces");
+        }
+        namespace
     }
 
     /// A process in the namespace, by the number that it has outside.

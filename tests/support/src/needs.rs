@@ -1,22 +1,81 @@
-//! What a test needs from the machine.
+//! What a test needs from the machine. If that is not there, these functions end the test, and the harness shows it as skipped.
+//!
+//! With `PENGINE_NO_SKIPS=1` in the environment, a test fails instead if it lacks something that can be installed.
 
-use std::path::Path;
+use std::env;
+use std::panic::{UnwindSafe, catch_unwind, resume_unwind};
+use std::path::{Path, PathBuf};
 
-/// Whether a test must be skipped. If so, says why.
-pub fn is_skipped(test: &str, needs: &[(&str, bool)]) -> bool {
-    let missing: Vec<&str> = needs.iter().filter(|(_, there)| !there).map(|(what, _)| *what).collect();
-    if !missing.is_empty() {
-        println!("skipped: {test} needs {}", missing.join(", "));
+/// Why a test has ended early.
+pub(crate) struct Unmet {
+    what: String,
+    can_be_installed: bool,
+}
+
+impl Unmet {
+    /// The reason for the skip, or else the message of the failure.
+    pub(crate) fn reason_to_skip(&self) -> Result<String, String> {
+        if self.can_be_installed && env::var_os("PENGINE_NO_SKIPS").is_some_and(|value| value == "1") {
+            return Err(format!("This test needs {}. Install that, or run the tests without PENGINE_NO_SKIPS.", self.what));
+        }
+        Ok(format!("needs {}", self.what))
     }
-    !missing.is_empty()
+}
+
+/// Runs a function that may have needs. A panic goes on.
+pub(crate) fn catch<T>(function: impl FnOnce() -> T + UnwindSafe) -> Result<T, Unmet> {
+    catch_unwind(function).map_err(|payload| *payload.downcast().unwrap_or_else(|panic| resume_unwind(panic)))
+}
+
+/// Ends the test, because something is not installed.
+pub fn not_installed(what: &str) -> ! {
+    resume_unwind(Box::new(Unmet { what: what.to_owned(), can_be_installed: true }))
+}
+
+/// Ends the test, because it needs what no package gives: a right, a feature of the kernel, or a choice of the user.
+pub fn not_offered(what: &str) -> ! {
+    resume_unwind(Box::new(Unmet { what: what.to_owned(), can_be_installed: false }))
+}
+
+/// The test needs to run as root.
+pub fn root() {
+    if !nix::unistd::geteuid().is_root() {
+        not_offered("root");
+    }
+}
+
+/// The test needs these programs.
+pub fn programs(names: &[&str]) {
+    if let Some(name) = names.iter().find(|name| !has_program(name)) {
+        not_installed(&format!("the program {name}"));
+    }
+}
+
+/// The test needs these OCF agents, such as `heartbeat/Dummy`.
+pub fn agents(names: &[&str]) {
+    for name in names {
+        file(Path::new("/usr/lib/ocf/resource.d").join(name));
+    }
+}
+
+/// The test needs this file or folder.
+pub fn file(path: impl AsRef<Path>) {
+    if !path.as_ref().exists() {
+        not_installed(&path.as_ref().display().to_string());
+    }
+}
+
+/// The test needs recorded cases. Returns the folder that this variable names, or else this one of `../shared` beside the workspace.
+pub fn recorded(variable: &str, name: &str) -> PathBuf {
+    let beside_workspace = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared").join(name);
+    let folder = env::var_os(variable).map_or_else(beside_workspace, PathBuf::from);
+    if !folder.join("cases.tsv").is_file() {
+        not_installed(&format!("the recorded cases in ../shared/{name}, or in the folder that {variable} names"));
+    }
+    folder.canonicalize().unwrap()
 }
 
 /// Whether a program is installed.
 pub fn has_program(name: &str) -> bool {
-    ["/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"].iter().any(|directory| Path::new(directory).join(name).exists())
-}
-
-/// Whether one of Debian's OCF agents is installed.
-pub fn has_agent(name: &str) -> bool {
-    Path::new("/usr/lib/ocf/resource.d").join(name).is_file()
+    env::split_paths(&env::var_os("PATH").unwrap_or_default()).any(|folder| folder.join(name).is_file())
 }

@@ -5,8 +5,6 @@
 
 mod disturbances;
 mod recovery;
-#[path = "../../../tests/lives/mod.rs"]
-mod seeds;
 mod setup;
 
 use fastrand::Rng;
@@ -122,7 +120,7 @@ fn live(seed: u64) -> World {
 /// get their answers during corosync's pause. ATTR-1: private and dampened attributes last while their node is online.
 #[test]
 fn every_life_ends_well() {
-    seeds::all_end_well(LIVES, live);
+    pengine_testing::lives::all_end_well(LIVES, live);
 }
 
 #[test]

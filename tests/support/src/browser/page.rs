@@ -2,34 +2,30 @@
 
 use std::time::{Duration, Instant};
 
-use thirtyfour::error::WebDriverResult;
-use thirtyfour::{By, WebDriver, WebElement};
+use base64::prelude::{BASE64_STANDARD, Engine as _};
+use serde_json::{Value, json};
 
-/// How long to wait for something that must appear. Machines may be slow or busy.
-const PATIENCE: Duration = Duration::from_secs(120);
+use super::driver::Browser;
+use crate::PATIENCE;
+
+/// The name of an element's id in WebDriver.
+const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 /// How long to wait before looking again.
 const PAUSE: Duration = Duration::from_millis(20);
 
 /// The page that a browser shows.
 pub struct Page {
-    browser: WebDriver,
+    browser: Browser,
 }
 
 impl Page {
-    pub fn new(browser: WebDriver) -> Self {
+    pub(super) fn new(browser: Browser) -> Self {
         Self { browser }
     }
 
-    /// Ends the use of the browser. There must be no complaints.
-    pub async fn leave(self) -> WebDriver {
-        assert_eq!(self.complaints().await, [""; 0]);
-        // An open page would go on asking the console.
-        self.browser.goto("about:blank").await.unwrap();
-        self.browser
-    }
-
+    /// Opens an address.
     pub async fn open(&self, url: &str) {
-        self.browser.goto(url).await.unwrap();
+        self.browser.post("/url", json!({"url": url})).await.unwrap();
     }
 
     /// The text that a person sees.
@@ -38,8 +34,8 @@ impl Page {
     }
 
     /// The result of a script.
-    pub async fn script(&self, script: &str) -> serde_json::Value {
-        self.browser.execute(script, Vec::new()).await.unwrap().json().clone()
+    pub async fn script(&self, script: &str) -> Value {
+        self.browser.post("/execute/sync", json!({"script": script, "args": []})).await.unwrap()
     }
 
     /// Waits until a text is there.
@@ -54,7 +50,7 @@ impl Page {
 
     /// How many elements an `XPath` expression selects now.
     pub async fn count(&self, path: &str) -> usize {
-        self.browser.find_all(By::XPath(path)).await.unwrap().len()
+        self.browser.post("/elements", selector(path)).await.unwrap().as_array().unwrap().len()
     }
 
     /// Presses a button or follows a link.
@@ -66,12 +62,12 @@ impl Page {
     pub async fn follow(&self, path: &str) {
         self.with(path, async |element| {
             // News may move the element, and then the click would hit its neighbour.
-            let mut place = element.rect().await?;
+            let mut place = self.browser.get(&format!("{element}/rect")).await?;
             loop {
                 tokio::time::sleep(PAUSE).await;
-                let now = element.rect().await?;
-                if (now.x, now.y) == (place.x, place.y) {
-                    return element.click().await;
+                let now = self.browser.get(&format!("{element}/rect")).await?;
+                if (&now["x"], &now["y"]) == (&place["x"], &place["y"]) {
+                    return self.browser.post(&format!("{element}/click"), json!({})).await.map(drop);
                 }
                 place = now;
             }
@@ -82,15 +78,16 @@ impl Page {
     /// Replaces the text of a field.
     pub async fn fill(&self, name: &str, value: &str) {
         self.with(&format!("//*[@name='{name}']"), async |field| {
-            field.clear().await?;
-            field.send_keys(value).await
+            self.browser.post(&format!("{field}/clear"), json!({})).await?;
+            self.browser.post(&format!("{field}/value"), json!({"text": value})).await.map(drop)
         })
         .await;
     }
 
     /// What the browser complained about since the last call, such as scripts that it didn't run.
     pub async fn complaints(&self) -> Vec<String> {
-        self.browser.browser_log().await.unwrap().into_iter().map(|entry| entry.message).collect()
+        let log = self.browser.post("/se/log", json!({"type": "browser"})).await.unwrap();
+        log.as_array().unwrap().iter().map(|entry| entry["message"].as_str().unwrap().to_owned()).collect()
     }
 
     /// A picture of the page, which gets this width, and the height that it needs up to a limit.
@@ -99,36 +96,41 @@ impl Page {
         let [frame_width, frame_height] =
             [size("return outerWidth - innerWidth").await, size("return outerHeight - innerHeight").await];
         let fit = async |height: u64| {
-            let (width, height) = ((width + frame_width) as u32, (height + frame_height) as u32);
-            self.browser.set_window_rect(0, 0, width, height).await.unwrap();
+            let window = json!({"x": 0, "y": 0, "width": width + frame_width, "height": height + frame_height});
+            self.browser.post("/window/rect", window).await.unwrap();
         };
         // The width decides the height.
         fit(400).await;
         fit(size("return document.documentElement.scrollHeight").await.min(most_height)).await;
-        self.browser.screenshot_as_png().await.unwrap()
+        BASE64_STANDARD.decode(self.browser.get("/screenshot").await.unwrap().as_str().unwrap()).unwrap()
     }
 
     /// Does something with an element as soon as that is possible. The page may change at any time.
-    async fn with(&self, path: &str, act: impl AsyncFn(WebElement) -> WebDriverResult<()>) {
+    async fn with(&self, path: &str, act: impl AsyncFn(String) -> Result<(), String>) {
         self.wait(path, async || {
-            act(self.browser.find(By::XPath(path)).await?).await?;
+            let element = self.browser.post("/element", selector(path)).await?;
+            act(format!("/element/{}", element[ELEMENT].as_str().unwrap())).await?;
             Ok(Some(()))
         })
         .await;
     }
 
-    async fn wait<T>(&self, what: &str, look: impl AsyncFn() -> WebDriverResult<Option<T>>) -> T {
+    async fn wait<T>(&self, what: &str, look: impl AsyncFn() -> Result<Option<T>, String>) -> T {
         let begin = Instant::now();
         loop {
             let problem = match look().await {
                 Ok(Some(found)) => return found,
                 Ok(None) => String::new(),
-                Err(error) => error.to_string(),
+                Err(error) => error,
             };
             if begin.elapsed() > PATIENCE {
-                panic!("still no {what} at {}\n{problem}\n{}", self.browser.current_url().await.unwrap(), self.text().await);
+                panic!("still no {what} at {}\n{problem}\n{}", self.browser.get("/url").await.unwrap(), self.text().await);
             }
             tokio::time::sleep(PAUSE).await;
         }
     }
+}
+
+fn selector(path: &str) -> Value {
+    json!({"using": "xpath", "value": path})
 }

@@ -1,6 +1,6 @@
 //! What an administrator does with the console. The tests of the daemon do the same with real machines and agents.
 
-use crate::page::Page;
+use super::Page;
 
 /// The path of the cell that says that a service runs on a node.
 pub fn running(service: &str, node: &str) -> String {
@@ -17,12 +17,14 @@ pub fn planned_start(service: &str) -> String {
     format!("//table[contains(@class, 'plan')]//td[starts-with(., 'Start {service} on ')]")
 }
 
+/// Logs in, on the page for that.
 pub async fn log_in(page: &Page, name: &str, password: &str) {
     page.fill("name", name).await;
     page.fill("password", password).await;
     page.press("Log in").await;
 }
 
+/// Logs out.
 pub async fn log_out(page: &Page) {
     page.press("Log out").await;
     page.has("//input[@name='password']").await;

@@ -1,0 +1,33 @@
+//! The tests of the daemon: with simulated agents, with real agents, and in real clusters.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+#[macro_use]
+extern crate pengine_testing;
+
+mod agent_calls;
+mod agents;
+mod alerts;
+mod changes;
+mod cluster;
+mod crash_safety;
+mod executor;
+mod fencing;
+mod first_run;
+mod life;
+mod old_clients;
+mod options;
+mod parameters;
+mod problems;
+mod promptness;
+mod recovery;
+mod service;
+mod simulation;
+mod support;
+mod tools;
+mod web_service;
+mod wire_format;
+mod world;
+
+fn main() -> std::process::ExitCode {
+    pengine_testing::run(4, &["agents::", "crash_safety::", "executor::fence_agents::", "simulation::", "web_service::"])
+}

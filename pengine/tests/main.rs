@@ -1,0 +1,36 @@
+//! The tests of the program `pengine`, and of the library as its users see it.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+#[macro_use]
+extern crate pengine_testing;
+
+mod agent;
+mod audit;
+mod check;
+mod cli;
+mod cluster;
+mod configure;
+mod console;
+mod convert;
+mod crm_mon;
+mod explain;
+mod fence;
+mod history;
+mod input_files;
+mod interactive;
+mod library;
+mod live;
+mod live_changes;
+mod live_old_daemon;
+mod options;
+mod output_formats;
+mod public_api;
+mod report;
+mod running_cluster;
+mod schema_check;
+mod scripted;
+mod shell;
+
+fn main() -> std::process::ExitCode {
+    pengine_testing::run(3, &["live_changes::", "report::"])
+}

@@ -1,0 +1,27 @@
+//! The tests of the engine with fixtures, recorded cases and random clusters, and of the repository itself.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+#[macro_use]
+extern crate pengine_testing;
+
+mod answers;
+mod audits;
+mod conformance;
+mod crm_language;
+mod explanations;
+mod fixtures;
+mod hostile;
+mod layers;
+mod limits;
+mod oracle;
+mod planner;
+mod properties;
+mod registration;
+mod repeatable;
+mod robustness;
+mod rule_codes;
+mod score_trace;
+
+fn main() -> std::process::ExitCode {
+    pengine_testing::run(1, &["limits::", "properties::"])
+}

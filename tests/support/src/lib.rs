@@ -1,0 +1,38 @@
+//! What the tests of several crates share. `docs/testing.md` says how to add a test.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+pub mod browser;
+pub mod controller;
+pub mod expected;
+mod harness;
+pub mod lives;
+pub mod namespace;
+pub mod needs;
+
+pub use harness::run;
+#[doc(hidden)]
+pub use harness::{Cases, Test, Verdict, block_on};
+#[doc(hidden)]
+pub use inventory;
+pub use libtest_mimic::{Failed, Trial};
+pub use pengine_test_attributes::{cases, test};
+
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+/// How long to wait for something that must happen. Machines may be slow or busy.
+pub const PATIENCE: Duration = Duration::from_secs(300);
+
+/// Waits until a function returns something.
+pub fn wait_for<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
+    let begin = Instant::now();
+    loop {
+        if let Some(found) = look() {
+            return found;
+        }
+        let waited = begin.elapsed();
+        assert!(waited < PATIENCE, "still no {what}");
+        // A long wait leaves the processors to the other tests.
+        sleep((waited / 20).clamp(Duration::from_millis(5), Duration::from_millis(100)));
+    }
+}
