@@ -6,6 +6,8 @@ use std::os::unix::net::UnixListener;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use pengine_testing::PATIENCE;
+
 use crate::client::{Console, file, program, run};
 
 fn folder() -> tempfile::TempDir {
@@ -185,7 +187,8 @@ fn signals_end_it_quickly() {
         std::thread::sleep(Duration::from_millis(200));
         let start = Instant::now();
         assert_eq!(console.signal(signal), Some(0));
-        assert!(start.elapsed() < Duration::from_secs(2), "{:?}", start.elapsed());
+        // After 8 seconds the console gives up on the daemon, and the request would end by itself.
+        assert!(start.elapsed() < Duration::from_secs(7), "{:?}", start.elapsed());
     }
 }
 
@@ -197,7 +200,7 @@ fn strangers_can_not_send_much() {
     assert_eq!(console.get("/login", &[&format!("X: {}", "x".repeat(300 * 1024))]).status(), 431);
     // Whoever never ends the headers is cut off.
     let mut slow = TcpStream::connect(console.address).unwrap();
-    slow.set_read_timeout(Some(Duration::from_secs(40))).unwrap();
+    slow.set_read_timeout(Some(PATIENCE)).unwrap();
     slow.write_all(b"GET /login HTTP/1.1\r\n").unwrap();
     slow.read_to_end(&mut Vec::new()).unwrap();
 }

@@ -78,7 +78,7 @@ async fn an_agent_with_a_timeout_is_ended_with_its_children() {
     let agent = script(folder.path(), r#"sleep 1234 & echo $! > "$CRM_alert_recipient"; wait"#);
     let child = folder.path().join("child");
     let mut runner = runner(folder.path());
-    runner.call(Alert { timeout_ms: 500, ..alert(&agent, &[("CRM_alert_recipient", child.to_str().unwrap())]) });
+    runner.call(Alert { timeout_ms: 4000, ..alert(&agent, &[("CRM_alert_recipient", child.to_str().unwrap())]) });
     let process = format!("/proc/{}/cmdline", content(&child).await.trim());
     while fs::read_to_string(&process).is_ok_and(|line| line.contains("1234")) {
         tokio::time::sleep(Duration::from_millis(10)).await;

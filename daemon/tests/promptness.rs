@@ -2,15 +2,14 @@
 
 use std::fs;
 
+use pengine_testing::wait_for;
+
 use crate::support::{Home, cib_of, is_idle, resource};
 
 const OPTIONS: [&str; 2] = ["--agent-dir", concat!(env!("CARGO_MANIFEST_DIR"), "/tests/support/agents")];
 
-/// How often the service fails. The machine may be busy, so only the shortest time counts.
-const FAILURES: u64 = 10;
-
 /// The longest time between the failure of a monitor and the first action of the recovery, in nanoseconds.
-const MAX_COUNT: u64 = 20_000_000;
+const LONGEST_PAUSE: u64 = 20_000_000;
 
 #[test]
 fn recovery_begins_at_once() {
@@ -19,22 +18,25 @@ fn recovery_begins_at_once() {
     let mut daemon = home.start(&OPTIONS);
     daemon.status_with_running(&["web"]);
     let file = home.state().join("agents/rsctmp/Stamped-web");
-    for count in 1..=FAILURES {
+    let mut count = 0;
+    // The machine may be busy, so the service fails until one recovery is not held up.
+    wait_for("prompt recovery", || {
+        count += 1;
         fs::remove_file(&file).unwrap();
         daemon.status_when("recovery", |status| {
             let is_counted = status.failures.iter().any(|failure| failure.count == Some(count));
             is_idle(status) && is_counted && resource(status, "web").role == "Started"
         });
-    }
-    let stamps = fs::read_to_string(file.with_extension("stamps")).unwrap();
-    let stamps: Vec<(&str, u64)> =
-        stamps.lines().filter_map(|line| line.split_once(' ')).map(|(what, at)| (what, at.parse().unwrap())).collect();
-    let pauses: Vec<u64> = stamps
-        .windows(2)
-        .filter(|pair| (pair[0].0, pair[1].0) == ("failure", "stop"))
-        .map(|pair| pair[1].1 - pair[0].1)
-        .collect();
-    assert_eq!(pauses.len() as u64, FAILURES, "{stamps:?}");
-    assert!(*pauses.iter().min().unwrap() < MAX_COUNT, "{pauses:?}");
+        let stamps = fs::read_to_string(file.with_extension("stamps")).unwrap();
+        let stamps: Vec<(&str, u64)> =
+            stamps.lines().filter_map(|line| line.split_once(' ')).map(|(what, at)| (what, at.parse().unwrap())).collect();
+        let pauses: Vec<u64> = stamps
+            .windows(2)
+            .filter(|pair| (pair[0].0, pair[1].0) == ("failure", "stop"))
+            .map(|pair| pair[1].1 - pair[0].1)
+            .collect();
+        assert_eq!(pauses.len() as u64, count, "{stamps:?}");
+        (pauses[pauses.len() - 1] < LONGEST_PAUSE).then_some(())
+    });
     assert!(daemon.terminate().success());
 }

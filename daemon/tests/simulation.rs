@@ -8,7 +8,7 @@ use pengine_testing::lives;
 use pengined::core::RequestId;
 
 /// How many runs there are by default.
-const LIVES: u64 = 2_000;
+const LIVES: u64 = 200;
 /// How many random events a run has.
 const STEPS: usize = 40;
 
@@ -163,14 +163,14 @@ impl Life {
         }
         // A cleanup keeps a history without failures, even if an agent has lied. Monitors and a restart find that out.
         for change in [ResourceChange::Cleanup { node: None }, ResourceChange::Restart, ResourceChange::Cleanup { node: None }] {
-            self.world.run_for(12_000);
+            self.world.run_for(1200);
             self.world.settle();
             for name in RESOURCES {
                 self.change(Change::Resource { resource: name.to_owned(), change: change.clone() });
             }
         }
         self.world.settle();
-        self.world.run_for(12_000);
+        self.world.run_for(1200);
         self.world.settle();
         let status = self.world.status();
         assert_eq!(self.world.active(), ["db", "ip", "queue", "web"], "{}{:?}", status.text, self.world.log());

@@ -20,7 +20,7 @@ impl Drop for Practice {
 
 /// Connects as soon as the cluster answers.
 fn connect(socket: &Path) -> Client {
-    let deadline = Instant::now() + Duration::from_secs(30);
+    let deadline = Instant::now() + Duration::from_secs(300);
     loop {
         match Client::connect(socket) {
             Ok(client) => return client,

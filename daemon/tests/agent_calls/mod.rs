@@ -13,8 +13,17 @@ use pengined::tools::{Environment, answer, names};
 
 use script::{Word, calls, variables};
 
-/// Where to find agents, their shared files, and the handlers of DRBD.
-const FOLDERS: [&str; 5] = ["/usr/lib/ocf", "/usr/sbin", "/usr/share/fence", "/usr/lib/drbd", "/usr/share/cluster"];
+/// Where to find agents, their shared files, and the handlers of DRBD. Other providers are left out: nobody has read their scripts.
+const FOLDERS: [&str; 8] = [
+    "/usr/lib/ocf/lib/heartbeat",
+    "/usr/lib/ocf/resource.d/heartbeat",
+    "/usr/lib/ocf/resource.d/linbit",
+    "/usr/lib/ocf/resource.d/pacemaker",
+    "/usr/sbin",
+    "/usr/share/fence",
+    "/usr/lib/drbd",
+    "/usr/share/cluster",
+];
 
 /// Calls that the tools refuse, and why.
 const UNSUPPORTED: [(&str, &str); 1] =

@@ -22,14 +22,14 @@ fn agent(bench: &Bench, body: &str) -> Resource {
 async fn a_timeout_ends_the_agent_and_its_children() {
     let mut bench = Bench::new();
     let body = "sleep 1000 & echo $! >child; (trap '' TERM; echo stubborn >&2; sleep 1000; sleep 1000) & echo $! >stubborn; wait";
-    let slow = agent(&bench, body).within(Duration::from_secs(2));
+    let slow = agent(&bench, body).within(Duration::from_secs(5));
     let begun = Instant::now();
     let result = bench.run(&slow, "start").await;
     assert_eq!(
         (result.end, result.exit_status, result.reason.as_str()),
-        (CallEnd::TimedOut, 1, "start timed out after 2s and was ended")
+        (CallEnd::TimedOut, 1, "start timed out after 5s and was ended")
     );
-    assert!(result.exec_ms >= 2000, "{result:?}");
+    assert!(result.exec_ms >= 5000, "{result:?}");
     assert!(begun.elapsed() < Duration::from_secs(900));
     for process in ["child", "stubborn"] {
         let pid = fs::read_to_string(bench.path(process)).unwrap();
@@ -42,7 +42,7 @@ async fn a_timeout_ends_the_agent_and_its_children() {
 async fn an_agent_that_handles_sigterm_is_not_killed() {
     let mut bench = Bench::new();
     let polite =
-        agent(&bench, "trap 'echo asked >>asked; exit 0' TERM; while :; do sleep 0.01; done").within(Duration::from_secs(2));
+        agent(&bench, "trap 'echo asked >>asked; exit 0' TERM; while :; do sleep 0.01; done").within(Duration::from_secs(5));
     assert_eq!(bench.run(&polite, "start").await.end, CallEnd::TimedOut);
     assert_eq!(fs::read_to_string(bench.path("asked")).unwrap(), "asked\n");
 }
@@ -117,11 +117,11 @@ async fn a_hung_agent_does_not_block_others() {
 #[test]
 async fn an_agent_that_ended_while_the_daemon_was_frozen_is_not_late() {
     let mut bench = Bench::new();
-    let quick = agent(&bench, "touch begun; sleep 0.1").within(Duration::from_secs(1));
+    let quick = agent(&bench, "touch begun; sleep 0.1").within(Duration::from_secs(4));
     let call = bench.begin(&quick, "monitor");
     let begun = bench.path("begun");
     eventually("the agent runs", || begun.exists()).await;
-    std::thread::sleep(Duration::from_millis(1_500));
+    std::thread::sleep(Duration::from_secs(5));
     let result = bench.end(call).await;
     assert_eq!((result.end, result.exit_status), (CallEnd::Exited, 0), "{result:?}");
 }

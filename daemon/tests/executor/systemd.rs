@@ -366,10 +366,10 @@ async fn a_job_that_takes_too_long_is_cancelled() {
     let (_systemd, states) = systemd(&bus).await;
     let mut bench = bench_on(&bus);
     let slow = Resource::new("slow", "systemd:slow");
-    let late = bench.run(&slow.clone().within(Duration::from_secs(2)), "start").await;
+    let late = bench.run(&slow.clone().within(Duration::from_secs(5)), "start").await;
     assert_eq!(
         (late.end, late.exit_status, late.reason.as_str()),
-        (CallEnd::TimedOut, 1, "start timed out after 2s and was ended")
+        (CallEnd::TimedOut, 1, "start timed out after 5s and was ended")
     );
     assert!(states.lock().unwrap().contains_key("cancelled"));
     let call = bench.begin(&slow, "stop");

@@ -11,7 +11,7 @@ const OPTIONS: [&str; 2] = ["--agent-dir", concat!(env!("CARGO_MANIFEST_DIR"), "
 #[test]
 fn a_hung_monitor_is_logged_and_ended() {
     let cib = cib_of(&["storage"]).replace(r#"provider="pengine" type="Service""#, r#"provider="test" type="Hanging""#);
-    let home = Home::new(&cib.replace(r#"timeout="60s""#, r#"timeout="3s""#));
+    let home = Home::new(&cib.replace(r#"timeout="60s""#, r#"timeout="8s""#));
     let mut daemon = home.start(&OPTIONS);
     daemon.status_with_running(&["storage"]);
     let hangs = home.state().join("agents/rsctmp/Hanging-storage.hangs");
@@ -22,7 +22,7 @@ fn a_hung_monitor_is_logged_and_ended() {
     assert!(line.contains("took too long") && line.contains("storage") && line.contains("Hanging monitor"), "{line}");
     fs::remove_file(hangs).unwrap();
 
-    let said = "monitor timed out after 3s and was ended; it had said: asking the storage";
+    let said = "monitor timed out after 8s and was ended; it had said: asking the storage";
     daemon.status_when("recovery", |status| {
         let is_told = status.failures.iter().any(|failure| failure.reason == said);
         is_idle(status) && is_told && resource(status, "storage").role == "Started"
