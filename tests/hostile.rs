@@ -3,8 +3,6 @@
 //! The seed is fixed, so each run is the same. The environment variable `PROPTEST_RNG_SEED` sets another seed, and `PROPTEST_CASES` the
 //! number of cases.
 
-mod repeatable;
-
 use std::fs;
 use std::path::Path;
 

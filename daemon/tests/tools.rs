@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::fs::{self, Permissions};
 use std::os::unix::fs::{PermissionsExt, symlink};
 use std::os::unix::process::CommandExt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Output};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 
-use nix::unistd::{Group, Uid};
+use nix::unistd::Group;
 use pengine_control::{
     AgentAnswer, AgentRequest, NodeName, NodeValue, Refusal, Reply, Request, SOCKET_VARIABLE, UtilizationOwner, Version,
 };

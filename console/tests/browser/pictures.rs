@@ -1,6 +1,6 @@
 //! Pictures for the manual. This makes them again, with the program pngquant, which makes them small:
 //!
-//!     cargo test -p pengine-console --test browser -- --ignored pictures
+//!     cargo test -p pengine-console --test console -- --ignored pictures
 
 use std::fs;
 use std::path::Path;

@@ -190,13 +190,6 @@ pub const CASES: &[Case] = &[
         parameters: &[("config", "DIR/slapd.conf"), ("pidfile", "DIR/slapd.pid"), ("services", "ldap://127.0.0.1:8006")],
         ..BASE
     },
-    Case {
-        agent: "storage-mon",
-        needs: &["storage_mon"],
-        prepare: "truncate -s 1M $DIR/disk",
-        parameters: &[("drives", "DIR/disk")],
-        ..BASE
-    },
     Case { agent: "symlink", parameters: &[("link", "DIR/link"), ("target", "DIR/nginx.conf")], ..BASE },
 ];
 
@@ -205,6 +198,7 @@ pub const PROMOTABLE: &[&str] = &["Stateful", "redis"];
 
 /// Why other agents aren't tested, by the beginnings of their names.
 pub const NOT_TRIED: &[(&str, &[&str])] = &[
+    ("it needs a block device", &["storage-mon"]),
     ("it needs a cloud", &["aliyun-", "aws", "azure-", "gcp-", "ocivip", "openstack-"]),
     (
         "its program is not in Debian, or large",

@@ -38,21 +38,17 @@ fn prepare(home: &Home, namespace: &Namespace, script: &str) -> bool {
     namespace.run(&format!("DIR={folder} sh -e {folder}/script >{folder}/prepared 2>&1")).is_some()
 }
 
-/// Prepares what an agent manages. Returns whether the agent can be tested here.
-fn is_ready(case: &Case, home: &Home, namespace: &Namespace) -> bool {
-    let missing: Vec<&str> = case.needs.iter().copied().filter(|program| !needs::has_program(program)).collect();
-    let agent = case.agent;
-    if !Path::new(AGENTS).join(agent).is_file() {
-        println!("{agent}: skipped, it is not installed");
-    } else if !missing.is_empty() {
-        println!("{agent}: skipped, it needs {}", missing.join(", "));
-    } else if !prepare(home, namespace, case.prepare) {
-        let said = fs::read_to_string(home.path("prepared")).unwrap();
-        println!("{agent}: skipped, this machine can't do what it needs: {}", said.lines().last().unwrap_or_default());
+/// Prepares what an agent manages. An error says what the machine lacks for that.
+fn make_ready(case: &Case, home: &Home, namespace: &Namespace) -> Result<(), String> {
+    if !Path::new(AGENTS).join(case.agent).is_file() {
+        Err("a newer resource-agents".to_owned())
+    } else if let Some(program) = case.needs.iter().find(|program| !needs::has_program(program)) {
+        Err(format!("the program {program}"))
+    } else if prepare(home, namespace, case.prepare) {
+        Ok(())
     } else {
-        return true;
+        Err(fs::read_to_string(home.path("prepared")).unwrap().lines().last().unwrap_or_default().to_owned())
     }
-    false
 }
 
 fn id(case: &Case) -> String {
@@ -95,18 +91,36 @@ fn tell_of_others() {
     // Files that begin with a dot are shared by agents.
     for name in names.iter().filter(|name| !name.starts_with('.') && CASES.iter().all(|case| case.agent != *name)) {
         let known = NOT_TRIED.iter().find(|(_, beginnings)| beginnings.iter().any(|beginning| name.starts_with(beginning)));
-        println!("{name}: skipped, {}", known.map_or("nobody has said how to try it", |(why, _)| why));
+        println!("{name} is not tried: {}", known.map_or("nobody has said how to try it", |(why, _)| why));
     }
 }
 
-#[test]
-fn agents_of_debian() {
+/// A folder and a namespace with what all agents need.
+fn machine() -> (Home, Namespace) {
     needs::agents(&["heartbeat/Dummy"]);
     let namespace = Namespace::with_processes();
     let home = home();
     let script = fs::read_to_string(Path::new(SERVICES).join("prepare")).unwrap();
     assert!(prepare(&home, &namespace, &script), "{}", fs::read_to_string(home.path("prepared")).unwrap());
-    let cases: Vec<&Case> = CASES.iter().filter(|case| is_ready(case, &home, &namespace)).collect();
+    (home, namespace)
+}
+
+/// The test of the agents leaves out those that this machine can't run. This test is skipped then, and names them.
+#[test]
+fn no_agent_is_left_out() {
+    CASES.iter().for_each(|case| needs::programs(case.needs));
+    let (home, namespace) = machine();
+    let lack = |case: &Case| make_ready(case, &home, &namespace).err().map(|what| format!("{} ({what})", case.agent));
+    let left_out: Vec<String> = CASES.iter().filter_map(lack).collect();
+    if !left_out.is_empty() {
+        needs::not_offered(&format!("a machine that can run {}", left_out.join(", ")));
+    }
+}
+
+#[test]
+fn agents_of_debian() {
+    let (home, namespace) = machine();
+    let cases: Vec<&Case> = CASES.iter().filter(|case| make_ready(case, &home, &namespace).is_ok()).collect();
     tell_of_others();
     let resources: String = cases.iter().map(|case| primitive(case, &home)).collect();
     fs::write(home.cib(), crate::support::cib_of(&[]).replace("<resources>", &format!("<resources>{resources}"))).unwrap();

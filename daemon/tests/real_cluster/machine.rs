@@ -11,7 +11,7 @@ use crate::support::wait_for;
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_pengined");
 const WEB: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../fixtures/daemon-web");
-const AGENTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cluster/agents");
+const AGENTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/real_cluster/agents");
 
 /// A machine, switched on or off.
 pub struct Machine {

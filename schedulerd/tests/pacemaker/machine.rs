@@ -11,7 +11,7 @@ use super::wait_for;
 const SCHEDULER: &str = env!("CARGO_BIN_EXE_pengine-schedulerd");
 const WEB: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../fixtures/daemon-web");
 const AGENTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/pacemaker/agents");
-const SHARED_AGENTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../daemon/tests/cluster/agents");
+const SHARED_AGENTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../daemon/tests/real_cluster/agents");
 
 const REPOSITORY: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 

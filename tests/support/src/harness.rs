@@ -22,14 +22,19 @@ const SYSTEM_PROGRAMS: [&str; 3] = ["/usr/local/sbin", "/usr/sbin", "/sbin"];
 
 /// A function with the attribute `#[test]`.
 pub struct Test {
+    /// The function's name, behind those of its crate and its modules.
     pub path: &'static str,
+    /// Whether it runs only with `--ignored`.
     pub is_ignored: bool,
+    /// Calls the function.
     pub run: fn() -> Result<(), Failed>,
 }
 
 /// A function with the attribute `#[cases]`.
 pub struct Cases {
+    /// The function's name, behind those of its crate and its modules.
     pub path: &'static str,
+    /// The function.
     pub list: fn() -> Vec<Trial>,
 }
 
@@ -38,6 +43,7 @@ inventory::collect!(Cases);
 
 /// What a test may return.
 pub trait Verdict {
+    /// Whether the test has passed.
     fn into_result(self) -> Result<(), Failed>;
 }
 
