@@ -3,14 +3,14 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use crate::access::Access;
+use crate::access::{Access, HasAccess};
+use crate::audits::Audits;
 use crate::cluster::Cluster;
-use crate::trial::Audits;
 
 /// The parts of the running console.
 #[derive(Debug)]
 pub(crate) struct App {
-    pub(crate) access: Access,
+    pub(crate) access: Arc<Access>,
     pub(crate) cluster: Cluster,
     pub(crate) audits: Audits,
     /// The folder with saved inputs, if the command line names one.
@@ -23,10 +23,16 @@ pub(crate) type Shared = Arc<App>;
 impl App {
     pub(crate) fn new(cluster: Cluster, inputs: Option<PathBuf>) -> Shared {
         Arc::new(Self {
-            access: Access::new(!cluster.is_changeable(), cluster.name()),
+            access: Arc::new(Access::new(!cluster.is_changeable(), cluster.name())),
             cluster,
             audits: Audits::default(),
             inputs,
         })
+    }
+}
+
+impl HasAccess for App {
+    fn access(&self) -> &Access {
+        &self.access
     }
 }

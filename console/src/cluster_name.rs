@@ -16,7 +16,7 @@ impl ClusterName {
     }
 
     /// Takes the name from a configuration.
-    pub(super) fn learn(&self, cib: &Cib) {
+    pub(crate) fn learn(&self, cib: &Cib) {
         let options = cib.section("crm_config").into_iter().flat_map(ElementRef::descendants);
         let mut names =
             options.filter(|option| option.attr("name") == Some("cluster-name")).filter_map(|name| name.attr("value"));

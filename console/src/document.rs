@@ -5,11 +5,10 @@ use std::sync::PoisonError;
 use pengine::cib::EditableCib;
 use pengine_control::{Change, CibChange, Reply, Request, Version};
 
-use crate::access::{Session, User};
 use crate::app::App;
-use crate::change::{Draft, Edited};
 use crate::cluster::off_topic;
 use crate::problem::Problem;
+use crate::session::{Draft, Edited, Session, User};
 
 /// A configuration to work on, with the version that it comes from.
 #[derive(Debug)]

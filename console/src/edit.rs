@@ -9,7 +9,7 @@ use pengine::cib::{EditableCib, ElementId, ElementRef};
 use pengine::crm_language::{LanguageError, LoadMode, LoadOptions, WriteOptions, load, write};
 use pengine_control::Version;
 
-use crate::access::{Posted, Rights, Session, Visitor};
+use crate::access::{Posted, Visitor};
 use crate::agents;
 use crate::app::Shared;
 use crate::change::collect;
@@ -18,15 +18,12 @@ use crate::document::{editable, replacement, working_copy};
 use crate::fields::Fields;
 use crate::findings::{self, new_findings};
 use crate::layout::{page, token_field};
+use crate::links::EDIT;
 use crate::problem::Problem;
-
-pub(crate) const PATH: &str = "/edit";
-
-/// What the change of somebody who edits the text is called.
-pub(crate) const LABEL: &str = "Edit the configuration";
+use crate::session::{Draft, Rights, Session};
 
 pub(crate) fn routes() -> Router<Shared> {
-    Router::new().route(PATH, get(show).post(submit)).route("/edit/check", post(check_text))
+    Router::new().route(EDIT, get(show).post(submit)).route("/edit/check", post(check_text))
 }
 
 async fn show(Visitor(session): Visitor, State(app): State<Shared>) -> Result<Markup, Problem> {
@@ -66,7 +63,7 @@ fn editor(session: &Session, version: Version, text: &str, remarks: &Markup, ori
             "This is the language of " code { "crm configure" } "."
             @if may_change { " Nothing changes before you have seen the plan and applied it." }
         }
-        form method="post" action=(PATH) {
+        form method="post" action=(EDIT) {
             (token_field(session))
             input type="hidden" name="version" value=(version);
             @if may_change {
@@ -89,7 +86,7 @@ fn editor(session: &Session, version: Version, text: &str, remarks: &Markup, ori
             @if may_change { div.buttons { button.main { "Show the plan" } } }
         }
     };
-    page(session, PATH, "Configuration", &content)
+    page(session, EDIT, "Configuration", &content)
 }
 
 /// A text that was read.
@@ -141,7 +138,7 @@ async fn submit(State(app): State<Shared>, Posted(session, fields): Posted<Field
     {
         let notice = html! {
             p.verdict.notable role="alert" {
-                "The configuration has changed since you opened this page. Compare your text with " a href=(PATH) target="_blank" { "the present one" }
+                "The configuration has changed since you opened this page. Compare your text with " a href=(EDIT) target="_blank" { "the present one" }
                 ", and show the plan again. Your text takes the place of everything."
             }
         };
@@ -153,6 +150,6 @@ async fn submit(State(app): State<Shared>, Posted(session, fields): Posted<Field
     });
     Ok(match read.await?? {
         Err(errors) => editor(&session, version, &text, &language_errors(&errors), Origin::User).into_response(),
-        Ok(Edited { cib, .. }) => collect(&session, replacement(LABEL.to_owned(), copy, &cib)).into_response(),
+        Ok(Edited { cib, .. }) => collect(&session, replacement(Draft::LABEL_OF_TEXT.to_owned(), copy, &cib)).into_response(),
     })
 }

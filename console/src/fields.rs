@@ -2,7 +2,8 @@
 
 use serde::Deserialize;
 
-use crate::access::{Secret, WithToken};
+use crate::access::WithToken;
+use crate::session::Secret;
 
 /// The fields of a form, in their order.
 #[derive(Debug, Deserialize)]

@@ -14,13 +14,14 @@ use pengine::simulate::{EffectiveTime, Injections};
 use pengine::{Cib, Settings};
 use pengine_host::pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, UnreadableFolder, newest_inputs};
 
-use crate::access::{Rights, Session, Visitor};
+use crate::access::Visitor;
 use crate::app::{App, Shared};
 use crate::clock::{now, time_text};
 use crate::cluster::in_background;
 use crate::layout::page;
 use crate::plan::{self, Plan, PlannedFor};
 use crate::problem::Problem;
+use crate::session::{Rights, Session};
 
 const PATH: &str = "/history";
 

@@ -4,12 +4,12 @@ use std::sync::PoisonError;
 
 use maud::{DOCTYPE, Markup, html};
 
-use crate::access::{Rights, Session, User};
-use crate::{change, create};
+use crate::links::{CHANGES, CREATE, EDIT};
+use crate::session::{Rights, Session, User};
 
 /// The pages in the navigation, with their paths.
 const PAGES: [(&str, &str); 5] =
-    [("/", "Overview"), (create::PATH, "Create"), ("/what-if", "What if"), ("/history", "History"), ("/edit", "Configuration")];
+    [("/", "Overview"), (CREATE, "Create"), ("/what-if", "What if"), ("/history", "History"), (EDIT, "Configuration")];
 
 /// A page for somebody who has logged in. `path` is that of the page, for the navigation.
 pub(crate) fn page(session: &Session, path: &str, title: &str, content: &Markup) -> Markup {
@@ -23,11 +23,11 @@ pub(crate) fn page(session: &Session, path: &str, title: &str, content: &Markup)
                 @if let Some(cluster) = &cluster { strong.cluster { (cluster) } }
                 nav aria-label="Pages" {
                     @let may_change = session.user.rights != Rights::Look;
-                    @for (target, text) in PAGES.into_iter().filter(|(target, _)| may_change || *target != create::PATH) {
+                    @for (target, text) in PAGES.into_iter().filter(|(target, _)| may_change || *target != CREATE) {
                         a href=(target) aria-current=[(target == path).then_some("page")] { (text) }
                     }
                     @if collected > 0 {
-                        a href=(change::PATH) aria-current=[(change::PATH == path).then_some("page")] { "Changes (" (collected) ")" }
+                        a href=(CHANGES) aria-current=[(CHANGES == path).then_some("page")] { "Changes (" (collected) ")" }
                     }
                 }
                 form method="post" action="/logout" {

@@ -1,6 +1,13 @@
-//! The paths of pages about parts of the cluster. Names can have any characters.
+//! The paths of pages that other pages lead to. Names can have any characters.
 
 use std::fmt::Write;
+
+/// The page with the collected changes and their plan.
+pub(crate) const CHANGES: &str = "/changes";
+/// The page for new services.
+pub(crate) const CREATE: &str = "/create";
+/// The page with the configuration as text.
+pub(crate) const EDIT: &str = "/edit";
 
 /// The page of a service, group, clone or bundle. An instance of a clone has no page of its own.
 pub(crate) fn service_path(id: &str) -> String {

@@ -7,11 +7,11 @@ use maud::{Markup, html};
 
 use crate::access::Visitor;
 use crate::app::Shared;
-use crate::change::{Action, Wish, button};
 use crate::layout::page;
 use crate::links::service_path;
 use crate::overview::{Board, Condition};
 use crate::problem::Problem;
+use crate::wish::{Action, Wish, button};
 
 pub(crate) fn routes() -> Router<Shared> {
     Router::new().route("/node/{name}", get(show))

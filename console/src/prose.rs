@@ -2,8 +2,8 @@
 
 use maud::{Markup, html};
 
-use crate::access::Session;
-use crate::change::{Wish, suggestion};
+use crate::session::Session;
+use crate::wish::{Wish, suggestion};
 
 /// An item of a list, with the items below it.
 #[derive(Debug, PartialEq, Eq)]

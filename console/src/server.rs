@@ -140,7 +140,7 @@ fn routes(app: Shared) -> Router {
         .merge(edit::routes())
         .merge(trial::routes())
         .merge(history::routes())
-        .merge(access::routes())
+        .merge(access::routes().with_state(app.access.clone()))
         .route("/console.css", get(style))
         .route("/console.js", get(script))
         .route("/icon.svg", get(icon))

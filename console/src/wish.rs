@@ -6,8 +6,8 @@ use maud::{Markup, html};
 use pengine_control::{Change, NodeChange, ResourceChange};
 use serde::{Deserialize, Serialize};
 
-use crate::access::{Rights, Session};
 use crate::layout::token_field;
+use crate::session::{Rights, Session};
 
 /// A change of a node or a resource.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize, Serialize)]

@@ -10,9 +10,10 @@ use tokio::sync::Semaphore;
 use tokio::time::Instant;
 
 use super::accounts_file::{self, Account};
+use super::password;
 #[cfg(feature = "pam")]
 use super::system::{self, Groups};
-use super::{Secret, User, password};
+use crate::session::{Secret, User};
 
 /// So many passwords are checked at once: each hash needs 19 MB and a processor. PAM mostly waits.
 const MOST_CHECKS: usize = if cfg!(feature = "pam") { 8 } else { 2 };

@@ -8,7 +8,8 @@ use std::path::{Path, PathBuf};
 
 use nix::fcntl::{Flock, FlockArg};
 
-use super::{Rights, password};
+use super::password;
+use crate::session::Rights;
 
 /// The first line of the file.
 const HEADER: &str = "# Users of pengine's console. Change them with `pengine console user`.\n";

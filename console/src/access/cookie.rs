@@ -3,7 +3,7 @@
 use axum::http::HeaderMap;
 use axum::http::header::COOKIE;
 
-use super::Secret;
+use crate::session::Secret;
 
 /// The name of the cookie. Browsers don't tell the ports of a machine apart, so all consoles of a machine need different names.
 pub(crate) fn cookie_name(port: u16) -> String {

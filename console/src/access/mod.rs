@@ -6,7 +6,6 @@ mod attempts;
 mod cookie;
 mod pages;
 mod password;
-mod session;
 mod sessions;
 #[cfg(feature = "pam")]
 mod system;
@@ -26,32 +25,14 @@ use accounts::LoggedIn;
 use attempts::Attempts;
 pub(crate) use cookie::cookie_name;
 pub(crate) use pages::routes;
-pub(crate) use session::{Secret, Session};
 use sessions::{Sessions, Use};
 #[cfg(feature = "pam")]
 pub(crate) use system::Groups;
 pub(crate) use user_command::UserCommand;
-pub(crate) use visitor::{Posted, Visitor, WithToken};
+pub(crate) use visitor::{HasAccess, Posted, Visitor, WithToken};
 
-use crate::cluster::ClusterName;
-
-/// A person who uses the console.
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) struct User {
-    pub(crate) name: String,
-    pub(crate) rights: Rights,
-}
-
-/// What a user may do with the cluster. Access control lists of the configuration can limit all but the first further.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) enum Rights {
-    /// What the user of the console's own process may do. This is for the one-time link.
-    OfProcess,
-    /// Look and change.
-    Change,
-    /// Only look.
-    Look,
-}
+use crate::cluster_name::ClusterName;
+use crate::session::{Rights, Secret, Session, User};
 
 /// Decides who gets in.
 #[derive(Debug, Default)]

@@ -1,6 +1,7 @@
 //! The pages for logging in and out.
 
 use std::net::SocketAddr;
+use std::sync::Arc;
 
 use axum::Router;
 use axum::extract::{ConnectInfo, Form, Query, State};
@@ -12,12 +13,12 @@ use maud::{Markup, html};
 use serde::Deserialize;
 
 use super::target::Target;
-use super::{Access, Denial, Posted, Secret, User, WithToken, cookie};
-use crate::app::Shared;
+use super::{Access, Denial, Posted, WithToken, cookie};
 use crate::layout::bare_page;
 use crate::problem::Problem;
+use crate::session::{Secret, User};
 
-pub(crate) fn routes() -> Router<Shared> {
+pub(crate) fn routes() -> Router<Arc<Access>> {
     Router::new().route("/login", get(ask).post(log_in)).route("/logout", post(log_out)).route("/enter", get(enter))
 }
 
@@ -32,16 +33,16 @@ struct Wanted {
     to: String,
 }
 
-async fn ask(State(app): State<Shared>, headers: HeaderMap, Query(Wanted { to }): Query<Wanted>) -> Response {
+async fn ask(State(access): State<Arc<Access>>, headers: HeaderMap, Query(Wanted { to }): Query<Wanted>) -> Response {
     let target = Target::of(&to);
     if headers.get("sec-fetch-site").is_some_and(|site| site == "cross-site") {
         // After a link on another website the browser sends no cookies, although there may be a session. It sends them after this page.
         return forward("One moment", &target.through_login(), "Log in").into_response();
     }
-    if app.access.session(&headers).is_some() {
+    if access.session(&headers).is_some() {
         return Redirect::to(target.path()).into_response();
     }
-    let name = form_cookie_name(&app.access);
+    let name = form_cookie_name(&access);
     // Another tab may have the form too, so both use the same token.
     let token = cookie::secret(&headers, &name).filter(|token| !token.text().is_empty()).unwrap_or_else(Secret::random);
     ([(SET_COOKIE, cookie::set(&name, &token))], form(&token, &target, None)).into_response()
@@ -75,12 +76,12 @@ struct LogIn {
 }
 
 async fn log_in(
-    State(app): State<Shared>,
+    State(access): State<Arc<Access>>,
     ConnectInfo(client): ConnectInfo<SocketAddr>,
     headers: HeaderMap,
     Form(LogIn { name, password, token, to }): Form<LogIn>,
 ) -> Response {
-    let (access, form_cookie) = (&app.access, form_cookie_name(&app.access));
+    let form_cookie = form_cookie_name(&access);
     if token.text().is_empty() || cookie::secret(&headers, &form_cookie).as_ref() != Some(&token) {
         return Problem::WrongToken.into_response();
     }
@@ -117,11 +118,11 @@ impl WithToken for LogOut {
     }
 }
 
-async fn log_out(State(app): State<Shared>, headers: HeaderMap, Posted(session, _): Posted<LogOut>) -> Response {
+async fn log_out(State(access): State<Arc<Access>>, headers: HeaderMap, Posted(session, _): Posted<LogOut>) -> Response {
     let User { name, .. } = &session.user;
-    app.access.log_out(&headers);
+    access.log_out(&headers);
     tracing::info!("{name} has logged out");
-    ([(SET_COOKIE, cookie::remove(&app.access.cookie_name()))], Redirect::to("/login")).into_response()
+    ([(SET_COOKIE, cookie::remove(&access.cookie_name()))], Redirect::to("/login")).into_response()
 }
 
 #[derive(Debug, Deserialize)]
@@ -130,14 +131,14 @@ struct Entrance {
 }
 
 async fn enter(
-    State(app): State<Shared>,
+    State(access): State<Arc<Access>>,
     ConnectInfo(client): ConnectInfo<SocketAddr>,
     headers: HeaderMap,
     Query(Entrance { key }): Query<Entrance>,
 ) -> Response {
     let address = client.ip().to_canonical();
-    let Some(secret) = app.access.enter_by_link(&key) else {
-        if app.access.session(&headers).is_some() {
+    let Some(secret) = access.enter_by_link(&key) else {
+        if access.session(&headers).is_some() {
             return Redirect::to("/").into_response();
         }
         tracing::warn!("A wrong or used one-time link came from {address}");
@@ -148,7 +149,7 @@ async fn enter(
         return (StatusCode::FORBIDDEN, page).into_response();
     };
     tracing::info!("The user of the one-time link has entered from {address}");
-    let cookie = cookie::set(&app.access.cookie_name(), &secret);
+    let cookie = cookie::set(&access.cookie_name(), &secret);
     // The browser sends the new cookie only with a request that a page of the console causes. So this is a page, and no redirection.
     ([(SET_COOKIE, cookie)], forward("Welcome", "/", "To the overview")).into_response()
 }
@@ -167,24 +168,22 @@ mod tests {
     use tower_service::Service as _;
 
     use super::*;
-    use crate::app::App;
-    use crate::cluster::Cluster;
 
     #[tokio::test]
     async fn logging_out_needs_the_token_and_ends_the_session() {
-        let app = App::new(Cluster::of_daemon("/nowhere".into()), None);
-        let secret = app.access.enter_by_link(&app.access.new_link()).unwrap();
-        let cookie = format!("{}={}", app.access.cookie_name(), secret.text());
+        let access = Arc::new(Access::default());
+        let secret = access.enter_by_link(&access.new_link()).unwrap();
+        let cookie = format!("{}={}", access.cookie_name(), secret.text());
         let headers = HeaderMap::from_iter([(COOKIE, cookie.parse().unwrap())]);
-        let session = app.access.session(&headers).unwrap();
-        let mut pages = routes().with_state(app.clone());
+        let session = access.session(&headers).unwrap();
+        let mut pages = routes().with_state(access.clone());
         for (token, status) in [("wrong", StatusCode::FORBIDDEN), (session.token.text(), StatusCode::SEE_OTHER)] {
-            assert!(app.access.session(&headers).is_some());
+            assert!(access.session(&headers).is_some());
             let request =
                 Request::post("/logout").header(COOKIE, &cookie).header(CONTENT_TYPE, "application/x-www-form-urlencoded");
             let answer = pages.call(request.body(Body::from(format!("token={token}"))).unwrap()).await.unwrap();
             assert_eq!(answer.status(), status);
         }
-        assert!(app.access.session(&headers).is_none());
+        assert!(access.session(&headers).is_none());
     }
 }

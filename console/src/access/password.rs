@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal as _};
 
 use argon2::{Argon2, PasswordHash, PasswordHasher as _, PasswordVerifier as _};
 
-use super::Secret;
+use crate::session::Secret;
 
 const SHORTEST: usize = 8;
 const LONGEST: usize = 1024;

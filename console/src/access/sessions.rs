@@ -8,8 +8,8 @@ use tokio::sync::Notify;
 
 use super::accounts::LoggedIn;
 use super::accounts_file::Account;
-use super::{Secret, Session};
-use crate::cluster::ClusterName;
+use crate::cluster_name::ClusterName;
+use crate::session::{Secret, Session};
 
 /// A session ends when nobody has used it for this time.
 const LONGEST_REST: Duration = Duration::from_secs(30 * 60);
@@ -114,7 +114,7 @@ impl Sessions {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::access::{Rights, User};
+    use crate::session::{Rights, User};
 
     const MINUTE: Duration = Duration::from_secs(60);
 

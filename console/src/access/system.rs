@@ -6,7 +6,7 @@ use std::fmt;
 use nix::unistd::{Group, User as SystemUser, getgrouplist};
 use nonstick::{AuthnFlags, ConversationAdapter, ErrorCode, Transaction as _, TransactionBuilder};
 
-use super::{Rights, Secret, User};
+use crate::session::{Rights, Secret, User};
 
 /// The name of the service in `/etc/pam.d`. Without a file there, PAM uses `other`.
 const SERVICE: &str = "pengine-console";

@@ -4,9 +4,9 @@ use std::path::Path;
 
 use clap::Subcommand;
 
-use super::Rights;
 use super::accounts_file::{Account, FileError, change, is_name, read, word};
 use super::password::{self, PasswordError};
+use crate::session::Rights;
 
 /// What to do with the accounts.
 #[derive(Debug, Subcommand)]

@@ -9,25 +9,36 @@ use axum::http::{HeaderMap, Method, StatusCode};
 use axum::response::{IntoResponse, Redirect, Response};
 use serde::de::DeserializeOwned;
 
+use super::Access;
 use super::sessions::Use;
 use super::target::Target;
-use super::{Secret, Session};
-use crate::app::Shared;
 use crate::problem::Problem;
+use crate::session::{Secret, Session};
+
+/// The state of pages that only users with a session may see.
+pub(crate) trait HasAccess: Send + Sync {
+    fn access(&self) -> &Access;
+}
+
+impl HasAccess for Access {
+    fn access(&self) -> &Access {
+        self
+    }
+}
 
 /// The session of the request. Without one, the browser is sent to the page for logging in, and a script gets an error.
 #[derive(Debug, Clone)]
 pub(crate) struct Visitor(pub(crate) Arc<Session>);
 
-impl FromRequestParts<Shared> for Visitor {
+impl<S: HasAccess> FromRequestParts<Arc<S>> for Visitor {
     type Rejection = Response;
 
-    async fn from_request_parts(parts: &mut Parts, app: &Shared) -> Result<Self, Response> {
+    async fn from_request_parts(parts: &mut Parts, state: &Arc<S>) -> Result<Self, Response> {
         let is_reading = parts.method == Method::GET;
         let is_of_script = is_of_script(&parts.headers);
         // A page that only shows the newest state must not keep the session alive.
         let kind = if is_reading && is_of_script { Use::Background } else { Use::ByUser };
-        app.access.find(&parts.headers, kind).map(Self).ok_or_else(|| {
+        state.access().find(&parts.headers, kind).map(Self).ok_or_else(|| {
             if is_of_script {
                 return (StatusCode::UNAUTHORIZED, "Log in first.\n").into_response();
             }
@@ -55,14 +66,14 @@ pub(crate) trait WithToken {
 #[derive(Debug)]
 pub(crate) struct Posted<F>(pub(crate) Arc<Session>, pub(crate) F);
 
-impl<F: DeserializeOwned + WithToken> FromRequest<Shared> for Posted<F> {
+impl<F: DeserializeOwned + WithToken, S: HasAccess> FromRequest<Arc<S>> for Posted<F> {
     type Rejection = Response;
 
-    async fn from_request(request: Request, app: &Shared) -> Result<Self, Response> {
+    async fn from_request(request: Request, state: &Arc<S>) -> Result<Self, Response> {
         let (mut parts, body) = request.into_parts();
-        let Visitor(session) = Visitor::from_request_parts(&mut parts, app).await?;
+        let Visitor(session) = Visitor::from_request_parts(&mut parts, state).await?;
         let Form(form) =
-            Form::<F>::from_request(Request::from_parts(parts, body), app).await.map_err(IntoResponse::into_response)?;
+            Form::<F>::from_request(Request::from_parts(parts, body), state).await.map_err(IntoResponse::into_response)?;
         if *form.token() != session.token {
             return Err(Problem::WrongToken.into_response());
         }

@@ -4,11 +4,10 @@ use std::collections::VecDeque;
 
 use pengine_control::{Change, Reply, Request, Version};
 
-use super::Draft;
-use crate::access::Session;
 use crate::app::App;
 use crate::cluster::off_topic;
 use crate::problem::Problem;
+use crate::session::{Draft, Session};
 
 /// Makes changes in their order, and removes those that are made from the list. Those of the configuration that follow each other are one
 /// change: all of them are made, or none. `version` is that of the plan which the user has seen.

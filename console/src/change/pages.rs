@@ -12,26 +12,24 @@ use serde::Deserialize;
 
 use super::apply::apply;
 use super::preview::{Preview, first_impossible, preview};
-use super::{Draft, Wish};
-use crate::access::{Posted, Rights, Secret, Session, Visitor, WithToken};
+use crate::access::{Posted, Visitor, WithToken};
 use crate::app::{App, Shared};
 use crate::document::{bring_up_to_date, outcome};
-use crate::edit;
 use crate::layout::{page, token_field};
+use crate::links::{CHANGES, EDIT};
 use crate::problem::Problem;
-
-/// The path of the page.
-pub(crate) const PATH: &str = "/changes";
+use crate::session::{Draft, Rights, Secret, Session};
+use crate::wish::Wish;
 
 pub(crate) fn routes() -> Router<Shared> {
     Router::new()
-        .route(PATH, get(show))
+        .route(CHANGES, get(show))
         .route("/changes/add", post(add))
         .route("/changes/remove", post(remove))
         .route("/changes/drop", post(drop_all))
         .route("/changes/collect", post(collect_more))
         // The address stays in the browser after a conflict, and somebody may load it again.
-        .route("/changes/apply", post(apply_all).get(async || Redirect::to(PATH)))
+        .route("/changes/apply", post(apply_all).get(async || Redirect::to(CHANGES)))
 }
 
 #[derive(Debug, Deserialize)]
@@ -87,7 +85,7 @@ with_token!(Addition, Removal, Only, Continuation, Application);
 /// Adds a change for the user, and shows the plan.
 pub(crate) fn collect(session: &Session, draft: Draft) -> Redirect {
     session.basket.lock().unwrap_or_else(PoisonError::into_inner).add(draft);
-    Redirect::to(PATH)
+    Redirect::to(CHANGES)
 }
 
 /// Adds what a button asks for. An impossible change would block the plan of the others, so it isn't added to them.
@@ -113,12 +111,12 @@ async fn remove(Posted(session, form): Posted<Removal>) -> Redirect {
     if basket.revision() == form.revision {
         basket.remove(form.at);
     }
-    Redirect::to(PATH)
+    Redirect::to(CHANGES)
 }
 
 async fn collect_more(Posted(session, form): Posted<Continuation>) -> Redirect {
     session.basket.lock().unwrap_or_else(PoisonError::into_inner).collect();
-    Redirect::to(if form.in_text { edit::PATH } else { "/" })
+    Redirect::to(if form.in_text { EDIT } else { "/" })
 }
 
 async fn drop_all(Posted(session, _): Posted<Only>) -> Redirect {
@@ -211,7 +209,7 @@ async fn content(app: &App, session: &Arc<Session>, notice: Option<&str>) -> Res
     };
     let heading = if drafts.is_empty() { "Changes" } else { "What will happen?" };
     let notice = html! { @if let Some(notice) = notice { p.verdict.notable role="alert" { (notice) } } };
-    Ok(page(session, PATH, "Changes", &html! { h1 { (heading) } (notice) (content) }))
+    Ok(page(session, CHANGES, "Changes", &html! { h1 { (heading) } (notice) (content) }))
 }
 
 /// The collected changes, each with a button that takes it out.
@@ -239,7 +237,7 @@ fn list(session: &Session, drafts: &[Draft]) -> Markup {
 fn buttons(session: &Session, preview: Option<&Preview>) -> Markup {
     let (revision, is_text) = {
         let basket = session.basket.lock().unwrap_or_else(PoisonError::into_inner);
-        (basket.revision(), basket.drafts().last().is_some_and(|draft| draft.label == edit::LABEL))
+        (basket.revision(), basket.drafts().last().is_some_and(|draft| draft.label == Draft::LABEL_OF_TEXT))
     };
     html! {
         @if session.user.rights == Rights::Look { p { "You may look, but not change anything." } }

@@ -9,10 +9,9 @@ use pengine::simulate::Injections;
 use pengine::{Cib, Settings};
 use pengine_control::{Change, ResourceChange, Version};
 
+use super::configuration;
 use super::removal::{Stopping, stopping};
 use super::staying::staying;
-use super::{Draft, configuration};
-use crate::access::{Session, User};
 use crate::agents::remarks;
 use crate::app::App;
 use crate::clock::now;
@@ -22,6 +21,7 @@ use crate::findings::{self, new_findings};
 use crate::plan::{self, Plan, PlannedFor};
 use crate::problem::Problem;
 use crate::prose::prose;
+use crate::session::{Draft, Session, User};
 
 /// What a user sees before the changes are made.
 pub(super) struct Preview {

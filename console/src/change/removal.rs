@@ -7,13 +7,13 @@ use pengine::report::document::PrimitiveStatus;
 use pengine::{Cib, Settings, Snapshot};
 use pengine_control::{Change, ResourceChange};
 
-use crate::access::User;
 use crate::app::App;
 use crate::clock::now;
 use crate::cluster::in_background;
 use crate::document::outcome;
 use crate::links::service_id;
 use crate::problem::Problem;
+use crate::session::User;
 
 /// The first step of a removal.
 pub(super) struct Stopping {

@@ -6,10 +6,10 @@ use pengine::cib::ElementRef;
 use pengine::report::document::PrimitiveStatus;
 use pengine_control::{Change, NodeChange, ResourceChange};
 
-use super::{Action, Wish, suggestion};
-use crate::access::Session;
 use crate::links::service_id;
 use crate::plan::Plan;
+use crate::session::Session;
+use crate::wish::{Action, Wish, suggestion};
 
 /// Names the services that the cluster can't stop, or leaves alone, with what helps.
 pub(super) fn staying(session: &Session, changes: &[Change], plan: &Plan, cib: &Cib) -> Markup {

@@ -8,7 +8,7 @@ use pengine_control::{Client, ClientError, Happening, Reply, Request};
 use pengine_host::pacemaker::live_cib;
 use tokio::sync::watch;
 
-use super::ClusterName;
+use crate::cluster_name::ClusterName;
 
 /// The pause before the console tries to reach the daemon again.
 const PAUSE: Duration = Duration::from_secs(2);

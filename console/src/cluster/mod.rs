@@ -2,7 +2,6 @@
 
 mod causes;
 mod follower;
-mod name;
 mod outline;
 mod pacemaker;
 mod view;
@@ -17,11 +16,11 @@ use pengine_control::{Client, ClientError, Reply, Request, Version};
 use pengine_host::pacemaker::live_cib;
 use tokio::sync::{Mutex as AsyncMutex, watch};
 
-use crate::access::{Rights, User};
 use crate::clock::now;
+use crate::cluster_name::ClusterName;
 use crate::problem::Problem;
+use crate::session::{Rights, User};
 
-pub(crate) use name::ClusterName;
 pub use outline::Outline;
 pub use pacemaker::state;
 pub(crate) use view::View;

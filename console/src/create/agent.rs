@@ -7,15 +7,18 @@ use pengine::agent::{AgentMetadata, AgentName, advised_operations};
 use pengine::crm_language::quote_word;
 use serde::Deserialize;
 
-use super::{PATH, add, search};
-use crate::access::{Posted, Session, Visitor};
+use super::addition::add;
+use super::search;
+use crate::access::{Posted, Visitor};
 use crate::agents;
 use crate::app::Shared;
 use crate::cluster::in_background;
 use crate::fields::Fields;
 use crate::layout::{page, token_field};
+use crate::links::CREATE;
 use crate::problem::Problem;
 use crate::service::{PREFIX, field};
+use crate::session::Session;
 
 /// The agent that somebody looks for: its name, or some words.
 #[derive(Debug, Deserialize)]
@@ -33,7 +36,7 @@ pub(super) async fn show(Visitor(session): Visitor, Query(Wanted { name }): Quer
         }
         None => {
             let content = html! { h1 { "Create a service" } (search::form(&name)) (search::results(&search::find(&name))) };
-            Ok(page(&session, PATH, "Create", &content))
+            Ok(page(&session, CREATE, "Create", &content))
         }
     })
     .await?
@@ -57,11 +60,11 @@ fn agent_page(session: &Session, agent: &AgentName, metadata: &AgentMetadata, fi
                 summary { "Other parameters" }
                 @for parameter in others { (field(&parameter.name, value(&parameter.name), Some(parameter))) }
             }
-            div.buttons { button.main { "Show the plan" } a href=(PATH) { "Back" } }
+            div.buttons { button.main { "Show the plan" } a href=(CREATE) { "Back" } }
         }
         details { summary { "About this agent" } @for paragraph in metadata.description.split("\n\n") { p { (paragraph) } } }
     };
-    page(session, PATH, "Create", &content)
+    page(session, CREATE, "Create", &content)
 }
 
 /// Adds the service, with the operations that the agent advises.

@@ -1,5 +1,6 @@
 //! New services: by recipe, or by the meta-data of an agent.
 
+mod addition;
 mod agent;
 mod recipe;
 mod search;
@@ -9,32 +10,23 @@ use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use maud::{Markup, html};
-use pengine::cib::{EditableCib, ElementRef};
-use pengine::crm_language::{LoadMode, LoadOptions, Problem as LanguageProblem, load, set_value};
 
-use crate::access::{Posted, Rights, Session, Visitor};
-use crate::agents;
+use crate::access::{Posted, Visitor};
 use crate::app::{App, Shared};
-use crate::change::collect;
-use crate::document::{editable, replacement, working_copy};
 use crate::fields::Fields;
 use crate::layout::{page, token_field};
+use crate::links::CREATE;
 use crate::problem::Problem;
+use crate::session::{Rights, Session};
+use addition::add;
 use recipe::{RECIPES, Recipe};
-
-pub(crate) const PATH: &str = "/create";
-
-/// The meta-attribute that keeps a service on its node.
-const STICKINESS: &str = "resource-stickiness";
-/// Enough to outweigh an even distribution, and less than usual preferences for a node.
-const USUAL_STICKINESS: &str = "100";
 
 /// A form with more fields than that has narrow ones.
 const FEW: usize = 8;
 
 pub(crate) fn routes() -> Router<Shared> {
     Router::new()
-        .route(PATH, get(choose))
+        .route(CREATE, get(choose))
         .route("/create/recipe/{name}", get(show_recipe).post(cook))
         .route("/create/agent", get(agent::show).post(agent::create))
 }
@@ -55,7 +47,7 @@ async fn choose(Visitor(session): Visitor) -> Result<Markup, Problem> {
         p { "An agent is the program that starts, stops and monitors a kind of service." }
         (search::form(""))
     };
-    Ok(page(&session, PATH, "Create", &content))
+    Ok(page(&session, CREATE, "Create", &content))
 }
 
 fn recipe(name: &str) -> Result<&'static Recipe, Problem> {
@@ -89,10 +81,10 @@ fn recipe_page(session: &Session, recipe: &Recipe, nodes: &[String], filled: Opt
                     }
                 }
             }
-            div.buttons { button.main { "Show the plan" } a href=(PATH) { "Back" } }
+            div.buttons { button.main { "Show the plan" } a href=(CREATE) { "Back" } }
         }
     };
-    page(session, PATH, recipe.title, &content)
+    page(session, CREATE, recipe.title, &content)
 }
 
 async fn cook(
@@ -112,42 +104,4 @@ async fn cook(
         Ok(response) => response,
         Err(problem) => recipe_page(&session, recipe, &nodes, Some(&fields), &problem).into_response(),
     })
-}
-
-/// Adds a text in the language of `crm configure` to the configuration, as a collected change. The service `staying` gets a stickiness if the
-/// cluster has no default. The inner error is for the user.
-async fn add(
-    app: &App,
-    session: &Session,
-    mut label: String,
-    text: &str,
-    staying: Option<&str>,
-) -> Result<Result<Response, String>, Problem> {
-    let copy = working_copy(app, session).await?;
-    let mut cib = editable(&copy.text)?;
-    let provider = |name: &str| agents::provider(name);
-    let options = LoadOptions { provider: &provider, ..LoadOptions::new(LoadMode::Add) };
-    if let Err(errors) = load(&mut cib, text, &options) {
-        return Ok(Err(errors.iter().map(|error| error_text(&error.problem)).collect::<Vec<_>>().join("; ")));
-    }
-    if let Some(id) = staying.filter(|_| !has_stickiness(&cib)) {
-        set_value(&mut cib, &format!("{id}.meta.{STICKINESS}"), Some(USUAL_STICKINESS))
-            .map_err(|error| Problem::Internal(error.to_string()))?;
-        label += &format!(". It stays on its node when other services start or stop ({STICKINESS}={USUAL_STICKINESS})");
-    }
-    Ok(Ok(collect(session, replacement(label, copy, &cib)).into_response()))
-}
-
-/// Whether the cluster has a default that keeps services on their nodes, or lets them go.
-fn has_stickiness(cib: &EditableCib) -> bool {
-    let mut defaults = cib.section("rsc_defaults").into_iter().flat_map(ElementRef::descendants);
-    defaults.any(|default| default.attr("name") == Some(STICKINESS))
-}
-
-/// An error for somebody who fills a form. The text of the engine names commands.
-fn error_text(error: &LanguageProblem) -> String {
-    match error {
-        LanguageProblem::Exists { id } => format!("There is '{id}' already. Choose another name."),
-        error => error.to_string(),
-    }
 }

@@ -12,8 +12,9 @@ use tokio::sync::watch;
 
 use super::table::Changes;
 use super::{Board, verdict};
-use crate::access::{Session, Visitor};
+use crate::access::Visitor;
 use crate::app::Shared;
+use crate::session::Session;
 
 /// Changes that come together are sent together.
 const GATHERING: Duration = Duration::from_millis(150);

@@ -4,12 +4,12 @@ use maud::{Markup, html};
 use pengine_control::{Problem, ProblemKind, TransitionState};
 
 use super::{Board, Condition};
-use crate::access::Session;
-use crate::change::{Wish, suggestion};
 use crate::clock::time_text;
 use crate::cluster::View;
 use crate::links::{node_path, service_id, service_path};
 use crate::problem::Problem as Unreachable;
+use crate::session::Session;
+use crate::wish::{Wish, suggestion};
 
 /// How many problems are shown at once.
 const SHOWN: usize = 5;
@@ -145,8 +145,9 @@ mod tests {
     use pengine_control::{ClusterStatus, Health};
 
     use super::*;
-    use crate::access::{Rights, User};
-    use crate::cluster::{ClusterName, Outline};
+    use crate::cluster::Outline;
+    use crate::cluster_name::ClusterName;
+    use crate::session::{Rights, User};
 
     fn shown(problems: Vec<Problem>) -> String {
         let session = Session::new(User { name: "guest".to_owned(), rights: Rights::Look }, ClusterName::default());

@@ -15,9 +15,9 @@ use pengine::{Cib, Settings};
 use pengine_control::ResourceStatus;
 use serde::Deserialize;
 
-use crate::access::{Posted, Rights, Session, Visitor};
+use crate::access::{Posted, Visitor};
 use crate::app::Shared;
-use crate::change::{Action, Wish, button, collect};
+use crate::change::collect;
 use crate::clock::now;
 use crate::cluster::in_background;
 use crate::document::{editable, replacement, working_copy};
@@ -26,6 +26,8 @@ use crate::layout::{page, token_field};
 use crate::links::{service_id, service_path};
 use crate::problem::Problem;
 use crate::prose::prose;
+use crate::session::{Rights, Session};
+use crate::wish::{Action, Wish, button};
 
 pub(crate) use parameters::{PREFIX, field};
 

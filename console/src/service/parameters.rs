@@ -9,7 +9,7 @@ use pengine::agent::{AgentMetadata, AgentParameter, ValueType};
 use pengine::cib::ElementRef;
 use pengine::crm_language::set_value;
 
-use crate::access::{Posted, Rights, Session};
+use crate::access::Posted;
 use crate::agents;
 use crate::app::Shared;
 use crate::change::collect;
@@ -18,6 +18,7 @@ use crate::fields::Fields;
 use crate::layout::token_field;
 use crate::links::service_path;
 use crate::problem::Problem;
+use crate::session::{Rights, Session};
 
 /// The prefix of the names of fields with parameters.
 pub(crate) const PREFIX: &str = "p:";

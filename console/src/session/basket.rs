@@ -23,6 +23,9 @@ pub(crate) struct Edited {
 }
 
 impl Draft {
+    /// The label of the change of somebody who edits the configuration as text.
+    pub(crate) const LABEL_OF_TEXT: &str = "Edit the configuration";
+
     /// Whether it is a whole new configuration, which contains the changes before it.
     pub(crate) fn is_whole(&self) -> bool {
         matches!(self.change, Change::Cib(CibChange::Replace { .. }))

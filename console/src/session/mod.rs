@@ -1,41 +1,19 @@
 //! A session: what the console knows about a browser that has logged in.
 
+mod basket;
+mod secret;
+mod user;
+
 use std::sync::Mutex;
 
 use tokio::sync::watch;
 
-use super::User;
-use crate::change::Basket;
-use crate::cluster::ClusterName;
+use crate::cluster_name::ClusterName;
+use basket::Basket;
 
-/// A random text or a password, which only its owner knows. The default is empty, as in a form without it, and fits nothing.
-#[derive(Clone, Default, PartialEq, Eq, Hash, serde::Deserialize)]
-#[serde(transparent)]
-pub(crate) struct Secret(String);
-
-impl Secret {
-    pub(crate) fn random() -> Self {
-        let mut bytes = [0_u8; 24];
-        // Without random numbers nothing here is safe, so the console ends.
-        #[allow(clippy::expect_used)]
-        getrandom::fill(&mut bytes).expect("the system has no random numbers");
-        Self(bytes.iter().map(|byte| format!("{byte:02x}")).collect())
-    }
-
-    pub(crate) fn of(text: &str) -> Self {
-        Self(text.to_owned())
-    }
-
-    pub(crate) fn text(&self) -> &str {
-        &self.0
-    }
-}
-
-impl std::fmt::Debug for Secret {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Secret")
-    }
-}
+pub(crate) use basket::{Draft, Edited};
+pub(crate) use secret::Secret;
+pub(crate) use user::{Rights, User};
 
 /// A browser that has logged in.
 #[derive(Debug)]
@@ -55,7 +33,7 @@ impl Session {
         Self { user, token: Secret::random(), basket: Mutex::default(), cluster, has_ended: watch::Sender::new(false) }
     }
 
-    pub(super) fn end(&self) {
+    pub(crate) fn end(&self) {
         self.has_ended.send_replace(true);
     }
 

@@ -1,111 +1,33 @@
 //! Every failure of a node, a service or the quorum, one after the other, on a copy of the cluster.
 
-use std::collections::{HashMap, HashSet};
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
-use std::thread::available_parallelism;
+use std::collections::HashSet;
 
 use axum::extract::State;
 use axum::response::Redirect;
 use maud::{Markup, html};
-use pengine::audit::{Audit, AuditReport, Caveat, Scenario, ScenarioReport};
-use pengine::cib::ElementRef;
+use pengine::audit::{Scenario, ScenarioReport};
 use pengine::report::scenario_text;
-use pengine::{Cib, Settings};
 
-use crate::access::{Posted, Session, User, Visitor};
+use crate::access::{Posted, Visitor};
 use crate::app::Shared;
-use crate::clock::{now, time_text};
+use crate::audits::Results;
+use crate::clock::time_text;
 use crate::fields::Fields;
 use crate::layout::{page, token_field};
 use crate::links::service_path;
 use crate::problem::Problem;
+use crate::session::Session;
 
 pub(super) const PATH: &str = "/audit";
 
-/// The newest audit of each user.
-#[derive(Debug, Default)]
-pub(crate) struct Audits {
-    by_user: Mutex<HashMap<User, Arc<Job>>>,
-    /// Only one audit runs at a time, because each keeps half of the processor cores busy.
-    running: Mutex<()>,
-}
-
-/// An audit that runs or has ended.
-#[derive(Debug, Default)]
-struct Job {
-    /// When it began, in seconds since the epoch.
-    begun: i64,
-    done: AtomicUsize,
-    all: AtomicUsize,
-    results: Mutex<Option<Results>>,
-}
-
-/// What an audit has found.
-#[derive(Debug)]
-struct Results {
-    report: AuditReport,
-    /// The services that don't run even without a failure: blocked, failed or stopped ones.
-    idle: Vec<String>,
-    caveats: Vec<Caveat>,
-}
-
 pub(super) async fn start(State(app): State<Shared>, Posted(session, _): Posted<Fields>) -> Result<Redirect, Problem> {
     let (document, _) = app.cluster.document(&session.user).await?;
-    let job = Arc::new(Job { begun: now(), ..Job::default() });
-    {
-        let mut jobs = app.audits.by_user.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_running = |job: &Arc<Job>| job.results.lock().unwrap_or_else(PoisonError::into_inner).is_none();
-        if jobs.get(&session.user).is_some_and(is_running) {
-            return Ok(Redirect::to(PATH));
-        }
-        jobs.insert(session.user.clone(), job.clone());
-    }
-    tokio::task::spawn_blocking(move || {
-        let _turn = app.audits.running.lock().unwrap_or_else(PoisonError::into_inner);
-        job.run(&document);
-    });
+    app.audits.start(&session.user, document);
     Ok(Redirect::to(PATH))
 }
 
-impl Job {
-    fn run(&self, document: &str) {
-        let Ok(cib) = Cib::parse(document) else { return };
-        let audit = Audit::begin(&cib, &Settings { now: now(), ..Settings::default() });
-        let scenarios = audit.scenarios(1);
-        self.all.store(scenarios.len(), Ordering::Relaxed);
-        let report = audit.report(self.carry_out_all(&audit, &scenarios));
-        let primitives = cib.resources().into_iter().flat_map(ElementRef::descendants).filter(|at| at.name() == "primitive");
-        let is_idle = |id: &&str| !report.services.iter().any(|service| service == id);
-        let idle = primitives.filter_map(ElementRef::id).filter(is_idle).map(str::to_owned).collect();
-        *self.results.lock().unwrap_or_else(PoisonError::into_inner) =
-            Some(Results { report, idle, caveats: audit.caveats().to_vec() });
-    }
-
-    /// Tries the scenarios on half of the processor cores, because the others may have services to run.
-    fn carry_out_all(&self, audit: &Audit, scenarios: &[Scenario]) -> Vec<ScenarioReport> {
-        let workers = available_parallelism().map_or(1, |cores| cores.get().div_ceil(2));
-        let next = AtomicUsize::new(0);
-        let work = || {
-            let mut mine = Vec::new();
-            loop {
-                let at = next.fetch_add(1, Ordering::Relaxed);
-                let Some(scenario) = scenarios.get(at) else { return mine };
-                mine.push((at, audit.carry_out(scenario)));
-                self.done.fetch_add(1, Ordering::Relaxed);
-            }
-        };
-        let mut reports: Vec<_> = std::thread::scope(|scope| {
-            let workers: Vec<_> = (0..workers).map(|_| scope.spawn(work)).collect();
-            workers.into_iter().filter_map(|worker| worker.join().ok()).flatten().collect()
-        });
-        reports.sort_by_key(|&(at, _)| at);
-        reports.into_iter().map(|(_, report)| report).collect()
-    }
-}
-
 pub(super) async fn show(Visitor(session): Visitor, State(app): State<Shared>) -> Markup {
-    let job = app.audits.by_user.lock().unwrap_or_else(PoisonError::into_inner).get(&session.user).cloned();
+    let job = app.audits.newest(&session.user);
     let content = html! {
         h1 { "Every failure" }
         @match &job {
@@ -114,9 +36,9 @@ pub(super) async fn show(Visitor(session): Visitor, State(app): State<Shared>) -
                      For a large cluster this takes some minutes." }
                 (start_button(&session, "Try every failure"))
             }
-            Some(job) => @match job.results.lock().unwrap_or_else(PoisonError::into_inner).as_ref() {
+            Some(job) => @match job.results() {
                 None => {
-                    @let (done, all) = (job.done.load(Ordering::Relaxed), job.all.load(Ordering::Relaxed));
+                    @let (done, all) = job.progress();
                     p data-reload="1000" role="status" { progress max=(all.max(1)) value=(done) {} " " (done) " of " (all) " failures tried" }
                     noscript { p { "Load the page again to see the progress." } }
                 }

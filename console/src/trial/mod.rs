@@ -8,8 +8,6 @@ use axum::routing::get;
 
 use crate::app::Shared;
 
-pub(crate) use audit::Audits;
-
 pub(crate) fn routes() -> Router<Shared> {
     Router::new().route(what_if::PATH, get(what_if::show)).route(audit::PATH, get(audit::show).post(audit::start))
 }
