@@ -9,6 +9,7 @@ use axum::response::Redirect;
 use axum::routing::{get, post};
 use maud::{Markup, html};
 use pengine::cib::ElementRef;
+use pengine::cib::edit::moves;
 use pengine::crm_language::{element, remove};
 use pengine::explain::{Diagnosis, Explanation, MainCause, diagnose};
 use pengine::{Cib, Settings};
@@ -79,7 +80,7 @@ fn content(session: &Session, document: &str, id: &str, nodes: &[String]) -> Res
     let markup = html! {
         h1 { (id) }
         @if let Some(definition) = definition {
-            (actions(session, id, nodes, &diagnosis, has_moves(&cib, id)))
+            (actions(session, id, nodes, &diagnosis, moves(cib.root()).any(|found| found.resource == id)))
             (members(definition))
         } @else {
             p.verdict.notable { (id) " is no longer in the configuration." }
@@ -140,13 +141,6 @@ fn actions(session: &Session, id: &str, nodes: &[String], diagnosis: &Diagnosis,
             p.soft { "Each button shows the plan first." @if runs { " A service can be deleted when it is stopped." } }
         }
     }
-}
-
-/// Whether a move or a ban has left constraints.
-fn has_moves(cib: &Cib, id: &str) -> bool {
-    let constraints = cib.section("constraints").into_iter().flat_map(ElementRef::children);
-    let mut own = constraints.filter(|constraint| constraint.attr("rsc") == Some(id));
-    own.any(|constraint| constraint.id().is_some_and(|name| name.starts_with("cli-")))
 }
 
 /// A service, group, clone or bundle, and all parts in it.

@@ -58,11 +58,17 @@ impl Core {
             }
             AgentRequest::SetUtilization { of, name, value } => {
                 let mut editor = Editor::new(cib);
-                let (owner, id) = match of {
-                    UtilizationOwner::Node(node) => (editor.node(node)?, format!("nodes-{node}-utilization")),
-                    UtilizationOwner::Resource(resource) => (editor.resource(resource)?, format!("{resource}-utilization")),
+                let mut sets = match of {
+                    UtilizationOwner::Node(node) => {
+                        let owner = editor.node(node)?;
+                        editor.sets(owner, "utilization").with_new_id(&format!("nodes-{node}-utilization"))
+                    }
+                    UtilizationOwner::Resource(resource) => {
+                        let owner = editor.resource(resource)?;
+                        editor.sets(owner, "utilization")
+                    }
                 };
-                editor.set_value(owner, "utilization", &id, name, value.as_deref());
+                sets.set(name, value.as_deref());
                 Ok(())
             }
             _ => Ok(()),

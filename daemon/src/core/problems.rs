@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::cib::edit::{MoveKind, OPTIONS_SET, moves};
 use pengine::cib::{ElementRef, is_true};
 use pengine::record::ticket_states;
 use pengine::report::document::{self, NodeType, PrimitiveStatus, Role};
@@ -18,8 +19,6 @@ use super::{Core, Document, Operation};
 
 /// The exit status of an agent that lacks something it needs.
 const NOT_INSTALLED: i32 = 5;
-/// The prefix of the ids of constraints that ban a resource from a node.
-const BAN: &str = "cli-ban-";
 
 impl Core {
     /// Problems that the document shows, and failed fencing.
@@ -156,7 +155,7 @@ fn without_fencing(document: &Document) -> String {
     match sets.iter().find_map(|set| set.id()) {
         Some(set) => format!(r#"<create parent="{set}">{switch}</create>"#),
         None => format!(
-            r#"<create parent="crm_config"><cluster_property_set id="cib-bootstrap-options">{switch}</cluster_property_set></create>"#
+            r#"<create parent="crm_config"><cluster_property_set id="{OPTIONS_SET}">{switch}</cluster_property_set></create>"#
         ),
     }
 }
@@ -292,9 +291,8 @@ fn without_ticket(cib: &Cib) -> impl Iterator<Item = &str> {
 }
 
 fn stopped_resource(cib: &Cib, name: &str) -> Problem {
-    let constraints = cib.section("constraints").into_iter().flat_map(ElementRef::children);
-    let mut bans = constraints.filter(|at| at.attr("rsc") == Some(name) && at.id().is_some_and(|id| id.starts_with(BAN)));
-    let (cause, remedy) = match bans.next().and_then(|ban| ban.attr("node")) {
+    let ban = moves(cib.root()).find(|found| (found.kind, found.resource) == (MoveKind::Ban, name));
+    let (cause, remedy) = match ban.and_then(|ban| ban.node) {
         Some(node) => (format!("it is banned from {node}"), format!("pengine resource clear {name}")),
         None => (String::new(), format!("pengine explain {name}")),
     };

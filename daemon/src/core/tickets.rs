@@ -1,12 +1,13 @@
 //! Tickets of this site. They are part of the state. A cluster keeps them while one of its daemons runs. A standalone node
 //! keeps them until it reboots: by then another site may have them.
 
+use pengine::cib::edit::is_id;
 use pengine::cib::{is_true, parse_bool};
 use pengine::record::{StatusSection, TicketStates, ticket_states};
 use pengine_control::{Refusal, TicketChange};
 use serde::{Deserialize, Serialize};
 
-use super::name::{RULE, is_name};
+use super::name::RULE;
 use super::{Core, StateChange};
 
 /// Whether this site has a ticket.
@@ -71,11 +72,11 @@ impl Core {
             TicketChange::Forget => return Ok(StateChange::Ticket { ticket: ticket.to_owned(), attributes: None }),
             TicketChange::Set { attributes } => attributes.clone(),
         };
-        if !is_name(ticket) {
+        if !is_id(ticket) {
             return Err(invalid(format!("'{ticket}' can't be the name of a ticket: {RULE}")));
         }
         for (name, value) in &attributes {
-            if name == "id" || !is_name(name) {
+            if name == "id" || !is_id(name) {
                 return Err(invalid(format!("'{name}' can't be the name of a ticket's attribute: {RULE}, and isn't 'id'")));
             }
             let is_switch = matches!(name.as_str(), GRANTED | "standby");

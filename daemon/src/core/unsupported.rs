@@ -102,8 +102,7 @@ pub fn with_placeholders(unsupported: &[Unsupported], mut cib: Cib) -> Cib {
                 editor.tree().set(element, name, value);
             }
         }
-        let set = format!("{resource}-meta_attributes");
-        editor.set_value(element, "meta_attributes", &set, "maintenance", Some("true"));
+        editor.sets(element, "meta_attributes").set("maintenance", Some("true"));
     }
     cib
 }

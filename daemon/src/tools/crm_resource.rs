@@ -4,6 +4,7 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use clap::{ArgGroup, Parser};
+use pengine::cib::edit::pairs_named;
 use pengine::cib::{ElementRef, write_xml};
 use pengine::{Settings, Snapshot};
 use pengine_control::{
@@ -168,10 +169,11 @@ impl CrmResource {
             // A meta-attribute that a cloned resource doesn't have goes to the clone, because it counts for all instances in
             // any case.
             let own = editor.tree().get(owner);
-            let clone = own.parent().filter(|at| self.meta && matches!(at.name(), "clone" | "master") && !has(own, kind, name));
+            let clone = own.parent().filter(|at| {
+                self.meta && matches!(at.name(), "clone" | "master") && pairs_named(own, kind, name).next().is_none()
+            });
             owner = clone.map_or(owner, ElementRef::element_id);
-            let id = format!("{}-{kind}", editor.tree().get(owner).id().unwrap_or_default());
-            editor.set_value(owner, kind, &id, name, value);
+            editor.sets(owner, kind).set(name, value);
             Ok(())
         })?;
         Ok(String::new())
@@ -183,12 +185,6 @@ fn top_resources(session: &mut Session<'_>) -> Result<Vec<String>, ToolError> {
     let cib = session.cib()?;
     let resources = cib.section("resources").into_iter().flat_map(ElementRef::children);
     Ok(resources.filter(|element| element.name() != "template").filter_map(ElementRef::id).map(str::to_owned).collect())
-}
-
-/// Whether an element has a name in its sets of that kind.
-fn has(owner: ElementRef<'_>, kind: &str, name: &str) -> bool {
-    let mut pairs = owner.children_named(kind).flat_map(|set| set.children_named("nvpair"));
-    pairs.any(|pair| pair.attr("name") == Some(name))
 }
 
 fn xml(session: &mut Session<'_>, resource: &str) -> Result<String, ToolError> {

@@ -2,9 +2,9 @@
 
 use super::agents::{Advised, Monitor};
 use super::commands::{Command, Operation, Pairs, Place, Primitive};
-use super::ids::Ids;
 use super::notes::{Advice, Note};
 use pengine::cib::Score;
+use pengine::cib::edit::Ids;
 
 /// The commands so far, and what they have in common.
 pub(super) struct Draft<'a> {
@@ -20,7 +20,7 @@ pub(super) struct Draft<'a> {
 impl<'a> Draft<'a> {
     pub(super) fn new(advised: Advised<'a>) -> Self {
         Self {
-            ids: Ids::default(),
+            ids: Ids::readable(),
             commands: Vec::new(),
             notes: Vec::new(),
             properties: Vec::new(),

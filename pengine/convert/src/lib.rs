@@ -18,7 +18,6 @@ mod commands;
 mod corosync;
 mod draft;
 mod heartbeat;
-mod ids;
 mod input;
 mod node_names;
 mod notes;

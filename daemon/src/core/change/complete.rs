@@ -2,9 +2,10 @@
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
+use pengine::cib::edit::is_id;
 use pengine_control::Refusal;
 
-use super::super::name::{RULE, is_name};
+use super::super::name::RULE;
 
 /// The errors of incomplete primitives, each with the primitive's id.
 pub(super) fn incomplete(cib: &Cib) -> Vec<String> {
@@ -14,7 +15,7 @@ pub(super) fn incomplete(cib: &Cib) -> Vec<String> {
 
 fn missing_part(primitive: ElementRef<'_>) -> Option<String> {
     let Some(id) = primitive.id().filter(|id| !id.is_empty()) else { return Some("a primitive has no id".to_owned()) };
-    if !is_name(id) {
+    if !is_id(id) {
         return Some(format!("'{id}' can't be the id of a primitive: {RULE}"));
     }
     if primitive.attr("template").is_some() {

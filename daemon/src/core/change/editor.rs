@@ -1,16 +1,9 @@
 //! Finding and changing elements of a configuration.
 
 use pengine::Cib;
-use pengine::cib::{ElementId, ElementRef, Tree, xml_id};
+use pengine::cib::edit::{self, Sets, is_resource};
+use pengine::cib::{ElementId, ElementRef, Tree};
 use pengine_control::Refusal;
-
-/// The names of elements that are resources.
-const RESOURCES: [&str; 5] = ["primitive", "group", "clone", "master", "bundle"];
-
-/// Whether an element is a resource.
-pub(super) fn is_resource(element: ElementRef<'_>) -> bool {
-    RESOURCES.contains(&element.name())
-}
 
 /// Edits a document.
 #[derive(Debug)]
@@ -45,12 +38,7 @@ impl<'c> Editor<'c> {
 
     /// A section of the configuration. It is added if it is missing.
     pub fn section(&mut self, name: &str) -> ElementId {
-        ["configuration", name].into_iter().fold(self.root, |parent, name| self.child(parent, name))
-    }
-
-    fn child(&mut self, parent: ElementId, name: &str) -> ElementId {
-        let found = self.tree.get(parent).child(name).map(ElementRef::element_id);
-        found.unwrap_or_else(|| self.tree.add_child(parent, name))
+        edit::section(self.tree, self.root, name)
     }
 
     /// All elements of the configuration.
@@ -79,7 +67,7 @@ impl<'c> Editor<'c> {
 
     fn resources(&self) -> impl Iterator<Item = ElementRef<'_>> {
         let section = self.root().child("configuration").and_then(|at| at.child("resources"));
-        section.into_iter().flat_map(ElementRef::descendants).filter(|element| is_resource(*element))
+        section.into_iter().flat_map(ElementRef::descendants).filter(|element| is_resource(element.name()))
     }
 
     /// The `node` element of the node with this name.
@@ -107,41 +95,9 @@ impl<'c> Editor<'c> {
         Ok(self.tree.get(node).attr("uname").unwrap_or(name).to_owned())
     }
 
-    /// Sets a value in an element's sets of one kind (`meta_attributes`, `instance_attributes`, …). Without a value, removes it
-    /// from all of them. A present entry is changed in place. A new one goes to the first set without a rule, or else to a new
-    /// set with the id `new_set`.
-    pub fn set_value(&mut self, owner: ElementId, kind: &str, new_set: &str, name: &str, value: Option<&str>) {
-        let sets = self.tree.get(owner).children_named(kind);
-        let sets: Vec<ElementId> = sets.map(ElementRef::element_id).collect();
-        // A set with a rule applies only at times.
-        let first = sets.iter().copied().find(|&set| self.tree.get(set).child("rule").is_none());
-        let set = match first {
-            None if value.is_some() => Some(self.tree.add_child_with(owner, kind, &[("id", new_set)])),
-            first => first,
-        };
-        self.set_pair(&sets, set, name, value);
-    }
-
-    /// Sets or removes a value in the set with this id.
-    pub fn set_value_in(&mut self, owner: ElementId, kind: &str, set: &str, name: &str, value: Option<&str>) {
-        let present = self.tree.get(owner).children_named(kind).find(|at| at.id() == Some(set));
-        let id = present.map(ElementRef::element_id);
-        let id = id.unwrap_or_else(|| self.tree.add_child_with(owner, kind, &[("id", set)]));
-        self.set_pair(&[id], Some(id), name, value);
-    }
-
-    fn set_pair(&mut self, sets: &[ElementId], new_in: Option<ElementId>, name: &str, value: Option<&str>) {
-        let pairs = sets.iter().flat_map(|&set| self.tree.get(set).children_named("nvpair"));
-        let pairs: Vec<ElementId> = pairs.filter(|pair| pair.attr("name") == Some(name)).map(ElementRef::element_id).collect();
-        match (value, pairs.first(), new_in) {
-            (None, ..) => pairs.into_iter().for_each(|pair| self.tree.remove(pair)),
-            (Some(value), Some(&pair), _) => self.tree.set(pair, "value", value),
-            (Some(value), None, Some(set)) => {
-                let id = xml_id(&format!("{}-{name}", self.tree.get(set).id().unwrap_or_default()));
-                self.tree.add_child_with(set, "nvpair", &[("id", &id), ("name", name), ("value", value)]);
-            }
-            (Some(_), None, None) => {}
-        }
+    /// An element's sets of one kind, such as `meta_attributes`.
+    pub fn sets<'s>(&'s mut self, owner: ElementId, kind: &'s str) -> Sets<'s> {
+        Sets::of(self.tree, owner, kind)
     }
 }
 

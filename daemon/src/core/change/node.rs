@@ -32,6 +32,6 @@ pub fn set_permanent_attribute(editor: &mut Editor<'_>, node: &str, name: &str, 
     }
     let element = editor.node(node)?;
     let id = format!("nodes-{}", editor.tree().get(element).id().unwrap_or(node));
-    editor.set_value(element, "instance_attributes", &id, name, value);
+    editor.sets(element, "instance_attributes").with_new_id(&id).set(name, value);
     Ok(())
 }

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use pengine::Cib;
-use pengine::cib::{ElementId, ElementRef, xml_id};
+use pengine::cib::edit::{MoveKind, add_move, remove_moves};
+use pengine::cib::{ElementId, ElementRef};
 use pengine_control::{Refusal, ResourceChange};
 use serde::{Deserialize, Serialize};
 
@@ -47,7 +48,7 @@ pub(super) fn configure(
     change: &ResourceChange,
     active: &ActiveResources,
 ) -> Result<(), Refusal> {
-    let resource = editor.resource(id)?;
+    let (root, resource) = (editor.root().element_id(), editor.resource(id)?);
     match change {
         ResourceChange::Start => TARGET_ROLE.turn_on(editor, resource),
         ResourceChange::Stop => TARGET_ROLE.turn_off(editor, resource),
@@ -56,14 +57,14 @@ pub(super) fn configure(
         ResourceChange::Move { node: Some(node) } => {
             let node = editor.node_name(node)?;
             let id = placement_id(editor, resource);
-            clear(editor, |at| at == id, None);
-            locate(editor, &format!("cli-prefer-{id}"), &id, &node, "INFINITY");
+            remove_moves(editor.tree(), root, |earlier| earlier.resource == id);
+            add_move(editor.tree(), root, MoveKind::Prefer, &id, &node);
         }
         ResourceChange::Move { node: None } => {
             let node = only_node(editor, resource, id, active)?;
             let id = placement_id(editor, resource);
-            clear(editor, |at| at == id, None);
-            ban(editor, &id, &node);
+            remove_moves(editor.tree(), root, |earlier| earlier.resource == id);
+            add_move(editor.tree(), root, MoveKind::Ban, &id, &node);
         }
         ResourceChange::Ban { node } => {
             let node = match node {
@@ -72,12 +73,14 @@ pub(super) fn configure(
             };
             let node = editor.node_name(&node)?;
             let id = placement_id(editor, resource);
-            ban(editor, &id, &node);
+            add_move(editor.tree(), root, MoveKind::Ban, &id, &node);
         }
         ResourceChange::Clear { node } => {
             let mut ids: BTreeSet<String> = primitives_below(editor.tree().get(resource)).into_iter().collect();
             ids.insert(placement_id(editor, resource));
-            clear(editor, |at| ids.contains(at), node.as_deref());
+            remove_moves(editor.tree(), root, |earlier| {
+                ids.contains(earlier.resource) && node.as_ref().is_none_or(|node| earlier.is_on(node))
+            });
         }
         ResourceChange::Restart | ResourceChange::Cleanup { .. } => {}
     }
@@ -101,35 +104,4 @@ fn placement_id(editor: &mut Editor<'_>, resource: ElementId) -> String {
     let above = std::iter::successors(Some(own), |at| at.parent());
     let collective = above.filter(|at| matches!(at.name(), "clone" | "master" | "bundle")).last();
     collective.unwrap_or(own).id().unwrap_or_default().to_owned()
-}
-
-fn ban(editor: &mut Editor<'_>, resource: &str, node: &str) {
-    locate(editor, &xml_id(&format!("cli-ban-{resource}-on-{node}")), resource, node, "-INFINITY");
-}
-
-fn locate(editor: &mut Editor<'_>, id: &str, resource: &str, node: &str, score: &str) {
-    let constraints = editor.section("constraints");
-    let values = [("id", id), ("rsc", resource), ("role", "Started"), ("node", node), ("score", score)];
-    match editor.with_id(id) {
-        Some(present) => values.iter().for_each(|(name, value)| editor.tree().set(present, name, value)),
-        None => {
-            editor.tree().add_child_with(constraints, "rsc_location", &values);
-        }
-    }
-}
-
-/// Removes constraints that moves and bans have added for some resources.
-fn clear(editor: &mut Editor<'_>, is_meant: impl Fn(&str) -> bool, node: Option<&str>) {
-    let constraints = editor.section("constraints");
-    let is_ours = |constraint: &ElementRef<'_>| {
-        let id = constraint.id().unwrap_or_default();
-        let by_command = id.starts_with("cli-prefer-") || id.starts_with("cli-ban-");
-        let at = constraint.attr("node");
-        by_command
-            && constraint.attr("rsc").is_some_and(&is_meant)
-            && node.is_none_or(|node| at.is_some_and(|named| named.eq_ignore_ascii_case(node)))
-    };
-    let locations = editor.tree().get(constraints).children_named("rsc_location").filter(is_ours);
-    let locations: Vec<ElementId> = locations.map(ElementRef::element_id).collect();
-    locations.into_iter().for_each(|constraint| editor.tree().remove(constraint));
 }

@@ -1,9 +1,9 @@
 //! Turns a meta-attribute on or off for a resource with all its parts.
 
+use pengine::cib::edit::{is_resource, pairs_named};
 use pengine::cib::{ElementId, ElementRef, is_true};
 
 use super::Editor;
-use super::editor::is_resource;
 
 /// A meta-attribute that is on by default, and that the parts of a resource inherit.
 pub(super) struct Switch {
@@ -32,7 +32,8 @@ impl Switch {
         let inherits = above.any(|at| at.name() != "resources" && self.is_off_in(at));
         let defaults = editor.root().child("configuration").and_then(|at| at.child("rsc_defaults"));
         let inherits = inherits || defaults.is_some_and(|at| self.is_off_in(at));
-        let may_override = self.parts_override || !editor.tree().get(resource).parent().is_some_and(is_resource);
+        let may_override =
+            self.parts_override || !editor.tree().get(resource).parent().is_some_and(|parent| is_resource(parent.name()));
         self.set(editor, resource, (inherits && may_override).then_some(self.on));
         self.remove_below(editor, resource, |part| self.is_off_in(part));
     }
@@ -44,19 +45,18 @@ impl Switch {
 
     /// Removes it from the parts of a resource that match.
     fn remove_below(&self, editor: &mut Editor<'_>, resource: ElementId, is_meant: impl Fn(ElementRef<'_>) -> bool) {
-        let parts = editor.tree().get(resource).descendants().filter(|part| is_resource(*part) && part.element_id() != resource);
+        let parts =
+            editor.tree().get(resource).descendants().filter(|part| is_resource(part.name()) && part.element_id() != resource);
         let parts: Vec<ElementId> = parts.filter(|part| is_meant(*part)).map(ElementRef::element_id).collect();
         parts.into_iter().for_each(|part| self.set(editor, part, None));
     }
 
     /// Whether an element's own meta-attributes turn it off.
     fn is_off_in(&self, owner: ElementRef<'_>) -> bool {
-        let pairs = owner.children_named("meta_attributes").flat_map(|set| set.children_named("nvpair"));
-        pairs.filter(|pair| pair.attr("name") == Some(self.name)).filter_map(|pair| pair.attr("value")).any(self.means_off)
+        pairs_named(owner, "meta_attributes", self.name).filter_map(|pair| pair.attr("value")).any(self.means_off)
     }
 
     fn set(&self, editor: &mut Editor<'_>, resource: ElementId, value: Option<&str>) {
-        let id = format!("{}-meta_attributes", editor.tree().get(resource).id().unwrap_or_default());
-        editor.set_value(resource, "meta_attributes", &id, self.name, value);
+        editor.sets(resource, "meta_attributes").set(self.name, value);
     }
 }

@@ -6,6 +6,7 @@ use super::super::heartbeat::{FencePlugin, convert_parameters};
 use super::super::notes::Advice;
 use super::super::xml::XmlFile;
 use super::normalize::migration_threshold;
+use pengine::cib::edit::Sets;
 use pengine::cib::{ElementId, ElementRef, HealthWords, Score};
 
 /// Attributes of resources that are still attributes.
@@ -103,11 +104,7 @@ fn add_meta(file: &mut XmlFile<'_>, id: ElementId, old: &Pairs, stickiness: Scor
     if new.is_empty() {
         return;
     }
-    let set_id = format!("{}-meta_attributes", file.tree.get(id).id().unwrap_or_default());
-    let set = file.tree.add_child_with(id, "meta_attributes", &[("id", &set_id)]);
-    for (name, value) in new {
-        file.tree.add_child_with(set, "nvpair", &[("id", &format!("{set_id}-{name}")), ("name", &name), ("value", &value)]);
-    }
+    Sets::of(&mut file.tree, id, "meta_attributes").add(&new);
 }
 
 /// Notes agents that need a replacement. Fence plugins with a known one are replaced.
@@ -127,6 +124,7 @@ fn normalize_agent(file: &mut XmlFile<'_>, id: ElementId, draft: &mut Draft<'_>)
             None => draft.note(file.name, line, Advice::FencePlugin { plugin: agent }),
             Some(plugin) => {
                 file.tree.set(id, "type", plugin.agent);
+                let mut converted = Vec::new();
                 for set in sets(file, id, "instance_attributes") {
                     let old: Pairs = file.tree.get(set).children_named("nvpair").map(name_and_value).collect();
                     let (new, unknown) = convert_parameters(plugin, &old);
@@ -134,13 +132,10 @@ fn normalize_agent(file: &mut XmlFile<'_>, id: ElementId, draft: &mut Draft<'_>)
                         draft.note(file.name, line, Advice::FenceParameter { agent: plugin.agent.to_owned(), name });
                     }
                     file.tree.remove(set);
-                    let set_id = format!("{}-instance_attributes", file.tree.get(id).id().unwrap_or_default());
-                    let set = file.tree.add_child_with(id, "instance_attributes", &[("id", &set_id)]);
-                    for (name, value) in new {
-                        let pair_id = format!("{set_id}-{name}");
-                        file.tree.add_child_with(set, "nvpair", &[("id", &pair_id), ("name", &name), ("value", &value)]);
-                    }
+                    converted.push(new);
                 }
+                let mut parameters = Sets::of(&mut file.tree, id, "instance_attributes");
+                converted.iter().for_each(|pairs| parameters.add(pairs));
             }
         },
         _ => {}

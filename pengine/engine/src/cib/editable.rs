@@ -76,12 +76,7 @@ impl EditableCib {
 
     /// Returns a section of the configuration. Adds it if it is missing.
     pub fn section_mut(&mut self, name: &str) -> ElementId {
-        if let Some(section) = self.section(name) {
-            return section.element_id();
-        }
-        let configuration = self.section("configuration").map(ElementRef::element_id);
-        let configuration = configuration.unwrap_or_else(|| self.tree.add_child(self.root, "configuration"));
-        if name == "configuration" { configuration } else { self.tree.add_child(configuration, name) }
+        super::edit::section(&mut self.tree, self.root, name)
     }
 
     /// Writes the document as text, with its comments.

@@ -4,6 +4,9 @@
 mod attributes;
 mod datetime;
 mod document;
+// Only the programs of this project need it.
+#[doc(hidden)]
+pub mod edit;
 mod editable;
 mod escape;
 mod ignored_options;

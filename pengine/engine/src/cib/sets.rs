@@ -2,10 +2,8 @@
 
 use std::cmp::Reverse;
 
+use super::edit::OPTIONS_SET;
 use super::{Cib, ElementRef, HealthWords, NameValues, NextChange, RuleInput, Score, rule_passes};
-
-/// The id of the set of cluster options that comes before all others (CIB-33).
-const BOOTSTRAP_OPTIONS: &str = "cib-bootstrap-options";
 
 /// Where to look up an `id-ref` (CIB-42).
 #[derive(Debug, Clone, Copy)]
@@ -46,7 +44,7 @@ pub fn read_sets<'e>(
     // Of sets with equal scores, the last one in the document comes first (CIB-34).
     sets.reverse();
     sets.sort_by_key(|&(score, set)| {
-        let comes_first = kind == "cluster_property_set" && set.id() == Some(BOOTSTRAP_OPTIONS);
+        let comes_first = kind == "cluster_property_set" && set.id() == Some(OPTIONS_SET);
         (!comes_first, Reverse(score))
     });
     let mut found = NextChange::default();

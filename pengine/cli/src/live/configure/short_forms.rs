@@ -1,6 +1,7 @@
 //! Short forms of commands that are typed every day: `pengine resource create|param|meta` and `pengine property`.
 
 use clap::Args;
+use pengine::cib::edit::OPTIONS_SET;
 use pengine::crm_language::{LoadMode, WriteOptions, set_value, value, write};
 use serde_json::json;
 
@@ -46,7 +47,7 @@ impl PropertyArgs {
     pub(in super::super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         let document = Document::Cluster(daemon);
         match self.command.words.as_slice() {
-            [name] if !name.contains('=') => show(daemon, &document, &format!("cib-bootstrap-options.{name}"), name),
+            [name] if !name.contains('=') => show(daemon, &document, &format!("{OPTIONS_SET}.{name}"), name),
             [] => {
                 let (cib, _) = document.read()?;
                 let ids = [String::from("property")];

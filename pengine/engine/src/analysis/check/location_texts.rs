@@ -3,6 +3,7 @@
 use roxmltree::Node;
 
 use super::{Code, collector::FindingCollector};
+use crate::cib::edit::MoveKind;
 
 pub(super) fn check(collector: &mut FindingCollector<'_>) {
     for location in collector.named("rsc_location") {
@@ -16,10 +17,10 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
 /// Finds constraints that a command made to move or ban a resource. Those that end by themselves are left out.
 fn check_leftover<'d>(collector: &mut FindingCollector<'d>, location: Node<'d, 'd>) {
     let id = location.attribute("id").unwrap_or_default();
-    let effect = match id {
-        _ if id.starts_with("cli-ban-") || id.starts_with("cli-standby-") => "keeps it away from",
-        _ if id.starts_with("cli-prefer-") => "draws it to",
-        _ => return,
+    let effect = match MoveKind::of_id(id) {
+        Some(MoveKind::Ban) => "keeps it away from",
+        Some(MoveKind::Prefer) => "draws it to",
+        None => return,
     };
     if has_time(location) {
         return;

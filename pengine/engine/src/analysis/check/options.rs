@@ -4,9 +4,7 @@ use super::vocabulary::{accepts, all_options, is_option, meta_attribute};
 use super::{Code, collector::FindingCollector};
 use crate::base::spelling::{nearest, suggestion};
 use crate::cib::UNHEEDED_OPTIONS;
-
-/// The default set of options. Agents store their own data in other sets.
-const OPTIONS_SET: &str = "cib-bootstrap-options";
+use crate::cib::edit::OPTIONS_SET;
 
 /// `is_of_pengined` says whether the document comes from a cluster of pengined.
 pub(super) fn check(collector: &mut FindingCollector<'_>, is_of_pengined: bool) {

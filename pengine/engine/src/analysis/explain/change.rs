@@ -2,6 +2,7 @@
 
 use crate::analysis::record::{StatusSection, remembers_failures};
 use crate::analysis::simulate::{Injections, TicketChange, inject};
+use crate::cib::edit::{self, Sets, pairs_named};
 use crate::cib::{Cib, ElementId, ElementRef, Score, is_instance, parse_integer};
 use crate::model::Cluster;
 
@@ -122,18 +123,16 @@ fn inject_all(cib: &mut Cib, cluster: &Cluster, injections: Injections) {
 }
 
 fn prefer(cib: &mut Cib, resource: &str, node: &str, score: Score) {
-    let Some(constraints) = section(cib, "constraints") else { return };
+    let constraints = section(cib, "constraints");
     let attributes = [("id", "pengine-trial"), ("rsc", resource), ("node", node), ("score", &score.to_string())];
     cib.tree_mut().add_child_with(constraints, "rsc_location", &attributes);
 }
 
 /// Finds or adds a section of the configuration.
-pub(super) fn section(cib: &mut Cib, name: &str) -> Option<ElementId> {
-    if let Some(found) = cib.section(name) {
-        return Some(found.element_id());
-    }
-    let configuration = cib.root().child("configuration")?.element_id();
-    Some(cib.tree_mut().add_child(configuration, name))
+pub(super) fn section(cib: &mut Cib, name: &str) -> ElementId {
+    // A section counts wherever it is (CIB-24).
+    let (root, found) = (cib.root().element_id(), cib.section(name).map(ElementRef::element_id));
+    found.unwrap_or_else(|| edit::section(cib.tree_mut(), root, name))
 }
 
 fn elements(cib: &Cib, matches: impl Fn(ElementRef<'_>) -> bool) -> Vec<ElementId> {
@@ -166,17 +165,14 @@ fn drop_attributes(cib: &mut Cib, node: &str, matches: impl Fn(&str) -> bool) {
 fn enlarge(cib: &mut Cib, node: &str, attribute: &str, by: i64) {
     let nodes = cib.section("nodes").into_iter().flat_map(ElementRef::children);
     let Some(node) = nodes.into_iter().find(|&at| is_node(at, node)) else { return };
-    let sets = node.children_named("utilization").flat_map(|set| set.children_named("nvpair"));
-    let known = sets.filter(|pair| pair.attr("name") == Some(attribute)).map(|pair| {
+    let known = pairs_named(node, "utilization", attribute).map(|pair| {
         let amount = pair.attr("value").and_then(parse_integer).unwrap_or(0);
         (pair.element_id(), amount.saturating_add(by).to_string())
     });
     let (node, known) = (node.element_id(), known.collect::<Vec<_>>());
     let tree = cib.tree_mut();
     if known.is_empty() {
-        let set = tree.add_child_with(node, "utilization", &[("id", "pengine-trial-utilization")]);
-        let pair = [("id", "pengine-trial-capacity"), ("name", attribute), ("value", &by.to_string())];
-        tree.add_child_with(set, "nvpair", &pair);
+        Sets::of(tree, node, "utilization").with_new_id("pengine-trial-utilization").add(&[(attribute, by.to_string())]);
     }
     known.iter().for_each(|(pair, amount)| tree.set(*pair, "value", amount));
 }
@@ -206,15 +202,12 @@ pub(super) fn set_meta_attribute(cib: &mut Cib, resource: &str, name: &str, valu
     let (id, mut pairs) = (element.element_id(), Vec::new());
     let mut above = Some(element);
     while let Some(at) = above.filter(|at| at.name() != "resources") {
-        let sets = at.children_named("meta_attributes").flat_map(|set| set.children_named("nvpair"));
-        pairs.extend(sets.filter(|pair| pair.attr("name") == Some(name)).map(ElementRef::element_id));
+        pairs.extend(pairs_named(at, "meta_attributes", name).map(ElementRef::element_id));
         above = at.parent();
     }
     let tree = cib.tree_mut();
     if pairs.is_empty() {
-        let set = tree.add_child_with(id, "meta_attributes", &[("id", "pengine-trial-meta")]);
-        let pair = format!("pengine-trial-{name}");
-        tree.add_child_with(set, "nvpair", &[("id", &pair), ("name", name), ("value", value)]);
+        Sets::of(tree, id, "meta_attributes").with_new_id("pengine-trial-meta").add(&[(name, value)]);
     }
     pairs.into_iter().for_each(|pair| tree.set(pair, "value", value));
 }

@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::cib::{Cib, ElementId, ElementRef, Tree, is_true, parse_integer, xml_id};
+use crate::cib::{Cib, ElementId, ElementRef, Tree, edit, is_true, parse_integer, xml_id};
 
 use super::configured_nodes::ConfiguredNodes;
 use super::histories::{Histories, HistoryId, lists};
@@ -285,10 +285,7 @@ impl<'c> StatusSection<'c> {
 
     /// Finds or adds a section of the configuration.
     pub fn configuration_part(&mut self, name: &str) -> ElementId {
-        ["configuration", name].into_iter().fold(self.root, |parent, name| {
-            let found = self.tree.get(parent).child(name).map(ElementRef::element_id);
-            found.unwrap_or_else(|| self.tree.add_child(parent, name))
-        })
+        edit::section(self.tree, self.root, name)
     }
 
     /// The value of a node's transient attribute; `None` if it is missing or ambiguous.

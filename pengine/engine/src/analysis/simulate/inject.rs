@@ -1,7 +1,8 @@
 //! Makes requested changes to the input (SIM section 8).
 
 use crate::analysis::record::{Failure, Outcome, StatusSection};
-use crate::cib::{Cib, ElementId, ElementRef};
+use crate::cib::edit::{OPTIONS_SET, Sets, pairs_named};
+use crate::cib::{Cib, ElementId};
 use crate::model::{Cluster, PrintedKey};
 
 use super::agent::{AgentAttributes, find_or_add_history};
@@ -91,20 +92,14 @@ fn set_options(section: &mut StatusSection<'_>, injections: &Injections, events:
 
 /// Sets the option `have-watchdog` where the configuration has it, or in the default set of options (SIM-62).
 fn set_watchdog(section: &mut StatusSection<'_>, value: &str) -> Result<(), SimulateError> {
-    const SET: &str = "cib-bootstrap-options";
+    const NAME: &str = "have-watchdog";
+    const KIND: &str = "cluster_property_set";
     let options = section.configuration_part("crm_config");
-    let sets = || section.tree.get(options).children_named("cluster_property_set");
-    let pairs = sets().flat_map(|set| set.children_named("nvpair"));
-    let found: Vec<ElementId> =
-        pairs.filter(|pair| pair.attr("name") == Some("have-watchdog")).map(ElementRef::element_id).collect();
-    match found[..] {
-        [] => {
-            let set = sets().find(|set| set.id() == Some(SET)).map(ElementRef::element_id);
-            let set = set.unwrap_or_else(|| section.tree.add_child_with(options, "cluster_property_set", &[("id", SET)]));
-            let id = format!("{SET}-have-watchdog");
-            section.tree.add_child_with(set, "nvpair", &[("id", &id), ("name", "have-watchdog"), ("value", value)]);
-        }
-        [only] => section.tree.set(only, "value", value),
+    let count = pairs_named(section.tree.get(options), KIND, NAME).count();
+    let mut sets = Sets::of(section.tree, options, KIND);
+    match count {
+        0 => sets.set_in(OPTIONS_SET, NAME, Some(value)),
+        1 => sets.set(NAME, Some(value)),
         _ => return Err(SimulateError::AmbiguousWatchdog),
     }
     section.configuration_changed();

@@ -3,9 +3,9 @@
 use rustc_hash::FxHashSet;
 
 use super::{EditError, REFERENCES, find};
+use crate::cib::edit::is_resource;
 use crate::cib::{EditableCib, ElementId, ElementRef};
 use crate::crm_language::command::CommandKind;
-use crate::crm_language::read::is_resource;
 
 /// Removes elements, and what can't be without them: constraints, and groups and clones that would be empty. Members of a removed group
 /// or clone stay, unless they are named too. Returns the ids of everything that was removed.

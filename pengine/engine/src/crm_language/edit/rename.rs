@@ -1,9 +1,9 @@
 //! Gives an element another id.
 
 use super::{EditError, REFERENCES, find};
+use crate::cib::edit::is_id;
 use crate::cib::{EditableCib, ElementId, ElementRef};
 use crate::crm_language::command::CommandKind;
-use crate::crm_language::read::is_id;
 
 /// Gives an element another id, also where other elements name it.
 ///

@@ -1,10 +1,10 @@
 //! Shows and sets single values.
 
 use super::EditError;
+use crate::cib::edit::{Sets, is_resource};
 use crate::cib::{EditableCib, ElementId, ElementRef, attributes_of};
 use crate::crm_language::load::{elements, id_of};
 use crate::crm_language::nearest;
-use crate::crm_language::read::is_resource;
 use crate::crm_language::scores::score_attribute;
 
 /// A place for a value: an element, the kind of its list if the user names one, and the name.
@@ -82,11 +82,21 @@ pub fn set_value(cib: &mut EditableCib, path: &str, value: Option<&str>) -> Resu
         }
         return Ok(());
     }
-    match (pair(cib, &place), value) {
-        (Some(pair), Some(value)) => cib.tree_mut().set(pair, "value", value),
-        (Some(pair), None) => cib.tree_mut().remove(pair),
-        (None, None) => {}
-        (None, Some(value)) => add_pair(cib, &place, value)?,
+    let known = pair(cib, &place).and_then(|pair| cib.element(pair).parent());
+    if known.is_none() && value.is_none() {
+        return Ok(());
+    }
+    let element = cib.element(place.element);
+    let (id, is_set) =
+        (element.id().unwrap_or_default().to_owned(), matches!(element.name(), "cluster_property_set" | "meta_attributes"));
+    if let Some(section) = element.parent().filter(|_| is_set).map(ElementRef::element_id) {
+        let kind = element.name().to_owned();
+        Sets::of(cib.tree_mut(), section, &kind).set_in(&id, place.name, value);
+    } else if known.is_some() || is_resource(element.name()) || matches!(element.name(), "template" | "node" | "alert") {
+        let kind = known.map(ElementRef::name).or(place.list).unwrap_or("instance_attributes").to_owned();
+        Sets::of(cib.tree_mut(), place.element, &kind).set(place.name, value);
+    } else {
+        return Err(EditError::NoAttributes { id });
     }
     Ok(())
 }
@@ -116,36 +126,4 @@ fn xml_attribute<'p>(cib: &EditableCib, path: &ValuePath<'p>) -> Result<Option<(
         [only] => check(*only, name),
         several => Err(EditError::SeveralOperations { id: id(), operation: operation.to_owned(), count: several.len() }),
     }
-}
-
-fn add_pair(cib: &mut EditableCib, place: &ValuePath<'_>, value: &str) -> Result<(), EditError> {
-    let element = cib.element(place.element);
-    let (kind, id) = (element.name().to_owned(), element.id().unwrap_or_default().to_owned());
-    let is_set = matches!(kind.as_str(), "cluster_property_set" | "meta_attributes");
-    if !is_set && !is_resource(&kind) && !matches!(kind.as_str(), "template" | "node" | "alert") {
-        return Err(EditError::NoAttributes { id });
-    }
-    let prefix = if kind == "node" { element.attr("uname").unwrap_or_default().to_owned() } else { id };
-    let (list, list_id) = if is_set {
-        (place.element, prefix)
-    } else {
-        let name = place.list.unwrap_or("instance_attributes");
-        let known = element
-            .children_named(name)
-            .find(|list| list.attr("id-ref").is_none())
-            .map(|list| (list.element_id(), list.id().unwrap_or_default().to_owned()));
-        known.unwrap_or_else(|| {
-            let id = format!("{prefix}-{name}");
-            let members =
-                cib.element(place.element).children().find(|child| is_resource(child.name())).map(ElementRef::element_id);
-            let list = cib.tree_mut().add_child_with(place.element, name, &[("id", &id)]);
-            if let Some(member) = members {
-                cib.tree_mut().move_before(list, member);
-            }
-            (list, id)
-        })
-    };
-    let id = crate::cib::xml_id(&format!("{list_id}-{}", place.name));
-    cib.tree_mut().add_child_with(list, "nvpair", &[("id", &id), ("name", place.name), ("value", value)]);
-    Ok(())
 }

@@ -2,11 +2,11 @@
 
 use super::references::RESOURCE_ATTRIBUTES;
 use super::{Command, LoadMode, Loader};
+use crate::cib::edit::is_resource;
 use crate::cib::{ElementId, ElementRef};
 use crate::crm_language::command::CommandKind;
 use crate::crm_language::error::{Failure, Problem};
 use crate::crm_language::nearest;
-use crate::crm_language::read::is_resource;
 
 impl Loader<'_> {
     /// Moves the members of a container back to the other resources, before it is replaced.

@@ -3,9 +3,9 @@
 use rustc_hash::FxHashMap;
 
 use super::{Command, Loader, named_ids};
+use crate::cib::edit::is_resource;
 use crate::cib::{EditableCib, ElementId, ElementRef};
 use crate::crm_language::command::CommandKind;
-use crate::crm_language::read::is_resource;
 
 /// The elements that commands can name.
 #[derive(Debug, Default)]

@@ -1,16 +1,15 @@
 //! Ids for the elements inside a command's element (LANG section 6).
 
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashMap;
 
+use crate::cib::edit::Ids;
 use crate::cib::{ElementId, ElementRef, Tree, xml_id};
 use crate::crm_language::dialect::Dialect;
 
 /// Makes ids that are not in use yet.
 #[derive(Debug, Default)]
 pub(super) struct IdMaker {
-    used: FxHashSet<String>,
-    /// The next number for each id that came up more than once.
-    next: FxHashMap<String, u32>,
+    ids: Ids,
     dialect: Dialect,
 }
 
@@ -24,17 +23,12 @@ impl IdMaker {
 
     /// Makes an id free again, with all ids inside its element.
     pub fn release(&mut self, element: ElementRef<'_>) {
-        for id in element.descendants().filter(|element| defines_id(*element)).filter_map(ElementRef::id) {
-            self.used.remove(id);
-        }
-        // Numbers may be free again too.
-        self.next.clear();
+        self.ids.release(defined_ids(element));
     }
 
     /// Takes the ids that an element and its content have already. Returns those that were in use.
     pub fn take(&mut self, element: ElementRef<'_>) -> Vec<String> {
-        let ids = element.descendants().filter(|element| defines_id(*element)).filter_map(ElementRef::id);
-        ids.filter(|id| !self.used.insert((*id).to_owned())).map(str::to_owned).collect()
+        defined_ids(element).filter(|id| !self.ids.reserve(id)).map(str::to_owned).collect()
     }
 
     /// Gives ids to the elements inside `top`. Elements that were there before keep their ids (LANG-12).
@@ -54,30 +48,19 @@ impl IdMaker {
     }
 
     fn assign_one(&mut self, tree: &mut Tree, element: ElementId, old: Option<ElementId>, prefix: &str) {
-        let kept = old.and_then(|old| tree.get(old).id()).filter(|id| !self.used.contains(*id)).map(str::to_owned);
+        let kept = old.and_then(|old| tree.get(old).id()).filter(|id| self.ids.reserve(id)).map(str::to_owned);
         let id = kept.unwrap_or_else(|| {
             let id = format!("{prefix}{}", ending(tree.get(element)));
             // crmsh 4 keeps letters that an id can't have, and the schema refuses them.
-            self.free_id(&if self.dialect == Dialect::Crmsh4 { id } else { xml_id(&id) })
+            self.ids.take(&if self.dialect == Dialect::Crmsh4 { id } else { xml_id(&id) })
         });
         tree.set(element, "id", &id);
-        self.used.insert(id);
     }
+}
 
-    /// Adds a number to an id that is in use (LANG-58).
-    fn free_id(&mut self, wanted: &str) -> String {
-        if !self.used.contains(wanted) {
-            return wanted.to_owned();
-        }
-        let next = self.next.entry(wanted.to_owned()).or_default();
-        loop {
-            let id = format!("{wanted}-{next}");
-            *next += 1;
-            if !self.used.contains(&id) {
-                return id;
-            }
-        }
-    }
+/// The ids that an element and its content have.
+fn defined_ids(element: ElementRef<'_>) -> impl Iterator<Item = &str> {
+    element.descendants().filter(|element| defines_id(*element)).filter_map(ElementRef::id)
 }
 
 /// Finds the old version of each child: the next one of the same kind with the same name.

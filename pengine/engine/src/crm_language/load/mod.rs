@@ -14,8 +14,9 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::command::CommandKind;
 use super::dialect::Dialect;
 use super::error::{ErrorKind, Failure, LanguageError, LineIndex, Problem};
-use super::read::{Command, Language, is_resource, read_command};
+use super::read::{Command, Language, read_command};
 use super::words::commands;
+use crate::cib::edit::{OPTIONS_SET, is_resource};
 use crate::cib::{EditableCib, ElementId, ElementRef, Tree};
 use existing::Existing;
 use ids::IdMaker;
@@ -256,7 +257,7 @@ pub(super) fn id_of(kind: CommandKind, element: ElementRef<'_>) -> &str {
 /// The id of a set of options that was given none (LANG-49).
 pub(super) fn usual_id(kind: CommandKind) -> Option<&'static str> {
     match kind {
-        CommandKind::Property => Some("cib-bootstrap-options"),
+        CommandKind::Property => Some(OPTIONS_SET),
         CommandKind::ResourceDefaults => Some("rsc-options"),
         CommandKind::OperationDefaults => Some("op-options"),
         _ => None,

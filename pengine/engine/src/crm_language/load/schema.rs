@@ -1,9 +1,9 @@
 //! Refuses what Pacemaker's schema doesn't allow (LANG-75).
 
 use super::{Command, Loader, defines_id};
+use crate::cib::edit::{is_id, is_resource};
 use crate::cib::{ElementId, attributes_of};
 use crate::crm_language::error::Problem;
-use crate::crm_language::read::{is_id, is_resource};
 use crate::crm_language::scores::score_attribute;
 
 /// Attributes with a few possible values, with the elements that have them.

@@ -1,8 +1,9 @@
 //! `property`, `rsc_defaults` and `op_defaults` (LANG-49).
 
 use super::attribute_list::is_score;
-use super::reader::{CommandReader, Parsed, is_id};
+use super::reader::{CommandReader, Parsed};
 use crate::cib::ElementId;
+use crate::cib::edit::is_id;
 use crate::crm_language::dialect::Dialect;
 use crate::crm_language::error::{Expected, Failure, Problem};
 

@@ -18,9 +18,7 @@ mod xml;
 
 use std::ops::Range;
 
-pub(super) use reader::is_id;
 pub(super) use resource::has_usual_provider;
-pub(super) use xml::is_resource;
 
 use super::command::CommandKind;
 use super::dialect::Dialect;

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::Language;
+use crate::cib::edit::is_id;
 use crate::cib::{ElementId, Tree};
 use crate::crm_language::command::CommandKind;
 use crate::crm_language::error::{Choice, Expected, Failure, Problem};
@@ -196,11 +197,4 @@ pub(super) fn no_such(choice: Choice, word: &Word, text: &str, known: &[&'static
 /// Finds a word among the known ones, in any case of letters.
 pub(super) fn choose(known: &[&'static str], text: &str) -> Option<&'static str> {
     known.iter().find(|known| known.eq_ignore_ascii_case(text)).copied()
-}
-
-/// Whether a text can be an id (LANG-13).
-pub(in crate::crm_language) fn is_id(text: &str) -> bool {
-    let mut letters = text.chars();
-    letters.next().is_some_and(|first| first.is_alphabetic() || first == '_')
-        && letters.all(|letter| letter.is_alphanumeric() || matches!(letter, '_' | '-' | '.'))
 }

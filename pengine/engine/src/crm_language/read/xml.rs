@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::Command;
+use crate::cib::edit::is_resource;
 use crate::cib::{ElementId, ElementRef, Tree, parse_tree};
 use crate::crm_language::command::CommandKind;
 use crate::crm_language::error::{Expected, Failure, Problem};
@@ -65,9 +66,4 @@ fn sets_operations(defaults: ElementRef<'_>) -> bool {
 fn position_all(tree: &mut Tree, top: ElementId, at: usize) {
     let all: Vec<ElementId> = tree.get(top).descendants().map(ElementRef::element_id).collect();
     all.into_iter().for_each(|element| tree.set_position(element, at));
-}
-
-/// Whether elements with this name are resources.
-pub(in crate::crm_language) fn is_resource(name: &str) -> bool {
-    matches!(name, "primitive" | "group" | "clone" | "master" | "bundle")
 }

@@ -3,9 +3,10 @@
 use super::Writer;
 use super::lists::{attributes, value};
 use crate::cib::ElementRef;
+use crate::cib::edit::is_resource;
 use crate::crm_language::command::CommandKind;
 use crate::crm_language::dialect::Dialect;
-use crate::crm_language::read::{has_usual_provider, is_resource};
+use crate::crm_language::read::has_usual_provider;
 use crate::crm_language::shortcuts;
 
 impl Writer<'_> {

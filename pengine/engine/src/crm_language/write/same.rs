@@ -1,10 +1,11 @@
 //! Finds out whether a text gives an element again (LANG-73).
 
 use super::Writer;
+use crate::cib::edit::is_resource;
 use crate::cib::{ElementRef, Tree};
 use crate::crm_language::command::CommandKind;
 use crate::crm_language::load::{defines_id, fill_in_targets, node_names, usual_id};
-use crate::crm_language::read::{Language, is_resource, read_command};
+use crate::crm_language::read::{Language, read_command};
 use crate::crm_language::words::commands;
 
 /// No command makes elements inside each other that are deeper than this.

@@ -5,6 +5,7 @@ use crate::analysis::explain::{
     NodeObstacle, Obstacle, PromotionNote, SettingNote, SettingPlace,
 };
 use crate::cib::Score;
+use crate::cib::edit::MoveKind;
 use crate::model::{PrintedKey, Role};
 use crate::report::exit_text;
 use crate::report::failures::date_text;
@@ -279,7 +280,7 @@ fn location_text(by: &LocationNote) -> String {
             ". DRBD made this constraint when it lost the other node, because the data here may be old. DRBD removes it when both nodes \
              have the same data"
         }
-        id if id.starts_with("cli-") => ". A command to move or ban a resource left this constraint",
+        id if MoveKind::of_id(id).is_some() => ". A command to move or ban a resource left this constraint",
         _ => "",
     };
     format!("the constraint {} gives it {}{facts}{origin}", by.id, by.score)

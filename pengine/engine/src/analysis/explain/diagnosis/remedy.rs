@@ -1,5 +1,6 @@
 //! What an administrator can do. Each remedy that changes the cluster was tried: its effect is that of a new plan.
 
+use crate::cib::edit::{MoveKind, Sets};
 use crate::cib::{Cib, ElementId, ElementRef, Score};
 use crate::model::{Cluster, ResourceId, Role, Settings, amount};
 use crate::schedule;
@@ -164,13 +165,12 @@ fn set_default(cib: &mut Cib, name: &str, value: &str) {
 
 /// Sets a value wherever a section has it, or else in a new set.
 fn set_in(cib: &mut Cib, section_name: &str, set: &str, name: &str, value: &str) {
-    let Some(section) = section(cib, section_name) else { return };
+    let section = section(cib, section_name);
     let is_it = |at: &ElementRef<'_>| at.name() == "nvpair" && at.attr("name") == Some(name);
     let pairs: Vec<ElementId> = cib.element(section).descendants().filter(is_it).map(ElementRef::element_id).collect();
     let tree = cib.tree_mut();
     if pairs.is_empty() {
-        let set = tree.add_child_with(section, set, &[("id", "pengine-trial-options")]);
-        tree.add_child_with(set, "nvpair", &[("id", "pengine-trial-option"), ("name", name), ("value", value)]);
+        Sets::of(tree, section, set).with_new_id("pengine-trial-options").add(&[(name, value)]);
     }
     pairs.into_iter().for_each(|pair| tree.set(pair, "value", value));
 }
@@ -368,7 +368,7 @@ impl ExplainContext<'_, '_> {
             found.push((Measure::Change { change: Change::Grant { ticket: ticket.clone() } }, Some(Condition::TicketIsFree)));
         }
         for by in note.locations.iter().filter(|by| by.score.is_minus_infinite()) {
-            let condition = if by.id.starts_with("cli-") { Condition::NotNeeded } else { Condition::GoodData };
+            let condition = if MoveKind::of_id(&by.id).is_some() { Condition::NotNeeded } else { Condition::GoodData };
             found.push((Measure::Change { change: Change::Remove { constraint: by.id.clone() } }, Some(condition)));
         }
         if note.agent_score.is_none_or(Score::is_negative)
@@ -401,7 +401,7 @@ fn risk(measure: &Measure, condition: Option<Condition>) -> u8 {
     match (measure, condition) {
         (_, Some(Condition::GoodData)) => 5,
         (Measure::Change { change: Change::Enlarge { .. } }, _) => 4,
-        (Measure::Change { change: Change::Remove { constraint } }, _) if constraint.starts_with("cli-") => 1,
+        (Measure::Change { change: Change::Remove { constraint } }, _) if MoveKind::of_id(constraint).is_some() => 1,
         (Measure::Change { change: Change::Remove { .. } }, _) => 3,
         (Measure::Change { change: Change::Online { .. } | Change::Grant { .. } }, _) => 1,
         (Measure::Change { .. } | Measure::ActivateTicket { .. } | Measure::StopChecks { .. }, _) => 0,

@@ -1,0 +1,29 @@
+//! Edits a configuration: its sections, sets of name-value pairs, ids, and the constraints of moves and bans.
+
+mod ids;
+mod moves;
+mod sets;
+
+use super::{ElementId, ElementRef, Tree};
+
+pub use ids::{Ids, OPTIONS_SET, is_id};
+pub use moves::{Move, MoveKind, add_move, moves, remove_moves};
+pub use sets::{Sets, pairs_named};
+
+/// Returns a section of the configuration below the `cib` element, and adds it if it is missing. `configuration` is the configuration
+/// itself.
+pub fn section(tree: &mut Tree, root: ElementId, name: &str) -> ElementId {
+    let configuration = child(tree, root, "configuration");
+    if name == "configuration" { configuration } else { child(tree, configuration, name) }
+}
+
+fn child(tree: &mut Tree, parent: ElementId, name: &str) -> ElementId {
+    let found = tree.get(parent).child(name).map(ElementRef::element_id);
+    found.unwrap_or_else(|| tree.add_child(parent, name))
+}
+
+/// Whether elements with this name are resources.
+#[must_use]
+pub fn is_resource(name: &str) -> bool {
+    matches!(name, "primitive" | "group" | "clone" | "master" | "bundle")
+}
