@@ -3,10 +3,15 @@
 use std::fmt::Display;
 
 use maud::{Markup, html};
-use pengine_control::{Change, NodeChange, ResourceChange};
+use pengine::Cib;
+use pengine::cib::edit::{MoveKind, moves};
+use pengine::explain::{self, Measure};
+use pengine_control::{Change, NodeChange, Problem, ProblemKind, ResourceChange};
 use serde::{Deserialize, Serialize};
 
+use crate::cluster::View;
 use crate::layout::token_field;
+use crate::links::service_id;
 use crate::session::{Rights, Session};
 
 /// A change of a node or a resource.
@@ -46,34 +51,47 @@ impl Wish {
         Self { action, subject: subject.to_owned(), node: String::new() }
     }
 
-    /// The wish that does the same as a command of `pengine`, such as `pengine resource cleanup web`.
-    pub(crate) fn of_command(command: &str) -> Option<Self> {
-        let words: Vec<&str> = command.split_whitespace().collect();
-        let (action, subject, node) = match words[..] {
-            ["pengine", "node", action, subject] => (action, subject, ""),
-            ["pengine", "node", "maintenance", subject, "off"] => ("end-maintenance", subject, ""),
-            // The constraint of a ban.
-            ["pengine", "configure", "delete", constraint] => {
-                let (subject, node) = constraint.strip_prefix("cli-ban-")?.split_once("-on-")?;
-                ("clear", subject, node)
+    /// The same wish, limited to a node.
+    fn on(self, node: &str) -> Self {
+        Self { node: node.to_owned(), ..self }
+    }
+
+    /// The wish that carries out a remedy which the engine has found for a CIB, if the console has one.
+    pub(crate) fn of_measure(measure: &Measure, cib: &Cib) -> Option<Self> {
+        let Measure::Change { change } = measure else { return None };
+        Some(match change {
+            explain::Change::Cleanup { resource, node } => Self::new(Action::Cleanup, resource).on(node),
+            explain::Change::LeaveStandby { node } => Self::new(Action::Online, node),
+            explain::Change::LeaveMaintenance { node } => Self::new(Action::EndMaintenance, node),
+            explain::Change::Manage { resource } => Self::new(Action::Manage, resource),
+            explain::Change::Start { resource } => Self::new(Action::Start, resource),
+            explain::Change::Remove { constraint } => {
+                let found = moves(cib.root()).find(|found| found.element.id() == Some(constraint));
+                let ban = found.filter(|found| found.kind == MoveKind::Ban)?;
+                Self::new(Action::Clear, ban.resource).on(ban.node?)
             }
-            ["pengine", "resource", action, subject] => (action, subject, ""),
-            ["pengine", "resource", action, subject, node] => (action, subject, node),
             _ => return None,
-        };
-        let action = match action {
-            "standby" => Action::Standby,
-            "online" => Action::Online,
-            "maintenance" => Action::Maintenance,
-            "end-maintenance" => Action::EndMaintenance,
-            "confirm-off" => Action::ConfirmOff,
-            "start" => Action::Start,
-            "cleanup" => Action::Cleanup,
-            "manage" => Action::Manage,
-            "clear" => Action::Clear,
+        })
+    }
+
+    /// The wish that helps against a problem of the cluster, if the console has one.
+    pub(crate) fn against(problem: &Problem, view: &View) -> Option<Self> {
+        let Problem { kind, subject, remedy, .. } = problem;
+        // Nothing has to be done, as for a node that is being fenced, or the console only shows this cluster.
+        if remedy.is_empty() {
+            return None;
+        }
+        let is_online = || view.status.nodes.iter().any(|node| node.name == *subject && node.online);
+        Some(match kind {
+            ProblemKind::UncleanNode => Self::new(Action::ConfirmOff, subject),
+            ProblemKind::FailedFencing if !is_online() => Self::new(Action::ConfirmOff, subject),
+            ProblemKind::BlockedResource
+            | ProblemKind::FailedResource
+            | ProblemKind::NotInstalled
+            | ProblemKind::RepeatedActions => Self::new(Action::Cleanup, service_id(subject)),
+            ProblemKind::StoppedResource if view.outline.is_banned(subject) => Self::new(Action::Clear, subject),
             _ => return None,
-        };
-        Some(Self { action, subject: subject.to_owned(), node: node.to_owned() })
+        })
     }
 
     /// The change that the daemon makes.
@@ -154,21 +172,63 @@ pub(crate) fn action_name(action: Action) -> String {
 }
 
 #[cfg(test)]
+#[allow(clippy::unwrap_used)]
 mod tests {
+    use std::sync::Arc;
+
+    use pengine_control::{ClusterStatus, Health, NodeStatus, Version};
+
     use super::*;
+    use crate::cluster::Outline;
+
+    const CONSTRAINTS: &str = "<constraints>
+        <rsc_location id='cli-ban-sign-on-portal-on-n1' rsc='sign-on-portal' node='n1' score='-INFINITY'/>
+        <rsc_location id='home' rsc='web' node='n1' score='-INFINITY'/></constraints>";
 
     #[test]
-    fn commands_that_pengine_suggests_become_buttons() {
-        let label = |command: &str| Wish::of_command(command).map(|wish| wish.label());
-        assert_eq!(label("pengine resource cleanup web"), Some("Clean up the failures of web".to_owned()));
-        assert_eq!(label("pengine resource cleanup web n1"), Some("Clean up the failures of web on n1".to_owned()));
-        assert_eq!(label("pengine node online n1"), Some("End the standby of n1".to_owned()));
-        assert_eq!(label("pengine node maintenance n1 off"), Some("End the maintenance of n1".to_owned()));
-        let forget = "Forget the moves and bans of web on n1".to_owned();
-        assert_eq!(label("pengine configure delete cli-ban-web-on-n1"), Some(forget));
-        assert_eq!(label("pengine configure delete home"), None);
-        assert_eq!(label("pengine ticket grant t"), None);
-        assert_eq!(label("start the other nodes"), None);
+    fn remedies_of_the_engine_become_buttons() {
+        use explain::Change::{Cleanup, Grant, LeaveMaintenance, LeaveStandby, Quorum, Remove};
+        let cib = Cib::parse(format!("<cib validate-with='none'><configuration>{CONSTRAINTS}</configuration></cib>")).unwrap();
+        let (resource, node) = ("web".to_owned(), || "n1".to_owned());
+        let expected = [
+            (Cleanup { resource, node: node() }, Some("Clean up the failures of web on n1")),
+            (LeaveStandby { node: node() }, Some("End the standby of n1")),
+            (LeaveMaintenance { node: node() }, Some("End the maintenance of n1")),
+            (
+                Remove { constraint: "cli-ban-sign-on-portal-on-n1".to_owned() },
+                Some("Forget the moves and bans of sign-on-portal on n1"),
+            ),
+            (Remove { constraint: "home".to_owned() }, None),
+            (Grant { ticket: "t".to_owned() }, None),
+            (Quorum, None),
+        ];
+        for (change, label) in expected {
+            assert_eq!(Wish::of_measure(&Measure::Change { change }, &cib).map(|wish| wish.label()).as_deref(), label);
+        }
+    }
+
+    #[test]
+    fn problems_get_buttons_whatever_words_the_daemon_has() {
+        let name = "up".to_owned();
+        let nodes = vec![NodeStatus { name, online: true, standby: false, maintenance: false, dc: true, unclean: false }];
+        let outline = Arc::new(Outline::read(CONSTRAINTS, Version::default()));
+        let status = ClusterStatus { nodes, ..ClusterStatus::default() };
+        let view = View { moment: 0, read_at: 0, status, health: Health::default(), outline };
+        let expected = [
+            (ProblemKind::FailedResource, "my web:1", "words", Some("Clean up the failures of my web")),
+            (ProblemKind::FailedResource, "web", "", None),
+            (ProblemKind::UncleanNode, "down", "words", Some("Confirm that down is off")),
+            (ProblemKind::FailedFencing, "down", "words", Some("Confirm that down is off")),
+            (ProblemKind::FailedFencing, "up", "words", None),
+            (ProblemKind::StoppedResource, "sign-on-portal", "words", Some("Forget the moves and bans of sign-on-portal")),
+            (ProblemKind::StoppedResource, "web", "words", None),
+            (ProblemKind::NoQuorum, "", "pengine node online n1", None),
+        ];
+        for (kind, subject, remedy, label) in expected {
+            let (subject, remedy) = (subject.to_owned(), remedy.to_owned());
+            let problem = Problem { kind, subject, text: String::new(), cause: String::new(), remedy };
+            assert_eq!(Wish::against(&problem, &view).map(|wish| wish.label()).as_deref(), label, "{problem:?}");
+        }
     }
 
     #[test]

@@ -16,11 +16,11 @@ use crate::agents::remarks;
 use crate::app::App;
 use crate::clock::now;
 use crate::cluster::in_background;
+use crate::diagnosis;
 use crate::document::outcome;
 use crate::findings::{self, new_findings};
 use crate::plan::{self, Plan, PlannedFor};
 use crate::problem::Problem;
-use crate::prose::prose;
 use crate::session::{Draft, Session, User};
 
 /// What a user sees before the changes are made.
@@ -56,7 +56,7 @@ fn obstacle(session: &Session, cib: &Cib, resource: &str, node: Option<&str>) ->
     if node.is_none() {
         explanation.nodes.clear();
     }
-    Some(prose(session, &diagnosis.to_text(), 2))
+    Some(diagnosis::element(session, &diagnosis, cib))
 }
 
 fn changes_of(drafts: &[Draft]) -> Vec<Change> {

@@ -162,6 +162,22 @@ impl Cluster {
         Ok(view)
     }
 
+    async fn outline(&self, user: &User) -> Result<Outline, Problem> {
+        let section = |name: &str| Request::Cib { section: Some(name.to_owned()) };
+        let (mut sections, version) = match self.ask(user, section("resources")).await? {
+            Reply::Cib { xml, version } => (xml, version),
+            other => return Err(off_topic(other)),
+        };
+        match self.ask(user, section("constraints")).await {
+            Ok(Reply::Cib { xml, .. }) => sections.push_str(&xml),
+            Ok(other) => return Err(off_topic(other)),
+            // Access control lists may hide the constraints.
+            Err(Problem::Daemon(ClientError::Refused(_))) => {}
+            Err(problem) => return Err(problem),
+        }
+        Ok(Outline::read(&sections, version))
+    }
+
     async fn daemon_view(&self, user: &User, moment: u64, known: Option<&View>) -> Result<View, Problem> {
         let read_at = now();
         let [status, health] = self.ask_all(user, [Request::Status, Request::Health]).await?;
@@ -170,10 +186,7 @@ impl Cluster {
         };
         let outline = match known.map(|known| &known.outline).filter(|outline| outline.is_of(status.version)) {
             Some(outline) => outline.clone(),
-            None => match self.ask(user, Request::Cib { section: Some("resources".to_owned()) }).await? {
-                Reply::Cib { xml, version } => Arc::new(Outline::read(&xml, version)),
-                other => return Err(off_topic(other)),
-            },
+            None => Arc::new(self.outline(user).await?),
         };
         if health.problems.iter().any(causes::is_missing) {
             // Finding them takes many plans, so most changes of the state are no reason to do it again.

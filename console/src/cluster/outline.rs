@@ -1,9 +1,10 @@
-//! How services are grouped in the configuration.
+//! How services are grouped in the configuration, and which of them are banned.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
+use pengine::cib::edit::{MoveKind, moves};
 use pengine_control::Version;
 
 /// The group, clone or bundle of each service.
@@ -12,13 +13,15 @@ pub struct Outline {
     version: Version,
     /// The outermost collective of each primitive that has one.
     collectives: HashMap<String, String>,
+    /// The services that a command has banned from a node.
+    banned: HashSet<String>,
 }
 
 impl Outline {
-    /// Reads the section `resources` of a configuration. A section that can't be read has no groups.
+    /// Reads the section `resources` of a configuration, and `constraints` if it follows. A text that can't be read has no groups.
     #[must_use]
-    pub fn read(resources: &str, version: Version) -> Self {
-        let document = format!("<cib validate-with=\"none\"><configuration>{resources}</configuration></cib>");
+    pub fn read(sections: &str, version: Version) -> Self {
+        let document = format!("<cib validate-with=\"none\"><configuration>{sections}</configuration></cib>");
         Cib::parse(document).map_or_else(|_| Self { version, ..Self::default() }, |cib| Self::of(&cib, version))
     }
 
@@ -32,7 +35,13 @@ impl Outline {
                 collectives.extend(primitives.filter_map(|at| Some((at.attr("id")?.to_owned(), id.to_owned()))));
             }
         }
-        Self { version, collectives }
+        let bans = moves(cib.root()).filter(|found| found.kind == MoveKind::Ban && found.node.is_some());
+        Self { version, collectives, banned: bans.map(|ban| ban.resource.to_owned()).collect() }
+    }
+
+    /// Whether a command has banned a service from a node.
+    pub(crate) fn is_banned(&self, service: &str) -> bool {
+        self.banned.contains(service)
     }
 
     /// Whether the configuration is still the same.

@@ -39,11 +39,11 @@ fn verdict(session: &Session, view: &View, board: &Board) -> Markup {
             number => p.verdict.bad { "There are " (number) " problems." },
         }
         @if !subjects.is_empty() {
-            ul.problems { @for about in subjects.iter().take(SHOWN) { li { (entry(session, about)) } } }
+            ul.problems { @for about in subjects.iter().take(SHOWN) { li { (entry(session, view, about)) } } }
             @if subjects.len() > SHOWN {
                 details {
                     summary { (subjects.len() - SHOWN) " more" }
-                    ul.problems { @for about in &subjects[SHOWN..] { li { (entry(session, about)) } } }
+                    ul.problems { @for about in &subjects[SHOWN..] { li { (entry(session, view, about)) } } }
                 }
             }
         }
@@ -89,7 +89,7 @@ fn is_about_same(one: &Problem, two: &Problem) -> bool {
 }
 
 /// Problems with the same subject and the same remedy.
-fn entry(session: &Session, problems: &[Problem]) -> Markup {
+fn entry(session: &Session, view: &View, problems: &[Problem]) -> Markup {
     let Problem { kind, subject, remedy, .. } = &problems[0];
     let is_of_service = matches!(
         kind,
@@ -106,7 +106,7 @@ fn entry(session: &Session, problems: &[Problem]) -> Markup {
         }
         @if is_of_service { a href=(service_path(subject)) { "Why?" } " " }
         @if is_of_node { a href=(node_path(subject)) { "Show the node" } " " }
-        @match Wish::of_command(remedy) {
+        @match Wish::against(&problems[0], view) {
             Some(wish) => (suggestion(session, &wish)),
             None if *kind == ProblemKind::NoFenceDevice => a href="/create/recipe/fencing" { "Create fence devices" },
             // The page of the service explains it without a command.

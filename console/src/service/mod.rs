@@ -11,7 +11,7 @@ use maud::{Markup, html};
 use pengine::cib::ElementRef;
 use pengine::cib::edit::moves;
 use pengine::crm_language::{element, remove};
-use pengine::explain::{Diagnosis, Explanation, MainCause, diagnose};
+use pengine::explain::{Diagnosis, Explanation, diagnose};
 use pengine::{Cib, Settings};
 use pengine_control::ResourceStatus;
 use serde::Deserialize;
@@ -21,12 +21,12 @@ use crate::app::Shared;
 use crate::change::collect;
 use crate::clock::now;
 use crate::cluster::in_background;
+use crate::diagnosis;
 use crate::document::{editable, replacement, working_copy};
 use crate::fields::Fields;
 use crate::layout::{page, token_field};
 use crate::links::{service_id, service_path};
 use crate::problem::Problem;
-use crate::prose::prose;
 use crate::session::{Rights, Session};
 use crate::wish::{Action, Wish, button};
 
@@ -73,8 +73,6 @@ fn content(session: &Session, document: &str, id: &str, nodes: &[String]) -> Res
     let cib = Cib::parse(document).map_err(|error| Problem::Internal(error.to_string()))?;
     let settings = Settings { now: now(), ..Settings::default() };
     let diagnosis = diagnose(&cib, &settings, id, None).map_err(|unknown| Problem::Missing(unknown.to_string()))?;
-    // The answer is a sentence of its own, unless the scores say it all.
-    let has_answer = diagnosis.answer.as_ref().is_some_and(|answer| !matches!(answer.cause, MainCause::Scores { .. }));
     let editable = editable(document)?;
     let definition = element(&editable, id);
     let markup = html! {
@@ -86,7 +84,7 @@ fn content(session: &Session, document: &str, id: &str, nodes: &[String]) -> Res
             p.verdict.notable { (id) " is no longer in the configuration." }
         }
         div.columns {
-            section { h2 { "Why is it there?" } (prose(session, &diagnosis.to_text(), 1 + usize::from(has_answer))) }
+            section { h2 { "Why is it there?" } (diagnosis::element(session, &diagnosis, &cib)) }
             div {
                 @if definition.is_none_or(|definition| definition.name() == "primitive") {
                     section { h2 { "What happened" } (operations::history(&cib, id)) }

@@ -22,6 +22,9 @@ pub mod monitor;
 mod nodes;
 pub(crate) mod page;
 mod paragraphs;
+// Only the console needs it.
+#[doc(hidden)]
+pub mod passage;
 mod remarks;
 mod resources;
 mod schedule;

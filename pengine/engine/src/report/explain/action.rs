@@ -2,6 +2,7 @@
 
 use crate::analysis::explain::{ActionExplanation, ActionLink, ActionReason, ActionReport, Verdict};
 use crate::report::page::Page;
+use crate::report::passage::Item;
 
 use super::placement::link_text;
 use super::resource::{part_text, section};
@@ -32,17 +33,16 @@ impl ActionReport {
     }
 }
 
-/// Writes an action, and its causes below it.
-pub(super) fn write_action(page: &mut Page, action: &ActionExplanation) {
+/// An action, with its causes below it.
+pub(super) fn action_item(action: &ActionExplanation) -> Item {
     let verdict = verdict_text(&action.action, action.node.as_deref(), action.verdict);
     let (first, others) = action.causes.split_first().map_or((None, &[][..]), |(first, others)| (Some(first), others));
-    match first {
-        Some(first) => page.open(format_args!("{verdict}: {}", reason_text(&first.reason))),
-        None => page.open(verdict),
-    }
-    others.iter().for_each(|link| page.item(cause_text(action, link)));
-    action.placement.iter().for_each(|link| page.item(link_text(link)));
-    page.end();
+    let text = match first {
+        Some(first) => format!("{verdict}: {}", reason_text(&first.reason)),
+        None => verdict,
+    };
+    let causes = others.iter().map(|link| cause_text(action, link));
+    Item::Text { text, below: causes.chain(action.placement.iter().map(link_text)).collect() }
 }
 
 fn verdict_text(action: &str, node: Option<&str>, verdict: Verdict) -> String {

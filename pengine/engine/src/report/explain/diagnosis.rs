@@ -9,12 +9,12 @@ use crate::cib::edit::MoveKind;
 use crate::model::{PrintedKey, Role};
 use crate::report::exit_text;
 use crate::report::failures::date_text;
-use crate::report::page::Page;
+use crate::report::passage::{Item, Passage, PassageKind, page_of};
 
 use super::difference::action_text;
 use super::placement::link_text;
-use super::remedy::{DRBD_CONSTRAINT, general_advice, remedy_text};
-use super::resource::{part_text, section};
+use super::remedy::{DRBD_CONSTRAINT, general_advice, remedy_item};
+use super::resource::part_text;
 use super::text_of;
 use super::words::{condition_text, contribution_text};
 
@@ -27,52 +27,56 @@ impl Diagnosis {
     /// The diagnosis as readable text.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let mut page = Page::new(false);
+        text_of(page_of(&self.passages()))
+    }
+
+    /// The parts of [`Diagnosis::to_text`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn passages(&self) -> Vec<Passage> {
         // What holds for all resources must not look like a setting of this one.
         let cause = self.answer.as_ref().map(|answer| &answer.cause);
         let is_general = matches!(cause, Some(MainCause::NoFenceDevice | MainCause::MaintenanceMode));
-        page.line(self.explanation.headline(!is_general, &self.doubts));
+        let mut passages = vec![Passage::new(PassageKind::Sentence, self.explanation.headline(!is_general, &self.doubts))];
         // The details begin with the comparison of scores, so it isn't said twice.
         if let Some(answer) = self.answer.as_ref().filter(|answer| !matches!(answer.cause, MainCause::Scores { .. })) {
-            self.write_answer(&mut page, answer);
+            passages.extend(self.answer_passages(answer));
         }
-        section(&mut page, "What 'pengine check' says", &self.hints, |page, hint| {
+        let hints = self.hints.iter().map(|hint| {
             let place = hint.id.as_ref().map_or_else(String::new, |id| format!("{id}: "));
-            page.item(format_args!("{place}{} ({})", hint.message, hint.code));
+            format!("{place}{} ({})", hint.message, hint.code)
         });
+        passages.extend(Passage::list("What 'pengine check' says", hints));
         let has_remedy = self.answer.as_ref().is_some_and(|answer| !answer.remedies.is_empty());
         let with_change = !has_remedy && (self.explanation.change.is_some() || self.hints.is_empty());
-        self.explanation.write_details(&mut page, !is_general, with_change, &self.doubts);
-        section(&mut page, "What changes with it", &self.companions, |page, at| {
-            page.item(format_args!("{} ({})", part_text(&at.part), at.constraint));
+        passages.extend(self.explanation.details(!is_general, with_change, &self.doubts));
+        let companions = self.companions.iter().map(|other| format!("{} ({})", part_text(&other.part), other.constraint));
+        passages.extend(Passage::list("What changes with it", companions));
+        let later = self.later.iter().map(|later| {
+            let constraint = later.constraint.as_ref().map_or_else(String::new, |id| format!(" ({id})"));
+            format!("{}, after {}{constraint}", step_text(&later.then), step_text(&later.first))
         });
-        section(&mut page, "What waits for it", &self.later, |page, at| {
-            let constraint = at.constraint.as_ref().map_or_else(String::new, |id| format!(" ({id})"));
-            page.item(format_args!("{}, after {}{constraint}", step_text(&at.then), step_text(&at.first)));
-        });
-        text_of(page)
+        passages.extend(Passage::list("What waits for it", later));
+        passages
     }
 
-    fn write_answer(&self, page: &mut Page, answer: &Answer) {
-        page.blank();
-        page.line(answer.sentence());
+    fn answer_passages(&self, answer: &Answer) -> impl Iterator<Item = Passage> + use<> {
         let details = answer.details();
-        details.iter().take(SHOWN_NODES).for_each(|detail| page.line(format_args!("  * {detail}")));
-        if details.len() > SHOWN_NODES {
-            page.line(format_args!("  * and {} more nodes", details.len() - SHOWN_NODES));
-        }
-        answer.connection().iter().for_each(|connection| page.line(connection));
-        let advice = general_advice(answer).into_iter();
-        let remedies = answer.remedies.iter().map(remedy_text);
+        let more = (details.len() > SHOWN_NODES).then(|| format!("and {} more nodes", details.len() - SHOWN_NODES));
+        let items = details.into_iter().take(SHOWN_NODES).chain(more).map(Item::from).collect();
+        let cause = Passage { kind: PassageKind::Sentence, text: answer.sentence(), items };
+        let connection = answer.connection().map(|text| Passage::new(PassageKind::Sequel, text));
+        let advice = general_advice(answer).into_iter().map(Item::from);
+        let remedies = answer.remedies.iter().map(remedy_item);
         let is_failure = |at: &NodeObstacle| matches!(at.obstacle, Obstacle::Failed { .. });
         // Advice about failures is for the next time. Other advice is better than the remedies.
-        let remedies: Vec<String> = match &answer.cause {
+        let remedies: Vec<Item> = match &answer.cause {
             MainCause::TargetRole { .. } => remedies.chain(advice).collect(),
             MainCause::KeptOff { nodes, .. } if nodes.iter().any(is_failure) => remedies.chain(advice).collect(),
             _ => advice.chain(remedies).collect(),
         };
         let title = if self.explanation.runs() { "What would change that" } else { "What helps" };
-        section(page, title, &remedies, |page, text| page.item(text));
+        [Some(cause), connection, Passage::list(title, remedies)].into_iter().flatten()
     }
 }
 

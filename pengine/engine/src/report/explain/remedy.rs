@@ -5,6 +5,7 @@ use crate::analysis::explain::{
     PromotionNote, Remedy,
 };
 use crate::cib::Score;
+use crate::report::passage::Item;
 
 use super::words::{change_text, place_text};
 
@@ -74,9 +75,9 @@ fn obstacle_advice(at: &NodeObstacle) -> Option<String> {
 const KEEPS_PLACE: &str = "the cluster looks after it again";
 
 /// Describes a remedy: its condition, the command, and what it does.
-pub(super) fn remedy_text(remedy: &Remedy) -> String {
+pub(super) fn remedy_item(remedy: &Remedy) -> Item {
     let condition = remedy.condition.map_or("", condition_text);
-    let what = command(&remedy.measure).unwrap_or_else(|| measure_text(&remedy.measure));
+    let instruction = command(&remedy.measure).unwrap_or_else(|| measure_text(&remedy.measure));
     let also = match &remedy.also[..] {
         [] => String::new(),
         [only] => format!("; also {}", next_text(only)),
@@ -84,7 +85,7 @@ pub(super) fn remedy_text(remedy: &Remedy) -> String {
         [first, others @ ..] => format!("; also {} and {} other resources", next_text(first), others.len()),
     };
     let effect = remedy.effect.as_ref().map_or_else(|| KEEPS_PLACE.to_owned(), next_text);
-    format!("{condition}{what} -> {effect}{also}")
+    Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: effect + &also }
 }
 
 /// Describes what a primitive will be.

@@ -6,8 +6,9 @@ use crate::analysis::explain::{Change, Doubt, Doubts, Explanation, NodeCondition
 use crate::cib::Score;
 use crate::model::{Role, Task};
 use crate::report::page::Page;
+use crate::report::passage::{Item, Passage, PassageKind, page_of};
 
-use super::action::write_action;
+use super::action::action_item;
 use super::placement::link_text;
 use super::text_of;
 use super::words::{change_text, condition_text, contribution_text, place_text};
@@ -16,23 +17,21 @@ impl Explanation {
     /// The explanation as readable text.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let mut page = Page::new(false);
-        page.line(self.headline(true, &Doubts::new()));
-        self.write_details(&mut page, true, true, &Doubts::new());
-        text_of(page)
+        let mut passages = vec![Passage::new(PassageKind::Sentence, self.headline(true, &Doubts::new()))];
+        passages.extend(self.details(true, true, &Doubts::new()));
+        text_of(page_of(&passages))
     }
 
-    /// Writes all but the first line. The causes and the smallest change can be left out if there is a better answer.
-    pub(super) fn write_details(&self, page: &mut Page, with_causes: bool, with_change: bool, doubts: &Doubts) {
-        section(page, "It consists of", &self.parts, |page, part| page.item(self.part_line(part, doubts.get(&part.resource))));
-        if with_causes {
-            section(page, "Why", &self.causes, |page, link| page.item(link_text(link)));
-        }
-        section(page, "Nodes, best first", &self.nodes, |page, node| self.write_node(page, node));
-        section(page, "Actions", &self.actions, write_action);
-        if with_change {
-            self.write_change(page);
-        }
+    /// All but the first line. The causes and the smallest change can be left out if there is a better answer.
+    pub(super) fn details(&self, with_causes: bool, with_change: bool, doubts: &Doubts) -> Vec<Passage> {
+        let lists = [
+            Passage::list("It consists of", self.parts.iter().map(|part| self.part_line(part, doubts.get(&part.resource)))),
+            Passage::list("Why", self.causes.iter().filter(|_| with_causes).map(link_text)),
+            Passage::list("Nodes, best first", self.nodes.iter().map(|node| self.node_item(node))),
+            Passage::list("Actions", self.actions.iter().map(action_item)),
+            self.smallest_change().filter(|_| with_change),
+        ];
+        lists.into_iter().flatten().collect()
     }
 
     pub(super) fn headline(&self, tells_management: bool, doubts: &Doubts) -> String {
@@ -132,7 +131,7 @@ impl Explanation {
         self.actions.iter().any(|at| at.action == key && at.node.as_deref() == Some(node) && at.verdict == verdict)
     }
 
-    fn write_node(&self, page: &mut Page, node: &NodeVerdict) {
+    fn node_item(&self, node: &NodeVerdict) -> Item {
         let mut facts = vec![node.score.to_string()];
         if node.chosen {
             facts.push("chosen".to_owned());
@@ -144,21 +143,17 @@ impl Explanation {
             let most = self.migration_threshold.map_or_else(String::new, |most| format!(" (migration-threshold {most})"));
             facts.push(format!("fail count {}{most}", node.fail_count));
         }
-        page.open(format_args!("{}: {}", node.node, facts.join(", ")));
-        for note in &node.contributions {
-            page.item(format_args!("{}: {}", note.score, contribution_text(note)));
-        }
-        for ban in node.bans.iter().filter(|ban| !node.contributions.contains(ban)) {
-            page.item(format_args!("afterwards {}: {}", ban.score, contribution_text(ban)));
-        }
-        page.end();
+        let scores = node.contributions.iter().map(|note| format!("{}: {}", note.score, contribution_text(note)));
+        let bans = node.bans.iter().filter(|ban| !node.contributions.contains(ban));
+        let bans = bans.map(|ban| format!("afterwards {}: {}", ban.score, contribution_text(ban)));
+        Item::Text { text: format!("{}: {}", node.node, facts.join(", ")), below: scores.chain(bans).collect() }
     }
 
-    fn write_change(&self, page: &mut Page) {
+    fn smallest_change(&self) -> Option<Passage> {
         let is_collective = matches!(self.kind, ResourceKind::Clone | ResourceKind::Bundle);
         // A clone may already run on all nodes.
         if is_collective && self.change.is_none() {
-            return;
+            return None;
         }
         let place = |change: &Change, to: &str| match change {
             Change::Prefer { node, .. } if node == to => String::new(),
@@ -175,7 +170,7 @@ impl Explanation {
             (false, true) => "What would send it elsewhere",
             (false, false) => "What would let it run",
         };
-        section(page, title, &[text], |page, text| page.item(text));
+        Passage::list(title, [text])
     }
 }
 
