@@ -4,7 +4,7 @@ use axum::extract::{Query, State};
 use axum::response::{IntoResponse, Response};
 use maud::{Markup, html};
 use pengine::agent::{AgentMetadata, AgentName, advised_operations};
-use pengine::crm_language::quote_word;
+use pengine::crm_language::draft::{Operation, Primitive};
 use serde::Deserialize;
 
 use super::addition::add;
@@ -82,14 +82,12 @@ pub(super) async fn create(State(app): State<Shared>, Posted(session, fields): P
 /// The command that defines the service.
 fn definition(agent: &AgentName, metadata: &AgentMetadata, fields: &Fields) -> String {
     let set = fields.with_prefix(PREFIX).filter(|(_, value)| !value.is_empty());
-    let parameters: String = set.map(|(name, value)| format!(" {name}={}", quote_word(value))).collect();
-    let parameters = if parameters.is_empty() { parameters } else { format!(" params{parameters}") };
-    let operations: String = advised_operations(metadata)
-        .iter()
-        .map(|operation| {
-            let attributes: String = operation.attributes().map(|(name, value)| format!(" {name}={value}")).collect();
-            format!(" op {}{attributes}", operation.name)
-        })
-        .collect();
-    format!("primitive {} {agent}{parameters}{operations}\n", quote_word(fields.get("id")))
+    let primitive = Primitive {
+        id: fields.get("id").to_owned(),
+        agent: agent.to_string(),
+        parameters: set.map(|(name, value)| (name.to_owned(), value.to_owned())).collect(),
+        operations: advised_operations(metadata).iter().map(Operation::from).collect(),
+        ..Primitive::default()
+    };
+    primitive.to_text()
 }

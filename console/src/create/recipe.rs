@@ -178,9 +178,18 @@ impl Recipe {
         nodes.iter().map(|node| self.fill(node, filled)).collect()
     }
 
+    /// Each word of the recipe stays one word, whatever characters the fields have.
     fn fill(&self, node: &str, filled: &Fields) -> String {
-        let mut text = String::with_capacity(self.text.len());
-        let mut rest = self.text;
+        let command = |line: &str| {
+            let words: Vec<String> = line.split(' ').map(|word| quote_word(&self.fill_word(word, node, filled))).collect();
+            words.join(" ") + "\n"
+        };
+        self.text.lines().map(command).collect()
+    }
+
+    fn fill_word(&self, word: &str, node: &str, filled: &Fields) -> String {
+        let mut text = String::new();
+        let mut rest = word;
         while let Some((before, name, after)) = rest.split_once('{').and_then(|(before, rest)| {
             let (name, after) = rest.split_once('}')?;
             Some((before, name, after))
@@ -192,13 +201,7 @@ impl Recipe {
                 _ if self.is_for_each_node && !name.starts_with("all-") => filled.get(&own),
                 _ => filled.get(name),
             };
-            // A name is part of a longer word, and is checked as such. Other values can have any characters.
-            let is_whole = text.ends_with('=') && after.starts_with([' ', '\n']);
-            if is_whole {
-                text.push_str(&quote_word(value))
-            } else {
-                text.push_str(value)
-            }
+            text.push_str(value);
             rest = after;
         }
         text + rest
@@ -236,5 +239,15 @@ mod tests {
         let mut cib = EditableCib::empty("pacemaker-4.0");
         load(&mut cib, &recipe.text(&[], &filled(recipe, &[])), &LoadOptions::new(LoadMode::Add)).unwrap();
         assert_eq!(value(&cib, "address.ip").unwrap().as_deref(), Some("a \"b\""));
+    }
+
+    #[test]
+    fn a_value_inside_a_longer_word_stays_as_it_was_typed() {
+        let recipe = RECIPES.iter().find(|recipe| recipe.name == "nfs").unwrap();
+        let folder = r#"/srv/it's "$1" #2\"#;
+        let fields = [("id", "nfs"), ("directory", folder)].map(|(name, value)| (name.to_owned(), value.to_owned()));
+        let mut cib = EditableCib::empty("pacemaker-4.0");
+        load(&mut cib, &recipe.text(&[], &fields.to_vec().into()), &LoadOptions::new(LoadMode::Add)).unwrap();
+        assert_eq!(value(&cib, "nfs-server.nfs_shared_infodir").unwrap(), Some(format!("{folder}/.nfsinfo")));
     }
 }

@@ -1,6 +1,6 @@
 //! How often agents want to be monitored.
 
-use super::commands::{Pairs, pairs};
+use pengine::crm_language::draft::{Pairs, pairs};
 
 /// How a resource is monitored: both times in seconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,10 +1,10 @@
 //! The configuration while it is made.
 
 use super::agents::{Advised, Monitor};
-use super::commands::{Command, Operation, Pairs, Place, Primitive};
 use super::notes::{Advice, Note};
 use pengine::cib::Score;
 use pengine::cib::edit::Ids;
+use pengine::crm_language::draft::{Command, Operation, Pairs, Place, Primitive};
 
 /// The commands so far, and what they have in common.
 pub(super) struct Draft<'a> {

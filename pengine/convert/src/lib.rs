@@ -14,7 +14,6 @@
 
 mod agents;
 mod cluster_conf;
-mod commands;
 mod corosync;
 mod draft;
 mod heartbeat;
@@ -29,9 +28,9 @@ pub use corosync::{Corosync, CorosyncNode, Logging};
 pub use input::InputFile;
 pub use notes::{Advice, Note, NoteKind};
 
-use commands::{Command, pairs};
 use draft::Draft;
 use input::Format;
+use pengine::crm_language::draft::{Command, pairs, text};
 use xml::XmlFile;
 
 /// The scripts of old systems had no time limit. Today's default of 20 seconds is too short for many of them.
@@ -110,7 +109,7 @@ pub fn convert(files: &[InputFile<'_>], advised: Advised<'_>) -> Result<Conversi
     let (commands, mut notes) = draft.finish();
     let place = |note: &Note| files.iter().position(|file| file.name == note.file);
     notes.sort_by_key(|note| (place(note), note.line));
-    Ok(Conversion { configuration: commands::text(&commands), corosync, notes })
+    Ok(Conversion { configuration: text(&commands), corosync, notes })
 }
 
 /// Converts the files of heartbeat. Returns the settings of corosync, if a file has the nodes.

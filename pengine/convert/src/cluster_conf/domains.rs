@@ -2,13 +2,13 @@
 
 use rustc_hash::FxHashMap;
 
-use super::super::commands::{Command, Place, Rule, Test};
 use super::super::corosync::CorosyncNode;
 use super::super::draft::Draft;
 use super::super::node_names::{NodeNames, short};
 use super::super::notes::Advice;
 use super::{Source, is_on, text};
 use pengine::cib::Score;
+use pengine::crm_language::draft::{Command, Place, Rule, Test};
 
 /// The difference between two priorities. It outweighs whatever else speaks for a node.
 const STEP: i64 = 1000;

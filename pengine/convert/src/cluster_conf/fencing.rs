@@ -2,12 +2,12 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::super::commands::{Command, Pairs};
 use super::super::draft::Draft;
 use super::super::node_names::short;
 use super::super::notes::Advice;
 use super::{Source, text};
 use pengine::cib::ElementRef;
+use pengine::crm_language::draft::{Command, Pairs};
 
 /// The names that fence agents have today for some parameters.
 const RENAMED: &[(&str, &str)] = &[

@@ -1,9 +1,9 @@
 //! A resource of rgmanager as a primitive.
 
-use super::super::commands::{Pairs, pairs};
 use super::super::notes::Advice;
 use super::kinds::{KINDS, Kind};
 use pengine::cib::ElementRef;
+use pengine::crm_language::draft::{Pairs, pairs};
 
 /// Attributes that say where a resource belongs, or that are converted in another place.
 const STRUCTURE: &[&str] = &[

@@ -2,7 +2,6 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::super::commands::{Command, Member, Pairs, Primitive, pairs};
 use super::super::corosync::CorosyncNode;
 use super::super::draft::Draft;
 use super::super::notes::Advice;
@@ -11,6 +10,7 @@ use super::kinds::start_order;
 use super::resources::{Attributes, convert};
 use super::{Source, is_on, text};
 use pengine::cib::{ElementRef, Score};
+use pengine::crm_language::draft::{Command, Member, Pairs, Primitive, pairs};
 
 /// More exclusive services than any cluster needs. Each gets a constraint for each other service.
 const MOST_EXCLUSIVE: usize = 32;

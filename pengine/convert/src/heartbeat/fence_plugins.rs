@@ -1,6 +1,6 @@
 //! The fence plugins of heartbeat, and the fence agents that do the same.
 
-use super::super::commands::Pairs;
+use pengine::crm_language::draft::Pairs;
 
 /// A plugin with its parameters in the order of `stonith_host` lines, each with the agent's name for it.
 #[derive(Debug, Clone, Copy)]

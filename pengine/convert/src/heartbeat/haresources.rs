@@ -1,12 +1,12 @@
 //! `haresources`: a group for each line (OLD-1 to OLD-6).
 
-use super::super::commands::{Command, Member, Operation, Pairs, Place, pairs};
 use super::super::draft::Draft;
 use super::super::input::{InputFile, Word, lines};
 use super::super::notes::Advice;
 use super::ha_cf::HaCf;
 use super::scripts::{Naming, Service, is_address};
 use pengine::cib::Score;
+use pengine::crm_language::draft::{Command, Member, Operation, Pairs, Place, pairs};
 
 /// The score of the preferred node (OLD-6).
 const HOME: i64 = 100;

@@ -1,6 +1,5 @@
 //! What `ha.cf` means for the cluster: options, fence devices, pinged hosts, and corosync.
 
-use super::super::commands::{Command, Pairs, Place, Rule, Test, pairs};
 use super::super::corosync::{Corosync, CorosyncNode};
 use super::super::draft::Draft;
 use super::super::input::{InputFile, Word};
@@ -8,6 +7,7 @@ use super::super::notes::{Advice, Note};
 use super::fence_plugins::{FencePlugin, convert_parameters};
 use super::ha_cf::HaCf;
 use pengine::cib::Score;
+use pengine::crm_language::draft::{Command, Pairs, Place, Rule, Test, pairs};
 
 /// Keeps a service where it is, against the score of its preferred node (OLD-6).
 const STAY: &str = "200";

@@ -2,8 +2,8 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
-use super::super::commands::{Pairs, pairs};
 use super::super::notes::Advice;
+use pengine::crm_language::draft::{Pairs, pairs};
 
 /// What a word of `haresources` becomes.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 
 use rustc_hash::FxHashSet;
 
-use super::super::commands::{Command, Member, Operation, Pairs, Place, Primitive, Rule, Test};
 use super::super::draft::Draft;
-use pengine::cib::{Cib, ElementRef, HealthWords, Score, write_xml};
+use pengine::cib::{Cib, ElementRef, HealthWords, Score};
+use pengine::crm_language::draft::{Command, Member, Operation, Pairs, Place, Primitive, Rule, Test};
 
 /// Adds a command for each resource and constraint, and the options.
 pub(super) fn add_commands(cib: &Cib, draft: &mut Draft<'_>) {
@@ -15,12 +15,9 @@ pub(super) fn add_commands(cib: &Cib, draft: &mut Draft<'_>) {
     let resources = cib.resources().into_iter().flat_map(|resources| resources.descendants().skip(1));
     let constraints = section("constraints");
     draft.commands.extend(resources.filter_map(resource_command));
-    draft.commands.extend(constraints.map(|constraint| constraint_command(constraint).unwrap_or_else(|| as_xml(constraint))));
-}
-
-/// Writes an element as it is, because no command says the same.
-fn as_xml(element: ElementRef<'_>) -> Command {
-    Command::Xml(format!("xml {}", write_xml(element)))
+    draft
+        .commands
+        .extend(constraints.map(|constraint| constraint_command(constraint).unwrap_or_else(|| Command::xml(constraint))));
 }
 
 fn text(element: ElementRef<'_>, name: &str) -> String {
@@ -48,9 +45,9 @@ fn resource_command(resource: ElementRef<'_>) -> Option<Command> {
         || resource.children().filter(|child| matches!(child.name(), "primitive" | "group")).map(|child| text(child, "id"));
     let meta = pairs_of(resource, "meta_attributes");
     match resource.name() {
-        "primitive" => Some(primitive(resource).map_or_else(|| as_xml(resource), Command::Primitive)),
+        "primitive" => Some(primitive(resource).map_or_else(|| Command::xml(resource), Command::Primitive)),
         // The language has no empty groups and clones, so a person has to see them.
-        "group" | "clone" if members().next().is_none() => Some(as_xml(resource)),
+        "group" | "clone" if members().next().is_none() => Some(Command::xml(resource)),
         "group" => Some(Command::Group { id, members: members().collect(), meta }),
         "clone" => Some(Command::Clone { id, resource: members().next()?, meta }),
         _ => None,

@@ -1,6 +1,5 @@
 //! Resources of heartbeat 2: their settings move to the meta-attributes.
 
-use super::super::commands::Pairs;
 use super::super::draft::Draft;
 use super::super::heartbeat::{FencePlugin, convert_parameters};
 use super::super::notes::Advice;
@@ -8,6 +7,7 @@ use super::super::xml::XmlFile;
 use super::normalize::migration_threshold;
 use pengine::cib::edit::Sets;
 use pengine::cib::{ElementId, ElementRef, HealthWords, Score};
+use pengine::crm_language::draft::Pairs;
 
 /// Attributes of resources that are still attributes.
 const KEPT: &[&str] = &["id", "class", "provider", "type", "description"];

@@ -18,6 +18,9 @@ mod command;
 mod dialect;
 mod difference;
 mod document;
+// Only the programs of this project need it.
+#[doc(hidden)]
+pub mod draft;
 mod edit;
 mod error;
 mod load;

@@ -92,7 +92,7 @@ impl CommandText {
 /// Quotes a word of a command if that is necessary, so that it is read as the same word.
 #[must_use]
 pub fn quote_word(word: &str) -> String {
-    let is_plain = |letter: char| !matches!(letter, ' ' | '\t' | '"' | '\'' | '\\');
+    let is_plain = |letter: char| !letter.is_whitespace() && !matches!(letter, '"' | '\'' | '\\');
     if !word.is_empty() && word.chars().all(is_plain) { word.to_owned() } else { quote(word) }
 }
 

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use pengine::agent::{AgentFinding, AgentMetadata, AgentName, advised_operations, check};
 use pengine::cib::{EditableCib, ElementRef, write_xml};
+use pengine::crm_language::draft::Operation;
 use pengine::crm_language::{LoadMode, LoadOptions, load};
 use pengine_host::agents::MetadataError;
 
@@ -71,8 +72,7 @@ impl NewResource {
         }
         if !self.is_bare && resource.child("operations").is_none() {
             for operation in advised_operations(&metadata) {
-                text.push_str(&format!(" op {}", operation.name));
-                operation.attributes().for_each(|(name, value)| text.push_str(&format!(" {name}={value}")));
+                text.push_str(&format!(" {}", Operation::from(&operation).to_text()));
             }
         }
         Ok(text)

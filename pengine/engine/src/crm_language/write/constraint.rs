@@ -16,7 +16,7 @@ impl Writer<'_> {
         words.extend(location.attr("role").map(|role| format!("role={}", self.dialect.role(role))));
         words.extend(location.attr("resource-discovery").map(|mode| format!("resource-discovery={mode}")));
         words.extend(score(location));
-        words.extend(location.attr("node").map(str::to_owned));
+        words.extend(location.attr("node").map(|node| self.name(node)));
         words.join(" ")
     }
 

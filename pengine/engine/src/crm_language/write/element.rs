@@ -12,11 +12,13 @@ use crate::crm_language::shortcuts;
 impl Writer<'_> {
     /// The head of a command and its parts, each for a line of its own.
     pub fn parts(&self, kind: CommandKind, element: ElementRef<'_>) -> Vec<String> {
-        let id = element.id().unwrap_or_default();
+        let id = self.name(element.id().unwrap_or_default());
         let word = kind.word();
         let mut parts = vec![match kind {
             CommandKind::Node => self.node_head(element),
-            CommandKind::Primitive | CommandKind::Template => format!("{word} {id} {}", agent(element)),
+            CommandKind::Primitive | CommandKind::Template => {
+                format!("{word} {id} {}", self.name(&agent(element, self.is_draft)))
+            }
             CommandKind::Group | CommandKind::Clone | CommandKind::Master => {
                 let members = element.children().filter(|child| is_resource(child.name()));
                 let members: Vec<&str> = members.filter_map(ElementRef::id).collect();
@@ -75,22 +77,27 @@ impl Writer<'_> {
         let (id, name) = (node.attr("id").unwrap_or_default(), node.attr("uname").unwrap_or_default());
         let id = if id == name { String::new() } else { format!("{id}: ") };
         let kind = node.attr("type").map_or_else(String::new, |kind| format!(":{kind}"));
-        format!("node {id}{name}{kind}")
+        format!("node {id}{}{kind}", self.name(name))
     }
 
     fn operations(&self, operations: ElementRef<'_>, parts: &mut Vec<String>) {
         parts.extend(operations.id().map(|id| format!("operations $id={id}")));
         parts.extend(operations.attr("id-ref").map(|id| format!("operations  $id-ref={id}")));
         for operation in operations.children() {
-            let role = |(name, text)| format!("{name}={}", value(if name == "role" { self.dialect.role(text) } else { text }));
-            let others = operation.attributes().filter(|(name, _)| !matches!(*name, "id" | "name")).map(role);
-            let words: Vec<String> =
-                [format!("op {}", operation.attr("name").unwrap_or_default())].into_iter().chain(others).collect();
-            parts.push(words.join(" "));
+            parts.push(self.operation(operation));
             for list in operation.children() {
                 parts.push(self.list(if list.name() == "meta_attributes" { "op_meta" } else { "op_params" }, list));
             }
         }
+    }
+
+    /// An operation without its lists.
+    pub fn operation(&self, operation: ElementRef<'_>) -> String {
+        let role = |(name, text)| format!("{name}={}", value(if name == "role" { self.dialect.role(text) } else { text }));
+        let others = operation.attributes().filter(|(name, _)| !matches!(*name, "id" | "name")).map(role);
+        let words: Vec<String> =
+            [format!("op {}", operation.attr("name").unwrap_or_default())].into_iter().chain(others).collect();
+        words.join(" ")
     }
 
     /// crmsh 5 gives each mapping a line, and each further attribute of the container.
@@ -133,15 +140,16 @@ impl Writer<'_> {
     }
 }
 
-/// The type of an agent, as short as possible.
-fn agent(element: ElementRef<'_>) -> String {
+/// The type of an agent: as short as possible, or with the parts that a draft has.
+fn agent(element: ElementRef<'_>, is_draft: bool) -> String {
     if let Some(template) = element.attr("template") {
         return format!("@{template}");
     }
     let attribute = |name| element.attr(name).unwrap_or_default();
     let (class, provider, name) = (attribute("class"), attribute("provider"), attribute("type"));
     match (class, provider) {
-        ("ocf", provider) if has_usual_provider(provider, name) => name.to_owned(),
+        ("", _) if is_draft => name.to_owned(),
+        ("ocf", provider) if !is_draft && has_usual_provider(provider, name) => name.to_owned(),
         (class, "") => format!("{class}:{name}"),
         _ => format!("{class}:{provider}:{name}"),
     }

@@ -11,7 +11,7 @@ impl Writer<'_> {
         let mut targets: Vec<(String, Vec<(u32, &str)>)> = Vec::new();
         let mut places: FxHashMap<String, usize> = FxHashMap::default();
         for level in topology.children() {
-            let target = target(level);
+            let target = self.target(level);
             let place = *places.entry(target.clone()).or_insert(targets.len());
             if place == targets.len() {
                 targets.push((target, Vec::new()));
@@ -37,14 +37,14 @@ impl Writer<'_> {
             }
         }
     }
-}
 
-fn target(level: ElementRef<'_>) -> String {
-    if let Some(pattern) = level.attr("target-pattern") {
-        return format!("pattern:{pattern}");
-    }
-    match (level.attr("target-attribute"), level.attr("target-value")) {
-        (Some(name), Some(value)) => format!("attr:{name}={value}"),
-        _ => format!("{}:", level.attr("target").unwrap_or_default()),
+    fn target(&self, level: ElementRef<'_>) -> String {
+        if let Some(pattern) = level.attr("target-pattern") {
+            return format!("pattern:{pattern}");
+        }
+        match (level.attr("target-attribute"), level.attr("target-value")) {
+            (Some(name), Some(value)) => format!("attr:{name}={value}"),
+            _ => format!("{}:", self.name(level.attr("target").unwrap_or_default())),
+        }
     }
 }

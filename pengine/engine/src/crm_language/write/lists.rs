@@ -49,7 +49,7 @@ impl Writer<'_> {
         match pair.attr("value") {
             Some(_) if self.hides_passwords && is_password(name) => format!("{name}=\"{HIDDEN_PASSWORD}\""),
             Some(text) if name == "target-role" => format!("{shared}{name}={}", value(self.dialect.role(text))),
-            Some(text) => format!("{shared}{name}={}", value(text)),
+            Some(text) => format!("{shared}{}={}", self.name(name), value(text)),
             None => format!("{shared}{name}"),
         }
     }
@@ -64,34 +64,34 @@ impl Writer<'_> {
         words.extend(rule.attr("role").map(|role| format!("$role={}", self.dialect.role(role))));
         words.extend(rule.attr("score").filter(|score| *score != "INFINITY").map(|score| format!("{}:", short_score(score))));
         words.extend(rule.attr("score-attribute").map(|name| format!("{name}:")));
-        let tests: Vec<String> = rule.children().map(test).collect();
+        let tests: Vec<String> = rule.children().map(|test| self.test(test)).collect();
         words.push(tests.join(&format!(" {} ", rule.attr("boolean-op").unwrap_or("and"))));
         words.join(" ")
     }
-}
 
-/// Writes a test of a rule. Text that can't be read again makes the whole command XML.
-fn test(test: ElementRef<'_>) -> String {
-    let attribute = |name| test.attr(name).unwrap_or_default();
-    let operation = attribute("operation");
-    match (test.name(), operation) {
-        ("expression", "defined" | "not_defined") => format!("{operation} {}", attribute("attribute")),
-        ("expression", _) => {
-            let kind = test.attr("type").map_or_else(String::new, |kind| format!("{kind}:"));
-            let value = match test.attr("value-source") {
-                Some(source) => format!("{source}{{{}}}", attribute("value")),
-                None => attribute("value").to_owned(),
-            };
-            format!("{} {kind}{operation} {value}", attribute("attribute"))
+    /// Writes a test of a rule. Text that can't be read again makes the whole command XML.
+    fn test(&self, test: ElementRef<'_>) -> String {
+        let attribute = |name| test.attr(name).unwrap_or_default();
+        let operation = attribute("operation");
+        match (test.name(), operation) {
+            ("expression", "defined" | "not_defined") => format!("{operation} {}", self.name(attribute("attribute"))),
+            ("expression", _) => {
+                let kind = test.attr("type").map_or_else(String::new, |kind| format!("{kind}:"));
+                let value = match test.attr("value-source") {
+                    Some(source) => format!("{source}{{{}}}", attribute("value")),
+                    None => self.name(attribute("value")),
+                };
+                format!("{} {kind}{operation} {value}", self.name(attribute("attribute")))
+            }
+            ("date_expression", "lt") => format!("date lt {}", value(attribute("end"))),
+            ("date_expression", "gt") => format!("date gt {}", value(attribute("start"))),
+            ("date_expression", _) => {
+                let mut words = vec!["date".to_owned(), if operation == "in_range" { "in" } else { "spec" }.to_owned()];
+                words.extend(["start", "end"].iter().filter_map(|name| Some(format!("{name}={}", value(test.attr(name)?)))));
+                words.extend(test.children().flat_map(|parts| attributes(parts, &["id"])));
+                words.join(" ")
+            }
+            _ => String::new(),
         }
-        ("date_expression", "lt") => format!("date lt {}", value(attribute("end"))),
-        ("date_expression", "gt") => format!("date gt {}", value(attribute("start"))),
-        ("date_expression", _) => {
-            let mut words = vec!["date".to_owned(), if operation == "in_range" { "in" } else { "spec" }.to_owned()];
-            words.extend(["start", "end"].iter().filter_map(|name| Some(format!("{name}={}", value(test.attr(name)?)))));
-            words.extend(test.children().flat_map(|parts| attributes(parts, &["id"])));
-            words.join(" ")
-        }
-        _ => String::new(),
     }
 }

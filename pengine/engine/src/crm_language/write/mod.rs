@@ -12,6 +12,7 @@ use rustc_hash::FxHashSet;
 use super::command::CommandKind;
 use super::dialect::Dialect;
 use super::load::{elements, id_of};
+use super::words::quote_word;
 use crate::cib::{EditableCib, ElementId, ElementRef};
 
 /// How a configuration is written.
@@ -36,7 +37,8 @@ pub fn write(cib: &EditableCib, options: &WriteOptions<'_>) -> String {
     found.sort_by_key(|&(kind, element)| (kind.rank(), sort_key(kind, element)));
     let configuration = cib.section("configuration").into_iter().flat_map(ElementRef::descendants);
     let referenced: FxHashSet<&str> = configuration.filter_map(|element| element.attr("id-ref")).collect();
-    let writer = Writer { cib: &cib, dialect, hides_passwords: options.hides_passwords, referenced: &referenced };
+    let writer =
+        Writer { cib: &cib, is_draft: false, dialect, hides_passwords: options.hides_passwords, referenced: &referenced };
     let is_wanted = |kind, element: ElementRef<'_>| {
         options.ids.is_none_or(|ids| {
             ids.iter().any(|id| id == id_of(kind, element) || Some(id.as_str()) == element.id() || id == kind.word())
@@ -49,6 +51,32 @@ pub fn write(cib: &EditableCib, options: &WriteOptions<'_>) -> String {
         .collect()
 }
 
+/// Writes the element of a new command. Line ends in it become blanks.
+pub(super) fn draft_command(kind: CommandKind, element: ElementRef<'_>) -> String {
+    let parts = with_draft_writer(|writer| writer.parts(kind, element));
+    lines(&parts.iter().map(|part| part.replace(char::is_control, " ")).collect::<Vec<_>>())
+}
+
+/// Writes a new operation.
+pub(super) fn draft_operation(operation: ElementRef<'_>) -> String {
+    with_draft_writer(|writer| writer.operation(operation))
+}
+
+/// Writes a resource or a constraint as the command `xml`.
+pub(super) fn xml_command(element: ElementRef<'_>) -> String {
+    with_draft_writer(|writer| writer.xml(CommandKind::Primitive, element, false))
+}
+
+fn with_draft_writer<T>(work: impl FnOnce(Writer<'_>) -> T) -> T {
+    let (cib, referenced) = (&EditableCib::empty(""), &FxHashSet::default());
+    work(Writer { cib, dialect: Dialect::default(), hides_passwords: false, is_draft: true, referenced })
+}
+
+/// Gives each part of a command a line.
+fn lines(parts: &[String]) -> String {
+    format!("{}\n", parts.join(" \\\n\t"))
+}
+
 /// Elements of a kind are sorted by id.
 fn sort_key(kind: CommandKind, element: ElementRef<'_>) -> String {
     element.id().unwrap_or_else(|| id_of(kind, element)).to_owned()
@@ -59,6 +87,8 @@ struct Writer<'w> {
     cib: &'w EditableCib,
     dialect: Dialect,
     hides_passwords: bool,
+    /// The element lacks its defaults, so its text can't be read again for a check. Names are quoted, and agents stay as they are.
+    is_draft: bool,
     /// The ids that something refers to.
     referenced: &'w FxHashSet<&'w str>,
 }
@@ -81,7 +111,12 @@ impl Writer<'_> {
 
     fn text(&self, kind: CommandKind, element: ElementRef<'_>, hides_passwords: bool) -> String {
         let writer = Writer { hides_passwords, ..*self };
-        format!("{}\n", writer.parts(kind, element).join(" \\\n\t"))
+        lines(&writer.parts(kind, element))
+    }
+
+    /// Writes a name. crmsh quotes none (LANG-68), so an element of a configuration becomes XML if one needs that.
+    fn name(&self, name: &str) -> String {
+        if self.is_draft { quote_word(name) } else { name.to_owned() }
     }
 }
 
