@@ -1,6 +1,6 @@
 //! Changes of nodes and services: first the plan, then the change.
 
-use pengine_control::{Change, Lifetime, NodeChange};
+use pengine_control::{Change, Lifetime, NodeChange, ResourceChange};
 use pengine_testing::browser::steps::{in_state, running, start, stop};
 
 use super::cluster::{CONFIGURATION, in_browser};
@@ -180,5 +180,22 @@ fn a_plan_is_shown_again_if_the_state_has_changed() {
         page.press("Apply").await;
         page.shows("The cluster has changed since you saw the plan, so nothing was done.").await;
         page.has("//td[.='Move web-ip from alice to carol']").await;
+    });
+}
+
+#[test]
+fn the_buttons_that_end_a_ban_mean_the_whole_name() {
+    const SERVICE: &str = "sign-on-portal";
+    in_browser(&CONFIGURATION.replace("mail", SERVICE), async |page, cluster| {
+        for node in ["alice", "bob", "carol"] {
+            let change = ResourceChange::Ban { node: Some(node.to_owned()) };
+            cluster.change(Change::Resource { resource: SERVICE.to_owned(), change });
+        }
+        cluster.enter(page).await;
+        page.has("//button[.='Forget the moves and bans of sign-on-portal …']").await;
+        page.press("Why?").await;
+        page.press("Forget the moves and bans of sign-on-portal on alice …").await;
+        page.press("Apply").await;
+        page.has(&running(SERVICE, "alice")).await;
     });
 }
