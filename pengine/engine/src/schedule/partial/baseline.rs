@@ -5,11 +5,12 @@ use smol_str::SmolStr;
 
 use super::components::{ComponentId, ComponentSet, Components};
 use super::excerpt::{Excerpt, Surroundings, copy_with};
+use super::known::is_divisible;
 use super::nodes::NodeStates;
 use super::pieces::Pieces;
 use super::turns::Turns;
-use crate::cib::{Change, Cib, PlacementStrategy, is_instance, is_true};
-use crate::model::{ActionId, Cluster, LoadTrace, NodeId, Problem, ResourceId, Role, SchedulerState, Turn};
+use crate::cib::{Change, Cib, is_instance, is_true};
+use crate::model::{ActionId, Cluster, LoadTrace, NodeId, ResourceId, Role, SchedulerState, Turn};
 use crate::schedule::{Configuration, Placement, Schedule, Snapshot};
 
 /// How many excerpts are tried for one change. Each has the components that the one before it lacked.
@@ -151,16 +152,6 @@ impl Baseline {
         let places = self.places.get(&self.components.of_name(resource)).into_iter().flatten();
         places.filter(|(id, _)| is_instance(id, resource)).map(|&(_, node)| self.turns.node_name(node)).collect()
     }
-}
-
-/// Whether only constraints and the load of nodes connect the resources.
-fn is_divisible(configuration: &Configuration) -> bool {
-    let Configuration { cluster, diagnostics, .. } = configuration;
-    !cluster.unfencing
-        && !cluster.options.shutdown_lock
-        && cluster.options.placement_strategy == PlacementStrategy::Default
-        && cluster.resources.iter().all(|(_, resource)| resource.meta("container").is_none())
-        && !diagnostics.iter().any(|at| matches!(at.what, Problem::TooManyInstances { .. }))
 }
 
 /// Returns the resources that the next plan needs even if they don't change. An action counts even if it can't run.

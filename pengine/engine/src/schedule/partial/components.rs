@@ -5,17 +5,12 @@ use std::collections::BTreeSet;
 use petgraph::unionfind::UnionFind;
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use super::known::{ATTRIBUTE_NAMES, RESOURCE_NAMES, is_known};
 use super::names::{ByStem, is_pattern, stem, subject};
 use crate::cib::{Cib, ElementId, ElementRef};
 
 /// The sections of the configuration whose children belong to components.
 pub(super) const SECTIONS: [&str; 3] = ["resources", "constraints", "tags"];
-/// The other sections that the scheduler reads, wherever they are (CIB-24).
-const OTHER_SECTIONS: [&str; 6] = ["crm_config", "nodes", "rsc_defaults", "op_defaults", "status", "configuration"];
-/// The attributes of constraints that name resources.
-const RESOURCE_NAMES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
-/// The attributes of constraints and their rules that name node attributes.
-const ATTRIBUTE_NAMES: [&str; 3] = ["attribute", "score-attribute", "node-attribute"];
 
 /// The number of a component.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -104,6 +99,7 @@ impl<'c> Links<'c> {
         for element in top.descendants() {
             let id = || element.attr("id").unwrap_or_default();
             match element.name() {
+                _ if !is_known(element) => return None,
                 "primitive" | "group" | "clone" | "master" if is_pattern(id()) => return None,
                 "primitive" | "group" | "clone" | "master" => {
                     self.link(set, id());
@@ -116,7 +112,6 @@ impl<'c> Links<'c> {
                 "obj_ref" => self.members.entry(top.attr("id").unwrap_or_default()).or_default().push(id()),
                 "resource_ref" => self.constrained.push((set, id())),
                 "date_expression" => self.time_readers.push(set),
-                name if name == "bundle" || SECTIONS.contains(&name) || OTHER_SECTIONS.contains(&name) => return None,
                 _ => {}
             }
             self.link_reference(set, element);

@@ -4,7 +4,7 @@
 //! change, the ordinary scheduler runs on an [`Excerpt`]: a small CIB with all nodes, but only the components that have changed or have
 //! something to do.
 //!
-//! Components still affect each other in two ways, and the baseline checks both afterwards:
+//! This holds only for what `known.rs` lists. Components still affect each other in two ways, and the baseline checks both afterwards:
 //!
 //! * A failure can fence a node or put it into standby. Then all resources need a new plan.
 //! * A resource that moves or stops changes the load of nodes, which decides ties. Components whose ties end differently join the excerpt.
@@ -12,6 +12,7 @@
 mod baseline;
 mod components;
 mod excerpt;
+mod known;
 mod names;
 mod nodes;
 mod pieces;

@@ -1,6 +1,6 @@
 //! The state of the nodes, on which all components depend.
 
-use crate::model::{Cluster, Node};
+use crate::model::{Cluster, Node, NodeKind};
 
 /// The flags of all nodes, and whether they can be fenced.
 #[derive(Debug, PartialEq, Eq)]
@@ -18,7 +18,24 @@ impl NodeStates {
 }
 
 fn flags_of(node: &Node) -> Option<[bool; 8]> {
-    let Node { online, seen, pending, standby, maintenance, shutting_down, expected_up, history_read, .. } = *node;
-    let concerns_all = node.is_remote_kind() || node.unclean || node.standby_on_fail || online && shutting_down;
-    (!concerns_all).then_some([online, seen, pending, standby, maintenance, shutting_down, expected_up, history_read])
+    // This names each field, so that a new one doesn't compile until it has its place here.
+    #[rustfmt::skip]
+    let Node {
+        kind: NodeKind::Member, unclean: false, standby_on_fail: false,
+        online, seen, pending, standby, maintenance, shutting_down, expected_up, history_read,
+        // These follow from the configuration, the attributes or the resources.
+        id: _, name: _, score: _, discovery: _, attributes: _, utilization: _, probes: _, priority: _, running: _, assigned: _,
+        // These are for remote nodes.
+        connection: _, reset_needed: _, fenced: _, recorded_maintenance: _,
+    } = *node else { return None };
+    (!(online && shutting_down)).then_some([
+        online,
+        seen,
+        pending,
+        standby,
+        maintenance,
+        shutting_down,
+        expected_up,
+        history_read,
+    ])
 }
