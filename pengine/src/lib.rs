@@ -67,3 +67,9 @@ pub mod crm_mon {
     #[doc(inline)]
     pub use pengine_host::monitor::CrmMon;
 }
+
+/// Compiles the examples of the manual.
+#[cfg(all(doctest, feature = "configure"))]
+#[doc = include_str!("../README.md")]
+#[doc = include_str!("../../docs/library.md")]
+struct Manual;

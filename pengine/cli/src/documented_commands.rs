@@ -10,10 +10,10 @@ use clap::CommandFactory;
 use super::Cli;
 use super::command_line::options_first;
 
-/// Returns the texts of the README, the pages in `docs/` and the daemon's pages.
+/// Returns the texts of the README and the pages in `docs/`.
 fn documentation() -> Vec<String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let entries = ["docs", "daemon"].into_iter().flat_map(|folder| fs::read_dir(root.join(folder)).unwrap());
+    let entries = fs::read_dir(root.join("docs")).unwrap();
     let pages =
         entries.map(|entry| entry.unwrap().path()).filter(|path| path.extension().is_some_and(|extension| extension == "md"));
     pages.chain([root.join("README.md")]).map(|path| fs::read_to_string(path).unwrap()).collect()
