@@ -4,6 +4,5 @@ pub mod arena;
 pub mod limits;
 pub mod number_text;
 pub mod pacemaker_order;
-pub mod small_list;
 #[cfg(feature = "check")]
 pub mod spelling;

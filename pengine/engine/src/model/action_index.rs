@@ -1,9 +1,12 @@
 //! Finds the actions of a resource by key, by key and node, or by task.
 
 use rustc_hash::FxHashMap;
+use smallvec::SmallVec;
 
-use crate::base::small_list::SmallList;
 use crate::model::{Action, ActionId, ActionKey, NodeId, ResourceId, Task};
+
+/// Most lists have a single entry, which then needs no allocation.
+type SmallList<T> = SmallVec<[T; 1]>;
 
 /// The actions of a resource with one key.
 #[derive(Debug, Clone, Default)]
