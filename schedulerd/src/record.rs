@@ -8,8 +8,6 @@ use pengine_host::files::NewFile;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::shadow::Verdict;
-
 /// A folder of Pacemaker's daemons that is empty after each start of the machine.
 pub const RUN_FOLDER: &str = "/run/crm";
 
@@ -34,6 +32,17 @@ pub struct ServiceRecord {
     pub reasons: Vec<Reason>,
     /// When the service ended without being asked to, in seconds since the epoch.
     pub crashes: Vec<i64>,
+}
+
+/// What a comparison shows.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Verdict {
+    /// Both schedulers plan the same.
+    Agrees,
+    /// The differences in words.
+    Differs(Vec<String>),
+    /// One scheduler has no plan, and why.
+    Failed(String),
 }
 
 /// The record of the shadow mode.

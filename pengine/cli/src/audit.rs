@@ -8,8 +8,8 @@ use pengine::crm_language::put_nodes_online;
 
 use super::answer::{self, Format, answer_text};
 use super::input::InputArgs;
-use super::live::SocketArg;
 use super::output::print_message;
+use super::socket::SocketArg;
 use super::{CommandError, parallel, status};
 
 const EXAMPLES: &str = "\

@@ -1,7 +1,6 @@
 //! `pengine check`: finds mistakes in a configuration.
 
 use std::collections::BTreeMap;
-use std::ops::Range;
 
 use annotate_snippets::{Annotation, AnnotationKind, Level, Renderer, Snippet};
 use clap::Args;
@@ -12,8 +11,9 @@ use pengine::simulate::EffectiveTime;
 
 use super::answer::{Format, write};
 use super::input::InputArgs;
-use super::live::SocketArg;
+use super::language_errors::lines_around;
 use super::output::wants_colour;
+use super::socket::SocketArg;
 use super::{CommandError, language_errors, real_now, status};
 
 const EXAMPLES: &str = "\
@@ -142,11 +142,4 @@ fn render(renderer: &Renderer, text: &str, name: &str, finding: &Finding) -> Str
         group = group.element(snippet(place, AnnotationKind::Context, Some(label)));
     }
     renderer.render(&[group])
-}
-
-/// Extends a span to whole lines.
-pub(super) fn lines_around(text: &str, span: &Range<usize>) -> Range<usize> {
-    let start = text.get(..span.start).and_then(|before| before.rfind('\n')).map_or(0, |at| at + 1);
-    let end = text.get(span.end..).and_then(|after| after.find('\n')).map_or(text.len(), |at| span.end + at);
-    start..end
 }

@@ -9,7 +9,7 @@ use std::process::Command;
 use clap::Args;
 use pengine_control::SOCKET_VARIABLE;
 
-use super::live::SocketArg;
+use super::socket::SocketArg;
 use super::{CommandError, status};
 
 const PROGRAM: &str = "pengine-console";

@@ -7,7 +7,7 @@ use pengine::explain::{Unknown, diagnose, explain_action, explain_difference};
 
 use super::answer::{self, Format, answer_text};
 use super::input::{InputArgs, Source};
-use super::live::SocketArg;
+use super::socket::SocketArg;
 use super::{CommandError, status};
 
 const EXAMPLES: &str = "\

@@ -9,8 +9,8 @@ use pengine::crm_language::{is_language, parse, put_nodes_online};
 use pengine::{Cib, CibError};
 use pengine_host::files::ReadError;
 
-use super::live::SocketArg;
 use super::output::print_message;
+use super::socket::SocketArg;
 use super::{CommandError, language_errors, running_cluster, status};
 
 /// The CIB that a command reads.

@@ -1,9 +1,10 @@
 //! Shows errors and warnings of a text in the configuration language, each in its line.
 
+use std::ops::Range;
+
 use annotate_snippets::{AnnotationKind, Level, Renderer, Snippet};
 use pengine::crm_language::LanguageError;
 
-use super::check::lines_around;
 use super::output::{print_stderr, wants_colour_on_stderr};
 use super::{CommandError, status};
 
@@ -31,4 +32,11 @@ fn render(text: &str, name: &str, error: &LanguageError, level: Level<'_>) -> St
     }
     let renderer = if wants_colour_on_stderr() { Renderer::styled() } else { Renderer::plain() };
     renderer.render(&[group])
+}
+
+/// Extends a span to whole lines.
+pub(super) fn lines_around(text: &str, span: &Range<usize>) -> Range<usize> {
+    let start = text.get(..span.start).and_then(|before| before.rfind('\n')).map_or(0, |at| at + 1);
+    let end = text.get(span.end..).and_then(|after| after.find('\n')).map_or(text.len(), |at| span.end + at);
+    start..end
 }

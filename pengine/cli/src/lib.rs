@@ -3,7 +3,6 @@
 mod agent;
 mod answer;
 mod audit;
-mod candidates;
 mod check;
 mod cluster;
 mod command_line;
@@ -24,6 +23,7 @@ mod report;
 mod running_cluster;
 mod shell;
 mod simulate;
+mod socket;
 
 use std::ffi::OsString;
 use std::fmt::Display;
@@ -69,7 +69,7 @@ impl CommandError {
 #[command(name = "pengine", version, args_override_self = true, after_help = live::EXIT_STATUSES)]
 struct Cli {
     #[command(flatten)]
-    socket: live::SocketArg,
+    socket: socket::SocketArg,
     #[command(subcommand)]
     command: Command,
 }
@@ -98,7 +98,7 @@ enum Command {
 /// Runs the program with these command-line arguments.
 pub fn run(arguments: impl Iterator<Item = OsString>) -> ExitCode {
     let arguments: Vec<OsString> = arguments.collect();
-    if candidates::answer_shell(&arguments) {
+    if interactive::candidates::answer_shell(&arguments) {
         return ExitCode::SUCCESS;
     }
     if let Some(status) = live::crm_mon::run_if_called_as_crm_mon(&arguments) {

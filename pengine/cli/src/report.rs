@@ -16,8 +16,8 @@ use pengine::{Cib, Settings, schedule};
 
 use super::answer;
 use super::input::{InputArgs, Source};
-use super::live::SocketArg;
 use super::output::NewFile;
+use super::socket::SocketArg;
 use super::{CommandError, language_errors, real_now, status};
 
 const EXAMPLES: &str = "\

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use pengine_control::{Client, ClientError, Reply, Request, copy_variable};
 use pengine_host::pacemaker::{LiveCibError, live_cib};
 
-use super::live::{REPLY_TIMEOUT, daemon_socket, named_socket};
+use super::socket::{REPLY_TIMEOUT, daemon_socket, named_socket};
 use super::{CommandError, status};
 
 /// The variables by which Pacemaker's tools are sent to another CIB. `cibadmin` understands them.

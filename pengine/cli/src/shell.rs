@@ -6,7 +6,8 @@ use clap::{Args, Command};
 use clap_complete::Shell;
 
 use super::answer::write;
-use super::{CommandError, candidates, status};
+use super::interactive::candidates;
+use super::{CommandError, status};
 
 const COMPLETIONS_EXAMPLES: &str = "\
 Examples:

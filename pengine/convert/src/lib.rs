@@ -16,6 +16,7 @@ mod agents;
 mod cluster_conf;
 mod corosync;
 mod draft;
+mod format;
 mod heartbeat;
 mod input;
 mod node_names;
@@ -29,7 +30,7 @@ pub use input::InputFile;
 pub use notes::{Advice, Note, NoteKind};
 
 use draft::Draft;
-use input::Format;
+use format::Format;
 use pengine::crm_language::draft::{Command, pairs, text};
 use xml::XmlFile;
 

@@ -9,26 +9,14 @@ use pengine::comparison::compare;
 use pengine::simulate::EffectiveTime;
 use pengine::{Cib, Settings, schedule};
 use pengine_host::pacemaker::CrmSimulate;
-use serde::{Deserialize, Serialize};
 
-use crate::record::now;
+use crate::record::{Verdict, now};
 
 /// How many differences are reported. The first ones explain the others.
 const MOST_DIFFERENCES: usize = 5;
 
 /// How long `crm_simulate` may take.
 const TIME_LIMIT: Duration = Duration::from_secs(200);
-
-/// What a comparison shows.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Verdict {
-    /// Both schedulers plan the same.
-    Agrees,
-    /// The differences in words.
-    Differs(Vec<String>),
-    /// One scheduler has no plan, and why.
-    Failed(String),
-}
 
 /// Schedules a saved input with both schedulers.
 pub fn compare_file(path: &Path) -> Verdict {

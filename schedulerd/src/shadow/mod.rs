@@ -18,11 +18,11 @@ use pengine_host::pacemaker::{SavedInput, output};
 use rustix::fs::{FlockOperation, flock};
 use rustix::process::{Pid, nice, setsid};
 
-pub use self::comparing::{Verdict, compare_file};
+pub use self::comparing::compare_file;
 use self::new_inputs::NewInputs;
 use crate::arguments::ServiceOptions;
 use crate::log::{Level, log};
-use crate::record::{RecordFile, ShadowRecord};
+use crate::record::{RecordFile, ShadowRecord, Verdict};
 
 /// The watcher holds a lock on this file.
 pub const LOCK: &str = "pengine-shadow.lock";

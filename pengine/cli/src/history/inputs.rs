@@ -10,7 +10,7 @@ use pengine::{Cib, Settings};
 use pengine_host::pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, newest_inputs, saved_inputs};
 
 use super::super::input::Source;
-use super::super::live::user_state_folder;
+use super::super::socket::user_state_folder;
 use super::super::{CommandError, parallel, real_now, status};
 
 /// A saved input with what it says.

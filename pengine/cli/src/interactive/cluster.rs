@@ -17,7 +17,7 @@ fn ask(socket: &Path, request: &Request, patience: Duration) -> Result<Reply, Co
 }
 
 /// The CIB of the cluster.
-pub(in super::super) fn cib(socket: &Path, patience: Option<Duration>) -> Result<String, CommandError> {
+pub(super) fn cib(socket: &Path, patience: Option<Duration>) -> Result<String, CommandError> {
     match ask(socket, &Request::Cib { section: None }, patience.unwrap_or(PATIENCE))? {
         Reply::Cib { xml, .. } => Ok(xml),
         other => Err(ClientError::OffTopic(Box::new(other)).into()),

@@ -9,7 +9,7 @@ use rustyline::hint::Hinter;
 use rustyline::validate::Validator;
 use rustyline::{Context, Helper};
 
-use super::super::candidates::{Place, candidates};
+use super::candidates::{Place, candidates};
 use super::level::Level;
 use super::step::{Step, command_words, translate};
 use super::vocabulary::Own;

@@ -1,6 +1,7 @@
 //! `pengine shell`: works as the shell `crm` of crmsh, for people who know that, or have books about it.
 
-pub(super) mod cluster;
+pub(super) mod candidates;
+mod cluster;
 mod completion;
 mod help;
 mod level;
@@ -19,11 +20,11 @@ use std::process::ExitCode;
 
 use clap::{Args, Command, CommandFactory as _, FromArgMatches as _};
 
-use super::candidates::Place;
 use super::input::Source;
-use super::live::SocketArg;
 use super::output::print_message;
+use super::socket::SocketArg;
 use super::{Cli, CommandError, status};
+use candidates::Place;
 use level::Level;
 use session::{Session, Settings};
 

@@ -11,9 +11,9 @@ use rustyline::error::ReadlineError;
 use rustyline::history::DefaultHistory;
 use rustyline::{CompletionType, Config, Editor};
 
-use super::super::candidates::Place;
 use super::super::output::{print_message, print_stderr};
 use super::super::{Cli, CommandError, status};
+use super::candidates::Place;
 use super::completion::Assistant;
 use super::session::Session;
 use super::words::join;

@@ -48,7 +48,7 @@ pub(in super::super) fn run_if_called_as_crm_mon(arguments: &[OsString]) -> Opti
 pub(in super::super) fn run(command: &CrmMon, arguments: &[OsString], socket: &SocketArg) -> Result<u8, CommandError> {
     let start = arguments.iter().position(|word| word == NAME).unwrap_or(0);
     let arguments = arguments.get(start..).unwrap_or_default();
-    match pengine_host::monitor::run(command, arguments, &source(socket.socket.as_deref())?) {
+    match pengine_host::monitor::run(command, arguments, &source(socket.named())?) {
         Ok(text) => print_stdout(text).map(|_| 0),
         Err(error) => {
             print_stdout(refusal(command, arguments, &error))?;

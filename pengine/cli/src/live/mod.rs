@@ -24,13 +24,12 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use clap::{Args, Subcommand, ValueEnum};
-use pengine_control::{
-    Client, ClientError, ClusterStatus, DEFAULT_SOCKET, Refusal, Reply, Request, SOCKET_VARIABLE, exit_status,
-};
+use pengine_control::{Client, ClientError, ClusterStatus, Refusal, Reply, Request, exit_status};
 use serde::Serialize;
 
 use super::output::print_stdout;
 use super::running_cluster::refuse_change_of_copy;
+use super::socket::{REPLY_TIMEOUT, SOCKET_HELP, SocketArg, daemon_socket};
 use super::{CommandError, status as exit};
 use palette::Palette;
 
@@ -46,14 +45,8 @@ Exit status of the commands that control a running cluster:
   102  the daemon can't be reached, or has ended
   105  there is no such node, resource, attribute or section";
 
-/// How long to wait for an answer to a simple request.
-pub(super) const REPLY_TIMEOUT: Duration = Duration::from_secs(10);
-
 /// The daemon gets this long to save a change, however little is left of `--timeout`.
 const SHORTEST_PATIENCE: Duration = Duration::from_secs(1);
-
-const SOCKET_HELP: &str =
-    "Socket of the daemon [default: $PENGINE_SOCKET, the socket of your own daemon, or /run/pengine/socket]";
 
 /// Commands that talk to a running daemon.
 #[derive(Debug, Subcommand)]
@@ -66,30 +59,6 @@ pub(super) enum LiveCommand {
     Configure(configure::ConfigureArgs),
     Property(configure::PropertyArgs),
     Events(events::EventsArgs),
-}
-
-/// The option `--socket` before the command.
-#[derive(Debug, Args)]
-pub(super) struct SocketArg {
-    #[arg(long, value_name = "PATH", help = SOCKET_HELP)]
-    socket: Option<PathBuf>,
-}
-
-impl SocketArg {
-    /// An option with this value.
-    pub(super) fn of(socket: Option<PathBuf>) -> Self {
-        Self { socket }
-    }
-
-    /// The socket that the command line names, if any.
-    pub(super) fn named(&self) -> Option<&Path> {
-        self.socket.as_deref()
-    }
-
-    /// The socket of the daemon.
-    pub(super) fn path(&self) -> PathBuf {
-        daemon_socket(self.named())
-    }
 }
 
 /// Options of all these commands.
@@ -147,7 +116,7 @@ struct Daemon {
 
 impl Daemon {
     fn of(common: &CommonArgs, global: &SocketArg) -> Self {
-        let socket = common.socket.clone().or_else(|| global.socket.clone());
+        let socket = common.socket.clone().or_else(|| global.named().map(Path::to_owned));
         Self {
             socket: daemon_socket(socket.as_deref()),
             named_socket: socket,
@@ -212,34 +181,6 @@ impl Daemon {
         };
         print_stdout(text).map(|_| ())
     }
-}
-
-/// Returns the daemon's socket: from the command line, from the environment, or the default.
-pub(super) fn daemon_socket(given: Option<&Path>) -> PathBuf {
-    named_socket(given).unwrap_or_else(default_socket)
-}
-
-/// Returns the socket that the command line or the environment names.
-pub(super) fn named_socket(given: Option<&Path>) -> Option<PathBuf> {
-    let variable = || std::env::var_os(SOCKET_VARIABLE).filter(|path| !path.is_empty()).map(PathBuf::from);
-    given.map(Path::to_owned).or_else(variable)
-}
-
-/// Returns the socket of the user's own daemon if there is one, or else that of the system's daemon.
-fn default_socket() -> PathBuf {
-    let folders = [user_folder("XDG_RUNTIME_DIR"), user_state_folder()];
-    let user_sockets = folders.into_iter().flatten().map(|folder| folder.join("pengine/socket"));
-    user_sockets.into_iter().find(|path| path.exists()).unwrap_or_else(|| DEFAULT_SOCKET.into())
-}
-
-/// Returns the folder where the user's own programs keep their state.
-pub(super) fn user_state_folder() -> Option<PathBuf> {
-    user_folder("XDG_STATE_HOME").or_else(|| Some(user_folder("HOME")?.join(".local/state")))
-}
-
-/// Returns the folder that a variable names. The XDG specification says to ignore relative paths.
-fn user_folder(variable: &str) -> Option<PathBuf> {
-    std::env::var_os(variable).map(PathBuf::from).filter(|path| path.is_absolute())
 }
 
 /// Asks for the state of the cluster.

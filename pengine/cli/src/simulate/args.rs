@@ -8,7 +8,7 @@ use pengine::simulate::{Injections, SessionOptions, TicketChange};
 use pengine::transition::DotOptions;
 
 use super::super::input::Source;
-use super::super::live::SocketArg;
+use super::super::socket::SocketArg;
 use super::super::{CommandError, real_now, status};
 use super::profile::ProfileOptions;
 

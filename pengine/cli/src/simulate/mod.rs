@@ -15,8 +15,8 @@ pub(super) use self::args::SimulateArgs;
 use self::files::OutputFiles;
 use self::output::{OutputWriter, SimulationOutput};
 use self::profile::profile;
-use super::live::SocketArg;
 use super::output::print_message;
+use super::socket::SocketArg;
 use super::{CommandError, real_now, status};
 
 /// Runs a simulation. Returns the exit status. `request` is the command line.

@@ -3,8 +3,8 @@
 use pengine::agent::{AgentClass, AgentMetadata, ValueType};
 use pengine::cib::option_names;
 
-use super::super::agent::catalog::AgentCatalog;
 use super::place::Place;
+use crate::agent::catalog::AgentCatalog;
 
 /// Names that most users need. The language takes others too.
 const META: &[&str] = &[

@@ -13,8 +13,8 @@ use clap_complete::engine::{ArgValueCandidates, CompletionCandidate, complete};
 use clap_complete::env::{CompleteEnv, Shells};
 use pengine::agent::AgentClass;
 
-use super::agent::catalog::AgentCatalog;
-use super::{Cli, CommandError, interactive, status};
+use crate::agent::catalog::AgentCatalog;
+use crate::{Cli, CommandError, interactive, status};
 pub(super) use place::Place;
 
 /// The variable in which a shell gives its name when it asks.
@@ -33,7 +33,7 @@ struct Typed {
 }
 
 /// Returns the script that makes a shell ask this program for the next word.
-pub(super) fn script(shell: &str) -> Result<String, CommandError> {
+pub(crate) fn script(shell: &str) -> Result<String, CommandError> {
     let mut text = Vec::new();
     let shells = Shells::builtins();
     let unknown = || CommandError::new(status::USAGE, format_args!("there are no completions for '{shell}'"));
@@ -44,7 +44,7 @@ pub(super) fn script(shell: &str) -> Result<String, CommandError> {
 }
 
 /// Answers if a shell asks for the next word. Returns whether it did.
-pub(super) fn answer_shell(arguments: &[OsString]) -> bool {
+pub(crate) fn answer_shell(arguments: &[OsString]) -> bool {
     let Some(shell) = std::env::var_os(VARIABLE).filter(|shell| !shell.is_empty()) else { return false };
     if arguments.get(1).is_none_or(|word| word != "--") {
         return false;

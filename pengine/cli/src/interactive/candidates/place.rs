@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use pengine::cib::{EditableCib, ElementRef};
 
-use super::super::input::Source;
-use super::super::interactive::cluster;
-use super::super::live::SocketArg;
+use super::super::cluster;
+use crate::input::Source;
+use crate::socket::SocketArg;
 
 /// How long the daemon may take. Who presses Tab doesn't want to wait.
 const PATIENCE: Duration = Duration::from_millis(500);
