@@ -52,7 +52,7 @@
         <lrm_resources>
           <lrm_resource id="orders" class="ocf" provider="heartbeat" type="mariadb">
             <lrm_rsc_op id="orders_monitor_11000" operation_key="orders_monitor_11000" operation="monitor" crm_feature_set="3.20.5" transition-key="1:1:0:6d1b0c5e-3f27-4a98-b1d4-90e2c7a85f36" transition-magic="0:0;1:1:0:6d1b0c5e-3f27-4a98-b1d4-90e2c7a85f36" call-id="1" rc-code="0" op-status="0" interval="11000" last-rc-change="1780293600"/>
-            <lrm_rsc_op id="orders_last_0" operation_key="orders_promote_0" operation="promote" crm_feature_set="3.20.5" transition-key="2:2:0:6d1b0c5e-3f27-4a98-b1d4-90e2c7a85f36" transition-magic="-1:193;2:2:0:6d1b0c5e-3f27-4a98-b1d4-90e2c7a85f36" call-id="-1" rc-code="193" op-status="-1" interval="0" last-rc-change="1780300790"/>
+            <lrm_rsc_op id="orders_last_0" operation_key="orders_promote_0" operation="promote" crm_feature_set="3.20.5" transition-key="2:2:0:6d1b0c5e-3f27-4a98-b1d4-90e2c7a85f36" transition-magic="-1:193;2:2:0:6d1b0c5e-3f27-4a98-b1d4-90e2c7a85f36" call-id="-1" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" rc-code="193" op-status="-1" interval="0" last-rc-change="1780300790"/>
           </lrm_resource>
         </lrm_resources>
       </lrm>
