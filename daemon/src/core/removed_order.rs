@@ -23,14 +23,14 @@ pub(super) fn stops_in_order(transition: &Transition, document: &Document) -> Ve
     let configured = document.primitives();
     let histories =
         document.histories().filter_map(|(node, history)| Some((BusyResource { resource: history.id()?, node }, history)));
-    let calls: BTreeMap<_, _> = histories
+    let starts: BTreeMap<_, _> = histories
         .filter(|(place, _)| !configured.have(place.resource))
-        .map(|(place, history)| ((place.node, base_name(place.resource)), last_call(history)))
+        .map(|(place, history)| ((place.node, base_name(place.resource)), moment_of_start(history)))
         .collect();
     let mut in_order: BTreeMap<_, Vec<(usize, &GraphAction)>> = BTreeMap::new();
     for (BusyResource { resource, node }, index, action) in ending {
-        if let Some(call) = calls.get(&(node, resource)) {
-            in_order.entry((node, *call, resource)).or_default().push((index, action));
+        if let Some(start) = starts.get(&(node, resource)) {
+            in_order.entry((node, *start, resource)).or_default().push((index, action));
         }
     }
     let neighbours = in_order.iter().zip(in_order.iter().skip(1)).filter(|((earlier, _), (later, _))| earlier.0 == later.0);
@@ -58,8 +58,13 @@ fn ended_by(action: &GraphAction) -> Option<BusyResource<'_>> {
     Some(BusyResource { resource: base_name(resource), node: action.attribute("on_node")? })
 }
 
-/// The number of the last call that was no recurring monitor. A node counts its calls.
-fn last_call(history: ElementRef<'_>) -> Option<i64> {
-    let once = history.children().filter(|entry| entry.attr("interval") == Some("0"));
-    once.filter_map(|entry| entry.attr("call-id")?.parse().ok()).max()
+/// When a primitive has started, or was found: the second, the transition, and the action. Actions are numbered in the order of the
+/// configuration, and so of each group.
+fn moment_of_start(history: ElementRef<'_>) -> Option<[i64; 3]> {
+    let moment = |entry: ElementRef<'_>| {
+        let mut key = entry.attr("transition-key")?.split(':').map(str::parse);
+        let (action, transition) = (key.next()?.ok()?, key.next()?.ok()?);
+        Some([entry.attr("last-rc-change")?.parse().ok()?, transition, action])
+    };
+    history.children().filter(|entry| entry.attr("interval") == Some("0")).filter_map(moment).max()
 }

@@ -135,8 +135,12 @@ fn an_unmanaged_group_is_removed_in_order() {
 
 #[test]
 fn what_is_removed_in_maintenance_stops_in_the_reverse_order_of_its_start() {
-    let services = "primitive a Dummy\nprimitive b Dummy\nprimitive c Dummy\norder first c a\norder second a b";
-    let mut world = Site::of(1).running(&format!("property stonith-enabled=false\n{services}"));
+    let services = "primitive b Dummy\nprimitive a Dummy\nprimitive c Dummy\ngroup both c a\norder later both b";
+    let mut world = Site::of(1).off(&format!("property stonith-enabled=false\n{services}"));
+    world.fault(None, "b", "start", Fault::Takes(2_000));
+    world.fault(None, "a", "start", Fault::Takes(2_000));
+    world.boot(1);
+    world.run_for(60_000);
     world.change(1, replacement("property stonith-enabled=false maintenance-mode=true"));
     world.fault(None, "b", "stop", Fault::Takes(8_000));
     world.change(1, replacement("property stonith-enabled=false"));

@@ -84,7 +84,8 @@ fn a_node_that_may_run_services_without_quorum_does_not_count_as_fenced() {
 fn two_pauses_in_a_row_reset_no_healthy_node() {
     let mut world = world_at(Site { token_ms: 30_000, ..Site::of(5) }, "");
     world.power_off(5);
-    world.hang_daemon(4, 3 * RESET_MS);
+    world.run_for(world.site.pause_ms() - 1_000);
+    world.hang_daemon(4, 10_000);
     world.run_until(2 * RESET_MS, |world| !world.corosync.is_pausing(1));
     world.run_for(100);
     world.power_off(4);
@@ -104,7 +105,8 @@ fn a_short_return_of_a_lost_node_lets_the_wait_begin_anew() {
     world.connect();
     world.run_for(1_000);
     world.cut(&[3]);
+    let returned_ms = world.now;
     world.run_for(3 * RESET_MS);
-    assert_eq!(world.moments("n3 counts as fenced in").len(), 2);
+    assert!(world.calls("db", "start")[1].began_ms > returned_ms + RESET_MS + 20_000);
     check_services(&world);
 }
