@@ -119,8 +119,8 @@ fn past(folder: Option<PathBuf>) -> Result<Past, Problem> {
         }
     }
     recorded.sort_by_key(|at| (at.moment.time, at.moment.version));
-    let pairs = recorded.iter().zip(recorded.iter().skip(1));
-    let entries = pairs.filter_map(|(before, now)| entry(before, now)).collect();
+    let pairs = recorded.iter().zip(recorded.iter().skip(1)).zip(2..);
+    let entries = pairs.filter_map(|((before, now), next)| entry(before, now, recorded.get(next..)?)).collect();
     Ok(Past { saved: recorded.len(), damaged, entries })
 }
 
@@ -146,8 +146,9 @@ fn read(input: &SavedInput) -> Result<String, Problem> {
 }
 
 /// The changes since the input before, with their causes. `None` if there are none.
-fn entry(before: &Recorded, now: &Recorded) -> Option<HistoryEntry> {
-    let changes = now.moment.new_changes(Some(&before.moment));
+fn entry(before: &Recorded, now: &Recorded, later: &[Recorded]) -> Option<HistoryEntry> {
+    let mut changes = now.moment.new_changes(Some(&before.moment));
+    changes.retain(|change| !now.moment.has_called_off(change, later.iter().map(|later| &later.moment)));
     let configuration = if before.moment.has_configuration_of(&now.moment) {
         Vec::new()
     } else {

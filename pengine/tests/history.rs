@@ -152,6 +152,34 @@ fn a_blocked_start_does_not_continue_a_transition() {
     assert!(line.ends_with("stop web on alice: node availability"), "{line}");
 }
 
+/// An input in which `web` runs on alice, with the ids of entries that clusters use.
+fn running_on_alice(time: u32) -> String {
+    let state = State { epoch: 1, configuration: NOWHERE, web_on: "alice", has_failed: false, bob_is_online: true };
+    let other = r#"<lrm_resource id="db" class="lsb" type="db"><lrm_rsc_op id="db_last_0" operation="monitor" interval="0" call-id="1"
+        rc-code="7" op-status="0" transition-key="1:1:7:1" transition-magic="0:7;1:1:7:1"/></lrm_resource></lrm_resources>"#;
+    let text = state.text(time).replace(r#" id="web_start_0""#, r#" id="web_last_0""#);
+    text.replace(r#" id="web_monitor_0""#, r#" id="web_last_0""#).replace("</lrm_resources>", other)
+}
+
+#[test]
+fn a_refresh_is_named_and_its_start_is_left_out_if_a_probe_finds_the_service() {
+    let running = running_on_alice(1_700_000_060);
+    let (start, end) = (running.find("<lrm_resource ").unwrap(), running.find("</lrm_resource>").unwrap());
+    let refreshed = [&running[..start], &running[end + "</lrm_resource>".len()..]].concat();
+    let line = last_line([running.clone(), refreshed.clone()]);
+    assert!(line.ends_with("start web on alice: the history of web on alice was dropped, as by a refresh"), "{line}");
+
+    let found = running.replace(r#"operation="start""#, r#"operation="monitor""#).replace("web_start_0", "web_monitor_0");
+    let started = running.replace("1:1:0:1", "1:2:0:1");
+    for (last, is_listed) in [(found, false), (started, true)] {
+        let folder = tempfile::tempdir().unwrap();
+        for (number, text) in [&running, &refreshed, &last].into_iter().enumerate() {
+            fs::write(folder.path().join(format!("pe-input-{number}.xml")), text).unwrap();
+        }
+        assert_eq!(history(folder.path(), &[]).contains("start web"), is_listed);
+    }
+}
+
 #[test]
 fn the_json_is_what_its_schema_says() {
     let folder = life();

@@ -98,12 +98,16 @@ pub(super) fn run(args: &HistoryArgs) -> Result<u8, CommandError> {
     for error in errors {
         print_message(&error);
     }
-    let pairs = recorded.iter().enumerate().map(|(at, now)| (at.checked_sub(1).and_then(|at| recorded.get(at)), now));
-    let wanted: Vec<_> = pairs
+    let wanted: Vec<_> = recorded
+        .iter()
+        .enumerate()
         .filter(|(_, now)| {
             since.is_none_or(|since| now.moment.time >= since) && until.is_none_or(|until| now.moment.time <= until)
         })
-        .filter_map(|(before, now)| Some((before, now, args.selected_changes(before, now)?)))
+        .filter_map(|(index, now)| {
+            let before = index.checked_sub(1).and_then(|index| recorded.get(index));
+            Some((before, now, args.selected_changes(before, now, recorded.get(index + 1..)?)?))
+        })
         .collect();
     let history = History::of(parallel::map(&wanted, args.common.jobs, "transitions", |(before, now, changes)| {
         entry(*before, now, changes.clone())
@@ -120,12 +124,13 @@ pub(super) fn run(args: &HistoryArgs) -> Result<u8, CommandError> {
 
 impl HistoryArgs {
     /// The new changes that the command line asks for. None if there are none, and nothing else has happened either.
-    fn selected_changes(&self, before: Option<&Recorded>, now: &Recorded) -> Option<Vec<PlannedChange>> {
+    fn selected_changes(&self, before: Option<&Recorded>, now: &Recorded, later: &[Recorded]) -> Option<Vec<PlannedChange>> {
         let (resource, node) = (self.resource.as_deref(), self.node.as_deref());
         let mut changes = now.moment.new_changes(before.map(|before| &before.moment));
         changes.retain(|change| {
             resource.is_none_or(|name| change.is_about_resource(name)) && node.is_none_or(|name| change.is_about_node(name))
         });
+        changes.retain(|change| !now.moment.has_called_off(change, later.iter().map(|later| &later.moment)));
         // A service that can't be recovered has no changes, but its failure matters most.
         let has_event = || {
             let causes = causes(before.map(|before| &before.moment), &now.moment, Vec::new());

@@ -14,5 +14,7 @@ pub use crate::cib::is_instance;
 pub use failure::{Failure, last_failure_entry, remembers_failures};
 pub use histories::{History, HistoryId};
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
+#[cfg(feature = "configure")]
+pub(crate) use section::OUTDATED;
 pub use section::{AgentName, StateError, StatusSection};
 pub use tickets::{TicketStates, known_tickets, ticket_states};

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use super::last_operations::primitive;
 use super::moment::{FailureId, Moment};
 use crate::crm_language::CommandChange;
-use crate::report::document::{FailedAction, NodeStatus};
+use crate::report::document::{FailedAction, NodeStatus, PlannedAction};
 
 /// A cause of a transition.
 #[derive(Debug, Clone, PartialEq)]
@@ -41,9 +42,9 @@ pub enum Cause {
         /// What changed.
         changes: Vec<CommandChange>,
     },
-    /// A failure is no longer in the history: somebody cleaned it up, or it expired.
+    /// A failure is no longer in the history: somebody cleaned it up, or it expired. Or the whole history of a resource is gone.
     Forgotten {
-        /// The failed operation.
+        /// The failed operation, or `RESOURCE_last_0` for a whole history.
         operation: String,
         /// Its node.
         node: String,
@@ -73,9 +74,9 @@ pub enum Cause {
 pub enum NodeChange {
     /// It came online.
     Joined,
-    /// It went offline in an orderly way.
+    /// It has left in order, or was fenced.
     Left,
-    /// It was lost, or has to be fenced for another reason.
+    /// It was lost.
     Lost,
     /// It is shutting down.
     ShuttingDown,
@@ -128,6 +129,7 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
     }
     let gone = before.failures.iter().filter(|old| !now.failures.iter().any(|new| is_same_operation(old, new)));
     found.extend(gone.map(|old| Cause::Forgotten { operation: old.key.clone(), node: old.node.clone() }));
+    found.extend(dropped_histories(before, now, &found));
     found.extend(changed_attributes(before, now));
     if found.is_empty() {
         // A blocked change stays in each plan.
@@ -136,6 +138,31 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
         found.push(if goes_on { Cause::Continuation } else { Cause::Unknown });
     }
     found
+}
+
+/// How the name of a history's last entry ends.
+pub(super) const LAST_ENTRY: &str = "_last_0";
+
+/// The histories of resources in the plan that a refresh has dropped. A cleanup and a join drop histories, too, and are `found` already.
+fn dropped_histories(before: &Moment, now: &Moment, found: &[Cause]) -> Vec<Cause> {
+    let explained: BTreeSet<&String> = found
+        .iter()
+        .filter_map(|cause| match cause {
+            Cause::Forgotten { node, .. } | Cause::Node { node, change: NodeChange::Joined } => Some(node),
+            _ => None,
+        })
+        .collect();
+    let planned = now.changes.iter().filter_map(|change| match &change.action {
+        PlannedAction::Resource(planned) => Some(primitive(&planned.resource)),
+        PlannedAction::Node(_) => None,
+    });
+    let mut causes = Vec::new();
+    for resource in planned.collect::<BTreeSet<_>>() {
+        let nodes = now.last_operations.dropped_since(&before.last_operations, resource).into_iter();
+        let cause = |node: &String| Cause::Forgotten { operation: format!("{resource}{LAST_ENTRY}"), node: node.clone() };
+        causes.extend(nodes.filter(|node| !explained.contains(node)).map(cause));
+    }
+    causes
 }
 
 fn is_same_operation(one: &FailedAction, other: &FailedAction) -> bool {
@@ -151,7 +178,8 @@ pub(super) fn new_failures<'m>(before: &'m Moment, now: &'m Moment) -> impl Iter
 fn node_change(old: Option<&NodeStatus>, new: &NodeStatus) -> Option<NodeChange> {
     let was = |state: fn(&NodeStatus) -> bool| old.is_some_and(state);
     let changes = [
-        (new.unclean && !was(|old| old.unclean), NodeChange::Lost),
+        // A node that is online, or has left before, is fenced because of a failure, a request or a change.
+        (new.unclean && !new.online && !was(|old| old.unclean || !old.online), NodeChange::Lost),
         (!new.online && was(|old| old.online), NodeChange::Left),
         (new.online && !was(|old| old.online), NodeChange::Joined),
         (new.shutting_down && !was(|old| old.shutting_down), NodeChange::ShuttingDown),

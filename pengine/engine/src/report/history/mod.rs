@@ -5,6 +5,7 @@
 mod cause;
 mod details;
 mod entry;
+mod last_operations;
 mod moment;
 mod text;
 

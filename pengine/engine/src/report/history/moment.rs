@@ -6,10 +6,11 @@ use rustc_hash::FxHashMap;
 
 use crate::cib::{Cib, ElementRef, parse_integer};
 use crate::model::{Cluster, PrintedKey, ResourceId, Settings};
-use crate::report::document::{FailedAction, NodeStatus, PlannedAction};
+use crate::report::document::{FailedAction, NodeStatus, PlannedAction, Verb};
 use crate::schedule::Snapshot;
 
 use super::cause::{Author, new_failures};
+use super::last_operations::LastOperations;
 
 /// The state of a cluster at the time of a decision, and the decision.
 #[derive(Debug, Clone)]
@@ -29,6 +30,7 @@ pub struct Moment {
     /// The version of the CIB: `admin_epoch`, `epoch` and `num_updates`. It grows with each change.
     pub version: [i64; 3],
     pub(super) author: Author,
+    pub(super) last_operations: LastOperations,
 }
 
 /// Tells one failure of an operation from another.
@@ -73,7 +75,9 @@ impl Moment {
         let cluster = &schedule.run.cluster;
         let ids: FxHashMap<&str, ResourceId> =
             cluster.all_resources().into_iter().map(|id| (cluster[id].id.as_str(), id)).collect();
-        let changes = actions.into_iter().map(|action| PlannedChange::of(cluster, &ids, action)).collect();
+        let last_operations = LastOperations::of(cib);
+        let actions = actions.into_iter().map(|action| with_requested_restart(action, &last_operations));
+        let changes = actions.map(|action| PlannedChange::of(cluster, &ids, action)).collect();
         let root = |name: &str| cib.root().attr(name);
         let number = |name| root(name).and_then(|text| text.parse().ok()).unwrap_or(0);
         let text = |name| root(name).filter(|text| !text.is_empty()).map(str::to_owned);
@@ -88,6 +92,7 @@ impl Moment {
             tickets: cluster.tickets.iter().map(|ticket| (ticket.id.clone(), ticket.granted)).collect(),
             version: ["admin_epoch", "epoch", "num_updates"].map(number),
             author: Author { user: text("update-user"), client: text("update-client"), node: text("update-origin") },
+            last_operations,
         }
     }
 
@@ -109,6 +114,19 @@ impl Moment {
             has_failed || !before.changes.iter().any(|old| old.action == change.action)
         };
         self.changes.iter().filter(is_new).cloned().collect()
+    }
+
+    /// Whether the later moments, oldest first, prove that a start of this plan never ran. That happens when a probe finds a service
+    /// running.
+    #[must_use]
+    pub fn has_called_off<'m>(&self, change: &PlannedChange, later: impl IntoIterator<Item = &'m Self>) -> bool {
+        let PlannedAction::Resource(planned) = &change.action else { return false };
+        let node = planned.destination.as_ref().or(planned.origin.as_ref());
+        let Some(node) = node.filter(|_| matches!(planned.action, Verb::Start | Verb::Restart) && !planned.blocked) else {
+            return false;
+        };
+        let end = later.into_iter().find(|moment| moment.changes.iter().all(|other| other.action != change.action));
+        end.is_some_and(|end| self.last_operations.needed_no_start(&end.last_operations, &planned.resource, node))
     }
 }
 
@@ -152,6 +170,18 @@ impl PlannedChange {
     }
 }
 
+/// `pengined` restarts a resource by marking its parameters as outdated, although they have not changed.
+fn with_requested_restart(mut action: PlannedAction, last_operations: &LastOperations) -> PlannedAction {
+    if let PlannedAction::Resource(planned) = &mut action
+        && planned.action == Verb::Restart
+        && last_operations.is_restart_requested(&planned.resource)
+        && let Some(reason) = &mut planned.reason
+    {
+        reason.text = "a request for a restart".to_owned();
+    }
+    action
+}
+
 fn recorded_failures(cib: &Cib) -> BTreeSet<FailureId> {
     let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
     let is_failure = |entry: &ElementRef<'_>| entry.id().is_some_and(|id| id.ends_with("_last_failure_0"));
@@ -168,7 +198,8 @@ fn transient_attributes(cib: &Cib) -> BTreeMap<(String, String), String> {
         let attributes = state.child("transient_attributes").into_iter().flat_map(|all| all.descendants());
         for pair in attributes.filter(|element| element.name() == "nvpair") {
             let (Some(name), Some(value)) = (pair.attr("name"), pair.attr("value")) else { continue };
-            if !name.starts_with("last-failure-") && !matches!(name, "probe_complete" | "shutdown" | "#feature-set") {
+            let is_internal = name.starts_with('#') && !name.starts_with("#health") && !name.starts_with("#node-unfenced");
+            if !is_internal && !name.starts_with("last-failure-") && !matches!(name, "probe_complete" | "shutdown") {
                 found.insert((node.to_owned(), name.to_owned()), value.to_owned());
             }
         }

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use super::cause::{Author, Cause, NodeChange};
+use super::cause::{Author, Cause, LAST_ENTRY, NodeChange};
 use super::entry::{History, HistoryEntry};
 use super::moment::PlannedChange;
 use crate::crm_language::{ChangeKind, CommandChange};
@@ -55,7 +55,10 @@ impl HistoryEntry {
 
 /// A cause that matters only if there is no other.
 fn is_minor(cause: &Cause) -> bool {
-    matches!(cause, Cause::Attribute { .. } | Cause::Forgotten { .. })
+    match cause {
+        Cause::Forgotten { operation, .. } => !operation.ends_with(LAST_ENTRY),
+        other => matches!(other, Cause::Attribute { .. }),
+    }
 }
 
 /// Formats a time in UTC.
@@ -151,7 +154,10 @@ pub(super) fn cause_text(cause: &Cause) -> String {
             let texts: Vec<String> = changes.iter().map(change_text).collect();
             format!("{} {}", author_text(author), listed(&texts, ", "))
         }
-        Cause::Forgotten { operation, node } => format!("the failure of {operation} on {node} was cleaned up or expired"),
+        Cause::Forgotten { operation, node } => match operation.strip_suffix(LAST_ENTRY) {
+            Some(resource) => format!("the history of {resource} on {node} was dropped, as by a refresh"),
+            None => format!("the failure of {operation} on {node} was cleaned up or expired"),
+        },
         Cause::Attribute { node, name, now, .. } if name.starts_with(FAIL_COUNT) => {
             let failed = name[FAIL_COUNT.len()..].split('#').next().unwrap_or_default();
             match now {
@@ -166,7 +172,7 @@ pub(super) fn cause_text(cause: &Cause) -> String {
             (_, None) => format!("{node} lost the attribute {name}"),
         },
         Cause::Continuation => "continues the transition before".to_owned(),
-        Cause::Unknown => "nothing else changed; a time limit or a rule may be the cause".to_owned(),
+        Cause::Unknown => "the inputs don't show the cause".to_owned(),
         Cause::Beginning => "the input before it is not saved, so the cause is unknown".to_owned(),
     }
 }
@@ -183,7 +189,7 @@ fn failure_text(failed: &FailedAction) -> String {
 fn node_change_text(change: NodeChange) -> &'static str {
     match change {
         NodeChange::Joined => "came online",
-        NodeChange::Left => "left",
+        NodeChange::Left => "went offline",
         NodeChange::Lost => "was lost",
         NodeChange::ShuttingDown => "is shutting down",
         NodeChange::Standby => "went into standby",

@@ -1,0 +1,92 @@
+//! The last operation of each resource on each node. Two inputs then show what has really run between them.
+
+use std::collections::BTreeMap;
+
+use crate::analysis::record::OUTDATED;
+use crate::cib::{Cib, ElementRef};
+
+/// The last operations that don't repeat, by primitive and node.
+#[derive(Debug, Clone, Default)]
+pub(super) struct LastOperations(BTreeMap<String, BTreeMap<String, LastOperation>>);
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct LastOperation {
+    kind: Kind,
+    /// Tells it from another call of the same kind.
+    transition_key: Option<String>,
+    /// Somebody has asked for a restart since.
+    is_outdated: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    ProbeThatFound,
+    OtherProbe,
+    /// A start or a promotion.
+    Activation,
+    Other,
+}
+
+impl LastOperations {
+    pub(super) fn of(cib: &Cib) -> Self {
+        let mut found = Self::default();
+        for state in cib.section("status").into_iter().flat_map(|status| status.children_named("node_state")) {
+            for history in state.descendants().filter(|element| element.name() == "lrm_resource") {
+                let last = history.children().find(|entry| entry.id().is_some_and(|id| id.ends_with("_last_0")));
+                if let (Some(node), Some(name), Some(last)) = (state.attr("uname"), history.id(), last) {
+                    found.0.entry(primitive(name).to_owned()).or_default().insert(node.to_owned(), LastOperation::of(last));
+                }
+            }
+        }
+        found
+    }
+
+    fn on_nodes(&self, resource: &str) -> impl Iterator<Item = (&String, &LastOperation)> {
+        self.0.get(primitive(resource)).into_iter().flatten()
+    }
+
+    fn get(&self, resource: &str, node: &str) -> Option<&LastOperation> {
+        self.0.get(primitive(resource))?.get(node)
+    }
+
+    /// Whether somebody has asked for a restart that has not happened yet.
+    pub(super) fn is_restart_requested(&self, resource: &str) -> bool {
+        self.on_nodes(resource).any(|(_, last)| last.is_outdated)
+    }
+
+    /// Whether a later input proves that a resource was not started on a node: it has run all the time, there or elsewhere.
+    pub(super) fn needed_no_start(&self, later: &Self, resource: &str, node: &str) -> bool {
+        let is_old = |node: &str, last: &LastOperation| self.get(resource, node) == Some(last);
+        let has_run = |(node, last): (&String, &LastOperation)| {
+            last.kind == Kind::ProbeThatFound || last.kind == Kind::Activation && is_old(node, last)
+        };
+        let is_no_start =
+            |last: &LastOperation| matches!(last.kind, Kind::ProbeThatFound | Kind::OtherProbe) || is_old(node, last);
+        later.get(resource, node).is_some_and(is_no_start) && later.on_nodes(resource).any(has_run)
+    }
+
+    /// The nodes that have dropped the history of a resource, but not that of all others.
+    pub(super) fn dropped_since<'o>(&self, before: &'o Self, resource: &str) -> Vec<&'o String> {
+        let has_others = |node: &String| self.0.values().any(|nodes| nodes.contains_key(node));
+        let nodes = before.on_nodes(resource).map(|(node, _)| node);
+        nodes.filter(|node| self.get(resource, node).is_none() && has_others(node)).collect()
+    }
+}
+
+impl LastOperation {
+    fn of(entry: ElementRef<'_>) -> Self {
+        let kind = match (entry.attr("operation"), entry.attr("rc-code")) {
+            (Some("monitor"), Some("0" | "8")) => Kind::ProbeThatFound,
+            (Some("monitor"), _) => Kind::OtherProbe,
+            (Some("start" | "promote"), Some("0")) => Kind::Activation,
+            _ => Kind::Other,
+        };
+        let transition_key = entry.attr("transition-key").map(str::to_owned);
+        Self { kind, transition_key, is_outdated: entry.attr("op-digest") == Some(OUTDATED) }
+    }
+}
+
+/// A name without the number of an instance.
+pub(super) fn primitive(name: &str) -> &str {
+    name.split_once(':').map_or(name, |(primitive, _)| primitive)
+}
