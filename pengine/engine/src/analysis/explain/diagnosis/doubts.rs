@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::model::{ResourceId, Task};
+use crate::model::{ActionKey, ResourceId, Task};
 
 use super::super::context::ExplainContext;
 
@@ -13,6 +13,8 @@ pub(crate) enum Doubt {
     Pending(Task, String),
     /// Its only node is lost, and not fenced yet.
     LostNode,
+    /// It runs on no known node, but the plan still has to probe some.
+    NotProbed,
 }
 
 /// The doubts about primitives, by their ids.
@@ -22,9 +24,15 @@ impl ExplainContext<'_, '_> {
     /// The doubts about the primitives of a resource.
     pub(super) fn doubts(&self, resource: ResourceId) -> Doubts {
         let run = self.run;
+        // Without any history the input is only a configuration, in which nothing runs.
+        let has_state =
+            run.cib.section("status").is_some_and(|status| status.descendants().any(|entry| entry.name() == "lrm_rsc_op"));
+        let is_probed_later =
+            |leaf: ResourceId| run[leaf].actions.iter().any(|&action| run[action].key == ActionKey::once(Task::Monitor));
         let doubt = |leaf: ResourceId| match (&run[leaf].active_on[..], &run[leaf].pending) {
             (&[node], _) if run[node].unclean && !run[node].online => Some(Doubt::LostNode),
             ([] | [_], Some(pending)) => Some(Doubt::Pending(pending.task, self.node_name(pending.node))),
+            ([], None) if has_state && is_probed_later(leaf) => Some(Doubt::NotProbed),
             _ => None,
         };
         run.cluster.leaves(resource).into_iter().filter_map(|leaf| Some((run[leaf].id.clone(), doubt(leaf)?))).collect()

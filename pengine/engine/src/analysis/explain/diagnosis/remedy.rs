@@ -217,11 +217,15 @@ impl ExplainContext<'_, '_> {
         remedies
     }
 
-    /// What the explained resource gains with another CIB, and what else changes. `None` if another resource would stop.
+    /// What the explained resource gains with another CIB, and what else changes. `None` if another resource would stop, or another node be fenced.
     fn effect(&self, cib: &Cib, settings: &Settings, asked: ResourceId) -> Option<Outcome> {
         let changed = schedule(cib, settings);
         let after = ExplainContext::of(&changed);
         let cluster = &self.run.cluster;
+        let is_unclean = |name: &str| cluster.node_named(name).is_some_and(|node| cluster[node].unclean);
+        if after.run.cluster.nodes.iter().any(|(_, node)| node.unclean && !is_unclean(&node.name)) {
+            return None;
+        }
         let asked_parts = cluster.tree_of(asked);
         let mut outcome = Outcome::default();
         for leaf in cluster.all_resources().into_iter().filter(|&at| cluster[at].is_primitive()) {
