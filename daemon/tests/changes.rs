@@ -355,6 +355,8 @@ fn a_configuration_with_a_misspelled_or_missing_part_is_refused() {
     }
     let misplaced = patch(r#"<create parent="resources"><primtive id="new"/></create>"#);
     assert!(refusal(world.ask(make(misplaced))).contains("use one of: primitive"));
+    let setting = patch(r#"<create parent="site"><meta_attributes id="m"><nvpar id="new"/></meta_attributes></create>"#);
+    assert!(refusal(world.ask(make(setting))).contains("use one of: nvpair"));
     let ordering = patch(r#"<create parent="constraints"><rsc_ordre id="new" first="site" then="mail"/></create>"#);
     assert!(refusal(world.ask(make(ordering))).contains("use one of: rsc_location"));
     world.settle();

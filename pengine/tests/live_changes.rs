@@ -333,7 +333,7 @@ fn the_removal_of_an_unmanaged_service_is_refused_as_its_dry_run_says() {
     for options in [&[][..], &["--dry-run"]] {
         let daemon = daemon_with_status(|status| status.resources[0].managed = false);
         let output = daemon.run(&[&["configure", "delete", "web"], options].concat(), "");
-        assert!(output.status.code() == Some(1) && errors(&output).contains("doesn't manage web"), "{}", errors(&output));
+        assert!(output.status.code() == Some(1) && errors(&output).contains("is not managed: web"), "{}", errors(&output));
     }
 }
 

@@ -1,10 +1,11 @@
 //! Cleanups and refreshes (EXEC-12), and what they will find if they are only tried.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Snapshot;
 use pengine::cib::ElementRef;
-use pengine::record::{AgentName, Outcome, StatusSection};
+use pengine::record::{AgentName, Outcome, StatusSection, TransitionKey};
+use pengine::report::document::Role;
 use pengine_control::{Change, Refusal, Reply, ResourceChange};
 
 use super::change::Forget;
@@ -12,14 +13,18 @@ use super::document::base_name;
 use super::recording::ORIGIN;
 use super::{Core, Document, Operation, StateChange};
 
+/// The exit status of an agent whose instance is promoted.
+const RUNNING_PROMOTED: i32 = 8;
+
 impl Core {
     /// The changes that a cleanup makes. It forgets all failures, and the histories where a primitive has failed.
     pub(super) fn cleanup_changes(&self, primitives: &[String], node: Option<&str>) -> Vec<StateChange> {
         let failed = self.failed_primitives();
         let mut changes = Vec::new();
         for node in self.nodes_to_clean(node) {
+            let may_drop = self.membership.has(&node) || !self.is_lost(&node);
             let (dropped, kept): (Vec<String>, Vec<String>) =
-                primitives.iter().cloned().partition(|primitive| failed.contains(&(primitive.clone(), node.clone())));
+                primitives.iter().cloned().partition(|primitive| may_drop && failed.contains(&(primitive.clone(), node.clone())));
             let node = Some(node);
             changes.extend(kept.into_iter().map(|resource| StateChange::FailuresForgotten { resource, node: node.clone() }));
             if !dropped.is_empty() {
@@ -56,6 +61,12 @@ impl Core {
         let cleanup = ResourceChange::Cleanup { node: node.map(str::to_owned) };
         let change = self.state_change_for(&Change::Resource { resource: resource.to_owned(), change: cleanup })?;
         let Some(StateChange::Forgotten { primitives, .. }) = change else { return Ok(Vec::new()) };
+        if let Some(lost) = node.filter(|node| self.is_lost(node)) {
+            let reason = format!(
+                "{lost} is lost, and only its history says what may still run there; it is dropped when {lost} is fenced"
+            );
+            return Err(Refusal::Invalid { reason });
+        }
         let is_meant = |operation: &&Operation| primitives.iter().any(|primitive| primitive == base_name(&operation.resource));
         if let Some(migration) = self.commands.operations().filter(is_meant).find(|operation| operation.is_migration()) {
             // Only the history tells the scheduler how far a migration has come.
@@ -88,16 +99,25 @@ impl Core {
         failed
     }
 
-    /// Changes a document as a cleanup does, and as the probes that follow. A primitive whose stop failed is found where it
-    /// was, because nobody has stopped it.
+    /// Changes a document as a cleanup does, and as the probes that follow. These find a primitive that has recovered, and one whose stop
+    /// failed, because nobody has stopped it.
     pub(super) fn clean_up(&self, document: &mut Document, primitives: &[String], node: Option<&str>) {
         self.cleanup_changes(primitives, node).iter().for_each(|change| document.apply(change));
-        let failed = self.document.histories().filter_map(|(node, history)| Some((node, history, failed_stop(history)?)));
-        let running: Vec<_> =
-            failed.filter(|(node, history, _)| history.id().is_some_and(|name| document.history(node, name).is_none())).collect();
+        let status = Snapshot::read(self.document.cib(), &self.engine_settings()).status();
+        let healthy = status.primitives().into_iter().filter(|primitive| !primitive.failed);
+        let roles: BTreeMap<_, _> = healthy
+            .flat_map(|primitive| {
+                primitive.nodes.iter().map(|node| ((node.name.as_str(), base_name(&primitive.name)), primitive.role))
+            })
+            .collect();
+        let dropped = self.document.histories().filter_map(|(node, history)| Some((node, history, history.id()?)));
+        let dropped: Vec<_> = dropped.filter(|(node, _, name)| document.history(node, name).is_none()).collect();
         document.change_state(|section| {
-            for (node, history, stop) in running {
-                find(section, node, history, stop, self.now.epoch_s);
+            for (node, history, name) in dropped {
+                let role = roles.get(&(node, base_name(name))).copied();
+                if let Some(last) = last_operation(history).filter(|&last| role.is_some() || is_failed_stop(last)) {
+                    find(section, node, history, last, role == Some(Role::Promoted), self.now.epoch_s);
+                }
             }
         });
     }
@@ -115,20 +135,34 @@ fn has_failed(entry: ElementRef<'_>) -> bool {
     }
 }
 
-/// The last operation of a history, if it is a stop that failed.
-fn failed_stop(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
-    let is_last = |entry: &ElementRef<'_>| entry.id().is_some_and(|id| id.ends_with("_last_0"));
-    let last = history.children().find(is_last)?;
-    (last.attr("operation") == Some("stop") && last.attr("rc-code") != Some("0")).then_some(last)
+/// The last operation of a history that doesn't repeat.
+fn last_operation(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
+    history.children().find(|entry| entry.id().is_some_and(|id| id.ends_with("_last_0")))
+}
+
+fn is_failed_stop(entry: ElementRef<'_>) -> bool {
+    entry.attr("operation") == Some("stop") && entry.attr("rc-code") != Some("0")
 }
 
 /// Records a probe that finds a primitive running, with the parameters of its last operation.
-fn find(section: &mut StatusSection<'_>, node: &str, history: ElementRef<'_>, last: ElementRef<'_>, now: i64) {
+fn find(section: &mut StatusSection<'_>, node: &str, history: ElementRef<'_>, last: ElementRef<'_>, is_promoted: bool, now: i64) {
     let (Ok(state), Some(resource)) = (section.node_state(node, None), history.id()) else { return };
     let text = |name| history.attr(name).unwrap_or_default();
     let agent = AgentName { class: text("class"), provider: history.attr("provider"), kind: text("type") };
     let found = section.add_history(state, resource, agent);
     let digest = last.attr("op-digest");
-    let probe = Outcome { resource, operation: "monitor", node, digest, real_now: now, origin: ORIGIN, ..Outcome::default() };
+    let status = if is_promoted { RUNNING_PROMOTED } else { 0 };
+    let key = TransitionKey { expected: status, ..TransitionKey::default() };
+    let probe = Outcome {
+        resource,
+        operation: "monitor",
+        node,
+        status,
+        digest,
+        key,
+        real_now: now,
+        origin: ORIGIN,
+        ..Outcome::default()
+    };
     probe.record(section, found);
 }

@@ -129,7 +129,14 @@ impl Core {
                 Some(requester) => self.check_draft(requester, &draft).map(|()| draft),
                 None => Ok(draft),
             };
-            match self.draft(&pending.change).and_then(check) {
+            let draft = self.draft(&pending.change).and_then(check);
+            if let (Ok(_), ConfigurationChange::Command(change)) = (&draft, &pending.change) {
+                for state in self.ended_transient_switches(change) {
+                    self.change_state(state);
+                    self.request_decision("somebody changed the state");
+                }
+            }
+            match draft {
                 Ok(draft) if !self.needs_saving(&pending, &draft) => {
                     // If corrections have undone the whole change, a success would be a lie.
                     let reply = if pending.change.is_by_person() && !draft.corrections.is_empty() {
@@ -177,6 +184,7 @@ impl Core {
             }
             Ok(())
         })?;
+        self.check_removal_of_failed(&draft.cib)?;
         Ok(Draft { corrections, ..draft })
     }
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::cib::edit::{MoveKind, OPTIONS_SET, moves};
 use pengine::cib::{ElementRef, is_true};
 use pengine::record::ticket_states;
-use pengine::report::document::{self, NodeType, PrimitiveStatus, Role};
+use pengine::report::document::{self, NodeType, PlannedAction, PrimitiveStatus, Role, Verb};
 use pengine::{Cib, Snapshot};
 use pengine_control::{FailedFencing, Failure, Problem, ProblemKind, TransitionState};
 
@@ -43,8 +43,41 @@ impl Core {
         if is_settled && status.nodes.iter().all(|node| !node.unclean) {
             let stopped = stopped(&self.document, &status, &problems);
             problems.extend(stopped);
+            problems.extend(self.coming_demotions(&status));
         }
         problems
+    }
+
+    /// Healthy instances that the next decision demotes, to try a node again whose promotion has failed.
+    fn coming_demotions(&self, status: &document::ClusterStatus) -> Vec<Problem> {
+        let failed = status.failed_actions.iter().flatten().filter(|failed| failed.operation == "promote");
+        let failed: BTreeSet<_> =
+            failed.filter_map(|failed| Some((failed.key.strip_suffix("_promote_0")?, &failed.node))).collect();
+        if failed.is_empty() {
+            return Vec::new();
+        }
+        let plan = pengine::schedule(self.document.cib(), &self.engine_settings()).summary();
+        let planned = |verb: Verb| {
+            let actions =
+                plan.iter().filter_map(|action| if let PlannedAction::Resource(action) = action { Some(action) } else { None });
+            let actions = actions.filter(move |action| action.action == verb && !action.blocked);
+            actions
+                .filter_map(|action| Some((base_name(&action.resource), action.destination.as_ref().or(action.origin.as_ref())?)))
+        };
+        let demoted: BTreeMap<_, _> = planned(Verb::Demote).collect();
+        let problem = |(primitive, to): (&str, &String)| {
+            let from = demoted.get(primitive).filter(|_| failed.contains(&(primitive, to)))?;
+            Some(Problem {
+                kind: ProblemKind::Other,
+                subject: primitive.to_owned(),
+                text: format!(
+                    "the next change of anything demotes {primitive} on {from}, to try {to} again; repair {to}, or give it up"
+                ),
+                cause: format!("the promotion has failed on {to}, but that node still has the best score"),
+                remedy: format!("pengine resource meta {primitive} migration-threshold 1"),
+            })
+        };
+        planned(Verb::Promote).filter_map(problem).collect()
     }
 }
 

@@ -82,6 +82,38 @@ impl Core {
             || self.active_in(self.document.cib()).iter().any(is_blocked)
     }
 
+    /// Fails if a change removes a blocked primitive, and so gets its node fenced: the primitive loses its `on-fail=block`.
+    pub(super) fn check_removal_of_failed(&self, changed: &Cib) -> Result<(), Refusal> {
+        let removed = self.running_and_removed(changed);
+        if removed.is_empty() {
+            return Ok(());
+        }
+        let active = self.active_in(self.document.cib());
+        let mut blocked =
+            active.iter().filter(|primitive| primitive.blocked && removed.contains(base_name(&primitive.name))).peekable();
+        if blocked.peek().is_none() {
+            return Ok(());
+        }
+        let (before, after) =
+            (self.unclean_nodes(self.document.cib()), self.unclean_nodes(&with_state(changed, self.document.cib())?));
+        let mut places =
+            blocked.flat_map(|primitive| primitive.nodes.iter().map(|node| (base_name(&primitive.name), &node.name)));
+        let Some((primitive, node)) = places.find(|(_, node)| after.contains(*node) && !before.contains(*node)) else {
+            return Ok(());
+        };
+        let reason = format!(
+            "{node} would be fenced, because {primitive} has failed there; stop it by hand, run 'pengine resource cleanup {primitive}', \
+             and then remove it"
+        );
+        Err(Refusal::Invalid { reason })
+    }
+
+    /// The nodes that would be fenced for this document.
+    fn unclean_nodes(&self, cib: &Cib) -> BTreeSet<String> {
+        let nodes = Snapshot::read(cib, &self.engine_settings()).status().nodes;
+        nodes.into_iter().filter(|node| node.unclean).map(|node| node.name).collect()
+    }
+
     /// Refuses the change that waits for a configuration that could not be saved.
     pub(super) fn abandon_removal(&mut self, version: Version, reason: &str) {
         let Some(place) = self.removals.waiting.iter().position(|removal| removal.stopping.1 == version) else { return };

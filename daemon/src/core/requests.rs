@@ -87,6 +87,7 @@ impl Core {
         let mut next = self.document.clone();
         match self.state_change_for(&change)? {
             None => {
+                self.ended_transient_switches(&change).iter().for_each(|state| next.apply(state));
                 let draft = self.draft(&ConfigurationChange::Command(change))?;
                 if self.document.differs(&draft) {
                     next.adopt(&draft).map_err(invalid)?;
@@ -98,6 +99,21 @@ impl Core {
             Some(state) => next.apply(&state),
         }
         Ok(next)
+    }
+
+    /// Agents and Pacemaker's tools can set standby and maintenance until the next reboot. Ending the mode ends that, too.
+    pub(super) fn ended_transient_switches(&self, change: &Change) -> Vec<StateChange> {
+        let (node, name) = match change {
+            Change::Node { node, change: NodeChange::Standby { on: false } } => (node, "standby"),
+            Change::Node { node, change: NodeChange::Maintenance { on: false } } => (node, "maintenance"),
+            Change::Several { changes, .. } => {
+                return changes.iter().flat_map(|change| self.ended_transient_switches(change)).collect();
+            }
+            _ => return Vec::new(),
+        };
+        let node = self.node_name(Some(node));
+        let is_set = self.newest_attribute(&node, name).is_some();
+        is_set.then(|| StateChange::Attribute { node, name: name.to_owned(), value: None }).into_iter().collect()
     }
 
     /// What the cluster would do after a change, as the text of a simulation.

@@ -26,6 +26,11 @@ impl Core {
         Ok(())
     }
 
+    /// Whether a node is neither online nor known to be off.
+    pub(in crate::core) fn is_lost(&self, node: &str) -> bool {
+        self.is_online_or_unclean(node) == (false, true)
+    }
+
     fn is_online_or_unclean(&self, node: &str) -> (bool, bool) {
         let settings = self.engine_settings();
         let status = Snapshot::read(self.document.cib(), &settings).status();

@@ -1,6 +1,6 @@
 //! Requests of people that meet something else: a migration, a lost quorum, a failed promotion.
 
-use pengine_control::{ExtendedRequest, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange};
+use pengine_control::{Change, ExtendedRequest, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange};
 
 use super::{POWER, mark, whole};
 use crate::simulation::agents::Fault;
@@ -176,4 +176,67 @@ fn the_dry_run_of_a_refresh_shows_the_end_of_a_shutdown_lock() {
     world.ask_extended(1, ExtendedRequest::Refresh { resource, node });
     world.run_for(5_000);
     assert_eq!(world.active("a").len(), 1);
+}
+
+fn plan_of(world: &mut World, change: Change) -> String {
+    let Reply::Plan { text } = world.ask(1, Request::Change { change, dry_run: true }) else { panic!() };
+    text
+}
+
+#[test]
+fn the_removal_of_a_blocked_service_gets_no_node_fenced() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive a Dummy op stop on-fail=block"));
+    world.fault(None, "a", "stop", Fault::Exits(1));
+    world.change(1, resource_change("a", ResourceChange::Stop));
+    world.run_for(5_000);
+    let request = world.request_change(1, replacement(POWER), true);
+    let reply = world.wait_for_reply(1, request);
+    assert!(matches!(&reply, Reply::Refused(Refusal::Invalid { reason }) if reason.contains("would be fenced")), "{reply:?}");
+    world.run_for(30_000);
+    assert!(world.fenced().is_empty());
+}
+
+#[test]
+fn a_refresh_spares_a_lost_node_that_it_names() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive a Dummy\nlocation home a 100: n3"));
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.cut(&[3]);
+    world.run_for(20_000);
+    let reply = world.ask_extended(1, ExtendedRequest::Refresh { resource: "a".to_owned(), node: Some(name(3)) });
+    assert!(matches!(&reply, Reply::Refused(Refusal::Invalid { reason }) if reason.contains("n3 is lost")), "{reply:?}");
+}
+
+#[test]
+fn the_end_of_a_standby_includes_one_that_lasts_until_the_reboot() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive a Dummy\nlocation home a 100: n3"));
+    world.tool(3, attribute_update("standby", Some("on"), Lifetime::Reboot, false, None));
+    world.run_for(5_000);
+    assert!(plan_of(&mut world, node_change(3, NodeChange::Standby { on: false })).contains("-> n3"));
+    world.change(1, node_change(3, NodeChange::Standby { on: false }));
+    world.run_for(5_000);
+    assert_eq!(world.active("a"), [3]);
+}
+
+#[test]
+fn the_dry_run_of_a_cleanup_starts_nothing_that_has_recovered() {
+    let mut world = whole("");
+    for resource in ["ip", "stateful"] {
+        let node = world.promoted(resource).into_iter().chain(world.active(resource)).next().map(name);
+        world.ask_extended(1, ExtendedRequest::FailResource { resource: resource.to_owned(), node });
+        world.run_for(30_000);
+        let plan = plan_of(&mut world, resource_change(resource, ResourceChange::Cleanup { node: None }));
+        assert!(["* Start ", "* Restart ", "* Promote ", "* Recover "].iter().all(|verb| !plan.contains(verb)), "{plan}");
+    }
+}
+
+#[test]
+fn the_status_warns_before_a_failed_promotion_is_tried_again() {
+    let mut world = Site::of(3).running(&format!("{POWER}{DATABASE}"));
+    score(&mut world, 1, "500");
+    world.fault(3, "db", "promote", Fault::Exits(1));
+    score(&mut world, 3, "900");
+    world.run_for(30_000);
+    assert_eq!(world.promoted("db"), [1]);
+    let problems = world.health(1).problems;
+    assert!(problems.iter().any(|problem| problem.text.contains("demotes db on n1, to try n3 again")), "{problems:?}");
 }

@@ -77,6 +77,15 @@ pub(super) fn missed_goal(
     if let Some(lost) = ran.iter().find_map(|at| lost(at.node.as_ref()?, before, after)) {
         return Ok(Some(lost));
     }
+    let unknown = active(after, &primitives).into_iter().find_map(|resource| {
+        let node = after.nodes.iter().find(|node| node.unclean && !node.online && is_on(resource, &node.name))?;
+        Some(with_hint(&resource.id, &format!("may still run on {}, which is lost", node.name)))
+    });
+    // Other instances of a clone may be as they should.
+    let is_known = |resource: &&ResourceStatus| after.nodes.iter().any(|node| node.online && is_on(resource, &node.name));
+    if unknown.is_some() && !active(after, &primitives).iter().any(is_known) {
+        return Ok(unknown);
+    }
     // A resource that was told to stop stays stopped after a move.
     if matches!(goal, Goal::On(_)) && ran.is_empty() && is_told_to_stop(daemon, resource)? {
         return Ok(None);

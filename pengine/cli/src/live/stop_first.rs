@@ -35,13 +35,7 @@ pub(super) fn stop_removed(
         return Ok(base);
     }
     let running = removed_and_active(daemon, &before, new)?;
-    let unmanaged = ids(running.iter().filter(|resource| !resource.managed && !resource.blocked));
-    if !unmanaged.is_empty() {
-        let reason = format!(
-            "nothing was removed, because the cluster doesn't manage {} now, and so can't stop it; end the maintenance or use 'pengine \
-             resource manage', or see with --force --dry-run what a forced change would do",
-            unmanaged.join(", ")
-        );
+    if let Some(reason) = why_not_stoppable(&running) {
         return Err(CommandError::new(exit_status::FAILED, reason));
     }
     let removed = ids(running.iter());
@@ -88,6 +82,22 @@ pub(super) fn stop_removed(
         ),
     };
     Err(CommandError { message, ..error })
+}
+
+/// Says why some of these primitives are known not to stop, if so.
+fn why_not_stoppable(running: &[ResourceStatus]) -> Option<String> {
+    let blocked = ids(running.iter().filter(|resource| resource.blocked));
+    let unmanaged = ids(running.iter().filter(|resource| !resource.managed));
+    let (names, state, remedy) = match (blocked.is_empty(), unmanaged.is_empty()) {
+        (false, _) => (blocked, "blocked", "stop it by hand and use 'pengine resource cleanup'"),
+        (true, false) => (unmanaged, "not managed", "end the maintenance or use 'pengine resource manage'"),
+        (true, true) => return None,
+    };
+    Some(format!(
+        "nothing was removed, because this still runs and is {state}: {}; {remedy}, or see with --force --dry-run what a forced change \
+         would do",
+        names.join(", ")
+    ))
 }
 
 /// Says why the change can't go on after the wait, if so. `left` are the resources that still run.
