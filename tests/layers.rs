@@ -1,17 +1,34 @@
-//! The layers of the engine and of the daemon: a module uses only modules that come before it in these lists.
-//! `ARCHITECTURE.md` has the same order.
+//! The layers of the code. A crate uses only crates that come before it in these lists, and so do the modules of the engine and of the
+//! daemon. `ARCHITECTURE.md` has the same orders. In no crate do the modules use each other in a circle.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The layers of `pengine/src`. `lib` stands for the public API that `lib.rs` defines.
+/// The folders of the product's crates.
+const CRATES: &[&str] = &[
+    "pengine/engine",
+    "pengine/convert",
+    "daemon/control",
+    "pengine/host",
+    "pengine/cli",
+    "daemon",
+    "daemon/practice",
+    "console",
+    "schedulerd",
+    "pengine",
+    "pengine/former/agents",
+    "pengine/former/files",
+    "pengine/former/monitor",
+    "pengine/former/pacemaker",
+];
+
+/// The layers of `pengine/engine/src`. `lib` stands for the public API that `lib.rs` defines.
 const ENGINE: &[&str] = &[
     "base",
     "cib",
     "agent",
     "crm_language",
-    "convert",
     "model",
     "actions",
     "read",
@@ -22,8 +39,6 @@ const ENGINE: &[&str] = &[
     "analysis",
     "report",
     "lib",
-    "cli",
-    "main",
 ];
 
 /// The layers of `daemon/src`.
@@ -147,8 +162,68 @@ fn upward_uses(folder: &Path, layers: &[&str]) -> Vec<String> {
     errors
 }
 
+/// Returns the modules of a crate that are in a circle of uses, or use one.
+fn tangled_modules(folder: &Path) -> Vec<String> {
+    let mut uses: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for Source { path, modules } in sources(folder, &[]) {
+        let used = used_names(&fs::read_to_string(path).unwrap(), modules.len());
+        uses.entry(modules[0].clone()).or_default().extend(used.into_iter().filter(|name| *name != modules[0]));
+    }
+    uses.remove(FORMER_PATHS);
+    while let Some(lowest) = uses.keys().find(|module| uses[*module].iter().all(|used| !uses.contains_key(used))).cloned() {
+        uses.remove(&lowest);
+    }
+    uses.into_keys().collect()
+}
+
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
+}
+
+/// The folders of all packages in the workspace, each with those of the packages that its code uses.
+fn packages() -> BTreeMap<String, Vec<String>> {
+    let mut command = std::process::Command::new(env!("CARGO"));
+    let output = command.args(["metadata", "--format-version=1", "--no-deps", "--offline"]).current_dir(root()).output().unwrap();
+    let metadata: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+    let workspace = metadata["workspace_root"].as_str().unwrap();
+    let folder = |path: &str| path[workspace.len() + 1..].trim_end_matches("/Cargo.toml").to_owned();
+    let package = |package: &serde_json::Value| {
+        let dependencies = package["dependencies"].as_array().unwrap().iter().filter(|dependency| dependency["kind"] != "dev");
+        let used = dependencies.filter_map(|dependency| dependency["path"].as_str()).map(folder);
+        (folder(package["manifest_path"].as_str().unwrap()), used.collect())
+    };
+    metadata["packages"].as_array().unwrap().iter().map(package).collect()
+}
+
+#[test]
+fn crates_use_only_lower_ones() {
+    let layer = |folder: &str| CRATES.iter().position(|&known| known == folder);
+    for (folder, used) in packages().iter().filter(|(folder, _)| !folder.starts_with("tests") && *folder != "benches") {
+        let own = layer(folder).unwrap_or_else(|| panic!("{folder} has no place in the layers"));
+        for other in used {
+            assert!(layer(other).is_some_and(|other| other < own), "{folder} uses {other}, which is not below it");
+        }
+    }
+}
+
+#[test]
+fn no_crate_has_a_circle_of_modules() {
+    for folder in packages().keys() {
+        assert_eq!(tangled_modules(&root().join(folder).join("src")), [""; 0], "in {folder}");
+    }
+}
+
+#[test]
+fn a_circle_of_modules_is_found() {
+    let folder = tempfile::tempdir().unwrap();
+    for (module, text) in [("a", "use crate::b::X;"), ("b", "use super::{a::Y, c};"), ("c", "use crate::c::Z;")] {
+        fs::write(folder.path().join(format!("{module}.rs")), text).unwrap();
+    }
+    assert_eq!(tangled_modules(folder.path()), ["a", "b"]);
+}
+
 fn check(crate_folder: &str, layers: &[&str]) {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(crate_folder).join("src");
+    let folder = root().join(crate_folder).join("src");
     let errors = upward_uses(&folder, layers);
     assert!(errors.is_empty(), "{}", errors.join("\n"));
 }

@@ -13,6 +13,7 @@ mod fixtures;
 mod hostile;
 mod layers;
 mod limits;
+mod links;
 mod oracle;
 mod planner;
 mod properties;
