@@ -194,7 +194,8 @@ fn other_commands_read_the_language() {
 /// The tutorial's commands make the configuration that the tutorial promises.
 #[test]
 fn the_commands_of_the_tutorial_build_the_web_service() {
-    let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/tutorial.md")).unwrap();
+    let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/configure.md")).unwrap();
+    let page = page.split("\n## ").find(|section| section.starts_with("A web service in six commands")).unwrap();
     let commands: Vec<&str> = page.lines().filter_map(|line| line.strip_prefix("    pengine configure ")).collect();
     assert_eq!(commands.len(), 6, "{commands:?}");
     let scratch = Scratch::new("pacemaker-4.0");

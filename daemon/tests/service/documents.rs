@@ -9,8 +9,8 @@ use pengined::cli::Cli;
 
 const UNIT: &str = include_str!("../../pengined.service");
 const DEFAULTS: &str = include_str!("../../pengined.default");
-const MANUAL: &str = include_str!("../../README.md");
-const CLUSTER: &str = include_str!("../../CLUSTER.md");
+const MANUAL: &str = include_str!("../../../docs/daemon.md");
+const CLUSTER: &str = include_str!("../../../docs/cluster-setup.md");
 
 /// The options that a text gives to the service.
 fn service_options(text: &str) -> Vec<&str> {
