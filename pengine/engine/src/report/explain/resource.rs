@@ -197,7 +197,7 @@ pub(super) fn movement_text(part: &Part) -> String {
 
 fn movement_from(now: String, part: &Part) -> String {
     let next = place_text(part.next_role, part.assigned_to.as_slice());
-    if now == next { now } else { format!("{now}, will be {next}") }
+    if place_text(part.role, &part.active_on) == next { now } else { format!("{now}, will be {next}") }
 }
 
 /// Describes the current state of a primitive, as far as it is known.
