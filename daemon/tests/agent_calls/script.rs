@@ -11,11 +11,16 @@ pub struct Word {
     pub is_open: bool,
 }
 
-/// The lines of a script without comments. Continued lines are joined.
+/// The lines of a script without comments and without the descriptions in its meta-data. Continued lines are joined.
 fn lines(script: &str) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     let mut goes_on = false;
+    let mut is_in_description = false;
     for line in script.lines().map(str::trim).filter(|line| !line.starts_with('#')) {
+        if is_in_description || line.starts_with("<longdesc") || line.starts_with("<shortdesc") {
+            is_in_description = !["</longdesc>", "</shortdesc>", "\"/>", "\" />"].iter().any(|end| line.contains(end));
+            continue;
+        }
         let text = line.trim_end_matches('\\');
         match lines.last_mut().filter(|_| goes_on) {
             Some(last) => *last += &format!(" {text}"),
@@ -171,4 +176,12 @@ fn calls_are_found_in_shell_and_python() {
     let texts: Vec<String> =
         found.iter().map(|call| call.iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ")).collect();
     assert_eq!(texts, ["crm_attribute -N 1 --name a-1 -v 1", "crm_node -n", "crm_attribute -n 1", "crm_node -i"]);
+}
+
+#[test]
+fn descriptions_have_no_calls() {
+    let script =
+        "<longdesc lang=\"en\">\nIt asks (using crm_node -x).\n</longdesc>\n<shortdesc>crm_node -y</shortdesc>\ncrm_node -n\n";
+    let found = calls(script, &[], &["crm_node"]);
+    assert_eq!(found.iter().map(|call| call[1].text.as_str()).collect::<Vec<_>>(), ["-n"]);
 }
