@@ -23,6 +23,10 @@ mod robustness;
 mod rule_codes;
 mod score_trace;
 
-fn main() -> std::process::ExitCode {
-    pengine_testing::run(1, &["limits::", "properties::"])
+use std::process::ExitCode;
+
+use pengine_testing::{Harness, run};
+
+fn main() -> ExitCode {
+    run(Harness { tests_per_processor: 1, slow: &["limits::", "properties::"], in_threads: &[] })
 }

@@ -9,6 +9,10 @@ mod browser;
 mod client;
 mod pam;
 
-fn main() -> std::process::ExitCode {
-    pengine_testing::run(2, &["access::"])
+use std::process::ExitCode;
+
+use pengine_testing::{Harness, run};
+
+fn main() -> ExitCode {
+    run(Harness { tests_per_processor: 2, slow: &["access::strangers"], in_threads: &["browser::"] })
 }

@@ -28,6 +28,14 @@ mod web_service;
 mod wire_format;
 mod world;
 
-fn main() -> std::process::ExitCode {
-    pengine_testing::run(4, &["agents::", "crash_safety::", "executor::fence_agents::", "simulation::", "web_service::"])
+use std::process::ExitCode;
+
+use pengine_testing::{Harness, run};
+
+fn main() -> ExitCode {
+    run(Harness {
+        tests_per_processor: 4,
+        slow: &["agents::", "crash_safety::", "executor::fence_agents::", "simulation::", "web_service::"],
+        in_threads: &[],
+    })
 }

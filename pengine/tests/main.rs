@@ -31,6 +31,10 @@ mod schema_check;
 mod scripted;
 mod shell;
 
-fn main() -> std::process::ExitCode {
-    pengine_testing::run(3, &["live_changes::", "report::"])
+use std::process::ExitCode;
+
+use pengine_testing::{Harness, run};
+
+fn main() -> ExitCode {
+    run(Harness { tests_per_processor: 3, slow: &["live_changes::", "report::"], in_threads: &[] })
 }

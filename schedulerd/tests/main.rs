@@ -9,6 +9,10 @@ mod pacemaker;
 mod service;
 mod support;
 
-fn main() -> std::process::ExitCode {
-    pengine_testing::run(3, &["pacemaker::"])
+use std::process::ExitCode;
+
+use pengine_testing::{Harness, run};
+
+fn main() -> ExitCode {
+    run(Harness { tests_per_processor: 3, slow: &["pacemaker::", "service::plans::memory"], in_threads: &[] })
 }

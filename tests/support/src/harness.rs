@@ -64,9 +64,19 @@ pub fn block_on<T>(test: impl Future<Output = T>) -> T {
     tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(test)
 }
 
-/// The `main` of a test program. It runs so many tests at once for each processor: more than one if they mostly wait.
-/// Tests whose names begin with one of `slow` start first, so that they don't run alone at the end.
-pub fn run(tests_per_processor: usize, slow: &[&str]) -> ExitCode {
+/// How a test program runs its tests. The lists have the beginnings of names.
+#[derive(Debug, Clone, Copy)]
+pub struct Harness {
+    /// How many tests run at once for each processor: more than one if they mostly wait.
+    pub tests_per_processor: usize,
+    /// These tests start first, so that they don't run alone at the end.
+    pub slow: &'static [&'static str],
+    /// These tests run in threads of one process, because they share something. Their output is not hidden.
+    pub in_threads: &'static [&'static str],
+}
+
+/// The `main` of a test program.
+pub fn run(Harness { tests_per_processor, slow, in_threads }: Harness) -> ExitCode {
     if let [flag, name, reason_file] = &env::args().skip(1).collect::<Vec<_>>()[..]
         && flag == ONE_TEST
     {
@@ -79,11 +89,16 @@ pub fn run(tests_per_processor: usize, slow: &[&str]) -> ExitCode {
     let shows_output = arguments.nocapture || arguments.show_output;
     let tests = inventory::iter::<Test>.into_iter().map(|test| {
         let name = without_crate(test.path);
-        Trial::ignorable_test(name, move || run_apart(name, shows_output)).with_ignored_flag(test.is_ignored)
+        let run = move || if is_among(name, in_threads) { run_in_thread(test) } else { run_apart(name, shows_output) };
+        Trial::ignorable_test(name, run).with_ignored_flag(test.is_ignored)
     });
     let mut trials: Vec<Trial> = tests.chain(inventory::iter::<Cases>.into_iter().flat_map(Cases::trials)).collect();
-    trials.sort_by_cached_key(|trial| (!slow.iter().any(|name| trial.name().starts_with(name)), trial.name().to_owned()));
+    trials.sort_by_cached_key(|trial| (!is_among(trial.name(), slow), trial.name().to_owned()));
     libtest_mimic::run(&arguments, trials).exit_code()
+}
+
+fn is_among(name: &str, beginnings: &[&str]) -> bool {
+    beginnings.iter().any(|beginning| name.starts_with(beginning))
 }
 
 fn without_crate(path: &str) -> &str {
@@ -104,6 +119,13 @@ impl Cases {
 
 fn skipped(reason: &str) -> Completion {
     Completion::ignored_with(format!("skipped: {reason}"))
+}
+
+fn run_in_thread(test: &Test) -> Result<Completion, Failed> {
+    match needs::catch(test.run) {
+        Ok(result) => result.map(|()| Completion::Completed),
+        Err(unmet) => Ok(skipped(&unmet.reason_to_skip()?)),
+    }
 }
 
 /// Runs a test in a new process. Its output goes to a file, because a service that outlives the test would keep a pipe open.

@@ -9,9 +9,9 @@ pub mod lives;
 pub mod namespace;
 pub mod needs;
 
-pub use harness::run;
 #[doc(hidden)]
 pub use harness::{Cases, Test, Verdict, block_on};
+pub use harness::{Harness, run};
 #[doc(hidden)]
 pub use inventory;
 pub use libtest_mimic::{Failed, Trial};

@@ -23,6 +23,14 @@ impl Page {
         Self { browser }
     }
 
+    /// Ends the use of the browser. There must be no complaints.
+    pub(super) async fn leave(self) -> Browser {
+        assert_eq!(self.complaints().await, [""; 0]);
+        // An open page would go on asking the console.
+        self.open("about:blank").await;
+        self.browser
+    }
+
     /// Opens an address.
     pub async fn open(&self, url: &str) {
         self.browser.post("/url", json!({"url": url})).await.unwrap();
