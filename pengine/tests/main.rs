@@ -17,6 +17,7 @@ mod explain;
 mod fence;
 mod history;
 mod input_files;
+mod installed_agents;
 mod interactive;
 mod library;
 mod live;
@@ -36,5 +37,5 @@ use std::process::ExitCode;
 use pengine_testing::{Harness, run};
 
 fn main() -> ExitCode {
-    run(Harness { tests_per_processor: 3, slow: &["live_changes::", "report::"], in_threads: &[] })
+    run(Harness { tests_per_processor: 3, slow: &["installed_agents::", "live_changes::", "report::"], in_threads: &[] })
 }

@@ -53,7 +53,9 @@ fn is_refused(call: &[Word]) -> Option<String> {
     let mut why = None;
     for left_out in 0..most {
         let stays = |at: &usize| open.iter().position(|open| open == at).is_none_or(|bit| left_out & (1 << bit) == 0);
-        let words = (0..call.len()).filter(stays).map(|at| call[at].text.as_str());
+        // Scripts have the command of `cibadmin` in a variable, too.
+        let is_command = |at: usize| at == 1 && call[at].is_open && call[0].text == "cibadmin";
+        let words = (0..call.len()).filter(stays).map(|at| if is_command(at) { "--query" } else { call[at].text.as_str() });
         // Background processes and standard input don't matter here.
         let words = words.filter(|word| !matches!(*word, "-d" | "--daemonize") || call[0].text != "crm_mon");
         let words = words.flat_map(|word| if word == "--xml-pipe" { vec!["-X", "<a/>"] } else { vec![word] });
