@@ -29,7 +29,8 @@ fn nodes_that_no_device_can_fence_are_named() {
         ("pcmk_host_list=a,b,c", None),
         ("pcmk_host_list=a pcmk_host_check=status", None),
         ("pcmk_host_list=a\nprimitive any stonith:fence_x", None),
-        ("pcmk_host_list=a\nproperty have-watchdog=true", None),
+        ("pcmk_host_list=a\nproperty have-watchdog=true", Some("b, c")),
+        ("pcmk_host_list=a\nproperty have-watchdog=true fencing-watchdog-timeout=10s", None),
     ] {
         for command in ["audit", "check"] {
             let text = run_with(command, &format!("primitive f stonith:fence_x {device}")).concat();

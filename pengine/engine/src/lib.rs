@@ -21,6 +21,8 @@ pub mod transition;
 #[cfg(feature = "check")]
 pub use analysis::check;
 pub use analysis::fence_devices::FenceDevice;
+#[doc(hidden)]
+pub use analysis::fencing;
 pub use analysis::{audit, comparison, explain, interruption, record};
 pub use base::limits::Limits;
 #[cfg(feature = "check")]

@@ -2,10 +2,10 @@
 
 use std::collections::VecDeque;
 
+use pengine::fencing::FenceSetup;
 use serde::{Deserialize, Serialize};
 
 use super::UNFENCE;
-use super::devices::Devices;
 
 /// One way to fence or unfence a node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -66,20 +66,16 @@ impl Attempt {
     }
 }
 
-/// The attempts to do an action to the target, the best first. Without levels one device is enough. With levels one level is
-/// enough, and it needs all its devices.
-pub(super) fn plan(devices: &Devices, action: &str) -> VecDeque<Attempt> {
-    let unfencing = (action == UNFENCE).then(|| to_unfence(devices));
-    let others: Vec<Attempt> = match devices.levels.as_slice() {
-        [] => devices.candidates().map(|id| with_level(devices, &[id.to_owned()], action)).collect(),
-        levels => levels.iter().map(|level| with_level(devices, level, action)).collect(),
-    };
+/// The attempts to do an action to the target, the best first.
+pub(super) fn plan(devices: &FenceSetup, target: &str, action: &str) -> VecDeque<Attempt> {
+    let unfencing = (action == UNFENCE).then(|| to_unfence(devices, target));
+    let others = devices.ways(target).into_iter().map(|way| with_level(devices, &way, action));
     unfencing.into_iter().chain(others).collect()
 }
 
 /// Each device that unfences may have cut the target off.
-fn to_unfence(devices: &Devices) -> Attempt {
-    let steps = devices.candidates().flat_map(|id| {
+fn to_unfence(devices: &FenceSetup, target: &str) -> Attempt {
+    let steps = devices.candidates(target).flat_map(|id| {
         let ask = (!devices.unfences(id)).then(|| Step::CheckAutomatic(id.to_owned()));
         ask.into_iter().chain([Step::Check(id.to_owned()), Step::Act(id.to_owned(), UNFENCE.to_owned())])
     });
@@ -87,7 +83,7 @@ fn to_unfence(devices: &Devices) -> Attempt {
 }
 
 /// If several devices reboot a node together, all must switch it off before any switches it on again (STON-24).
-fn with_level(devices: &Devices, level: &[String], action: &str) -> Attempt {
+fn with_level(devices: &FenceSetup, level: &[String], action: &str) -> Attempt {
     let (watchdogs, real): (Vec<&String>, Vec<&String>) = level.iter().partition(|id| devices.is_watchdog(id));
     let is_split = action == "reboot" && real.len() > 1;
     let mut steps: Vec<Step> = real.iter().map(|&id| Step::Check(id.clone())).collect();

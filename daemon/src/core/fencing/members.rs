@@ -2,12 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use pengine::fencing::WATCHDOG_DEVICE;
+
 use super::super::shared::{FencingChange, SharedChange};
 use super::super::status_change::node_state;
 use super::super::{AgentCall, CallId, Command, Core, Document, StateChange, Work};
 use super::attempt::{Attempt, Step};
 use super::procedure::{Activity, Fencing, Options};
-use super::{SCHEDULER, UNFENCED, self_reset};
+use super::{SCHEDULER, UNFENCED};
 
 /// Why a daemon ends and must stay away.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -83,7 +85,7 @@ impl Core {
                 Activity::Reset { .. } => {
                     let Err(reason) = self.reset_time_ms(&fencing.record.target) else { continue };
                     fencing.activity = Activity::Ready;
-                    fencing.give_up_attempt(self_reset::DEVICE, reason);
+                    fencing.give_up_attempt(WATCHDOG_DEVICE, reason);
                 }
                 _ => {}
             }

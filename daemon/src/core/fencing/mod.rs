@@ -5,7 +5,6 @@
 
 mod attempt;
 mod device;
-mod devices;
 mod failures;
 mod members;
 mod permission;
@@ -19,6 +18,8 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::fencing::FenceSetup;
+pub use pengine::fencing::WATCHDOG_AGENT;
 use pengine::report::document::{NodeAction, PlannedAction};
 use pengine::transition::{GraphAction, Transition};
 use pengine_control::{DeviceFailure, FailedFencing, Happening};
@@ -35,7 +36,6 @@ pub use members::Banishment;
 pub(crate) use procedure::{ASK_AUTOMATIC, Fencing, IS_AUTOMATIC};
 pub(crate) use record::{FencingId, FencingRecord, HISTORY_SECTION};
 pub(super) use requests::FenceRequest;
-pub use self_reset::AGENT as WATCHDOG_AGENT;
 pub(crate) use self_reset::watchdog_problem;
 
 /// The action that unfences a node.
@@ -147,10 +147,13 @@ impl Core {
         if record.unfences() {
             options.delay_ms = 0;
         }
-        let devices = self.devices_for(target);
-        let has_watchdogs = self_reset::configured_ms(self.document.cib(), self.now.epoch_s).is_some();
-        let has_last_resort = has_watchdogs && devices.levels.is_empty() && !record.unfences();
-        Fencing { has_last_resort, ..Fencing::new(record, options, attempt::plan(&devices, action)) }
+        let setup = self.fence_setup();
+        let has_last_resort = setup.falls_back_on_watchdog(target) && !record.unfences();
+        Fencing { has_last_resort, ..Fencing::new(record, options, attempt::plan(&setup, target, action)) }
+    }
+
+    fn fence_setup(&self) -> FenceSetup {
+        FenceSetup::read(self.document.cib(), &self.engine_settings())
     }
 
     fn new_record(&mut self, target: &str, action: &str, client: &str, origin: &str) -> FencingRecord {

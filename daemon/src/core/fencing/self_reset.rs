@@ -6,43 +6,26 @@
 
 use std::collections::BTreeMap;
 
-use pengine::cib::parse_interval_ms;
-use pengine::{Cib, Settings, Snapshot};
+use pengine::fencing::{FenceSetup, WATCHDOG_AGENT, WATCHDOG_DEVICE, watchdog_timeout_ms};
+use pengine::{Cib, Settings};
 use pengine_control::{Happening, Refusal};
 
-use super::super::option::OptionValues;
 use super::super::shared::Deadline;
 use super::super::status_change::node_states;
-use super::super::{Agent, AgentCall, AgentClass, CallId, ClusterOption, Core, Document, StateChange};
-use super::device::Device;
+use super::super::{Agent, AgentCall, AgentClass, CallId, Core, Document, StateChange};
 use super::procedure::{Activity, Fencing};
 
-/// The agent of devices that stand for the nodes' own watchdogs.
-pub const AGENT: &str = "fence_watchdog";
-/// The name of such a device in fencing levels if none is configured.
-pub(super) const DEVICE: &str = "watchdog";
 /// The attribute that keeps after how many milliseconds a node's watchdog resets it.
 const ATTRIBUTE: &str = "#watchdog";
 
-/// What `fencing-watchdog-timeout` says, in milliseconds: 0 means as short as is safe. None if watchdogs don't fence.
-pub(super) fn configured_ms(cib: &Cib, epoch_s: i64) -> Option<u64> {
-    match OptionValues::read(cib, epoch_s).get(ClusterOption::FencingWatchdogTimeout)?.trim() {
-        text if text.starts_with('-') => Some(0),
-        text => parse_interval_ms(text).filter(|&ms| ms > 0).map(u64::from),
-    }
-}
-
-/// Whether a node may be fenced by its watchdog. Devices of [`AGENT`] limit that to the nodes that they serve.
+/// Whether a node may be fenced by its watchdog.
 fn is_covered(cib: &Cib, epoch_s: i64, node: &str) -> bool {
-    let settings = Settings { now: epoch_s, ..Settings::default() };
-    let devices = Snapshot::read(cib, &settings).fence_devices();
-    let mut limits = devices.iter().filter(|device| device.agent == AGENT).peekable();
-    limits.peek().is_none() || limits.any(|device| Device::for_node(device, node).is_some())
+    FenceSetup::read(cib, &Settings { now: epoch_s, ..Settings::default() }).watchdog_covers(node)
 }
 
 /// Why a node with this watchdog can't be part of a cluster with this configuration, and what to do (STON-9).
 pub(crate) fn watchdog_problem(cib: &Cib, epoch_s: i64, node: &str, watchdog_ms: Option<u64>) -> Option<String> {
-    let problem = match (configured_ms(cib, epoch_s)?, watchdog_ms) {
+    let problem = match (watchdog_timeout_ms(cib, epoch_s)?, watchdog_ms) {
         (_, None) => format!(
             "fencing-watchdog-timeout relies on a watchdog that {node} lacks: start pengined there with --watchdog, or remove the option"
         ),
@@ -108,12 +91,12 @@ impl Core {
             _ => self.watchdog_ms(&target),
         };
         match watchdog {
-            Err(reason) => fencing.give_up_attempt(DEVICE, reason),
+            Err(reason) => fencing.give_up_attempt(WATCHDOG_DEVICE, reason),
             Ok(_) if self.membership.has(&target) => {
                 let call = AgentCall {
                     id: CallId(0),
-                    resource: AGENT.to_owned(),
-                    agent: Agent { class: AgentClass::Stonith, provider: None, name: AGENT.to_owned() },
+                    resource: WATCHDOG_AGENT.to_owned(),
+                    agent: Agent { class: AgentClass::Stonith, provider: None, name: WATCHDOG_AGENT.to_owned() },
                     action: "reboot".to_owned(),
                     interval_ms: 0,
                     timeout_ms: self.fencing_timeout_ms(fencing),
@@ -127,7 +110,7 @@ impl Core {
 
     pub(super) fn wait_for_reset(&mut self, fencing: &mut Fencing, is_asked: bool) {
         match self.reset_time_ms(&fencing.record.target) {
-            Err(reason) => fencing.give_up_attempt(DEVICE, reason),
+            Err(reason) => fencing.give_up_attempt(WATCHDOG_DEVICE, reason),
             Ok(wait_ms) => {
                 let text =
                     format!("{} counts as fenced in {} s: its watchdog resets it", fencing.record.target, wait_ms.div_ceil(1000));
@@ -141,7 +124,7 @@ impl Core {
     pub(super) fn end_reset_wait(&mut self, fencing: &mut Fencing) {
         let target = fencing.record.target.clone();
         if self.membership.has(&target) {
-            return fencing.give_up_attempt(DEVICE, format!("it has not reset {target}"));
+            return fencing.give_up_attempt(WATCHDOG_DEVICE, format!("it has not reset {target}"));
         }
         if fencing.strikes_with_next_step() {
             fencing.has_struck = true;
@@ -153,9 +136,9 @@ impl Core {
     /// The timeout of a node's watchdog in milliseconds, or why nobody can rely on one.
     fn watchdog_ms(&self, target: &str) -> Result<u64, String> {
         let (cib, epoch_s) = (self.document.cib(), self.now.epoch_s);
-        let configured_ms = configured_ms(cib, epoch_s).ok_or("fencing-watchdog-timeout is not set")?;
+        let configured_ms = watchdog_timeout_ms(cib, epoch_s).ok_or("fencing-watchdog-timeout is not set")?;
         if !is_covered(cib, epoch_s, target) {
-            return Err(format!("no device of {AGENT} is for {target}"));
+            return Err(format!("no device of {WATCHDOG_AGENT} is for {target}"));
         }
         let timeouts = watchdog_timeouts(&self.document);
         // A daemon doesn't run without its watchdog, so that of an unseen node counts, too. It is like those of the others, or
@@ -181,7 +164,7 @@ impl Core {
         if corosync.device_sync_ms.is_some_and(|sync_ms| watchdog_ms < sync_ms) {
             return Err("its timeout is shorter than the sync_timeout of the quorum device: make it longer".to_owned());
         }
-        let least_ms = configured_ms(self.document.cib(), self.now.epoch_s).unwrap_or(0);
+        let least_ms = watchdog_timeout_ms(self.document.cib(), self.now.epoch_s).unwrap_or(0);
         Ok(least_ms.max(2 * watchdog_ms + corosync.connected_ms()))
     }
 }

@@ -4,15 +4,14 @@ use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use pengine::cib::parse_interval_ms;
+use pengine::fencing::{DeviceUse, FenceSetup, WATCHDOG_DEVICE};
 use pengine_control::Happening;
 
 use super::super::shared::Deadline;
 use super::super::{AgentCall, CallResult, Command, Core, Purpose, Work};
 use super::attempt::Step;
-use super::device::Device;
-use super::devices::Devices;
 use super::procedure::{ASK_AUTOMATIC, Activity, Fencing, IS_AUTOMATIC, has_succeeded, reason_of};
-use super::{UNFENCE, key};
+use super::{UNFENCE, device, key};
 
 /// The timeout of a device's action if none is configured.
 const DEFAULT_TIMEOUT_MS: u32 = 60_000;
@@ -61,7 +60,7 @@ impl Core {
         }
         let delay_ms = std::mem::take(&mut fencing.options.delay_ms);
         self.delay_fencing(&mut fencing, delay_ms);
-        let devices = self.devices_for(&fencing.record.target);
+        let devices = self.fence_setup();
         while fencing.activity == Activity::Ready {
             match fencing.next_step() {
                 Some(step) => self.begin_step(&mut fencing, &step, &devices),
@@ -78,28 +77,28 @@ impl Core {
         }
     }
 
-    fn begin_step(&mut self, fencing: &mut Fencing, step: &Step, devices: &Devices) {
+    fn begin_step(&mut self, fencing: &mut Fencing, step: &Step, devices: &FenceSetup) {
         let Some(id) = step.device() else { return self.begin_self_reset(fencing) };
-        let Some((caller, device)) = self.choose_caller(fencing, step, id, devices) else {
+        let Some((caller, used)) = self.choose_caller(fencing, step, id, devices) else {
             return match step {
                 Step::CheckAutomatic(_) | Step::SwitchOn(_) => fencing.leave_out(id),
-                _ => fencing.give_up_attempt(id, devices.obstacle(id)),
+                _ => fencing.give_up_attempt(id, devices.obstacle(id, &fencing.record.target)),
             };
         };
         let action = match step {
             Step::CheckAutomatic(_) => Some(ASK_AUTOMATIC),
-            Step::Check(_) => device.check,
+            Step::Check(_) => used.check,
             Step::Act(_, action) => Some(action.as_str()),
-            Step::SwitchOn(_) => (!device.stays_off()).then_some(UNFENCE),
+            Step::SwitchOn(_) => (!device::stays_off(used.device)).then_some(UNFENCE),
             Step::Delay(_) if !fencing.options.skips_device_delays => {
-                let delay_ms = device.delay.ms(|span| self.random_part(fencing, id, span));
+                let delay_ms = used.delay.fixed_ms + self.random_part(fencing, id, used.delay.random_ms);
                 self.delay_fencing(fencing, delay_ms);
                 None
             }
             Step::Delay(_) | Step::SelfReset => None,
         };
         let Some(action) = action else { return fencing.pass_step() };
-        let mut call = device.call(&fencing.record.target, &caller, action, self.fencing_timeout_ms(fencing));
+        let mut call = device::call(&used, &fencing.record.target, &caller, action, self.fencing_timeout_ms(fencing));
         match step {
             Step::SwitchOn(_) => drop(call.parameters.insert(AgentCall::AFTER_OFF.to_owned(), "true".to_owned())),
             Step::Act(..) => fencing.record.caller = Some(caller.clone()),
@@ -122,7 +121,13 @@ impl Core {
     /// The best node to call a device: one where the device is active and so known to work, then this one, then any other. The
     /// target comes last, because it can't report its own end (STON-21). For unfencing it comes first, because some agents can
     /// do that only there (STON-35).
-    fn choose_caller<'d>(&self, fencing: &Fencing, step: &Step, id: &str, devices: &'d Devices) -> Option<(String, Device<'d>)> {
+    fn choose_caller<'d>(
+        &self,
+        fencing: &Fencing,
+        step: &Step,
+        id: &str,
+        devices: &'d FenceSetup,
+    ) -> Option<(String, DeviceUse<'d>)> {
         let (record, members) = (&fencing.record, &self.membership.members);
         let may_be_target = match step {
             Step::SwitchOn(_) => false,
@@ -130,7 +135,7 @@ impl Core {
         };
         let names = members.iter().map(|member| &member.name).filter(|name| may_be_target || !record.is_for(name));
         let untried = names.filter(|&name| !fencing.failed_callers.contains(&(id.to_owned(), name.clone())));
-        let callers = untried.filter_map(|name| Some((name.clone(), devices.as_called_by(id, name)?)));
+        let callers = untried.filter_map(|name| Some((name.clone(), devices.as_called_by(id, name, &record.target)?)));
         callers.min_by_key(|(name, used)| {
             (record.is_for(name) != record.unfences(), !used.device.active_on.contains(name), !self.is_local(name))
         })
@@ -159,7 +164,7 @@ impl Core {
         let has_rebooted = std::mem::take(&mut fencing.has_rebooted);
         match fencing.step().cloned() {
             Some(Step::SelfReset) if succeeded => self.wait_for_reset(&mut fencing, true),
-            Some(Step::SelfReset) => fencing.give_up_attempt(super::self_reset::DEVICE, reason_of(result)),
+            Some(Step::SelfReset) => fencing.give_up_attempt(WATCHDOG_DEVICE, reason_of(result)),
             Some(Step::CheckAutomatic(_)) if succeeded && result.output == IS_AUTOMATIC => fencing.pass_step(),
             Some(Step::CheckAutomatic(id)) => fencing.leave_out(&id),
             Some(Step::Check(id)) => {

@@ -1,18 +1,15 @@
 //! The configured fence devices with their parameters, and the fencing levels of each node.
 //!
-//! The scheduler decides that a node has to be fenced. The program that fences it finds the devices here.
+//! The scheduler decides that a node has to be fenced. The program that fences it finds the devices here. [`super::fencing`] says which
+//! of them can fence a node.
 
 use crate::actions::unfencing_devices;
-use crate::cib::{ElementRef, parse_integer};
-use crate::model::{Cluster, NodeId, ResourceId, parameters};
+use crate::analysis::fencing::Levels;
+use crate::model::{Cluster, NodeId, ResourceId, SchedulerState, parameters};
 use crate::place;
 use crate::read::constraints;
-use crate::read::constraints::location::pattern;
 use crate::schedule::Snapshot;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The characters between the nodes in a device's list.
-pub(crate) const SEPARATORS: [char; 5] = [',', ';', ' ', '\t', '\n'];
 
 /// A configured fence device.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -32,53 +29,13 @@ impl FenceDevice {
     pub(crate) fn parameter(&self, name: &str) -> &str {
         self.parameters.get(name).map_or("", String::as_str)
     }
-
-    /// The nodes that its parameters name.
-    pub(crate) fn listed_nodes(&self) -> impl Iterator<Item = &str> {
-        let mapped = self.parameter("pcmk_host_map").split(SEPARATORS).filter_map(|entry| entry.split([':', '=']).next());
-        self.parameter("pcmk_host_list").split(SEPARATORS).chain(mapped).filter(|name| !name.is_empty())
-    }
-
-    fn fences_only_listed_nodes(&self) -> bool {
-        matches!(self.parameter("pcmk_host_check"), "" | "static-list") && self.listed_nodes().next().is_some()
-    }
-}
-
-/// The cluster nodes that the lists of all devices leave out. If a device has no list, only its agent knows what it can fence.
-pub(crate) fn unfenceable_nodes<'c>(cluster: &'c Cluster, devices: &[FenceDevice]) -> impl Iterator<Item = &'c str> {
-    let members = cluster.node_order.iter().map(|&node| &cluster[node]).filter(|node| !node.is_remote_kind());
-    let needs_devices = cluster.options.fencing_enabled && !cluster.options.have_watchdog && members.clone().count() > 1;
-    let lists_decide = needs_devices && devices.iter().all(FenceDevice::fences_only_listed_nodes);
-    let listed: BTreeSet<String> = devices.iter().flat_map(FenceDevice::listed_nodes).map(str::to_ascii_lowercase).collect();
-    members.map(|node| node.name.as_str()).filter(move |name| lists_decide && !listed.contains(&name.to_ascii_lowercase()))
 }
 
 impl Snapshot<'_> {
     /// All fence devices that are not disabled, in the order of the configuration.
     #[must_use]
     pub fn fence_devices(&mut self) -> Vec<FenceDevice> {
-        self.enabled_fence_devices().into_iter().map(|id| self.fence_device(id, None)).collect()
-    }
-
-    fn enabled_fence_devices(&self) -> Vec<ResourceId> {
-        let cluster = &self.run.cluster;
-        let is_device = |&id: &ResourceId| {
-            let resource = &cluster[id];
-            let disabled = resource.meta("target-role").is_some_and(|role| role.eq_ignore_ascii_case("stopped"));
-            resource.is_primitive() && resource.meta("class") == Some("stonith") && !resource.removed && !disabled
-        };
-        cluster.resources.ids().filter(is_device).collect()
-    }
-
-    fn fence_device(&mut self, id: ResourceId, user: Option<NodeId>) -> FenceDevice {
-        let parameters = parameters(&mut self.run, id, user);
-        let resource = &self.run[id];
-        FenceDevice {
-            id: resource.id.clone(),
-            agent: resource.meta("type").unwrap_or_default().to_owned(),
-            parameters: parameters.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect(),
-            active_on: resource.active_on.iter().map(|&node| self.run[node].name.clone()).collect(),
-        }
+        enabled_fence_devices(&self.run.cluster).into_iter().map(|id| fence_device(&mut self.run, id)).collect()
     }
 
     /// The ids of the devices that have to unfence a node before resources that require unfencing run there.
@@ -104,71 +61,42 @@ impl Snapshot<'_> {
         devices.map(|id| (cluster[id].id.clone(), users(id))).collect()
     }
 
-    /// The fence devices that each node may use, by the node's name. See [`Self::fence_device_users`].
-    ///
-    /// The rules in their parameters are evaluated for that node. A cloned device is one device, with the id of its primitive.
-    #[must_use]
-    pub fn fence_devices_by_user(mut self) -> BTreeMap<String, Vec<FenceDevice>> {
-        constraints::read(&mut self.run);
-        place::location::apply_all(&mut self.run);
-        let mut instances: BTreeMap<String, Vec<ResourceId>> = BTreeMap::new();
-        for id in self.enabled_fence_devices() {
-            instances.entry(self.run[id].xml_id.clone()).or_default().push(id);
-        }
-        let mut by_user: BTreeMap<String, Vec<FenceDevice>> = BTreeMap::new();
-        for (primitive, instances) in instances {
-            let active = instances.iter().flat_map(|&id| self.run[id].active_on.iter());
-            let active_on: Vec<String> = active.map(|&node| self.run[node].name.clone()).collect();
-            for node in self.run.cluster.node_order.clone() {
-                let Some(&id) = instances.iter().find(|&&id| may_use(&self.run.cluster, id, node)) else { continue };
-                let device =
-                    FenceDevice { id: primitive.clone(), active_on: active_on.clone(), ..self.fence_device(id, Some(node)) };
-                by_user.entry(self.run[node].name.clone()).or_default().push(device);
-            }
-        }
-        by_user
-    }
-
     /// The ids of the devices that fence a node, by level. All devices of a level are needed; the first level that works is enough.
     ///
     /// Levels for the node's name come first, then those for a pattern, then those for a node attribute. The list is empty if the
     /// configuration has no level for the node; then any device that can fence it will do.
     #[must_use]
     pub fn fencing_levels(&self, node: &str) -> Vec<Vec<String>> {
-        let configuration = self.run.cib.root().child("configuration");
-        let topology = configuration.and_then(|at| at.child("fencing-topology"));
-        let levels: Vec<ElementRef<'_>> =
-            topology.into_iter().flat_map(|topology| topology.children_named("fencing-level")).collect();
-        let id = self.run.cluster.node_named(node);
-        let by_name = |level: &ElementRef<'_>| level.attr("target").is_some_and(|target| target.eq_ignore_ascii_case(node));
-        let by_pattern = |level: &ElementRef<'_>| {
-            let pattern = level.attr("target-pattern").and_then(pattern::compile);
-            pattern.is_some_and(|pattern| pattern.is_match(node))
-        };
-        let by_attribute = |level: &ElementRef<'_>| id.is_some_and(|id| self.has_value(id, *level));
-        let targets: [&dyn Fn(&ElementRef<'_>) -> bool; 3] = [&by_name, &by_pattern, &by_attribute];
-        let mut found = targets.into_iter().map(|applies| levels.iter().copied().filter(applies).collect::<Vec<_>>());
-        let matching = found.find(|levels| !levels.is_empty()).unwrap_or_default();
-        (1..=9).map(|index| devices_of(&matching, index)).filter(|devices| !devices.is_empty()).collect()
+        Levels::read(&self.run).of(node)
     }
+}
 
-    fn has_value(&self, node: NodeId, level: ElementRef<'_>) -> bool {
-        let wanted = level.attr("target-attribute").zip(level.attr("target-value"));
-        wanted.is_some_and(|(name, value)| self.run[node].attribute(name) == Some(value))
+/// The devices, and the instances of cloned ones, that are not disabled (STON-15).
+pub(super) fn enabled_fence_devices(cluster: &Cluster) -> Vec<ResourceId> {
+    let is_device = |&id: &ResourceId| {
+        let resource = &cluster[id];
+        let disabled = resource.meta("target-role").is_some_and(|role| role.eq_ignore_ascii_case("stopped"));
+        resource.is_primitive() && resource.fencing_device && !resource.removed && !disabled
+    };
+    cluster.resources.ids().filter(is_device).collect()
+}
+
+/// A device with the rules in its parameters evaluated for no node.
+pub(super) fn fence_device(run: &mut SchedulerState<'_>, id: ResourceId) -> FenceDevice {
+    let parameters = parameters(run, id, None);
+    let resource = &run[id];
+    FenceDevice {
+        id: resource.id.clone(),
+        agent: resource.meta("type").unwrap_or_default().to_owned(),
+        parameters: parameters.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect(),
+        active_on: resource.active_on.iter().map(|&node| run[node].name.clone()).collect(),
     }
 }
 
 /// Whether the location constraints let a node use a device.
-fn may_use(cluster: &Cluster, device: ResourceId, node: NodeId) -> bool {
+pub(super) fn may_use(cluster: &Cluster, device: ResourceId, node: NodeId) -> bool {
     let mut scores = cluster.ancestry(device).map(|resource| cluster.allowed[resource].score(node));
     scores.all(|score| score.is_some_and(|score| !score.is_negative()))
-}
-
-fn devices_of(levels: &[ElementRef<'_>], index: i64) -> Vec<String> {
-    let applies = |level: &&ElementRef<'_>| level.attr("index").and_then(parse_integer) == Some(index);
-    let lists = levels.iter().filter(applies).filter_map(|level| level.attr("devices"));
-    let names = lists.flat_map(|list| list.split(',')).map(str::trim).filter(|name| !name.is_empty());
-    names.map(str::to_owned).collect()
 }
 
 #[cfg(test)]

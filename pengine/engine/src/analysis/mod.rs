@@ -7,6 +7,7 @@ pub mod comparison;
 pub mod departure;
 pub mod explain;
 pub mod fence_devices;
+pub mod fencing;
 pub mod interruption;
 pub mod reason;
 pub mod record;

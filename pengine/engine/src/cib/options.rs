@@ -82,7 +82,12 @@ impl Options {
     /// Returns the text of an option.
     #[must_use]
     pub fn text(&self, name: &str) -> &str {
-        self.texts.get(name).unwrap_or_default()
+        self.given(name).unwrap_or_default()
+    }
+
+    /// Returns the text of an option that is set or has a default.
+    pub(crate) fn given(&self, name: &str) -> Option<&str> {
+        self.texts.get(name)
     }
 }
 

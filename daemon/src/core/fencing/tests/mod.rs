@@ -4,6 +4,7 @@
 mod devices;
 mod members;
 mod requests;
+mod verdicts;
 mod watchdogs;
 
 use std::collections::BTreeMap;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::scenario::{agent_places, monitors};
 use super::services::service_of;
-use crate::analysis::fence_devices::{FenceDevice, unfenceable_nodes};
+use crate::analysis::fencing::FenceSetup;
 use crate::model::{Cluster, ResourceId};
 
 /// A reason why the real cluster does worse than the audit says.
@@ -17,8 +17,8 @@ pub enum Caveat {
     Unmonitored(Vec<String>),
 }
 
-pub(super) fn all(cluster: &Cluster, devices: &[FenceDevice]) -> Vec<Caveat> {
-    let nodes: Vec<String> = unfenceable_nodes(cluster, devices).map(str::to_owned).collect();
+pub(super) fn all(cluster: &Cluster, setup: &FenceSetup) -> Vec<Caveat> {
+    let nodes: Vec<String> = setup.unfenceable_nodes().map(str::to_owned).collect();
     let is_unmonitored = |&leaf: &ResourceId| !cluster[leaf].fencing_device && !monitors(cluster, leaf).any(|op| op.enabled);
     let leaves = agent_places(cluster).map(|(leaf, _)| leaf).filter(is_unmonitored);
     let services: BTreeSet<String> = leaves.map(|leaf| service_of(cluster, leaf).to_owned()).collect();

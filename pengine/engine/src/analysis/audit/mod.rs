@@ -12,6 +12,7 @@ mod stability;
 
 use std::sync::{Mutex, PoisonError};
 
+use crate::analysis::fencing::FenceSetup;
 use crate::cib::Cib;
 use crate::model::{Cluster, Settings};
 use crate::plan::known_histories::has_rules;
@@ -57,14 +58,12 @@ impl Audit {
         let mut configuration = Configuration::read(&cib, &settings);
         let Ok((stable, services)) = run_until_stable(&mut cib, &settings, &configuration, &[]);
         forget_restart_digests(&mut cib);
-        let mut snapshot = Snapshot::read(&cib, &settings);
-        let devices = snapshot.fence_devices();
-        let mut run = snapshot.run;
+        let mut run = Snapshot::read(&cib, &settings).run;
         configuration.remember_histories(&mut run);
         let baseline = if has_rules(&cib) { None } else { configuration.remember_plan(&cib, &settings) };
         let failed_stops = FailedStops::of(&mut run);
         let cluster = run.cluster;
-        let caveats = caveats::all(&cluster, &devices);
+        let caveats = caveats::all(&cluster, &FenceSetup::read(&cib, &settings));
         cib.tree_mut().watch();
         Self {
             cib,

@@ -1,10 +1,10 @@
 //! Finds clusters that can't fence their nodes.
 
 use super::{Code, collector::FindingCollector};
-use crate::analysis::fence_devices::{FenceDevice, unfenceable_nodes};
+use crate::analysis::fencing::FenceSetup;
 use crate::model::Cluster;
 
-pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, devices: &[FenceDevice]) {
+pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, setup: &FenceSetup) {
     let Some(resources) = collector.named("resources").next().filter(|section| section.has_children()) else { return };
     let options = &cluster.options;
     if !options.fencing_enabled {
@@ -15,13 +15,16 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, dev
         let is_switch = |name: &str| matches!(name, "fencing-enabled" | "stonith-enabled");
         let switch = collector.named("nvpair").find(|pair| pair.attribute("name").is_some_and(is_switch));
         collector.note(Code::NoFencing, switch.unwrap_or(resources), "value", "fencing is switched off".to_owned());
-    } else if !options.have_watchdog && !has_device(cluster) {
+    } else if !options.have_watchdog && !setup.has_watchdog_timeout() && !has_device(cluster) {
         let message = "fencing is enabled, but there is no fencing device, so resources don't start";
         collector.note(Code::NoFencing, resources, "", message.to_owned());
     } else {
-        let nodes = unfenceable_nodes(cluster, devices).collect::<Vec<_>>().join(", ");
+        let nodes = setup.unfenceable_nodes().collect::<Vec<_>>().join(", ");
         if !nodes.is_empty() {
-            let message = format!("no device can fence {nodes}; name each node in pcmk_host_list of a device that isn't stopped");
+            let message = format!(
+                "no device can fence {nodes}; each node needs a device that names it in pcmk_host_list or pcmk_host_map (a:1;b:2), \
+                 isn't stopped, and is allowed on another node; a fencing level needs that of all its devices"
+            );
             collector.note(Code::NoFencing, resources, "", message);
         }
     }

@@ -30,6 +30,7 @@ mod vocabulary;
 
 use std::borrow::Cow;
 
+use crate::analysis::fencing::FenceSetup;
 use crate::cib::{Cib, CibError, ElementRef, FEATURE_SET, parse_document};
 use crate::model::Settings;
 use crate::read::constraints;
@@ -73,15 +74,11 @@ pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibErro
     location_texts::check(&mut collector);
 
     let settings = Settings { now, ..Settings::default() };
-    let mut snapshot = Snapshot::read(cib, &settings);
-    let fence_devices = snapshot.fence_devices();
-    let mut run = snapshot.run;
+    let mut run = Snapshot::read(cib, &settings).run;
     constraints::read(&mut run);
     let diagnostics = std::mem::take(&mut run.diagnostics);
     references::check(&mut collector);
     diagnostics::check(&mut collector, &run.cluster, &diagnostics);
-    fencing::check(&mut collector, &run.cluster, &fence_devices);
-    fence_delays::check(&mut collector, &run.cluster, &fence_devices);
     utilization::check(&mut collector, &run.cluster);
     let view = ConstraintView::of(&mut run, &collector);
     locations::check(&mut collector, &view);
@@ -90,6 +87,10 @@ pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibErro
     promotions::check(&mut collector, &view);
     clones::check(&mut collector, &view);
     clones::check_names(&mut collector);
+    // This comes last, because it changes the scores of the resources.
+    let setup = FenceSetup::of(&mut run);
+    fencing::check(&mut collector, &run.cluster, &setup);
+    fence_delays::check(&mut collector, &run.cluster, &setup);
     Ok(collector.finish())
 }
 

@@ -4,6 +4,7 @@ use roxmltree::Node;
 use rustc_hash::FxHashSet;
 
 use super::{Code, collector::FindingCollector};
+use crate::analysis::fencing::level_devices;
 
 pub(super) fn check(collector: &mut FindingCollector<'_>) {
     let ids = all_ids(collector);
@@ -48,7 +49,7 @@ fn check_id_ref<'d>(collector: &mut FindingCollector<'d>, element: Node<'d, 'd>,
 }
 
 fn check_level<'d>(collector: &mut FindingCollector<'d>, level: Node<'d, 'd>, devices: &FxHashSet<&str>) {
-    let names = level.attribute("devices").unwrap_or_default().split(',').map(str::trim).filter(|name| !name.is_empty());
+    let names = level_devices(level.attribute("devices").unwrap_or_default());
     for name in names.filter(|name| !devices.contains(name)) {
         let suggestion = collector.suggest(name, devices.iter().copied());
         add_dangling_reference(collector, level, "devices", format!("there is no device '{name}'{suggestion}"));

@@ -1,0 +1,164 @@
+//! Which device can fence which node, and which nodes may call it (chapter 17).
+//!
+//! The daemon fences by these rules. `check` and `audit` use the same ones to say in advance where it will fail.
+
+mod device;
+mod levels;
+mod targets;
+mod watchdog;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use indexmap::IndexMap;
+use rustc_hash::FxBuildHasher;
+
+use super::fence_devices::enabled_fence_devices;
+use crate::actions::unfencing_devices;
+use crate::cib::{Cib, NoQuorumPolicy};
+use crate::model::{NodeId, ResourceId, SchedulerState, Settings};
+use crate::place;
+use crate::read::constraints;
+use crate::schedule::Snapshot;
+
+use device::Device;
+pub(crate) use levels::Levels;
+#[cfg(feature = "check")]
+pub(crate) use levels::level_devices;
+pub use targets::{Delay, DeviceUse};
+pub use watchdog::{WATCHDOG_AGENT, WATCHDOG_DEVICE, watchdog_timeout_ms};
+
+/// The means of fencing that a configuration has.
+#[derive(Debug)]
+pub struct FenceSetup {
+    /// The enabled devices by their ids, in the order of the configuration.
+    devices: IndexMap<String, Device, FxBuildHasher>,
+    unfencing: BTreeSet<String>,
+    levels: Levels,
+    /// The names of the cluster nodes. Remote nodes call no devices.
+    members: Vec<String>,
+    /// The positions in `members`, by names in lower case.
+    positions: BTreeMap<String, usize>,
+    is_enabled: bool,
+    has_watchdog_timeout: bool,
+    ignores_quorum: bool,
+}
+
+impl FenceSetup {
+    /// Reads the devices, their location constraints, and the levels.
+    #[must_use]
+    pub fn read(cib: &Cib, settings: &Settings) -> Self {
+        let mut run = Snapshot::read(cib, settings).run;
+        constraints::read(&mut run);
+        Self::of(&mut run)
+    }
+
+    /// The same for a run that has read its constraints. This applies the location constraints.
+    pub(crate) fn of(run: &mut SchedulerState<'_>) -> Self {
+        place::location::apply_all(run);
+        let nodes: Vec<NodeId> = run.cluster.node_order.iter().copied().filter(|&node| !run[node].is_remote_kind()).collect();
+        let mut instances: IndexMap<String, Vec<ResourceId>, FxBuildHasher> = IndexMap::default();
+        for id in enabled_fence_devices(&run.cluster) {
+            instances.entry(run[id].xml_id.clone()).or_default().push(id);
+        }
+        let devices = instances.into_iter().filter_map(|(id, instances)| Some((id, Device::read(run, &instances, &nodes)?)));
+        let devices = devices.collect();
+        let members: Vec<String> = nodes.iter().map(|&node| run[node].name.clone()).collect();
+        let options = &run.cluster.options;
+        Self {
+            devices,
+            unfencing: unfencing_devices(run).into_iter().map(|id| run[id].xml_id.clone()).collect(),
+            levels: Levels::read(run),
+            positions: members.iter().map(|name| name.to_ascii_lowercase()).zip(0..).collect(),
+            members,
+            is_enabled: options.fencing_enabled,
+            has_watchdog_timeout: watchdog::timeout_ms(options).is_some(),
+            ignores_quorum: options.no_quorum_policy == NoQuorumPolicy::Ignore,
+        }
+    }
+
+    /// The ways to fence a target, the best first. One way is enough, and it needs all its devices. These are the target's levels,
+    /// or else each device that may serve it (STON-20, STON-22).
+    #[must_use]
+    pub fn ways(&self, target: &str) -> Vec<Vec<String>> {
+        let levels = self.levels.of(target);
+        if levels.is_empty() { self.candidates(target).map(|id| vec![id.to_owned()]).collect() } else { levels }
+    }
+
+    /// Whether the target's watchdog follows if all ways fail. With levels, one of them must name it (STON-5).
+    #[must_use]
+    pub fn falls_back_on_watchdog(&self, target: &str) -> bool {
+        self.has_watchdog_timeout && self.levels.of(target).is_empty()
+    }
+
+    /// The ids of the real devices that may serve a target, as far as their parameters tell.
+    pub fn candidates(&self, target: &str) -> impl Iterator<Item = &str> {
+        self.devices.values().filter(move |device| !device.is_watchdog() && device.may_serve(target)).map(Device::id)
+    }
+
+    /// A device as a node would call it. `None` if the node may not, or the device doesn't serve the target.
+    #[must_use]
+    pub fn as_called_by(&self, id: &str, caller: &str, target: &str) -> Option<DeviceUse<'_>> {
+        self.devices.get(id)?.called_by(*self.positions.get(&caller.to_ascii_lowercase())?)?.for_node(target)
+    }
+
+    /// Why no node can call a device for a target.
+    #[must_use]
+    pub fn obstacle(&self, id: &str, target: &str) -> String {
+        match self.devices.get(id) {
+            None => "there is no such device, or it is disabled".to_owned(),
+            Some(device) if device.may_serve(target) => "no node that is there may use it".to_owned(),
+            Some(_) => format!("it does not know {target}"),
+        }
+    }
+
+    /// Whether the configuration says that a device unfences.
+    #[must_use]
+    pub fn unfences(&self, id: &str) -> bool {
+        self.unfencing.contains(id)
+    }
+
+    /// Whether a device in a level stands for the nodes' own watchdogs.
+    #[must_use]
+    pub fn is_watchdog(&self, id: &str) -> bool {
+        self.devices.get(id).map_or(id == WATCHDOG_DEVICE, Device::is_watchdog)
+    }
+
+    /// Whether a node may be fenced by its watchdog. Devices of [`WATCHDOG_AGENT`] limit that to the nodes that they serve.
+    #[must_use]
+    pub fn watchdog_covers(&self, target: &str) -> bool {
+        let mut limits = self.devices.values().filter(|device| device.is_watchdog()).peekable();
+        limits.peek().is_none() || limits.any(|device| device.general.may_serve(target))
+    }
+
+    /// The names of the cluster nodes.
+    #[cfg(feature = "check")]
+    pub(crate) fn members(&self) -> &[String] {
+        &self.members
+    }
+
+    /// Whether the cluster relies on the nodes' watchdogs.
+    #[cfg(feature = "check")]
+    pub(crate) fn has_watchdog_timeout(&self) -> bool {
+        self.has_watchdog_timeout
+    }
+
+    /// The cluster nodes that the others can't fence, even if all of them are there and each agent succeeds.
+    pub(crate) fn unfenceable_nodes(&self) -> impl Iterator<Item = &str> {
+        let needs_fencing = self.is_enabled && self.members.len() > 1;
+        let members = self.members.iter().map(String::as_str).enumerate();
+        members.filter(move |&(position, name)| needs_fencing && !self.can_fence(name, position)).map(|(_, name)| name)
+    }
+
+    fn can_fence(&self, target: &str, position: usize) -> bool {
+        // A node that ignores quorum goes on feeding its watchdog (STON-12).
+        let resets = self.has_watchdog_timeout && !self.ignores_quorum && self.watchdog_covers(target);
+        let works = |id: &String| {
+            if self.is_watchdog(id) {
+                resets
+            } else {
+                self.devices.get(id).is_some_and(|device| device.can_fence(target, position))
+            }
+        };
+        self.ways(target).iter().any(|way| way.iter().all(works)) || resets && self.falls_back_on_watchdog(target)
+    }
+}
