@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use pengine::agent as engine;
 use serde::{Deserialize, Serialize};
 
 /// The number of a call or a command.
@@ -55,27 +56,31 @@ impl AgentClass {
     /// The class with this name.
     #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
-        Some(match name.to_ascii_lowercase().as_str() {
-            "ocf" => Self::Ocf,
-            "lsb" => Self::Lsb,
-            "systemd" => Self::Systemd,
-            "service" => Self::Service,
-            "heartbeat" => Self::Heartbeat,
-            "stonith" => Self::Stonith,
-            _ => return None,
+        Some(match engine::AgentClass::from_name(name)? {
+            engine::AgentClass::Ocf => Self::Ocf,
+            engine::AgentClass::Lsb => Self::Lsb,
+            engine::AgentClass::Systemd => Self::Systemd,
+            engine::AgentClass::Service => Self::Service,
+            engine::AgentClass::Heartbeat => Self::Heartbeat,
+            engine::AgentClass::Stonith => Self::Stonith,
         })
     }
 
     /// The name of the class.
     #[must_use]
     pub fn as_str(self) -> &'static str {
+        self.of_engine().as_str()
+    }
+
+    /// The same class as the engine has it. This type stays apart, because nodes send it to each other.
+    pub(crate) fn of_engine(self) -> engine::AgentClass {
         match self {
-            Self::Ocf => "ocf",
-            Self::Lsb => "lsb",
-            Self::Systemd => "systemd",
-            Self::Service => "service",
-            Self::Heartbeat => "heartbeat",
-            Self::Stonith => "stonith",
+            Self::Ocf => engine::AgentClass::Ocf,
+            Self::Lsb => engine::AgentClass::Lsb,
+            Self::Systemd => engine::AgentClass::Systemd,
+            Self::Service => engine::AgentClass::Service,
+            Self::Heartbeat => engine::AgentClass::Heartbeat,
+            Self::Stonith => engine::AgentClass::Stonith,
         }
     }
 }

@@ -5,13 +5,11 @@ use super::call_limits::CallLimits;
 use super::environment;
 use super::outcome::{CallOutcome, ocf_status};
 use super::process::{Output, Program};
-use super::settings::file_name;
 use crate::core::AgentCall;
 
 pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
     let settings = &context.settings;
-    let path = file_name(&call.agent.name).map(|name| settings.legacy_directory.join(name));
-    let Some(path) = path.filter(|path| path.is_file()) else {
+    let Some(path) = settings.program(&call.agent) else {
         let path = settings.legacy_directory.join(&call.agent.name);
         return CallOutcome::not_installed(format!("there is no script {}", path.display()));
     };

@@ -1,18 +1,15 @@
 //! Init scripts, as the Linux Standard Base defines them.
 
-use std::path::PathBuf;
-
 use super::Context;
 use super::call_limits::CallLimits;
 use super::environment;
 use super::outcome::{CallOutcome, ocf_status};
 use super::process::Program;
-use super::settings::{ExecutorSettings, file_name};
-use crate::core::{Agent, AgentCall};
+use crate::core::AgentCall;
 
 pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
     let settings = &context.settings;
-    let Some(path) = find(settings, &call.agent) else {
+    let Some(path) = settings.program(&call.agent) else {
         let (name, folder) = (&call.agent.name, settings.init_directory.display());
         return CallOutcome::not_installed(format!("there is no init script '{name}' in {folder}"));
     };
@@ -29,11 +26,6 @@ pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits
         grace: settings.grace,
     };
     CallOutcome::of_program(program.run(limits).await, |status, _| meaning(argument, status))
-}
-
-/// Finds a script.
-pub(super) fn find(settings: &ExecutorSettings, agent: &Agent) -> Option<PathBuf> {
-    file_name(&agent.name).map(|name| settings.init_directory.join(name)).filter(|path| path.is_file())
 }
 
 /// An exit status in OCF's terms.

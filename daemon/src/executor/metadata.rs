@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, HashMap};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::time::{Duration, SystemTime};
+use std::time::SystemTime;
 
 use pengine::agent;
+use pengine_host::agents::METADATA_TIMEOUT;
 use tokio::sync::Mutex;
 
 use super::call_limits::CallLimits;
@@ -13,8 +14,6 @@ use super::process::{Program, ProgramResult};
 use super::{ExecutorSettings, ocf, stonith};
 use crate::core::{Agent, AgentAction, AgentCall, AgentClass, AgentMetadata, AgentParameter, CallId};
 
-/// How long an agent may take to print its meta-data.
-const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 /// How often an agent is asked that can't print them.
 const MAX_TRIES: u32 = 3;
 
@@ -104,7 +103,7 @@ fn program(settings: &ExecutorSettings, agent: &Agent) -> Option<Program> {
 }
 
 async fn ask(program: &Program) -> Result<AgentMetadata, MetadataError> {
-    match program.run(&CallLimits::time(DEFAULT_TIMEOUT)).await {
+    match program.run(&CallLimits::time(METADATA_TIMEOUT)).await {
         ProgramResult::Exited(0, output) => parse(&output.stdout),
         result => Err(MetadataError::Failed(format!("{result:?}"))),
     }

@@ -1,6 +1,8 @@
 //! Agents of the Open Cluster Framework.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
+
+use pengine_host::agents::DEFAULT_PROVIDER;
 
 use super::Context;
 use super::agent_log::AgentLog;
@@ -9,13 +11,8 @@ use super::environment;
 use super::outcome::CallOutcome;
 use super::process::Program;
 use super::secrets::Secrets;
-use super::settings::{ExecutorSettings, file_name};
+use super::settings::ExecutorSettings;
 use crate::core::{Agent, AgentCall, RELOAD_AGENT};
-
-/// The provider of agents without one.
-const DEFAULT_PROVIDER: &str = "heartbeat";
-/// The file that agents need below their root.
-const FUNCTIONS: &str = "lib/heartbeat/ocf-shellfuncs";
 
 /// Where an agent is.
 #[derive(Debug, Clone)]
@@ -43,11 +40,9 @@ pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &Secrets, 
 
 /// Finds an agent.
 pub(super) fn find(settings: &ExecutorSettings, agent: &Agent) -> Option<Place> {
-    let (provider, name) = (file_name(provider(agent))?, file_name(&agent.name)?);
-    let own_root = settings.ocf_roots.iter().find(|root| path_below(root, provider, name).is_file())?;
-    // The root of somebody's own agents has no shell functions. Those agents use the system's.
-    let with_functions = std::iter::once(own_root).chain(&settings.ocf_roots).find(|root| root.join(FUNCTIONS).is_file());
-    Some(Place { path: path_below(own_root, provider, name), root: with_functions.unwrap_or(own_root).clone() })
+    let path = settings.program(agent)?;
+    let root = settings.folders().ocf_root_for(&path)?.to_owned();
+    Some(Place { path, root })
 }
 
 /// The program that runs an agent for a call.
@@ -61,15 +56,8 @@ pub(super) fn program(settings: &ExecutorSettings, call: &AgentCall, place: Plac
     }
 }
 
-fn provider(agent: &Agent) -> &str {
-    agent.provider.as_deref().unwrap_or(DEFAULT_PROVIDER)
-}
-
-fn path_below(root: &Path, provider: &str, name: &str) -> PathBuf {
-    root.join("resource.d").join(provider).join(name)
-}
-
 fn missing(settings: &ExecutorSettings, agent: &Agent) -> String {
     let roots: Vec<String> = settings.ocf_roots.iter().map(|root| root.display().to_string()).collect();
-    format!("there is no agent resource.d/{}/{} below {}", provider(agent), agent.name, roots.join(", "))
+    let provider = agent.provider.as_deref().unwrap_or(DEFAULT_PROVIDER);
+    format!("there is no agent resource.d/{provider}/{} below {}", agent.name, roots.join(", "))
 }

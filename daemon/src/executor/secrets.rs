@@ -8,9 +8,10 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
 use nix::unistd::Uid;
+use pengine_host::files::plain_name;
 
 use super::process_tree::Unfinished;
-use super::settings::{ExecutorSettings, file_name};
+use super::settings::ExecutorSettings;
 use crate::core::{AgentCall, AgentMetadata, base_name};
 
 /// The value of a secret parameter in the configuration.
@@ -91,7 +92,7 @@ fn is_private(name: &str, metadata: Option<&AgentMetadata>) -> bool {
 }
 
 fn read(folder: &Path, resource: &str, name: &str) -> Result<String, SecretError> {
-    let plain = |name: &str| file_name(name).map(str::to_owned).ok_or_else(|| SecretError::Name(name.to_owned()));
+    let plain = |name: &str| plain_name(name).map(str::to_owned).ok_or_else(|| SecretError::Name(name.to_owned()));
     let path = folder.join(plain(resource)?).join(plain(name)?);
     let sign = path.with_file_name(format!("{name}.sign"));
     let (value, hash) = (read_protected(&path)?, read_protected(&sign)?);

@@ -6,7 +6,7 @@ use super::{Context, lsb};
 use crate::core::AgentCall;
 
 pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
-    match lsb::find(&context.settings, &call.agent) {
+    match context.settings.program(&call.agent) {
         Some(_) => lsb::run(context, call, limits).await,
         None => context.systemd.run(call, limits).await,
     }

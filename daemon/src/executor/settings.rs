@@ -1,13 +1,13 @@
 //! Where agents are, and how they run.
 
 use std::ffi::OsString;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Duration;
 
 use nix::unistd::{Uid, User};
+use pengine_host::agents::{self, AgentFolders};
 
-/// Where programs are, whatever the daemon's own `PATH` is.
-const SEARCH_PATH: [&str; 6] = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"];
+use crate::core::Agent;
 
 /// Where agents are, and how they run.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -49,13 +49,14 @@ impl ExecutorSettings {
     #[must_use]
     pub fn new(state: PathBuf, socket: PathBuf) -> Self {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
+        let mut usual = AgentFolders::usual();
         Self {
             most_at_once: (2 * cores).max(4),
             grace: Duration::from_secs(2),
-            ocf_roots: ["/usr/lib/ocf", "/usr/libexec/ocf", "/usr/local/lib/ocf"].map(PathBuf::from).into(),
-            init_directory: PathBuf::from("/etc/init.d"),
-            legacy_directory: PathBuf::from("/etc/ha.d/resource.d"),
-            search_path: search_path(),
+            ocf_roots: usual.ocf_roots,
+            init_directory: usual.init_scripts.pop().unwrap_or_default(),
+            legacy_directory: usual.heartbeat.pop().unwrap_or_default(),
+            search_path: search_path(usual.programs),
             tools: None,
             state,
             private: !Uid::effective().is_root(),
@@ -76,18 +77,27 @@ impl ExecutorSettings {
             .unwrap_or_default()
     }
 
-    /// Finds a program in the search path.
-    pub(super) fn program(&self, name: &str) -> Option<PathBuf> {
-        let name = file_name(name)?;
-        self.search_path.iter().map(|directory| directory.join(name)).find(|path| path.is_file())
+    /// The folders in which agents are searched. Systemd finds its units itself.
+    pub(super) fn folders(&self) -> AgentFolders {
+        let mut folders = AgentFolders::default();
+        folders.ocf_roots.clone_from(&self.ocf_roots);
+        folders.programs.clone_from(&self.search_path);
+        folders.init_scripts.push(self.init_directory.clone());
+        folders.heartbeat.push(self.legacy_directory.clone());
+        folders
+    }
+
+    /// The program of an agent.
+    pub(super) fn program(&self, agent: &Agent) -> Option<PathBuf> {
+        self.folders().locate(agents::Agent::new(agent.class.of_engine().into(), agent.provider.as_deref(), &agent.name))
     }
 }
 
 /// The daemon's own `PATH`, and then the usual folders. Agents run in another folder, so relative ones are left out.
-fn search_path() -> Vec<PathBuf> {
+fn search_path(usual: Vec<PathBuf>) -> Vec<PathBuf> {
     let own = std::env::var_os("PATH").unwrap_or_default();
     let mut folders: Vec<PathBuf> = std::env::split_paths(&own).filter(|folder| folder.is_absolute()).collect();
-    let missing: Vec<PathBuf> = SEARCH_PATH.into_iter().map(PathBuf::from).filter(|usual| !folders.contains(usual)).collect();
+    let missing: Vec<PathBuf> = usual.into_iter().filter(|folder| !folders.contains(folder)).collect();
     folders.extend(missing);
     folders
 }
@@ -99,23 +109,9 @@ fn home() -> PathBuf {
     said.or_else(known).unwrap_or_else(|| PathBuf::from("/"))
 }
 
-/// The same name, if it is the name of a file without any folder.
-pub(super) fn file_name(name: &str) -> Option<&str> {
-    let path = Path::new(name);
-    (path.file_name() == Some(path.as_os_str())).then_some(name)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn names_of_agents_lead_nowhere_else() {
-        assert_eq!(file_name("IPaddr2"), Some("IPaddr2"));
-        for wrong in ["", ".", "..", "../x", "a/b", "/etc/passwd", "a/"] {
-            assert_eq!(file_name(wrong), None, "{wrong}");
-        }
-    }
 
     #[test]
     fn tools_come_first() {

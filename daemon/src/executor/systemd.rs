@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use futures_lite::StreamExt as _;
+use pengine_host::agents::unit_name;
 use tokio::sync::Mutex;
 use tokio::time::{sleep, timeout};
 use zbus::connection::Builder;
@@ -27,10 +28,6 @@ const CANCEL_TIME: Duration = Duration::from_secs(2);
 const BOOTED: &str = "/run/systemd/system";
 /// The errors of the bus while it restarts, or while systemd hasn't connected to it again.
 const ABSENCES: [&str; 7] = ["ServiceUnknown", "NameHasNoOwner", "NoReply", "Disconnected", "Timeout", "TimedOut", "Spawn."];
-/// The suffixes of unit names. A name without one is that of a service.
-const KINDS: [&str; 11] =
-    ["service", "socket", "device", "mount", "automount", "swap", "target", "path", "timer", "slice", "scope"];
-
 #[zbus::proxy(
     interface = "org.freedesktop.systemd1.Manager",
     default_service = "org.freedesktop.systemd1",
@@ -258,12 +255,6 @@ impl Systemd {
             tracing::debug!(%error, "a job of systemd's could not be cancelled");
         }
     }
-}
-
-/// The name of the unit for an agent's name.
-fn unit_name(name: &str) -> String {
-    let kind = name.rsplit_once('.').map(|(_, kind)| kind);
-    if kind.is_some_and(|kind| KINDS.contains(&kind)) { name.to_owned() } else { format!("{name}.service") }
 }
 
 fn not_installed(unit: &str) -> CallOutcome {

@@ -172,7 +172,7 @@ fn missing(settings: &ExecutorSettings, agent: &Agent) -> String {
 
 /// The program of a fence agent, with its options.
 pub(super) fn program(settings: &ExecutorSettings, agent: &Agent, input: String) -> Option<Program> {
-    let path = agent.name.starts_with("fence_").then(|| settings.program(&agent.name)).flatten()?;
+    let path = settings.program(agent)?;
     let mut environment = environment::basic(settings);
     // From this variable fence agents know that the caller enforces the timeout.
     environment.insert("PCMK_service".to_owned(), "pacemaker-fenced".into());

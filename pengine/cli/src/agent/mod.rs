@@ -1,18 +1,14 @@
 //! `pengine agent`: lists the agents of this machine, and shows how to use them.
 
-pub(super) mod catalog;
-#[cfg(test)]
-mod tests;
-
 use clap::{Args, Subcommand};
 use pengine::agent::{AgentClass, AgentName, nearest, suggestion};
 use pengine::report::{AgentPage, TextStyle};
+use pengine_host::agents::AgentCatalog;
 use serde::Serialize;
 
 use super::answer::{Format, write};
 use super::output::wants_colour;
 use super::{CommandError, status};
-use catalog::AgentCatalog;
 
 const EXAMPLES: &str = "\
 Examples:

@@ -5,8 +5,8 @@ use pengine::agent::{AgentClass, AgentName};
 use pengine::check::check;
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::record::is_instance;
+use pengine_host::agents::AgentCatalog;
 
-use super::super::agent::catalog::AgentCatalog;
 use super::super::check::severity_name;
 use super::super::input::Source;
 use super::super::output::{print_message, print_stderr, print_stdout};

@@ -1,5 +1,7 @@
 //! Which agent is meant.
 
+use pengine::agent::{AgentClass, AgentName};
+
 /// The class of an agent: how it is found and called.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
@@ -35,5 +37,24 @@ impl<'a> Agent<'a> {
     #[must_use]
     pub fn new(class: Class, provider: Option<&'a str>, type_name: &'a str) -> Self {
         Self { class, provider, type_name }
+    }
+}
+
+impl<'a> From<&'a AgentName> for Agent<'a> {
+    fn from(name: &'a AgentName) -> Self {
+        Self::new(name.class.into(), name.provider.as_deref(), &name.type_name)
+    }
+}
+
+impl From<AgentClass> for Class {
+    fn from(class: AgentClass) -> Self {
+        match class {
+            AgentClass::Ocf => Self::Ocf,
+            AgentClass::Stonith => Self::Stonith,
+            AgentClass::Systemd => Self::Systemd,
+            AgentClass::Lsb => Self::Lsb,
+            AgentClass::Service => Self::Service,
+            AgentClass::Heartbeat => Self::Heartbeat,
+        }
     }
 }

@@ -7,12 +7,11 @@ use std::time::Duration;
 
 use thiserror::Error;
 
+use super::folders::PROGRAM_FOLDERS;
 use super::{Agent, AgentFolders, Class};
 
-/// The search path of agents. The user's own may lack the folders for administrators.
-const SEARCH_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 /// How long an agent may take to print its meta-data.
-const PATIENCE: Duration = Duration::from_secs(10);
+pub const METADATA_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Why the meta-data of an agent are unknown. The texts go on after the name of the agent.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
@@ -44,7 +43,7 @@ impl AgentFolders {
             }
             Class::Heartbeat => return Err(MetadataError::NoMetadata("scripts of Heartbeat 1 have none".to_owned())),
         }
-        let output = crate::pacemaker::output(&mut command(agent, &path, self.ocf_root()), PATIENCE);
+        let output = crate::pacemaker::output(&mut command(agent, &path, self.ocf_root_for(&path)), METADATA_TIMEOUT);
         let output = output.map_err(|problem| MetadataError::CannotRun(problem.to_string()))?;
         if !output.status.success() {
             let complaint = String::from_utf8_lossy(&output.stderr);
@@ -73,7 +72,7 @@ impl AgentFolders {
 fn command(agent: Agent<'_>, program: &Path, ocf_root: Option<&Path>) -> Command {
     let mut command = Command::new(program);
     // The user's variables could change what the agent says.
-    command.env_clear().env("PATH", SEARCH_PATH).env("LANG", "C").env("HOME", "/");
+    command.env_clear().env("PATH", PROGRAM_FOLDERS.join(":")).env("LANG", "C").env("HOME", "/");
     if agent.class == Class::Stonith {
         command.args(["-o", "metadata"]);
     } else {

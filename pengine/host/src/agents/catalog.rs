@@ -2,64 +2,92 @@
 
 use std::cell::RefCell;
 use std::collections::HashMap;
+use std::path::PathBuf;
 use std::rc::Rc;
 
 use pengine::agent::{AgentClass, AgentMetadata, AgentName, AgentNameError, nearest};
-use pengine_host::agents::{Agent, AgentFolders, Class, MetadataError};
+use pengine::cib::ElementRef;
 use thiserror::Error;
+
+use super::{AgentFolders, MetadataError};
 
 /// Why the meta-data of an agent are unknown.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("{agent} {problem}")]
-pub(crate) struct AgentError {
+#[non_exhaustive]
+pub struct AgentError {
     agent: AgentName,
-    pub(crate) problem: MetadataError,
+    /// What went wrong.
+    pub problem: MetadataError,
 }
 
 type Answer = Result<Rc<AgentMetadata>, AgentError>;
 
 /// The agents of this machine. Each is asked for its meta-data at most once.
 #[derive(Debug)]
-pub(crate) struct AgentCatalog {
+pub struct AgentCatalog {
     folders: AgentFolders,
     language: String,
     answers: RefCell<HashMap<AgentName, Answer>>,
 }
 
+impl Default for AgentCatalog {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
 impl AgentCatalog {
     /// The agents of this machine, with texts in the user's language.
-    pub(crate) fn new() -> Self {
-        Self::of(AgentFolders::of_machine(), user_language())
+    pub fn new() -> Self {
+        Self::in_language(user_language())
     }
 
-    pub(super) fn of(folders: AgentFolders, language: String) -> Self {
+    /// The agents of this machine, with texts in a language such as `en`.
+    pub fn in_language(language: impl Into<String>) -> Self {
+        Self::of(AgentFolders::of_machine(), language.into())
+    }
+
+    fn of(folders: AgentFolders, language: String) -> Self {
         Self { folders, language, answers: RefCell::default() }
     }
 
     /// The classes that have agents.
-    pub(crate) fn classes(&self) -> Vec<AgentClass> {
+    pub fn classes(&self) -> Vec<AgentClass> {
         AgentClass::ALL.into_iter().filter(|&class| !self.types(class, None).is_empty()).collect()
     }
 
     /// The names of the agents of a class. `provider` limits OCF agents to those of one provider.
-    pub(crate) fn types(&self, class: AgentClass, provider: Option<&str>) -> Vec<String> {
-        self.folders.types(class_of(class), provider)
+    pub fn types(&self, class: AgentClass, provider: Option<&str>) -> Vec<String> {
+        self.folders.types(class.into(), provider)
     }
 
     /// The providers that have an OCF agent of this name.
-    pub(crate) fn providers(&self, type_name: &str) -> Vec<String> {
+    pub fn providers(&self, type_name: &str) -> Vec<String> {
         let mut providers = self.folders.providers();
         providers.retain(|provider| self.is_installed(&AgentName::ocf(provider, type_name)));
         providers
     }
 
+    /// The provider that a short name of an OCF agent means, as crmsh chooses it.
+    pub fn usual_provider(&self, type_name: &str) -> Option<String> {
+        let providers = self.providers(type_name);
+        let usual = ["heartbeat", "pacemaker"].into_iter().find(|usual| providers.iter().any(|provider| provider == usual));
+        usual.map(str::to_owned).or_else(|| providers.into_iter().next())
+    }
+
+    /// The file of an installed agent.
+    pub fn file(&self, agent: &AgentName) -> Option<PathBuf> {
+        self.folders.find(agent.into())
+    }
+
     /// Whether an agent is installed.
-    pub(crate) fn is_installed(&self, agent: &AgentName) -> bool {
-        self.folders.find(installed(agent)).is_some()
+    pub fn is_installed(&self, agent: &AgentName) -> bool {
+        self.file(agent).is_some()
     }
 
     /// The full names of the agents that a class, and perhaps a provider, has. `None` means all classes.
-    pub(crate) fn names(&self, class: Option<AgentClass>, provider: Option<&str>) -> Vec<AgentName> {
+    pub fn names(&self, class: Option<AgentClass>, provider: Option<&str>) -> Vec<AgentName> {
         // Agents of the class `service` are those of other classes.
         let all = || self.classes().into_iter().filter(|&class| class != AgentClass::Service).collect();
         let classes: Vec<AgentClass> = class.map_or_else(all, |class| vec![class]);
@@ -78,7 +106,7 @@ impl AgentCatalog {
     }
 
     /// The installed agents that a full or short name can mean, such as `IPaddr2` or `ocf:IPaddr2`. The likeliest comes first.
-    pub(crate) fn find(&self, name: &str) -> Vec<AgentName> {
+    pub fn find(&self, name: &str) -> Vec<AgentName> {
         let of_ocf = |name: &str| self.providers(name).into_iter().map(|provider| AgentName::ocf(provider, name)).collect();
         let mut found: Vec<AgentName> = match name.parse() {
             Ok(agent) => vec![agent],
@@ -96,7 +124,7 @@ impl AgentCatalog {
     }
 
     /// The installed agent with the most similar name, as a suggestion for a name that no agent has.
-    pub(crate) fn similar(&self, name: &str) -> Option<String> {
+    pub fn similar(&self, name: &str) -> Option<String> {
         let names = self.names(None, None);
         if name.contains(':') {
             let names: Vec<String> = names.iter().map(AgentName::to_string).collect();
@@ -107,7 +135,11 @@ impl AgentCatalog {
     }
 
     /// What an agent says about itself.
-    pub(crate) fn metadata(&self, agent: &AgentName) -> Answer {
+    ///
+    /// # Errors
+    ///
+    /// The agent is missing, or its answer is no meta-data.
+    pub fn metadata(&self, agent: &AgentName) -> Answer {
         if let Some(answer) = self.answers.borrow().get(agent) {
             return answer.clone();
         }
@@ -119,28 +151,19 @@ impl AgentCatalog {
     fn ask(&self, agent: &AgentName) -> Result<AgentMetadata, AgentError> {
         let error = |problem| AgentError { agent: agent.clone(), problem };
         if let AgentClass::Systemd | AgentClass::Lsb | AgentClass::Service = agent.class {
-            return self.folders.service_summary(installed(agent)).map(AgentMetadata::of_service).map_err(error);
+            return self.folders.service_summary(agent.into()).map(AgentMetadata::of_service).map_err(error);
         }
-        let text = self.folders.metadata(installed(agent)).map_err(error)?;
+        let text = self.folders.metadata(agent.into()).map_err(error)?;
         let metadata = AgentMetadata::parse_in(&text, &self.language);
         metadata.map_err(|problem| error(MetadataError::NoMetadata(problem.to_string())))
     }
 }
 
-/// Names an agent as the search for installed agents does.
-fn installed(agent: &AgentName) -> Agent<'_> {
-    Agent::new(class_of(agent.class), agent.provider.as_deref(), &agent.type_name)
-}
-
-fn class_of(class: AgentClass) -> Class {
-    match class {
-        AgentClass::Ocf => Class::Ocf,
-        AgentClass::Stonith => Class::Stonith,
-        AgentClass::Systemd => Class::Systemd,
-        AgentClass::Lsb => Class::Lsb,
-        AgentClass::Service => Class::Service,
-        AgentClass::Heartbeat => Class::Heartbeat,
-    }
+/// The agent of a primitive. `None` if it has none of its own, because it uses a template.
+#[must_use]
+pub fn agent_of(primitive: ElementRef<'_>) -> Option<AgentName> {
+    let parts = ["class", "provider", "type"].into_iter().filter_map(|name| primitive.attr(name));
+    parts.collect::<Vec<_>>().join(":").parse().ok()
 }
 
 /// The user's language, such as `de_AT`.
@@ -150,3 +173,6 @@ fn user_language() -> String {
     let language = language.split(['.', '@']).next().unwrap_or_default();
     if matches!(language, "" | "C" | "POSIX") { "en".to_owned() } else { language.to_owned() }
 }
+
+#[cfg(test)]
+mod tests;

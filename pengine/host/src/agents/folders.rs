@@ -5,13 +5,21 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use super::{Agent, Class};
+use crate::files::plain_name;
 
 /// The folder that tells where OCF agents are, if it is not one of the usual ones.
 const OCF_ROOT: &str = "OCF_ROOT";
 /// The file that OCF agents need below their root.
 const FUNCTIONS: &str = "lib/heartbeat/ocf-shellfuncs";
 /// The ends of the names of systemd units.
-const UNIT_KINDS: [&str; 7] = ["service", "socket", "target", "timer", "mount", "path", "slice"];
+const UNIT_KINDS: [&str; 11] =
+    ["service", "socket", "device", "mount", "automount", "swap", "target", "path", "timer", "slice", "scope"];
+/// Where programs are. A user's own `PATH` may lack the folders for administrators.
+pub(super) const PROGRAM_FOLDERS: [&str; 6] = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"];
+/// How the names of fence agents begin.
+const FENCE_PREFIX: &str = "fence_";
+/// The provider of OCF agents without one.
+pub const DEFAULT_PROVIDER: &str = "heartbeat";
 
 /// Where agents are, each list in the order of the search. The default has no folders.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -30,14 +38,23 @@ pub struct AgentFolders {
 }
 
 impl AgentFolders {
-    /// The folders of this machine, which are those of `pengined`.
+    /// The folders of this machine: the usual ones, unless `OCF_ROOT` names another root.
     #[must_use]
     pub fn of_machine() -> Self {
+        let usual = Self::usual();
+        match std::env::var_os(OCF_ROOT).filter(|root| !root.is_empty()) {
+            Some(root) => Self { ocf_roots: vec![root.into()], ..usual },
+            None => usual,
+        }
+    }
+
+    /// The folders where packages install agents.
+    #[must_use]
+    pub fn usual() -> Self {
         let folders = |paths: &[&str]| paths.iter().map(PathBuf::from).collect();
-        let named = std::env::var_os(OCF_ROOT).filter(|root| !root.is_empty()).map(|root| vec![PathBuf::from(root)]);
         Self {
-            ocf_roots: named.unwrap_or_else(|| folders(&["/usr/lib/ocf", "/usr/libexec/ocf", "/usr/local/lib/ocf"])),
-            programs: folders(&["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"]),
+            ocf_roots: folders(&["/usr/lib/ocf", "/usr/libexec/ocf", "/usr/local/lib/ocf"]),
+            programs: folders(&PROGRAM_FOLDERS),
             units: folders(&[
                 "/etc/systemd/system",
                 "/run/systemd/system",
@@ -62,7 +79,7 @@ impl AgentFolders {
     /// The names of the installed agents of a class, and of a provider if it is given.
     #[must_use]
     pub fn types(&self, class: Class, provider: Option<&str>) -> Vec<String> {
-        if !provider.is_none_or(is_name) {
+        if provider.is_some_and(|provider| plain_name(provider).is_none() || is_hidden(provider)) {
             return Vec::new();
         }
         let programs =
@@ -76,7 +93,7 @@ impl AgentFolders {
             }
             Class::Stonith => {
                 let mut names = programs(&self.programs);
-                names.retain(|name| name.starts_with("fence_"));
+                names.retain(|name| name.starts_with(FENCE_PREFIX));
                 names
             }
             Class::Systemd => {
@@ -99,47 +116,63 @@ impl AgentFolders {
         }
     }
 
-    /// The file of an agent. `None` if it isn't installed.
+    /// The file of an agent. `None` if it isn't installed, or can't be run.
     #[must_use]
     pub fn find(&self, agent: Agent<'_>) -> Option<PathBuf> {
-        let name = agent.type_name;
-        if !is_name(name) || !agent.provider.is_none_or(is_name) {
-            return None;
-        }
-        let program = |folders: &[PathBuf]| folders.iter().map(|folder| folder.join(name)).find(|path| is_program(path));
+        let is_visible = !agent.provider.into_iter().chain([agent.type_name]).any(is_hidden);
+        let is_unit = |path: &Path| self.units.iter().any(|folder| path.parent() == Some(folder));
+        self.locate(agent).filter(|path| is_visible && (is_program(path) || is_unit(path)))
+    }
+
+    /// The file that a call of an agent uses. If it can't be run, the call says why.
+    #[must_use]
+    pub fn locate(&self, agent: Agent<'_>) -> Option<PathBuf> {
+        let name = plain_name(agent.type_name)?;
+        let first_file =
+            |folders: &[PathBuf], below: &Path| folders.iter().map(|folder| folder.join(below)).find(|path| path.is_file());
+        let script = |folders: &[PathBuf]| first_file(folders, Path::new(name));
         match agent.class {
             Class::Ocf => {
-                let below = Path::new("resource.d").join(agent.provider?);
-                program(&self.ocf_roots.iter().map(|root| root.join(&below)).collect::<Vec<_>>())
+                let provider = plain_name(agent.provider.unwrap_or(DEFAULT_PROVIDER))?;
+                first_file(&self.ocf_roots, &Path::new("resource.d").join(provider).join(name))
             }
-            Class::Stonith => program(&self.programs).filter(|_| name.starts_with("fence_")),
+            Class::Stonith => script(&self.programs).filter(|_| name.starts_with(FENCE_PREFIX)),
             Class::Systemd => self.unit(name),
-            Class::Lsb => program(&self.init_scripts),
-            Class::Service => self.unit(name).or_else(|| program(&self.init_scripts)),
-            Class::Heartbeat => program(&self.heartbeat),
+            Class::Lsb => script(&self.init_scripts),
+            // An init script comes first (EXEC-30).
+            Class::Service => script(&self.init_scripts).or_else(|| self.unit(name)),
+            Class::Heartbeat => script(&self.heartbeat),
         }
     }
 
-    /// The root for the environment of OCF agents: the first one with the functions that agents share.
-    pub(super) fn ocf_root(&self) -> Option<&Path> {
-        let with_functions = self.ocf_roots.iter().find(|root| root.join(FUNCTIONS).is_file());
-        with_functions.or_else(|| self.ocf_roots.first()).map(PathBuf::as_path)
+    /// The root for the environment of the OCF agent in this file. The root of somebody's own agents has no shell functions, so
+    /// those agents get the system's.
+    #[must_use]
+    pub fn ocf_root_for(&self, file: &Path) -> Option<&Path> {
+        let own = self.ocf_roots.iter().find(|root| file.starts_with(root.join("resource.d")))?;
+        let with_functions = std::iter::once(own).chain(&self.ocf_roots).find(|root| root.join(FUNCTIONS).is_file());
+        Some(with_functions.unwrap_or(own))
     }
 
     /// The file of a systemd unit. That of `getty@tty1` is `getty@.service`.
     fn unit(&self, name: &str) -> Option<PathBuf> {
-        let (stem, kind) = name.rsplit_once('.').filter(|(_, kind)| UNIT_KINDS.contains(kind)).unwrap_or((name, "service"));
-        let template = stem.split_once('@').map(|(template, _)| format!("{template}@.{kind}"));
-        let files: Vec<String> = [Some(format!("{stem}.{kind}")), template].into_iter().flatten().collect();
-        let paths = files.iter().flat_map(|file| self.units.iter().map(move |folder| folder.join(file)));
+        let unit = unit_name(name);
+        let template = unit.split_once('@').zip(unit.rsplit_once('.')).map(|((stem, _), (_, kind))| format!("{stem}@.{kind}"));
+        let files = std::iter::once(&unit).chain(&template);
         // A masked unit is a link to /dev/null, which is no regular file.
-        paths.into_iter().find(|path| path.is_file())
+        files.flat_map(|file| self.units.iter().map(move |folder| folder.join(file))).find(|path| path.is_file())
     }
 }
 
-/// Whether a text is the name of a file in a folder, and doesn't lead out of it.
-fn is_name(text: &str) -> bool {
-    !text.is_empty() && !text.starts_with('.') && !text.contains(['/', '\0'])
+/// The name of the systemd unit for an agent's name. A name without a suffix is that of a service.
+#[must_use]
+pub fn unit_name(name: &str) -> String {
+    let has_kind = name.rsplit_once('.').is_some_and(|(_, kind)| UNIT_KINDS.contains(&kind));
+    if has_kind { name.to_owned() } else { format!("{name}.service") }
+}
+
+fn is_hidden(name: &str) -> bool {
+    name.starts_with('.')
 }
 
 fn entries(folder: &Path) -> Vec<PathBuf> {
@@ -153,7 +186,7 @@ fn is_program(path: &Path) -> bool {
 /// The names of files, sorted, without hidden ones.
 fn sorted(paths: impl Iterator<Item = PathBuf>) -> Vec<String> {
     let names = paths.filter_map(|path| Some(path.file_name()?.to_str()?.to_owned()));
-    let mut names: Vec<String> = names.filter(|name| !name.starts_with('.')).collect();
+    let mut names: Vec<String> = names.filter(|name| !is_hidden(name)).collect();
     names.sort_unstable();
     names.dedup();
     names

@@ -1,14 +1,19 @@
 //! Finds the agents that are installed on this machine, and asks them for their meta-data.
 //!
-//! This module returns the meta-data as text, and the library `pengine` reads them. Several threads can use the same [`AgentFolders`].
+//! [`AgentFolders`] finds the same files for the daemon and for people's commands, and several threads can use it. It returns the
+//! meta-data as text. `AgentCatalog` parses them, and finds agents by short names.
 
 mod agent;
 mod call;
+#[cfg(feature = "catalog")]
+mod catalog;
 mod folders;
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests;
 
 pub use agent::{Agent, Class};
-pub use call::MetadataError;
-pub use folders::AgentFolders;
+pub use call::{METADATA_TIMEOUT, MetadataError};
+#[cfg(feature = "catalog")]
+pub use catalog::{AgentCatalog, AgentError, agent_of};
+pub use folders::{AgentFolders, DEFAULT_PROVIDER, unit_name};

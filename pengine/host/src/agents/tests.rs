@@ -44,3 +44,18 @@ fn names_do_not_lead_out_of_the_folders() {
     }
     assert_eq!(folders.types(Class::Ocf, Some("..")), [""; 0]);
 }
+
+#[test]
+fn commands_see_the_file_and_the_root_that_a_call_uses() {
+    let folder = tempfile::tempdir().unwrap();
+    let [own, system] = ["own", "system"].map(|name| folder.path().join(name));
+    put(&own.join("resource.d/heartbeat/Web"), "", 0o644);
+    put(&system.join("resource.d/heartbeat/Web"), "", 0o755);
+    let folders = AgentFolders { ocf_roots: vec![own.clone(), system.clone()], ..AgentFolders::default() };
+    let agent = Agent::new(Class::Ocf, None, "Web");
+    let file = folders.locate(agent).unwrap();
+    assert_eq!((file.starts_with(&own), folders.find(agent)), (true, None), "the first file counts, and it can't be run");
+    assert_eq!(folders.ocf_root_for(&file), Some(own.as_path()));
+    put(&system.join("lib/heartbeat/ocf-shellfuncs"), "", 0o644);
+    assert_eq!(folders.ocf_root_for(&file), Some(system.as_path()));
+}

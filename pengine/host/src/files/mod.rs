@@ -26,6 +26,13 @@ pub fn is_packed(path: &Path) -> bool {
     Packing::of_name(path).is_some()
 }
 
+/// The same name, if it is the name of a file in a folder, and doesn't lead out of it.
+#[must_use]
+pub fn plain_name(name: &str) -> Option<&str> {
+    let path = Path::new(name);
+    (path.file_name() == Some(path.as_os_str())).then_some(name)
+}
+
 /// Reads a text file. Decompresses it if its name ends in `.bz2`, `.gz` or `.xz`.
 ///
 /// # Errors

@@ -118,3 +118,11 @@ fn a_wrong_path_is_explained() {
     }
     assert!(matches!(read(&folder.path().join("pe-input-8")), Err(ReadError::Io(_))));
 }
+
+#[test]
+fn plain_names_lead_nowhere_else() {
+    assert_eq!(super::plain_name("IPaddr2"), Some("IPaddr2"));
+    for wrong in ["", ".", "..", "../x", "a/b", "/etc/passwd", "a/"] {
+        assert_eq!(super::plain_name(wrong), None, "{wrong}");
+    }
+}

@@ -2,9 +2,9 @@
 
 use pengine::agent::{AgentClass, AgentMetadata, ValueType};
 use pengine::cib::option_names;
+use pengine_host::agents::AgentCatalog;
 
 use super::place::Place;
-use crate::agent::catalog::AgentCatalog;
 
 /// Names that most users need. The language takes others too.
 const META: &[&str] = &[

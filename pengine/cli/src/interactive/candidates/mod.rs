@@ -12,8 +12,8 @@ use clap::{Arg, Command, CommandFactory as _};
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate, complete};
 use clap_complete::env::{CompleteEnv, Shells};
 use pengine::agent::AgentClass;
+use pengine_host::agents::AgentCatalog;
 
-use crate::agent::catalog::AgentCatalog;
 use crate::{Cli, CommandError, interactive, status};
 pub(super) use place::Place;
 

@@ -4,16 +4,16 @@ use std::path::Path;
 
 use pengine::cib::{EditableCib, write_xml};
 use pengine::crm_language::{EditError, LoadMode, LoadOptions, WriteOptions, element, load, remove, write};
+use pengine_host::agents::AgentCatalog;
 use serde_json::json;
 
-use super::super::super::agent::catalog::AgentCatalog;
 use super::super::super::input::Source;
 use super::super::super::output::{NewFile, print_message, print_stdout};
 use super::super::super::{CommandError, language_errors, status};
 use super::super::Daemon;
 use super::super::preview::{Refuses, check_texts};
 use super::document::Document;
-use super::new_resource::{self, provider};
+use super::new_resource;
 use super::{DeleteArgs, EditArgs, LoadArgs, LoadModeArg, ShowArgs};
 
 /// How often a change is made again if somebody else has changed the configuration at the same time.
@@ -139,7 +139,7 @@ pub(super) fn load_text(
     edit: &EditArgs,
 ) -> Result<(), CommandError> {
     let catalog = AgentCatalog::new();
-    let find_provider = |agent: &str| provider(&catalog, agent);
+    let find_provider = |agent: &str| catalog.usual_provider(agent);
     let options = LoadOptions { provider: &find_provider, ..LoadOptions::new(mode) };
     let mut is_first = true;
     repeat_if_stale(|| {

@@ -7,15 +7,15 @@ use std::{env, fs};
 
 use pengine::cib::EditableCib;
 use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, load, remove, write};
+use pengine_host::agents::AgentCatalog;
 use tempfile::{Builder, TempPath};
 
-use super::super::super::agent::catalog::AgentCatalog;
 use super::super::super::output::print_message;
 use super::super::super::question::ask;
 use super::super::super::{CommandError, language_errors, status};
 use super::EditArgs;
 use super::document::Document;
-use super::new_resource::{check_agents, provider};
+use super::new_resource::check_agents;
 
 /// What messages call the edited text.
 const TEXT: &str = "the text";
@@ -41,7 +41,7 @@ pub(super) fn edit(document: &Document<'_>, ids: &[String], args: &EditArgs) -> 
     let mode = if ids.is_empty() { LoadMode::Push } else { LoadMode::Update };
     // The text has whole sets of options, so one that is missing was removed.
     let catalog = AgentCatalog::new();
-    let find_provider = |agent: &str| provider(&catalog, agent);
+    let find_provider = |agent: &str| catalog.usual_provider(agent);
     let options = LoadOptions { replaces_options: true, provider: &find_provider, ..LoadOptions::new(mode) };
     loop {
         run_editor(&draft).map_err(failed)?;

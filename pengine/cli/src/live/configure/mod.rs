@@ -10,9 +10,9 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
 use pengine::crm_language::{LoadMode, quote_word, rename, set_value};
+use pengine_host::agents::AgentCatalog;
 
 use super::super::CommandError;
-use super::super::agent::catalog::AgentCatalog;
 use super::change::ChangeArgs;
 use super::preview::Refuses;
 use super::{CommonArgs, Daemon};

@@ -7,9 +7,8 @@ use pengine::agent::{AgentFinding, AgentMetadata, AgentName, advised_operations,
 use pengine::cib::{EditableCib, ElementRef, write_xml};
 use pengine::crm_language::draft::Operation;
 use pengine::crm_language::{LoadMode, LoadOptions, load};
-use pengine_host::agents::MetadataError;
+use pengine_host::agents::{AgentCatalog, MetadataError, agent_of};
 
-use super::super::super::agent::catalog::AgentCatalog;
 use super::super::super::output::print_message;
 use super::super::super::{CommandError, status};
 
@@ -27,18 +26,11 @@ pub(super) struct NewResource {
     pub is_live: bool,
 }
 
-/// The provider of an installed OCF agent, as crmsh chooses it.
-pub(super) fn provider(catalog: &AgentCatalog, name: &str) -> Option<String> {
-    let providers = catalog.providers(name);
-    let usual = ["heartbeat", "pacemaker"].iter().find(|usual| providers.iter().any(|provider| provider == *usual));
-    usual.map(|usual| (*usual).to_owned()).or_else(|| providers.into_iter().next())
-}
-
 impl NewResource {
     /// Completes the command for a new primitive or template. Fails if the resource can't work.
     pub fn complete(self, mut text: String, cib: &EditableCib, catalog: &AgentCatalog) -> Result<String, CommandError> {
         let mut trial = cib.clone();
-        let find_provider = |name: &str| provider(catalog, name);
+        let find_provider = |name: &str| catalog.usual_provider(name);
         let options = LoadOptions { provider: &find_provider, ..LoadOptions::new(LoadMode::Add) };
         // The errors of the text are shown when it is loaded in earnest.
         if load(&mut trial, &text, &options).is_err() {
@@ -125,10 +117,8 @@ enum Answer {
 }
 
 fn ask(resource: ElementRef<'_>, catalog: &AgentCatalog) -> Answer {
-    let attribute = |name| resource.attr(name);
-    let name = [attribute("class"), attribute("provider"), attribute("type")].into_iter().flatten().collect::<Vec<_>>().join(":");
-    let Ok(agent) = name.parse::<AgentName>() else { return Answer::Unknown };
-    if OWN_AGENTS.contains(&name.as_str()) {
+    let Some(agent) = agent_of(resource) else { return Answer::Unknown };
+    if OWN_AGENTS.contains(&agent.to_string().as_str()) {
         return Answer::Known(agent, Rc::new(AgentMetadata::of_service(String::new())));
     }
     match catalog.metadata(&agent) {

@@ -6,11 +6,11 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::thread;
 
+use crate::agents::{AgentFolders, MetadataError};
 use pengine::agent::{AgentClass, AgentFinding, AgentName, check};
-use pengine_host::agents::{AgentFolders, MetadataError};
 use tempfile::TempDir;
 
-use super::catalog::AgentCatalog;
+use super::AgentCatalog;
 
 /// Writes a file with the given rights.
 fn put(folder: &Path, name: &str, text: &str, mode: u32) {
@@ -41,11 +41,13 @@ fn machine() -> (TempDir, AgentCatalog) {
     std::os::unix::fs::symlink("/dev/null", root.join("units/masked.service")).unwrap();
     put(root, "init.d/Count", "#!/bin/sh\n# Short-Description: An old counter\n", 0o755);
     let below = |name: &str| vec![root.join(name)];
-    let mut folders = AgentFolders::default();
-    folders.ocf_roots = below("ocf");
-    folders.programs = below("sbin");
-    folders.units = below("units");
-    folders.init_scripts = below("init.d");
+    let folders = AgentFolders {
+        ocf_roots: below("ocf"),
+        programs: below("sbin"),
+        units: below("units"),
+        init_scripts: below("init.d"),
+        heartbeat: Vec::new(),
+    };
     (folder, AgentCatalog::of(folders, "de".to_owned()))
 }
 
@@ -92,6 +94,7 @@ fn a_service_has_the_summary_of_its_file_and_usual_operations() {
     let (_folder, catalog) = machine();
     let summary = |class| catalog.metadata(&AgentName::of_class(class, "Count")).unwrap().summary.clone();
     assert_eq!([summary(AgentClass::Systemd), summary(AgentClass::Lsb)], ["A counter", "An old counter"]);
+    assert_eq!(summary(AgentClass::Service), "An old counter", "EXEC-30");
 }
 
 #[test]
