@@ -8,16 +8,12 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
 use nix::unistd::Uid;
+use pengine::agent::{HIDDEN_VALUE, STORED_SECRET, Secrecy};
 use pengine_host::files::plain_name;
 
 use super::process_tree::Unfinished;
 use super::settings::ExecutorSettings;
 use crate::core::{AgentCall, AgentMetadata, base_name};
-
-/// The value of a secret parameter in the configuration.
-const PLACEHOLDER: &str = "lrm://";
-/// What replaces a secret in an agent's output.
-const HIDDEN: &str = "******";
 
 /// The secret and the private values in the parameters of a call.
 #[derive(Debug, Default)]
@@ -46,7 +42,7 @@ pub(super) fn reveal(
     // All instances of a resource have the same secrets.
     let resource = base_name(&call.resource).to_owned();
     call.parameters.retain(|name, value| {
-        if value != PLACEHOLDER {
+        if value != STORED_SECRET {
             secrets.0.extend(is_private(name, metadata).then(|| value.clone()));
             return true;
         }
@@ -85,10 +81,9 @@ pub(super) fn reveal(
     Ok(secrets)
 }
 
-/// Many agents don't mark their passwords. A parameter such as `passwd_script` or `password_file` only says where one is.
 fn is_private(name: &str, metadata: Option<&AgentMetadata>) -> bool {
     let is_marked = metadata.and_then(|metadata| metadata.parameter(name)).is_some_and(|parameter| parameter.private);
-    is_marked || ["password", "passwd", "secret"].iter().any(|ending| name.ends_with(ending))
+    Secrecy::of(name, is_marked) == Secrecy::Secret
 }
 
 fn read(folder: &Path, resource: &str, name: &str) -> Result<String, SecretError> {
@@ -121,7 +116,7 @@ fn read_protected(path: &Path) -> Result<String, SecretError> {
 impl Secrets {
     /// Replaces the secrets in a text. Agents may print their parameters.
     pub(super) fn hide(&self, text: &str) -> String {
-        self.0.iter().fold(text.to_owned(), |text, secret| text.replace(secret, HIDDEN))
+        self.0.iter().fold(text.to_owned(), |text, secret| text.replace(secret, HIDDEN_VALUE))
     }
 
     /// Leaves only the program of a command line if there are secrets. Its arguments may have them in any encoding.

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
 use clap::CommandFactory as _;
+use pengine::agent::Secrecy;
 use rustyline::error::ReadlineError;
 use rustyline::history::DefaultHistory;
 use rustyline::{CompletionType, Config, Editor};
@@ -80,8 +81,7 @@ fn prompt(session: &Session) -> String {
 
 /// Whether a command sets a password, so that it must not be stored.
 fn has_password(command: &str) -> bool {
-    let command = command.to_ascii_lowercase();
-    ["passw", "secret"].iter().any(|word| command.contains(word))
+    command.split_whitespace().any(|word| Secrecy::of(word, false).is_hidden())
 }
 
 /// The file of the history in the user's state folder. Only the user can read it.

@@ -92,7 +92,7 @@ pub fn check<'p>(metadata: &AgentMetadata, parameters: impl IntoIterator<Item = 
             findings.push(AgentFinding::Deprecated { parameter: parameter(), successor: known.successor.clone() });
         }
         // The value of a secret is in a file.
-        if !value.is_empty() && value != "lrm://" && !known.value.accepts(value) {
+        if !value.is_empty() && value != super::STORED_SECRET && !known.value.accepts(value) {
             let (value, expected) = (value.to_owned(), known.value.clone());
             findings.push(AgentFinding::WrongValue { parameter: parameter(), value, expected });
         }

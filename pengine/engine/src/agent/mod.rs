@@ -9,6 +9,7 @@ mod check;
 mod metadata;
 mod name;
 mod parse;
+mod secret;
 mod time;
 
 pub use advice::{AdvisedOperation, advised_operations};
@@ -17,6 +18,8 @@ pub use check::{AgentFinding, check};
 pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, ValueType};
 pub use name::{AgentClass, AgentName, AgentNameError};
 pub use parse::MetadataError;
+#[doc(hidden)]
+pub use secret::{HIDDEN_VALUE, STORED_SECRET, Secrecy};
 pub use time::ActionTime;
 
 #[cfg(feature = "check")]
