@@ -311,7 +311,8 @@ mod tests {
         let (mut store, _) = open(&state);
         fs::create_dir(state.path().join("configuration/generation-00000002.xml")).unwrap();
         assert!(store.save("<two/>").is_err());
-        assert!(!state.path().join("configuration/generation-00000002.xml.draft").exists(), "it would take room on a full disk");
+        let mut files = fs::read_dir(state.path().join("configuration")).unwrap().map(|entry| entry.unwrap().path());
+        assert!(!files.any(|path| path.extension().is_some_and(|suffix| suffix == "draft")), "it would take room on a full disk");
         store.save("<three/>").unwrap();
         assert_eq!(open(&state).1.document.as_deref(), Some("<three/>"));
     }

@@ -8,6 +8,8 @@ use std::io;
 use std::os::unix::fs::{DirBuilderExt as _, MetadataExt as _, PermissionsExt as _, chown, symlink};
 use std::path::{Path, PathBuf};
 
+use pengine_host::files::NewFile;
+
 use super::ExecutorSettings;
 use super::process_info::ProcessInfo;
 use crate::digest::sha256;
@@ -68,11 +70,10 @@ fn prepare_state(state: &Path) -> io::Result<()> {
         return Ok(());
     }
     // A half-written mark would look like that of an earlier boot, and everything would be removed.
-    let fresh = state.join("boot.new");
-    fs::write(&fresh, boot).and_then(|()| fs::rename(&fresh, &mark)).or_else(|error| {
+    NewFile::with_mode(&mark, 0o644).and_then(|file| file.write(&boot)).or_else(|error| {
         tracing::warn!("the present boot can't be marked in {}: {error}", mark.display());
         // The mark of an earlier boot must not stay either.
-        [fresh, mark].into_iter().try_for_each(|path| unless_missing(fs::remove_file(path)))
+        unless_missing(fs::remove_file(&mark))
     })
 }
 

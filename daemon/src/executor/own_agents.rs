@@ -1,8 +1,9 @@
 //! The agents that come with the daemon, for a first run and for tests on a machine that has no others.
 
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::{fs, io};
+
+use pengine_host::files::NewFile;
 
 /// Their names and texts, for the provider `pengine`.
 const AGENTS: [(&str, &str); 2] = [
@@ -23,12 +24,8 @@ pub fn write_own_agents(root: &Path) -> io::Result<()> {
             continue;
         }
         // The file is replaced, not changed: a running agent keeps its old text.
-        let fresh = directory.join(format!(".{name}.new"));
         let path = directory.join(name);
-        let written = fs::write(&fresh, text)
-            .and_then(|()| fs::set_permissions(&fresh, fs::Permissions::from_mode(0o755)))
-            .and_then(|()| fs::rename(&fresh, &path));
-        match written {
+        match NewFile::with_mode(&path, 0o755).and_then(|file| file.write(text)) {
             // An older version works, too, for example on a full disk.
             Err(error) if path.exists() => tracing::warn!("{} stays as it was: {error}", path.display()),
             result => result?,

@@ -1,8 +1,7 @@
 //! The folder with links to the tools, for agents.
 
-use std::io::ErrorKind;
 use std::os::unix::fs::symlink;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::{env, fs, io};
 
 use super::TOOLS;
@@ -35,15 +34,7 @@ pub(super) fn link(target: &Path, path: &Path) -> io::Result<()> {
     if fs::read_link(path).is_ok_and(|present| present == target) {
         return Ok(());
     }
-    let mut draft = path.as_os_str().to_owned();
-    draft.push(".new");
-    let draft = PathBuf::from(draft);
-    match fs::remove_file(&draft) {
-        Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
-        _ => {}
-    }
-    symlink(target, &draft)?;
-    fs::rename(&draft, path)
+    pengine_host::files::replace_by_link(path, |draft| symlink(target, draft))
 }
 
 #[cfg(test)]

@@ -16,7 +16,6 @@ use rustix::process::{Resource, Rlimit, nice, setrlimit};
 use self::answer::Answer;
 use self::decide::{Decision, Undecided, by_engine, by_original};
 pub use self::job::{Decider, Job, Outcome, SavedInput};
-pub use self::saved_input::remove_drafts;
 use self::saved_input::{Input, Saving};
 use crate::arguments::ServiceOptions;
 use crate::log::{Level, log};
@@ -123,7 +122,7 @@ fn answer(job: Job, options: &ServiceOptions) -> io::Result<()> {
     decision.actions.iter().for_each(|action| log(Level::Notice, format_args!("Actions: {action}")));
     log_decision(&decision, transition, path);
     if let Saving::Reserved(saved, draft) = saving {
-        input.write(&saved.path, draft).unwrap_or_else(|error| {
+        input.write(draft).unwrap_or_else(|error| {
             log(
                 Level::Error,
                 format_args!("Can't save the input of transition {transition} in {}: {error}", saved.path.display()),

@@ -4,23 +4,18 @@
 //! of the file, and then the file is packed. A full disk shows itself before the answer. Where space can't be reserved, the file is packed
 //! before the answer.
 
-use std::fs::{self, Permissions};
+use std::fs;
 use std::hash::{DefaultHasher, Hasher as _};
-use std::io::{self, Write as _};
-use std::os::unix::fs::PermissionsExt as _;
+use std::io;
 use std::path::Path;
 
 use pengine::cib::EditableCib;
-use pengine_host::files::NewFile;
+use pengine_host::files::{Durability, NewFile};
 use pengine_host::pacemaker::Series;
 use rustix::fs::{FallocateFlags, fallocate};
 use rustix::io::Errno;
-use tempfile::NamedTempFile;
 
 use super::job::SavedInput;
-
-/// How the names of unfinished files begin.
-const DRAFT: &str = ".pengine-";
 
 /// The attribute with the time of the decision.
 const EXECUTION_DATE: &str = "execution-date";
@@ -40,7 +35,7 @@ pub enum Saving {
     /// It is in this file.
     Done(SavedInput),
     /// It will be in this file. The disk space is reserved.
-    Reserved(SavedInput, NamedTempFile),
+    Reserved(SavedInput, NewFile),
     /// The configuration says that inputs of this series are not saved.
     Off,
 }
@@ -76,13 +71,13 @@ impl Input<'_> {
         let next = fs::read_to_string(&counter).ok().and_then(|text| text.trim().parse().ok());
         let number = next.filter(is_allowed).unwrap_or(0);
         let saved = SavedInput { path: folder.join(format!("{}-{number}.bz2", self.series.name())), hash };
-        let draft = tempfile::Builder::new().prefix(DRAFT).permissions(Permissions::from_mode(0o640)).tempfile_in(folder)?;
+        let draft = NewFile::with_mode(&saved.path, 0o640)?;
         // bzip2 makes no text longer than this.
         let most = self.cib.len() as u64 * 101 / 100 + 1000;
         let saving = match fallocate(draft.as_file(), FallocateFlags::empty(), 0, most) {
             Ok(()) => Saving::Reserved(saved, draft),
             Err(Errno::OPNOTSUPP | Errno::NOSYS) => {
-                self.write(&saved.path, draft)?;
+                self.write(draft)?;
                 Saving::Done(saved)
             }
             Err(error) => return Err(error.into()),
@@ -94,12 +89,10 @@ impl Input<'_> {
     }
 
     /// Writes the input into the reserved file, and gives the file its name.
-    pub fn write(&self, path: &Path, mut draft: NamedTempFile) -> io::Result<()> {
+    pub fn write(&self, draft: NewFile) -> io::Result<()> {
         let packed = pengine_host::files::pack_bzip2(&self.dated())?;
-        draft.write_all(&packed)?;
         draft.as_file().set_len(packed.len() as u64)?;
-        draft.persist(path)?;
-        Ok(())
+        draft.write_parts(&[&packed], Durability::Visible)
     }
 
     /// Returns the CIB with the time of the decision, so that a later simulation decides the same (SVC-35). It comes in one line, but people
@@ -121,16 +114,6 @@ impl Input<'_> {
     }
 }
 
-/// Removes the unfinished files of processes that were killed.
-pub fn remove_drafts(folder: &Path) {
-    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
-        if entry.file_name().as_encoded_bytes().starts_with(DRAFT.as_bytes()) {
-            // One that stays does no harm.
-            let _ = fs::remove_file(entry.path());
-        }
-    }
-}
-
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
@@ -144,7 +127,7 @@ mod tests {
         match input.prepare(folder, previous).unwrap() {
             Saving::Done(saved) => saved,
             Saving::Reserved(saved, draft) => {
-                input.write(&saved.path, draft).unwrap();
+                input.write(draft).unwrap();
                 saved
             }
             Saving::Off => unreachable!("inputs are saved"),

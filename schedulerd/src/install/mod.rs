@@ -4,14 +4,14 @@
 
 mod launcher;
 
-use std::fs::{self, Permissions};
-use std::io::{self, Write as _};
-use std::os::unix::fs::PermissionsExt as _;
+use std::fs;
+use std::io;
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
+use pengine_host::files::{Durability, NewFile, replace_by_link};
 use pengine_host::pacemaker::{find_program, output};
 
 pub use self::launcher::{Mode, installed_mode};
@@ -135,19 +135,10 @@ pub fn check_program() -> Result<(), InstallError> {
 
 /// Gives the original its second name. An older one with this name is from before an upgrade.
 fn keep(scheduler: &Path, original: &Path) -> io::Result<()> {
-    let draft = original.with_extension("new");
-    let _ = fs::remove_file(&draft);
-    fs::hard_link(scheduler, &draft).or_else(|_| fs::copy(scheduler, &draft).map(drop))?;
-    fs::rename(draft, original)
+    replace_by_link(original, |draft| fs::hard_link(scheduler, draft).or_else(|_| fs::copy(scheduler, draft).map(drop)))
 }
 
 /// Replaces a program in one step.
 fn replace(path: &Path, script: &str) -> io::Result<()> {
-    let folder = path.parent().unwrap_or(Path::new("/"));
-    let mut draft = tempfile::Builder::new().permissions(Permissions::from_mode(0o755)).tempfile_in(folder)?;
-    draft.write_all(script.as_bytes())?;
-    draft.as_file().set_permissions(Permissions::from_mode(0o755))?;
-    draft.as_file().sync_all()?;
-    draft.persist(path)?;
-    Ok(())
+    NewFile::with_mode(path, 0o755)?.write_parts(&[script.as_bytes()], Durability::Durable)
 }

@@ -105,7 +105,8 @@ pub fn run(options: ServiceOptions) -> Result<(), ServiceError> {
     };
     allow_open_files();
     shared_folder::remove_leftovers();
-    crate::decision::remove_drafts(&options.folder);
+    // An unfinished file that stays does no harm.
+    let _ = pengine_host::files::remove_drafts(&options.folder);
     tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(listen(options, largest, file, record))
 }
 

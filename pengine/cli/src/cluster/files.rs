@@ -2,11 +2,12 @@
 //!
 //! New files first lie beside the current ones. They replace them when corosync has accepted them on all machines.
 
-use std::fs::{self, File, OpenOptions};
-use std::io::{self, Read as _, Write as _};
-use std::os::unix::fs::OpenOptionsExt as _;
+use std::fs::{self, File};
+use std::io::{Read as _, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
+
+use pengine_host::files::{Durability, NewFile};
 
 use super::super::{CommandError, status};
 use super::corosync_check::{self, quote};
@@ -152,15 +153,7 @@ impl Folder<'_> {
     fn write(&self, path: &Path, mode: u32, contents: &[u8]) -> Result<(), CommandError> {
         let write = || {
             fs::create_dir_all(self.directory)?;
-            // A file from an earlier run can have other permissions.
-            if let Err(error) = fs::remove_file(path)
-                && error.kind() != io::ErrorKind::NotFound
-            {
-                return Err(error);
-            }
-            let mut file = OpenOptions::new().write(true).create_new(true).mode(mode).open(path)?;
-            file.write_all(contents)?;
-            file.sync_all()
+            NewFile::with_mode(path, mode)?.write_parts(&[contents], Durability::Durable)
         };
         let problem = |error| format!("can't write {}: {error}", path.display());
         write().map_err(|error| CommandError::new(status::CANNOT_WRITE, problem(error)))

@@ -2,9 +2,24 @@
 
 use std::ffi::OsString;
 use std::fs::{self, File, OpenOptions, Permissions};
-use std::io::{self, ErrorKind, Write};
-use std::os::unix::fs::PermissionsExt as _;
+use std::io::{self, BufWriter, ErrorKind, Write};
+use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _, PermissionsExt as _, fchown};
 use std::path::{Path, PathBuf};
+
+/// The suffix of a file that is not complete.
+const DRAFT: &str = ".draft";
+/// How many bytes are written at once. A text may come in hundreds of small parts.
+const BUFFER: usize = 64 * 1024;
+
+/// When a file counts as written.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Durability {
+    /// When it would survive a power loss.
+    Durable,
+    /// When others can read it.
+    Visible,
+}
 
 /// A new file that replaces an old one only when it is complete.
 #[derive(Debug)]
@@ -23,7 +38,7 @@ impl NewFile {
     ///
     /// If the file can't be created.
     pub fn create(path: &Path) -> io::Result<Self> {
-        Self::create_with(path, None)
+        Self::named_by_user(path, None)
     }
 
     /// Does the same as [`NewFile::create`], but only the user can read the new file, whoever could read the old one.
@@ -32,10 +47,20 @@ impl NewFile {
     ///
     /// If the file can't be created.
     pub fn create_private(path: &Path) -> io::Result<Self> {
-        Self::create_with(path, Some(Permissions::from_mode(0o600)))
+        Self::named_by_user(path, Some(0o600))
     }
 
-    fn create_with(path: &Path, permissions: Option<Permissions>) -> io::Result<Self> {
+    /// Creates the temporary file for a file that a program keeps for itself. It gets exactly this mode. It replaces whatever has its
+    /// name, and doesn't follow a symbolic link.
+    ///
+    /// # Errors
+    ///
+    /// If the file can't be created.
+    pub fn with_mode(path: &Path, mode: u32) -> io::Result<Self> {
+        Self::draft_of(path.to_owned(), Some(mode))
+    }
+
+    fn named_by_user(path: &Path, mode: Option<u32>) -> io::Result<Self> {
         // A symbolic link stays; its target is replaced.
         let target = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
         let present = fs::metadata(&target).ok();
@@ -43,12 +68,39 @@ impl NewFile {
             let file = OpenOptions::new().write(true).open(&target)?;
             return Ok(Self { target, draft: None, file });
         }
-        let (draft, file) = create_draft(&target)?;
+        Self::draft_of(target, mode.or_else(|| present.map(|present| present.mode() & 0o7777)))
+    }
+
+    fn draft_of(target: PathBuf, mode: Option<u32>) -> io::Result<Self> {
+        // The draft has its mode from the start. Whoever opened it before a later change could read the text.
+        let (draft, file) = create_draft(&target, mode.unwrap_or(0o666))?;
         let new = Self { target, draft: Some(draft), file };
-        if let Some(permissions) = permissions.or_else(|| present.map(|present| present.permissions())) {
-            new.file.set_permissions(permissions)?;
+        if let Some(mode) = mode {
+            // The umask may have taken something away.
+            new.file.set_permissions(Permissions::from_mode(mode))?;
         }
         Ok(new)
+    }
+
+    /// Gives the new file the owner and group of the old one, if there is one.
+    ///
+    /// # Errors
+    ///
+    /// If this process may not do that.
+    pub fn keep_owner(&self) -> io::Result<()> {
+        let Ok(old) = fs::metadata(&self.target) else { return Ok(()) };
+        let new = self.file.metadata()?;
+        if (old.uid(), old.gid()) == (new.uid(), new.gid()) {
+            Ok(())
+        } else {
+            fchown(&self.file, Some(old.uid()), Some(old.gid()))
+        }
+    }
+
+    /// The temporary file, for example to reserve space in it.
+    #[must_use]
+    pub fn as_file(&self) -> &File {
+        &self.file
     }
 
     /// Writes the text and replaces the old file.
@@ -56,26 +108,49 @@ impl NewFile {
     /// # Errors
     ///
     /// If the text can't be written. Then the old file stays.
-    pub fn write(mut self, text: &str) -> io::Result<()> {
-        self.file.write_all(text.as_bytes())?;
-        if let Some(draft) = self.draft.as_ref() {
-            fs::rename(draft, &self.target)?;
-            self.draft = None;
+    pub fn write(self, text: &str) -> io::Result<()> {
+        self.write_parts(&[text.as_bytes()], Durability::Visible)
+    }
+
+    /// Writes the parts one after another, and replaces the old file.
+    ///
+    /// # Errors
+    ///
+    /// If they can't be written. Then no new name appears, and an old file stays, unless only the sync of the folder failed.
+    pub fn write_parts(mut self, parts: &[&[u8]], durability: Durability) -> io::Result<()> {
+        let mut buffer = BufWriter::with_capacity(BUFFER, &self.file);
+        parts.iter().try_for_each(|part| buffer.write_all(part))?;
+        buffer.into_inner()?;
+        let Some(draft) = &self.draft else { return Ok(()) };
+        let is_durable = durability == Durability::Durable;
+        if is_durable {
+            self.file.sync_all()?;
+        }
+        let had_file = is_durable && self.target.exists();
+        fs::rename(draft, &self.target)?;
+        self.draft = None;
+        if is_durable {
+            File::open(folder_of(&self.target)).and_then(|folder| folder.sync_all()).inspect_err(|_| {
+                // A new name may or may not survive a power loss. After an error, the file must not appear later.
+                if !had_file {
+                    let _ = fs::remove_file(&self.target);
+                }
+            })?;
         }
         Ok(())
     }
 }
 
 /// Creates a temporary file in the folder of the target.
-fn create_draft(target: &Path) -> io::Result<(PathBuf, File)> {
+fn create_draft(target: &Path, mode: u32) -> io::Result<(PathBuf, File)> {
     let name = target.file_name().ok_or_else(|| io::Error::from(ErrorKind::InvalidInput))?;
     let process = std::process::id();
     for attempt in 0_u32.. {
         let mut draft = OsString::from(".");
         draft.push(name);
-        draft.push(format!(".{process}-{attempt}.new"));
+        draft.push(format!(".{process}-{attempt}{DRAFT}"));
         let draft = target.with_file_name(draft);
-        match OpenOptions::new().write(true).create_new(true).open(&draft) {
+        match OpenOptions::new().write(true).create_new(true).mode(mode).open(&draft) {
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {}
             result => return result.map(|file| (draft, file)),
         }
@@ -86,8 +161,75 @@ fn create_draft(target: &Path) -> io::Result<(PathBuf, File)> {
 impl Drop for NewFile {
     fn drop(&mut self) {
         if let Some(draft) = &self.draft {
-            // A temporary file that stays does no harm.
+            // On a full disk, other files need the space. Otherwise a temporary file that stays does no harm.
             let _ = fs::remove_file(draft);
         }
+    }
+}
+
+/// The folder that a path is in. A name without a folder is in the current one.
+#[must_use]
+pub fn folder_of(path: &Path) -> &Path {
+    path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."))
+}
+
+/// Removes the temporary files that killed processes have left in a folder. Nobody may write there meanwhile.
+///
+/// # Errors
+///
+/// If the folder can't be read, or a file can't be removed.
+pub fn remove_drafts(folder: &Path) -> io::Result<()> {
+    for entry in fs::read_dir(folder)? {
+        let path = entry?.path();
+        if path.as_os_str().as_encoded_bytes().ends_with(DRAFT.as_bytes()) {
+            fs::remove_file(path)?;
+        }
+    }
+    Ok(())
+}
+
+/// Creates a link, or replaces a file by one in one step. `link` makes it under the temporary name that it gets.
+///
+/// # Errors
+///
+/// If the link can't be made or renamed.
+pub fn replace_by_link(path: &Path, link: impl FnOnce(&Path) -> io::Result<()>) -> io::Result<()> {
+    let mut draft = path.as_os_str().to_owned();
+    draft.push(".new");
+    let draft = PathBuf::from(draft);
+    match fs::remove_file(&draft) {
+        Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
+        _ => {}
+    }
+    link(&draft)?;
+    fs::rename(&draft, path)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_of_a_program_has_its_mode_and_follows_no_link() {
+        let folder = tempfile::tempdir().unwrap();
+        let (path, other) = (folder.path().join("file"), folder.path().join("other"));
+        fs::write(&other, "other").unwrap();
+        replace_by_link(&path, |draft| std::os::unix::fs::symlink(&other, draft)).unwrap();
+        NewFile::with_mode(&path, 0o660).unwrap().write_parts(&[b"one", b"two"], Durability::Durable).unwrap();
+        assert_eq!([&path, &other].map(|path| fs::read_to_string(path).unwrap()), ["onetwo", "other"]);
+        assert_eq!(fs::metadata(&path).unwrap().mode() & 0o7777, 0o660);
+    }
+
+    #[test]
+    fn only_the_drafts_of_killed_processes_are_removed() {
+        let folder = tempfile::tempdir().unwrap();
+        let count = || fs::read_dir(folder.path()).unwrap().count();
+        let path = folder.path().join("file");
+        NewFile::create(&path).unwrap().write("old").unwrap();
+        std::mem::forget(NewFile::create(&path).unwrap());
+        assert_eq!(count(), 2);
+        remove_drafts(folder.path()).unwrap();
+        assert_eq!((count(), fs::read_to_string(&path).unwrap()), (1, "old".to_owned()));
     }
 }
