@@ -1,8 +1,8 @@
 //! `attrd_updater`: transient node attributes.
 
 use clap::Parser;
-use pengine::cib::parse_interval_ms;
 use pengine_control::{AgentRequest, Dampening, ExtendedRequest, Lifetime};
+use pengine_host::duration::parse_duration_ms;
 
 use super::attribute_update::{WaitArgs, set_matching};
 use super::session::{Session, ToolError};
@@ -46,7 +46,7 @@ pub(super) struct AttrdUpdater {
     #[arg(short, long)]
     private: bool,
     /// How long a change of a new attribute waits for further changes
-    #[arg(short, long, value_name = "TIME", value_parser = time_ms)]
+    #[arg(short, long, value_name = "TIME", value_parser = parse_duration_ms)]
     delay: Option<u64>,
     /// Without effect: the section of the attribute
     #[arg(short = 'S', value_name = "SECTION", hide = true)]
@@ -64,11 +64,6 @@ pub(super) struct AttrdUpdater {
     /// Without effect: some agents pass the time to wait without its option.
     #[arg(hide = true)]
     ignored: Vec<String>,
-}
-
-/// A time in milliseconds.
-fn time_ms(text: &str) -> Result<u64, String> {
-    parse_interval_ms(text).map(u64::from).ok_or_else(|| "write a number with a unit, for example 5s".to_owned())
 }
 
 impl Tool for AttrdUpdater {

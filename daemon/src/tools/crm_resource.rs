@@ -10,10 +10,11 @@ use pengine::{Settings, Snapshot};
 use pengine_control::{
     AgentAnswer, AgentRequest, Change, ExtendedRequest, Reply, Request, ResourceChange, TransitionState, UtilizationOwner,
 };
+use pengine_host::duration::parse_duration;
 
 use super::operations::operations;
 use super::session::{Session, ToolError, real_now, unexpected_reply};
-use super::{CommonArgs, Tool, time};
+use super::{CommonArgs, Tool};
 use crate::core::base_name;
 use crate::core::change::Editor;
 
@@ -85,7 +86,7 @@ pub(super) struct CrmResource {
     #[arg(short, long, conflicts_with = "utilization")]
     meta: bool,
     /// How long to wait, in seconds or with a unit
-    #[arg(short = 'T', long, value_name = "TIME", value_parser = time, requires = "wait")]
+    #[arg(short = 'T', long, value_name = "TIME", value_parser = parse_duration, requires = "wait")]
     timeout: Option<Duration>,
     /// Print only values and names
     #[arg(short = 'Q', long)]

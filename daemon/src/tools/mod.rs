@@ -31,10 +31,8 @@ use std::ffi::OsString;
 use std::io::Write;
 use std::path::Path;
 use std::process::ExitCode;
-use std::time::Duration;
 
 use clap::{ArgAction, Args, Parser};
-use pengine::cib::parse_interval_ms;
 use pengine_control::exit_status;
 
 pub use install::install;
@@ -57,12 +55,6 @@ struct CommonArgs {
     /// Without effect
     #[arg(short = 'V', long, hide = true, action = ArgAction::Count)]
     verbose: u8,
-}
-
-/// Parses a time on a command line.
-fn time(text: &str) -> Result<Duration, String> {
-    let ms = parse_interval_ms(text).ok_or_else(|| "write a number of seconds, or one with a unit".to_owned())?;
-    Ok(Duration::from_millis(ms.into()))
 }
 
 /// The result of a tool.

@@ -2,6 +2,7 @@
 #![forbid(unsafe_code)]
 
 pub mod agents;
+pub mod duration;
 pub mod files;
 #[cfg(feature = "monitor")]
 pub mod monitor;

@@ -9,9 +9,10 @@ use std::time::Duration;
 use clap::{ArgGroup, Parser, ValueEnum};
 use pengine::cib::Escaped;
 use pengine_control::{Change, ExtendedRequest, FenceAction, NodeChange};
+use pengine_host::duration::parse_duration;
 
 use super::session::{Session, ToolError, real_now};
-use super::{CommonArgs, Tool, time};
+use super::{CommonArgs, Tool};
 use crate::cluster::TOO_OLD;
 use history::Entry;
 
@@ -56,10 +57,10 @@ pub(super) struct StonithAdmin {
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     output_as: Format,
     /// The timeout of each device that has none of its own, in seconds or with a unit
-    #[arg(short, long, value_name = "TIME", default_value = "120", value_parser = time)]
+    #[arg(short, long, value_name = "TIME", default_value = "120", value_parser = parse_duration)]
     timeout: Duration,
     /// Do nothing if the same action has succeeded within this time
-    #[arg(long, value_name = "TIME", default_value = "0", value_parser = time)]
+    #[arg(long, value_name = "TIME", default_value = "0", value_parser = parse_duration)]
     tolerance: Duration,
     /// Wait for this many seconds first; -1 also leaves out the delays of the devices
     #[arg(short = 'y', long, value_name = "SECONDS", default_value = "0", allow_negative_numbers = true)]

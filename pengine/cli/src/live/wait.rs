@@ -5,11 +5,11 @@ use std::time::{Duration, Instant};
 
 use clap::builder::Resettable;
 use clap::{Arg, Args, Id};
-use pengine::cib::parse_interval_ms;
 use pengine::record::is_instance;
 use pengine_control::{
     Change, ClusterStatus, Failure as FailedOperation, Problem, ProblemKind, ResourceChange, TransitionState, exit_status,
 };
+use pengine_host::duration::parse_duration;
 
 use super::super::CommandError;
 use super::super::output::print_message;
@@ -28,7 +28,7 @@ pub(super) struct WaitArgs {
     #[arg(long)]
     wait: bool,
     /// Maximum time to wait, such as 90s or 5min
-    #[arg(long, value_name = "TIME", requires = "wait", value_parser = duration)]
+    #[arg(long, value_name = "TIME", requires = "wait", value_parser = parse_duration)]
     timeout: Option<Duration>,
 }
 
@@ -40,11 +40,6 @@ pub(super) fn timeout_alone(timeout: Arg) -> Arg {
 /// Whether a problem is one of a node that doesn't keep the cluster from carrying a change out, such as a full disk.
 fn is_warning(problem: &Problem, status: &ClusterStatus) -> bool {
     problem.kind == ProblemKind::Other && status.nodes.iter().any(|node| node.name == problem.subject)
-}
-
-fn duration(text: &str) -> Result<Duration, String> {
-    let ms = parse_interval_ms(text).ok_or_else(|| format!("'{text}' is not a duration; use for example 90s or 5min"))?;
-    Ok(Duration::from_millis(ms.into()))
 }
 
 /// Waits for the end of a change. Remembers the cluster before it, to tell old failures from new ones.

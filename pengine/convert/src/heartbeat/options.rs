@@ -6,6 +6,7 @@ use super::super::input::{InputFile, Word};
 use super::super::notes::{Advice, Note};
 use super::fence_plugins::{FencePlugin, convert_parameters};
 use super::ha_cf::HaCf;
+use pengine::agent::ActionTime;
 use pengine::cib::Score;
 use pengine::crm_language::draft::{Command, Pairs, Place, Rule, Test, pairs};
 
@@ -31,7 +32,7 @@ impl HaCf<'_> {
     /// itself.
     pub(crate) fn convert(&self, file: InputFile<'_>, has_cib: bool, draft: &mut Draft<'_>) {
         if let Some(ms) = self.initdead_ms {
-            draft.properties.extend(pairs(&[("dc-deadtime", &time(ms))]));
+            draft.properties.extend(pairs(&[("dc-deadtime", &ActionTime { ms }.to_string())]));
         }
         self.convert_pings(file, has_cib, draft);
         for device in &self.fence_devices {
@@ -144,8 +145,4 @@ fn top_resources(commands: &[Command]) -> Vec<String> {
         _ => None,
     });
     top.filter(|id| !inside.contains(id.as_str())).cloned().collect()
-}
-
-fn time(ms: u32) -> String {
-    if ms.is_multiple_of(1000) { format!("{}s", ms / 1000) } else { format!("{ms}ms") }
 }

@@ -42,6 +42,12 @@ pub fn ms_to_seconds(ms: u32) -> i64 {
     }
 }
 
+/// Formats the whole days, hours and minutes of a time, as `1h30m`. Pacemaker's texts differ in how they add the seconds.
+pub(crate) fn whole_minutes_text(ms: u64) -> String {
+    let units = [("d", ms / 86_400_000), ("h", ms / 3_600_000 % 24), ("m", ms / 60_000 % 60)];
+    units.iter().filter(|(_, count)| *count > 0).map(|(unit, count)| format!("{count}{unit}")).collect()
+}
+
 /// A parsed time.
 struct Time {
     ms: i64,

@@ -68,6 +68,7 @@ pub(crate) use document::parse_document;
 #[cfg(feature = "configure")]
 pub(crate) use document::parse_tree;
 pub(crate) use escape::write_escaped;
+pub(crate) use interval::whole_minutes_text;
 #[cfg(feature = "check")]
 pub(crate) use options::option_accepts;
 #[cfg(feature = "configure")]

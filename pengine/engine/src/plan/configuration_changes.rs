@@ -1,7 +1,7 @@
 //! Changes of the configuration since the last operations (HIST-87 to HIST-90, ACT-33 to ACT-41).
 
 use crate::actions::{clear_fail_count, digest, ensure_action, order, set_reason, trigger_unfencing};
-use crate::cib::{ElementId, ElementRef};
+use crate::cib::{ElementId, ElementRef, whole_minutes_text};
 use crate::model::{
     ActionKey, DeferredCheck, KnownHistory, NodeId, OrderingKinds, Reason, ResourceId, SchedulerState, ScoreLine, Side, Task,
 };
@@ -289,8 +289,10 @@ fn note_private_change(run: &mut SchedulerState<'_>, node: NodeId, id: ResourceI
 
 /// An interval as people write it: `1m30s`.
 fn readable_interval(ms: u32) -> String {
-    let units = [("d", ms / 86_400_000), ("h", ms / 3_600_000 % 24), ("m", ms / 60_000 % 60), ("s", ms / 1000 % 60)];
-    let mut text: String = units.iter().filter(|(_, count)| *count > 0).map(|(unit, count)| format!("{count}{unit}")).collect();
+    let mut text = whole_minutes_text(ms.into());
+    if let seconds @ 1.. = ms / 1000 % 60 {
+        text += &format!("{seconds}s");
+    }
     if !ms.is_multiple_of(1000) {
         text += &format!("{}ms", ms % 1000);
     }

@@ -11,7 +11,7 @@ use crate::monitor::{Monitor, Repetition, Way};
 use super::sections::{Choices, apply_choices};
 use pengine::Settings;
 use pengine::Snapshot;
-use pengine::cib::{Cib, parse_interval_ms};
+use pengine::cib::{Cib};
 use pengine::report::monitor::{Form, Section, View};
 
 const EXAMPLES: &str = "\
@@ -109,10 +109,8 @@ enum Format {
 }
 
 fn time(text: &str) -> Result<Duration, String> {
-    match parse_interval_ms(text) {
-        Some(ms) if ms > 0 => Ok(Duration::from_millis(ms.into())),
-        _ => Err("write a number of seconds, or one with a unit".to_owned()),
-    }
+    let time = crate::duration::parse_duration(text)?;
+    if time.is_zero() { Err("write a duration above 0, for example 5s".to_owned()) } else { Ok(time) }
 }
 
 impl CrmMon {

@@ -7,6 +7,7 @@ use rustc_hash::FxHashMap;
 
 use super::vocabulary::is_one_of;
 use super::{Code, collector::FindingCollector};
+use crate::agent::ActionTime;
 use crate::cib::{leading_integer, parse_bool, parse_interval_ms, parse_time_ms};
 
 const AN_HOUR: i64 = 3600;
@@ -104,8 +105,8 @@ fn check_duplicates<'d>(collector: &mut FindingCollector<'d>, ops: &[Node<'d, 'd
                 0 => format!("the operation {name} is there twice"),
                 _ => format!(
                     "two operations are a {name} every {}, so the cluster runs only one of them; give the other one an interval of {}",
-                    text_of(interval),
-                    text_of(interval + 1000)
+                    ActionTime { ms: interval },
+                    ActionTime { ms: interval + 1000 }
                 ),
             };
             collector.note_pair(Code::DuplicateOperation, op, (first, "the other one"), message);
@@ -129,8 +130,8 @@ fn check_multiples<'d>(collector: &mut FindingCollector<'d>, ops: &[Node<'d, 'd>
             let name = op.attribute("name").unwrap_or_default();
             let message = format!(
                 "this {name} every {} is redundant: another one already runs every {}",
-                text_of(interval),
-                text_of(shortest)
+                ActionTime { ms: interval },
+                ActionTime { ms: shortest }
             );
             collector.note_pair(Code::RedundantInterval, op, (first, "the more frequent one"), message);
         }
@@ -142,8 +143,4 @@ type ByInterval<'d> = BTreeMap<u32, Node<'d, 'd>>;
 fn split_shortest(mut ops: ByInterval<'_>) -> Option<(u32, Node<'_, '_>, ByInterval<'_>)> {
     let (shortest, first) = ops.pop_first()?;
     Some((shortest, first, ops))
-}
-
-fn text_of(interval_ms: u32) -> String {
-    if interval_ms.is_multiple_of(1000) { format!("{}s", interval_ms / 1000) } else { format!("{interval_ms}ms") }
 }

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use super::facts::{NodeHistory, OperationEntry, ResourceHistory, Summary, bans, histories, last_granted};
 use super::{Section, View};
-use crate::cib::{ElementRef, NoQuorumPolicy, Score, parse_integer};
+use crate::cib::{ElementRef, NoQuorumPolicy, Score, parse_integer, whole_minutes_text};
 use crate::model::{Cluster, PrintedKey, SchedulerState};
 use crate::report::exit_text::execution_text;
 use crate::report::failures::{date_text, shown_failures};
@@ -223,8 +223,7 @@ fn time_text(ms: u64) -> String {
     if seconds == 0 {
         return format!("{rest}ms");
     }
-    let units = [("d", seconds / 86_400), ("h", seconds / 3600 % 24), ("m", seconds / 60 % 60)];
-    let mut text: String = units.iter().filter(|(_, count)| *count > 0).map(|(unit, count)| format!("{count}{unit}")).collect();
+    let mut text = whole_minutes_text(ms);
     match (seconds % 60, rest) {
         (0, 0) => {}
         (seconds, 0) => text += &format!("{seconds}s"),
