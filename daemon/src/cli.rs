@@ -5,7 +5,8 @@ pub use crate::former_paths::cli::*;
 use std::path::{Path, PathBuf};
 
 use clap::{ArgAction, Parser};
-use nix::unistd::{Uid, gethostname};
+use rustix::process::geteuid;
+use rustix::system::uname;
 
 use crate::observability::{LogFormat, LogTarget};
 use crate::server::ServerSettings;
@@ -171,8 +172,8 @@ impl ProcessContext {
         // Relative paths in these variables don't count, as their specification says.
         let path = |name| std::env::var_os(name).map(PathBuf::from).filter(|path| path.is_absolute());
         Self {
-            is_root: Uid::effective().is_root(),
-            host: gethostname().ok().and_then(|name| name.into_string().ok()).filter(|name| !name.is_empty()),
+            is_root: geteuid().is_root(),
+            host: uname().nodename().to_str().ok().map(str::to_owned).filter(|name| !name.is_empty()),
             home: path("HOME"),
             state_home: path("XDG_STATE_HOME"),
             runtime_dir: path("XDG_RUNTIME_DIR"),

@@ -159,8 +159,9 @@ type Network = Option<std::convert::Infallible>;
 impl Machine {
     /// Follows `fencing-reaction` (STON-3). If the machine can't be reset, at least corosync ends.
     fn react_to_fencing(&self, reaction: Banishment) {
-        if reaction == Banishment::Panic {
-            let Err(failure) = nix::sys::reboot::reboot(nix::sys::reboot::RebootMode::RB_AUTOBOOT);
+        if reaction == Banishment::Panic
+            && let Err(failure) = rustix::system::reboot(rustix::system::RebootCommand::Restart)
+        {
             error!("the machine can't be reset: {failure}");
         }
         #[cfg(feature = "corosync")]

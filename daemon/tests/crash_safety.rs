@@ -5,9 +5,8 @@ use std::thread::{self, sleep};
 use std::time::Duration;
 
 use crate::support::{Daemon, Home, cib_of, is_idle, resource};
-use nix::sys::signal::{Signal, kill};
-use nix::unistd::Pid;
 use pengine_control::{Change, Client, ClientError, Lifetime, NodeChange, Reply, Request, ResourceChange};
+use rustix::process::{Pid, Signal, kill_process};
 
 /// How often the daemon is killed.
 const ROUNDS: u64 = 200;
@@ -107,11 +106,11 @@ fn ask(client: &mut Client, change: Change) -> Result<(), ClientError> {
 
 /// Makes random changes until the daemon is killed during one.
 fn work_until_killed(mut daemon: Daemon<'_>, expected: &mut Expected, random: &mut Random) {
-    let pid = Pid::from_raw(daemon.pid);
+    let pid = Pid::from_raw(daemon.pid).unwrap();
     let moment = Duration::from_micros(random.below(120_000));
     let kill_later = move || {
         sleep(moment);
-        kill(pid, Signal::SIGKILL).unwrap();
+        kill_process(pid, Signal::KILL).unwrap();
     };
     // One in four is killed during its start.
     if random.below(4) == 0 {

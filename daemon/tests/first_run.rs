@@ -7,9 +7,8 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use crate::support::{Home, cib_of, is_idle, primitive, resource, wait_for};
-use nix::sys::signal::{Signal, kill};
-use nix::unistd::Pid;
 use pengine::{Cib, Settings, schedule};
+use rustix::process::{Pid, Signal, kill_process};
 
 #[test]
 fn a_service_comes_up_is_recovered_and_stops_with_the_daemon() {
@@ -21,7 +20,7 @@ fn a_service_comes_up_is_recovered_and_stops_with_the_daemon() {
     assert_eq!(resource(&status, "web").node.as_deref(), Some("alice"));
 
     let (killed, untouched) = (home.process_of("web"), home.process_of("database"));
-    kill(Pid::from_raw(killed), Signal::SIGKILL).unwrap();
+    kill_process(Pid::from_raw(killed).unwrap(), Signal::KILL).unwrap();
     let status = daemon.status_when("recovery", |status| {
         is_idle(status) && !status.failures.is_empty() && resource(status, "web").role == "Started"
     });
@@ -69,7 +68,7 @@ fn a_second_signal_ends_it_at_once() {
     daemon.status_when("start that takes its time", |status| {
         status.transition.running.iter().any(|operation| operation.starts_with("slow_start_0"))
     });
-    daemon.signal(Signal::SIGTERM);
+    daemon.signal(Signal::TERM);
     wait_for("beginning of the end", || home.log().contains("stops what runs, and ends").then_some(()));
     assert_eq!(daemon.terminate().code(), Some(1));
     assert!(home.processes_of("web").is_empty() || home.processes_of("web") == [process]);
@@ -81,10 +80,10 @@ fn a_changed_file_is_the_configuration_after_a_hang_up() {
     let mut daemon = home.start(&[]);
     daemon.status_with_running(&["web"]);
     let process = home.process_of("web");
-    daemon.signal(Signal::SIGHUP);
+    daemon.signal(Signal::HUP);
     wait_for("word about the file", || home.log().contains("says nothing new").then_some(()));
     fs::write(home.cib(), cib_of(&["web", "database"])).unwrap();
-    daemon.signal(Signal::SIGHUP);
+    daemon.signal(Signal::HUP);
     daemon.status_when("new service", |status| {
         is_idle(status) && status.resources.len() == 2 && resource(status, "database").role == "Started"
     });

@@ -9,10 +9,10 @@ use std::process::{Command, Output};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 
-use nix::unistd::Group;
 use pengine_control::{
     AgentAnswer, AgentRequest, NodeName, NodeValue, Refusal, Reply, Request, SOCKET_VARIABLE, UtilizationOwner, Version,
 };
+use pengine_host::users::group_id;
 use pengine_testing::needs;
 use pengined::inbox::{Inbox, InboxReceiver, Input};
 use pengined::server::{Server, ServerSettings};
@@ -225,7 +225,7 @@ fn a_shadow_copy_keeps_all_tools_from_the_cluster() {
 
 #[test]
 fn users_may_do_what_their_groups_may() {
-    let (Some(operators), Some(watchers)) = (Group::from_name("daemon").unwrap(), Group::from_name("bin").unwrap()) else {
+    let (Some(operators), Some(watchers)) = (group_id("daemon"), group_id("bin")) else {
         needs::not_offered("the groups 'daemon' and 'bin'");
     };
     needs::root();
@@ -236,7 +236,7 @@ fn users_may_do_what_their_groups_may() {
         text(&node.command(program).args(words).uid(61_234).gid(group).output().unwrap())
     };
     let (look, change) = ("crm_node -n", "attrd_updater -n x -U 1");
-    let (operators, watchers, nobody) = (operators.gid.as_raw(), watchers.gid.as_raw(), 61_234);
+    let nobody = 61_234;
     assert_eq!(tool(look, operators), (Some(0), "alice\n".to_owned(), String::new()));
     assert_eq!(tool(change, operators).0, Some(0));
     assert_eq!(tool(look, watchers).0, Some(0));

@@ -4,10 +4,10 @@
 use std::fs;
 
 use crate::support::{Daemon, Home, is_idle, resource, wait_for};
-use nix::sys::signal::Signal;
 use pengine_control::{Change, ClusterStatus, Failure, Reply, Request, ResourceChange};
 use pengine_testing::namespace::Namespace;
 use pengine_testing::needs;
+use rustix::process::Signal;
 
 const FIXTURE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../fixtures/daemon-web");
 
@@ -122,7 +122,7 @@ fn a_web_service() {
     is_back_each_time(&mut daemon, &site);
     says_what_is_wrong(&mut daemon, &site);
     is_back_when_all_is_well_again(&mut daemon, &site);
-    daemon.signal(Signal::SIGTERM);
+    daemon.signal(Signal::TERM);
     assert!(daemon.wait().success());
     assert!(!site.is_addressed() && !site.is_mounted());
     wait_for("end of the web server", || site.inside.run("pgrep nginx").is_none().then_some(()));

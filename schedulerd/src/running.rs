@@ -6,7 +6,7 @@ use std::os::linux::net::SocketAddrExt as _;
 use std::os::unix::net::{SocketAddr, UnixStream};
 use std::path::Path;
 
-use nix::sys::socket::{getsockopt, sockopt};
+use pengine_host::users::peer_process;
 use rustix::process::{Pid, Signal, kill_process};
 
 use crate::protocol::{SERVICE, abstract_name};
@@ -52,7 +52,7 @@ impl Running {
     /// Finds the scheduler that answers on this machine. The system says which process has opened its socket.
     pub fn find() -> Option<Self> {
         let address = SocketAddr::from_abstract_name(abstract_name(SERVICE)).ok()?;
-        let pid = getsockopt(&UnixStream::connect_addr(&address).ok()?, sockopt::PeerCredentials).ok()?.pid();
+        let pid = peer_process(&UnixStream::connect_addr(&address).ok()?)?;
         Some(Self { pid })
     }
 

@@ -1,6 +1,6 @@
 //! The CPU time of this thread.
 
-use nix::time::{ClockId, clock_gettime};
+use rustix::time::{ClockId, clock_gettime};
 
 /// Calls a function. Returns its result, and the CPU time that it took, in milliseconds.
 pub fn timed<T>(call: impl FnOnce() -> T) -> (T, f64) {
@@ -10,5 +10,5 @@ pub fn timed<T>(call: impl FnOnce() -> T) -> (T, f64) {
 }
 
 fn now_ms() -> f64 {
-    clock_gettime(ClockId::CLOCK_THREAD_CPUTIME_ID).map_or(0.0, |time| std::time::Duration::from(time).as_secs_f64() * 1000.0)
+    std::time::Duration::try_from(clock_gettime(ClockId::ThreadCPUTime)).map_or(0.0, |time| time.as_secs_f64() * 1000.0)
 }

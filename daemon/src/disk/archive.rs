@@ -4,8 +4,8 @@ use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use nix::sys::statvfs::statvfs;
 use pengine_host::files::{GzipPacker, TextPart};
+use rustix::fs::statvfs;
 
 use super::folder::{self, Access, Durability};
 use crate::core::TransitionInput;
@@ -67,7 +67,7 @@ impl Archive {
         let name = format!("{PREFIX}{:06}-transition-{}.xml.gz", self.next, input.transition);
         let packed = self.packer.pack_parts(&input.parts)?;
         let disk = statvfs(&self.folder)?;
-        if disk.blocks_available().saturating_mul(disk.fragment_size()) < ROOM_FOR_OTHERS {
+        if disk.f_bavail.saturating_mul(disk.f_frsize) < ROOM_FOR_OTHERS {
             return Err(io::Error::new(io::ErrorKind::StorageFull, "the disk is nearly full"));
         }
         let path = folder::write(&self.folder, &name, &packed, Durability::Visible)?;

@@ -5,8 +5,8 @@ use std::io::{self, Read, Seek, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
-use nix::errno::Errno;
-use nix::fcntl::{Flock, FlockArg};
+use rustix::fs::{FlockOperation, flock};
+use rustix::io::Errno;
 use tracing::warn;
 
 use super::folder::{self, Access};
@@ -14,7 +14,14 @@ use super::folder::{self, Access};
 /// A lock. It ends when it is dropped, or with the process.
 #[derive(Debug)]
 pub struct Lock {
-    _file: Flock<File>,
+    file: File,
+}
+
+impl Drop for Lock {
+    fn drop(&mut self) {
+        // Closing is not enough while a child that is being started has a copy of the file.
+        let _ = flock(&self.file, FlockOperation::Unlock);
+    }
 }
 
 /// Why a state folder can't be locked.
@@ -53,17 +60,17 @@ impl Lock {
         let failure = |source| LockError::Io { path: path.clone(), source };
         folder::create(state, Access::Everybody).map_err(failure)?;
         let options = OpenOptions::new().read(true).write(true).create(true).truncate(false).mode(0o644).to_owned();
-        let file = options.open(&path).map_err(failure)?;
-        match Flock::lock(file, FlockArg::LockExclusiveNonblock) {
-            Ok(mut file) => {
+        let mut file = options.open(&path).map_err(failure)?;
+        match flock(&file, FlockOperation::NonBlockingLockExclusive) {
+            Ok(()) => {
                 // The lock works without the number, too, for example on a full disk.
                 if let Err(error) = sign(&mut file) {
                     warn!("the number of this process can't be written into {}: {error}", path.display());
                 }
-                Ok(Self { _file: file })
+                Ok(Self { file })
             }
-            Err((mut file, Errno::EWOULDBLOCK)) => Err(LockError::Held { folder: state.to_owned(), pid: holder(&mut file) }),
-            Err((_, error)) => Err(failure(error.into())),
+            Err(Errno::WOULDBLOCK) => Err(LockError::Held { folder: state.to_owned(), pid: holder(&mut file) }),
+            Err(error) => Err(failure(error.into())),
         }
     }
 }

@@ -8,7 +8,8 @@ use std::time::Duration;
 
 use jiff::ZonedDateTime;
 use jiff::fmt::strtime;
-use nix::unistd::{Uid, User};
+use pengine_host::users::User;
+use rustix::process::geteuid;
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
 use tracing::warn;
@@ -46,8 +47,8 @@ impl AlertRunner {
     /// Alert agents have the same search path as other agents, and find the daemon's tools.
     #[must_use]
     pub fn new(settings: &ExecutorSettings) -> Self {
-        let user = if Uid::effective().is_root() { unprivileged() } else { None };
-        let home = user.as_ref().map_or_else(|| settings.home.clone(), |user| user.dir.clone());
+        let user = if geteuid().is_root() { unprivileged() } else { None };
+        let home = user.as_ref().map_or_else(|| settings.home.clone(), |user| user.home.clone());
         let mut common = BTreeMap::from([
             ("PATH".to_owned(), settings.path()),
             ("HOME".to_owned(), home.into()),
@@ -108,7 +109,7 @@ impl AlertRunner {
 }
 
 fn unprivileged() -> Option<User> {
-    USERS.into_iter().find_map(|name| User::from_name(name).ok().flatten())
+    USERS.into_iter().find_map(User::named)
 }
 
 /// The time in the format of an agent. If the format can't be used, the seconds since the epoch.

@@ -10,8 +10,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, io};
 
-use nix::sys::signal::{Signal, killpg};
-use nix::unistd::Pid;
+use rustix::process::{Pid, Signal, kill_process_group};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
@@ -164,9 +163,9 @@ impl Orphan {
             return;
         }
         tracing::warn!(process = self.process, "an agent of an earlier daemon takes too long, and is ended");
-        for signal in [Signal::SIGTERM, Signal::SIGKILL] {
+        for signal in [Signal::TERM, Signal::KILL] {
             // It may have ended by itself.
-            let _ = killpg(Pid::from_raw(self.process), signal);
+            let _ = Pid::from_raw(self.process).map(|leader| kill_process_group(leader, signal));
             if self.ended_within(grace).await {
                 return;
             }
@@ -244,7 +243,7 @@ mod tests {
         assert!(reaper.join().unwrap().unwrap().success());
         let service: i32 = fs::read_to_string(started).unwrap().trim().parse().unwrap();
         assert!(find(&settings).unwrap().is_empty());
-        nix::sys::signal::kill(Pid::from_raw(service), Signal::SIGKILL).unwrap();
+        rustix::process::kill_process(Pid::from_raw(service).unwrap(), Signal::KILL).unwrap();
     }
 
     #[tokio::test]

@@ -11,7 +11,8 @@ use std::path::{Path, PathBuf};
 use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
 
-use nix::unistd::{Pid, User};
+use pengine_host::users::User;
+use rustix::process::Pid;
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::process::Child;
 use tokio::sync::mpsc;
@@ -147,7 +148,7 @@ impl Program {
         let stdin = if self.input.is_empty() { Stdio::null() } else { Stdio::piped() };
         let mut command = launch::command(&self.path);
         if let Some(user) = user {
-            command.uid(user.uid.as_raw()).gid(user.gid.as_raw());
+            command.uid(user.id).gid(user.group);
         }
         command
             .args(&self.arguments)
@@ -172,7 +173,7 @@ impl Program {
 
     /// Waits for the end of the program, or ends it when a limit is reached.
     async fn end_of(&self, child: &mut Child, limits: &CallLimits) -> Result<io::Result<ExitStatus>, (CallEnd, Vec<Unfinished>)> {
-        let leader = child.id().and_then(|id| i32::try_from(id).ok()).map(Pid::from_raw);
+        let leader = child.id().and_then(|id| i32::try_from(id).ok()).and_then(Pid::from_raw);
         let end = tokio::select! {
             status = child.wait() => return Ok(status),
             end = limits.reached() => end,

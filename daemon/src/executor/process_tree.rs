@@ -3,8 +3,7 @@
 use std::time::Duration;
 use std::{fmt, fs};
 
-use nix::sys::signal::{Signal, kill, killpg};
-use nix::unistd::Pid;
+use rustix::process::{Pid, Signal, kill_process, kill_process_group};
 use tokio::time::{Instant, sleep};
 
 use super::process_info::ProcessInfo;
@@ -60,7 +59,7 @@ impl Process {
 impl ProcessTree {
     /// The present processes of a program.
     pub(super) fn of(leader: Pid) -> Self {
-        let mut tree = Self { leader: leader.as_raw(), members: Vec::new() };
+        let mut tree = Self { leader: leader.as_raw_pid(), members: Vec::new() };
         tree.find_members();
         tree
     }
@@ -74,7 +73,7 @@ impl ProcessTree {
 
     /// Asks all processes to end, and kills those that are left after some time.
     pub(super) async fn end(mut self, grace: Duration) {
-        self.signal(Signal::SIGTERM);
+        self.signal(Signal::TERM);
         let over = Instant::now() + grace;
         while Instant::now() < over && self.lives() {
             sleep(POLL_INTERVAL).await;
@@ -82,7 +81,7 @@ impl ProcessTree {
         // More may have started since, even from a process that has ended.
         self.find_members();
         if !self.members.is_empty() {
-            self.signal(Signal::SIGKILL);
+            self.signal(Signal::KILL);
         }
     }
 
@@ -92,10 +91,10 @@ impl ProcessTree {
 
     fn signal(&self, signal: Signal) {
         // A signal fails if the process has ended, which is fine.
-        let _ = killpg(Pid::from_raw(self.leader), signal);
+        let _ = Pid::from_raw(self.leader).map(|leader| kill_process_group(leader, signal));
         let is_elsewhere = |member: &&Process| ProcessInfo::of(member.process).is_some_and(|info| info.group != self.leader);
         for member in self.members.iter().filter(|member| member.lives()).filter(is_elsewhere) {
-            let _ = kill(Pid::from_raw(member.process), signal);
+            let _ = Pid::from_raw(member.process).map(|process| kill_process(process, signal));
         }
     }
 

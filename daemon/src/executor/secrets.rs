@@ -7,9 +7,9 @@ use std::io::{self, Read as _};
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
-use nix::unistd::Uid;
 use pengine::agent::{HIDDEN_VALUE, STORED_SECRET, Secrecy};
 use pengine_host::files::plain_name;
+use rustix::process::geteuid;
 
 use super::process_tree::Unfinished;
 use super::settings::ExecutorSettings;
@@ -104,7 +104,7 @@ fn read_protected(path: &Path) -> Result<String, SecretError> {
     let unreadable = |error| SecretError::Unreadable(path.to_owned(), error);
     let mut file = File::open(path).map_err(unreadable)?;
     let metadata = file.metadata().map_err(unreadable)?;
-    let is_ours = metadata.uid() == 0 || metadata.uid() == Uid::effective().as_raw();
+    let is_ours = metadata.uid() == 0 || metadata.uid() == geteuid().as_raw();
     if !is_ours || metadata.mode() & 0o077 != 0 {
         return Err(SecretError::Exposed(path.to_owned()));
     }

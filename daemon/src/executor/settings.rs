@@ -4,8 +4,9 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use nix::unistd::{Uid, User};
 use pengine_host::agents::{self, AgentFolders};
+use pengine_host::users::User;
+use rustix::process::geteuid;
 
 use crate::core::Agent;
 
@@ -59,7 +60,7 @@ impl ExecutorSettings {
             search_path: search_path(usual.programs),
             tools: None,
             state,
-            private: !Uid::effective().is_root(),
+            private: !geteuid().is_root(),
             socket,
             home: home(),
             bus: None,
@@ -105,7 +106,7 @@ fn search_path(usual: Vec<PathBuf>) -> Vec<PathBuf> {
 /// The home directory of the user that this process runs as.
 fn home() -> PathBuf {
     let said = std::env::var_os("HOME").map(PathBuf::from);
-    let known = || User::from_uid(Uid::effective()).ok().flatten().map(|user| user.dir);
+    let known = || User::with_id(geteuid().as_raw()).map(|user| user.home);
     said.or_else(known).unwrap_or_else(|| PathBuf::from("/"))
 }
 

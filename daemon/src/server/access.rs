@@ -1,8 +1,7 @@
 //! What a peer may do. This depends on its user.
 
-use std::ffi::CString;
-
-use nix::unistd::{Gid, Group, Uid, User, getgrouplist};
+use pengine_host::users::{self, User, groups_of};
+use rustix::process::geteuid;
 use tokio::net::unix::UCred;
 
 use super::sender::Sender;
@@ -58,7 +57,7 @@ pub(super) struct Peer {
 impl Policy {
     pub(super) fn new(group: Option<&str>, read_group: Option<&str>) -> Result<Self, NoSuchGroup> {
         let id = |name: Option<&str>| name.map(group_id).transpose();
-        Ok(Self { own_user: Uid::effective().as_raw(), group: id(group)?, read_group: id(read_group)? })
+        Ok(Self { own_user: geteuid().as_raw(), group: id(group)?, read_group: id(read_group)? })
     }
 
     /// What a peer may do.
@@ -94,7 +93,7 @@ impl Peer {
     /// Looks up all groups of a peer's user. This can be slow if the users are on another machine.
     pub(super) fn look_up(credentials: UCred) -> Self {
         let (user, group) = (credentials.uid(), credentials.gid());
-        let name = User::from_uid(Uid::from_raw(user)).ok().flatten().map(|user| user.name);
+        let name = User::with_id(user).map(|user| user.name);
         let groups = groups_of(name.as_deref(), group);
         let names = Requester { user: name.unwrap_or_else(|| user.to_string()), groups: group_names(&groups) };
         Self { user, groups, names }
@@ -103,33 +102,19 @@ impl Peer {
 
 /// Looks up a user by name, with all their groups. A user whom the system doesn't know has none. This can be slow, too.
 pub(super) fn look_up_user(name: &str) -> Requester {
-    match User::from_name(name).ok().flatten() {
+    match User::named(name) {
         // The system may know the user by a name in another case.
-        Some(user) => Requester { groups: group_names(&groups_of(Some(&user.name), user.gid.as_raw())), user: user.name },
+        Some(user) => Requester { groups: group_names(&groups_of(Some(&user.name), user.group)), user: user.name },
         None => Requester { user: name.to_owned(), groups: Vec::new() },
     }
 }
 
-/// The groups of a user, in order: this one, and all that the system has for the name.
-fn groups_of(name: Option<&str>, group: u32) -> Vec<u32> {
-    let mut groups = vec![group];
-    let name = name.and_then(|name| CString::new(name).ok());
-    if let Some(all) = name.and_then(|name| getgrouplist(&name, Gid::from_raw(group)).ok()) {
-        groups.extend(all.into_iter().map(Gid::as_raw));
-    }
-    groups.sort_unstable();
-    groups.dedup();
-    groups
-}
-
 fn group_names(groups: &[u32]) -> Vec<String> {
-    let name = |&group: &u32| Group::from_gid(Gid::from_raw(group)).ok().flatten().map(|group| group.name);
-    groups.iter().filter_map(name).collect()
+    groups.iter().copied().filter_map(users::group_name).collect()
 }
 
 fn group_id(name: &str) -> Result<u32, NoSuchGroup> {
-    let group = Group::from_name(name).ok().flatten();
-    group.map(|group| group.gid.as_raw()).ok_or_else(|| NoSuchGroup(name.to_owned()))
+    users::group_id(name).ok_or_else(|| NoSuchGroup(name.to_owned()))
 }
 
 #[cfg(test)]

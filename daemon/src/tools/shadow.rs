@@ -3,7 +3,8 @@
 use std::ffi::OsString;
 use std::path::PathBuf;
 
-use nix::unistd::{Uid, User};
+use pengine_host::users::User;
+use rustix::process::geteuid;
 
 /// Where root and the cluster's user have their shadow copies.
 const SHARED_FOLDER: &str = "/var/lib/pacemaker/cib";
@@ -22,8 +23,8 @@ fn folder() -> PathBuf {
     if let Some(folder) = variable("CIB_shadow_dir") {
         return folder.into();
     }
-    let user = Uid::effective();
-    let is_cluster_user = || User::from_uid(user).ok().flatten().is_some_and(|user| user.name == CLUSTER_USER);
+    let user = geteuid();
+    let is_cluster_user = || User::with_id(user.as_raw()).is_some_and(|user| user.name == CLUSTER_USER);
     match variable("HOME") {
         Some(home) if !user.is_root() && !is_cluster_user() => PathBuf::from(home).join(".cib"),
         _ => SHARED_FOLDER.into(),

@@ -9,10 +9,10 @@ use std::path::Path;
 
 use crate::support::{Home, is_idle, wait_for};
 use cases::{CASES, Case, NOT_TRIED, PROMOTABLE};
-use nix::sys::signal::Signal;
 use pengine_control::{Change, CibChange, ClusterStatus, Reply, Request};
 use pengine_testing::namespace::Namespace;
 use pengine_testing::needs;
+use rustix::process::Signal;
 
 const SERVICES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/agents/services");
 const AGENTS: &str = "/usr/lib/ocf/resource.d/heartbeat";
@@ -150,7 +150,7 @@ fn agents_of_debian() {
     let status = daemon.status_when("all agents at rest", |status| run(status, &cases) || !status.failures.is_empty());
     assert!(status.failures.is_empty() && !home.log().contains("_stop_0"), "{:#?}", status.failures);
 
-    daemon.signal(Signal::SIGTERM);
+    daemon.signal(Signal::TERM);
     assert!(daemon.wait().success());
     let log = home.log();
     let running: Vec<String> =

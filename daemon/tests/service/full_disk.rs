@@ -1,9 +1,8 @@
 //! A full disk with the daemon's state.
 
-use nix::sys::signal::{Signal, kill};
-use nix::unistd::Pid;
 use pengine_control::{Change, Client, ClientError, Lifetime, NodeChange, Refusal, Reply, Request};
 use pengine_testing::namespace::Namespace;
+use rustix::process::{Pid, Signal, kill_process};
 
 use crate::support::{Home, cib_of, is_idle, resource};
 
@@ -22,14 +21,14 @@ fn services_go_on_and_the_configuration_stays_as_it_is() {
     let mut daemon = home.start_in(&namespace);
     daemon.status_with_running(&["web"]);
     let first = home.process_of("web");
-    daemon.signal(Signal::SIGKILL);
+    daemon.signal(Signal::KILL);
     daemon.wait();
     namespace.run(&format!("cat /dev/zero >{state}/filling; ! echo more >{state}/more")).unwrap();
 
     let mut daemon = home.start_in(&namespace);
     daemon.status_with_running(&["web"]);
     assert_eq!(home.processes_of("web"), [first]);
-    kill(Pid::from_raw(first), Signal::SIGKILL).unwrap();
+    kill_process(Pid::from_raw(first).unwrap(), Signal::KILL).unwrap();
     daemon.status_when("recovery", |status| {
         is_idle(status) && !status.failures.is_empty() && resource(status, "web").role == "Started"
     });
@@ -42,6 +41,6 @@ fn services_go_on_and_the_configuration_stays_as_it_is() {
     namespace.run(&format!("rm {state}/filling")).unwrap();
     let reply = change(&mut daemon.client(), "2");
     assert!(matches!(reply, Ok(Reply::Changed { .. })), "{reply:?}");
-    daemon.signal(Signal::SIGTERM);
+    daemon.signal(Signal::TERM);
     assert!(daemon.wait().success());
 }

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use nix::sys::signal::Signal;
+use rustix::process::Signal;
 
 use crate::support::{Home, cib_of, is_idle, resource, wait_for};
 
@@ -39,9 +39,9 @@ fn a_second_signal_ends_a_daemon_that_waits_for_a_stop() {
     let home = Home::new(&slow);
     let mut daemon = home.start(&[]);
     daemon.status_with_running(&["storage"]);
-    daemon.signal(Signal::SIGTERM);
+    daemon.signal(Signal::TERM);
     daemon.status_when("stop", |status| resource(status, "storage").pending.as_deref() == Some("stopping"));
-    daemon.signal(Signal::SIGTERM);
+    daemon.signal(Signal::TERM);
     assert!(!daemon.wait().success());
     assert_eq!(home.processes_of("storage").len(), 1);
 }

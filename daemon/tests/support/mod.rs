@@ -5,11 +5,10 @@ use std::os::unix::process::ExitStatusExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 
-use nix::sys::signal::{Signal, kill};
-use nix::unistd::Pid;
 use pengine_control::{Client, ClusterStatus, Reply, Request, ResourceStatus, TransitionState};
 use pengine_testing::namespace::Namespace;
 pub use pengine_testing::wait_for;
+use rustix::process::{Pid, Signal, kill_process};
 use tempfile::TempDir;
 
 pub const PROGRAM: &str = env!("CARGO_BIN_EXE_pengined");
@@ -170,7 +169,7 @@ impl Drop for Home {
     fn drop(&mut self) {
         for pid in self.leftovers() {
             // It may end by itself in between.
-            let _ = kill(Pid::from_raw(pid), Signal::SIGKILL);
+            let _ = kill_process(Pid::from_raw(pid).unwrap(), Signal::KILL);
         }
         if std::thread::panicking() {
             eprintln!("the daemon's log:\n{}", self.log());
@@ -225,7 +224,7 @@ impl Daemon<'_> {
 
     /// Sends it a signal.
     pub fn signal(&self, signal: Signal) {
-        kill(Pid::from_raw(self.pid), signal).unwrap();
+        kill_process(Pid::from_raw(self.pid).unwrap(), signal).unwrap();
     }
 
     /// Waits for its end.
@@ -235,7 +234,7 @@ impl Daemon<'_> {
 
     /// Ends the daemon like a service manager.
     pub fn terminate(mut self) -> ExitStatus {
-        self.signal(Signal::SIGTERM);
+        self.signal(Signal::TERM);
         self.wait()
     }
 

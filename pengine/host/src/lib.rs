@@ -7,3 +7,5 @@ pub mod files;
 #[cfg(feature = "monitor")]
 pub mod monitor;
 pub mod pacemaker;
+#[cfg(feature = "users")]
+pub mod users;

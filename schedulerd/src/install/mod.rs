@@ -13,6 +13,7 @@ use std::time::Duration;
 
 use pengine_host::files::{Durability, NewFile, replace_by_link};
 use pengine_host::pacemaker::{find_program, output};
+use pengine_host::users::User;
 
 pub use self::launcher::{Mode, installed_mode};
 use crate::original::{kept_path, scheduler_path};
@@ -124,10 +125,9 @@ impl Place {
 pub fn check_program() -> Result<(), InstallError> {
     let program = std::env::current_exe().unwrap_or_default();
     let failure = |reason: String| InstallError::NotUsable { program: program.clone(), reason };
-    let user =
-        nix::unistd::User::from_name("hacluster").ok().flatten().ok_or_else(|| failure("there is no such user".to_owned()))?;
+    let user = User::named("hacluster").ok_or_else(|| failure("there is no such user".to_owned()))?;
     let mut command = Command::new(&program);
-    command.uid(user.uid.as_raw()).gid(user.gid.as_raw());
+    command.uid(user.id).gid(user.group);
     let output =
         output(command.arg("self-test").current_dir("/"), Duration::from_secs(60)).map_err(|error| failure(error.to_string()))?;
     if output.status.success() { Ok(()) } else { Err(failure(String::from_utf8_lossy(&output.stderr).trim().to_owned())) }

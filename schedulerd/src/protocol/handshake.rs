@@ -54,7 +54,7 @@ impl Welcome<'_> {
                 put(40, control.as_os_str().as_encoded_bytes());
                 put(4136, folder.join(format!("qb-{SERVICE}")).as_os_str().as_encoded_bytes());
             }
-            Self::Refused => put(16, &(-(nix::errno::Errno::EACCES as i32)).to_ne_bytes()),
+            Self::Refused => put(16, &(-rustix::io::Errno::ACCESS.raw_os_error()).to_ne_bytes()),
         }
         bytes
     }

@@ -1,12 +1,12 @@
 //! The two datagram sockets of a connection: requests with their acknowledgements, and events (SVC-12, SVC-14).
 
-use std::io::{self, IoSliceMut};
-use std::os::fd::AsRawFd as _;
+use std::io;
 use std::os::linux::net::SocketAddrExt as _;
 use std::os::unix::net::{SocketAddr, UnixDatagram as StdDatagram};
 use std::path::Path;
 
-use nix::sys::socket::{ControlMessageOwned, MsgFlags, UnixAddr, UnixCredentials, recvmsg, setsockopt, sockopt};
+use pengine_host::users::receive_datagram;
+use rustix::net::{SocketAddrUnix, sockopt};
 use tokio::io::Interest;
 use tokio::net::UnixDatagram;
 
@@ -31,7 +31,7 @@ impl Channel {
         let folder = folder.display().to_string();
         let requests = bind(&socket_name(&folder, "request"), largest)?;
         // Every user of this machine can send to an abstract socket. The kernel says who has sent each datagram.
-        setsockopt(&requests, sockopt::PassCred, &true)?;
+        sockopt::set_socket_passcred(&requests, true)?;
         let events = bind(&socket_name(&folder, "event-tx"), largest)?;
         let (requests, events) = (UnixDatagram::from_std(requests)?, UnixDatagram::from_std(events)?);
         Ok(Self { requests, events, folder, client, largest, farewell: None })
@@ -41,9 +41,9 @@ impl Channel {
     pub async fn receive(&mut self, buffer: &mut Vec<u8>) -> io::Result<()> {
         loop {
             buffer.resize(self.largest, 0);
-            let read = self.requests.async_io(Interest::READABLE, || receive(&self.requests, buffer)).await?;
+            let read = self.requests.async_io(Interest::READABLE, || receive_datagram(&self.requests, buffer)).await?;
             buffer.truncate(read.size);
-            if read.sender != Some(self.client) || read.address != Some(socket_name(&self.folder, "response")) {
+            if read.sender != Some(self.client) || read.address.is_none_or(|name| name != socket_name(&self.folder, "response")) {
                 continue;
             }
             if self.farewell.is_none() {
@@ -74,31 +74,12 @@ fn socket_name(folder: &str, end: &str) -> [u8; 107] {
 fn bind(name: &[u8], largest: usize) -> io::Result<StdDatagram> {
     let socket = StdDatagram::bind_addr(&SocketAddr::from_abstract_name(name)?)?;
     socket.set_nonblocking(true)?;
-    setsockopt(&socket, sockopt::SndBuf, &largest)?;
-    setsockopt(&socket, sockopt::RcvBuf, &largest)?;
+    sockopt::set_socket_send_buffer_size(&socket, largest)?;
+    sockopt::set_socket_recv_buffer_size(&socket, largest)?;
     Ok(socket)
 }
 
 fn connect(socket: &UnixDatagram, name: &[u8]) -> io::Result<()> {
-    nix::sys::socket::connect(socket.as_raw_fd(), &UnixAddr::new_abstract(name)?)?;
+    rustix::net::connect(socket, &SocketAddrUnix::new_abstract_name(name)?)?;
     Ok(())
-}
-
-/// A datagram that has come.
-struct Read {
-    size: usize,
-    sender: Option<u32>,
-    address: Option<[u8; 107]>,
-}
-
-fn receive(socket: &UnixDatagram, buffer: &mut [u8]) -> io::Result<Read> {
-    let mut space = nix::cmsg_space!(UnixCredentials);
-    let mut parts = [IoSliceMut::new(buffer)];
-    let message = recvmsg::<UnixAddr>(socket.as_raw_fd(), &mut parts, Some(&mut space), MsgFlags::MSG_DONTWAIT)?;
-    let sender = message.cmsgs()?.find_map(|control| match control {
-        ControlMessageOwned::ScmCredentials(credentials) => Some(credentials.uid()),
-        _ => None,
-    });
-    let address = message.address.as_ref().and_then(|address| address.as_abstract()?.try_into().ok());
-    Ok(Read { size: message.bytes, sender, address })
 }

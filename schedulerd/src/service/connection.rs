@@ -54,7 +54,7 @@ pub async fn serve(mut stream: UnixStream, client: Client, shared: Arc<Shared>) 
         );
         return stream.write_all(&Welcome::Refused.to_bytes()).await;
     }
-    let group = access.group().map(nix::unistd::Gid::as_raw);
+    let group = access.group();
     let folder = SharedFolder::create(client.pid, client.connection, group)?;
     let channel = Channel::open(folder.path(), client.uid, shared.largest)?;
     let welcome = Welcome::Accepted {

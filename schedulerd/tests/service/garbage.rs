@@ -3,8 +3,8 @@
 use std::io::{Read as _, Write as _};
 use std::os::unix::net::UnixStream;
 
-use nix::unistd::{Uid, seteuid, setresuid};
 use pengine_testing::controller::{Client, Form, datagram, padded};
+use rustix::thread::{Uid, set_thread_res_uid};
 
 use crate::support::cib::cib;
 use crate::support::isolated::isolated;
@@ -18,9 +18,9 @@ fn still_answers() {
 fn other_users_are_refused() {
     isolated(|| {
         let service = Service::start(&[]);
-        seteuid(Uid::from_raw(65_534)).unwrap();
+        set_thread_res_uid(None, Uid::from_raw(65_534), None).unwrap();
         let refused = Client::connect(Form::Compressing).err().unwrap();
-        seteuid(Uid::from_raw(0)).unwrap();
+        set_thread_res_uid(None, Uid::ROOT, None).unwrap();
         assert_eq!(refused.kind(), std::io::ErrorKind::PermissionDenied);
         assert!(service.log().contains("Refused user 65534"));
         still_answers();
@@ -33,9 +33,9 @@ fn datagrams_of_other_users_are_ignored() {
         let _service = Service::start(&[]);
         let mut client = Client::connect(Form::Compressing).unwrap();
         let (root, nobody) = (Uid::from_raw(0), Uid::from_raw(65_534));
-        setresuid(nobody, nobody, root).unwrap();
+        set_thread_res_uid(nobody, nobody, root).unwrap();
         client.request("hello", "");
-        setresuid(root, root, root).unwrap();
+        set_thread_res_uid(root, root, root).unwrap();
         client.send("<unknown/>");
         // The first answer is the one to the second request.
         assert!(client.acknowledgement().contains("status=\"76\""));

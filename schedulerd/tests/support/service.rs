@@ -6,10 +6,9 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use nix::sys::signal::{Signal, kill};
-use nix::unistd::Pid;
 use pengine_testing::PATIENCE;
 use pengine_testing::controller::{Client, Form};
+use rustix::process::{Pid, Signal, kill_process};
 use tempfile::TempDir;
 
 /// A running service. It is killed when this is dropped.
@@ -61,7 +60,7 @@ impl Service {
 
     /// Asks the service to end, and waits for that.
     pub fn terminate(&mut self) -> ExitStatus {
-        kill(Pid::from_raw(self.child.id().cast_signed()), Signal::SIGTERM).unwrap();
+        kill_process(Pid::from_child(&self.child), Signal::TERM).unwrap();
         self.wait()
     }
 

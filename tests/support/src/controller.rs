@@ -4,7 +4,7 @@ use std::io::{self, Read as _, Write as _};
 use std::os::linux::net::SocketAddrExt as _;
 use std::os::unix::net::{SocketAddr, UnixDatagram, UnixStream};
 
-use nix::sys::socket::{setsockopt, sockopt};
+use rustix::net::sockopt;
 
 use crate::PATIENCE;
 
@@ -67,8 +67,8 @@ impl Client {
         let largest = usize::try_from(number(&welcome, 28)).unwrap();
         let socket = |own: &str, other: &str| {
             let socket = UnixDatagram::bind_addr(&padded(&format!("{name}-{own}")))?;
-            setsockopt(&socket, sockopt::SndBuf, &largest)?;
-            setsockopt(&socket, sockopt::RcvBuf, &largest)?;
+            sockopt::set_socket_send_buffer_size(&socket, largest)?;
+            sockopt::set_socket_recv_buffer_size(&socket, largest)?;
             socket.set_read_timeout(Some(PATIENCE))?;
             if !other.is_empty() {
                 socket.connect_addr(&padded(&format!("{name}-{other}")))?;

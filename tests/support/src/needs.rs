@@ -39,7 +39,7 @@ pub fn not_offered(what: &str) -> ! {
 
 /// The test needs to run as root.
 pub fn root() {
-    if !nix::unistd::geteuid().is_root() {
+    if !rustix::process::geteuid().is_root() {
         not_offered("root");
     }
 }

@@ -11,7 +11,7 @@ use crate::monitor::{Monitor, Repetition, Way};
 use super::sections::{Choices, apply_choices};
 use pengine::Settings;
 use pengine::Snapshot;
-use pengine::cib::{Cib};
+use pengine::cib::Cib;
 use pengine::report::monitor::{Form, Section, View};
 
 const EXAMPLES: &str = "\

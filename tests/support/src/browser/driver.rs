@@ -3,7 +3,7 @@
 use std::io::{self, BufRead as _};
 use std::process::{Child, ChildStdout, Command, Stdio};
 
-use nix::unistd::geteuid;
+use rustix::process::geteuid;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader};

@@ -1,0 +1,104 @@
+//! The users and groups of this machine, and who is at the other end of a socket.
+//!
+//! All other system calls go through `rustix`. This module uses `nix`, because `rustix` can't ask the system's user database, and
+//! can't hold the credentials of a process from another PID namespace, whose number is 0.
+//!
+//! A look-up can be slow if the users are on another machine. One that fails finds nobody.
+
+use std::ffi::CString;
+use std::io::{self, IoSliceMut};
+use std::os::fd::{AsFd, AsRawFd as _};
+use std::path::PathBuf;
+
+use nix::sys::socket::{ControlMessageOwned, MsgFlags, UnixAddr, UnixCredentials, getsockopt, recvmsg, sockopt};
+use nix::unistd::{self, Gid, Group, Uid, getgrouplist};
+
+/// A user of this machine.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct User {
+    /// The name as the system writes it.
+    pub name: String,
+    /// The number.
+    pub id: u32,
+    /// The number of the primary group.
+    pub group: u32,
+    /// The home directory.
+    pub home: PathBuf,
+}
+
+impl User {
+    /// The user with this name.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        unistd::User::from_name(name).ok()?.map(Self::of)
+    }
+
+    /// The user with this number.
+    #[must_use]
+    pub fn with_id(id: u32) -> Option<Self> {
+        unistd::User::from_uid(Uid::from_raw(id)).ok()?.map(Self::of)
+    }
+
+    fn of(user: unistd::User) -> Self {
+        Self { name: user.name, id: user.uid.as_raw(), group: user.gid.as_raw(), home: user.dir }
+    }
+}
+
+/// The groups of a process, in ascending order: its own, and all that the system has for the name of its user.
+#[must_use]
+pub fn groups_of(user: Option<&str>, own_group: u32) -> Vec<u32> {
+    let name = user.and_then(|name| CString::new(name).ok());
+    let listed = name.and_then(|name| getgrouplist(&name, Gid::from_raw(own_group)).ok());
+    let mut groups: Vec<u32> = listed.into_iter().flatten().map(Gid::as_raw).chain([own_group]).collect();
+    groups.sort_unstable();
+    groups.dedup();
+    groups
+}
+
+/// The number of the group with this name.
+#[must_use]
+pub fn group_id(name: &str) -> Option<u32> {
+    Group::from_name(name).ok()?.map(|group| group.gid.as_raw())
+}
+
+/// The name of the group with this number.
+#[must_use]
+pub fn group_name(id: u32) -> Option<String> {
+    Group::from_gid(Gid::from_raw(id)).ok()?.map(|group| group.name)
+}
+
+/// The process that has opened the other end of a Unix socket. Its number is 0 if it isn't visible from here.
+#[must_use]
+pub fn peer_process(socket: &impl AsFd) -> Option<i32> {
+    getsockopt(socket, sockopt::PeerCredentials).ok().map(|peer| peer.pid())
+}
+
+/// A datagram that has come.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Datagram {
+    /// How many bytes of the buffer it fills.
+    pub size: usize,
+    /// The user who sent it, as the kernel says. The socket needs the option `SO_PASSCRED` for this.
+    pub sender: Option<u32>,
+    /// The abstract name of the sender's socket.
+    pub address: Option<Vec<u8>>,
+}
+
+/// Takes a datagram from a Unix socket, without waiting.
+///
+/// # Errors
+///
+/// None is there ([`io::ErrorKind::WouldBlock`]), or the socket fails.
+pub fn receive_datagram(socket: &impl AsFd, buffer: &mut [u8]) -> io::Result<Datagram> {
+    let mut space = nix::cmsg_space!(UnixCredentials);
+    let mut parts = [IoSliceMut::new(buffer)];
+    let message = recvmsg::<UnixAddr>(socket.as_fd().as_raw_fd(), &mut parts, Some(&mut space), MsgFlags::MSG_DONTWAIT)?;
+    let sender = message.cmsgs()?.find_map(|control| match control {
+        ControlMessageOwned::ScmCredentials(credentials) => Some(credentials.uid()),
+        _ => None,
+    });
+    let address = message.address.as_ref().and_then(UnixAddr::as_abstract).map(<[u8]>::to_vec);
+    Ok(Datagram { size: message.bytes, sender, address })
+}
