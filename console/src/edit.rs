@@ -98,7 +98,7 @@ struct Edited {
 /// Reads a text as the whole new configuration.
 fn read(document: &str, text: &str) -> Result<Result<Edited, Vec<LanguageError>>, Problem> {
     let mut cib = editable(document)?;
-    let provider = |name: &str| agents::provider(name);
+    let provider = |name: &str| agents::catalog().usual_provider(name);
     let options = LoadOptions { provider: &provider, ..LoadOptions::new(LoadMode::Push) };
     Ok(load(&mut cib, text, &options).map(|warnings| Edited { cib, warnings }))
 }

@@ -120,8 +120,8 @@ async fn end_after_signal([mut interrupt, mut terminate]: [Signal; 2], handle: H
 
 /// The host and port that a browser can open.
 fn name_of(address: SocketAddr) -> String {
-    let host = if address.ip().is_unspecified() { nix::unistd::gethostname().ok() } else { None };
-    match host.and_then(|host| host.into_string().ok()) {
+    let system = rustix::system::uname();
+    match system.nodename().to_str().ok().filter(|_| address.ip().is_unspecified()) {
         Some(host) => format!("{host}:{}", address.port()),
         None => address.to_string(),
     }

@@ -2,11 +2,12 @@
 
 use std::fmt::Write as _;
 use std::fs::{self, File};
-use std::io::{self, Write as _};
-use std::os::unix::fs::{MetadataExt as _, fchown};
+use std::io;
+use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
-use nix::fcntl::{Flock, FlockArg};
+use pengine_host::files::{Durability, NewFile, folder_of};
+use rustix::fs::{FlockOperation, flock};
 
 use super::password;
 use crate::session::Rights;
@@ -79,36 +80,27 @@ fn parse(line: &str) -> Option<Account> {
 /// Changes the accounts. Readers see all of the change or nothing, and two changes at once wait for each other.
 pub(super) fn change<T>(path: &Path, change: impl FnOnce(&mut Vec<Account>) -> T) -> Result<T, FileError> {
     let unwritable = |error| FileError::Unwritable { path: path.to_owned(), error };
-    // A name without a folder is in the current one.
-    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let folder = folder_of(path);
     fs::create_dir_all(folder).map_err(unwritable)?;
-    let folder_file = File::open(folder).map_err(unwritable)?;
-    let lock = Flock::lock(folder_file, FlockArg::LockExclusive).map_err(|(_, error)| unwritable(error.into()))?;
+    // The lock ends when this file is closed.
+    let lock = File::open(folder).map_err(unwritable)?;
+    flock(&lock, FlockOperation::LockExclusive).map_err(|error| unwritable(error.into()))?;
     let mut accounts = read(path)?;
     let result = change(&mut accounts);
-    write(path, folder, &accounts).and_then(|()| lock.sync_all()).map_err(unwritable)?;
+    write(path, &accounts).map_err(unwritable)?;
     Ok(result)
 }
 
-fn write(path: &Path, folder: &Path, accounts: &[Account]) -> io::Result<()> {
+fn write(path: &Path, accounts: &[Account]) -> io::Result<()> {
     let mut text = HEADER.to_owned();
     for Account { name, rights, hash } in accounts {
         // Writing to a string can't fail.
         let _ = writeln!(text, "{name} {} {hash}", word(*rights));
     }
-    // Only the owner can read a temporary file.
-    let mut file = tempfile::NamedTempFile::new_in(folder)?;
-    file.write_all(text.as_bytes())?;
+    let file = NewFile::with_mode(path, 0o600)?;
     // The console may run as another user than root, who changes its accounts.
-    if let Ok(old) = fs::metadata(path) {
-        let new = file.as_file().metadata()?;
-        if (old.uid(), old.gid()) != (new.uid(), new.gid()) {
-            fchown(file.as_file(), Some(old.uid()), Some(old.gid()))?;
-        }
-    }
-    file.as_file().sync_all()?;
-    file.persist(path)?;
-    Ok(())
+    file.keep_owner()?;
+    file.write_parts(&[text.as_bytes()], Durability::Durable)
 }
 
 #[cfg(test)]

@@ -18,7 +18,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
 use axum::http::HeaderMap;
-use nix::unistd::geteuid;
+use rustix::process::geteuid;
 
 pub(crate) use accounts::Accounts;
 use accounts::LoggedIn;
@@ -137,8 +137,8 @@ impl Access {
 
 /// The name of the system user that the console's own process belongs to.
 fn process_user() -> String {
-    let id = geteuid();
-    nix::unistd::User::from_uid(id).ok().flatten().map_or_else(|| id.to_string(), |user| user.name)
+    let id = geteuid().as_raw();
+    pengine_host::users::User::with_id(id).map_or_else(|| id.to_string(), |user| user.name)
 }
 
 #[cfg(test)]

@@ -1,10 +1,10 @@
 //! Accounts of the system: PAM checks the password, and groups decide about the rights.
 
-use std::ffi::{CString, OsStr, OsString};
+use std::ffi::{OsStr, OsString};
 use std::fmt;
 
-use nix::unistd::{Group, User as SystemUser, getgrouplist};
 use nonstick::{AuthnFlags, ConversationAdapter, ErrorCode, Transaction as _, TransactionBuilder};
+use pengine_host::users::{User as SystemUser, group_id, groups_of};
 
 use crate::session::{Rights, Secret, User};
 
@@ -32,9 +32,9 @@ impl fmt::Display for Groups {
 impl Groups {
     /// The rights of a user of the system, if any.
     fn rights(&self, name: &str) -> Option<Rights> {
-        let user = SystemUser::from_name(name).ok()??;
-        let groups = getgrouplist(&CString::new(name).ok()?, user.gid).ok()?;
-        let is_member = |group: &str| Group::from_name(group).ok().flatten().is_some_and(|group| groups.contains(&group.gid));
+        let user = SystemUser::named(name)?;
+        let groups = groups_of(Some(name), user.group);
+        let is_member = |group: &str| group_id(group).is_some_and(|group| groups.contains(&group));
         if is_member(&self.group) {
             return Some(Rights::Change);
         }

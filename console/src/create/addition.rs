@@ -27,7 +27,7 @@ pub(super) async fn add(
 ) -> Result<Result<Response, String>, Problem> {
     let copy = working_copy(app, session).await?;
     let mut cib = editable(&copy.text)?;
-    let provider = |name: &str| agents::provider(name);
+    let provider = |name: &str| agents::catalog().usual_provider(name);
     let options = LoadOptions { provider: &provider, ..LoadOptions::new(LoadMode::Add) };
     if let Err(errors) = load(&mut cib, text, &options) {
         return Ok(Err(errors.iter().map(|error| error_text(&error.problem)).collect::<Vec<_>>().join("; ")));

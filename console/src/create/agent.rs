@@ -29,7 +29,7 @@ pub(super) struct Wanted {
 
 /// Shows the form for an agent, or the agents that fit.
 pub(super) async fn show(Visitor(session): Visitor, Query(Wanted { name }): Query<Wanted>) -> Result<Markup, Problem> {
-    in_background(move || match name.parse::<AgentName>().ok().filter(agents::is_installed) {
+    in_background(move || match name.parse::<AgentName>().ok().filter(|agent| agents::catalog().is_installed(agent)) {
         Some(agent) => {
             let metadata = agents::metadata(&agent).map_err(Problem::Missing)?;
             Ok(agent_page(&session, &agent, &metadata, None, ""))

@@ -31,7 +31,8 @@ pub(super) struct Found {
 pub(super) fn find(text: &str) -> Vec<Found> {
     let text = text.to_lowercase();
     let has_words = |title: &str| text.split_whitespace().all(|word| title.contains(word));
-    let described = agents::all().into_iter().map(|agent| Found { description: description(&agent), agent });
+    let described =
+        agents::catalog().names(None, None).into_iter().map(|agent| Found { description: description(&agent), agent });
     let (mut named, others): (Vec<Found>, Vec<Found>) =
         described.partition(|found| has_words(&found.agent.to_string().to_lowercase()));
     named.extend(others.into_iter().filter(|found| has_words(&format!("{} {}", found.agent, found.description).to_lowercase())));
@@ -39,7 +40,7 @@ pub(super) fn find(text: &str) -> Vec<Found> {
 }
 
 fn description(agent: &AgentName) -> String {
-    let program = agents::file(agent).and_then(|file| fs::read(file).ok()).unwrap_or_default();
+    let program = agents::catalog().file(agent).and_then(|file| fs::read(file).ok()).unwrap_or_default();
     described_in(&String::from_utf8_lossy(&program)).unwrap_or_default().to_owned()
 }
 

@@ -9,7 +9,7 @@ use std::task::{Context, Poll};
 use std::time::Duration;
 
 use axum_server::accept::Accept;
-use nix::sys::socket::{setsockopt, sockopt::TcpUserTimeout};
+use rustix::net::sockopt::set_tcp_user_timeout;
 use tokio::net::TcpStream;
 use tower_service::Service;
 
@@ -65,7 +65,7 @@ impl<S> Accept<TcpStream, S> for Limited {
     fn accept(&self, stream: TcpStream, service: S) -> Self::Future {
         let prepare = || {
             let milliseconds = u32::try_from(LONGEST_SILENCE.as_millis()).unwrap_or(u32::MAX);
-            setsockopt(&stream, TcpUserTimeout, &milliseconds)?;
+            set_tcp_user_timeout(&stream, milliseconds)?;
             stream.set_nodelay(true)?;
             let place = self.place(stream.peer_addr()?.ip().to_canonical());
             place.ok_or_else(|| io::Error::other("too many connections are open"))

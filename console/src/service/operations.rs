@@ -2,6 +2,7 @@
 
 use maud::{Markup, html};
 use pengine::Cib;
+use pengine::agent::ActionTime;
 use pengine::cib::ElementRef;
 use pengine::record::is_instance;
 use pengine::report::exit_text;
@@ -15,7 +16,7 @@ const SHOWN: usize = 30;
 struct Operation<'c> {
     node: &'c str,
     name: &'c str,
-    interval_ms: u64,
+    interval_ms: u32,
     status: i64,
     /// Whether the cluster expected another result.
     is_failure: bool,
@@ -48,7 +49,7 @@ fn row(operation: &Operation<'_>) -> Markup {
             td { (time_text(operation.at)) }
             td {
                 (operation.name)
-                @if operation.interval_ms > 0 { " every " (operation.interval_ms / 1000) " s" }
+                @if operation.interval_ms > 0 { " every " (ActionTime { ms: operation.interval_ms }) }
             }
             td { (operation.node) }
             td {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use axum::extract::{Path, State};
 use axum::response::Redirect;
 use maud::{Markup, html};
-use pengine::agent::{AgentMetadata, AgentParameter, ValueType};
+use pengine::agent::{AgentMetadata, AgentParameter, Secrecy, ValueType};
 use pengine::cib::ElementRef;
 use pengine::crm_language::set_value;
 
@@ -29,7 +29,7 @@ const OLD_PREFIX: &str = "old:";
 pub(super) fn form(session: &Session, definition: ElementRef<'_>) -> Markup {
     let lists = definition.children_named("instance_attributes").flat_map(|list| list.children_named("nvpair"));
     let set: BTreeMap<&str, &str> = lists.filter_map(|pair| Some((pair.attr("name")?, pair.attr("value")?))).collect();
-    let agent = agents::agent_of(definition);
+    let agent = pengine_host::agents::agent_of(definition);
     let metadata = agent.as_ref().map(agents::metadata);
     let known = metadata.as_ref().and_then(|metadata| metadata.as_ref().ok());
     let id = definition.id().unwrap_or_default();
@@ -66,7 +66,7 @@ fn shown<'v>(known: Option<&AgentMetadata>, name: &str, value: &'v str) -> &'v s
 }
 
 fn is_secret(name: &str, parameter: Option<&AgentParameter>) -> bool {
-    parameter.is_some_and(|parameter| parameter.private) || name.contains("passw")
+    Secrecy::of(name, parameter.is_some_and(|parameter| parameter.private)).is_hidden()
 }
 
 /// A field for a parameter. An empty one means the default of the agent; an empty secret stays as it is.
