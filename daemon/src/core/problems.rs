@@ -37,6 +37,7 @@ impl Core {
         let is_told = |name: &str| missing.iter().any(|at| at.name == name) || failed_fencing.iter().any(|at| at.node == name);
         let unclean = status.nodes.iter().filter(|node| node.unclean && node.kind == NodeType::Member && !is_told(&node.name));
         problems.extend(unclean.map(|node| unclean_node(&node.name, self.shared.fencing.is_fencing(&node.name))));
+        problems.extend(left_running(&status));
         problems.extend(of_resources(&status, &useless_probes(&self.document)));
         // While actions run, or none can run, nothing is known about other resources.
         let is_settled = self.transition_state() == TransitionState::Idle && self.membership.quorum && !misses_device;
@@ -137,6 +138,22 @@ fn unclean_node(name: &str, is_being_fenced: bool) -> Problem {
         (text, confirm_off(name))
     };
     Problem { kind: ProblemKind::UncleanNode, subject: name.to_owned(), text, cause: String::new(), remedy }
+}
+
+/// Nodes whose daemons have ended, and have left unmanaged services running (NODE-36).
+fn left_running(status: &document::ClusterStatus) -> Vec<Problem> {
+    let unclean: BTreeSet<&String> = status.nodes.iter().filter(|node| node.unclean).map(|node| &node.name).collect();
+    let places = status.primitives().into_iter().flat_map(|primitive| &primitive.nodes);
+    let nodes: BTreeSet<&String> =
+        places.filter(|node| !node.online && !unclean.contains(&node.name)).map(|node| &node.name).collect();
+    let problem = |node: &String| Problem {
+        kind: ProblemKind::Other,
+        subject: node.clone(),
+        text: format!("{node} has left with services running; it is fenced as soon as the cluster manages them again"),
+        cause: String::new(),
+        remedy: format!("start pengined on {node} before you end the maintenance"),
+    };
+    nodes.into_iter().map(problem).collect()
 }
 
 fn failed_to_fence(failed: &FailedFencing, is_online: bool) -> Problem {
@@ -263,6 +280,8 @@ fn of_failure(failure: &Failure, instances: &[&PrimitiveStatus]) -> Problem {
             _ if operation == "promote" && instances.iter().all(|instance| instance.role != Role::Promoted) => {
                 "is promoted nowhere"
             }
+            _ if instances.iter().any(|at| at.active && !at.failed && is_there(at)) => "runs again",
+            [_, _, ..] if instances.iter().any(|at| at.active && !at.failed) => "runs only on other nodes",
             _ if instances.iter().any(|at| at.active && !at.failed) => "runs again",
             _ if instances.iter().any(|at| at.active) => "has not recovered",
             _ => "does not run",

@@ -57,7 +57,10 @@ pub(super) fn configure(
         ResourceChange::Move { node: Some(node) } => {
             let node = editor.node_name(node)?;
             let id = placement_id(editor, resource);
-            remove_moves(editor.tree(), root, |earlier| earlier.resource == id);
+            // Bans from other nodes still count at the next failover.
+            remove_moves(editor.tree(), root, |earlier| {
+                earlier.resource == id && (earlier.kind != MoveKind::Ban || earlier.is_on(&node))
+            });
             add_move(editor.tree(), root, MoveKind::Prefer, &id, &node);
         }
         ResourceChange::Move { node: None } => {

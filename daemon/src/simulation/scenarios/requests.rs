@@ -240,3 +240,28 @@ fn the_status_warns_before_a_failed_promotion_is_tried_again() {
     let problems = world.health(1).problems;
     assert!(problems.iter().any(|problem| problem.text.contains("demotes db on n1, to try n3 again")), "{problems:?}");
 }
+
+#[test]
+fn a_move_keeps_the_bans_from_other_nodes() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive vm Dummy"));
+    for node in [2, 3] {
+        world.change(1, resource_change("vm", ResourceChange::Ban { node: Some(name(node)) }));
+    }
+    move_guest(&mut world, 2);
+    assert_eq!(world.active("vm"), [2]);
+    for node in [1, 2] {
+        world.change(1, node_change(node, NodeChange::Standby { on: true }));
+    }
+    world.run_for(5_000);
+    assert!(world.active("vm").is_empty());
+}
+
+#[test]
+fn the_status_warns_of_a_node_that_has_left_in_maintenance() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive a Dummy\nlocation home a 100: n3"));
+    world.change(1, node_change(3, NodeChange::Maintenance { on: true }));
+    world.stop_daemon(3);
+    world.run_for(20_000);
+    let problems = world.health(1).problems;
+    assert!(problems.iter().any(|problem| problem.text.starts_with("n3 has left with services running")), "{problems:?}");
+}

@@ -115,6 +115,11 @@ pub(super) fn run(args: &HistoryArgs) -> Result<u8, CommandError> {
     if history.transitions.is_empty() && args.common.output_as == Format::Text {
         print_message(&format!("none of {} saved inputs shows such a transition", found.len()));
     }
+    let newest = recorded.last().map(|newest| short_name(&newest.input));
+    let is_open = |entry: &&HistoryEntry| Some(&entry.input) == newest.as_ref() && !entry.changes.is_empty();
+    if let Some(entry) = history.transitions.last().filter(is_open).filter(|_| args.common.output_as == Format::Text) {
+        print_message(&format!("each line shows a plan; no later input shows whether that of {} was carried out", entry.input));
+    }
     write(match args.common.output_as {
         Format::Text => history.to_text_with(time::text),
         Format::Json => history.to_json().map_err(|error| CommandError::new(status::SOFTWARE, error))?,

@@ -59,7 +59,7 @@ fn plain_text(cause: CauseKind) -> &'static str {
         CauseKind::Failure => "an operation failed, and its on-fail setting bans the resource",
         CauseKind::HardError => "an operation failed there with an error that a retry can't fix",
         CauseKind::FatalError => "an operation failed with an error that no other node can fix",
-        CauseKind::MaskedProbe => "it is unknown what runs there",
+        CauseKind::MaskedProbe => "its probe found the agent or a setting unusable there",
         CauseKind::Removed => "removed from the configuration",
         CauseKind::ShutdownLock => "locked to a node that was shut down",
         CauseKind::Stickiness => "stickiness: it is there already",
