@@ -41,6 +41,14 @@ fn nodes_that_no_device_can_fence_are_named() {
 }
 
 #[test]
+fn a_script_of_heartbeat_is_audited_like_an_init_script() {
+    let audit = |class: &str| {
+        run_with("audit", &format!("primitive f stonith:fence_x\nprimitive old {class}:old op monitor interval=10s"))
+    };
+    assert_eq!(audit("heartbeat"), audit("lsb"));
+}
+
+#[test]
 fn services_without_a_monitor_are_named() {
     let configuration = "primitive f stonith:fence_x\nprimitive db Dummy op monitor interval=10s\nprimitive web Dummy";
     let [_, messages] = run_with("audit", configuration);

@@ -55,6 +55,7 @@ impl Audit {
     #[must_use]
     pub fn begin(cib: &Cib, settings: &Settings) -> Self {
         let (mut cib, settings) = (cib.clone(), settings.clone());
+        treat_heartbeat_scripts_as_lsb(&mut cib);
         let mut configuration = Configuration::read(&cib, &settings);
         let Ok((stable, services)) = run_until_stable(&mut cib, &settings, &configuration, &[]);
         forget_restart_digests(&mut cib);
@@ -148,6 +149,14 @@ impl Audit {
     #[must_use]
     pub fn report(&self, scenarios: Vec<ScenarioReport>) -> AuditReport {
         AuditReport::of(&self.services, &self.stable, scenarios)
+    }
+}
+
+/// `pengined` runs the scripts of heartbeat, but a simulation refuses their class as Pacemaker does. They are planned like init scripts.
+fn treat_heartbeat_scripts_as_lsb(cib: &mut Cib) {
+    let scripts = cib.root().descendants().filter(|element| element.attr("class") == Some("heartbeat"));
+    for script in scripts.map(|script| script.element_id()).collect::<Vec<_>>() {
+        cib.tree_mut().set(script, "class", "lsb");
     }
 }
 
