@@ -25,7 +25,9 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
                 "no device can fence {nodes}; each node needs a device that names it in pcmk_host_list or pcmk_host_map (a:1;b:2), \
                  isn't stopped, and is allowed on another node; a fencing level needs that of all its devices"
             );
-            collector.note(Code::NoFencing, resources, "", message);
+            let first = setup.unfenceable_nodes().next();
+            let node = collector.named("node").find(|node| node.attribute("uname") == first);
+            collector.note(Code::NoFencing, node.unwrap_or(resources), "", message);
         }
     }
 }
