@@ -94,7 +94,7 @@ impl Console {
 
     /// Ends the console with a signal. Returns its exit status.
     pub fn signal(&mut self, signal: &str) -> Option<i32> {
-        Command::new("kill").args([signal, &self.process.id().to_string()]).status().unwrap();
+        pengine_testing::kill(signal, &self.process.id().to_string());
         self.process.wait().unwrap().code()
     }
 }

@@ -212,6 +212,8 @@ fn the_commands_of_the_tutorial_build_the_web_service() {
 #[test]
 fn crmsh_reads_what_is_written() {
     needs::programs(&["crm"]);
+    // crmsh fails if it can't write its log in /var/log.
+    needs::root();
     let scratch = Scratch::new("pacemaker-3.9");
     let text = r#"node alice utilization cpu=4
 # the address

@@ -124,5 +124,5 @@ fn a_background_process_updates_the_page() {
     let text = written();
     assert!(text.contains("<li>Node n1: online:</li>") && text.contains("content=\"1\""), "{text}");
     written();
-    assert!(Command::new("kill").arg(process.trim()).status().unwrap().success());
+    pengine_testing::kill("-TERM", &process);
 }

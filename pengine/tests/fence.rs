@@ -194,7 +194,7 @@ fn an_interrupted_command_says_that_fencing_goes_on() {
     let (text, status) = std::iter::repeat_with(|| {
         let program = daemon.command(&["node", "fence", "bob"]).stderr(Stdio::piped()).spawn().unwrap();
         thread::sleep(Duration::from_millis(300));
-        assert!(Command::new("kill").args(["-INT", &program.id().to_string()]).status().unwrap().success());
+        pengine_testing::kill("-INT", &program.id().to_string());
         told(&program.wait_with_output().unwrap())
     })
     .find(|(text, _)| !text.is_empty())

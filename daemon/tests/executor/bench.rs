@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
+use pengine_testing::kill;
 use pengine_testing::namespace::Namespace;
 use pengined::core::{Agent, AgentCall, AgentClass, AgentMetadata, CallEnd, CallId, CallResult};
 use pengined::executor::{Executor, ExecutorSettings, write_own_agents};
@@ -200,12 +201,6 @@ pub fn lives(pid: &str) -> bool {
 pub async fn kill_and_bury(pid: &str) {
     kill("-9", pid);
     eventually("the killed process is gone", || !Path::new("/proc").join(pid.trim()).exists()).await;
-}
-
-/// Sends a signal, like `kill`.
-pub fn kill(signal: &str, pid: &str) {
-    let status = Command::new("kill").args([signal, pid.trim()]).status().unwrap();
-    assert!(status.success(), "kill {signal} {pid}");
 }
 
 /// Creates an agent of the provider `inside`, which runs one of Debian's agents in a namespace.

@@ -4,9 +4,10 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::time::{Duration, Instant};
 
+use pengine_testing::kill;
 use pengined::core::{CallEnd, CallResult};
 
-use super::bench::{Bench, Resource, eventually, kill, lives};
+use super::bench::{Bench, Resource, eventually, lives};
 
 /// An agent that is a shell script, where `$1` is the action.
 fn agent(bench: &Bench, body: &str) -> Resource {

@@ -2,9 +2,10 @@
 
 use std::fs;
 
+use pengine_testing::kill;
 use pengined::core::{CallEnd, CallResult};
 
-use super::bench::{Bench, Resource, eventually, kill, lives};
+use super::bench::{Bench, Resource, eventually, lives};
 
 /// The process of an instance of the agent `Service`.
 fn process(bench: &Bench, instance: &str) -> String {

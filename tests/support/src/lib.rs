@@ -17,6 +17,7 @@ pub use inventory;
 pub use libtest_mimic::{Failed, Trial};
 pub use pengine_test_attributes::{cases, test};
 
+use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -35,4 +36,10 @@ pub fn wait_for<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
         // A long wait leaves the processors to the other tests.
         sleep((waited / 20).clamp(Duration::from_millis(5), Duration::from_millis(100)));
     }
+}
+
+/// Sends a signal such as `-TERM`. The shell does it, because small systems lack the program `kill`.
+pub fn kill(signal: &str, process: &str) {
+    let status = Command::new("sh").args(["-c", r#"kill "$@""#, "sh", signal, process.trim()]).status().unwrap();
+    assert!(status.success(), "kill {signal} {process}");
 }
