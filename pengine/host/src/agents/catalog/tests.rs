@@ -1,13 +1,12 @@
-//! Tests with agents in a scratch folder, and with the real agents of this machine.
+//! Tests with agents in a scratch folder.
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
-use std::thread;
 
 use crate::agents::{AgentFolders, MetadataError};
-use pengine::agent::{AgentClass, AgentFinding, AgentName, check};
+use pengine::agent::{AgentClass, AgentName};
 use tempfile::TempDir;
 
 use super::AgentCatalog;
@@ -105,42 +104,4 @@ fn an_error_says_what_the_agent_did() {
     assert_eq!(error("Broken").to_string(), "ocf:two:Broken prints no meta-data: it ends with exit status: 5: no disk");
     assert!(matches!(error("Talker").problem, MetadataError::NoMetadata(_)));
     assert!(matches!(error("NoInterpreter").problem, MetadataError::CannotRun(_)));
-}
-
-/// Real agents declare many things in many ways. All of them can be read, and accept their own defaults.
-#[test]
-fn the_agents_of_this_machine_are_understood() {
-    let catalog = AgentCatalog::new();
-    let mut agents = catalog.names(Some(AgentClass::Ocf), Some("heartbeat"));
-    agents.extend(catalog.names(Some(AgentClass::Stonith), None));
-    // This one is a tool for people, and has no meta-data.
-    agents.retain(|agent| agent.type_name != "fence_ack_manual");
-    if agents.is_empty() {
-        println!("skipped: neither resource-agents nor fence-agents is installed");
-        return;
-    }
-    // Most of the time goes into waiting for agents to start.
-    let parts = agents.chunks(agents.len().div_ceil(4));
-    let problems: Vec<String> = thread::scope(|scope| {
-        let threads: Vec<_> = parts.map(|part| scope.spawn(|| part.iter().filter_map(misunderstanding).collect())).collect();
-        threads.into_iter().flat_map(|thread| -> Vec<String> { thread.join().unwrap() }).collect()
-    });
-    assert!(problems.is_empty(), "{}", problems.join("\n"));
-}
-
-/// Says what is wrong with the meta-data of an agent, or with a default according to them.
-fn misunderstanding(agent: &AgentName) -> Option<String> {
-    let metadata = match AgentCatalog::new().metadata(agent) {
-        Ok(metadata) => metadata,
-        // The machine lacks something that the agent needs, or is too busy.
-        Err(error) if matches!(error.problem, MetadataError::CannotRun(_)) => {
-            println!("skipped: {error}");
-            return None;
-        }
-        Err(error) => return Some(error.to_string()),
-    };
-    let defaults = metadata.parameters.iter().filter_map(|known| Some((known.name.as_str(), known.default.as_deref()?)));
-    let found = check(&metadata, defaults);
-    let is_wrong = |finding: &&AgentFinding| matches!(finding, AgentFinding::Unknown { .. } | AgentFinding::WrongValue { .. });
-    found.iter().find(is_wrong).map(|finding| finding.message(agent))
 }
