@@ -132,7 +132,8 @@ def steps(c):
     c.mark()
     c.hold(primary, "db", "promote")
     # The stopped server starts no more processes. Some of those that it has may end by themselves meanwhile.
-    c.run(primary, f"first=$(head -1 {DATA}/postmaster.pid); kill -STOP $first; pkill -KILL --parent $first; kill -KILL $first")
+    server = c.run(primary, f"head -1 {DATA}/postmaster.pid").strip()
+    c.run(primary, f"kill -STOP {server}; pkill -KILL --parent {server}; kill -KILL {server}")
     c.wait(f"{primary} db promote begins", "the primary is not recovered", within=120)
     c.may_fence(coordinator)
     c.power_off(coordinator)
