@@ -45,7 +45,7 @@ fn assert_unfenceable(cib: &Cib, nodes: &str) {
     assert_eq!(verdicts, [nodes; 3], "check, audit and the daemon for {}", cib.to_xml());
 }
 
-/// STON-18.
+/// STON-18: lists, maps and `pcmk_host_check` say which nodes a device serves.
 #[test]
 fn all_agree_on_lists_and_maps() {
     const LIST: &str = "pcmk_host_list";
@@ -76,7 +76,7 @@ fn all_agree_on_lists_and_maps() {
     assert_unfenceable(&configuration(&[], &device("power", &[(LIST, "n1 n2")]).replace("stonith", "STONITH"), ""), "n3");
 }
 
-/// STON-5, STON-15 to STON-17, STON-21 to STON-23.
+/// STON-5, STON-15 to STON-17, STON-21 to STON-23: a device needs a caller, a level needs all its devices, and watchdogs count.
 #[test]
 fn all_agree_on_callers_levels_and_watchdogs() {
     const ALL: &str = "primitive all stonith:fence_test params pcmk_host_check=none";
@@ -100,13 +100,13 @@ fn all_agree_on_callers_levels_and_watchdogs() {
         (&[ALL, ONE, "fencing_topology n2: one all"], ""),
         (&[ALL, ONE, "fencing_topology pattern:n[12] one"], "n2"),
         (&[ONE, "property have-watchdog=true"], "n2, n3"),
-        (&[TIMEOUT], ""),
+        (&[TIMEOUT, "primitive web Dummy"], ""),
         (&[ONE, "property stonith-watchdog-timeout=-1"], ""),
         (&[ONE, DOG], "n2, n3"),
         (&[ONE, DOG, TIMEOUT], "n3"),
         (&[ONE, TIMEOUT, "fencing_topology n2: one"], "n2"),
         (&[ONE, DOG, TIMEOUT, "fencing_topology n2: one dog"], "n3"),
-        (&[ONE, TIMEOUT, "property no-quorum-policy=ignore"], "n2, n3"),
+        (&[ONE, &format!("{TIMEOUT} no-quorum-policy=ignore")], "n2, n3"),
     ];
     for (commands, nodes) in cases {
         let mut cib = EditableCib::parse(&configuration(&[], "", "<constraints/>").to_xml()).unwrap();
