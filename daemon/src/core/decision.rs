@@ -48,7 +48,7 @@ impl Core {
             None => self.document.schedule(&mut self.planner, &settings),
             Some(cib) => pengine::schedule(cib, &settings),
         };
-        let next_check = schedule.next_check();
+        let (next_check, has_removed) = (schedule.next_check(), schedule.has_removed_resources());
         let diagnostics = schedule.diagnostics().iter().filter(|at| at.severity >= Severity::Warning);
         warnings.extend(diagnostics.map(ToString::to_string));
         let is_left_out =
@@ -74,13 +74,14 @@ impl Core {
         self.allow_shutdowns(&whole);
         let busy = self.busy_resources();
         let transition = independent_part(whole, self.document.cib(), &busy);
-        let transition = removed_order::after_running_stops(transition, &self.document, &busy);
+        // Ordering removed resources reads the whole document, so other decisions skip it.
+        let (transition, orderings) =
+            if has_removed { removed_order::in_order(transition, &self.document, &busy) } else { (transition, Vec::new()) };
         self.transitions.replace_current();
         if transition.synapses.is_empty() || self.postpone_repeated(&transition) {
             return;
         }
         let (actions, limits) = (transition.synapses.len(), self.limits(&transition));
-        let orderings = removed_order::stops_in_order(&transition, &self.document);
         let number = self.transitions.start(transition, orderings, limits);
         self.note_owed_notifications();
         self.inputs.push(TransitionInput { transition: number, parts });

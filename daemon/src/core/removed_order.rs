@@ -13,13 +13,21 @@ use super::document::base_name;
 use super::independence::{BusyResource, without_actions};
 use super::precedence::Precedence;
 
+/// The part of a transition that may begin, and the orderings that it needs.
+pub(super) fn in_order(
+    transition: Transition,
+    document: &Document,
+    busy: &BTreeSet<BusyResource<'_>>,
+) -> (Transition, Vec<Precedence>) {
+    let transition = after_running_stops(transition, document, busy);
+    let orderings = stops_in_order(&transition, document);
+    (transition, orderings)
+}
+
 /// Makes each removed resource wait for the stop of the one that started after it.
-pub(super) fn stops_in_order(transition: &Transition, document: &Document) -> Vec<Precedence> {
+fn stops_in_order(transition: &Transition, document: &Document) -> Vec<Precedence> {
     let actions = transition.synapses.iter().map(|synapse| &synapse.action).enumerate();
-    let ending: Vec<_> = actions.filter_map(|(index, action)| Some((ended_by(action)?, index, action))).collect();
-    if ending.is_empty() {
-        return Vec::new();
-    }
+    let ending = actions.filter_map(|(index, action)| Some((ended_by(action)?, index, action)));
     let configured = document.primitives();
     let histories =
         document.histories().filter_map(|(node, history)| Some((BusyResource { resource: history.id()?, node }, history)));
@@ -42,10 +50,7 @@ pub(super) fn stops_in_order(transition: &Transition, document: &Document) -> Ve
 }
 
 /// A transition that stops no removed resource on a node where an agent still works on one.
-pub(super) fn after_running_stops(transition: Transition, document: &Document, busy: &BTreeSet<BusyResource<'_>>) -> Transition {
-    if busy.is_empty() {
-        return transition;
-    }
+fn after_running_stops(transition: Transition, document: &Document, busy: &BTreeSet<BusyResource<'_>>) -> Transition {
     let configured = document.primitives();
     let nodes: BTreeSet<&str> = busy.iter().filter(|busy| !configured.have(busy.resource)).map(|busy| busy.node).collect();
     let has_to_wait = |place: BusyResource<'_>| nodes.contains(place.node) && !configured.have(place.resource);
@@ -58,8 +63,8 @@ fn ended_by(action: &GraphAction) -> Option<BusyResource<'_>> {
     Some(BusyResource { resource: base_name(resource), node: action.attribute("on_node")? })
 }
 
-/// When a primitive has started, or was found: the second, the transition, and the action. Actions are numbered in the order of the
-/// configuration, and so of each group.
+/// When a primitive was started or probed: the second, the transition, and the action. The members of a group get their action numbers
+/// in the group's order.
 fn moment_of_start(history: ElementRef<'_>) -> Option<[i64; 3]> {
     let moment = |entry: ElementRef<'_>| {
         let mut key = entry.attr("transition-key")?.split(':').map(str::parse);

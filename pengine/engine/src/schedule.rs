@@ -209,6 +209,13 @@ impl Schedule<'_> {
         self.run.cluster.recheck_by
     }
 
+    /// Whether a history names a resource that is no longer configured.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_removed_resources(&self) -> bool {
+        self.run.cluster.resources.iter().any(|(_, resource)| resource.removed)
+    }
+
     /// Returns what is wrong with the configuration.
     #[must_use]
     pub fn diagnostics(&self) -> &[Diagnostic] {
