@@ -129,14 +129,7 @@ impl Core {
                 Some(requester) => self.check_draft(requester, &draft).map(|()| draft),
                 None => Ok(draft),
             };
-            let draft = self.draft(&pending.change).and_then(check);
-            if let (Ok(_), ConfigurationChange::Command(change)) = (&draft, &pending.change) {
-                for state in self.ended_transient_switches(change) {
-                    self.change_state(state);
-                    self.request_decision("somebody changed the state");
-                }
-            }
-            match draft {
+            match self.draft(&pending.change).and_then(check) {
                 Ok(draft) if !self.needs_saving(&pending, &draft) => {
                     // If corrections have undone the whole change, a success would be a lie.
                     let reply = if pending.change.is_by_person() && !draft.corrections.is_empty() {
@@ -144,6 +137,7 @@ impl Core {
                             reason: format!("nothing was changed: {}", draft.corrections.join("; ")),
                         })
                     } else {
+                        self.end_transient_switches(&pending.change);
                         success_reply(&pending.change, self.document.version())
                     };
                     self.reply_to(pending.request, reply);
@@ -215,6 +209,7 @@ impl Core {
                 draft.corrections.into_iter().for_each(|text| self.publish(Happening::Warning { text }));
                 let what = describe(&pending);
                 self.publish(Happening::Configured { version, what });
+                self.end_transient_switches(&pending.change);
                 self.reply_to(pending.request, success_reply(&pending.change, version));
                 self.forget_replaced_agents();
                 self.forget_removed_nodes();
@@ -230,6 +225,15 @@ impl Core {
             }
         }
         self.save_next();
+    }
+
+    /// Ends the transient standby or maintenance that a successful change ends.
+    fn end_transient_switches(&mut self, change: &ConfigurationChange) {
+        let ConfigurationChange::Command(change) = change else { return };
+        for state in self.ended_transient_switches(change) {
+            self.change_state(state);
+            self.request_decision("somebody changed the state");
+        }
     }
 
     pub(super) fn reply_to(&mut self, request: Option<RequestId>, reply: Reply) {
