@@ -63,7 +63,5 @@ fn contains(cib: &Cib, whole: &str, service: &str) -> bool {
 fn has_failed_to_stop(cib: &Cib, service: &str) -> bool {
     let elements = cib.section("status").into_iter().flat_map(ElementRef::descendants);
     let mut histories = elements.filter(|at| at.name() == "lrm_resource" && at.id().map(service_id) == Some(service));
-    let is_last = |entry: &ElementRef<'_>| entry.id().is_some_and(|id| id.ends_with("_last_0"));
-    let failed = |entry: ElementRef<'_>| entry.attr("operation") == Some("stop") && entry.attr("rc-code") != Some("0");
-    histories.any(|history| history.children().filter(is_last).any(failed))
+    histories.any(pengine::record::has_failed_stop)
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Snapshot;
 use pengine::cib::ElementRef;
-use pengine::record::{AgentName, Outcome, StatusSection, TransitionKey};
+use pengine::record::{AgentName, Outcome, StatusSection, TransitionKey, has_failed_stop, last_entry};
 use pengine::report::document::Role;
 use pengine_control::{Change, Refusal, Reply, ResourceChange};
 
@@ -115,7 +115,7 @@ impl Core {
         document.change_state(|section| {
             for (node, history, name) in dropped {
                 let role = roles.get(&(node, base_name(name))).copied();
-                if let Some(last) = last_operation(history).filter(|&last| role.is_some() || is_failed_stop(last)) {
+                if let Some(last) = last_entry(history).filter(|_| role.is_some() || has_failed_stop(history)) {
                     find(section, node, history, last, role == Some(Role::Promoted), self.now.epoch_s);
                 }
             }
@@ -133,15 +133,6 @@ fn has_failed(entry: ElementRef<'_>) -> bool {
         (Some("0"), status) => status != expected,
         _ => true,
     }
-}
-
-/// The last operation of a history that doesn't repeat.
-fn last_operation(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
-    history.children().find(|entry| entry.id().is_some_and(|id| id.ends_with("_last_0")))
-}
-
-fn is_failed_stop(entry: ElementRef<'_>) -> bool {
-    entry.attr("operation") == Some("stop") && entry.attr("rc-code") != Some("0")
 }
 
 /// Records a probe that finds a primitive running, with the parameters of its last operation.

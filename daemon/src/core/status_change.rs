@@ -103,7 +103,7 @@ pub(super) fn history_in<'c>(state: ElementRef<'c>, resource: &str) -> Option<El
 
 /// The last result in a history, if it is that of a demotion that succeeded.
 pub(super) fn last_demotion(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
-    let last = history.children().find(|entry| entry.id().is_some_and(|id| id.ends_with("_last_0")))?;
+    let last = pengine::record::last_entry(history)?;
     (last.attr("operation") == Some("demote") && last.attr("rc-code") == Some("0")).then_some(last)
 }
 

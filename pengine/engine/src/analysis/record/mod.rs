@@ -5,6 +5,7 @@
 mod configured_nodes;
 mod failure;
 mod histories;
+mod last_entry;
 mod outcome;
 mod section;
 mod tickets;
@@ -13,6 +14,9 @@ pub use crate::actions::digest::parameter_digest;
 pub use crate::cib::is_instance;
 pub use failure::{Failure, last_failure_entry, remembers_failures};
 pub use histories::{History, HistoryId};
+pub(crate) use last_entry::LAST_ENTRY;
+#[doc(hidden)]
+pub use last_entry::{has_failed_stop, last_entry};
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
 #[cfg(feature = "configure")]
 pub(crate) use section::OUTDATED;

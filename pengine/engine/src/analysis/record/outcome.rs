@@ -3,7 +3,7 @@
 use crate::base::number_text::digits;
 use crate::cib::FEATURE_SET;
 
-use super::{HistoryId, StatusSection, last_failure_entry};
+use super::{HistoryId, LAST_ENTRY, StatusSection, last_failure_entry};
 
 /// The result of one operation. A failure also has to be counted: see [`Failure`](super::Failure).
 #[derive(Debug, Clone, Default)]
@@ -89,7 +89,7 @@ impl Outcome<'_> {
     /// The ids of the history entries that get the result (SIM-92, SIM-93).
     fn entry_ids(&self) -> impl Iterator<Item = String> {
         let Self { resource, operation, .. } = *self;
-        let last = || [resource, "_last_0"].concat();
+        let last = || [resource, LAST_ENTRY].concat();
         let (first, second) = match operation {
             "notify" => {
                 let (phase, about) = self.notify.unwrap_or_default();

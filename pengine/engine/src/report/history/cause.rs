@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use super::last_operations::primitive;
 use super::moment::{FailureId, Moment};
+use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::CommandChange;
+use crate::read::history::matching::base_name;
 use crate::report::document::{FailedAction, NodeStatus, PlannedAction};
 
 /// A cause of a transition.
@@ -140,10 +141,7 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
     found
 }
 
-/// How the name of a history's last entry ends.
-pub(super) const LAST_ENTRY: &str = "_last_0";
-
-/// The histories of resources in the plan that a refresh has dropped. A cleanup and a join drop histories, too, and are `found` already.
+/// The dropped histories of the planned resources. A cleanup or a join in `found` already explains those of its node.
 fn dropped_histories(before: &Moment, now: &Moment, found: &[Cause]) -> Vec<Cause> {
     let explained: BTreeSet<&String> = found
         .iter()
@@ -153,7 +151,7 @@ fn dropped_histories(before: &Moment, now: &Moment, found: &[Cause]) -> Vec<Caus
         })
         .collect();
     let planned = now.changes.iter().filter_map(|change| match &change.action {
-        PlannedAction::Resource(planned) => Some(primitive(&planned.resource)),
+        PlannedAction::Resource(planned) => Some(base_name(&planned.resource)),
         PlannedAction::Node(_) => None,
     });
     let mut causes = Vec::new();

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::record::OUTDATED;
+use crate::analysis::record::{OUTDATED, last_entry};
 use crate::cib::{Cib, ElementRef};
+use crate::read::history::matching::base_name;
 
 /// The last operations that don't repeat, by primitive and node.
 #[derive(Debug, Clone, Default)]
@@ -32,9 +33,8 @@ impl LastOperations {
         let mut found = Self::default();
         for state in cib.section("status").into_iter().flat_map(|status| status.children_named("node_state")) {
             for history in state.descendants().filter(|element| element.name() == "lrm_resource") {
-                let last = history.children().find(|entry| entry.id().is_some_and(|id| id.ends_with("_last_0")));
-                if let (Some(node), Some(name), Some(last)) = (state.attr("uname"), history.id(), last) {
-                    found.0.entry(primitive(name).to_owned()).or_default().insert(node.to_owned(), LastOperation::of(last));
+                if let (Some(node), Some(name), Some(last)) = (state.attr("uname"), history.id(), last_entry(history)) {
+                    found.0.entry(base_name(name).to_owned()).or_default().insert(node.to_owned(), LastOperation::of(last));
                 }
             }
         }
@@ -42,11 +42,11 @@ impl LastOperations {
     }
 
     fn on_nodes(&self, resource: &str) -> impl Iterator<Item = (&String, &LastOperation)> {
-        self.0.get(primitive(resource)).into_iter().flatten()
+        self.0.get(base_name(resource)).into_iter().flatten()
     }
 
     fn get(&self, resource: &str, node: &str) -> Option<&LastOperation> {
-        self.0.get(primitive(resource))?.get(node)
+        self.0.get(base_name(resource))?.get(node)
     }
 
     /// Whether somebody has asked for a restart that has not happened yet.
@@ -84,9 +84,4 @@ impl LastOperation {
         let transition_key = entry.attr("transition-key").map(str::to_owned);
         Self { kind, transition_key, is_outdated: entry.attr("op-digest") == Some(OUTDATED) }
     }
-}
-
-/// A name without the number of an instance.
-pub(super) fn primitive(name: &str) -> &str {
-    name.split_once(':').map_or(name, |(primitive, _)| primitive)
 }

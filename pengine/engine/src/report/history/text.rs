@@ -2,9 +2,10 @@
 
 use std::fmt::Write as _;
 
-use super::cause::{Author, Cause, LAST_ENTRY, NodeChange};
+use super::cause::{Author, Cause, NodeChange};
 use super::entry::{History, HistoryEntry};
 use super::moment::PlannedChange;
+use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::{ChangeKind, CommandChange};
 use crate::report::document::{FailedAction, NodeVerb, PlannedAction, ReasonNote, ResourceAction, Verb};
 
