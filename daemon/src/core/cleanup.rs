@@ -62,9 +62,8 @@ impl Core {
         let change = self.state_change_for(&Change::Resource { resource: resource.to_owned(), change: cleanup })?;
         let Some(StateChange::Forgotten { primitives, .. }) = change else { return Ok(Vec::new()) };
         if let Some(lost) = node.filter(|node| self.is_lost(node)) {
-            let reason = format!(
-                "{lost} is lost, and only its history says what may still run there; it is dropped when {lost} is fenced"
-            );
+            let reason =
+                format!("{lost} is lost, and only its history says what may still run there; wait until {lost} is fenced");
             return Err(Refusal::Invalid { reason });
         }
         let is_meant = |operation: &&Operation| primitives.iter().any(|primitive| primitive == base_name(&operation.resource));
@@ -99,8 +98,8 @@ impl Core {
         failed
     }
 
-    /// Changes a document as a cleanup does, and as the probes that follow. These find a primitive that has recovered, and one whose stop
-    /// failed, because nobody has stopped it.
+    /// Changes a document as a cleanup does, and as the probes that follow. A probe finds a primitive that has recovered. It also
+    /// finds one whose stop has failed, because nobody has stopped it.
     pub(super) fn clean_up(&self, document: &mut Document, primitives: &[String], node: Option<&str>) {
         self.cleanup_changes(primitives, node).iter().for_each(|change| document.apply(change));
         let status = Snapshot::read(self.document.cib(), &self.engine_settings()).status();

@@ -72,7 +72,7 @@ impl Core {
                 kind: ProblemKind::Other,
                 subject: primitive.to_owned(),
                 text: format!(
-                    "the next change of anything demotes {primitive} on {from}, to try {to} again; repair {to}, or give it up"
+                    "the next decision demotes {primitive} on {from}, to try {to} again; repair {to}, or limit the tries"
                 ),
                 cause: format!("the promotion has failed on {to}, but that node still has the best score"),
                 remedy: format!("pengine resource meta {primitive} migration-threshold 1"),

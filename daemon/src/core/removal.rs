@@ -74,8 +74,7 @@ impl Core {
         is_new.then_some((step, stopping))
     }
 
-    /// Whether a primitive is blocked, or all were told to stop before. Then there is no other way to get rid of them than to remove
-    /// them while they run.
+    /// Whether a primitive is blocked, or all were told to stop before. Then the user can only remove them while they run.
     fn is_known_not_to_stop(&self, primitives: &Ids, stopping: &Draft) -> bool {
         let is_blocked = |primitive: &PrimitiveStatus| primitive.blocked && primitives.contains(base_name(&primitive.name));
         (!self.document.differs(stopping) && self.progress().is_at_rest)

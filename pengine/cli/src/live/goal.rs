@@ -77,14 +77,8 @@ pub(super) fn missed_goal(
     if let Some(lost) = ran.iter().find_map(|at| lost(at.node.as_ref()?, before, after)) {
         return Ok(Some(lost));
     }
-    let unknown = active(after, &primitives).into_iter().find_map(|resource| {
-        let node = after.nodes.iter().find(|node| node.unclean && !node.online && is_on(resource, &node.name))?;
-        Some(with_hint(&resource.id, &format!("may still run on {}, which is lost", node.name)))
-    });
-    // Other instances of a clone may be as they should.
-    let is_known = |resource: &&ResourceStatus| after.nodes.iter().any(|node| node.online && is_on(resource, &node.name));
-    if unknown.is_some() && !active(after, &primitives).iter().any(is_known) {
-        return Ok(unknown);
+    if let Some(node) = only_on_lost_node(&active(after, &primitives), after) {
+        return Ok(Some(with_hint(resource, &format!("may still run on {node}, which is lost"))));
     }
     // A resource that was told to stop stays stopped after a move.
     if matches!(goal, Goal::On(_)) && ran.is_empty() && is_told_to_stop(daemon, resource)? {
@@ -106,6 +100,15 @@ fn with_hint(resource: &str, state: &str) -> String {
 fn lost(node: &str, before: &ClusterStatus, after: &ClusterStatus) -> Option<String> {
     let is_online = |status: &ClusterStatus| status.nodes.iter().any(|at| at.online && at.name.eq_ignore_ascii_case(node));
     (is_online(before) && !is_online(after)).then(|| format!("{node} was fenced or went offline; 'pengine history' says why"))
+}
+
+/// The name of a lost node, if these primitives run on lost nodes only.
+fn only_on_lost_node<'s>(primitives: &[&ResourceStatus], status: &'s ClusterStatus) -> Option<&'s str> {
+    let lost_node = |primitive: &&ResourceStatus| {
+        status.nodes.iter().find(|node| node.unclean && !node.online && is_on(primitive, &node.name))
+    };
+    let nodes: Vec<_> = primitives.iter().map(lost_node).collect::<Option<_>>()?;
+    nodes.first().map(|node| node.name.as_str())
 }
 
 fn is_on(resource: &ResourceStatus, node: &str) -> bool {
