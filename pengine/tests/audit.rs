@@ -41,6 +41,12 @@ fn nodes_that_no_device_can_fence_are_named() {
 }
 
 #[test]
+fn check_points_at_the_first_node_that_no_device_can_fence() {
+    let text = run_with("check", "primitive f stonith:fence_x pcmk_host_list=a,c").concat();
+    assert!(text.contains("2 | node b"), "{text}");
+}
+
+#[test]
 fn a_script_of_heartbeat_is_audited_like_an_init_script() {
     let audit = |class: &str| {
         run_with("audit", &format!("primitive f stonith:fence_x\nprimitive old {class}:old op monitor interval=10s"))

@@ -127,7 +127,7 @@ fn site(machines: u32) -> Site {
     // The agent Filesystem calls `modprobe`.
     needs::programs(&["corosync", "curl", "modprobe", "nginx"]);
     if !cfg!(feature = "corosync") {
-        needs::not_installed("a daemon with corosync: add --features pengined/corosync");
+        needs::not_offered("a daemon with corosync: add --features pengined/corosync");
     }
     let site = Site::new(machines, &configuration());
     let status = site.status_when("web service", |status| is_whole(status) && status.nodes.len() == machines as usize);

@@ -218,6 +218,17 @@ fn the_end_of_a_standby_includes_one_that_lasts_until_the_reboot() {
 }
 
 #[test]
+fn a_change_that_is_not_saved_leaves_a_transient_standby() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive a Dummy"));
+    world.tool(3, attribute_update("standby", Some("on"), Lifetime::Reboot, false, None));
+    world.change(1, node_change(3, NodeChange::Standby { on: true }));
+    world.nodes().for_each(|node| world.machine_mut(node).disk.is_full = true);
+    let reply = world.try_change(1, node_change(3, NodeChange::Standby { on: false }));
+    assert!(matches!(reply, Reply::Refused(Refusal::NotSaved { .. })), "{reply:?}");
+    assert_eq!(world.query(3, 3, "standby").as_deref(), Some("on"));
+}
+
+#[test]
 fn the_dry_run_of_a_cleanup_starts_nothing_that_has_recovered() {
     let mut world = whole("");
     for resource in ["ip", "stateful"] {
@@ -239,6 +250,11 @@ fn the_status_warns_before_a_failed_promotion_is_tried_again() {
     assert_eq!(world.promoted("db"), [1]);
     let problems = world.health(1).problems;
     assert!(problems.iter().any(|problem| problem.text.contains("demotes db on n1, to try n3 again")), "{problems:?}");
+
+    world.change(1, replacement(&format!("{POWER}{DATABASE} migration-threshold=1")));
+    world.run_for(10_000);
+    let problems = world.health(1).problems;
+    assert!(problems.iter().any(|problem| problem.text.ends_with("runs only on other nodes")), "{problems:?}");
 }
 
 #[test]
