@@ -288,3 +288,18 @@ fn the_script_works_as_a_file_and_without_some_sections() {
         assert_eq!(told, [expected]);
     }
 }
+
+#[test]
+fn no_other_kind_of_output_replaces_the_input() {
+    let folder = tempfile::tempdir().unwrap();
+    let (input, link) = (folder.path().join("cluster.crm"), folder.path().join("link"));
+    fs::write(&input, "node a\n").unwrap();
+    std::os::unix::fs::symlink(&input, &link).unwrap();
+    for (command, option) in
+        [("report", "-o"), ("simulate", "--save-graph"), ("simulate", "--save-dotfile"), ("simulate", "--save-output")]
+    {
+        let output =
+            Command::new(env!("CARGO_BIN_EXE_pengine")).arg(command).arg(&input).arg(option).arg(&link).output().unwrap();
+        assert_eq!((output.status.code(), fs::read_to_string(&input).unwrap()), (Some(64), "node a\n".to_owned()), "{option}");
+    }
+}

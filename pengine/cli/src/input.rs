@@ -2,6 +2,7 @@
 //! files of other kinds, and [`Source::parse`] recognises XML and the configuration language.
 
 use std::io::{self, IsTerminal};
+use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
@@ -113,6 +114,19 @@ impl Source {
             Self::File(path) => path.display().to_string(),
             Self::StandardInput => "standard input".to_owned(),
             Self::RunningCluster { .. } => "running cluster".to_owned(),
+        }
+    }
+
+    /// Fails if an output would replace this file, under any of its names.
+    pub(super) fn refuse_as_output(&self, output: &Path) -> Result<(), CommandError> {
+        let identity =
+            |path: &Path| std::fs::metadata(path).ok().filter(|file| file.is_file()).map(|file| (file.dev(), file.ino()));
+        match self {
+            Self::File(input) if identity(input).is_some_and(|input| identity(output) == Some(input)) => {
+                let reason = format_args!("the output '{}' would replace the input; name another file", output.display());
+                Err(CommandError::new(status::USAGE, reason))
+            }
+            _ => Ok(()),
         }
     }
 

@@ -57,6 +57,7 @@ pub(super) fn run(args: &ReportArgs, socket: &SocketArg) -> Result<u8, CommandEr
         answer::write(page)?;
         return Ok(0);
     }
+    source.refuse_as_output(path)?;
     let new = NewFile::create(path).map_err(|error| {
         CommandError::new(status::CANNOT_CREATE, format_args!("could not create '{}': {error}", path.display()))
     })?;

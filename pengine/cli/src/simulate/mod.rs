@@ -70,6 +70,11 @@ fn execute(args: &SimulateArgs, as_document: bool, socket: &SocketArg) -> Result
     let shows_ignored = args.output.verbose > 0 && has_known_structure;
     let mut chunks = if shows_ignored { structure::ignored(&checked_text, &source.name()) } else { Vec::new() };
     drop(checked_text);
+    // Only a CIB may replace a CIB.
+    let cibs = [&args.output.save_input, &args.output.save_output].into_iter().filter(|_| !is_xml);
+    for output in [&args.output.save_graph, &args.output.save_dotfile].into_iter().chain(cibs).flatten() {
+        source.refuse_as_output(output)?;
+    }
     let files = OutputFiles::create(args)?;
     let options = args.session_options(source.may_be_sanitized());
     let failure = |error| CommandError::new(status::SOFTWARE, error);
