@@ -2,23 +2,31 @@
 
 use jiff::civil::{DateTime, Time};
 use jiff::tz::TimeZone;
-use jiff::{SignedDuration, Timestamp};
+use jiff::{Span, SpanRelativeTo, Timestamp};
 use pengine::cib::parse_epoch_seconds;
 
 use super::super::{CommandError, real_now, status};
 
 /// Reads a time: how long ago it is, a time of today, or a date.
 pub(super) fn parse(text: &str) -> Result<i64, CommandError> {
-    let now = real_now();
-    let ago = text.trim().trim_end_matches("ago").trim_end();
-    let ago = || ago.parse::<SignedDuration>().ok().map(|span| now.saturating_sub(span.as_secs().abs()));
-    let in_zone = |time: DateTime| TimeZone::system().to_timestamp(time).ok().map(|time| time.as_second());
-    let today = || Some(here(now)?.date().to_datetime(text.trim().parse::<Time>().ok()?)).and_then(in_zone);
-    let date = || text.trim().parse::<DateTime>().ok().filter(|_| !text.trim_end().ends_with('Z')).and_then(in_zone);
-    ago().or_else(today).or_else(date).or_else(|| parse_epoch_seconds(text, now)).ok_or_else(|| {
+    parse_at(text, real_now()).ok_or_else(|| {
         let reason = format_args!("'{text}' is no time; use '2h', '30 minutes', '08:00' or '2026-12-24 08:00'");
         CommandError::new(status::USAGE, reason)
     })
+}
+
+fn parse_at(text: &str, now: i64) -> Option<i64> {
+    let text = text.trim();
+    let ago = || {
+        let span: Span = text.trim_end_matches("ago").trim_end().parse().ok()?;
+        Some(now.saturating_sub(span.to_duration(SpanRelativeTo::days_are_24_hours()).ok()?.as_secs().abs()))
+    };
+    let in_zone = |time: DateTime| TimeZone::system().to_timestamp(time).ok().map(|time| time.as_second());
+    let with_offset = || text.parse::<Timestamp>().ok().map(|time| time.as_second());
+    let date = || text.parse::<DateTime>().ok().and_then(in_zone);
+    let today = || Some(here(now)?.date().to_datetime(text.parse::<Time>().ok()?)).and_then(in_zone);
+    // Each of these also accepts the form before it, and drops a part of it. So the most exact one comes first.
+    ago().or_else(with_offset).or_else(date).or_else(today).or_else(|| parse_epoch_seconds(text, now))
 }
 
 /// Shows a time, as Pacemaker's tools do.
@@ -28,4 +36,22 @@ pub(super) fn text(seconds: i64) -> String {
 
 fn here(seconds: i64) -> Option<DateTime> {
     Some(TimeZone::system().to_datetime(Timestamp::from_second(seconds).ok()?))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const NOW: i64 = 1_700_000_000;
+
+    #[test]
+    fn days_and_dates_count() {
+        for (typed, ago) in [("2h", 7_200), ("30 minutes ago", 1_800), ("3 days", 259_200), ("1 week", 604_800), ("P1D", 86_400)]
+        {
+            assert_eq!(parse_at(typed, NOW), Some(NOW - ago), "{typed}");
+        }
+        assert_eq!(parse_at("2023-11-15 00:13:20+02:00", NOW), Some(NOW));
+        assert_eq!(parse_at("2020-01-02 08:00", NOW).map(text).as_deref(), Some("2020-01-02 08:00:00"));
+        assert_eq!(parse_at("08:00", NOW).map(text), Some(format!("{} 08:00:00", &text(NOW)[..10])));
+    }
 }
