@@ -27,13 +27,26 @@ impl WithToken for Fields {
 }
 
 impl Fields {
-    /// The value of a field without spaces around it. It is empty if there is no such field.
+    /// The value of a field. It is empty if there is no such field.
     pub(crate) fn get(&self, name: &str) -> &str {
-        self.fields.iter().find(|(at, _)| at == name).map(|(_, value)| value.trim()).unwrap_or_default()
+        self.fields.iter().find(|(at, _)| at == name).map(|(_, value)| as_meant(name, value)).unwrap_or_default()
     }
 
     /// The fields whose names begin with a prefix, without it.
     pub(crate) fn with_prefix(&self, prefix: &str) -> impl Iterator<Item = (&str, &str)> {
-        self.fields.iter().filter_map(move |(name, value)| Some((name.strip_prefix(prefix)?, value.trim())))
+        self.fields.iter().filter_map(move |(name, value)| Some((name.strip_prefix(prefix)?, as_meant(name, value))))
+    }
+}
+
+/// Spaces around a value are a slip of the user, except in a password. There the user could not see that they are gone.
+fn as_meant<'v>(name: &str, value: &'v str) -> &'v str {
+    if pengine::agent::Secrecy::of(name, false).is_hidden() { value } else { value.trim() }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn only_passwords_keep_the_spaces_around_them() {
+        assert_eq!(["p:passwd", "password", "p:ip"].map(|name| super::as_meant(name, " x y ")), [" x y ", " x y ", "x y"]);
     }
 }
