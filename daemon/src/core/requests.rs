@@ -4,6 +4,7 @@ use std::fmt::Display;
 
 use pengine::Cib;
 use pengine::cib::write_xml;
+use pengine::fencing::FenceSetup;
 use pengine::simulate::{Session, SessionOptions, simulate};
 use pengine_control::{Change, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange};
 
@@ -120,7 +121,16 @@ impl Core {
     fn plan_of(&mut self, change: Change) -> Result<Reply, Refusal> {
         // In maintenance the scheduler plans no fencing, but the request is carried out.
         let fencing = match &change {
-            Change::Node { node, change: NodeChange::Fence } => format!("{node} is fenced, also in maintenance.\n\n"),
+            Change::Node { node, change: NodeChange::Fence } => {
+                let setup = FenceSetup::read(self.document.cib(), &self.engine_settings());
+                if setup.unfenceable_nodes().any(|name| name.eq_ignore_ascii_case(node)) {
+                    format!(
+                        "No other node has a device for {node}, so expect the fencing to fail. This plan assumes that it succeeds.\n\n"
+                    )
+                } else {
+                    format!("{node} is fenced, also in maintenance.\n\n")
+                }
+            }
             _ => String::new(),
         };
         Ok(Reply::Plan { text: fencing + self.plan_in_steps(self.document_after(change)?.cib())?.as_str() })

@@ -281,3 +281,10 @@ fn the_status_warns_of_a_node_that_has_left_in_maintenance() {
     let problems = world.health(1).problems;
     assert!(problems.iter().any(|problem| problem.text.starts_with("n3 has left with services running")), "{problems:?}");
 }
+
+#[test]
+fn the_dry_run_of_fencing_says_if_no_device_knows_the_node() {
+    let mut world = Site::of(3).running("primitive power stonith:fence_power params pcmk_host_list=n1,n2");
+    assert!(plan_of(&mut world, node_change(2, NodeChange::Fence)).starts_with("n2 is fenced"));
+    assert!(plan_of(&mut world, node_change(3, NodeChange::Fence)).starts_with("No other node has a device for n3"));
+}

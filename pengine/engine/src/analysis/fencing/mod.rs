@@ -143,7 +143,7 @@ impl FenceSetup {
     }
 
     /// The cluster nodes that the others can't fence, even if all of them are there and each agent succeeds.
-    pub(crate) fn unfenceable_nodes(&self) -> impl Iterator<Item = &str> {
+    pub fn unfenceable_nodes(&self) -> impl Iterator<Item = &str> {
         let needs_fencing = self.is_enabled && self.members.len() > 1;
         let members = self.members.iter().map(String::as_str).enumerate();
         members.filter(move |&(position, name)| needs_fencing && !self.can_fence(name, position)).map(|(_, name)| name)
