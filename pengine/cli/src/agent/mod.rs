@@ -109,6 +109,11 @@ fn show(catalog: &AgentCatalog, name: &str, format: Format) -> Result<String, Co
             Some(_) => suggestion(meant.as_deref()),
             None => "; 'pengine agent list' shows all".to_owned(),
         };
+        if name.starts_with("ocf:pengine:") {
+            let place =
+                "pengined keeps the agents of the provider pengine in its state folder; set OCF_ROOT=/var/lib/pengine/ocf";
+            return Err(not_found(format_args!("'{name}' is not in the usual folders; {place}")));
+        }
         return Err(not_found(format_args!("there is no agent '{name}' on this machine{advice}")));
     };
     let metadata = catalog.metadata(agent).map_err(not_found)?;
