@@ -4,7 +4,6 @@ use std::fmt::Display;
 
 use pengine::Cib;
 use pengine::cib::write_xml;
-use pengine::fencing::FenceSetup;
 use pengine::simulate::{Session, SessionOptions, simulate};
 use pengine_control::{Change, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange};
 
@@ -122,8 +121,7 @@ impl Core {
         // In maintenance the scheduler plans no fencing, but the request is carried out.
         let fencing = match &change {
             Change::Node { node, change: NodeChange::Fence } => {
-                let setup = FenceSetup::read(self.document.cib(), &self.engine_settings());
-                if setup.unfenceable_nodes().any(|name| name.eq_ignore_ascii_case(node)) {
+                if self.fence_setup().unfenceable_nodes().any(|name| name.eq_ignore_ascii_case(node)) {
                     format!(
                         "No other node has a device for {node}, so expect the fencing to fail. This plan assumes that it succeeds.\n\n"
                     )

@@ -152,7 +152,7 @@ impl Core {
         Fencing { has_last_resort, ..Fencing::new(record, options, attempt::plan(&setup, target, action)) }
     }
 
-    fn fence_setup(&self) -> FenceSetup {
+    pub(super) fn fence_setup(&self) -> FenceSetup {
         FenceSetup::read(self.document.cib(), &self.engine_settings())
     }
 
