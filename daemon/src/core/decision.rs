@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use pengine::cib::unheeded_options;
 use pengine::transition::{GraphAction, Transition};
-use pengine::{NodeMembership, Settings, Severity};
+use pengine::{KeptPrimaries, NodeMembership, Settings, Severity};
 use pengine_control::Happening;
 
 use super::fencing::unfences_absent_node;
@@ -41,19 +41,28 @@ impl Core {
         self.probe_after_lost_migrations();
         let settings = self.engine_settings();
         let unsupported = self.document.unsupported();
-        let changed = (!unsupported.is_empty()).then(|| unsupported::with_placeholders(unsupported, self.document.cib().clone()));
+        let mut changed =
+            (!unsupported.is_empty()).then(|| unsupported::with_placeholders(unsupported, self.document.cib().clone()));
         let unheeded = unheeded_options(self.document.cib()).map(unheeded_text);
         let mut warnings: Vec<String> = unsupported.iter().map(ToString::to_string).chain(unheeded).collect();
         let mut schedule = match &changed {
             None => self.document.schedule(&mut self.planner, &settings),
             Some(cib) => pengine::schedule(cib, &settings),
         };
+        let mut planned = schedule.transition();
+        if KeptPrimaries::may_concern(&planned) {
+            drop(schedule);
+            let kept = KeptPrimaries::of(changed.as_ref().unwrap_or(self.document.cib()), &settings);
+            changed = kept.map(|kept| kept.cib).or(changed);
+            schedule = pengine::schedule(changed.as_ref().unwrap_or(self.document.cib()), &settings);
+            planned = schedule.transition();
+        }
         let (next_check, has_removed) = (schedule.next_check(), schedule.has_removed_resources());
         let diagnostics = schedule.diagnostics().iter().filter(|at| at.severity >= Severity::Warning);
         warnings.extend(diagnostics.map(ToString::to_string));
         let is_left_out =
             |action: &GraphAction| unsupported::is_for_placeholder(action) || unfences_absent_node(action, &self.membership);
-        let whole = without_actions(schedule.transition(), is_left_out);
+        let whole = without_actions(planned, is_left_out);
         self.fencing.set_reasons(&whole, || schedule.summary());
         drop(schedule);
         let whole = if self.shared.migrations.is_empty() {

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::cib::edit::{MoveKind, OPTIONS_SET, moves};
 use pengine::cib::{ElementRef, is_true};
 use pengine::record::ticket_states;
-use pengine::report::document::{self, NodeType, PlannedAction, PrimitiveStatus, Role, Verb};
-use pengine::{Cib, Snapshot};
+use pengine::report::document::{self, NodeType, PrimitiveStatus, Role};
+use pengine::{Cib, KeptPrimaries, Snapshot};
 use pengine_control::{FailedFencing, Failure, Problem, ProblemKind, TransitionState};
 
+use super::change::short_list;
 use super::document::base_name;
 use super::independence::connected_to;
 use super::known_nodes::configured_nodes;
@@ -44,41 +45,27 @@ impl Core {
         if is_settled && status.nodes.iter().all(|node| !node.unclean) {
             let stopped = stopped(&self.document, &status, &problems);
             problems.extend(stopped);
-            problems.extend(self.coming_demotions(&status));
+            problems.extend(self.passed_over_nodes());
         }
         problems
     }
 
-    /// Healthy instances that the next decision demotes, to try a node again whose promotion has failed.
-    fn coming_demotions(&self, status: &document::ClusterStatus) -> Vec<Problem> {
-        let failed = status.failed_actions.iter().flatten().filter(|failed| failed.operation == "promote");
-        let failed: BTreeSet<_> =
-            failed.filter_map(|failed| Some((failed.key.strip_suffix("_promote_0")?, &failed.node))).collect();
-        if failed.is_empty() {
-            return Vec::new();
-        }
-        let plan = pengine::schedule(self.document.cib(), &self.engine_settings()).summary();
-        let planned = |verb: Verb| {
-            let actions =
-                plan.iter().filter_map(|action| if let PlannedAction::Resource(action) = action { Some(action) } else { None });
-            let actions = actions.filter(move |action| action.action == verb && !action.blocked);
-            actions
-                .filter_map(|action| Some((base_name(&action.resource), action.destination.as_ref().or(action.origin.as_ref())?)))
-        };
-        let demoted: BTreeMap<_, _> = planned(Verb::Demote).collect();
-        let problem = |(primitive, to): (&str, &String)| {
-            let from = demoted.get(primitive).filter(|_| failed.contains(&(primitive, to)))?;
-            Some(Problem {
+    /// Nodes with the best promotion score that are not tried again, because their promotion has failed.
+    fn passed_over_nodes(&self) -> Vec<Problem> {
+        let Some(kept) = KeptPrimaries::of(self.document.cib(), &self.engine_settings()) else { return Vec::new() };
+        let problem = |(primitive, nodes): (String, BTreeSet<String>)| {
+            let nodes = short_list(nodes.iter().map(String::as_str));
+            Problem {
                 kind: ProblemKind::Other,
-                subject: primitive.to_owned(),
                 text: format!(
-                    "the next decision demotes {primitive} on {from}, to try {to} again; repair {to}, or limit the tries"
+                    "{primitive} stays promoted where it is, although {nodes} is preferred; a cleanup tries {nodes} again"
                 ),
-                cause: format!("the promotion has failed on {to}, but that node still has the best score"),
-                remedy: format!("pengine resource meta {primitive} migration-threshold 1"),
-            })
+                cause: format!("the promotion has failed on {nodes}"),
+                remedy: cleanup(&primitive),
+                subject: primitive,
+            }
         };
-        planned(Verb::Promote).filter_map(problem).collect()
+        kept.passed_over.into_iter().map(problem).collect()
     }
 }
 

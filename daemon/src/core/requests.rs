@@ -2,9 +2,9 @@
 
 use std::fmt::Display;
 
-use pengine::Cib;
 use pengine::cib::write_xml;
 use pengine::simulate::{Session, SessionOptions, simulate};
+use pengine::{Cib, KeptPrimaries};
 use pengine_control::{Change, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange};
 
 use super::change::{Editor, Forget, primitives_below};
@@ -139,6 +139,9 @@ impl Core {
         let unsupported = unsupported::unsupported(&cib);
         if !unsupported.is_empty() {
             cib = unsupported::with_placeholders(&unsupported, cib);
+        }
+        if let Some(kept) = KeptPrimaries::of(&cib, &self.engine_settings()) {
+            cib = kept.cib;
         }
         let root = cib.root().element_id();
         cib.tree_mut().unset(root, "execution-date");

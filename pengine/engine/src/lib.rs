@@ -23,6 +23,8 @@ pub use analysis::check;
 pub use analysis::fence_devices::FenceDevice;
 #[doc(hidden)]
 pub use analysis::fencing;
+#[doc(hidden)]
+pub use analysis::kept_primaries::KeptPrimaries;
 pub use analysis::{audit, comparison, explain, interruption, record};
 pub use base::limits::Limits;
 #[cfg(feature = "check")]

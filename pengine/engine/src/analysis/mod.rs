@@ -9,6 +9,7 @@ pub mod explain;
 pub mod fence_devices;
 pub mod fencing;
 pub mod interruption;
+pub mod kept_primaries;
 pub mod reason;
 pub mod record;
 pub mod simulate;

@@ -31,6 +31,7 @@ mod vocabulary;
 use std::borrow::Cow;
 
 use crate::analysis::fencing::FenceSetup;
+use crate::analysis::kept_primaries::is_of_pengined;
 use crate::cib::{Cib, CibError, ElementRef, FEATURE_SET, parse_document};
 use crate::model::Settings;
 use crate::read::constraints;
@@ -101,12 +102,6 @@ fn without_status<'t>(text: &'t str, cib: &Cib) -> Cow<'t, str> {
     let status = cib.root().children().filter(|child| begin(*child).is_some()).max_by_key(|child| begin(*child));
     let before = status.filter(|last| last.name() == "status").and_then(|status| text.get(..begin(status)?));
     before.map_or(Cow::Borrowed(text), |before| Cow::Owned(format!("{before}</cib>")))
-}
-
-/// Whether the document comes from a cluster of pengined. The daemon signs the node states that it writes.
-fn is_of_pengined(cib: &Cib) -> bool {
-    let mut states = cib.root().children_named("status").flat_map(|status| status.children_named("node_state"));
-    states.any(|state| state.attr("crm-debug-origin") == Some("pengined"))
 }
 
 /// Finds only elements that Pacemaker's schema forbids, and sections that it demands.

@@ -1,5 +1,6 @@
 //! Explains one resource: its placement, its scores on each node, and its actions.
 
+use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::{Cib, Score};
 use crate::model::{Kind, NodeId, ResourceId, Role, SchedulerState, Settings};
 use crate::read::history::{CountedFailures, update_fail_count};
@@ -100,6 +101,8 @@ pub struct NodeVerdict {
 ///
 /// If there is no such resource or node.
 pub fn explain(cib: &Cib, settings: &Settings, resource: &str, node: Option<&str>) -> Result<Explanation, Unknown> {
+    let kept = KeptPrimaries::of_own_cluster(cib, settings);
+    let cib = kept.as_ref().map_or(cib, |kept| &kept.cib);
     let settings = with_causes(settings);
     explain_schedule(cib, &settings, &mut schedule(cib, &settings), resource, node)
 }

@@ -16,6 +16,7 @@ pub use cause::{
 pub(crate) use doubts::{Doubt, Doubts};
 pub use remedy::{Condition, Measure, Remedy};
 
+use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::Cib;
 use crate::model::Settings;
 use crate::schedule;
@@ -63,6 +64,8 @@ pub struct Answer {
 ///
 /// If there is no such resource or node.
 pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&str>) -> Result<Diagnosis, Unknown> {
+    let kept = KeptPrimaries::of_own_cluster(cib, settings);
+    let cib = kept.as_ref().map_or(cib, |kept| &kept.cib);
     let settings = with_causes(settings);
     let mut schedule = schedule(cib, &settings);
     let explanation = explain_schedule(cib, &settings, &mut schedule, resource, node)?;

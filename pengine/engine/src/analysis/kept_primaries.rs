@@ -1,0 +1,116 @@
+//! Keeps a healthy instance promoted although a node whose promotion has failed has a better score.
+//!
+//! The scheduler would demote the instance and try that node again, at each decision. A controller of ours plans with a ban in
+//! its place. The ban is never saved, and it counts only if it spares an instance: without a primary every node may try.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::record::last_failure_entry;
+use crate::cib::edit::{Ids, section};
+use crate::cib::{Cib, ElementRef};
+use crate::model::Settings;
+use crate::read::history::matching::base_name;
+use crate::schedule::schedule;
+use crate::transition::{ElementKind, Transition};
+
+/// The names of nodes, by primitive.
+type Places = BTreeMap<String, BTreeSet<String>>;
+
+/// A document in which failed promotions are not tried again.
+#[derive(Debug)]
+pub struct KeptPrimaries {
+    /// The document to plan with.
+    pub cib: Cib,
+    /// The nodes that are not tried, by primitive.
+    pub passed_over: Places,
+}
+
+impl KeptPrimaries {
+    /// Whether a transition could give a reason for [`Self::of`]. This is cheap.
+    #[must_use]
+    pub fn may_concern(transition: &Transition) -> bool {
+        let demoted = planned(transition, "demote");
+        planned(transition, "promote").keys().any(|primitive| demoted.contains_key(primitive))
+    }
+
+    /// None if the plan for this document gives up no primary for a node whose promotion has failed.
+    #[must_use]
+    pub fn of(cib: &Cib, settings: &Settings) -> Option<Self> {
+        let mut failed = failed_promotions(cib);
+        if failed.is_empty() {
+            return None;
+        }
+        let plan = schedule(cib, settings).transition();
+        let (promoted, demoted) = (planned(&plan, "promote"), planned(&plan, "demote"));
+        failed.retain(|primitive, nodes| {
+            let (Some(promoted), Some(demoted)) = (promoted.get(primitive), demoted.get(primitive)) else { return false };
+            nodes.retain(|node| !demoted.contains(node));
+            !nodes.is_disjoint(promoted)
+        });
+        let still_demoted = planned(&schedule(&with_bans(cib, &failed)?, settings).transition(), "demote");
+        let count = |places: &Places, primitive: &str| places.get(primitive).map_or(0, BTreeSet::len);
+        failed.retain(|primitive, _| count(&still_demoted, primitive) < count(&demoted, primitive));
+        Some(Self { cib: with_bans(cib, &failed)?, passed_over: failed })
+    }
+
+    /// The same, but only for a document that a controller of ours has written.
+    pub(crate) fn of_own_cluster(cib: &Cib, settings: &Settings) -> Option<Self> {
+        is_of_pengined(cib).then(|| Self::of(cib, settings)).flatten()
+    }
+}
+
+/// Whether the document comes from a cluster of pengined. The daemon signs the node states that it writes.
+pub(crate) fn is_of_pengined(cib: &Cib) -> bool {
+    node_states(cib).any(|state| state.attr("crm-debug-origin") == Some("pengined"))
+}
+
+fn node_states(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
+    cib.root().children_named("status").flat_map(|status| status.children_named("node_state"))
+}
+
+/// Where the last failure of a primitive was its promotion.
+fn failed_promotions(cib: &Cib) -> Places {
+    let mut found = Places::new();
+    for state in node_states(cib) {
+        let promotions = state.descendants().filter(|entry| entry.attr("operation") == Some("promote"));
+        for (entry, name) in promotions.filter_map(|entry| Some((entry, entry.parent()?.id()?))) {
+            if entry.id() == Some(&last_failure_entry(name)) {
+                found.entry(base_name(name).to_owned()).or_default().extend(state.attr("uname").map(str::to_owned));
+            }
+        }
+    }
+    found
+}
+
+/// Where agents do an operation in a transition.
+fn planned(transition: &Transition, operation: &str) -> Places {
+    let mut found = Places::new();
+    let actions = transition.synapses.iter().map(|synapse| &synapse.action);
+    for action in
+        actions.filter(|action| action.kind == ElementKind::Resource && action.attribute("operation") == Some(operation))
+    {
+        if let Some((name, node)) = action.resource("id").zip(action.attribute("on_node")) {
+            found.entry(base_name(name).to_owned()).or_default().insert(node.to_owned());
+        }
+    }
+    found
+}
+
+/// A copy in which the clones of these primitives can't be promoted there. None without any.
+fn with_bans(cib: &Cib, places: &Places) -> Option<Cib> {
+    if places.is_empty() {
+        return None;
+    }
+    let mut banned = cib.clone();
+    let constraints = section(banned.tree_mut(), cib.root().element_id(), "constraints");
+    let mut ids: Ids = cib.section("constraints").into_iter().flat_map(ElementRef::children).filter_map(ElementRef::id).collect();
+    for clone in cib.section("resources")?.children() {
+        let primitives = clone.descendants().filter(|part| part.name() == "primitive").filter_map(ElementRef::id);
+        for node in primitives.filter_map(|primitive| places.get(primitive)).flatten() {
+            let id = ids.take(&crate::cib::xml_id(&format!("failed-promotion-on-{node}")));
+            let ban = [("id", id.as_str()), ("rsc", clone.id()?), ("role", "Promoted"), ("node", node), ("score", "-INFINITY")];
+            banned.tree_mut().add_child_with(constraints, "rsc_location", &ban);
+        }
+    }
+    Cib::parse(banned.to_xml()).ok()
+}
