@@ -1,7 +1,7 @@
 //! Orders the stops of resources that were removed while they ran, for example in maintenance.
 //!
-//! Their groups and constraints are gone, but their histories still say in which order they started. So each node stops them one
-//! at a time, the last one first.
+//! Their groups and constraints are gone, but their histories still say in which order they started. So the cluster stops them one
+//! at a time, the last one first. Their timeouts are gone, too, so each gets a long one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,15 +13,30 @@ use super::document::base_name;
 use super::independence::{BusyResource, without_actions};
 use super::precedence::Precedence;
 
+/// The least timeout for ending a removed resource, in milliseconds. A stop that times out gets its node fenced.
+const TIMEOUT_MS: u32 = 600_000;
+
 /// The part of a transition that may begin, and the orderings that it needs.
 pub(super) fn in_order(
     transition: Transition,
     document: &Document,
     busy: &BTreeSet<BusyResource<'_>>,
 ) -> (Transition, Vec<Precedence>) {
-    let transition = after_running_stops(transition, document, busy);
+    let mut transition = after_running_stops(transition, document, busy);
+    extend_timeouts(&mut transition, document);
     let orderings = stops_in_order(&transition, document);
     (transition, orderings)
+}
+
+fn extend_timeouts(transition: &mut Transition, document: &Document) {
+    let configured = document.primitives();
+    let actions = transition.synapses.iter_mut().map(|synapse| &mut synapse.action);
+    let ending = actions.filter(|action| ended_by(action).is_some_and(|place| !configured.have(place.resource)));
+    for (name, value) in ending.filter_map(|action| action.details.as_mut()).flat_map(|details| &mut details.attributes) {
+        if &**name == "CRM_meta_timeout" && value.parse().is_ok_and(|timeout_ms: u32| timeout_ms < TIMEOUT_MS) {
+            *value = TIMEOUT_MS.to_string().into();
+        }
+    }
 }
 
 /// Makes each removed resource wait for the stop of the one that started after it.
@@ -38,22 +53,22 @@ fn stops_in_order(transition: &Transition, document: &Document) -> Vec<Precedenc
     let mut in_order: BTreeMap<_, Vec<(usize, &GraphAction)>> = BTreeMap::new();
     for (BusyResource { resource, node }, index, action) in ending {
         if let Some(start) = starts.get(&(node, resource)) {
-            in_order.entry((node, *start, resource)).or_default().push((index, action));
+            in_order.entry((*start, resource, node)).or_default().push((index, action));
         }
     }
-    let neighbours = in_order.iter().zip(in_order.iter().skip(1)).filter(|((earlier, _), (later, _))| earlier.0 == later.0);
+    let neighbours = in_order.values().zip(in_order.values().skip(1));
     let mut orderings = Vec::new();
-    for ((_, earlier), (_, later)) in neighbours {
+    for (earlier, later) in neighbours {
         orderings.extend(later.iter().flat_map(|(_, first)| earlier.iter().map(|&(index, _)| (first.id, index))));
     }
     orderings
 }
 
-/// A transition that stops no removed resource on a node where an agent still works on one.
+/// A transition that stops no removed resource while an agent still works on one.
 fn after_running_stops(transition: Transition, document: &Document, busy: &BTreeSet<BusyResource<'_>>) -> Transition {
     let configured = document.primitives();
-    let nodes: BTreeSet<&str> = busy.iter().filter(|busy| !configured.have(busy.resource)).map(|busy| busy.node).collect();
-    let has_to_wait = |place: BusyResource<'_>| nodes.contains(place.node) && !configured.have(place.resource);
+    let is_busy = busy.iter().any(|busy| !configured.have(busy.resource));
+    let has_to_wait = |place: BusyResource<'_>| is_busy && !configured.have(place.resource);
     without_actions(transition, |action| ended_by(action).is_some_and(has_to_wait))
 }
 
