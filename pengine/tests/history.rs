@@ -181,6 +181,22 @@ fn a_refresh_is_named_and_its_start_is_left_out_if_a_probe_finds_the_service() {
 }
 
 #[test]
+fn a_stop_that_was_called_off_is_left_out() {
+    let running = running_on_alice(1_700_000_060);
+    let disabled = r#"<rsc_defaults><meta_attributes id="d"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>
+        </rsc_defaults></configuration>"#;
+    let stopping = running.replace("</configuration>", disabled);
+    let restarted = running.replace("1:1:0:1", "1:2:0:1");
+    for (last, is_listed) in [(&running, false), (&restarted, true)] {
+        let folder = tempfile::tempdir().unwrap();
+        for (number, text) in [&running, &stopping, last].into_iter().enumerate() {
+            fs::write(folder.path().join(format!("pe-input-{number}.xml")), text).unwrap();
+        }
+        assert_eq!(history(folder.path(), &[]).contains("stop web"), is_listed);
+    }
+}
+
+#[test]
 fn the_json_is_what_its_schema_says() {
     let folder = life();
     for words in [&[][..], &["show", "2"], &["show", "3"], &["--compare"]] {

@@ -15,6 +15,8 @@ struct LastOperation {
     kind: Kind,
     /// Tells it from another call of the same kind.
     transition_key: Option<String>,
+    /// The highest number of a call that doesn't repeat. One that is pending or has failed may have an entry of its own.
+    last_call: Option<i64>,
     /// Somebody has asked for a restart since.
     is_outdated: bool,
 }
@@ -34,7 +36,11 @@ impl LastOperations {
         for state in cib.section("status").into_iter().flat_map(|status| status.children_named("node_state")) {
             for history in state.descendants().filter(|element| element.name() == "lrm_resource") {
                 if let (Some(node), Some(name), Some(last)) = (state.attr("uname"), history.id(), last_entry(history)) {
-                    found.0.entry(base_name(name).to_owned()).or_default().insert(node.to_owned(), LastOperation::of(last));
+                    found
+                        .0
+                        .entry(base_name(name).to_owned())
+                        .or_default()
+                        .insert(node.to_owned(), LastOperation::of(history, last));
                 }
             }
         }
@@ -65,6 +71,11 @@ impl LastOperations {
         later.get(resource, node).is_some_and(is_no_start) && later.on_nodes(resource).any(has_run)
     }
 
+    /// Whether a later input proves that no operation has changed a resource on a node.
+    pub(super) fn is_untouched(&self, later: &Self, resource: &str, node: &str) -> bool {
+        self.get(resource, node).is_some_and(|last| last.transition_key.is_some() && later.get(resource, node) == Some(last))
+    }
+
     /// The nodes that have dropped the history of a resource, but not that of all others.
     pub(super) fn dropped_since<'o>(&self, before: &'o Self, resource: &str) -> Vec<&'o String> {
         let has_others = |node: &String| self.0.values().any(|nodes| nodes.contains_key(node));
@@ -74,7 +85,7 @@ impl LastOperations {
 }
 
 impl LastOperation {
-    fn of(entry: ElementRef<'_>) -> Self {
+    fn of(history: ElementRef<'_>, entry: ElementRef<'_>) -> Self {
         let kind = match (entry.attr("operation"), entry.attr("rc-code")) {
             (Some("monitor"), Some("0" | "8")) => Kind::ProbeThatFound,
             (Some("monitor"), _) => Kind::OtherProbe,
@@ -82,6 +93,9 @@ impl LastOperation {
             _ => Kind::Other,
         };
         let transition_key = entry.attr("transition-key").map(str::to_owned);
-        Self { kind, transition_key, is_outdated: entry.attr("op-digest") == Some(OUTDATED) }
+        let single =
+            history.children().filter(|call| call.attr("interval") == Some("0") && call.attr("operation") != Some("notify"));
+        let last_call = single.filter_map(|call| call.attr("call-id")?.parse().ok()).max();
+        Self { kind, transition_key, last_call, is_outdated: entry.attr("op-digest") == Some(OUTDATED) }
     }
 }

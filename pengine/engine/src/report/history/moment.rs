@@ -116,17 +116,22 @@ impl Moment {
         self.changes.iter().filter(is_new).cloned().collect()
     }
 
-    /// Whether the later moments, oldest first, prove that a start of this plan never ran. That happens when a probe finds a service
-    /// running.
+    /// Whether the later moments, oldest first, prove that a change of this plan never ran. That happens when a probe finds a service
+    /// running, or when a newer plan replaces this one.
     #[must_use]
     pub fn has_called_off<'m>(&self, change: &PlannedChange, later: impl IntoIterator<Item = &'m Self>) -> bool {
         let PlannedAction::Resource(planned) = &change.action else { return false };
-        let node = planned.destination.as_ref().or(planned.origin.as_ref());
-        let Some(node) = node.filter(|_| matches!(planned.action, Verb::Start | Verb::Restart) && !planned.blocked) else {
-            return false;
-        };
         let end = later.into_iter().find(|moment| moment.changes.iter().all(|other| other.action != change.action));
-        end.is_some_and(|end| self.last_operations.needed_no_start(&end.last_operations, &planned.resource, node))
+        let Some(end) = end.filter(|_| !planned.blocked) else { return false };
+        let (before, after) = (&self.last_operations, &end.last_operations);
+        if matches!(planned.action, Verb::Start | Verb::Restart) {
+            let node = planned.destination.as_ref().or(planned.origin.as_ref());
+            return node.is_some_and(|node| before.needed_no_start(after, &planned.resource, node));
+        }
+        // Without fencing, a service leaves a lost node with no trace there.
+        let is_online = |name: &String| end.nodes.iter().any(|node| node.name == *name && node.online);
+        let mut nodes = planned.origin.iter().chain(&planned.destination).peekable();
+        nodes.peek().is_some() && nodes.all(|node| before.is_untouched(after, &planned.resource, node) && is_online(node))
     }
 }
 
