@@ -64,6 +64,32 @@ fn a_ban_from_the_last_node_is_reported_and_made_in_scripts() {
     assert_eq!((errors(&output).as_str(), output.status.code(), changes(&daemon)), ("", Some(0), 2));
 }
 
+/// NODE-36
+#[test]
+fn the_end_of_a_maintenance_warns_if_it_gets_the_node_fenced() {
+    let daemon = Scripted::new(|asked, _| {
+        let managed = |state: &str| {
+            let device = r#"<primitive id="power" class="stonith" type="fence_x"/></resources>"#;
+            cib("", state).replace(r#"value="false""#, r#"value="true""#).replace("</resources>", device)
+        };
+        line(&match serde_json::from_str(asked).unwrap() {
+            Request::Preview { .. } => Reply::Cib { xml: managed(""), version: VERSION },
+            Request::Cib { .. } => {
+                let state = r#"<status><node_state id="1" uname="alice" in_ccm="false" crmd="offline" join="down" expected="down">
+                    <lrm id="1"><lrm_resources><lrm_resource id="web" class="ocf" provider="heartbeat" type="apache">
+                    <lrm_rsc_op id="web_last_0" operation="start" interval="0" call-id="1" rc-code="0" op-status="0"
+                      transition-key="1:1:0:1" transition-magic="0:0;1:1:0:1"/></lrm_resource></lrm_resources></lrm></node_state></status>"#;
+                let node = r#"uname="alice"><instance_attributes id="a"><nvpair id="m" name="maintenance" value="true"/>
+                    </instance_attributes></node>"#;
+                Reply::Cib { xml: managed(state).replace(r#"uname="alice"/>"#, node), version: VERSION }
+            }
+            _ => Reply::Changed { version: VERSION },
+        })
+    });
+    let output = daemon.run(&["node", "maintenance", "alice", "off"], "");
+    assert!(errors(&output).contains("this change gets alice fenced"), "{}", errors(&output));
+}
+
 #[test]
 fn on_a_terminal_a_ban_from_the_last_node_needs_a_confirmation() {
     needs::programs(&["script"]);

@@ -116,10 +116,10 @@ impl ChangeArgs {
         daemon.show(|_| text, &outcome)
     }
 
-    /// Makes a change that may leave a resource without a node. In that case, warns first, and asks for confirmation on a terminal.
+    /// Makes a change that may leave a resource without a node, or get a node fenced. In that case, warns first, and asks for confirmation on a terminal.
     pub(super) fn make_with_warning(&self, daemon: &Daemon, change: Change, yes: bool) -> Result<(), CommandError> {
         if !self.dry_run
-            && let Some(warning) = preview::warning_if_stranded(daemon, &change)?
+            && let Some(warning) = preview::warning(daemon, &change)?
         {
             print_message(&warning);
             if !yes && !ask_to_continue()? {

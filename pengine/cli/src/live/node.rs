@@ -60,6 +60,9 @@ enum NodeCommand {
         /// Turn maintenance mode on or off
         #[arg(default_value = "on")]
         switch: Switch,
+        /// Don't ask for confirmation if the node would be fenced
+        #[arg(long)]
+        yes: bool,
         #[command(flatten)]
         change: ChangeArgs,
     },
@@ -166,8 +169,9 @@ impl NodeArgs {
             }
             NodeCommand::Standby { node, change } => (node, NodeChange::Standby { on: true }, change),
             NodeCommand::Online { node, change } => (node, NodeChange::Standby { on: false }, change),
-            NodeCommand::Maintenance { node, switch, change } => {
-                (node, NodeChange::Maintenance { on: *switch == Switch::On }, change)
+            NodeCommand::Maintenance { node, switch, yes, change } => {
+                let maintenance = NodeChange::Maintenance { on: *switch == Switch::On };
+                return change.make_with_warning(daemon, Change::Node { node: node.clone(), change: maintenance }, *yes);
             }
             NodeCommand::Fence { node, no_wait, change } if !no_wait && !change.is_dry_run() => {
                 return fence::fence(daemon, node, change.deadline());

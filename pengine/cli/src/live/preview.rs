@@ -1,9 +1,11 @@
 //! Looks at the effect of a configuration change before it is made: new findings, and resources without a node.
 
+use std::collections::BTreeSet;
+
 use pengine::check::{Finding, check};
 use pengine::cib::{ElementId, ElementRef};
-use pengine::{Cib, Settings, Severity, schedule};
-use pengine_control::{Change, ClientError, Refusal, Reply, Request, ResourceChange, exit_status};
+use pengine::{Cib, Settings, Severity, Snapshot, schedule};
+use pengine_control::{Change, ClientError, NodeChange, Refusal, Reply, Request, ResourceChange, exit_status};
 
 use super::super::output::print_stderr;
 use super::super::{CommandError, real_now};
@@ -31,11 +33,9 @@ impl Preview {
         }
     }
 
-    /// Whether the change leaves a resource without any node to run on.
-    pub(super) fn strands(&self, resource: &str) -> bool {
-        let (Ok(before), Ok(mut after)) = (Cib::parse(self.before.as_str()), Cib::parse(self.after.as_str())) else {
-            return false;
-        };
+    /// The CIB before and after the change, both with the present state.
+    fn documents(&self) -> Option<(Cib, Cib)> {
+        let (before, mut after) = (Cib::parse(self.before.as_str()).ok()?, Cib::parse(self.after.as_str()).ok()?);
         let root = after.root().element_id();
         let statuses: Vec<ElementId> = after.root().children_named("status").map(ElementRef::element_id).collect();
         statuses.into_iter().for_each(|status| after.tree_mut().remove(status));
@@ -43,7 +43,22 @@ impl Preview {
             after.tree_mut().add_copy(Some(root), status);
         }
         // `Cib` indexes its sections when it parses a text, so the changed document is parsed again.
-        let Ok(after) = Cib::parse(after.to_xml()) else { return false };
+        Some((before, Cib::parse(after.to_xml()).ok()?))
+    }
+
+    /// The nodes that must be fenced only because of the change.
+    fn newly_unclean(&self) -> Vec<String> {
+        let Some((before, after)) = self.documents() else { return Vec::new() };
+        let settings = Settings { now: real_now(), ..Settings::default() };
+        let unclean = |cib: &Cib| -> BTreeSet<String> {
+            Snapshot::read(cib, &settings).status().nodes.into_iter().filter(|node| node.unclean).map(|node| node.name).collect()
+        };
+        unclean(&after).difference(&unclean(&before)).cloned().collect()
+    }
+
+    /// Whether the change leaves a resource without any node to run on.
+    fn strands(&self, resource: &str) -> bool {
+        let Some((before, after)) = self.documents() else { return false };
         let settings = Settings { now: real_now(), ..Settings::default() };
         let has_node = |cib: &Cib| !schedule(cib, &settings).nodes_of(resource).is_empty();
         has_node(&before) && !has_node(&after)
@@ -90,7 +105,10 @@ impl Refuses {
 /// Prints the new findings that a change causes. Fails if one of them keeps the change from being made.
 pub(super) fn check_change(daemon: &Daemon, change: &Change, refuses: Refuses) -> Result<(), CommandError> {
     let findings = match Preview::of(daemon, change)? {
-        Some(preview) => preview.new_findings(),
+        Some(preview) => {
+            fencing_warning(&preview).iter().for_each(|warning| print_stderr(&format!("warning: {warning}")));
+            preview.new_findings()
+        }
         None if refuses == Refuses::Everything => {
             match daemon.connect_with_timeout()?.ask(&Request::Preview { change: change.clone() }) {
                 // The daemon understands the request, and says what is wrong with the change.
@@ -131,13 +149,30 @@ pub(super) fn print_findings(findings: &[Finding]) {
     }
 }
 
-/// Returns a warning if a change leaves a resource without any node to run on.
-pub(super) fn warning_if_stranded(daemon: &Daemon, change: &Change) -> Result<Option<String>, CommandError> {
-    let Change::Resource { resource, change: ResourceChange::Move { .. } | ResourceChange::Ban { .. } } = change else {
-        return Ok(None);
-    };
-    let strands = Preview::of(daemon, change)?.is_some_and(|preview| preview.strands(resource));
-    Ok(strands.then(|| {
-        format!("{resource} can't run on any node after this change; it stays stopped until 'pengine resource clear {resource}'")
-    }))
+/// Returns a warning if a command does harm that its user may not expect.
+pub(super) fn warning(daemon: &Daemon, change: &Change) -> Result<Option<String>, CommandError> {
+    Ok(match change {
+        Change::Resource { resource, change: ResourceChange::Move { .. } | ResourceChange::Ban { .. } } => Preview::of(
+            daemon, change,
+        )?
+        .filter(|preview| preview.strands(resource))
+        .map(|_| {
+            format!(
+                "{resource} can't run on any node after this change; it stays stopped until 'pengine resource clear {resource}'"
+            )
+        }),
+        Change::Node { change: NodeChange::Maintenance { on: false }, .. }
+        | Change::Resource { change: ResourceChange::Manage, .. } => {
+            Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
+        }
+        _ => None,
+    })
+}
+
+/// Managing the services of a node that has left gets it fenced (NODE-36).
+fn fencing_warning(preview: &Preview) -> Option<String> {
+    let nodes = preview.newly_unclean().join(", ");
+    (!nodes.is_empty()).then(|| {
+        format!("this change gets {nodes} fenced, because services there can't be stopped; if pengined has ended there, start it first")
+    })
 }

@@ -132,7 +132,7 @@ impl ResourceArgs {
 
 impl ResourceArg {
     fn make(&self, daemon: &Daemon, change: ResourceChange) -> Result<(), CommandError> {
-        self.change.make(daemon, Change::Resource { resource: self.resource.clone(), change })
+        self.change.make_with_warning(daemon, Change::Resource { resource: self.resource.clone(), change }, true)
     }
 }
 
