@@ -136,7 +136,7 @@ pub(super) fn with_inputs(inputs: &BTreeMap<u32, &[u32]>, actions: &[u32]) -> BT
     found
 }
 
-fn is_probe(action: &GraphAction) -> bool {
+pub(super) fn is_probe(action: &GraphAction) -> bool {
     action.attribute("operation") == Some("monitor") && action.interval_ms() == 0
 }
 

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::transition::{ElementKind, GraphAction, Transition};
 
 use super::load::{Demand, Limits, Load};
-use super::precedence::{Precedence, precedence};
+use super::precedence::{Precedence, is_probe, precedence};
 
 /// The priority of actions that belong to finished ones, such as notifications.
 const INFINITE_PRIORITY: i32 = 1_000_000;
@@ -157,6 +157,12 @@ impl TransitionRunner {
     pub fn ended_actions(&self) -> impl Iterator<Item = &GraphAction> {
         let synapses = self.transition.synapses.iter().zip(&self.states);
         synapses.filter(|(_, state)| **state == ActionState::Ended).map(|(synapse, _)| &synapse.action)
+    }
+
+    /// Whether a probe has not ended yet.
+    pub fn has_open_probes(&self) -> bool {
+        let mut synapses = self.transition.synapses.iter().zip(&self.states);
+        synapses.any(|(synapse, state)| *state != ActionState::Ended && is_probe(&synapse.action))
     }
 
     /// Whether all actions have succeeded.

@@ -26,8 +26,16 @@ impl Core {
             have_quorum: self.membership.quorum,
             transition: self.transition_status(),
             version: self.document.version(),
-            text: texts.collect(),
+            text: self.probing_note().into_iter().chain(texts).collect(),
         }
+    }
+
+    /// A resource without a history is shown as stopped, though it may run.
+    fn probing_note(&self) -> Option<String> {
+        let is_probing = (self.counters.decisions == 0 && self.timer.is_due(self.now))
+            || self.transitions.current().is_some_and(TransitionRunner::has_open_probes)
+            || self.commands.operations().any(Operation::is_probe);
+        is_probing.then(|| "The cluster is still probing, so a service that is shown as stopped may be running.\n\n".to_owned())
     }
 
     fn node_status(&self, node: &document::NodeStatus) -> NodeStatus {

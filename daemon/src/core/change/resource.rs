@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::Cib;
-use pengine::cib::edit::{MoveKind, add_move, remove_moves};
+use pengine::cib::edit::{MoveKind, add_move, moves, remove_moves};
 use pengine::cib::{ElementId, ElementRef};
 use pengine_control::{Refusal, ResourceChange};
 use serde::{Deserialize, Serialize};
@@ -66,7 +66,9 @@ pub(super) fn configure(
         ResourceChange::Move { node: None } => {
             let node = only_node(editor, resource, id, active)?;
             let id = placement_id(editor, resource);
-            remove_moves(editor.tree(), root, |earlier| earlier.resource == id);
+            // Otherwise a second move between two nodes would stop the resource.
+            let ends_bans = !has_other_node(editor.root(), &id, &node);
+            remove_moves(editor.tree(), root, |earlier| earlier.resource == id && (ends_bans || earlier.kind != MoveKind::Ban));
             add_move(editor.tree(), root, MoveKind::Ban, &id, &node);
         }
         ResourceChange::Ban { node } => {
@@ -88,6 +90,14 @@ pub(super) fn configure(
         ResourceChange::Restart | ResourceChange::Cleanup { .. } => {}
     }
     Ok(())
+}
+
+/// Whether the bans of a resource leave it another node than this one.
+fn has_other_node(root: ElementRef<'_>, resource: &str, node: &str) -> bool {
+    let bans: Vec<_> = moves(root).filter(|found| (found.kind, found.resource) == (MoveKind::Ban, resource)).collect();
+    let nodes = root.child("configuration").and_then(|configuration| configuration.child("nodes"));
+    let mut names = nodes.into_iter().flat_map(ElementRef::children).filter_map(|other| other.attr("uname"));
+    names.any(|name| !name.eq_ignore_ascii_case(node) && bans.iter().all(|ban| !ban.is_on(name)))
 }
 
 /// The node where a resource runs. Fails if there is none, or more than one.

@@ -241,16 +241,49 @@ fn the_dry_run_of_a_cleanup_starts_nothing_that_has_recovered() {
 }
 
 #[test]
-fn the_status_warns_before_a_failed_promotion_is_tried_again() {
+fn a_failed_promotion_costs_a_healthy_primary_no_second_demotion() {
     let mut world = Site::of(3).running(&format!("{POWER}{DATABASE}"));
     score(&mut world, 1, "500");
     world.fault(3, "db", "promote", Fault::Exits(1));
     score(&mut world, 3, "900");
     world.run_for(30_000);
-    assert_eq!(world.promoted("db"), [1]);
+    let demotions = world.calls("db", "demote").len();
+    world.change(1, mark(1));
+    world.run_for(1_000_000);
+    assert_eq!((world.promoted("db"), world.calls("db", "demote").len()), (vec![1], demotions));
     let problems = world.health(1).problems;
-    assert!(problems.iter().any(|problem| problem.text.contains("demotes db on n1, to try n3 again")), "{problems:?}");
+    assert!(problems.iter().any(|problem| problem.text.contains("stays promoted where it is, although n3")), "{problems:?}");
+    assert!(!plan_of(&mut world, mark(2)).contains("* Demote"));
+    let settings = pengine::Settings { now: 1, ..pengine::Settings::default() };
+    let explanation = pengine::explain::diagnose(world.document(1), &settings, "db", None).unwrap().to_text();
+    assert!(!explanation.contains("demote"), "{explanation}");
+    println!("{explanation}");
 
+    // Without the primary, the node gets its chance.
+    world.mend();
+    world.change(1, node_change(1, NodeChange::Standby { on: true }));
+    world.run_for(5_000);
+    assert_eq!(world.promoted("db"), [3]);
+}
+
+#[test]
+fn a_cleanup_tries_a_failed_promotion_again() {
+    let mut world = Site::of(3).running(&format!("{POWER}{DATABASE}"));
+    score(&mut world, 1, "500");
+    world.fault(3, "db", "promote", Fault::Exits(1));
+    score(&mut world, 3, "900");
+    world.mend();
+    world.change(1, resource_change("db", ResourceChange::Cleanup { node: None }));
+    world.run_for(5_000);
+    assert_eq!(world.promoted("db"), [3]);
+}
+
+#[test]
+fn the_status_says_that_an_instance_has_reached_its_threshold() {
+    let mut world = Site::of(3).running(&format!("{POWER}{DATABASE}"));
+    score(&mut world, 1, "500");
+    world.fault(3, "db", "promote", Fault::Exits(1));
+    score(&mut world, 3, "900");
     world.change(1, replacement(&format!("{POWER}{DATABASE} migration-threshold=1")));
     world.run_for(10_000);
     let problems = world.health(1).problems;
@@ -270,6 +303,47 @@ fn a_move_keeps_the_bans_from_other_nodes() {
     }
     world.run_for(5_000);
     assert!(world.active("vm").is_empty());
+}
+
+#[test]
+fn a_move_away_ends_earlier_bans_only_if_they_leave_no_node() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive vm Dummy\nlocation a vm 30: n1\nlocation b vm 20: n2"));
+    let mut move_away = || {
+        world.change(1, resource_change("vm", ResourceChange::Move { node: None }));
+        world.run_for(5_000);
+        world.active("vm")
+    };
+    assert_eq!([(); 3].map(|()| move_away()), [[2], [3], [1]]);
+}
+
+#[test]
+fn what_is_removed_in_maintenance_keeps_its_order_across_nodes_and_has_time_to_stop() {
+    let services = "primitive a Dummy op stop timeout=120s\nprimitive b Dummy op stop timeout=120s\norder later b a\n\
+                    location here a inf: n1\nlocation there b inf: n2";
+    let mut world = Site::of(3).running(&format!("{POWER}{services}"));
+    world.fault(None, "b", "start", Fault::Takes(2_000));
+    world.change(1, resource_change("b", ResourceChange::Restart));
+    world.run_for(10_000);
+    world.change(1, replacement(&format!("{POWER}property maintenance-mode=true")));
+    world.fault(None, "a", "stop", Fault::Takes(90_000));
+    world.change(1, replacement(POWER));
+    world.run_for(120_000);
+    let [a, b] = ["a", "b"].map(|service| *world.calls(service, "stop").last().unwrap());
+    assert!(a.has_succeeded() && a.ended.unwrap().at_ms <= b.began_ms && world.fenced().is_empty());
+}
+
+#[test]
+fn the_status_says_that_probes_are_outstanding() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive a Dummy"));
+    world.fault(None, "a", "monitor", Fault::Holds);
+    world.ask_extended(1, ExtendedRequest::Refresh { resource: "a".to_owned(), node: None });
+    let says_so = |world: &mut World| {
+        world.run_for(2_000);
+        matches!(world.ask(1, Request::Status), Reply::Status(status) if status.text.contains("still probing"))
+    };
+    assert!(says_so(&mut world));
+    world.mend();
+    assert!(!says_so(&mut world));
 }
 
 #[test]
