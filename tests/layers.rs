@@ -38,6 +38,7 @@ const ENGINE: &[&str] = &[
     "schedule",
     "analysis",
     "report",
+    "config",
     "lib",
 ];
 

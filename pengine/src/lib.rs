@@ -54,12 +54,13 @@ pub use pengine_convert as convert;
 pub use pengine_engine::check;
 #[doc(inline)]
 pub use pengine_engine::{
-    Cib, CibError, Diagnostic, FenceDevice, Limits, NodeMembership, Placement, Planned, Planner, Problem, Schedule, Settings,
-    Severity, Snapshot, agent, audit, cib, comparison, explain, interruption, record, report, schedule, simulate, transition,
+    Cib, CibError, Diagnostic, FenceDevice, Limits, NodeMembership, NodeState, Placement, Planned, Planner, Problem, Schedule,
+    Settings, Severity, Snapshot, agent, audit, cib, comparison, explain, interruption, petgraph, record, report, schedule,
+    simulate, transition,
 };
 #[cfg(feature = "configure")]
 #[doc(inline)]
-pub use pengine_engine::{crm_language, history};
+pub use pengine_engine::{config, crm_language, history};
 
 /// The options and the output of Pacemaker's `crm_mon`. `pengine_host::monitor` runs the command.
 #[cfg(feature = "monitor")]

@@ -9,6 +9,8 @@ mod analysis;
 mod base;
 pub mod cib;
 #[cfg(feature = "configure")]
+pub mod config;
+#[cfg(feature = "configure")]
 pub mod crm_language;
 mod model;
 mod place;
@@ -31,7 +33,8 @@ pub use base::limits::Limits;
 #[doc(hidden)]
 pub use base::spelling;
 pub use cib::{Cib, CibError};
-pub use model::{Diagnostic, NodeMembership, Problem, Settings, Severity};
+pub use model::{Diagnostic, NodeMembership, NodeState, Problem, Settings, Severity};
+pub use petgraph;
 pub use schedule::{Placement, Planned, Planner, Schedule, Snapshot, schedule};
 
 /// Simulation: changes a copy of the CIB, schedules it, and carries out the transition on the copy.

@@ -9,11 +9,21 @@ use super::scalar::leading_integer;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Score(i32);
 
+impl From<i32> for Score {
+    fn from(value: i32) -> Self {
+        Self::new(value.into())
+    }
+}
+
 impl Score {
     /// The resource must be there: one million.
     pub const INFINITY: Self = Self(1_000_000);
     /// The resource must not be there: minus one million.
     pub const MINUS_INFINITY: Self = Self(-1_000_000);
+    /// Another name for [`Score::INFINITY`].
+    pub const MUST: Self = Self::INFINITY;
+    /// Another name for [`Score::MINUS_INFINITY`].
+    pub const NEVER: Self = Self::MINUS_INFINITY;
     /// No preference.
     pub const ZERO: Self = Self(0);
 

@@ -49,8 +49,36 @@ pub struct NodeMembership {
     pub member: bool,
     /// `crmd`: the node's controller is running.
     pub controller: bool,
-    /// `join`: `member`, `pending`, `down` or `banned`.
+    /// `join`: `member`, `pending`, `down` or `banned`. Any other word gets the node fenced, so prefer [`NodeMembership::new`].
     pub join: String,
     /// `expected`: `member` or `down`.
     pub expected: String,
+}
+
+/// What is known about a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum NodeState {
+    /// It is a member of the cluster.
+    Online,
+    /// It has gone without a word, so it may still run its resources.
+    Lost,
+    /// It has left in order, or was fenced.
+    Off,
+}
+
+impl NodeMembership {
+    /// The membership of a node in this state.
+    #[must_use]
+    pub fn new(node: impl Into<String>, state: NodeState) -> Self {
+        let word = |is_member: bool| if is_member { "member" } else { "down" }.to_owned();
+        let is_online = state == NodeState::Online;
+        Self {
+            node: node.into(),
+            member: is_online,
+            controller: is_online,
+            join: word(is_online),
+            expected: word(state != NodeState::Off),
+        }
+    }
 }

@@ -1,5 +1,6 @@
 //! The transition graph: which actions have to run, and in what order (chapter 11 of docs/behaviour).
 
+mod action;
 mod attributes;
 mod dot;
 mod element;
@@ -9,11 +10,14 @@ mod header;
 mod order;
 #[cfg(feature = "serde")]
 mod serialize;
+mod work;
 mod xml;
 
+pub use action::Action;
 pub use dot::DotOptions;
 pub(crate) use dot::dot;
 pub(crate) use element::{key_text, resource_element, shown_key};
 pub(crate) use executable_action::{ActionWork, AgentCall, ExecutableAction};
 pub use graph::{Details, ElementKind, GraphAction, Synapse, Transition};
+pub use work::Work;
 pub(crate) use xml::graph;

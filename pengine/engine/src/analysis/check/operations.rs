@@ -1,6 +1,7 @@
 //! Checks the timeouts, intervals and values of operations.
 
 use std::collections::BTreeMap;
+use std::num::NonZeroU32;
 
 use roxmltree::Node;
 use rustc_hash::FxHashMap;
@@ -65,6 +66,10 @@ fn check_values<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>) {
             let message = format!("'{text}' is not a valid value for {name}; use one of {}", words.join(", "));
             collector.note(Code::InvalidValue, op, name, message);
         }
+    }
+    let thresholds = op.descendants().filter(|pair| pair.attribute("name") == Some("failure-threshold"));
+    for pair in thresholds.filter(|pair| !pair.attribute("value").is_some_and(|text| text.parse::<NonZeroU32>().is_ok())) {
+        collector.note(Code::InvalidValue, pair, "value", "failure-threshold must be a number from 1".to_owned());
     }
     check_failed_stop(collector, op);
 }

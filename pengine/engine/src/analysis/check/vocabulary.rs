@@ -168,7 +168,7 @@ const META: &[MetaAttribute] = &[
 
 /// Settings of operations that no resource has.
 pub(super) const OPERATION_SETTINGS: &[&str] =
-    &["timeout", "interval", "on-fail", "start-delay", "interval-origin", "record-pending"];
+    &["timeout", "interval", "on-fail", "start-delay", "interval-origin", "record-pending", "failure-threshold"];
 
 /// Finds a meta-attribute by its name.
 pub(super) fn meta_attribute(name: &str) -> Option<&'static MetaAttribute> {

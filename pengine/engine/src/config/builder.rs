@@ -1,0 +1,191 @@
+//! Collects the parts of a configuration.
+
+use std::time::Duration;
+
+use rustc_hash::FxHashSet;
+
+use super::error::is_error_in_program;
+use super::part::{Part, Values, time};
+use super::{
+    Colocation, Config, ConfigError, Constraint, Fencing, Location, NoQuorum, Node, Order, Resource, Step, Strategy, Subject,
+};
+use crate::analysis::check::Finding;
+use crate::cib::{Cib, EditableCib, Score, xml_id};
+
+/// The schema of new configurations.
+const SCHEMA: &str = "pacemaker-4.0";
+
+/// The parts of a new configuration, or of an update. [The module](super) has an example.
+#[derive(Debug, Clone, Default)]
+#[must_use]
+pub struct ConfigBuilder {
+    pub(super) nodes: Vec<Node>,
+    pub(super) resources: Vec<Resource>,
+    pub(super) constraints: Vec<Part>,
+    pub(super) fencing: Option<Fencing>,
+    pub(super) levels: Vec<Part>,
+    pub(super) options: Values,
+    pub(super) resource_defaults: Values,
+    pub(super) operation_defaults: Values,
+    pub(super) removed: Vec<String>,
+}
+
+impl ConfigBuilder {
+    /// Adds a node.
+    pub fn node(self, node: impl Into<Node>) -> Self {
+        self.nodes([node])
+    }
+
+    /// Adds nodes.
+    pub fn nodes(mut self, nodes: impl IntoIterator<Item = impl Into<Node>>) -> Self {
+        self.nodes.extend(nodes.into_iter().map(Into::into));
+        self
+    }
+
+    /// Says who fences. A new configuration needs this.
+    pub fn fencing(self, fencing: Fencing) -> Self {
+        Self { fencing: Some(fencing), ..self }.option("fencing-enabled", fencing != Fencing::Off)
+    }
+
+    /// Adds a way to fence a node, which needs all these devices. The cluster tries the lowest level first.
+    pub fn fencing_level(mut self, node: &str, level: u8, devices: &[&str]) -> Self {
+        let part = Part::new("fencing-level").with("id", xml_id(&format!("fence-{node}-level-{level}")));
+        self.levels.push(part.with("target", node).with("index", level).with("devices", devices.join(",")));
+        self
+    }
+
+    /// Adds a resource.
+    pub fn resource(self, resource: Resource) -> Self {
+        self.resources([resource])
+    }
+
+    /// Adds resources.
+    pub fn resources(mut self, resources: impl IntoIterator<Item = Resource>) -> Self {
+        self.resources.extend(resources);
+        self
+    }
+
+    /// Adds a [`Location`], a [`Colocation`], an [`Order`] or a [`Ticket`](super::Ticket).
+    pub fn constraint(mut self, constraint: impl Into<Constraint>) -> Self {
+        self.constraints.push(constraint.into().0);
+        self
+    }
+
+    /// Adds a [`Location::node`].
+    pub fn prefer(self, subject: impl Into<Subject>, node: &str, score: impl Into<Score>) -> Self {
+        self.constraint(Location::node(subject, node, score))
+    }
+
+    /// Adds a [`Colocation::new`].
+    pub fn colocate(self, dependent: impl Into<Subject>, primary: impl Into<Subject>, score: impl Into<Score>) -> Self {
+        self.constraint(Colocation::new(dependent, primary, score))
+    }
+
+    /// Adds an [`Order::new`].
+    pub fn order(self, first: impl Into<Step>, then: impl Into<Step>) -> Self {
+        self.constraint(Order::new(first, then))
+    }
+
+    /// The score that each resource adds to the node where it runs. The default is 1, so nothing moves without a reason.
+    pub fn stickiness(mut self, score: impl Into<Score>) -> Self {
+        self.resource_defaults.set("resource-stickiness", score.into());
+        self
+    }
+
+    /// How long an operation may take that has no timeout of its own. The default is 20 seconds.
+    pub fn timeout(mut self, timeout: Duration) -> Self {
+        self.operation_defaults.set("timeout", time(timeout));
+        self
+    }
+
+    /// How long fencing may take. The default is 60 seconds.
+    pub fn fencing_timeout(self, timeout: Duration) -> Self {
+        self.option("fencing-timeout", time(timeout))
+    }
+
+    /// What the nodes do that have no quorum.
+    pub fn without_quorum(self, policy: NoQuorum) -> Self {
+        self.option("no-quorum-policy", policy.as_str())
+    }
+
+    /// How resources share the capacities of nodes.
+    pub fn strategy(self, strategy: Strategy) -> Self {
+        self.option("placement-strategy", strategy.as_str())
+    }
+
+    /// How long a new cluster waits for nodes that it has never seen, before it fences them. The default is 20 seconds.
+    pub fn wait_for_nodes(self, wait: Duration) -> Self {
+        self.option("dc-deadtime", time(wait))
+    }
+
+    /// How many jobs run at once in the whole cluster. Monitors that repeat don't count. By default there is no limit.
+    pub fn max_jobs(self, jobs: u32) -> Self {
+        self.option("batch-limit", jobs)
+    }
+
+    /// The same for each node.
+    pub fn max_jobs_per_node(self, jobs: u32) -> Self {
+        self.option("node-action-limit", jobs)
+    }
+
+    /// The same for the live migrations from or to each node.
+    pub fn max_migrations(self, migrations: u32) -> Self {
+        self.option("migration-limit", migrations)
+    }
+
+    /// Sets any of Pacemaker's cluster options.
+    pub fn option(mut self, name: impl Into<String>, value: impl ToString) -> Self {
+        self.options.set(name, value);
+        self
+    }
+
+    /// In an update, removes a node, a constraint, or a resource with its members and its constraints.
+    pub fn remove(mut self, id: impl Into<String>) -> Self {
+        self.removed.push(id.into());
+        self
+    }
+
+    /// Whether it adds or replaces the primitive with this id.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_primitive(&self, id: &str) -> bool {
+        self.resources.iter().any(|resource| resource.contains(id))
+    }
+
+    /// Makes a new configuration.
+    ///
+    /// # Errors
+    ///
+    /// It has something that [`check`](crate::check::check) calls an error, names an unknown node or option, or doesn't say who fences.
+    pub fn build(mut self) -> Result<Config, ConfigError> {
+        if self.fencing.is_none() {
+            return Err(ConfigError::of(["say who fences a lost node, for example with .fencing(Fencing::ByCaller)"]));
+        }
+        if self.resource_defaults.get("resource-stickiness").is_none() {
+            self = self.stickiness(1);
+        }
+        let config = Config::with_findings(self.merged_into(EditableCib::empty(SCHEMA))?)?;
+        ConfigError::of_findings(config.warnings.iter().filter(|finding| is_error_in_program(finding)))?;
+        Ok(config)
+    }
+
+    /// Adds these parts to the configuration of a CIB.
+    ///
+    /// A resource or a constraint replaces the one with its id, but a resource stays stopped or unmanaged if it was. A node keeps the
+    /// attributes and capacities that the update doesn't name.
+    ///
+    /// # Errors
+    ///
+    /// As for [`Self::build`]. Errors that the CIB had before block nothing.
+    pub fn update(&self, cib: &Cib) -> Result<Config, ConfigError> {
+        let before = EditableCib::parse(&cib.to_xml())?;
+        let config = Config::with_findings(self.merged_into(before.clone())?)?;
+        let mut errors = config.warnings.iter().filter(|finding| is_error_in_program(finding)).peekable();
+        if errors.peek().is_some() {
+            let identity = |finding: &Finding| (finding.code, finding.id.clone(), finding.message.clone());
+            let known: FxHashSet<_> = Config::with_findings(before)?.warnings.iter().map(identity).collect();
+            ConfigError::of_findings(errors.filter(|finding| !known.contains(&identity(finding))))?;
+        }
+        Ok(config)
+    }
+}

@@ -1,0 +1,111 @@
+//! Configurations that are built with types, without XML.
+//!
+//! ```
+//! # use pengine_engine as pengine;
+//! use pengine::config::{Config, Fencing, Node, Promotion, Resource, Score, promote, promoted, secs, start};
+//!
+//! let config = Config::builder()
+//!     .nodes(["a", "b", "c"].map(|name| Node::new(name).capacity("memory", 16)))
+//!     .fencing(Fencing::ByCaller)
+//!     .resource(Resource::new("disk").promotable(Promotion::Anywhere).monitor(secs(10)))
+//!     .resource(Resource::new("vm").needs("memory", 4).monitor(secs(10)))
+//!     .colocate("vm", promoted("disk"), Score::MUST)
+//!     .order(promote("disk"), start("vm"))
+//!     .build()?;
+//! # Ok::<(), pengine::config::ConfigError>(())
+//! ```
+
+mod builder;
+mod constraint;
+mod error;
+mod merge;
+mod node;
+mod options;
+mod part;
+mod resource;
+mod rule;
+mod state;
+mod subject;
+
+use std::time::Duration;
+
+use crate::analysis::check::{Finding, check_parsed};
+use crate::cib::{Cib, EditableCib, ElementId, ElementRef};
+use crate::crm_language;
+
+pub use crate::cib::Score;
+pub use builder::ConfigBuilder;
+pub use constraint::{Colocation, Constraint, Location, Order, Set, Ticket, TicketLoss};
+pub use error::ConfigError;
+pub use node::Node;
+#[doc(hidden)]
+pub use options::CALLER_DEVICE;
+pub use options::{Fencing, NoQuorum, Strategy};
+pub use resource::{Monitor, OnFail, Operation, Promotion, Resource};
+pub use rule::{Attribute, Rule, attribute};
+pub use state::ClusterState;
+pub use subject::{Step, Subject, demote, promote, promoted, start, stop, unpromoted};
+
+/// A time in seconds.
+#[must_use]
+pub const fn secs(seconds: u64) -> Duration {
+    Duration::from_secs(seconds)
+}
+
+/// A configuration in which [`check`](crate::check::check) finds no error. [The module](self) has an example.
+#[derive(Debug, Clone)]
+pub struct Config {
+    cib: Cib,
+    warnings: Vec<Finding>,
+}
+
+impl Config {
+    /// Begins an empty configuration.
+    #[must_use]
+    pub fn builder() -> ConfigBuilder {
+        ConfigBuilder::default()
+    }
+
+    /// Takes the configuration of a CIB, without its state.
+    ///
+    /// # Errors
+    ///
+    /// The configuration has errors.
+    pub fn from_cib(cib: &Cib) -> Result<Self, ConfigError> {
+        let config = Self::with_findings(EditableCib::parse(&cib.to_xml())?)?;
+        ConfigError::of_findings(config.warnings.iter().filter(|finding| error::is_error(finding)))?;
+        Ok(config)
+    }
+
+    /// Reads the language of `crm configure`.
+    ///
+    /// # Errors
+    ///
+    /// The text or the configuration has errors.
+    pub fn from_crm(text: &str) -> Result<Self, ConfigError> {
+        let (cib, _) = crm_language::parse(text).map_err(ConfigError::of)?;
+        Self::from_cib(&Cib::parse(cib.to_xml())?)
+    }
+
+    /// Checks a document. The errors are among the warnings.
+    fn with_findings(mut cib: EditableCib) -> Result<Self, ConfigError> {
+        let states: Vec<ElementId> =
+            cib.root().children_named("status").flat_map(ElementRef::children).map(ElementRef::element_id).collect();
+        states.into_iter().for_each(|state| cib.tree_mut().remove(state));
+        let text = cib.to_xml();
+        let cib = Cib::parse(text.as_str())?;
+        Ok(Self { warnings: check_parsed(&text, &cib, 0)?.findings, cib })
+    }
+
+    /// The configuration as a CIB without a state. [`Cib::to_xml`] gives a text to keep.
+    #[must_use]
+    pub fn cib(&self) -> &Cib {
+        &self.cib
+    }
+
+    /// What may be a mistake, although the cluster can work with it.
+    #[must_use]
+    pub fn warnings(&self) -> &[Finding] {
+        &self.warnings
+    }
+}

@@ -1,0 +1,63 @@
+//! The choices among the options of a cluster.
+
+/// The id and the agent of the fence device that stands for [`Fencing::ByCaller`].
+pub const CALLER_DEVICE: &str = "fence_by_caller";
+
+/// Who makes sure that a lost node runs nothing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Fencing {
+    /// Your program does it, for any node.
+    ByCaller,
+    /// The resources whose agents have the class `stonith` do it.
+    ByDevices,
+    /// Nobody. The resources of a lost node start elsewhere at once, although they may still run. That can destroy data.
+    Off,
+}
+
+/// What the nodes do that have no quorum.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum NoQuorum {
+    /// They stop all resources. This is the default.
+    Stop,
+    /// They keep what they run, and take over nothing.
+    Freeze,
+    /// They demote promotable resources, and stop the others.
+    Demote,
+    /// They go on as with quorum.
+    Ignore,
+}
+
+impl NoQuorum {
+    pub(super) fn as_str(self) -> &'static str {
+        match self {
+            Self::Stop => "stop",
+            Self::Freeze => "freeze",
+            Self::Demote => "demote",
+            Self::Ignore => "ignore",
+        }
+    }
+}
+
+/// Which node a resource takes, among those that have room for it and the best score.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Strategy {
+    /// The one with the most free capacity. This is the default if a resource needs a capacity.
+    Balanced,
+    /// The one with the fewest resources.
+    FewestResources,
+    /// The first one, so that few nodes are in use.
+    Packed,
+}
+
+impl Strategy {
+    pub(super) fn as_str(self) -> &'static str {
+        match self {
+            Self::Balanced => "balanced",
+            Self::FewestResources => "utilization",
+            Self::Packed => "minimal",
+        }
+    }
+}

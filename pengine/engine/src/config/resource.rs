@@ -1,0 +1,362 @@
+//! Resources of a configuration: single ones, groups and clones.
+
+use std::time::Duration;
+
+use super::part::{Part, Values, time};
+use crate::agent::AgentName;
+use crate::cib::Score;
+use crate::cib::edit::is_id;
+
+/// The provider of agents that are part of the caller's program.
+const CALLER: &str = "caller";
+
+/// A service that the cluster keeps running, or a group of them.
+///
+/// ```
+/// # use pengine_engine as pengine;
+/// use pengine::config::{Monitor, Operation, Resource, secs};
+///
+/// let vm = Resource::new("vm1")
+///     .kind("vm")
+///     .parameter("image", "debian.img")
+///     .monitor(Monitor::every(secs(10)).failure_threshold(3))
+///     .live_migration()
+///     .timeout_of(Operation::Migrate, secs(600));
+/// let site = Resource::group("site", [Resource::new("address"), Resource::new("web")]);
+/// ```
+#[derive(Debug, Clone)]
+#[must_use]
+pub struct Resource {
+    pub(super) id: String,
+    agent: AgentName,
+    parameters: Values,
+    meta: Values,
+    needs: Values,
+    monitor: Option<Monitor>,
+    timeout: Option<Duration>,
+    timeouts: Values,
+    /// None unless it is a group.
+    members: Option<Vec<Resource>>,
+    /// The meta-attributes of its clone, if it has one.
+    clone: Option<Values>,
+    pub(super) promotion: Option<Promotion>,
+}
+
+/// Which instances of a promotable resource may be promoted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Promotion {
+    /// Any that runs. This is right only if all instances have the same data at all times.
+    Anywhere,
+    /// Only one for which you have reported a score, the highest first. Use this if a replica can be out of date.
+    ByScore,
+}
+
+/// An operation that can have a timeout of its own.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub enum Operation {
+    Start,
+    Stop,
+    Promote,
+    Demote,
+    /// Each half of a live migration.
+    Migrate,
+    Notify,
+}
+
+/// A check that repeats while a resource runs. An interval alone converts into one.
+#[derive(Debug, Clone)]
+#[must_use]
+pub struct Monitor {
+    interval: Duration,
+    timeout: Option<Duration>,
+    on_fail: Option<OnFail>,
+    meta: Values,
+}
+
+/// What follows a failed monitor.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum OnFail {
+    /// The resource stops, and starts again. This is the default.
+    Restart,
+    /// It stays stopped until a cleanup.
+    Stop,
+    /// The cluster leaves it alone until a cleanup.
+    Block,
+    /// Nothing.
+    Ignore,
+    /// All resources leave the node.
+    Standby,
+    /// The node is fenced.
+    Fence,
+}
+
+impl Monitor {
+    /// A monitor that runs again this long after its last end.
+    pub fn every(interval: Duration) -> Self {
+        Self { interval, timeout: None, on_fail: None, meta: Values::default() }
+    }
+
+    /// How long it may take.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self { timeout: Some(timeout), ..self }
+    }
+
+    /// What follows its failure.
+    pub fn on_fail(self, on_fail: OnFail) -> Self {
+        Self { on_fail: Some(on_fail), ..self }
+    }
+
+    /// A failure counts only if the monitor has failed so many times in a row. The default is 1.
+    pub fn failure_threshold(mut self, failures: u32) -> Self {
+        self.meta.set("failure-threshold", failures);
+        self
+    }
+
+    fn part(&self, interval: Duration, timeout: Option<Duration>) -> Part {
+        let on_fail = self.on_fail.map(|on_fail| match on_fail {
+            OnFail::Restart => "restart",
+            OnFail::Stop => "stop",
+            OnFail::Block => "block",
+            OnFail::Ignore => "ignore",
+            OnFail::Standby => "standby",
+            OnFail::Fence => "fence",
+        });
+        let part = Part::new("op").with("name", "monitor").with("interval", time(interval));
+        part.with_some("timeout", self.timeout.or(timeout).map(time))
+            .with_some("on-fail", on_fail)
+            .with_set("meta_attributes", &self.meta)
+    }
+}
+
+impl From<Duration> for Monitor {
+    fn from(interval: Duration) -> Self {
+        Self::every(interval)
+    }
+}
+
+impl Resource {
+    /// A single service. Its id begins with a letter, and has letters, digits, `.`, `-` and `_`.
+    pub fn new(id: impl Into<String>) -> Self {
+        Self {
+            id: id.into(),
+            agent: AgentName::ocf(CALLER, "service"),
+            parameters: Values::default(),
+            meta: Values::default(),
+            needs: Values::default(),
+            monitor: None,
+            timeout: None,
+            timeouts: Values::default(),
+            members: None,
+            clone: None,
+            promotion: None,
+        }
+    }
+
+    /// Services that run on one node, start in this order, and stop in the reverse one.
+    pub fn group(id: impl Into<String>, members: impl IntoIterator<Item = Self>) -> Self {
+        Self { members: Some(members.into_iter().collect()), ..Self::new(id) }
+    }
+
+    /// Names the kind of service, so that your program can tell its jobs apart. The default is `service`.
+    pub fn kind(self, kind: &str) -> Self {
+        self.agent(AgentName::ocf(CALLER, kind))
+    }
+
+    /// Names an installed agent, for a cluster that `pengined` or Pacemaker runs.
+    pub fn agent(self, agent: AgentName) -> Self {
+        Self { agent, ..self }
+    }
+
+    /// Sets a parameter that each of its jobs gets. A changed parameter restarts the resource.
+    pub fn parameter(mut self, name: impl Into<String>, value: impl ToString) -> Self {
+        self.parameters.set(name, value);
+        self
+    }
+
+    /// It runs only where so much of a [capacity](super::Node::capacity) is free.
+    pub fn needs(mut self, name: impl Into<String>, amount: u32) -> Self {
+        self.needs.set(name, amount);
+        self
+    }
+
+    /// Checks it while it runs. Without a monitor, the cluster doesn't notice that it has failed.
+    pub fn monitor(self, monitor: impl Into<Monitor>) -> Self {
+        Self { monitor: Some(monitor.into()), ..self }
+    }
+
+    /// How long each of its operations may take. The default is 20 seconds. A stop that takes longer gets its node fenced.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self { timeout: Some(timeout), ..self }
+    }
+
+    /// How long one of its operations may take.
+    pub fn timeout_of(mut self, operation: Operation, timeout: Duration) -> Self {
+        let names: &[&str] = match operation {
+            Operation::Start => &["start"],
+            Operation::Stop => &["stop"],
+            Operation::Promote => &["promote"],
+            Operation::Demote => &["demote"],
+            Operation::Migrate => &["migrate_to", "migrate_from"],
+            Operation::Notify => &["notify"],
+        };
+        names.iter().for_each(|&name| self.timeouts.set(name, time(timeout)));
+        self
+    }
+
+    /// It moves without a stop, unless something that it needs must move, too.
+    pub fn live_migration(self) -> Self {
+        self.meta("allow-migrate", true)
+    }
+
+    /// The score that it adds to the node where it runs.
+    pub fn stickiness(self, score: impl Into<Score>) -> Self {
+        self.meta("resource-stickiness", score.into())
+    }
+
+    /// If there is no room for all resources, those with a higher priority run.
+    pub fn priority(self, priority: i32) -> Self {
+        self.meta("priority", priority)
+    }
+
+    /// It leaves a node after so many failures there. By default it restarts in place, and only a failed start moves it.
+    pub fn move_after_failures(self, failures: u32) -> Self {
+        self.meta("migration-threshold", failures)
+    }
+
+    /// Its failures expire after this time. By default they last until a cleanup, or until the node restarts.
+    pub fn forget_failures_after(self, after: Duration) -> Self {
+        self.meta("failure-timeout", time(after))
+    }
+
+    /// It doesn't run until you start it.
+    pub fn stopped(self) -> Self {
+        self.meta("target-role", "Stopped")
+    }
+
+    /// Sets any of Pacemaker's meta-attributes.
+    pub fn meta(mut self, name: impl Into<String>, value: impl ToString) -> Self {
+        self.meta.set(name, value);
+        self
+    }
+
+    /// It runs on each node.
+    pub fn cloned(mut self) -> Self {
+        // Otherwise a clone that needs another one would restart on all nodes whenever one instance of the other does.
+        self.clone.get_or_insert_with(|| Values(vec![("interleave".to_owned(), "true".to_owned())]));
+        self
+    }
+
+    /// It runs on so many nodes.
+    pub fn instances(self, count: u32) -> Self {
+        self.clone_meta("clone-max", count)
+    }
+
+    /// It runs on each node, and one instance is promoted.
+    pub fn promotable(self, promotion: Promotion) -> Self {
+        Self { promotion: Some(promotion), ..self.clone_meta("promotable", true) }
+    }
+
+    /// So many instances of a promotable resource are promoted.
+    pub fn promoted_instances(self, count: u32) -> Self {
+        self.clone_meta("promoted-max", count)
+    }
+
+    /// It is cloned, and its instances hear when others start, stop, or change their roles.
+    pub fn notified(self) -> Self {
+        self.clone_meta("notify", true)
+    }
+
+    /// It is cloned, and its clone has this one of Pacemaker's meta-attributes.
+    pub fn clone_meta(self, name: impl Into<String>, value: impl ToString) -> Self {
+        let mut resource = self.cloned();
+        resource.clone.get_or_insert_default().set(name, value);
+        resource
+    }
+
+    pub(super) fn contains(&self, id: &str) -> bool {
+        self.id == id || self.members.iter().flatten().any(|member| member.id == id)
+    }
+
+    /// Whether it or a member needs a capacity.
+    pub(super) fn has_needs(&self) -> bool {
+        !self.needs.0.is_empty() || self.members.iter().flatten().any(|member| !member.needs.0.is_empty())
+    }
+
+    /// The mistakes that a check of the document would not find.
+    pub(super) fn problems(&self) -> Vec<String> {
+        let mut problems = self.own_problems();
+        for member in self.members.iter().flatten() {
+            problems.extend(member.own_problems());
+            if member.members.is_some() || member.clone.is_some() {
+                problems.push(format!("'{}' is a group or a clone, so it can't be a member of '{}'", member.id, self.id));
+            }
+        }
+        problems
+    }
+
+    fn own_problems(&self) -> Vec<String> {
+        let has_operations = self.monitor.is_some() || self.timeout.is_some() || !self.timeouts.0.is_empty();
+        let has_no_interval = self.monitor.as_ref().is_some_and(|monitor| monitor.interval.as_millis() == 0);
+        let has_promoted_max = self.clone.as_ref().is_some_and(|clone| clone.get("promoted-max").is_some());
+        let problems = [
+            (!is_id(&self.id), "is no id: begin with a letter, and use letters, digits, '.', '-' and '_'"),
+            (self.members.as_ref().is_some_and(Vec::is_empty), "is a group without members"),
+            (self.members.is_some() && has_operations, "is a group: give monitors and timeouts to its members"),
+            (has_no_interval, "has a monitor without an interval"),
+            (has_promoted_max && self.promotion.is_none(), "has promoted instances, but is not promotable"),
+        ];
+        problems.into_iter().filter(|(has, _)| *has).map(|(_, text)| format!("'{}' {text}", self.id)).collect()
+    }
+
+    /// The resource as an element, inside its clone if it has one.
+    pub(super) fn part(&self) -> Part {
+        let part = match &self.members {
+            Some(members) => {
+                self.element("group").with_children(members.iter().map(|member| member.primitive(self.promotion.is_some())))
+            }
+            None => self.primitive(self.promotion.is_some()),
+        };
+        let Some(clone) = &self.clone else { return part };
+        Part::new("clone").with("id", format!("{}-clone", self.id)).with_set("meta_attributes", clone).with_children([part])
+    }
+
+    fn element(&self, name: &'static str) -> Part {
+        let part = Part::new(name).with("id", &self.id).with_set("instance_attributes", &self.parameters);
+        part.with_set("meta_attributes", &self.meta).with_set("utilization", &self.needs)
+    }
+
+    fn primitive(&self, is_promotable: bool) -> Part {
+        let AgentName { class, provider, type_name } = &self.agent;
+        let part =
+            self.element("primitive").with("class", class).with_some("provider", provider.as_ref()).with("type", type_name);
+        let operations = self.operations(is_promotable);
+        part.with_children((!operations.is_empty()).then(|| Part::new("operations").with_children(operations)))
+    }
+
+    fn operations(&self, is_promotable: bool) -> Vec<Part> {
+        let mut timeouts = Values::default();
+        if let Some(timeout) = self.timeout {
+            let names = ["start", "stop", "monitor", "promote", "demote", "migrate_to", "migrate_from", "notify"];
+            names.into_iter().for_each(|name| timeouts.set(name, time(timeout)));
+        }
+        if let Some(timeout) = self.monitor.as_ref().and_then(|monitor| monitor.timeout) {
+            timeouts.set("monitor", time(timeout));
+        }
+        self.timeouts.0.iter().for_each(|(name, timeout)| timeouts.set(name, timeout));
+        let single = |(name, timeout): &(String, String)| {
+            Part::new("op").with("name", name).with("interval", "0s").with("timeout", timeout)
+        };
+        let mut operations: Vec<Part> = timeouts.0.iter().map(single).collect();
+        if let Some(monitor) = &self.monitor {
+            operations.push(monitor.part(monitor.interval, self.timeout));
+            // A promoted instance needs a monitor of its own, and monitors are told apart by their intervals.
+            let interval = monitor.interval.saturating_add(Duration::from_millis(1));
+            operations.extend(is_promotable.then(|| monitor.part(interval, self.timeout).with("role", "Promoted")));
+        }
+        operations
+    }
+}
