@@ -10,8 +10,10 @@ const CRATES: &[&str] = &[
     "pengine/engine",
     "pengine/convert",
     "daemon/control",
+    "pengine/controller",
     "pengine/host",
     "pengine/cli",
+    "daemon/tools",
     "daemon",
     "daemon/practice",
     "console",
@@ -45,7 +47,6 @@ const ENGINE: &[&str] = &[
 /// The layers of `daemon/src`.
 const DAEMON: &[&str] = &[
     "digest",
-    "xpath",
     "term",
     "core",
     "alerts",

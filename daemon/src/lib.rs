@@ -56,7 +56,6 @@ pub mod term;
 pub mod tools;
 #[doc(hidden)]
 pub mod worker;
-mod xpath;
 
 #[doc(hidden)]
 #[allow(deprecated)]

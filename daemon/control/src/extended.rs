@@ -4,6 +4,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::{AgentRequest, Change, Lifetime, NodeChange, Request, ResourceChange};
 
+/// Why a request is refused that not all nodes understand.
+#[doc(hidden)]
+pub const TOO_OLD: &str = "a node of the cluster runs an older version of pengined, which doesn't know this request";
+
 /// A further request of a client. It is sent like a [`Request`]. A daemon that doesn't know it answers with
 /// [`Refusal::Malformed`](crate::Refusal::Malformed).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -8,6 +8,7 @@
 #![forbid(unsafe_code)]
 
 mod change;
+#[cfg(unix)]
 mod client;
 mod copy;
 mod event;
@@ -16,10 +17,11 @@ mod request;
 mod status;
 
 pub use change::*;
+#[cfg(unix)]
 pub use client::{Client, ClientError, exit_status};
 pub use copy::copy_variable;
 pub use event::*;
-pub use extended::{ExtendedRequest, FenceAction};
+pub use extended::{ExtendedRequest, FenceAction, TOO_OLD};
 pub use request::*;
 pub use status::*;
 

@@ -125,11 +125,11 @@ impl Coordinator {
     }
 
     /// Handles a request. `from` is the node where it was made, and that node's number for it.
-    pub fn handle_request(&mut self, now: Now, from: (NodeId, RequestId), source: RequestSource, what: Request) {
+    pub fn handle_request(&mut self, now: Now, from: (NodeId, RequestId), mut source: RequestSource, what: Request) {
         self.last_request += 1;
         let id = RequestId(self.last_request);
         self.requesters.insert(id, from);
-        let source = RequestSource { node: self.names.get(&from.0).cloned(), ..source };
+        source.node = self.names.get(&from.0).cloned();
         self.handle(now, CoreEvent::UserRequest(source, id, what));
     }
 

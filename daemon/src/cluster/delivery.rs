@@ -74,7 +74,8 @@ impl ClusterNode {
             Message::WorkerReport(report) => self.with_coordinator(|coordinator, now| coordinator.handle_report(now, *report)),
             Message::Request { request, what, by, author } => {
                 self.requests.delivered(from == self.id, request);
-                let source = core::RequestSource { limited: by, author, node: None, details };
+                let mut source = core::RequestSource::default().with_details(details);
+                (source.limited, source.author) = (by, author);
                 self.with_coordinator(|coordinator, now| coordinator.handle_request(now, (from, request), source, *what));
             }
             Message::Saved(version, result) => {

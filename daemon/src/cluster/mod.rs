@@ -36,7 +36,6 @@ use pengine_control::{Event as ClusterEvent, Happening, Version};
 pub use agreement::Agreement;
 pub use message::*;
 pub use replica::Replica;
-pub(crate) use requests::TOO_OLD;
 pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 
 use crate::alerts::Alerts;

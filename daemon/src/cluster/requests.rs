@@ -18,8 +18,6 @@ const STATUS_PATIENCE_MS: u64 = 1_500;
 const TOOL_PATIENCE_MS: u64 = 250;
 /// After this many milliseconds the node tries again to save a configuration.
 const SAVE_AGAIN_MS: u64 = 30_000;
-/// Why a request is refused that not all nodes understand.
-pub(crate) const TOO_OLD: &str = "a node of the cluster runs an older version of pengined, which doesn't know this request";
 /// The beginning of the names of promotion scores.
 const PROMOTION_SCORE: &str = "master-";
 /// The oldest version of the protocol with access control lists.
@@ -141,7 +139,7 @@ impl ClusterNode {
             return self.outgoing.push(Message::Request { request, what: Box::new(what), by, author });
         }
         self.requests.open.remove(&request);
-        let reason = TOO_OLD;
+        let reason = pengine_control::TOO_OLD;
         let reply = self.local_copy().answer(self.now, source.limited.as_ref(), &what, reason);
         let refusal = || Reply::Refused(Refusal::Invalid { reason: format!("{reason}; update it first") });
         self.effects.push(NodeEffect::Reply(request, reply.unwrap_or_else(refusal)));

@@ -70,7 +70,7 @@ impl Connection {
             let Some(line) = line else { return Ok(()) };
             let judged = match request(&line, longest) {
                 Ok((request, details)) => {
-                    sender.judge(request).await.map(|(source, request)| (RequestSource { details, ..source }, request))
+                    sender.judge(request).await.map(|(source, request)| (source.with_details(details), request))
                 }
                 Err(refusal) => Err(refusal),
             };

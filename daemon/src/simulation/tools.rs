@@ -58,7 +58,7 @@ impl World {
     fn request_with(&mut self, node: u32, request: Request, details: RequestDetails) -> RequestId {
         self.last_number += 1;
         let id = RequestId(self.last_number);
-        let source = RequestSource { details, ..RequestSource::new(None, Author::new("ann", "console")) };
+        let source = RequestSource::new(None, Author::new("ann", "console")).with_details(details);
         if let Some(judge) = &mut self.judge {
             judge.observe_request(node, &request);
         }

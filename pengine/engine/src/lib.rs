@@ -32,6 +32,8 @@ pub use base::limits::Limits;
 #[cfg(feature = "check")]
 #[doc(hidden)]
 pub use base::spelling;
+#[doc(hidden)]
+pub use base::text_part::TextPart;
 pub use cib::{Cib, CibError};
 pub use model::{Diagnostic, NodeMembership, NodeState, Problem, Settings, Severity};
 pub use petgraph;

@@ -6,3 +6,4 @@ pub mod number_text;
 pub mod pacemaker_order;
 #[cfg(feature = "check")]
 pub mod spelling;
+pub mod text_part;

@@ -8,7 +8,6 @@ mod error;
 mod gzip;
 mod new_file;
 mod packing;
-mod text_part;
 
 use std::fs::File;
 use std::io::Read;
@@ -18,7 +17,7 @@ pub use error::ReadError;
 pub use gzip::GzipPacker;
 pub use new_file::{Durability, NewFile, folder_of, remove_drafts, replace_by_link};
 pub use packing::{Packing, pack_bzip2};
-pub use text_part::TextPart;
+pub use pengine::TextPart;
 
 /// Whether a file is compressed, according to its name.
 #[must_use]

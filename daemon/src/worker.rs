@@ -1,0 +1,4 @@
+//! The part of the controller that calls agents, under its released paths.
+
+pub use crate::former_paths::worker::*;
+pub use pengine_controller::worker::{InstanceChange, StartedInstance, Worker, WorkerEffect};

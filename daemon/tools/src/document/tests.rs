@@ -1,0 +1,167 @@
+//! `cibadmin` and `crm_diff` on files.
+#![allow(clippy::unwrap_used)]
+
+use std::ffi::OsString;
+use std::path::PathBuf;
+
+use crate::{Environment, ToolOutput, answer};
+
+const CIB: &str = r#"<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="12" num_updates="30">
+  <configuration>
+    <crm_config/>
+    <nodes/>
+    <resources>
+      <primitive id="ip" class="ocf" provider="heartbeat" type="IPaddr2"/>
+    </resources>
+    <constraints>
+      <rsc_order id="db-then-ip" first="db" then="ip"/>
+      <rsc_location id="home" rsc="ip" node="a/b" score="5"/>
+    </constraints>
+  </configuration>
+  <status/>
+</cib>
+"#;
+
+/// A folder with a CIB that tools work on.
+struct Place(tempfile::TempDir);
+
+impl Place {
+    fn new() -> Self {
+        let place = Self(tempfile::tempdir().unwrap());
+        std::fs::write(place.file("cib.xml"), CIB).unwrap();
+        place
+    }
+
+    fn file(&self, name: &str) -> PathBuf {
+        self.0.path().join(name)
+    }
+
+    fn text(&self) -> String {
+        std::fs::read_to_string(self.file("cib.xml")).unwrap()
+    }
+
+    fn run(&self, words: &[&str]) -> ToolOutput {
+        let words: Vec<OsString> = words.iter().map(OsString::from).collect();
+        answer(&words, &Environment { cib_file: Some(self.file("cib.xml")), ..Environment::default() }).unwrap()
+    }
+
+    /// The exit status of a change of the constraints.
+    fn change(&self, task: &str, xml: &str) -> u8 {
+        self.run(&["cibadmin", task, "-o", "constraints", "-X", xml]).status
+    }
+}
+
+#[test]
+fn elements_are_created_changed_replaced_and_deleted() {
+    let place = Place::new();
+    let fence = |node: &str| {
+        format!(r#"<rsc_location id="fence" rsc="db"><rule id="r" score="-INFINITY" extra="{node}"/></rsc_location>"#)
+    };
+    assert_eq!(place.change("--replace", &fence("a")), 105);
+    assert_eq!(place.change("--create", &fence("a")), 0);
+    assert_eq!(place.change("--create", &fence("a")), 108);
+    assert!(place.text().contains(r#"extra="a""#) && place.text().contains(r#"epoch="13" num_updates="0""#), "{}", place.text());
+    assert_eq!(place.change("--replace", &fence("b")), 0);
+    assert!(place.text().contains(r#"extra="b""#) && !place.text().contains(r#"extra="a""#));
+    assert_eq!(place.change("--modify", r#"<rsc_location id="home" score="7"/>"#), 0);
+    assert!(place.text().contains(r#"<rsc_location id="home" rsc="ip" node="a/b" score="7"/>"#), "{}", place.text());
+    assert_eq!(place.change("--modify", r#"<rsc_location id="new" rsc="ip"/>"#), 105);
+    assert_eq!(place.run(&["cibadmin", "-M", "-c", "-o", "constraints", "-X", r#"<rsc_location id="new" rsc="ip"/>"#]).status, 0);
+    // Another element of that id is not meant.
+    assert_eq!(place.run(&["cibadmin", "-D", "-X", r#"<rsc_location id="new" rsc="other"/>"#]).status, 0);
+    assert!(place.text().contains(r#"id="new""#));
+    assert_eq!(place.run(&["cibadmin", "-D", "-X", r#"<rsc_location id="new" rsc="ip"/>"#]).status, 0);
+    assert!(!place.text().contains(r#"id="new""#));
+    assert_eq!(place.run(&["cibadmin", "--delete-all", "--xpath", "//constraints/*"]).status, 0);
+    assert!(place.text().contains("<constraints/>"), "{}", place.text());
+}
+
+#[test]
+fn unsupported_commands_are_refused() {
+    let place = Place::new();
+    for words in [
+        &["cibadmin", "-M", "-X", r#"<rsc_location id="home" score="score+=5"/>"#][..],
+        &["cibadmin", "-C", "-X", r#"<rsc_location id="new" rsc="ip"/>"#],
+        &["cibadmin", "-M", "-X", r#"<status/>"#],
+        &["cibadmin", "-D", "--xpath", "//constraints"],
+        &["cibadmin", "-D", "-o", "constraints"],
+        &["cibadmin", "-Q", "--xpath", "//["],
+        &["crm_attribute", "-n", "x", "-v", "1"],
+    ] {
+        assert_eq!(place.run(words).status, 64, "{words:?}");
+        assert_eq!(place.text(), CIB, "{words:?}");
+    }
+}
+
+#[test]
+fn selected_elements_have_lines_of_their_own() {
+    let place = Place::new();
+    let query = |words: &[&str]| {
+        let outcome = place.run(&[&["cibadmin", "-Q"], words].concat());
+        (outcome.status, outcome.out)
+    };
+    let (location, order) =
+        (r#"<rsc_location id="home" rsc="ip" node="a/b" score="5"/>"#, r#"<rsc_order id="db-then-ip" first="db" then="ip"/>"#);
+    assert_eq!(query(&["--xpath", "//rsc_location"]), (0, format!("{location}\n")));
+    assert_eq!(query(&["--xpath", "//rsc_location/@score"]), (0, format!("{location}\n")));
+    let both = format!("<xpath-query>\n  {order}\n  {location}\n</xpath-query>\n");
+    assert_eq!(query(&["--xpath", "//constraints/*"]), (0, both));
+    assert_eq!(query(&["--xpath", "//nvpair"]).0, 105);
+    let path = "/cib/configuration/constraints/rsc_location[@id='home']\n".to_owned();
+    assert_eq!(query(&["-e", "--xpath", "//*[@node='a/b']"]), (0, path));
+    assert_eq!(query(&["-n", "-o", "constraints"]), (0, "<constraints/>\n".to_owned()));
+}
+
+#[test]
+fn a_difference_leads_from_one_version_to_the_other() {
+    let place = Place::new();
+    std::fs::write(place.file("old.xml"), CIB).unwrap();
+    place.change("--create", r#"<rsc_location id="fence" rsc="db" node="b" score="-1"/>"#);
+    place.run(&["cibadmin", "-D", "-X", r#"<rsc_order id="db-then-ip"/>"#]);
+    let new = place.text();
+    let (old_path, new_path) = (place.file("old.xml"), place.file("cib.xml"));
+    let diff = |a: &PathBuf, b: &PathBuf| place.run(&["crm_diff", "-o", a.to_str().unwrap(), "-n", b.to_str().unwrap()]);
+    let patch = diff(&old_path, &new_path);
+    assert_eq!((patch.status, patch.err.as_str()), (1, ""));
+    assert_eq!(diff(&old_path, &old_path), ToolOutput::default());
+
+    assert_eq!(place.run(&["cibadmin", "--patch", "-X", &patch.out]).status, 103);
+    std::fs::copy(&old_path, &new_path).unwrap();
+    assert_eq!(place.run(&["cibadmin", "--patch", "-X", &patch.out]), ToolOutput::default());
+    let configuration = |text: &str| text.split_once("<configuration>").unwrap().1.to_owned();
+    assert_eq!(configuration(&place.text()), configuration(&new));
+}
+
+#[test]
+fn patches_of_the_real_tool_are_understood() {
+    let place = Place::new();
+    let patch = r#"<diff format="2">
+      <version><source admin_epoch="0" epoch="12" num_updates="30"/><target admin_epoch="0" epoch="13" num_updates="0"/></version>
+      <change operation="modify" path="/cib"><change-list><change-attr name="epoch" operation="set" value="13"/></change-list></change>
+      <change operation="modify" path="/cib/configuration/constraints/rsc_location[@id='home']"><change-list>
+        <change-attr name="node" operation="set" value="c"/><change-attr name="score" operation="unset"/>
+      </change-list></change>
+      <change operation="move" path="/cib/configuration/constraints/rsc_location[@id='home']" position="0"/>
+      <change operation="create" path="/cib/configuration/constraints" position="1"><rsc_location id="x" rsc="ip"/></change>
+    </diff>"#;
+    assert_eq!(place.run(&["cibadmin", "--patch", "-X", patch]), ToolOutput::default());
+    let constraints = "    <constraints>\n      <rsc_location id=\"home\" rsc=\"ip\" node=\"c\"/>\n      <rsc_location id=\"x\" rsc=\"ip\"/>\n      \
+                       <rsc_order id=\"db-then-ip\" first=\"db\" then=\"ip\"/>\n";
+    assert!(place.text().contains(constraints), "{}", place.text());
+}
+
+#[test]
+fn a_replacement_changes_nothing_outside_its_scope() {
+    let place = Place::new();
+    let other = CIB.replace("IPaddr2", "Dummy").replace(r#"score="5""#, r#"score="6""#);
+    assert_eq!(place.change("--replace", &other), 0);
+    let replaced = place.text();
+    assert!(replaced.contains("IPaddr2") && replaced.contains(r#"score="6""#), "{replaced}");
+    for outside in ["<resources/>", "<configuration/>", r#"<primitive id="ip"/>"#, "<cib><configuration/></cib>"] {
+        assert_eq!(place.change("--replace", outside), 105, "{outside}");
+    }
+    assert_eq!(place.run(&["cibadmin", "--replace", "--scope", "status", "-X", &other]).status, 64);
+    assert_eq!(place.text(), replaced);
+    assert_eq!(place.run(&["cibadmin", "--replace", "--scope", "configuration", "-X", &other]).status, 0);
+    assert!(place.text().contains("Dummy"));
+}

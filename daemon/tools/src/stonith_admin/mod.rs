@@ -1,0 +1,186 @@
+//! `stonith_admin`: fences nodes, and shows the history of fencing.
+
+mod dlm;
+mod history;
+mod older_daemons;
+
+use std::time::Duration;
+
+use clap::{ArgGroup, Parser, ValueEnum};
+use pengine::cib::Escaped;
+use pengine_control::{Change, ExtendedRequest, FenceAction, NodeChange};
+use pengine_host::duration::parse_duration;
+
+use super::session::{Session, ToolError, real_now};
+use super::{CommonArgs, Tool};
+use history::Entry;
+use pengine_control::TOO_OLD;
+
+pub(super) use dlm::DlmFence;
+
+/// How long to wait for an older coordinator if no timeout is given.
+const PATIENCE: Duration = Duration::from_secs(120);
+
+/// Fences a node and waits for the result, or prints the history of fencing
+#[derive(Debug, Parser)]
+#[command(name = "stonith_admin", version, disable_version_flag = true, disable_help_flag = true, args_override_self = true)]
+#[command(group = ArgGroup::new("task").required(true))]
+pub(super) struct StonithAdmin {
+    /// Switch a node off, or cut it off
+    #[arg(short = 'F', long, value_name = "NODE", group = "task")]
+    fence: Option<String>,
+    /// Reboot a node
+    #[arg(short = 'B', long, value_name = "NODE", group = "task")]
+    reboot: Option<String>,
+    /// Switch a node on, or unfence it
+    #[arg(short = 'U', long, value_name = "NODE", group = "task")]
+    unfence: Option<String>,
+    /// Confirm that a node is off
+    #[arg(short = 'C', long, value_name = "NODE", group = "task")]
+    confirm: Option<String>,
+    /// Print pending, failed and successful fencing of a node, or of all nodes with '*'
+    #[arg(short = 'H', long, value_name = "NODE", group = "task")]
+    history: Option<String>,
+    /// Print when a node was last fenced
+    #[arg(short = 'h', long, value_name = "NODE", group = "task", num_args = 0..=1, default_missing_value = "")]
+    last: Option<String>,
+    /// The node of --last is corosync's number for it
+    #[arg(short = 'n', long, requires = "last")]
+    as_node_id: bool,
+    /// Drop what has ended from the history
+    #[arg(short, long, requires = "history")]
+    cleanup: bool,
+    /// Print only the time of the last success in the history, in seconds since the epoch
+    #[arg(short, long)]
+    quiet: bool,
+    /// The format of the output
+    #[arg(long, value_name = "FORMAT", default_value = "text")]
+    output_as: Format,
+    /// The timeout of each device that has none of its own, in seconds or with a unit
+    #[arg(short, long, value_name = "TIME", default_value = "120", value_parser = parse_duration)]
+    timeout: Duration,
+    /// Do nothing if the same action has succeeded within this time
+    #[arg(long, value_name = "TIME", default_value = "0", value_parser = parse_duration)]
+    tolerance: Duration,
+    /// Wait for this many seconds first; -1 also leaves out the delays of the devices
+    #[arg(short = 'y', long, value_name = "SECONDS", default_value = "0", allow_negative_numbers = true)]
+    delay: i32,
+    /// A name for the caller in the history
+    #[arg(short = 'T', long, value_name = "TAG")]
+    tag: Option<String>,
+    /// Without effect: all nodes know the same
+    #[arg(short, long, hide = true)]
+    broadcast: bool,
+    /// Print help
+    #[arg(short = '?', long, action = clap::ArgAction::Help)]
+    help: (),
+    #[command(flatten)]
+    common: CommonArgs,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum Format {
+    Text,
+    Xml,
+}
+
+impl Tool for StonithAdmin {
+    fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
+        let actions = [(&self.fence, FenceAction::Off), (&self.reboot, FenceAction::Reboot), (&self.unfence, FenceAction::On)];
+        let asked = actions.into_iter().find_map(|(node, action)| Some((node.clone()?, action)));
+        let out = match (asked, &self.confirm, &self.history, self.last.as_deref()) {
+            (Some((node, action)), ..) => self.request(node, action).send(session).map(|()| String::new())?,
+            (_, Some(node), ..) => session.change(Change::Node { node: node.clone(), change: NodeChange::ConfirmOff })?,
+            (_, _, Some(node), _) if self.cleanup => self.clean_up(session, node)?,
+            (_, _, Some(node), _) => self.show_history(&history::read(session, node)?),
+            // Alone, -h asks for help.
+            (.., None | Some("")) => return Ok(<Self as clap::CommandFactory>::command().render_help().to_string()),
+            (.., Some(node)) => self.show_last(session, node)?,
+        };
+        Ok(match self.output_as {
+            Format::Text => out,
+            Format::Xml => format!(
+                "<pacemaker-result api-version=\"2.42\" request=\"stonith_admin\">\n{out}  <status code=\"0\" message=\"OK\"/>\n\
+                 </pacemaker-result>\n"
+            ),
+        })
+    }
+}
+
+impl StonithAdmin {
+    fn request(&self, node: String, action: FenceAction) -> FenceRequest {
+        let tolerance_s = i64::try_from(self.tolerance.as_secs()).ok().filter(|&seconds| seconds > 0);
+        FenceRequest {
+            node,
+            action,
+            enough_since: tolerance_s.map(|seconds| real_now() - seconds),
+            timeout: Some(self.timeout),
+            delay_s: self.delay,
+            client: self.tag.as_ref().map_or_else(|| "stonith_admin".to_owned(), |tag| format!("stonith_admin.{tag}")),
+        }
+    }
+
+    fn clean_up(&self, session: &mut Session<'_>, node: &str) -> Result<String, ToolError> {
+        session.extended(&ExtendedRequest::ClearFencingHistory { node: (node != "*").then(|| node.to_owned()) })?;
+        let is_silent = self.quiet || self.output_as == Format::Xml;
+        Ok(if is_silent { String::new() } else { format!("cleaning up fencing-history for node {node}\n") })
+    }
+
+    fn show_history(&self, entries: &[Entry]) -> String {
+        match self.output_as {
+            Format::Xml => {
+                format!("  <fence_history>\n{}  </fence_history>\n", entries.iter().map(Entry::element).collect::<String>())
+            }
+            Format::Text if self.quiet => {
+                entries.iter().find_map(Entry::succeeded_at).map(|at| format!("{at}\n")).unwrap_or_default()
+            }
+            Format::Text => {
+                let events = if entries.len() == 1 { "event" } else { "events" };
+                format!("{}{} {events} found\n", entries.iter().map(Entry::line).collect::<String>(), entries.len())
+            }
+        }
+    }
+
+    fn show_last(&self, session: &mut Session<'_>, node: &str) -> Result<String, ToolError> {
+        let name = if self.as_node_id { name_of_id(session, node)? } else { node.to_owned() };
+        Ok(match (history::last_fenced(&history::read(session, &name)?), self.output_as) {
+            (Some(at), Format::Text) => format!("Node {node} last fenced at: {}\n", history::time_text(at, "%a %b %e %T %Y")),
+            (None, Format::Text) => format!("Node {node} has never been fenced\n"),
+            (Some(at), Format::Xml) => {
+                format!("  <last-fenced target=\"{}\" when=\"{}\"/>\n", Escaped(node), history::exact_time(at))
+            }
+            (None, Format::Xml) => String::new(),
+        })
+    }
+}
+
+/// The name of the node with this number in corosync.
+fn name_of_id(session: &mut Session<'_>, id: &str) -> Result<String, ToolError> {
+    let node = session.nodes()?.0.into_iter().find(|node| node.id == id);
+    node.map(|node| node.name).ok_or_else(|| ToolError::no_such(format_args!("no node has the number {id}")))
+}
+
+/// See [`ExtendedRequest::Fence`].
+struct FenceRequest {
+    node: String,
+    action: FenceAction,
+    enough_since: Option<i64>,
+    timeout: Option<Duration>,
+    delay_s: i32,
+    client: String,
+}
+
+impl FenceRequest {
+    /// Waits for the result, however long that takes: a request that was reported as failed must not strike later.
+    fn send(self, session: &mut Session<'_>) -> Result<(), ToolError> {
+        let Self { node, action, enough_since, timeout, delay_s, client } = self;
+        let timeout_s = timeout.and_then(|timeout| u32::try_from(timeout.as_secs()).ok());
+        let request = ExtendedRequest::Fence { node: node.clone(), action, enough_since, timeout_s, delay_s, client };
+        match session.try_extended(&request) {
+            Ok(true) => Ok(()),
+            Err(error) if !error.message.starts_with(TOO_OLD) => Err(error),
+            _ if action == FenceAction::On => Err(ToolError::failed(format_args!("{TOO_OLD}; update it first"))),
+            _ => older_daemons::fence(session, node, timeout.unwrap_or(PATIENCE)),
+        }
+    }
+}

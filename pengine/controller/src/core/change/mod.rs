@@ -1,0 +1,114 @@
+//! Changes that an administrator requests.
+
+mod complete;
+mod description;
+mod editor;
+mod node;
+mod option;
+mod patch;
+mod resource;
+mod sections;
+mod switch;
+
+use pengine::record::is_instance;
+use pengine::{Cib, Snapshot};
+use pengine_control::{Change, CibChange, Refusal, Version};
+
+pub use description::describe;
+pub use editor::Editor;
+pub(super) use editor::short_list;
+pub use node::set_permanent_attribute;
+pub use option::set_option;
+pub use patch::{SECTIONS, modify as merge};
+pub(super) use resource::stop_primitives;
+pub use resource::{Forget, primitives_below};
+
+/// Where resources are active.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct ActiveResources {
+    /// The names of instances in histories, each with the name of a node.
+    pub active: Vec<(String, String)>,
+}
+
+impl ActiveResources {
+    /// Reads them from a snapshot.
+    #[must_use]
+    pub fn of(snapshot: &mut Snapshot<'_>) -> Self {
+        let mut active = Vec::new();
+        for primitive in snapshot.status().primitives() {
+            active.extend(primitive.nodes.iter().map(|node| (primitive.name.clone(), node.name.clone())));
+        }
+        Self { active }
+    }
+
+    /// The names of the nodes where any of these primitives is active, each once.
+    #[must_use]
+    pub fn nodes_of(&self, primitives: &[String]) -> Vec<String> {
+        let mut nodes: Vec<String> = Vec::new();
+        let is_meant = |name: &str| primitives.iter().any(|primitive| is_instance(name, primitive));
+        for (_, node) in self.active.iter().filter(|(name, _)| is_meant(name)) {
+            if !nodes.contains(node) {
+                nodes.push(node.clone());
+            }
+        }
+        nodes
+    }
+}
+
+/// Makes a change of the configuration. Does nothing for a change of the state.
+///
+/// # Errors
+///
+/// The change makes no sense for this document.
+pub fn configure(cib: &mut Cib, change: &Change, active: &ActiveResources, present: Version) -> Result<(), Refusal> {
+    match change {
+        Change::Node { node, change } => node::configure(&mut Editor::new(cib), node, change),
+        Change::Resource { resource, change } => resource::configure(&mut Editor::new(cib), resource, change, active),
+        Change::Cib(change) => {
+            let (CibChange::Replace { base, .. } | CibChange::Patch { base, .. }) = change;
+            check_base(*base, present)?;
+            let incomplete = complete::incomplete(cib);
+            let layout = sections::Layout::of(cib);
+            match change {
+                CibChange::Replace { xml, .. } => *cib = patch::replacement(xml)?,
+                CibChange::Patch { xml, .. } => patch::apply(&mut Editor::new(cib), xml)?,
+            }
+            layout.check(cib)?;
+            complete::check(cib, &incomplete)
+        }
+        // Tickets are part of the state.
+        Change::Ticket { .. } => Ok(()),
+        Change::Several { changes, base } => {
+            check_base(*base, present)?;
+            check_several(changes)?;
+            changes.iter().try_for_each(|change| configure(cib, change, active, present))
+        }
+    }
+}
+
+/// Refuses changes that can't be made as one.
+fn check_several(changes: &[Change]) -> Result<(), Refusal> {
+    let reason = if changes.is_empty() {
+        "the list of changes is empty".to_owned()
+    } else if changes.len() > Change::MAX_SEVERAL {
+        format!("there are {} changes, and at most {} can be made as one", changes.len(), Change::MAX_SEVERAL)
+    } else if changes.iter().any(|change| matches!(change, Change::Several { .. })) {
+        "a list of changes can't contain another list; put all changes into one".to_owned()
+    } else if changes.iter().any(Change::is_of_state) {
+        "only changes of the configuration can be made as one; fencing, restarts, cleanups, tickets and attributes until a reboot \
+         change the state, so request them one by one"
+            .to_owned()
+    } else {
+        return Ok(());
+    };
+    Err(Refusal::Invalid { reason })
+}
+
+/// Refuses a change that was made from another version of the configuration. The state may differ.
+fn check_base(base: Option<Version>, present: Version) -> Result<(), Refusal> {
+    let configuration = |version: Version| (version.admin_epoch, version.epoch);
+    match base {
+        Some(base) if configuration(base) != configuration(present) => Err(Refusal::Stale { base, present }),
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,415 @@
+//! The CIB and its versions. A change of the configuration takes effect when it is saved, a change of the state at once.
+
+use std::collections::BTreeSet;
+use std::sync::OnceLock;
+
+use jiff::Timestamp;
+use pengine::TextPart;
+use pengine::cib::{ElementId, ElementRef, Escaped, write_xml};
+use pengine::record::{StatusSection, TicketStates, is_instance, ticket_states};
+use pengine::{Cib, CibError, Planner, Schedule, Settings};
+use pengine_control::Version;
+
+use super::input_writer::InputWriter;
+use super::option::OptionValues;
+use super::status_change::{QUORUM_PANIC, SHUTDOWN_LOCK, StatusChange, histories_in, history_in, node_state, node_states};
+use super::tickets::replace_tickets;
+use super::unsupported::{Unsupported, unsupported};
+use super::{Attributes, Author, Member, StateChange};
+
+/// The prefixes of attributes that count failures and keep their times.
+const FAILURES: [&str; 2] = ["fail-count-", "last-failure-"];
+/// Changes in place only ever add text, so the document is parsed again from time to time. That happens after so many changes, and one
+/// more for each element. So the cost for each change doesn't grow with the document.
+const MIN_UPDATES: usize = 5_000;
+
+/// Attributes of the root element that belong to the state.
+const STATE: [&str; 3] = ["have-quorum", "dc-uuid", QUORUM_PANIC];
+
+/// Attributes of the root element that say when, where, with what program and by whom the configuration was changed last.
+const LAST_CHANGE: [&str; 4] = ["cib-last-written", "update-origin", "update-client", "update-user"];
+/// The name of the daemon as the author of changes that nobody requested.
+const DAEMON: &str = "pengined";
+
+/// The CIB.
+#[derive(Debug, Clone)]
+pub struct Document {
+    cib: Cib,
+    /// How many changes of the state come before the document is parsed again.
+    updates_left: usize,
+    /// The last version that was given up, though some disks may have it.
+    abandoned: Version,
+    inputs: InputWriter,
+    unsupported: OnceLock<Vec<Unsupported>>,
+    pub(super) options: OptionValues,
+}
+
+/// The ids of the primitives that are configured.
+#[derive(Debug)]
+pub struct Primitives<'d>(BTreeSet<&'d str>);
+
+impl Primitives<'_> {
+    /// Whether one of them has an instance with this name.
+    #[must_use]
+    pub fn have(&self, instance: &str) -> bool {
+        self.0.contains(instance) || self.0.contains(base_name(instance))
+    }
+}
+
+/// A section of a document, by the name that people use.
+pub fn section<'c>(cib: &'c Cib, name: &str) -> Option<ElementRef<'c>> {
+    cib.root().child(name).or_else(|| cib.root().child("configuration")?.child(name))
+}
+
+/// The name of a resource without the number of the instance.
+#[must_use]
+pub fn base_name(resource: &str) -> &str {
+    match resource.rsplit_once(':') {
+        Some((name, number)) if number.parse::<u32>().is_ok() => name,
+        _ => resource,
+    }
+}
+
+/// A changed configuration that is not saved yet.
+#[derive(Debug)]
+pub struct Draft {
+    /// The changed document.
+    pub cib: Cib,
+    /// Its version.
+    pub version: Version,
+    /// Corrections that were made in it, as text.
+    pub corrections: Vec<String>,
+}
+
+impl Document {
+    /// Creates a document from a CIB, without its status section.
+    ///
+    /// # Errors
+    ///
+    /// The document without its status section can't be parsed. This doesn't happen with a CIB that was parsed before.
+    pub fn new(cib: &Cib) -> Result<Self, CibError> {
+        Ok(Self::of(Cib::parse(configuration_text(cib))?))
+    }
+
+    pub(super) fn of(cib: Cib) -> Self {
+        let updates_left = MIN_UPDATES + cib.root().descendants().count();
+        let (inputs, options) = (InputWriter::default(), OptionValues::read(&cib, 0));
+        Self { cib, updates_left, abandoned: Version::default(), inputs, unsupported: OnceLock::new(), options }
+    }
+
+    fn replace(&mut self, cib: Cib) {
+        let options = OptionValues::read(&cib, self.options.epoch_s());
+        *self = Self { abandoned: self.abandoned, options, ..Self::of(cib) };
+    }
+
+    /// Sets the time for the rules of options, in seconds since the epoch.
+    pub fn set_time(&mut self, epoch_s: i64) {
+        self.options.set_time(&self.cib, epoch_s);
+    }
+
+    /// Creates a document from a configuration and the states of nodes, all as text.
+    ///
+    /// # Errors
+    ///
+    /// A text can't be parsed. This doesn't happen with texts that the daemon wrote.
+    pub fn assemble(configuration: &str, states: &[String]) -> Result<Self, CibError> {
+        let configuration = configuration_text(&Cib::parse(configuration)?);
+        let end = configuration.rfind("</cib>").unwrap_or(configuration.len());
+        let (before, after) = configuration.split_at(end);
+        let text = format!("{before}<status>{}</status>{after}", states.concat());
+        Ok(Self::of(Cib::parse(text)?))
+    }
+
+    /// The document as it is saved on disk: without its status section.
+    #[must_use]
+    pub fn configuration(&self) -> String {
+        configuration_text(&self.cib)
+    }
+
+    /// The configuration alone, without versions, as text.
+    #[must_use]
+    pub fn configuration_section(&self) -> String {
+        self.cib.root().child("configuration").map(write_xml).unwrap_or_default()
+    }
+
+    /// The primitives that are configured.
+    #[must_use]
+    pub fn primitives(&self) -> Primitives<'_> {
+        let resources = self.cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+        Primitives(resources.filter(|element| element.name() == "primitive").filter_map(ElementRef::id).collect())
+    }
+
+    /// Whether a primitive has a history, even if it isn't configured.
+    #[must_use]
+    pub fn has_history(&self, primitive: &str) -> bool {
+        self.histories().any(|(_, history)| history.id().is_some_and(|name| is_instance(name, primitive)))
+    }
+
+    /// The histories of resources, with the names of their nodes.
+    pub fn histories(&self) -> impl Iterator<Item = (&str, ElementRef<'_>)> {
+        node_states(&self.cib)
+            .flat_map(|state| histories_in(state).map(move |history| (state.attr("uname").unwrap_or_default(), history)))
+    }
+
+    /// The history of a resource on a node.
+    pub(super) fn history(&self, node: &str, resource: &str) -> Option<ElementRef<'_>> {
+        history_in(node_state(&self.cib, node)?, resource)
+    }
+
+    /// The nodes that the state has as online.
+    pub(super) fn online_members(&self) -> Vec<Member> {
+        let online = node_states(&self.cib).filter(|state| state.attr("crmd") == Some("online"));
+        online.filter_map(|state| Some(Member { name: state.attr("uname")?.to_owned(), id: state.id()?.to_owned() })).collect()
+    }
+
+    /// The state of a node with only the histories that lock a resource to it, as text. None if it has no such history.
+    pub fn locks_of(&self, node: &str) -> Option<String> {
+        let state = node_state(&self.cib, node)?;
+        let locks: String = histories_in(state).filter(|history| history.attr(SHUTDOWN_LOCK).is_some()).map(write_xml).collect();
+        let (id, name) = (Escaped(state.id()?), Escaped(state.attr("uname")?));
+        let histories = format!(r#"<lrm id="{id}"><lrm_resources>{locks}</lrm_resources></lrm>"#);
+        (!locks.is_empty()).then(|| format!(r#"<node_state id="{id}" uname="{name}">{histories}</node_state>"#))
+    }
+
+    /// The states of nodes as text, with the nodes' names.
+    #[must_use]
+    pub fn states(&self) -> Vec<(String, String)> {
+        let states = node_states(&self.cib);
+        states.filter_map(|state| Some((state.attr("uname")?.to_owned(), write_xml(state)))).collect()
+    }
+
+    /// The present document.
+    #[must_use]
+    pub fn cib(&self) -> &Cib {
+        &self.cib
+    }
+
+    /// The resources that the daemon doesn't support.
+    pub(super) fn unsupported(&self) -> &[Unsupported] {
+        self.unsupported.get_or_init(|| unsupported(&self.cib))
+    }
+
+    /// Plans for the present document.
+    pub(super) fn schedule<'d>(&'d mut self, planner: &'d mut Planner, settings: &'d Settings) -> Schedule<'d> {
+        planner.schedule(&mut self.cib, settings)
+    }
+
+    /// The document as the input of a decision at this time, in seconds since the epoch.
+    #[must_use]
+    pub fn input(&mut self, epoch_s: i64) -> String {
+        self.input_parts(epoch_s).iter().map(TextPart::as_str).collect()
+    }
+
+    /// The same text in parts. Only those that have changed are written again.
+    pub(super) fn input_parts(&mut self, epoch_s: i64) -> Vec<TextPart> {
+        let text = self.inputs.write(&self.cib, epoch_s);
+        debug_assert!(text == InputWriter::default().write(&self.cib, epoch_s), "a kept text is out of date");
+        text
+    }
+
+    /// Its version.
+    #[must_use]
+    pub fn version(&self) -> Version {
+        version_of(&self.cib)
+    }
+
+    /// Changes the state.
+    pub fn apply(&mut self, change: &StateChange) {
+        apply(&mut self.cib, change);
+        self.inputs.note(change);
+        self.count_update();
+    }
+
+    /// Like [`Self::apply`], for the other kind of change.
+    pub(super) fn apply_status_change(&mut self, change: &StatusChange) {
+        change.apply(&mut self.cib);
+        self.inputs.note_status_change(change);
+        self.count_update();
+    }
+
+    fn count_update(&mut self) {
+        self.updates_left -= 1;
+        if self.updates_left == 0 {
+            // The text was just written, so it can be parsed. If it can't, the old document still works.
+            match Cib::parse(self.cib.to_xml()) {
+                Ok(fresh) => self.replace(fresh),
+                Err(_) => self.updates_left = MIN_UPDATES,
+            }
+        }
+    }
+
+    /// The transient attributes of a node, except those that count failures: they belong to the history.
+    #[must_use]
+    pub fn attributes(&self, node: &str) -> Attributes {
+        let states = node_states(&self.cib);
+        let state = states.into_iter().find(|state| state.attr("uname") == Some(node));
+        let told = state.into_iter().flat_map(|state| state.children_named("transient_attributes"));
+        let pairs = told.flat_map(ElementRef::descendants).filter(|element| element.name() == "nvpair");
+        let pairs = pairs.filter_map(|pair| Some((pair.attr("name")?.to_owned(), pair.attr("value")?.to_owned())));
+        pairs.filter(|(name, _)| !FAILURES.iter().any(|begin| name.starts_with(begin))).collect()
+    }
+
+    /// Replaces the tickets.
+    pub fn set_tickets(&mut self, states: &TicketStates) {
+        let before = ticket_states(&self.cib);
+        if before != *states {
+            let mut section = StatusSection::new(&mut self.cib, false);
+            replace_tickets(&mut section, &before, states);
+            section.finish();
+            self.inputs = InputWriter::default();
+        }
+    }
+
+    /// Changes the state in a way that only a trial needs.
+    pub(super) fn change_state(&mut self, change: impl FnOnce(&mut StatusSection<'_>)) {
+        let mut section = StatusSection::new(&mut self.cib, false);
+        change(&mut section);
+        section.finish();
+        self.inputs = InputWriter::default();
+    }
+
+    /// The document after a change of the state.
+    #[must_use]
+    pub fn with(&self, change: &StateChange) -> Cib {
+        let mut cib = self.cib.clone();
+        apply(&mut cib, change);
+        cib
+    }
+
+    /// The document with a changed configuration, to be saved and then adopted.
+    ///
+    /// # Errors
+    ///
+    /// The errors of `change`.
+    pub fn draft<E>(&self, change: impl FnOnce(&mut Cib) -> Result<(), E>) -> Result<Draft, E> {
+        let mut cib = self.cib.clone();
+        change(&mut cib)?;
+        let last = self.version().max(self.abandoned);
+        let admin_epoch = version_of(&cib).admin_epoch.max(last.admin_epoch);
+        let epoch = if admin_epoch > last.admin_epoch { version_of(&cib).epoch } else { last.epoch + 1 };
+        let version = Version { admin_epoch, epoch, num_updates: 0 };
+        set_version(&mut cib, version);
+        Ok(Draft { cib, version, corrections: Vec::new() })
+    }
+
+    /// Gives up a draft. No later draft gets its version.
+    pub fn abandon(&mut self, version: Version) {
+        self.abandoned = version;
+    }
+
+    /// Whether a draft changes anything but the version and the record of the last change.
+    #[must_use]
+    pub fn differs(&self, draft: &Draft) -> bool {
+        let text_of = |mut cib: Cib| {
+            let root = cib.root().element_id();
+            LAST_CHANGE.iter().for_each(|name| cib.tree_mut().unset(root, name));
+            cib.to_xml()
+        };
+        let mut same = draft.cib.clone();
+        set_version(&mut same, self.version());
+        text_of(same) != text_of(self.cib.clone())
+    }
+
+    /// The document with the configuration of a draft and the present state.
+    ///
+    /// # Errors
+    ///
+    /// As [`Document::adopt`].
+    pub fn with_draft(&self, draft: &Draft) -> Result<Cib, CibError> {
+        let mut next = self.clone();
+        next.adopt(draft)?;
+        Ok(next.cib)
+    }
+
+    /// Takes over the configuration of a draft, and keeps the present state.
+    ///
+    /// # Errors
+    ///
+    /// The result can't be parsed, and nothing is changed. This doesn't happen with drafts that the daemon made.
+    pub fn adopt(&mut self, draft: &Draft) -> Result<(), CibError> {
+        let mut next = draft.cib.clone();
+        let root = next.root().element_id();
+        remove_status(&mut next);
+        for name in STATE {
+            match self.cib.root().attr(name) {
+                Some(value) => next.tree_mut().set(root, name, value),
+                None => next.tree_mut().unset(root, name),
+            }
+        }
+        if let Some(status) = self.cib.section("status") {
+            next.tree_mut().add_copy(Some(root), status);
+        }
+        self.replace(Cib::parse(next.to_xml())?);
+        Ok(())
+    }
+}
+
+impl Draft {
+    /// Parses a draft that another node made.
+    ///
+    /// # Errors
+    ///
+    /// The text can't be parsed. This doesn't happen with texts that the daemon wrote.
+    pub fn read(configuration: &str) -> Result<Self, CibError> {
+        let cib = Cib::parse(configuration)?;
+        Ok(Self { version: version_of(&cib), cib, corrections: Vec::new() })
+    }
+
+    /// Records in the document who made the change, at which node, and when. Without an author it was the daemon itself.
+    pub fn sign(&mut self, author: Option<&Author>, node: &str, epoch_s: i64) {
+        let time = Timestamp::from_second(epoch_s).ok().map(|time| time.strftime("%a %b %e %H:%M:%S %Y").to_string());
+        let client = author.map_or(DAEMON, |author| author.client.as_str());
+        let values = [time.as_deref(), Some(node), Some(client), author.map(|author| author.user.as_str())];
+        let root = self.cib.root().element_id();
+        for (name, value) in LAST_CHANGE.into_iter().zip(values) {
+            match value {
+                Some(value) => self.cib.tree_mut().set(root, name, value),
+                None => self.cib.tree_mut().unset(root, name),
+            }
+        }
+    }
+
+    /// The draft as it is saved on disk: without its status section.
+    #[must_use]
+    pub fn configuration(&self) -> String {
+        configuration_text(&self.cib)
+    }
+}
+
+fn apply(cib: &mut Cib, change: &StateChange) {
+    let mut section = StatusSection::new(cib, false);
+    change.apply(&mut section);
+    section.finish();
+}
+
+/// A document as text, without its status section.
+fn configuration_text(cib: &Cib) -> String {
+    let mut kept = cib.clone();
+    remove_status(&mut kept);
+    // A node that starts with it would fence itself, although it never had quorum.
+    let root = kept.root().element_id();
+    kept.tree_mut().unset(root, QUORUM_PANIC);
+    kept.to_xml()
+}
+
+fn remove_status(cib: &mut Cib) {
+    let sections: Vec<ElementId> = cib.root().children_named("status").map(ElementRef::element_id).collect();
+    for section in sections {
+        cib.tree_mut().remove(section);
+    }
+}
+
+/// The version in the attributes of a document.
+#[must_use]
+pub fn version_of(cib: &Cib) -> Version {
+    let number = |name| cib.root().attr(name).and_then(|text| text.parse().ok()).unwrap_or(0);
+    Version { admin_epoch: number("admin_epoch"), epoch: number("epoch"), num_updates: number("num_updates") }
+}
+
+fn set_version(cib: &mut Cib, version: Version) {
+    let root = cib.root().element_id();
+    let numbers = [("admin_epoch", version.admin_epoch), ("epoch", version.epoch), ("num_updates", version.num_updates)];
+    for (name, number) in numbers {
+        cib.tree_mut().set(root, name, &number.to_string());
+    }
+}

@@ -1,0 +1,170 @@
+//! Nodes that reset themselves by a watchdog. The daemon feeds it only while the node runs nothing, or is connected to a
+//! partition with quorum (see `node::Reliability`). So a lost node is off after a known time, if no other partition can have
+//! quorum.
+//!
+//! Each node tells its watchdog's timeout when a term is agreed on. The others remember it after they have lost the node.
+
+use std::collections::BTreeMap;
+
+use pengine::fencing::{FenceSetup, WATCHDOG_AGENT, WATCHDOG_DEVICE, watchdog_timeout_ms};
+use pengine::{Cib, Settings};
+use pengine_control::{Happening, Refusal};
+
+use super::super::shared::Deadline;
+use super::super::status_change::node_states;
+use super::super::{Agent, AgentCall, AgentClass, CallId, Core, Document, StateChange};
+use super::procedure::{Activity, Fencing};
+
+/// The attribute that keeps after how many milliseconds a node's watchdog resets it.
+const ATTRIBUTE: &str = "#watchdog";
+
+/// Whether a node may be fenced by its watchdog.
+fn is_covered(cib: &Cib, epoch_s: i64, node: &str) -> bool {
+    FenceSetup::read(cib, &Settings { now: epoch_s, ..Settings::default() }).watchdog_covers(node)
+}
+
+/// Why a node with this watchdog can't be part of a cluster with this configuration, and what to do (STON-9).
+pub fn watchdog_problem(cib: &Cib, epoch_s: i64, node: &str, watchdog_ms: Option<u64>) -> Option<String> {
+    let problem = match (watchdog_timeout_ms(cib, epoch_s)?, watchdog_ms) {
+        (_, None) => format!(
+            "fencing-watchdog-timeout relies on a watchdog that {node} lacks: start pengined there with --watchdog, or remove the option"
+        ),
+        (configured @ 1.., Some(own)) if configured < own => {
+            format!("fencing-watchdog-timeout is shorter than the {} s of the watchdog of {node}: set it to -1", own / 1000)
+        }
+        _ => return None,
+    };
+    is_covered(cib, epoch_s, node).then_some(problem)
+}
+
+/// After how many milliseconds the nodes' watchdogs reset them, as far as they have told.
+fn watchdog_timeouts(document: &Document) -> BTreeMap<String, u64> {
+    let states = node_states(document.cib());
+    let timeout = |state: pengine::cib::ElementRef<'_>| {
+        let mut attributes = state.children_named("transient_attributes").flat_map(|at| at.descendants());
+        let timeout = attributes.find(|at| at.attr("name") == Some(ATTRIBUTE))?.attr("value")?;
+        Some((state.attr("uname")?.to_owned(), timeout.parse().ok()?))
+    };
+    states.filter_map(timeout).collect()
+}
+
+impl Core {
+    /// Changes the membership, and keeps the watchdogs' timeouts. Online nodes have just told theirs. For others the last one
+    /// counts.
+    pub(in super::super) fn change_membership(&mut self, change: StateChange) {
+        let before = watchdog_timeouts(&self.document);
+        self.change_state(change);
+        let after = watchdog_timeouts(&self.document);
+        let (there, told) = (&self.membership, &self.fencing.watchdogs);
+        let is_wanted = |node: &String| if there.has(node) { told.get(node) } else { before.get(node) };
+        let nodes = before.keys().chain(told.keys());
+        let changes = nodes.filter(|node| is_wanted(node) != after.get(*node));
+        let changes: BTreeMap<String, Option<u64>> = changes.map(|node| (node.clone(), is_wanted(node).copied())).collect();
+        for (node, timeout) in changes {
+            let value = timeout.map(|ms| ms.to_string());
+            self.change_state(StateChange::Attribute { node, name: ATTRIBUTE.to_owned(), value });
+        }
+    }
+
+    /// Fails if a change of the configuration would make the daemon of an online node end.
+    pub(in crate::core) fn check_watchdogs(&self, changed: &Cib) -> Result<(), Refusal> {
+        let problem =
+            |cib: &Cib, node: &str| watchdog_problem(cib, self.now.epoch_s, node, self.fencing.watchdogs.get(node).copied());
+        // Only nodes that have said who they are have also said whether they have a watchdog.
+        let is_fit = |node: &&String| problem(self.document.cib(), node).is_none();
+        let mut problems = self.nodes.keys().filter_map(|node| Some((node, problem(changed, node)?)));
+        problems.find(|(node, _)| is_fit(node)).map_or(Ok(()), |(_, reason)| Err(Refusal::Invalid { reason }))
+    }
+
+    /// Whether an online node has a watchdog (STON-10).
+    pub(in crate::core) fn has_watchdog(&self) -> bool {
+        !self.fencing.watchdogs.is_empty()
+    }
+
+    /// Asks an online target to let its watchdog reset it, or waits for that of a lost one.
+    pub(super) fn begin_self_reset(&mut self, fencing: &mut Fencing) {
+        let target = fencing.record.target.clone();
+        let watchdog = match &fencing.record {
+            record if record.unfences() => Err("it can't unfence".to_owned()),
+            // A request that is bound to fail must not strike. A node that asks for its own end waits for no result.
+            record if fencing.options.is_requested && record.origin != target => self.reset_time_ms(&target),
+            _ => self.watchdog_ms(&target),
+        };
+        match watchdog {
+            Err(reason) => fencing.give_up_attempt(WATCHDOG_DEVICE, reason),
+            Ok(_) if self.membership.has(&target) => {
+                let call = AgentCall {
+                    id: CallId(0),
+                    resource: WATCHDOG_AGENT.to_owned(),
+                    agent: Agent { class: AgentClass::Stonith, provider: None, name: WATCHDOG_AGENT.to_owned() },
+                    action: "reboot".to_owned(),
+                    interval_ms: 0,
+                    timeout_ms: self.fencing_timeout_ms(fencing),
+                    parameters: [(AgentCall::TARGET.to_owned(), target.clone())].into(),
+                };
+                self.command_step(fencing, target, call, false);
+            }
+            Ok(_) => self.wait_for_reset(fencing, false),
+        }
+    }
+
+    pub(super) fn wait_for_reset(&mut self, fencing: &mut Fencing, is_asked: bool) {
+        match self.reset_time_ms(&fencing.record.target) {
+            Err(reason) => fencing.give_up_attempt(WATCHDOG_DEVICE, reason),
+            Ok(wait_ms) => {
+                let text =
+                    format!("{} counts as fenced in {} s: its watchdog resets it", fencing.record.target, wait_ms.div_ceil(1000));
+                self.publish(Happening::Warning { text });
+                fencing.activity = Activity::Reset { until: Deadline::after(wait_ms, &self.settings.run_id, self.now), is_asked };
+            }
+        }
+    }
+
+    /// The wait is over. A target that ran nothing was not reset, so its daemon may join again later.
+    pub(super) fn end_reset_wait(&mut self, fencing: &mut Fencing) {
+        let target = fencing.record.target.clone();
+        if self.membership.has(&target) {
+            return fencing.give_up_attempt(WATCHDOG_DEVICE, format!("it has not reset {target}"));
+        }
+        if fencing.strikes_with_next_step() {
+            fencing.has_struck = true;
+            self.mark_fenced(&target);
+        }
+        fencing.pass_step();
+    }
+
+    /// The timeout of a node's watchdog in milliseconds, or why nobody can rely on one.
+    fn watchdog_ms(&self, target: &str) -> Result<u64, String> {
+        let (cib, epoch_s) = (self.document.cib(), self.now.epoch_s);
+        let configured_ms = watchdog_timeout_ms(cib, epoch_s).ok_or("fencing-watchdog-timeout is not set")?;
+        if !is_covered(cib, epoch_s, target) {
+            return Err(format!("no device of {WATCHDOG_AGENT} is for {target}"));
+        }
+        let timeouts = watchdog_timeouts(&self.document);
+        // A daemon doesn't run without its watchdog, so that of an unseen node counts, too. It is like those of the others, or
+        // at most as slow as the option says (STON-9).
+        let may_have_one = self.shared.fencing.daemon(target).is_none_or(|daemon| daemon.has_watchdog);
+        let assumed = timeouts.values().max().filter(|_| may_have_one).map(|&longest| longest.max(configured_ms / 2));
+        let known = timeouts.get(target).copied().or(assumed);
+        known.ok_or_else(|| format!("{target} has not said that a watchdog resets it (pengined --watchdog)"))
+    }
+
+    /// After how many milliseconds a lost node is off, or why it may go on (STON-5, STON-12).
+    pub(super) fn reset_time_ms(&self, target: &str) -> Result<u64, String> {
+        let watchdog_ms = self.watchdog_ms(target)?;
+        if self.document.has_quorum_policy(&["ignore"]) {
+            return Err("with no-quorum-policy=ignore a lost node may start services".to_owned());
+        }
+        let has_majority = self.node_list.has_majority_quorum && self.node_list.nodes.len() > 2;
+        if !(self.membership.quorum && self.corosync.as_ref().map_or(has_majority, |corosync| corosync.has_exclusive_quorum)) {
+            let reason = "a lost node could have quorum: this takes a quorum device, or one vote for each node and no two_node";
+            return Err(reason.to_owned());
+        }
+        let corosync = self.corosync.clone().unwrap_or_default();
+        if corosync.device_sync_ms.is_some_and(|sync_ms| watchdog_ms < sync_ms) {
+            return Err("its timeout is shorter than the sync_timeout of the quorum device: make it longer".to_owned());
+        }
+        let least_ms = watchdog_timeout_ms(self.document.cib(), self.now.epoch_s).unwrap_or(0);
+        Ok(least_ms.max(2 * watchdog_ms + corosync.connected_ms()))
+    }
+}

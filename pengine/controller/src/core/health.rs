@@ -1,0 +1,102 @@
+//! Problems that need attention.
+
+use pengine::cib::{UnheededOption, unheeded_options};
+use pengine_control::{Health, Problem, ProblemKind};
+
+use super::{Core, unsupported};
+
+impl Core {
+    pub(super) fn health(&self) -> Health {
+        let failed_fencing = self.failed_fencing();
+        let mut problems = self.problems(&failed_fencing);
+        let repeated = self.repeated_actions(&problems);
+        problems.retain(|problem| problem.kind != ProblemKind::FailedResource || !is_about(&repeated, problem));
+        problems.extend(repeated);
+        problems.extend(self.unsupported());
+        problems.extend(self.unheeded_options());
+        problems.extend(self.unsaved_configurations());
+        problems.extend(self.nodes_that_cannot_leave());
+        problems.sort_by_key(|problem| problem.kind);
+        Health { problems, failed_fencing, local_copy: None }
+    }
+
+    /// The resources whose actions are repeated without lasting effect.
+    fn repeated_actions(&self, problems: &[Problem]) -> Vec<Problem> {
+        let cause =
+            |resource: &str| problems.iter().find(|problem| problem.subject == resource).map(|problem| problem.cause.clone());
+        let problem = |resource: &String| Problem {
+            kind: ProblemKind::RepeatedActions,
+            subject: resource.clone(),
+            text: format!("{resource} is restarted again and again without lasting effect, by now with pauses"),
+            cause: cause(resource).unwrap_or_default(),
+            remedy: format!("pengine resource cleanup {resource}"),
+        };
+        self.backoff.repeated().iter().map(problem).collect()
+    }
+
+    /// The nodes that want to leave, and stay although the cluster has done all that it can.
+    fn nodes_that_cannot_leave(&self) -> impl Iterator<Item = Problem> {
+        let is_at_rest = !self.is_busy() && !self.timer.is_due(self.now);
+        let leaving = self.membership.members.iter().filter(move |member| is_at_rest && self.shutdown.is_leaving(&member.name));
+        leaving.map(|member| Problem {
+            kind: ProblemKind::Other,
+            subject: member.name.clone(),
+            text: format!("{} wants to leave, and stays because its services can't be stopped", member.name),
+            cause: String::new(),
+            remedy: "repair these services, or make them unmanaged so that they go on without the daemon".to_owned(),
+        })
+    }
+
+    /// A node could save the configuration, or could not.
+    pub fn note_disk(&mut self, node: &str, error: Option<String>) {
+        if let Some(details) = self.nodes.get_mut(node) {
+            details.disk_error = error;
+        }
+    }
+
+    /// The nodes that have an old configuration on their disks.
+    fn unsaved_configurations(&self) -> impl Iterator<Item = Problem> {
+        self.nodes.iter().filter_map(|(node, details)| {
+            Some(Problem {
+                kind: ProblemKind::Other,
+                subject: node.clone(),
+                text: format!("{node} can't save the configuration, and has it only in memory"),
+                cause: details.disk_error.clone()?,
+                remedy: format!("make room in the state folder of {node}, or repair its disk; it then saves by itself"),
+            })
+        })
+    }
+
+    /// Options that are configured and have no effect.
+    fn unheeded_options(&self) -> impl Iterator<Item = Problem> {
+        unheeded_options(self.document.cib()).map(|option| Problem {
+            kind: ProblemKind::UnheededOption,
+            subject: option.name.to_owned(),
+            text: unheeded_text(option),
+            cause: String::new(),
+            remedy: String::new(),
+        })
+    }
+
+    /// The resources that the daemon doesn't support.
+    fn unsupported(&self) -> Vec<Problem> {
+        let problem = |found: unsupported::Unsupported| Problem {
+            kind: ProblemKind::Unsupported,
+            text: found.to_string(),
+            subject: found.resource,
+            cause: String::new(),
+            remedy: String::new(),
+        };
+        unsupported::unsupported(self.document.cib()).into_iter().map(problem).collect()
+    }
+}
+
+/// The message about an option that has no effect.
+pub(super) fn unheeded_text(UnheededOption { name, instead }: UnheededOption) -> String {
+    format!("the option {name} has no effect: {instead}")
+}
+
+/// Whether one of these problems has the same subject as another one.
+fn is_about(problems: &[Problem], other: &Problem) -> bool {
+    problems.iter().any(|problem| problem.subject == other.subject)
+}

@@ -1,0 +1,122 @@
+//! State that all nodes have beside the document. A new coordinator continues with it, so a change of the members loses nothing.
+//!
+//! Only the coordinator changes it, by a [`SharedChange`]. All nodes receive that together with the commands and changes that
+//! belong to it, or none of them.
+
+mod attributes;
+mod deadline;
+mod fencing;
+mod notifications;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+pub use attributes::{Attribute, NodeAttributes};
+pub use deadline::Deadline;
+pub use fencing::{FencingChange, JoinedDaemon, SharedFencing};
+pub use notifications::{ActionKey, NotificationChange, OwedNotifications, OwedStep, TransitionKey};
+
+use super::Document;
+use super::status_change::StatusChange;
+
+/// State that all nodes have beside the document.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct SharedState {
+    pub(crate) attributes: NodeAttributes,
+    pub(crate) notifications: OwedNotifications,
+    pub fencing: SharedFencing,
+    /// The live migrations whose targets have not confirmed them, by resource.
+    pub(crate) migrations: BTreeMap<String, Migration>,
+    pub(crate) start_wait: StartWait,
+    /// The names of the nodes that corosync counted last, with or without a daemon.
+    pub(crate) corosync_members: BTreeSet<String>,
+}
+
+/// The nodes of a live migration.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Migration {
+    pub(crate) source: String,
+    pub(crate) target: String,
+}
+
+/// A cluster waits for further nodes only once, when it starts (NODE-7).
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub enum StartWait {
+    /// There was no quorum yet.
+    #[default]
+    NotBegun,
+    Until(Deadline),
+    Over,
+}
+
+/// A change that all nodes make. Nodes before version 5 of the protocol ignore it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SharedChange {
+    /// A run of a daemon coordinates from now on. Deadlines follow its clock.
+    Coordinator {
+        run: String,
+        now_ms: u64,
+    },
+    /// An attribute was created, or something about it has changed that the document doesn't show.
+    Attribute {
+        name: String,
+        attribute: Attribute,
+    },
+    /// A node has lost its transient attributes.
+    AttributesDropped {
+        node: String,
+    },
+    Notifications(NotificationChange),
+    Fencing(FencingChange),
+    /// A live migration begins, or is over.
+    Migration {
+        resource: String,
+        migration: Option<Migration>,
+    },
+    StartWait(StartWait),
+    CorosyncMembers(BTreeSet<String>),
+    /// A change of the document.
+    Status(StatusChange),
+}
+
+impl SharedState {
+    /// Makes a change.
+    pub fn apply(&mut self, change: &SharedChange, document: &mut Document) {
+        match change {
+            SharedChange::Coordinator { run, now_ms } => self.deadlines().for_each(|deadline| deadline.adopt(run, *now_ms)),
+            SharedChange::Attribute { name, attribute } => self.attributes.set(name, attribute.clone()),
+            SharedChange::AttributesDropped { node } => self.attributes.drop_node(node),
+            SharedChange::Notifications(change) => self.notifications.apply(change),
+            SharedChange::Fencing(change) => self.fencing.apply(change),
+            SharedChange::Migration { resource, migration } => {
+                self.migrations.remove(resource);
+                self.migrations.extend(migration.clone().map(|migration| (resource.clone(), migration)));
+            }
+            SharedChange::StartWait(wait) => self.start_wait = wait.clone(),
+            SharedChange::CorosyncMembers(members) => self.corosync_members.clone_from(members),
+            SharedChange::Status(change) => document.apply_status_change(change),
+        }
+    }
+
+    fn deadlines(&mut self) -> impl Iterator<Item = &mut Deadline> {
+        let start = match &mut self.start_wait {
+            StartWait::Until(deadline) => Some(deadline),
+            StartWait::NotBegun | StartWait::Over => None,
+        };
+        self.attributes.deadlines().chain(self.fencing.deadlines()).chain(start)
+    }
+
+    /// Adds what a node brings along that has just started, or comes from another partition. `run` is the run of its daemon.
+    pub fn merge(&mut self, node: &str, run: &str, theirs: &Self) {
+        self.attributes.take_values_of(node, &theirs.attributes);
+        self.notifications.take_transitions_of(run, &theirs.notifications);
+        self.fencing.merge(&theirs.fencing);
+    }
+
+    /// Forgets what would go out of date under a coordinator that doesn't keep this state.
+    pub fn forget_current(&mut self) {
+        *self = Self { start_wait: StartWait::Over, fencing: self.fencing.without_active(), ..Self::default() };
+    }
+}

@@ -1,0 +1,138 @@
+//! Changes of the state that [`StateChange`](super::StateChange) can't hold, because programs and older nodes know all its
+//! variants.
+
+use pengine::Cib;
+use pengine::cib::{ElementId, ElementRef, FEATURE_SET};
+use pengine::record::{AgentName, StatusSection};
+use serde::{Deserialize, Serialize};
+
+use super::Operation;
+use super::recording::ORIGIN;
+
+/// The attribute of the root element that says that the partition had quorum and lost it (CIB-95).
+pub(super) const QUORUM_PANIC: &str = "no-quorum-panic";
+/// The attribute of a history that locks its resource to the node, and of an action that asks for that (HIST-75, FENCE-87).
+pub(super) const SHUTDOWN_LOCK: &str = "shutdown-lock";
+
+/// A change of the state.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum StatusChange {
+    /// An operation has begun at this time.
+    OperationPending { operation: Box<Operation>, at: i64 },
+    /// A resource is locked to a node since this time, or no longer.
+    Lock { node: String, resource: String, since: Option<String> },
+    /// The last result of a resource on a node was a demotion, and counts as a start. The scheduler compares only the
+    /// parameters of the latter.
+    DemotionAsStart { node: String, resource: String },
+    /// Corosync counts a node since this time, and its daemon has not joined. Without a time, corosync counts it no longer.
+    NodePending { node: String, id: String, since: Option<i64> },
+    /// A node is no part of the cluster any more.
+    NodeRemoved { node: String },
+    /// Whether the partition had quorum and lost it.
+    QuorumPanic(bool),
+}
+
+impl StatusChange {
+    /// Makes the change in a document.
+    pub(super) fn apply(&self, cib: &mut Cib) {
+        match self {
+            Self::OperationPending { operation, at } => {
+                let mut section = StatusSection::new(cib, false);
+                record_pending(&mut section, operation, *at);
+                section.finish();
+            }
+            Self::Lock { node, resource, since } => {
+                let history = node_state(cib, node).and_then(|state| history_in(state, resource));
+                if let Some(history) = history.map(ElementRef::element_id) {
+                    set(cib, history, SHUTDOWN_LOCK, since.as_deref());
+                }
+            }
+            Self::DemotionAsStart { node, resource } => {
+                let history = node_state(cib, node).and_then(|state| history_in(state, resource));
+                if let Some(entry) = history.and_then(last_demotion).map(ElementRef::element_id) {
+                    set(cib, entry, "operation", Some("start"));
+                    set(cib, entry, "operation_key", Some(&format!("{resource}_start_0")));
+                }
+            }
+            Self::NodePending { node, id, since } => {
+                let mut section = StatusSection::new(cib, false);
+                let state = section.node_state(node, Some(id)).ok();
+                state.iter().for_each(|&state| section.set_membership(state, false, ORIGIN));
+                section.finish();
+                if let (Some(state), Some(since)) = (state, since) {
+                    cib.tree_mut().set(state, "in_ccm", &since.to_string());
+                }
+            }
+            Self::NodeRemoved { node } => {
+                if let Some(state) = node_state(cib, node).map(ElementRef::element_id) {
+                    cib.tree_mut().remove(state);
+                }
+            }
+            Self::QuorumPanic(panics) => set(cib, cib.root().element_id(), QUORUM_PANIC, panics.then_some("1")),
+        }
+    }
+}
+
+fn set(cib: &mut Cib, element: ElementId, name: &str, value: Option<&str>) {
+    match value {
+        Some(value) => cib.tree_mut().set(element, name, value),
+        None => cib.tree_mut().unset(element, name),
+    }
+}
+
+/// The states of all nodes.
+pub(super) fn node_states(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
+    cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"))
+}
+
+/// The state of a node.
+pub(super) fn node_state<'c>(cib: &'c Cib, node: &str) -> Option<ElementRef<'c>> {
+    node_states(cib).find(|state| state.attr("uname").is_some_and(|name| name.eq_ignore_ascii_case(node)))
+}
+
+/// The histories in the state of a node.
+pub(super) fn histories_in(state: ElementRef<'_>) -> impl Iterator<Item = ElementRef<'_>> {
+    let lists = state.child("lrm").into_iter().flat_map(|lrm| lrm.children_named("lrm_resources"));
+    lists.flat_map(|list| list.children_named("lrm_resource"))
+}
+
+/// The history of a resource in the state of a node.
+pub(super) fn history_in<'c>(state: ElementRef<'c>, resource: &str) -> Option<ElementRef<'c>> {
+    histories_in(state).find(|history| history.id() == Some(resource))
+}
+
+/// The last result in a history, if it is that of a demotion that succeeded.
+pub(super) fn last_demotion(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
+    let last = pengine::record::last_entry(history)?;
+    (last.attr("operation") == Some("demote") && last.attr("rc-code") == Some("0")).then_some(last)
+}
+
+/// The entry has the operation's key as its id. So the last result stays beside it, and tells what runs until this one comes.
+fn record_pending(section: &mut StatusSection<'_>, operation: &Operation, at: i64) {
+    let Ok(state) = section.node_state(&operation.node, None) else { return };
+    let agent = AgentName { class: &operation.class, provider: operation.provider.as_deref(), kind: &operation.kind };
+    let history = section.find_history(state, &operation.resource, None);
+    let history = history.unwrap_or_else(|| section.add_history(state, &operation.resource, agent));
+    let (id, call, at) = (operation.key(), section.next_call(history).to_string(), at.to_string());
+    let key = format!("{}:{}:{}:{}", operation.number, operation.transition, operation.expected, operation.owner);
+    let magic = format!("-1:193;{key}");
+    let values = [
+        ("operation_key", id.as_str()),
+        ("operation", &operation.action),
+        ("crm-debug-origin", ORIGIN),
+        ("crm_feature_set", FEATURE_SET),
+        ("transition-key", &key),
+        ("transition-magic", &magic),
+        ("on_node", &operation.node),
+        ("call-id", &call),
+        ("rc-code", "193"),
+        ("op-status", "-1"),
+        ("interval", "0"),
+        ("last-rc-change", &at),
+        ("op-digest", &operation.digest),
+    ];
+    let ends = [("migrate_source", "CRM_meta_migrate_source"), ("migrate_target", "CRM_meta_migrate_target")];
+    let ends = ends.into_iter().filter_map(|(name, meta)| Some((name, operation.meta(meta)?)));
+    section.write_entry(history, &id, values.into_iter().chain(ends.filter(|_| operation.is_migration())));
+    section.status_changed();
+}

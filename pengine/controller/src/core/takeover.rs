@@ -1,0 +1,36 @@
+//! What a new coordinator learns from the nodes, beyond a [`ResumeState`](super::ResumeState).
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::{CorosyncState, SharedState};
+
+/// What a new coordinator takes over.
+#[derive(Debug, Default)]
+pub struct Takeover {
+    pub shared: SharedState,
+    /// What the online nodes have said about themselves, by name. Nodes before version 5 of the protocol say nothing.
+    pub nodes: BTreeMap<String, NodeDetails>,
+    /// None if there is no corosync.
+    pub corosync: Option<CorosyncState>,
+}
+
+/// What a node says about itself when a term begins.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct NodeDetails {
+    /// How many actions it can run at once; 0 is no limit.
+    pub action_limit: usize,
+    /// The state in which it wants to join, until the configuration has that.
+    pub start_state: Option<StartState>,
+    /// Why it could not save the last configuration.
+    pub disk_error: Option<String>,
+}
+
+/// The state in which a node joins (NODE-38).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum StartState {
+    Standby,
+    Online,
+}
