@@ -1,5 +1,5 @@
-//! The layers of the code. A crate uses only crates that come before it in these lists, and so do the modules of the engine and of the
-//! daemon. `ARCHITECTURE.md` has the same orders. In no crate do the modules use each other in a circle.
+//! The layers of the code. A crate uses only crates that come before it in these lists, and so do the modules of the engine, the
+//! controller and the daemon. `ARCHITECTURE.md` has the same orders. In no crate do the modules use each other in a circle.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -44,6 +44,9 @@ const ENGINE: &[&str] = &[
     "lib",
 ];
 
+/// The layers of `pengine/controller/src`.
+const CONTROLLER: &[&str] = &["xpath", "core", "alerts", "worker", "controller", "lib"];
+
 /// The layers of `daemon/src`.
 const DAEMON: &[&str] = &[
     "digest",
@@ -51,6 +54,7 @@ const DAEMON: &[&str] = &[
     "core",
     "alerts",
     "worker",
+    "tools",
     "node",
     "standalone",
     "cluster",
@@ -63,7 +67,6 @@ const DAEMON: &[&str] = &[
     "event_loop",
     "cli",
     "mode",
-    "tools",
     "other_manager",
     "startup",
     "simulation",
@@ -233,6 +236,11 @@ fn check(crate_folder: &str, layers: &[&str]) {
 #[test]
 fn modules_of_the_engine_use_only_lower_ones() {
     check("pengine/engine", ENGINE);
+}
+
+#[test]
+fn modules_of_the_controller_use_only_lower_ones() {
+    check("pengine/controller", CONTROLLER);
 }
 
 #[test]

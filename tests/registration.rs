@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use crate::rule_codes::{files, root};
 
 /// The folders with the `main.rs` of a test program.
-const PROGRAMS: [&str; 5] = ["console/tests", "daemon/tests", "pengine/tests", "schedulerd/tests", "tests"];
+const PROGRAMS: [&str; 6] =
+    ["console/tests", "daemon/tests", "pengine/controller/tests", "pengine/tests", "schedulerd/tests", "tests"];
 
 /// The files of all test programs, without those of the crates among them.
 fn test_files() -> Vec<PathBuf> {

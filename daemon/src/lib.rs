@@ -1,8 +1,7 @@
 //! The node daemon. It runs services through resource agents, as the policy engine decides.
 //!
-//! The daemon's own decisions are in `core`: when to schedule, what to start next, and what a result means. It is made of
-//! pure state machines. They take events and return effects, and have no clock, network, files or processes. All other modules
-//! are thin adapters. They turn what happens outside into events, and carry out the effects:
+//! The daemon's decisions are those of the library's controller, whose core is a pure state machine. The modules here turn what
+//! happens outside into events, replicate the state, and carry out the effects:
 //!
 //! ```text
 //!  agents ──▶ executor ──┐                         ┌──▶ executor ──▶ agents

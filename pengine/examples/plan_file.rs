@@ -7,6 +7,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use std::{env, fs};
 
 use pengine::simulate::EffectiveTime;
+use pengine::transition::Action;
 use pengine::{Cib, Settings, schedule};
 
 const SAMPLE: &str = include_str!("../../fixtures/web-standby/cib.xml");
@@ -20,9 +21,9 @@ fn main() -> Result<(), Box<dyn Error>> {
     let settings = Settings { now: EffectiveTime::of(&cib, None, clock).now, ..Settings::default() };
 
     for synapse in schedule(&cib, &settings).transition().synapses {
-        // Actions without a node only order the others.
-        if let (Some(key), Some(node)) = (synapse.action.attribute("operation_key"), synapse.action.attribute("on_node")) {
-            println!("{key} on {node}");
+        // The other actions call no agent.
+        if let Action::Work(work) = synapse.action.to_action() {
+            println!("{work}");
         }
     }
     Ok(())

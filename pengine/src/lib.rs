@@ -1,6 +1,8 @@
 //! A policy engine for high-availability clusters. It decides which actions a cluster needs, in which order, and explains why.
 //!
-//! The input is a [`Cib`]: one XML document with the configuration and the state of the cluster. [`schedule`] returns a [`Schedule`]. It
+//! To keep services running in a program of your own, describe them with `config`, and run them with `controller`.
+//!
+//! To plan, the input is a [`Cib`]: one XML document with the configuration and the state of the cluster. [`schedule`] returns a [`Schedule`]. It
 //! holds the transition: a graph of actions that start, stop, promote and migrate resources, and fence nodes. The decisions are those of
 //! the scheduler of Pacemaker 3.0.2, as its documentation and recorded results show them.
 //!
@@ -62,6 +64,18 @@ pub use pengine_engine::{
 #[doc(inline)]
 pub use pengine_engine::{config, crm_language, history};
 
+/// Keeps the resources of a cluster running, in your own program. Begin with [`Controller`](controller::Controller).
+#[cfg(feature = "controller")]
+pub mod controller {
+    #[doc(inline)]
+    pub use pengine_controller::{
+        Change, Controller, Error, Event, Instance, Job, JobId, NodeStatus, Notice, Outcome, Preview, Problem, ResourceStatus,
+        Status, Time,
+    };
+    #[doc(no_inline)]
+    pub use pengine_engine::transition::Work;
+}
+
 /// The options and the output of Pacemaker's `crm_mon`. `pengine_host::monitor` runs the command.
 #[cfg(feature = "monitor")]
 pub mod crm_mon {
@@ -70,7 +84,8 @@ pub mod crm_mon {
 }
 
 /// Compiles the examples of the manual.
-#[cfg(all(doctest, feature = "configure"))]
+#[cfg(all(doctest, feature = "controller"))]
 #[doc = include_str!("../README.md")]
 #[doc = include_str!("../../docs/library.md")]
+#[doc = include_str!("../../docs/planning.md")]
 struct Manual;

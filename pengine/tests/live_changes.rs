@@ -64,7 +64,7 @@ fn a_ban_from_the_last_node_is_reported_and_made_in_scripts() {
     assert_eq!((errors(&output).as_str(), output.status.code(), changes(&daemon)), ("", Some(0), 2));
 }
 
-/// NODE-36
+/// NODE-36: services that become managed on a node that has left get it fenced.
 #[test]
 fn the_end_of_a_maintenance_warns_if_it_gets_the_node_fenced() {
     let daemon = Scripted::new(|asked, _| {

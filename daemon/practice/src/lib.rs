@@ -1,6 +1,6 @@
 //! A cluster in memory, to try pengine's commands and its console without machines.
 //!
-//! The coordinator and the workers are those of `pengined`, and its socket answers as usual. Only the agents are simulated: each takes a
+//! The controller is that of `pengined`, and its socket answers as usual. Only the agents are simulated: each takes a
 //! moment and succeeds, unless the parameter `practice-fails` of the resource names the action. `practice-reason` is the reason that it
 //! gives then.
 #![forbid(unsafe_code)]

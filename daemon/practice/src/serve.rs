@@ -5,14 +5,15 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use pengine_control::Reply;
-use pengined::core::RequestId;
+use pengine_controller::Message;
+use pengined::core::{RequestId, RequestSource};
 use pengined::event_loop::Clock;
 use pengined::inbox::{Inbox, Input};
 use pengined::server::{Server, ServerError, ServerSettings};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until};
 
-use crate::cluster::{Outcome, PracticeCluster, PracticeError};
+use crate::cluster::{PracticeCluster, PracticeError};
 
 /// Why there is no practice cluster.
 #[derive(Debug, thiserror::Error)]
@@ -41,11 +42,11 @@ pub async fn serve(cib: &pengine::Cib, socket: PathBuf, stop: impl Future<Output
     let mut requests = 0;
     tokio::pin!(stop);
     loop {
-        for outcome in cluster.take_outcomes() {
+        while let Some(message) = cluster.poll_message() {
             // The one who asked may be gone, and there may be no followers.
-            match outcome {
-                Outcome::Reply(id, reply) => drop(open.remove(&id).map(|answer| answer.send(reply))),
-                Outcome::Published(event) => drop(receiver.events.send(event)),
+            match message {
+                Message::Reply(id, reply) => drop(open.remove(&id).map(|answer| answer.send(reply))),
+                Message::Event(event) => drop(receiver.events.send(event)),
             }
         }
         let due = cluster.deadline().map(|at| start + Duration::from_millis(at));
@@ -55,8 +56,8 @@ pub async fn serve(cib: &pengine::Cib, socket: PathBuf, stop: impl Future<Output
             () = async { match due { Some(due) => sleep_until(due).await, None => std::future::pending().await } } => None,
         };
         let (by, request, answer) = match input {
-            Some(Input::Request(request, answer)) => (None, request, answer),
-            Some(Input::UserRequest(by, request, answer)) => (Some(by), request, answer),
+            Some(Input::Request(request, answer)) => (RequestSource::default(), request, answer),
+            Some(Input::UserRequest(by, request, answer)) => (by, request, answer),
             Some(Input::Event(_)) | None => {
                 cluster.tick(clock.now());
                 continue;

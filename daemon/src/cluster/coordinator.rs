@@ -1,8 +1,9 @@
-//! What the coordinator has beside its core: open requests, confirmations of saved configurations, and the numbers of reports.
+//! What the coordinator has beside its controller: open requests, confirmations of saved configurations, and the numbers of reports.
 
 use std::collections::BTreeMap;
 
 use pengine_control::{Request, Version};
+use pengine_controller::{Controller, Input, Output};
 
 use super::NodeId;
 use super::save_confirmations::{Enough, SaveConfirmations};
@@ -18,7 +19,8 @@ const MAJORITY_IS_ENOUGH: u32 = 2;
 /// The coordinator's part of a node.
 #[derive(Debug)]
 pub struct Coordinator {
-    core: Core,
+    /// It has no workers: each node has its own.
+    controller: Controller,
     names: BTreeMap<NodeId, String>,
     /// Requests that the core has not answered, with the node that sent each, and its number there.
     requesters: BTreeMap<RequestId, (NodeId, RequestId)>,
@@ -37,7 +39,7 @@ impl Coordinator {
     #[must_use]
     pub fn new(core: Core, names: BTreeMap<NodeId, String>) -> Self {
         Self {
-            core,
+            controller: Controller::around(core, []),
             names,
             requesters: BTreeMap::new(),
             last_request: 0,
@@ -51,13 +53,13 @@ impl Coordinator {
     /// How many transitions this run of the daemon has started.
     #[must_use]
     pub fn transitions(&self) -> u32 {
-        self.core.transitions()
+        self.controller.core().transitions()
     }
 
     /// When something is due, in milliseconds.
     #[must_use]
     pub fn deadline(&self) -> Option<u64> {
-        self.core.deadline()
+        self.controller.deadline()
     }
 
     /// Takes the core's effects.
@@ -67,7 +69,7 @@ impl Coordinator {
 
     /// Takes the inputs of the transitions that began since the last call.
     pub fn take_inputs(&mut self) -> Vec<TransitionInput> {
-        self.core.take_inputs()
+        self.controller.core_mut().take_inputs()
     }
 
     /// Takes the node that waits for an answer, and its number for the request.
@@ -76,9 +78,10 @@ impl Coordinator {
     }
 
     fn handle(&mut self, now: Now, event: CoreEvent) {
-        for effect in self.core.react(now, event) {
+        for output in self.controller.step(now, Input::Core(event)) {
+            let Output::Core(effect) = output else { continue };
             if let AnyEffect::Released(CoreEffect::Save { version, .. }) = effect {
-                let enough = if self.core.needs_safe_save() { self.required_saves } else { Enough::One };
+                let enough = if self.controller.core().needs_safe_save() { self.required_saves } else { Enough::One };
                 self.save_confirmations = Some(SaveConfirmations::new(version, self.names.keys().copied().collect(), enough));
             }
             self.effects.push(effect);
@@ -98,13 +101,13 @@ impl Coordinator {
 
     /// Sets what corosync says. [`Self::set_node_list`] must follow.
     pub fn set_corosync(&mut self, corosync: CorosyncState) {
-        self.core.set_corosync(corosync);
+        self.controller.core_mut().set_corosync(corosync);
     }
 
     /// A node can't save configurations, or can again.
     pub fn note_disk(&mut self, from: NodeId, error: Option<String>) {
         if let Some(name) = self.names.get(&from) {
-            self.core.note_disk(name, error);
+            self.controller.core_mut().note_disk(name, error);
         }
     }
 

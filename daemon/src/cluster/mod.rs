@@ -262,6 +262,7 @@ impl ClusterNode {
     }
 
     fn handle_worker_effects(&mut self, effects: Vec<WorkerEffect>) {
+        self.worker.take_warnings().into_iter().for_each(|text| self.warn(text));
         for effect in effects {
             match effect {
                 WorkerEffect::KeepInstance(change) => self.effects.push(NodeEffect::KeepInstance(change)),

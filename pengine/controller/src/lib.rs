@@ -1,5 +1,7 @@
-//! The controller of `pengine`. Programs use it as `pengine::controller`.
+//! The controller of `pengine`. Programs use it through that crate, as `pengine::controller`.
 #![forbid(unsafe_code)]
+
+mod controller;
 
 // `pengined` and its tools need these modules. They are no part of the API.
 #[doc(hidden)]
@@ -11,3 +13,10 @@ pub mod core;
 pub mod worker;
 #[doc(hidden)]
 pub mod xpath;
+
+pub use controller::{
+    Change, Controller, Error, Event, Instance, Job, JobId, NodeStatus, Notice, Outcome, Preview, Problem, ResourceStatus,
+    Status, Time,
+};
+#[doc(hidden)]
+pub use controller::{Input, Message, Output};

@@ -25,7 +25,7 @@ impl CallId {
 }
 
 /// An agent.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, PartialOrd, Ord)]
 pub struct Agent {
     /// Its class.
     pub class: AgentClass,
@@ -36,7 +36,7 @@ pub struct Agent {
 }
 
 /// The class of an agent: how it is found and called, and what its exit statuses mean.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, PartialOrd, Ord)]
 pub enum AgentClass {
     /// Open Cluster Framework: parameters in `OCF_RESKEY_*`.
     Ocf,
@@ -173,7 +173,7 @@ impl CallResult {
 pub const RELOAD_AGENT: &str = "reload-agent";
 
 /// The meta-data of an agent.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct AgentMetadata {
     /// The version of OCF that it supports, for example `1.1`. Empty if it doesn't say.
     pub standard: String,
@@ -184,7 +184,7 @@ pub struct AgentMetadata {
 }
 
 /// An action of an agent.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AgentAction {
     /// Its name.
     pub name: String,
@@ -195,7 +195,7 @@ pub struct AgentAction {
 }
 
 /// A parameter of an agent.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AgentParameter {
     /// Its name.
     pub name: String,

@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::transition::{ElementKind, GraphAction, Synapse, Transition};
+use serde::{Deserialize, Serialize};
 
 use super::independence::with_dependents;
 
@@ -18,7 +19,7 @@ const TURNS: u64 = 8;
 const WITHOUT_PAUSE: u32 = 2;
 
 /// The actions that ran lately, and how often in a row.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Backoff {
     streaks: BTreeMap<ActionOnNode, Streak>,
     /// The actions that were planned lately, and never reached.
@@ -33,7 +34,7 @@ pub struct Backoff {
     repeated: Vec<String>,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 struct ActionOnNode {
     node: String,
     /// Empty if the action isn't for a resource.
@@ -42,7 +43,7 @@ struct ActionOnNode {
     key: String,
 }
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 struct Streak {
     times: u32,
     last_ms: u64,

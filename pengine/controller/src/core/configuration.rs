@@ -5,15 +5,17 @@ use std::collections::{BTreeSet, VecDeque};
 
 use pengine::Snapshot;
 use pengine_control::{AgentAnswer, AgentRequest, Change, Happening, Refusal, Reply, Version};
+use serde::{Deserialize, Serialize};
 
 use super::acl::without_names;
 use super::change::{self, ActiveResources};
 use super::document::Draft;
 use super::known_nodes::{KnownNodes, Reconciliation};
+use super::thresholds::thresholds;
 use super::{Core, CoreEffect, RequestId, RequestSource};
 
 /// A change that is not saved yet.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct PendingChange {
     /// The request to answer. None if the core itself makes the change.
     pub(super) request: Option<RequestId>,
@@ -22,7 +24,7 @@ pub(super) struct PendingChange {
 }
 
 /// A change of the configuration, by its origin.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) enum ConfigurationChange {
     /// By an administrator.
     Command(Change),
@@ -43,7 +45,7 @@ impl ConfigurationChange {
 }
 
 /// Changes of the configuration that are not finished.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct ConfigurationChanges {
     /// The change that is being saved.
     current: Option<(PendingChange, Draft)>,
@@ -201,6 +203,7 @@ impl Core {
             }
             result => result,
         };
+        let thresholds = thresholds(self.document.cib());
         let adopted = result.and_then(|()| self.document.adopt(&draft).map_err(|error| error.to_string()));
         match adopted {
             Ok(()) => {
@@ -212,6 +215,7 @@ impl Core {
                 self.end_transient_switches(&pending.change);
                 self.reply_to(pending.request, success_reply(&pending.change, version));
                 self.forget_replaced_agents();
+                self.renew_monitors(&thresholds);
                 self.forget_removed_nodes();
                 self.forget_start_states();
                 self.note_quorum_panic();

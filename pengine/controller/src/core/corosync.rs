@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use serde::{Deserialize, Serialize};
+
 /// How long a daemon sends nothing at most, in milliseconds.
 pub const HEARTBEAT_MS: u64 = 10_000;
 
@@ -9,7 +11,7 @@ pub const HEARTBEAT_MS: u64 = 10_000;
 const SHORT_HEARTBEAT_MS: u64 = 3_000;
 
 /// What corosync says beside the daemons that are online, and quorum.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CorosyncState {
     /// The ids of the nodes that it counts, with or without a daemon.
     pub members: BTreeSet<String>,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use pengine::cib::unheeded_options;
 use pengine::transition::{GraphAction, Transition};
-use pengine::{KeptPrimaries, NodeMembership, Settings, Severity};
+use pengine::{KeptPrimaries, NodeMembership, NodeState, Settings, Severity};
 use pengine_control::Happening;
 
 use super::fencing::unfences_absent_node;
@@ -19,14 +19,8 @@ const RECHECK_S: i64 = 15 * 60;
 
 impl Core {
     /// The engine's settings for a decision.
-    pub(super) fn engine_settings(&self) -> Settings {
-        let member = |member: &super::Member| NodeMembership {
-            node: member.name.clone(),
-            member: true,
-            controller: true,
-            join: "member".to_owned(),
-            expected: "member".to_owned(),
-        };
+    pub(crate) fn engine_settings(&self) -> Settings {
+        let member = |member: &super::Member| NodeMembership::new(&member.name, NodeState::Online);
         Settings {
             now: self.now.epoch_s,
             membership: self.membership.members.iter().map(member).collect(),
@@ -46,7 +40,7 @@ impl Core {
         let unheeded = unheeded_options(self.document.cib()).map(unheeded_text);
         let mut warnings: Vec<String> = unsupported.iter().map(ToString::to_string).chain(unheeded).collect();
         let mut schedule = match &changed {
-            None => self.document.schedule(&mut self.planner, &settings),
+            None => self.document.schedule(&mut self.planner.0, &settings),
             Some(cib) => pengine::schedule(cib, &settings),
         };
         let mut planned = schedule.transition();
@@ -71,7 +65,7 @@ impl Core {
             without_actions(whole, |action| self.starts_departed_guest(action))
         };
         let parts = match changed {
-            _ if whole.synapses.is_empty() => Vec::new(),
+            _ if whole.synapses.is_empty() || !self.keeps_inputs => Vec::new(),
             None => self.document.input_parts(self.now.epoch_s),
             Some(cib) => InputWriter::default().write(&cib, self.now.epoch_s),
         };
@@ -93,7 +87,7 @@ impl Core {
         let (actions, limits) = (transition.synapses.len(), self.limits(&transition));
         let number = self.transitions.start(transition, orderings, limits);
         self.note_owed_notifications();
-        self.inputs.push(TransitionInput { transition: number, parts });
+        self.inputs.extend(self.keeps_inputs.then_some(TransitionInput { transition: number, parts }));
         self.publish(Happening::Planned { number, actions, cause: cause.to_owned() });
     }
 

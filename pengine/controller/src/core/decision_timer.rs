@@ -1,12 +1,14 @@
 //! When the coordinator decides next.
 
+use serde::{Deserialize, Serialize};
+
 use super::Now;
 
 /// How long a decision waits for agents that are running, in milliseconds.
 const GRACE_MS: u64 = 1_000;
 
 /// The next decisions, and what they wait for. All moments are in milliseconds.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct DecisionTimer {
     /// A decision that something made necessary: when, and what it was.
     requested: Option<(u64, String)>,
@@ -66,6 +68,11 @@ impl DecisionTimer {
     /// Since when there has been no quorum, if there has been none since the daemon was started.
     pub fn without_quorum_since(&self) -> Option<u64> {
         self.without_quorum_since
+    }
+
+    /// Whether something has made a decision necessary, now or later.
+    pub fn is_requested(&self) -> bool {
+        self.requested.is_some()
     }
 
     /// Whether a decision is requested for now or earlier.

@@ -9,6 +9,7 @@ use pengine::cib::{ElementId, ElementRef, Escaped, write_xml};
 use pengine::record::{StatusSection, TicketStates, is_instance, ticket_states};
 use pengine::{Cib, CibError, Planner, Schedule, Settings};
 use pengine_control::Version;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::input_writer::InputWriter;
 use super::option::OptionValues;
@@ -71,9 +72,10 @@ pub fn base_name(resource: &str) -> &str {
 }
 
 /// A changed configuration that is not saved yet.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Draft {
     /// The changed document.
+    #[serde(with = "super::saving::cib")]
     pub cib: Cib,
     /// Its version.
     pub version: Version,
@@ -185,7 +187,7 @@ impl Document {
     }
 
     /// The resources that the daemon doesn't support.
-    pub(super) fn unsupported(&self) -> &[Unsupported] {
+    pub(crate) fn unsupported(&self) -> &[Unsupported] {
         self.unsupported.get_or_init(|| unsupported(&self.cib))
     }
 
@@ -341,6 +343,30 @@ impl Document {
         }
         self.replace(Cib::parse(next.to_xml())?);
         Ok(())
+    }
+}
+
+/// What is saved of a document. The rest follows from it.
+#[derive(Serialize, Deserialize)]
+struct SavedDocument {
+    #[serde(with = "super::saving::cib")]
+    cib: Cib,
+    abandoned: Version,
+    epoch_s: i64,
+}
+
+impl Serialize for Document {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        SavedDocument { cib: self.cib.clone(), abandoned: self.abandoned, epoch_s: self.options.epoch_s() }.serialize(serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for Document {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let SavedDocument { cib, abandoned, epoch_s } = SavedDocument::deserialize(deserializer)?;
+        let mut document = Self { abandoned, ..Self::of(cib) };
+        document.set_time(epoch_s);
+        Ok(document)
     }
 }
 

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::{Command, NodeList, RequestSource, SharedChange, StateChange, WorkerReport};
 
 /// The present time.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Now {
     /// Milliseconds of a clock that never goes back. Timers use it.
     pub monotonic_ms: u64,

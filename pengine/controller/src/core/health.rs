@@ -6,7 +6,7 @@ use pengine_control::{Health, Problem, ProblemKind};
 use super::{Core, unsupported};
 
 impl Core {
-    pub(super) fn health(&self) -> Health {
+    pub(crate) fn health(&self) -> Health {
         let failed_fencing = self.failed_fencing();
         let mut problems = self.problems(&failed_fencing);
         let repeated = self.repeated_actions(&problems);

@@ -6,12 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef};
 use pengine_control::Refusal;
+use serde::{Deserialize, Serialize};
 
 use super::Membership;
 use super::change::Editor;
 
 /// The list of nodes that corosync has.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct NodeList {
     /// The nodes' names by their ids. A node may have no name there. Empty if there is no list.
     pub nodes: BTreeMap<String, Option<String>>,

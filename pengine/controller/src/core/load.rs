@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 
 use pengine::transition::{ElementKind, GraphAction};
+use serde::{Deserialize, Serialize};
 
 use super::Operation;
 
 /// How many actions may run at once. 0 is no limit.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Limits {
     /// In the whole cluster (`batch-limit`).
     pub total: usize,
@@ -20,7 +21,7 @@ pub struct Limits {
 }
 
 /// The nodes that an action keeps busy.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Demand {
     Node(String),
     /// A live migration counts on its source and on its target.
@@ -57,13 +58,13 @@ impl Demand {
 }
 
 /// The actions that are running, whichever transition or coordinator began them.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Load {
     total: usize,
     nodes: BTreeMap<String, NodeLoad>,
 }
 
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
 struct NodeLoad {
     actions: usize,
     migrations: usize,

@@ -1,9 +1,11 @@
 //! Counters and gauges, in Prometheus' text form.
 
+use serde::{Deserialize, Serialize};
+
 use super::Core;
 
 /// Counters since the daemon's start.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Counters {
     /// Decisions.
     pub(super) decisions: u64,

@@ -17,6 +17,7 @@ mod corosync;
 mod decision;
 mod decision_timer;
 mod document;
+mod embedding;
 mod event;
 mod extended_requests;
 mod failure_counts;
@@ -46,6 +47,7 @@ mod request_source;
 mod requests;
 mod results;
 mod runner;
+mod saving;
 mod settings;
 mod shared;
 mod shutdown;
@@ -54,6 +56,7 @@ mod status;
 mod status_change;
 mod step;
 mod takeover;
+mod thresholds;
 mod tickets;
 mod transitions;
 mod unsupported;
@@ -61,8 +64,9 @@ mod unsupported;
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::record::TicketStates;
-use pengine::{Cib, CibError, Planner};
+use pengine::{Cib, CibError};
 use pengine_control::{Event as ClusterEvent, Happening, TransitionState};
+use serde::{Deserialize, Serialize};
 
 pub use acl::{Requester, are_enabled as acls_are_enabled, may_follow};
 pub use agent::*;
@@ -80,6 +84,7 @@ pub use metrics::metric;
 pub use operation::{Operation, RecurringKey};
 pub use option::ClusterOption;
 pub use recording::execution_status;
+pub(crate) use recording::reason_of;
 pub use request_source::RequestDetails;
 pub use request_source::{Author, RequestSource};
 pub use settings::{ResumeState, Settings};
@@ -96,6 +101,7 @@ use fencing::FencingState;
 use metrics::Counters;
 use open_commands::{OpenCommands, Purpose};
 use runner::TransitionRunner;
+use saving::PlannerCache;
 use shared::TransitionKey;
 use shutdown::Shutdown;
 use transitions::{ActionPlace, Transitions};
@@ -106,12 +112,13 @@ pub type Attributes = BTreeMap<String, String>;
 /// The part of the daemon that decides.
 ///
 /// Most fields are structs that manage their own state. The methods of `Core` connect them.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Core {
     settings: Settings,
     now: Now,
     document: Document,
-    planner: Planner,
+    #[serde(skip)]
+    planner: PlannerCache,
     membership: Membership,
     node_list: NodeList,
     /// What the online nodes have said about themselves, by name.
@@ -129,7 +136,11 @@ pub struct Core {
     removals: removal::Removals,
     shutdown: Shutdown,
     counters: Counters,
+    /// The caller wants the inputs of transitions.
+    keeps_inputs: bool,
+    #[serde(skip)]
     effects: Vec<AnyEffect>,
+    #[serde(skip)]
     inputs: Vec<TransitionInput>,
 }
 
@@ -164,7 +175,7 @@ impl Core {
             settings,
             now,
             document,
-            planner: Planner::default(),
+            planner: PlannerCache::default(),
             membership: Membership::default(),
             node_list: NodeList::default(),
             transitions: Transitions::new(resume_state.transitions),
@@ -178,6 +189,7 @@ impl Core {
             removals: removal::Removals::default(),
             shutdown: Shutdown::default(),
             counters: Counters::default(),
+            keeps_inputs: true,
             effects: Vec::new(),
             inputs: Vec::new(),
         };
@@ -275,7 +287,7 @@ impl Core {
         let has_to_wait = self.configuration.reconciles_nodes()
             || self.shared.fencing.is_active()
             || self.transitions.current().is_some_and(|runner| runner.abort_cause().is_none())
-            || self.commands.iter().any(|command| matches!(command.work, Work::Fencing { .. }));
+            || self.commands.has_fencing();
         if has_to_wait { None } else { self.timer.deadline(self.is_busy()) }
     }
 

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::record::is_instance;
+use serde::{Deserialize, Serialize};
 
 use super::load::{Demand, Load};
 use super::{
@@ -17,9 +18,13 @@ const CLUSTER_DELAY_MS: u64 = 60_000;
 type Identity = (CallId, String);
 
 /// Commands whose results have not arrived.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct OpenCommands {
     open: BTreeMap<Identity, OpenCommand>,
+    /// The same by the moment when they are given up.
+    due: BTreeSet<(u64, Identity)>,
+    /// How many of them are steps of fencing.
+    fencing: usize,
     /// Commands that are not waited for any longer. Their results may still arrive.
     given_up: BTreeSet<Identity>,
     last: CallId,
@@ -29,7 +34,7 @@ pub struct OpenCommands {
 }
 
 /// A command whose result has not arrived.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 struct OpenCommand {
     purpose: Purpose,
     command: Command,
@@ -58,7 +63,7 @@ impl OpenCommand {
 }
 
 /// What a command is for.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub enum Purpose {
     /// An action of a transition.
     Action(ActionPlace),
@@ -79,6 +84,8 @@ impl OpenCommands {
         let delay_ms = cluster_delay_ms(document);
         let mut commands = Self {
             open: BTreeMap::new(),
+            due: BTreeSet::new(),
+            fencing: 0,
             load: Load::default(),
             given_up: BTreeSet::new(),
             last: CallId::before(term),
@@ -89,13 +96,18 @@ impl OpenCommands {
     }
 
     fn insert(&mut self, open: OpenCommand) {
+        self.remove(&open.command.identity());
         open.demand().iter().for_each(|demand| self.load.add(demand));
+        self.due.insert((open.due_ms, open.command.identity()));
+        self.fencing += usize::from(open.operation().is_none());
         self.open.insert(open.command.identity(), open);
     }
 
     fn remove(&mut self, identity: &Identity) -> Option<OpenCommand> {
         let open = self.open.remove(identity)?;
         open.demand().iter().for_each(|demand| self.load.remove(demand));
+        self.due.remove(&(open.due_ms, identity.clone()));
+        self.fencing -= usize::from(open.operation().is_none());
         Some(open)
     }
 
@@ -126,7 +138,20 @@ impl OpenCommands {
 
     /// When the next command is given up, in milliseconds.
     pub fn deadline(&self) -> Option<u64> {
-        self.open.values().map(|open| open.due_ms).min()
+        self.due.first().map(|(due_ms, _)| *due_ms)
+    }
+
+    /// Whether the result of a step of fencing is waited for.
+    pub fn has_fencing(&self) -> bool {
+        self.fencing > 0
+    }
+
+    /// Forgets the commands of nodes that are gone. No transition waits for the others any more.
+    pub fn begin_term(&mut self, is_online: impl Fn(&str) -> bool) {
+        self.give_up(|open| !is_online(&open.command.node));
+        self.given_up.retain(|(_, node)| is_online(node));
+        self.delayed.retain(|(node, _)| is_online(node));
+        self.open.values_mut().for_each(|open| open.purpose = Purpose::Earlier);
     }
 
     fn add(&mut self, node: String, work: Work, purpose: Option<Purpose>, document: &Document, now: Now) -> Command {
@@ -258,6 +283,9 @@ impl Core {
     /// missing.
     pub(super) fn give_up_late_commands(&mut self) {
         let now_ms = self.now.monotonic_ms;
+        if self.commands.deadline().is_none_or(|due_ms| due_ms > now_ms) {
+            return;
+        }
         for OpenCommand { purpose, command, .. } in self.commands.give_up(|open| open.due_ms <= now_ms) {
             let result = CallResult {
                 end: CallEnd::TimedOut,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use pengine::cib::ElementRef;
 use pengine::transition::GraphAction;
 use serde::{Deserialize, Serialize};
 
@@ -14,6 +15,9 @@ const DEFAULT_TIMEOUT_MS: u32 = 20_000;
 
 /// The meta-attribute that says what follows a failure.
 pub(super) const ON_FAIL: &str = "CRM_meta_on_fail";
+
+/// The attribute of a monitor that says how many failures in a row count as one.
+pub(super) const FAILURE_THRESHOLD: &str = "failure-threshold";
 
 /// An operation of a resource on a node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -61,7 +65,29 @@ pub struct RecurringKey {
     pub interval_ms: u32,
 }
 
+impl RecurringKey {
+    /// The recurring operations that the history of a resource has.
+    pub(super) fn all_in<'c>(history: ElementRef<'c>, resource: &'c str) -> impl Iterator<Item = Self> + 'c {
+        history.children().filter_map(move |entry| {
+            let interval_ms = entry.attr("interval")?.parse().ok().filter(|&interval_ms: &u32| interval_ms > 0)?;
+            Some(Self { resource: resource.to_owned(), action: entry.attr("operation")?.to_owned(), interval_ms })
+        })
+    }
+}
+
 impl Operation {
+    /// After how many such results in a row a failure counts. A resource in the wrong role may do harm, so that counts at once.
+    pub(crate) fn failure_threshold(&self, result: &CallResult) -> u32 {
+        let has_other_role =
+            result.end == CallEnd::Exited && matches!((result.exit_status, self.expected), (0 | 8 | 190 | 191, _) | (9, 0));
+        if self.interval_ms == 0 || self.expected == 7 || has_other_role {
+            return 1;
+        }
+        // The crm language makes it a parameter of the operation, unless it follows `op_meta`.
+        let threshold = self.meta("CRM_meta_failure_threshold").or_else(|| self.meta(FAILURE_THRESHOLD));
+        threshold.and_then(|text| text.parse().ok()).unwrap_or(1)
+    }
+
     /// Whether it changes the parameters of a running instance.
     #[must_use]
     pub fn is_reload(&self) -> bool {

@@ -18,7 +18,7 @@ pub fn execution_status(end: CallEnd) -> i32 {
 }
 
 /// Why a call failed, in the agent's words if it has any.
-pub(super) fn reason_of(result: &CallResult) -> String {
+pub(crate) fn reason_of(result: &CallResult) -> String {
     if !result.reason.is_empty() {
         return result.reason.clone();
     }

@@ -15,6 +15,7 @@ use pengine::report::Chunk;
 use pengine::report::document::PrimitiveStatus;
 use pengine::{Cib, Snapshot};
 use pengine_control::{Change, CibChange, Refusal, Reply, ResourceChange, Version};
+use serde::{Deserialize, Serialize};
 
 use super::change::{short_list, stop_primitives};
 use super::configuration::{ConfigurationChange, PendingChange};
@@ -25,14 +26,21 @@ use super::{Core, Document, Work};
 type Ids = BTreeSet<String>;
 
 /// The changes that wait for resources to stop.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Removals {
     waiting: Vec<Removal>,
     /// The core is making a change whose wait is over.
     is_finishing: bool,
 }
 
-#[derive(Debug)]
+impl Removals {
+    /// The primitives that are removed as soon as they have stopped.
+    pub(super) fn primitives(&self) -> impl Iterator<Item = &String> {
+        self.waiting.iter().flat_map(|removal| &removal.primitives)
+    }
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
 struct Removal {
     requested: PendingChange,
     primitives: Ids,
@@ -47,7 +55,7 @@ struct Removal {
 }
 
 /// Differs after each decision and each transition.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 struct Progress {
     steps: u64,
     /// The cluster has done all that it can do now.

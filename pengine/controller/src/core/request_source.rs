@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::Requester;
 
 /// Who requests something, and where. By default it is the daemon itself.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct RequestSource {
     /// The user, if access control lists may limit them.

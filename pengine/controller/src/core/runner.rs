@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::transition::{ElementKind, GraphAction, Transition};
+use serde::{Deserialize, Serialize};
 
 use super::load::{Demand, Limits, Load};
 use super::precedence::{Precedence, is_probe, precedence};
@@ -12,7 +13,7 @@ use super::precedence::{Precedence, is_probe, precedence};
 const INFINITE_PRIORITY: i32 = 1_000_000;
 
 /// The state of an action.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 enum ActionState {
     Waiting,
     Running,
@@ -20,9 +21,10 @@ enum ActionState {
 }
 
 /// A running transition.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct TransitionRunner {
     number: u32,
+    #[serde(with = "super::saving::transition")]
     transition: Transition,
     limits: Limits,
     states: Vec<ActionState>,

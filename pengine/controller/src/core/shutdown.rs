@@ -6,12 +6,13 @@ use pengine::Snapshot;
 use pengine::report::document::PrimitiveStatus;
 use pengine::transition::{ElementKind, GraphAction, Transition};
 use pengine_control::Happening;
+use serde::{Deserialize, Serialize};
 
 use super::migrations::destination;
 use super::{Core, CoreEffect, Membership, StateChange, TransitionRunner};
 
 /// What is shutting down.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Shutdown {
     /// The nodes that want to leave the cluster.
     leaving: BTreeSet<String>,
@@ -35,6 +36,11 @@ impl Shutdown {
     /// Whether a node may still be a member, but was fenced or allowed to leave.
     pub fn has_departed(&self, node: &str) -> bool {
         self.departed.contains(node)
+    }
+
+    /// Forgets that nodes wanted to leave which are gone.
+    pub fn keep_leaving_of(&mut self, membership: &Membership) {
+        self.leaving.retain(|node| membership.has(node));
     }
 
     /// Forgets departed nodes that are no members any more.

@@ -8,7 +8,7 @@ use pengine_control::{ClusterStatus, Failure, NodeStatus, ResourceStatus, Transi
 use super::{Core, Operation, TransitionRunner};
 
 impl Core {
-    pub(super) fn status(&self) -> ClusterStatus {
+    pub(crate) fn status(&self) -> ClusterStatus {
         let settings = self.engine_settings();
         let mut snapshot = Snapshot::read(self.document.cib(), &settings);
         let status = snapshot.status();

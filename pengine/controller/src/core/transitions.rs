@@ -1,13 +1,14 @@
 //! The transition that is running, and earlier ones whose agents have not ended.
 
 use pengine::transition::{GraphAction, Transition};
+use serde::{Deserialize, Serialize};
 
 use super::load::{Limits, Load};
 use super::precedence::Precedence;
 use super::runner::TransitionRunner;
 
 /// All transitions that are running.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Transitions {
     current: Option<TransitionRunner>,
     /// Transitions that a newer one replaced while their agents were running.
@@ -17,7 +18,7 @@ pub struct Transitions {
 }
 
 /// The place of an action.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ActionPlace {
     /// The number of the transition.
     pub transition: u32,
@@ -34,6 +35,11 @@ impl Transitions {
     /// How many transitions there were.
     pub fn count(&self) -> u32 {
         self.count
+    }
+
+    /// The numbers of those that are running.
+    pub fn numbers(&self) -> Vec<u32> {
+        self.earlier.iter().chain(&self.current).map(TransitionRunner::number).collect()
     }
 
     /// The newest transition, if it is running.

@@ -105,6 +105,7 @@ impl Worker {
     }
 
     fn stop_repeating(&mut self, key: &RecurringKey) {
+        self.failures_in_a_row.remove(key);
         self.effects.extend(self.recurring.remove(key).map(WorkerEffect::Cancel));
     }
 }

@@ -8,10 +8,12 @@ mod recurring;
 mod started;
 #[cfg(test)]
 mod tests;
+mod tolerance;
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
 use pengine::record::is_instance;
+use serde::{Deserialize, Serialize};
 
 use crate::core::{
     Agent, AgentCall, AgentMetadata, CallEnd, CallId, CallResult, Command, Now, Operation, RecurringKey, ReportSource,
@@ -43,7 +45,7 @@ pub enum WorkerEffect {
 }
 
 /// The part of a node that works.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Worker {
     node: String,
     now: Now,
@@ -51,12 +53,14 @@ pub struct Worker {
     /// Running calls, by the numbers that the executor has.
     calls: BTreeMap<CallId, CallPurpose>,
     /// How long running calls have waited for their turn, in milliseconds.
-    waited_ms: HashMap<CallId, u64>,
+    waited_ms: BTreeMap<CallId, u64>,
     queues: Queues,
     recurring: RecurringOperations,
+    /// How often each recurring operation has failed since its last success.
+    failures_in_a_row: BTreeMap<RecurringKey, u32>,
     started: StartedInstances,
     /// The meta-data of agents.
-    metadata: HashMap<Agent, AgentMetadata>,
+    metadata: BTreeMap<Agent, AgentMetadata>,
     last_report: u64,
     /// Reports that the coordinator has not handled, by number.
     unconfirmed: BTreeMap<u64, WorkerReport>,
@@ -65,11 +69,14 @@ pub struct Worker {
     /// The daemon is ending, and nothing new starts.
     is_ending: bool,
     repetitions: u64,
+    #[serde(skip)]
     effects: Vec<WorkerEffect>,
+    /// What the log should say.
+    warnings: Vec<String>,
 }
 
 /// What a call is for.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 enum CallPurpose {
     Command(Command),
     /// The first run of a recurring operation that was cancelled meanwhile.
@@ -119,23 +126,30 @@ impl Worker {
             now: Now::default(),
             last_call: 0,
             calls: BTreeMap::new(),
-            waited_ms: HashMap::new(),
+            waited_ms: BTreeMap::new(),
             queues: Queues::default(),
             recurring: RecurringOperations::default(),
+            failures_in_a_row: BTreeMap::new(),
             started: StartedInstances::default(),
-            metadata: HashMap::new(),
+            metadata: BTreeMap::new(),
             last_report: 0,
             unconfirmed: BTreeMap::new(),
             unconfirmed_recurring: BTreeMap::new(),
             is_ending: false,
             repetitions: 0,
             effects: Vec::new(),
+            warnings: Vec::new(),
         }
     }
 
     /// Restores the instances that an earlier run of the daemon has started.
     pub fn restore_instances(&mut self, instances: Vec<StartedInstance>) {
         self.started = StartedInstances::new(instances);
+    }
+
+    /// The instances that were started, and not stopped since.
+    pub(crate) fn instances(&self) -> Vec<StartedInstance> {
+        self.started.iter().cloned().collect()
     }
 
     /// Probes started instances that aren't configured any more. The coordinator gets reports of those that run.
@@ -198,6 +212,10 @@ impl Worker {
                 }
             }
             Some(CallPurpose::Recurring(key)) => {
+                let result = match self.recurring.running(&key, call).cloned() {
+                    Some(operation) => self.tolerate(&operation, result),
+                    None => result,
+                };
                 if let Some(ChangedResult { operation, is_first }) = self.recurring.handle_result(self.now, &key, call, &result) {
                     self.report(ReportSource::Recurring { operation: Box::new(operation), is_first }, result);
                 }
@@ -412,6 +430,7 @@ impl Worker {
             if self.started.is_needless_stop(operation, &result) {
                 result = CallResult { end: CallEnd::Exited, exit_status: 0, reason: String::new(), ..result };
             }
+            result = self.tolerate(operation, result);
             self.track_instance(operation, &result);
             self.recurring.insert(self.now, operation, &result);
             self.resume_after(operation, &result);

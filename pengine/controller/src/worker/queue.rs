@@ -2,13 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use serde::{Deserialize, Serialize};
+
 use crate::core::{CallId, Command, Operation, RecurringKey};
 
 /// How long a stop waits for an overdue call that was cancelled, in milliseconds. Killing an agent takes much less.
 const LAST_WAIT_MS: u64 = 15_000;
 
 /// Something that needs a turn of its resource.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) enum Job {
     Command(Command),
     Repetition(RecurringKey),
@@ -16,7 +18,7 @@ pub(super) enum Job {
     Unconfigured(Box<Operation>),
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 struct Waiting {
     job: Job,
     /// When its start delay is over, in milliseconds.
@@ -24,7 +26,7 @@ struct Waiting {
 }
 
 /// The call that has the turn.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 struct Turn {
     call: CallId,
     /// When its timeout is over at the earliest, in milliseconds.
@@ -33,14 +35,14 @@ struct Turn {
     lost_at: Option<u64>,
 }
 
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 struct Queue {
     turn: Option<Turn>,
     waiting: VecDeque<Waiting>,
 }
 
 /// The queues of all resources that have something to do.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Queues {
     queues: BTreeMap<String, Queue>,
     /// When time alone may let a resource go on, in milliseconds.

@@ -2,10 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde::{Deserialize, Serialize};
+
 use crate::core::{CallEnd, CallId, CallResult, Now, Operation, RecurringKey};
 
 /// A recurring operation.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 struct Recurring {
     operation: Operation,
     state: State,
@@ -22,7 +24,7 @@ pub struct ChangedResult {
     pub is_first: bool,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 enum State {
     /// Until this moment, in milliseconds.
     Waiting(u64),
@@ -40,7 +42,7 @@ fn summary(result: &CallResult) -> ResultSummary {
 }
 
 /// All recurring operations of this node.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct RecurringOperations {
     operations: BTreeMap<RecurringKey, Recurring>,
     /// Those that wait, by the moment they are due.
@@ -138,6 +140,11 @@ impl RecurringOperations {
         let recurring = self.operations.get_mut(key).filter(|recurring| recurring.state == State::Queued)?;
         recurring.state = State::Running(call);
         Some(recurring.operation.clone())
+    }
+
+    /// The operation, if the result of this call counts for it.
+    pub fn running(&self, key: &RecurringKey, call: CallId) -> Option<&Operation> {
+        self.operations.get(key).filter(|recurring| recurring.state == State::Running(call)).map(|recurring| &recurring.operation)
     }
 
     /// Handles the end of a call. Returns the operation if the result has changed.

@@ -102,7 +102,7 @@ pub enum InstanceChange {
 }
 
 /// All instances that were started on this node, and not stopped since.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct StartedInstances {
     instances: BTreeMap<String, StartedInstance>,
     /// The transition that started each instance, if this run of the daemon did.

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use pengine_control::{DeviceFailure, FailedFencing};
+use serde::{Deserialize, Serialize};
 
 use super::super::status_change::node_states;
 use super::super::{ClusterOption, Core, Document, Now, StateChange};
@@ -18,10 +19,10 @@ const FIRST_PAUSE_S: u32 = 5;
 const LONGEST_PAUSE_S: u32 = 60;
 
 /// The nodes that could not be fenced last time.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct FencingFailures(BTreeMap<String, FencingFailure>);
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 struct FencingFailure {
     failure: FailedFencing,
     /// The next attempt must not start before this moment, in milliseconds.

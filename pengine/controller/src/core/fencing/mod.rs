@@ -23,6 +23,7 @@ pub use pengine::fencing::WATCHDOG_AGENT;
 use pengine::report::document::{NodeAction, PlannedAction};
 use pengine::transition::{GraphAction, Transition};
 use pengine_control::{DeviceFailure, FailedFencing, Happening};
+use serde::{Deserialize, Serialize};
 
 use super::shared::{ActionKey, FencingChange, SharedChange};
 use super::{ActionPlace, Core, Document, Membership, Now, RequestId};
@@ -48,7 +49,7 @@ const SCHEDULER: &str = "pengined";
 pub(super) const TERMINATE: &str = "terminate";
 
 /// What only this coordinator knows about fencing.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct FencingState {
     /// Who waits for which fencing.
     waiters: Vec<(FencingId, Waiter)>,
@@ -62,7 +63,7 @@ pub struct FencingState {
 }
 
 /// Who waits for the result of a fencing.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 enum Waiter {
     Action(ActionPlace),
     Request(RequestId),
@@ -90,6 +91,11 @@ impl FencingState {
     #[must_use]
     pub fn is_delayed(&self, node: &str, now: Now) -> bool {
         self.failures.delay_ms(node, now).is_some()
+    }
+
+    /// The transitions that waited for fencing are gone.
+    pub fn forget_waiting_actions(&mut self) {
+        self.waiters.retain(|(_, waiter)| matches!(waiter, Waiter::Request(_)));
     }
 
     /// Allows the next attempt to fence a node at once, because somebody requested it.

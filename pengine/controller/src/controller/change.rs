@@ -1,0 +1,204 @@
+//! Changes that the caller wants.
+
+use std::collections::BTreeSet;
+
+use pengine::NodeState;
+use pengine::config::{Config, ConfigBuilder};
+use pengine_control::{self as control, CibChange, ExtendedRequest, Lifetime, NodeChange, Request, ResourceChange, TicketChange};
+
+use super::event::check_attribute;
+use super::{Controller, Error, State, Time};
+use crate::core::Document;
+
+/// A change of the configuration or of the cluster's state, for [`Controller::preview`] and [`Controller::apply`].
+///
+/// ```
+/// # use pengine_controller::Change;
+/// use pengine::config::{Config, Resource};
+///
+/// let evacuate = Change::standby("a", true);
+/// let add = Change::update(Config::builder().resource(Resource::new("vm2")).colocate("vm2", "vm1", -100));
+/// let remove = Change::remove("vm1");
+/// ```
+#[derive(Debug, Clone)]
+#[must_use]
+pub struct Change(Kind);
+
+#[derive(Debug, Clone)]
+enum Kind {
+    Update(Box<ConfigBuilder>),
+    Replace(Box<Config>),
+    Refresh(String),
+    Command(control::Change),
+}
+
+impl Change {
+    /// Adds, replaces and removes parts of the configuration, as [`ConfigBuilder::update`] describes. Everything else stays.
+    pub fn update(parts: ConfigBuilder) -> Self {
+        Self(Kind::Update(Box::new(parts)))
+    }
+
+    /// Removes a constraint, a node that is off, or a resource. A resource stops first, in order.
+    pub fn remove(id: &str) -> Self {
+        Self::update(Config::builder().remove(id))
+    }
+
+    /// Replaces the whole configuration. That also ends each standby, maintenance, stop, move and ban that it doesn't have.
+    pub fn replace(config: Config) -> Self {
+        Self(Kind::Replace(Box::new(config)))
+    }
+
+    /// Moves all resources away from a node, or ends that.
+    pub fn standby(node: &str, on: bool) -> Self {
+        Self::of_node(node, NodeChange::Standby { on })
+    }
+
+    /// Leaves everything on a node as it is, or ends that.
+    pub fn maintenance(node: &str, on: bool) -> Self {
+        Self::of_node(node, NodeChange::Maintenance { on })
+    }
+
+    /// Sets an attribute of a node in the configuration, or removes it.
+    pub fn attribute(node: &str, name: &str, value: Option<&str>) -> Self {
+        Self::of_node(
+            node,
+            NodeChange::Attribute { name: name.to_owned(), value: value.map(str::to_owned), lifetime: Lifetime::Forever },
+        )
+    }
+
+    /// Fences a node.
+    pub fn fence(node: &str) -> Self {
+        Self::of_node(node, NodeChange::Fence)
+    }
+
+    /// Counts a lost node as fenced. Somebody must have made sure that it is off.
+    pub fn confirm_off(node: &str) -> Self {
+        Self::of_node(node, NodeChange::ConfirmOff)
+    }
+
+    /// Lets a stopped resource run.
+    pub fn start(resource: &str) -> Self {
+        Self::of_resource(resource, ResourceChange::Start)
+    }
+
+    /// Stops a resource, and all that need it.
+    pub fn stop(resource: &str) -> Self {
+        Self::of_resource(resource, ResourceChange::Stop)
+    }
+
+    /// Stops a resource and starts it again.
+    pub fn restart(resource: &str) -> Self {
+        Self::of_resource(resource, ResourceChange::Restart)
+    }
+
+    /// Moves a resource to a node. It returns there whenever it can, until [`Self::clear_moves`].
+    pub fn move_to(resource: &str, node: &str) -> Self {
+        Self::of_resource(resource, ResourceChange::Move { node: Some(node.to_owned()) })
+    }
+
+    /// Keeps a resource away from a node, until [`Self::clear_moves`].
+    pub fn ban(resource: &str, node: &str) -> Self {
+        Self::of_resource(resource, ResourceChange::Ban { node: Some(node.to_owned()) })
+    }
+
+    /// Ends the moves and bans of a resource.
+    pub fn clear_moves(resource: &str) -> Self {
+        Self::of_resource(resource, ResourceChange::Clear { node: None })
+    }
+
+    /// Forgets the failures of a resource, and probes it where it has failed.
+    pub fn cleanup(resource: &str) -> Self {
+        Self::of_resource(resource, ResourceChange::Cleanup { node: None })
+    }
+
+    /// Forgets all about a resource, and probes it on all nodes.
+    pub fn refresh(resource: &str) -> Self {
+        Self(Kind::Refresh(resource.to_owned()))
+    }
+
+    /// Says whether the controller may start and stop a resource. It monitors it in any case.
+    pub fn manage(resource: &str, on: bool) -> Self {
+        Self::of_resource(resource, if on { ResourceChange::Manage } else { ResourceChange::Unmanage })
+    }
+
+    /// Grants a ticket to this cluster, or revokes it.
+    pub fn ticket(ticket: &str, granted: bool) -> Self {
+        Self(Kind::Command(control::Change::Ticket { ticket: ticket.to_owned(), change: TicketChange::set("granted", granted) }))
+    }
+
+    fn of_node(node: &str, change: NodeChange) -> Self {
+        Self(Kind::Command(control::Change::Node { node: node.to_owned(), change }))
+    }
+
+    fn of_resource(resource: &str, change: ResourceChange) -> Self {
+        Self(Kind::Command(control::Change::Resource { resource: resource.to_owned(), change }))
+    }
+}
+
+impl Controller {
+    /// Makes a change. Its jobs follow.
+    ///
+    /// A change that removes running resources only stops them at first, and is made when they have stopped. If one can't stop, you
+    /// get a [`Notice::ChangeRefused`](super::Notice::ChangeRefused).
+    ///
+    /// # Errors
+    ///
+    /// The change names something unknown, gives the configuration an error, or would do harm now. Then nothing changes.
+    pub fn apply(&mut self, now: Time, change: Change) -> Result<(), Error> {
+        self.state.clock.set(now);
+        self.state.apply(change)
+    }
+}
+
+impl State {
+    pub(super) fn apply(&mut self, change: Change) -> Result<(), Error> {
+        let change = match change.0 {
+            Kind::Update(parts) => {
+                self.check_not_leaving(|id| parts.has_primitive(id))?;
+                self.replacement(&parts.update(self.core.document().cib())?)?
+            }
+            Kind::Replace(config) => {
+                let document = Document::new(config.cib()).map_err(Error::refused)?;
+                let primitives = document.primitives();
+                self.check_not_leaving(|id| primitives.have(id))?;
+                self.replacement(&config)?
+            }
+            Kind::Refresh(resource) => return self.ask_extended(ExtendedRequest::Refresh { resource, node: None }),
+            Kind::Command(change) => change,
+        };
+        match &change {
+            control::Change::Node { change: NodeChange::Attribute { name, value, .. }, .. } => {
+                check_attribute(name, value.as_deref())?
+            }
+            control::Change::Resource { resource, change: ResourceChange::Cleanup { .. } }
+                if self.core.document().has_history(resource) => {}
+            control::Change::Resource { resource, .. } => self.check_resource(resource)?,
+            _ => {}
+        }
+        self.ask(Request::Change { change, dry_run: false })
+    }
+
+    /// Fails if a change configures a primitive that an earlier one is about to remove.
+    fn check_not_leaving(&self, configures: impl Fn(&str) -> bool) -> Result<(), Error> {
+        let leaving = self.core.leaving_primitives().find(|id| configures(id));
+        leaving.map_or(Ok(()), |id| Err(Error::Refused(format!("{id} is being removed; wait until it has stopped"))))
+    }
+
+    fn replacement(&self, config: &Config) -> Result<control::Change, Error> {
+        let document = Document::new(config.cib()).map_err(Error::refused)?;
+        document.unsupported().first().map_or(Ok(()), |found| Err(Error::refused(found)))?;
+        let nodes = config.cib().section("nodes").into_iter().flat_map(|nodes| nodes.children());
+        let kept: BTreeSet<&str> = nodes.filter_map(|node| node.attr("uname")).collect();
+        if self.core.configured_members().any(|node| !kept.contains(node.name.as_str())) {
+            // The cluster would start the node's resources elsewhere, and fence nobody.
+            let nodes = self.status().nodes;
+            if let Some(node) = nodes.iter().find(|node| node.state != NodeState::Off && !kept.contains(node.name.as_str())) {
+                return Err(Error::Refused(format!(
+                    "{} may still run resources; let it leave, or fence it, before you remove it",
+                    node.name
+                )));
+            }
+        }
+        Ok(control::Change::Cib(CibChange::Replace { xml: document.configuration(), base: None }))
+    }
+}

@@ -1,0 +1,57 @@
+//! Why a controller refuses something.
+
+use pengine::config::ConfigError;
+use pengine_control::Refusal;
+
+use super::JobId;
+
+/// Why a controller refuses something. It has changed nothing then.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum Error {
+    /// The configuration has no node with this name.
+    #[error("there is no node '{0}'")]
+    UnknownNode(String),
+    /// The configuration has no resource with this name.
+    #[error("there is no resource '{0}'")]
+    UnknownResource(String),
+    /// The node with this name isn't online.
+    #[error("{0} is not online")]
+    Offline(String),
+    /// This controller has not given out the job.
+    #[error("this controller has not given out {0}")]
+    UnknownJob(JobId),
+    /// The job has a result already, has timed out, or its node is gone. This happens in a healthy program, so just log it.
+    #[error("{0} is closed: it has a result already, has timed out, or its node is gone")]
+    ClosedJob(JobId),
+    /// The outcome doesn't fit the job, which stays open.
+    #[error("this outcome doesn't fit {0}: a monitor finds Running, Promoted or Stopped, and other work is Done")]
+    WrongOutcome(JobId),
+    /// The change would give the configuration an error.
+    #[error(transparent)]
+    Config(#[from] ConfigError),
+    /// The change can't be made now, for this reason.
+    #[error("{0}")]
+    Refused(String),
+    /// The bytes are no saved controller, or they are damaged.
+    #[error("this is no saved controller, or it is damaged; make a new controller from the configuration")]
+    Damaged,
+    /// Another version of this crate has saved the controller.
+    #[error("another version has saved this controller; make a new one from Controller::saved_config")]
+    OtherVersion,
+}
+
+impl Error {
+    pub(super) fn refused(reason: impl ToString) -> Self {
+        Self::Refused(reason.to_string())
+    }
+
+    pub(super) fn of(refusal: Refusal) -> Self {
+        match refusal {
+            Refusal::Unknown { what, id, .. } if what == "node" => Self::UnknownNode(id),
+            Refusal::Unknown { what, id, .. } if what == "resource" => Self::UnknownResource(id),
+            Refusal::Invalid { reason } => Self::Refused(reason),
+            other => Self::refused(other),
+        }
+    }
+}

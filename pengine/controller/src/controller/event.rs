@@ -1,0 +1,112 @@
+//! What the caller tells a controller.
+
+use pengine::cib::ElementRef;
+use pengine::cib::edit::is_resource;
+use pengine::config::CALLER_DEVICE;
+use pengine_control::{AgentRequest, ExtendedRequest, Lifetime, Request};
+
+use super::{Error, Input, State};
+use crate::core::{CoreEvent, base_name};
+
+/// Something that has happened.
+///
+/// ```
+/// # use pengine_controller::Event;
+/// let c_is_lost = Event::members(["a", "b"], true);
+/// let a_is_up_to_date = Event::promotion_score("db", "a", Some(100));
+/// ```
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub enum Event {
+    /// These nodes are online now. A node that is missing without having left is lost, and gets fenced.
+    ///
+    /// A node that was fenced or has left counts as online again only after one such event without it.
+    Members { online: Vec<String>, quorum: bool },
+    /// Time has passed.
+    Tick,
+    /// How fit the instance on a node is for a promotion, until the node goes offline. The highest score wins. Without a score the
+    /// instance must not be promoted, and a primary is demoted.
+    PromotionScore { resource: String, node: String, score: Option<u32> },
+    /// A node has an attribute for rules, or has it no longer. It lasts until the node goes offline.
+    Attribute { node: String, name: String, value: Option<String> },
+    /// A resource has failed on a node, and you don't want to wait for its monitor.
+    Failed { resource: String, node: String },
+    /// A node wants to leave. Its resources move away, and then [`Notice::MayLeave`](super::Notice::MayLeave) follows.
+    Leaving { node: String },
+}
+
+impl Event {
+    /// Makes an [`Event::Members`].
+    pub fn members(online: impl IntoIterator<Item = impl ToString>, quorum: bool) -> Self {
+        Self::Members { online: online.into_iter().map(|node| node.to_string()).collect(), quorum }
+    }
+
+    /// Makes an [`Event::PromotionScore`].
+    #[must_use]
+    pub fn promotion_score(resource: &str, node: &str, score: Option<u32>) -> Self {
+        Self::PromotionScore { resource: resource.to_owned(), node: node.to_owned(), score }
+    }
+}
+
+impl State {
+    pub(super) fn handle(&mut self, event: Event) -> Result<(), Error> {
+        match event {
+            Event::Members { online, quorum } => return self.set_members(&online, quorum),
+            // The next poll does what is due.
+            Event::Tick => {}
+            Event::PromotionScore { resource, node, score } => {
+                self.check_primitive(base_name(&resource))?;
+                let score = score.map_or_else(|| "-INFINITY".to_owned(), |score| score.to_string());
+                return self.set_attribute(&node, format!("master-{resource}"), Some(score));
+            }
+            Event::Attribute { node, name, value } => return self.set_attribute(&node, name, value),
+            Event::Failed { resource, node } => {
+                self.check_primitive(base_name(&resource))?;
+                let node = Some(self.online_node(&node)?);
+                return self.ask_extended(ExtendedRequest::FailResource { resource, node });
+            }
+            Event::Leaving { node } => self.run(Input::Core(CoreEvent::ShutdownRequested(self.online_node(&node)?))),
+        }
+        Ok(())
+    }
+
+    fn set_attribute(&mut self, node: &str, name: String, value: Option<String>) -> Result<(), Error> {
+        let node = Some(self.online_node(node)?);
+        check_attribute(&name, value.as_deref())?;
+        self.ask(Request::Agent(AgentRequest::SetAttribute {
+            name,
+            value,
+            node,
+            lifetime: Lifetime::Reboot,
+            private: false,
+            dampening: None,
+        }))
+    }
+
+    pub(super) fn check_resource(&self, resource: &str) -> Result<(), Error> {
+        self.check_element(resource, is_resource)
+    }
+
+    fn check_primitive(&self, resource: &str) -> Result<(), Error> {
+        self.check_element(resource, |element| element == "primitive")
+    }
+
+    fn check_element(&self, id: &str, is_meant: impl Fn(&str) -> bool) -> Result<(), Error> {
+        let mut elements = self.core.document().cib().section("resources").into_iter().flat_map(ElementRef::descendants);
+        let is_known = id != CALLER_DEVICE && elements.any(|element| element.id() == Some(id) && is_meant(element.name()));
+        if is_known { Ok(()) } else { Err(Error::UnknownResource(id.to_owned())) }
+    }
+}
+
+/// XML can't hold most control characters, so a controller with one could not be restored.
+pub(super) fn check_attribute(name: &str, value: Option<&str>) -> Result<(), Error> {
+    if name.is_empty() || value.into_iter().chain([name]).any(|text| text.contains(is_unprintable)) {
+        return Err(Error::refused("an attribute needs a name, and can't have control characters"));
+    }
+    Ok(())
+}
+
+pub(super) fn is_unprintable(letter: char) -> bool {
+    letter.is_control() || matches!(letter, '\u{fffe}' | '\u{ffff}')
+}

@@ -1,0 +1,122 @@
+//! Follows the members: which nodes the core takes for online, and which have a worker.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use super::{Error, Input, Notice, State};
+use crate::core::{Core, CoreEvent, Member, Membership, NodeList};
+use crate::worker::{StartedInstance, Worker};
+
+/// What a controller knows about its nodes.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(super) struct Members {
+    /// The names of the configured nodes.
+    configured: BTreeSet<String>,
+    /// What the caller has said last.
+    reported: Option<Membership>,
+    /// What the core was told last.
+    told: Option<Membership>,
+    /// What may still run on nodes that are away.
+    away: BTreeMap<String, Vec<StartedInstance>>,
+    /// The nodes that were fenced while they had a worker.
+    fenced: BTreeSet<String>,
+}
+
+impl Members {
+    pub(super) fn of(core: &Core) -> Self {
+        Self { configured: core.configured_members().map(|node| node.name).collect(), ..Self::default() }
+    }
+
+    pub(super) fn are_known(&self) -> bool {
+        self.told.is_some()
+    }
+
+    /// Nothing runs on a node any more.
+    pub(super) fn note_fenced(&mut self, node: &str) {
+        if self.away.remove(node).is_none() {
+            self.fenced.insert(node.to_owned());
+        }
+    }
+}
+
+impl State {
+    fn configured_node(&self, name: &str) -> Result<Member, Error> {
+        let found = self.core.configured_members().find(|node| node.name.eq_ignore_ascii_case(name));
+        found.ok_or_else(|| Error::UnknownNode(name.to_owned()))
+    }
+
+    /// The name of an online node, as the configuration spells it.
+    pub(super) fn online_node(&self, name: &str) -> Result<String, Error> {
+        let name = self.configured_node(name)?.name;
+        if self.core.membership().has(&name) { Ok(name) } else { Err(Error::Offline(name)) }
+    }
+
+    pub(super) fn set_members(&mut self, online: &[String], quorum: bool) -> Result<(), Error> {
+        let mut members = online.iter().map(|name| self.configured_node(name)).collect::<Result<Vec<Member>, Error>>()?;
+        members.sort_by(|first, second| first.name.cmp(&second.name));
+        members.dedup();
+        self.members.reported = Some(Membership { members, quorum });
+        self.follow_members().into_iter().for_each(|input| self.run(input));
+        Ok(())
+    }
+
+    /// The next input that brings the core and the workers closer to the reported members.
+    pub(super) fn follow_members(&mut self) -> Option<Input> {
+        if let Some(membership) = self.untold_membership() {
+            for node in membership.members.iter().filter(|node| !self.was_told_of(&node.name)).cloned().collect::<Vec<_>>() {
+                self.core.forget_histories_on(&node.name);
+            }
+            self.members.told = Some(membership.clone());
+            return Some(Input::Core(CoreEvent::MembershipChanged(membership)));
+        }
+        let online = self.core.membership();
+        let gone: Vec<String> = self.workers.keys().filter(|node| !online.has(node)).cloned().collect();
+        if !gone.is_empty() {
+            gone.iter().for_each(|node| self.retire_worker(node));
+            self.core.begin_term();
+            // This event changes nothing, and brings the effects of the new term.
+            return Some(Input::Core(CoreEvent::NodeListChanged(NodeList::default())));
+        }
+        let node = online.members.iter().find(|node| !self.workers.contains_key(&node.name))?.name.clone();
+        let mut worker = Worker::new(node.clone());
+        worker.restore_instances(self.members.away.remove(&node).unwrap_or_default());
+        self.members.fenced.remove(&node);
+        self.workers.insert(node.clone(), worker);
+        Some(Input::WorkerStarted(node))
+    }
+
+    fn was_told_of(&self, node: &str) -> bool {
+        self.members.told.as_ref().is_some_and(|told| told.has(node))
+    }
+
+    /// The members, if the core doesn't have them yet. A node that returns waits for the end of its fencing, which may still hit it.
+    fn untold_membership(&self) -> Option<Membership> {
+        let reported = self.members.reported.as_ref().filter(|&reported| Some(reported) != self.members.told.as_ref())?;
+        let may_join = |node: &&Member| self.was_told_of(&node.name) || !self.core.is_being_fenced(&node.name);
+        let membership =
+            Membership { members: reported.members.iter().filter(may_join).cloned().collect(), quorum: reported.quorum };
+        (Some(&membership) != self.members.told.as_ref()).then_some(membership)
+    }
+
+    fn retire_worker(&mut self, node: &str) {
+        let instances = self.workers.remove(node).map(|worker| worker.instances()).unwrap_or_default();
+        if !self.members.fenced.remove(node) {
+            self.members.away.insert(node.to_owned(), instances);
+        }
+        for job in self.jobs.close_all_of(node) {
+            self.notify(Notice::JobClosed { job });
+        }
+    }
+
+    /// The configuration has changed, and may have other nodes.
+    pub(super) fn follow_configured_nodes(&mut self) {
+        let before = std::mem::replace(&mut self.members.configured, Members::of(&self.core).configured);
+        let Members { configured, reported, away, .. } = &mut self.members;
+        if before != *configured {
+            away.retain(|node, _| configured.contains(node));
+            reported.iter_mut().for_each(|reported| reported.members.retain(|node| configured.contains(&node.name)));
+            self.core.note_configured_nodes(&before);
+        }
+    }
+}

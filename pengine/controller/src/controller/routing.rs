@@ -1,0 +1,156 @@
+//! Passes commands and reports between the core and the workers.
+//!
+//! `pengined` uses a controller at this level, because it calls agents, saves configurations and replicates the state itself. A
+//! node alone gives it its worker. The coordinator of a cluster gives it none, and sends the commands to the other nodes.
+
+use std::collections::VecDeque;
+
+use pengine_control::{Event as ClusterEvent, Happening};
+
+use super::{Controller, State};
+use crate::core::{AnyEffect, CallId, CallResult, Core, CoreEffect, CoreEvent, Now};
+use crate::worker::{Worker, WorkerEffect};
+
+/// Something that has happened.
+#[derive(Debug)]
+#[doc(hidden)]
+pub enum Input {
+    Core(CoreEvent),
+    /// A call of the worker of this node has ended.
+    CallEnded(String, CallId, CallResult),
+    /// The worker of this node has begun. It may have instances that aren't configured any more.
+    WorkerStarted(String),
+    Tick,
+}
+
+/// Something to do or to know.
+#[derive(Debug)]
+#[doc(hidden)]
+pub enum Output {
+    Core(AnyEffect),
+    /// An effect of the worker of this node.
+    Worker(String, WorkerEffect),
+}
+
+/// What is left to do for one input.
+#[derive(Default)]
+struct Traffic {
+    events: VecDeque<CoreEvent>,
+    outputs: Vec<Output>,
+}
+
+impl Traffic {
+    fn take(&mut self, now: Now, node: &str, worker: &mut Worker, act: impl FnOnce(&mut Worker) -> Vec<WorkerEffect>) {
+        let effects = act(worker);
+        let warning = |text| CoreEffect::Publish(ClusterEvent { at: now.epoch_s, what: Happening::Warning { text } });
+        self.outputs.extend(worker.take_warnings().into_iter().map(warning).map(AnyEffect::Released).map(Output::Core));
+        for effect in effects {
+            match effect {
+                WorkerEffect::Report(report) => self.events.push_back(CoreEvent::WorkerReported(report)),
+                effect => self.outputs.push(Output::Worker(node.to_owned(), effect)),
+            }
+        }
+    }
+}
+
+#[doc(hidden)]
+impl Controller {
+    /// A controller with this core, and with the workers of these nodes.
+    pub fn around(core: Core, nodes: impl IntoIterator<Item = String>) -> Self {
+        let workers = nodes.into_iter().map(|node| (node.clone(), Worker::new(node))).collect();
+        let (clock, members, jobs, notices, clients) = Default::default();
+        Self { state: State { core, workers, clock, members, jobs, notices, clients } }
+    }
+
+    /// Handles an input. Returns the outputs in the order in which they must be carried out.
+    pub fn step(&mut self, now: Now, input: Input) -> Vec<Output> {
+        self.state.step(now, input)
+    }
+
+    /// When the next [`Input::Tick`] is needed, in milliseconds.
+    #[must_use]
+    pub fn deadline(&self) -> Option<u64> {
+        self.state.deadline()
+    }
+
+    #[must_use]
+    pub fn core(&self) -> &Core {
+        &self.state.core
+    }
+
+    pub fn core_mut(&mut self) -> &mut Core {
+        &mut self.state.core
+    }
+
+    pub fn workers(&self) -> impl Iterator<Item = &Worker> {
+        self.state.workers.values()
+    }
+
+    pub fn workers_mut(&mut self) -> impl Iterator<Item = &mut Worker> {
+        self.state.workers.values_mut()
+    }
+}
+
+impl State {
+    pub(super) fn deadline(&self) -> Option<u64> {
+        self.workers.values().filter_map(Worker::deadline).chain(self.core.deadline()).min()
+    }
+
+    pub(super) fn step(&mut self, now: Now, input: Input) -> Vec<Output> {
+        let mut traffic = Traffic::default();
+        match input {
+            Input::Core(event) => traffic.events.push_back(event),
+            Input::CallEnded(node, call, result) => {
+                if let Some(worker) = self.workers.get_mut(&node) {
+                    traffic.take(now, &node, worker, |worker| worker.handle_result(now, call, result));
+                }
+            }
+            Input::WorkerStarted(node) => {
+                if let Some(worker) = self.workers.get_mut(&node) {
+                    traffic.take(now, &node, worker, |worker| look_for_unconfigured(&self.core, now, worker));
+                }
+            }
+            Input::Tick => {
+                self.workers.iter_mut().for_each(|(node, worker)| traffic.take(now, node, worker, |worker| worker.tick(now)));
+                traffic.events.push_back(CoreEvent::Tick);
+            }
+        }
+        while let Some(event) = traffic.events.pop_front() {
+            for effect in self.core.react(now, event) {
+                self.route(now, effect, &mut traffic);
+            }
+        }
+        traffic.outputs
+    }
+
+    fn route(&mut self, now: Now, effect: AnyEffect, traffic: &mut Traffic) {
+        let AnyEffect::Released(effect) = effect else { return traffic.outputs.push(Output::Core(effect)) };
+        let output = |effect| Output::Core(AnyEffect::Released(effect));
+        match effect {
+            CoreEffect::Command(command) => match self.workers.get_mut(&command.node) {
+                Some(worker) => traffic.take(now, &command.node.clone(), worker, |worker| worker.handle_command(now, *command)),
+                None => traffic.outputs.push(output(CoreEffect::Command(command))),
+            },
+            CoreEffect::ReportHandled { node, number } => match self.workers.get_mut(&node) {
+                Some(worker) => worker.confirm_report(number),
+                None => traffic.outputs.push(output(CoreEffect::ReportHandled { node, number })),
+            },
+            CoreEffect::StateChanged(change) => {
+                let place = traffic.outputs.len();
+                for (node, worker) in &mut self.workers {
+                    traffic.take(now, node, worker, |worker| worker.handle_state_change(&change));
+                    if change.forgets_history_on(node) {
+                        traffic.take(now, node, worker, |worker| look_for_unconfigured(&self.core, now, worker));
+                    }
+                }
+                traffic.outputs.insert(place, output(CoreEffect::StateChanged(change)));
+            }
+            effect => traffic.outputs.push(output(effect)),
+        }
+    }
+}
+
+fn look_for_unconfigured(core: &Core, now: Now, worker: &mut Worker) -> Vec<WorkerEffect> {
+    let primitives = core.document().primitives();
+    worker.look_for_unconfigured(now, |instance| primitives.have(instance))
+}

@@ -1,0 +1,115 @@
+//! Changes of a running cluster. The world compares each with its preview.
+
+use pengine::config::{Config, Location, Node, Promotion, Resource, Score, Ticket, attribute, promoted, secs};
+use pengine_controller::{Change, Error, Event};
+
+use crate::world::{NOTHING, World, three, vm};
+
+#[test]
+fn an_update_keeps_what_commands_have_set() {
+    let mut world = World::running(three().resources([vm("vm1"), vm("vm2")]));
+    world.change(Change::stop("vm1"));
+    world.change(Change::standby("a", true));
+    let parts =
+        Config::builder().node(Node::new("a").attribute("rack", 1)).resources([vm("vm1").parameter("size", 2), vm("vm3")]);
+    assert_eq!(world.change(Change::update(parts)), ["start vm3 on c"]);
+    assert_eq!(world.change(Change::start("vm1")), ["start vm1 on b"]);
+}
+
+#[test]
+fn a_group_is_removed_in_order() {
+    let mut world = World::running(three().resource(Resource::group("site", [vm("address"), vm("web")])).prefer("site", "b", 5));
+    assert_eq!(world.change(Change::remove("site")), ["stop web on b", "stop address on b"]);
+    assert_eq!(world.cluster.status().resources, []);
+}
+
+#[test]
+fn a_member_is_replaced_in_its_group_and_a_clone_is_removed_whole() {
+    let disk = vm("disk").promotable(Promotion::Anywhere);
+    let mut world =
+        World::running(three().resources([Resource::group("site", [vm("address"), vm("web")]), disk]).prefer("site", "b", 5));
+    let update = Config::builder().resource(vm("address").parameter("ip", "10.0.0.1")).prefer(promoted("disk"), "a", 1);
+    let work = world.change(Change::update(update));
+    assert_eq!(work, ["stop web on b", "stop address on b", "start address on b", "start web on b"]);
+    assert_eq!(world.change(Change::remove("disk")).len(), 4);
+    assert!(
+        !world
+            .cluster
+            .cib()
+            .section("configuration")
+            .unwrap()
+            .descendants()
+            .any(|part| part.id().is_some_and(|id| id.contains("disk")))
+    );
+}
+
+#[test]
+fn a_resource_that_is_being_removed_cannot_be_added() {
+    let mut world = World::running(three().resource(vm("vm")));
+    world.cluster.apply(world.now, Change::remove("vm")).unwrap();
+    let stop = world.until("stop vm on a");
+    let add = |name| Change::update(Config::builder().resource(vm(name)));
+    assert!(matches!(world.cluster.apply(world.now, add("vm")), Err(Error::Refused(_))));
+    world.cluster.apply(world.now, add("other")).unwrap();
+    world.finish(&stop);
+    world.settle();
+    assert_eq!(world.cluster.status().resources.iter().map(|resource| &resource.name).collect::<Vec<_>>(), ["other"]);
+}
+
+#[test]
+fn a_removal_that_cannot_succeed_is_refused_in_the_preview_and_later() {
+    let mut world = World::running(three().resource(Resource::group("site", [vm("db"), vm("web")])));
+    world.change(Change::manage("web", false));
+    assert!(
+        matches!(world.cluster.preview(&Change::remove("db")), Err(Error::Refused(reason)) if reason.contains("did not stop"))
+    );
+    world.cluster.apply(world.now, Change::remove("db")).unwrap();
+    assert_eq!(world.settle(), NOTHING);
+    assert!(world.notices().iter().any(|notice| notice.contains("did not stop")));
+}
+
+#[test]
+fn a_wrong_change_is_an_error_and_changes_nothing() {
+    let mut world = World::running(three().resource(vm("vm")));
+    let before = world.cluster.cib().to_xml();
+    let mut error = |change| world.cluster.apply(world.now, change).unwrap_err();
+    assert_eq!(error(Change::stop("x")), Error::UnknownResource("x".to_owned()));
+    assert_eq!(error(Change::move_to("vm", "x")), Error::UnknownNode("x".to_owned()));
+    assert!(matches!(error(Change::update(Config::builder().order("vm", "x"))), Error::Config(_)));
+    assert!(matches!(error(Change::remove("x")), Error::Config(_)));
+    assert!(matches!(error(Change::attribute("a", "bell", Some("\u{7}"))), Error::Refused(_)));
+    assert_eq!(world.cluster.cib().to_xml(), before);
+}
+
+#[test]
+fn capacities_rules_and_tickets_decide() {
+    let parts = Config::builder()
+        .resources(["vm1", "vm2", "vm3"].map(|name| vm(name).needs("memory", 4)))
+        .constraint(Location::rule("vm1", attribute("gpu").is_unset().or(attribute("gpu").less_than(2)), Score::NEVER))
+        .constraint(Ticket::new("vm3", "site"));
+    let nodes = ["a", "b"].map(|name| Node::new(name).capacity("memory", 4));
+    let config = Config::builder().nodes(nodes).node("c").fencing(pengine::config::Fencing::ByCaller).build().unwrap();
+    let mut world = World::new(&config);
+    world.after(Event::members(["a", "b", "c"], true));
+    assert_eq!(world.change(Change::update(parts)), ["start vm2 on a"]);
+    let gpu = Event::Attribute { node: "b".to_owned(), name: "gpu".to_owned(), value: Some("2".to_owned()) };
+    assert_eq!(world.after(gpu), ["start vm1 on b"]);
+    assert_eq!(world.change(Change::ticket("site", true)), NOTHING);
+    assert_eq!(world.change(Change::stop("vm2")), ["stop vm2 on a", "start vm3 on a"]);
+    assert_eq!(world.change(Change::ticket("site", false)), ["stop vm3 on a"]);
+}
+
+#[test]
+fn commands_do_what_their_previews_say() {
+    let mut world = World::running(three().resource(vm("vm")));
+    assert_eq!(world.change(Change::restart("vm")), ["stop vm on a", "start vm on a"]);
+    assert_eq!(world.change(Change::ban("vm", "a")), ["stop vm on a", "start vm on b"]);
+    assert_eq!(world.change(Change::clear_moves("vm")), NOTHING);
+    assert_eq!(world.change(Change::refresh("vm")), NOTHING);
+    world.after(Event::Failed { resource: "vm".to_owned(), node: "b".to_owned() });
+    assert_eq!((world.change(Change::cleanup("vm")), world.cluster.status().problems), (vec![], vec![]));
+    let home = world.machines.nodes_of("vm")[0].to_owned();
+    assert_eq!(world.change(Change::fence(&home))[0], format!("fence {home}"));
+    assert_eq!(world.change(Change::replace(three().build().unwrap())).len(), 1);
+    assert_eq!(world.run_for(secs(100)), NOTHING);
+}

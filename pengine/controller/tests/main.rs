@@ -1,0 +1,11 @@
+//! Tests of the controller and of typed configurations. They use only the public API.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+mod builder;
+mod changes;
+mod jobs;
+mod lives;
+mod members;
+mod same_as_xml;
+mod situations;
+mod world;
