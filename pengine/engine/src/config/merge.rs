@@ -15,8 +15,8 @@ use crate::crm_language;
 const SWITCHES: [&str; 3] = ["target-role", "is-managed", "maintenance"];
 /// The attributes of constraints that name resources.
 const REFERENCES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
-/// An instance without a promotion score has -1, and needs at least 0.
-const PROMOTION_BONUS: i32 = 2;
+/// An instance needs a score to be promoted. A dependent that can't run on its node lowers that only to 1, so it must be well above.
+const PROMOTION_BONUS: i32 = 1000;
 
 impl ConfigBuilder {
     pub(super) fn merged_into(&self, mut cib: EditableCib) -> Result<EditableCib, ConfigError> {
