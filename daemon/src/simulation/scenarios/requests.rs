@@ -335,7 +335,7 @@ fn what_is_removed_in_maintenance_keeps_its_order_across_nodes_and_has_time_to_s
 #[test]
 fn the_status_says_that_probes_are_outstanding() {
     let mut world = Site::of(3).running(&format!("{POWER}primitive a Dummy"));
-    world.fault(None, "a", "monitor", Fault::Holds);
+    world.fault(None, "a", "probe", Fault::Holds);
     world.ask_extended(1, ExtendedRequest::Refresh { resource: "a".to_owned(), node: None });
     let says_so = |world: &mut World| {
         world.run_for(2_000);

@@ -32,7 +32,7 @@ pub(super) mod transition {
     use pengine::transition::{Details, ElementKind, GraphAction, Synapse, Transition};
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-    use super::super::status_change::SHUTDOWN_LOCK;
+    use crate::core::status_change::SHUTDOWN_LOCK;
 
     /// The attributes that a core reads: of the transition, of an action, and of the action's resource.
     const OPTIONS: [&str; 2] = ["failed-start-offset", "failed-stop-offset"];

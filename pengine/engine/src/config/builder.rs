@@ -156,7 +156,7 @@ impl ConfigBuilder {
     ///
     /// # Errors
     ///
-    /// It has something that [`check`](crate::check::check) calls an error, names an unknown node or option, or doesn't say who fences.
+    /// It has something that [`check`](crate::analysis::check::check) calls an error, names an unknown node or option, or doesn't say who fences.
     pub fn build(mut self) -> Result<Config, ConfigError> {
         if self.fencing.is_none() {
             return Err(ConfigError::of(["say who fences a lost node, for example with .fencing(Fencing::ByCaller)"]));

@@ -52,7 +52,7 @@ pub const fn secs(seconds: u64) -> Duration {
     Duration::from_secs(seconds)
 }
 
-/// A configuration in which [`check`](crate::check::check) finds no error. [The module](self) has an example.
+/// A configuration in which [`check`](crate::analysis::check::check) finds no error. [The module](self) has an example.
 #[derive(Debug, Clone)]
 pub struct Config {
     cib: Cib,

@@ -86,7 +86,7 @@ impl ClusterState {
 }
 
 impl Config {
-    /// A CIB with this configuration and a state, for [`schedule`], [`explain`](crate::explain) and the like.
+    /// A CIB with this configuration and a state, for [`schedule`], explanations and the like.
     ///
     /// # Errors
     ///
