@@ -1,7 +1,7 @@
 //! Changes of a running cluster. The world compares each with its preview.
 
 use pengine::config::{Config, Location, Node, Promotion, Resource, Score, Ticket, attribute, promoted, secs};
-use pengine_controller::{Change, Error, Event};
+use pengine_controller::{Change, Controller, Error, Event};
 
 use crate::world::{NOTHING, World, three, vm};
 
@@ -51,8 +51,10 @@ fn a_resource_that_is_being_removed_cannot_be_added() {
     let add = |name| Change::update(Config::builder().resource(vm(name)));
     assert!(matches!(world.cluster.apply(world.now, add("vm")), Err(Error::Refused(_))));
     world.cluster.apply(world.now, add("other")).unwrap();
+    assert!(world.cluster.has_waiting_change());
     world.finish(&stop);
     world.settle();
+    assert!(!world.cluster.has_waiting_change());
     assert_eq!(world.cluster.status().resources.iter().map(|resource| &resource.name).collect::<Vec<_>>(), ["other"]);
 }
 
@@ -76,6 +78,7 @@ fn a_wrong_change_is_an_error_and_changes_nothing() {
     assert_eq!(error(Change::stop("x")), Error::UnknownResource("x".to_owned()));
     assert_eq!(error(Change::move_to("vm", "x")), Error::UnknownNode("x".to_owned()));
     assert!(matches!(error(Change::update(Config::builder().order("vm", "x"))), Error::Config(_)));
+    assert_eq!(error(Change::ticket("x", false)), Error::UnknownTicket("x".to_owned()));
     assert!(matches!(error(Change::remove("x")), Error::Config(_)));
     assert!(matches!(error(Change::attribute("a", "bell", Some("\u{7}"))), Error::Refused(_)));
     assert_eq!(world.cluster.cib().to_xml(), before);
@@ -97,6 +100,15 @@ fn capacities_rules_and_tickets_decide() {
     assert_eq!(world.change(Change::ticket("site", true)), NOTHING);
     assert_eq!(world.change(Change::stop("vm2")), ["stop vm2 on a", "start vm3 on a"]);
     assert_eq!(world.change(Change::ticket("site", false)), ["stop vm3 on a"]);
+}
+
+#[test]
+fn a_new_controller_stops_nothing_if_it_gets_its_tickets_before_the_members() {
+    let mut world = World::running(three().resource(vm("vm")).constraint(Ticket::new("vm", "site")));
+    assert_eq!(world.change(Change::ticket("site", true)), ["start vm on a"]);
+    world.cluster = Controller::new(&Controller::saved_config(&world.cluster.save()).unwrap(), world.now).unwrap();
+    world.cluster.apply(world.now, Change::ticket("site", true)).unwrap();
+    assert_eq!(world.after(Event::members(["a", "b", "c"], true)), NOTHING);
 }
 
 #[test]

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use pengine::NodeState;
 use pengine::config::{Config, ConfigBuilder};
+use pengine::record::ticket_states;
 use pengine_control::{self as control, CibChange, ExtendedRequest, Lifetime, NodeChange, Request, ResourceChange, TicketChange};
 
 use super::event::check_attribute;
@@ -38,7 +39,8 @@ impl Change {
         Self(Kind::Update(Box::new(parts)))
     }
 
-    /// Removes a constraint, a node that is off, or a resource. A resource stops first, in order.
+    /// Removes a constraint, a node that is off, or a resource. A resource stops first, in order. What has depended on it stops
+    /// with it, and then starts again without it.
     pub fn remove(id: &str) -> Self {
         Self::update(Config::builder().remove(id))
     }
@@ -121,7 +123,7 @@ impl Change {
         Self::of_resource(resource, if on { ResourceChange::Manage } else { ResourceChange::Unmanage })
     }
 
-    /// Grants a ticket to this cluster, or revokes it.
+    /// Grants a ticket to this cluster, or revokes it. A constraint must name the ticket.
     pub fn ticket(ticket: &str, granted: bool) -> Self {
         Self(Kind::Command(control::Change::Ticket { ticket: ticket.to_owned(), change: TicketChange::set("granted", granted) }))
     }
@@ -139,7 +141,7 @@ impl Controller {
     /// Makes a change. Its jobs follow.
     ///
     /// A change that removes running resources only stops them at first, and is made when they have stopped. If one can't stop, you
-    /// get a [`Notice::ChangeRefused`](super::Notice::ChangeRefused).
+    /// get a [`Notice::ChangeRefused`](super::Notice::ChangeRefused), and they remain told to stop until a [`Change::start`].
     ///
     /// # Errors
     ///
@@ -147,6 +149,12 @@ impl Controller {
     pub fn apply(&mut self, now: Time, change: Change) -> Result<(), Error> {
         self.state.clock.set(now);
         self.state.apply(change)
+    }
+
+    /// Whether a change still waits for resources to stop. Until then the configuration has only their stops, and nothing else of it.
+    #[must_use]
+    pub fn has_waiting_change(&self) -> bool {
+        self.state.core.leaving_primitives().next().is_some()
     }
 }
 
@@ -173,9 +181,19 @@ impl State {
             control::Change::Resource { resource, change: ResourceChange::Cleanup { .. } }
                 if self.core.document().has_history(resource) => {}
             control::Change::Resource { resource, .. } => self.check_resource(resource)?,
+            control::Change::Ticket { ticket, .. } => self.check_ticket(ticket)?,
             _ => {}
         }
         self.ask(Request::Change { change, dry_run: false })
+    }
+
+    /// A misspelt revocation would leave the real ticket granted.
+    fn check_ticket(&self, ticket: &str) -> Result<(), Error> {
+        let cib = self.core.document().cib();
+        let mut constraints = cib.section("constraints").into_iter().flat_map(|all| all.children_named("rsc_ticket"));
+        let is_known =
+            constraints.any(|constraint| constraint.attr("ticket") == Some(ticket)) || ticket_states(cib).contains_key(ticket);
+        if is_known { Ok(()) } else { Err(Error::UnknownTicket(ticket.to_owned())) }
     }
 
     /// Fails if a change configures a primitive that an earlier one is about to remove.

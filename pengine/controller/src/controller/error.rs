@@ -15,6 +15,9 @@ pub enum Error {
     /// The configuration has no resource with this name.
     #[error("there is no resource '{0}'")]
     UnknownResource(String),
+    /// No constraint names this ticket.
+    #[error("no resource needs the ticket '{0}'")]
+    UnknownTicket(String),
     /// The node with this name isn't online.
     #[error("{0} is not online")]
     Offline(String),

@@ -165,7 +165,8 @@ impl Controller {
         self.state.core.is_settled()
     }
 
-    /// Explains why a resource runs where it does, or why it doesn't run. [`Diagnosis::to_text`] has it in sentences.
+    /// Explains why a resource runs where it does, or why it doesn't run. [`Diagnosis::to_text`] has it in sentences. Its
+    /// remedies are commands of the program `pengine`. Most have a [`Change`] with the same name.
     ///
     /// # Errors
     ///

@@ -26,7 +26,7 @@ pub enum Notice {
     /// A node that wants to leave runs nothing any more. It won't be fenced when it goes.
     #[non_exhaustive]
     MayLeave { node: String },
-    /// A change is given up, because a resource that it removes did not stop.
+    /// A change is given up, because a resource that it removes did not stop. What it removes remains told to stop.
     #[non_exhaustive]
     ChangeRefused { reason: String },
     /// Anything else, such as a tolerated failure or the reason for fencing.

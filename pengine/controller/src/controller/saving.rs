@@ -40,7 +40,8 @@ impl Controller {
         Ok(Self { state: State { clock: state.clock.continued_at(now), ..state } })
     }
 
-    /// The configuration of a controller that any version has saved, with all changes that were applied.
+    /// The configuration of a controller that any version has saved, with all changes that were made. A change that
+    /// [was waiting](Self::has_waiting_change) is not among them, so apply it again.
     ///
     /// # Errors
     ///

@@ -142,8 +142,8 @@ impl Core {
                 self.finish_removal(removal);
             } else if progress.is_at_rest {
                 let reason = format!(
-                    "{} did not stop, so the change is not made; what it removes is still configured, and told to stop; 'pengine \
-                     status' may say why; to remove it anyway, make the change again from the present configuration",
+                    "{} did not stop, so the change is not made; what it removes is still configured, and told to stop; the \
+                     status may say why; to remove it anyway, make the change again from the present configuration",
                     names(&left)
                 );
                 self.reply_to(removal.requested.request, Reply::Refused(Refusal::Invalid { reason }));
