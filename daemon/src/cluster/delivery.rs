@@ -1,7 +1,7 @@
 //! Handles messages in their common order.
 
 use super::banishment::WatchdogDuty;
-use super::supplement::{Envelope, Item, Supplement};
+use super::supplement::{Envelope, Item, Reader, Supplement};
 use super::{ClusterNode, Message, NodeId, Stage, Term};
 use crate::alerts;
 use crate::core;
@@ -10,7 +10,8 @@ use crate::node::NodeEffect;
 impl ClusterNode {
     /// A part of a message was delivered.
     pub(super) fn handle_part(&mut self, from: NodeId, part: &[u8]) {
-        match self.assembly.take(from, part) {
+        let reader = Reader { node: &self.settings.node, is_coordinator: self.coordinator.is_some() };
+        match self.assembly.take(from, part, reader) {
             Ok(Some(batch)) => self.handle_batch(from, batch),
             Ok(None) => {}
             Err(error) => self.warn(format!("a message of node {from} can't be understood: {error}")),

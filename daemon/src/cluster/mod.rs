@@ -21,6 +21,7 @@ mod delivery;
 mod heartbeats;
 mod joining;
 mod message;
+mod outbox;
 mod replica;
 mod requests;
 mod save_confirmations;
@@ -50,6 +51,7 @@ use banishment::WatchdogDuty;
 use coordinator::Coordinator;
 use heartbeats::Heartbeats;
 use joining::Joining;
+use outbox::Outbox;
 use requests::Requests;
 use supplement::Envelope;
 use wire::Assembly;
@@ -98,7 +100,9 @@ pub struct ClusterNode {
     /// How many transitions this run of the daemon has started.
     transitions: u32,
     stopping: Option<Stopping>,
+    /// The messages of the present step.
     outgoing: Envelope,
+    outbox: Outbox,
     effects: Vec<NodeEffect>,
     inputs: Vec<TransitionInput>,
 }
@@ -158,6 +162,7 @@ impl ClusterNode {
             transitions: 0,
             stopping: None,
             outgoing: Envelope::default(),
+            outbox: Outbox::default(),
             effects: Vec::new(),
             inputs: Vec::new(),
         })
@@ -275,17 +280,23 @@ impl ClusterNode {
         }
     }
 
-    /// Sends all outgoing messages together.
+    /// Sends the outgoing messages together, now or with the next ones.
     fn send(&mut self) {
-        if self.outgoing.is_empty() {
-            return;
-        }
-        self.heartbeats.sent(self.now.monotonic_ms);
         let mut batch = std::mem::take(&mut self.outgoing);
         batch.term = self.term();
-        match wire::parts(&batch) {
+        let is_ending =
+            self.stopping.is_some() || self.effects.iter().any(|effect| matches!(effect, NodeEffect::Exit | NodeEffect::Abort));
+        for batch in self.outbox.pass(batch, self.now.monotonic_ms, !is_ending) {
+            self.send_batch(&batch);
+        }
+    }
+
+    fn send_batch(&mut self, batch: &Envelope) {
+        self.heartbeats.sent(self.now.monotonic_ms);
+        match wire::parts(batch) {
             Ok(parts) => {
-                if batch.term.is_some() {
+                // A batch of a term that has ended doesn't count when it comes back.
+                if batch.term.is_some() && batch.term == self.term() {
                     self.heartbeats.sent_in_term(self.now.monotonic_ms);
                 }
                 self.effects.extend(parts.into_iter().map(NodeEffect::Send));
@@ -379,6 +390,7 @@ impl Node for ClusterNode {
             self.requests.deadline(),
             self.shutdown_timeout.deadline(),
             self.save_again_ms,
+            self.outbox.deadline(),
         ]
         .into_iter()
         .flatten()

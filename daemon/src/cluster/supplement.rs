@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use serde::de::Error as _;
 use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
 
 use super::{Message, NodeId, Term};
-use crate::core::{CallId, NodeDetails, RequestDetails, SharedChange, SharedState};
+use crate::core::{CallId, NodeDetails, RequestDetails, SharedChange, SharedState, StateChange, Work};
 
 /// A message that older nodes don't know.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,6 +34,26 @@ pub(super) struct JoinDetails {
     pub(super) runs_nothing: bool,
     /// The commands of fencing whose results it has yet to tell.
     pub(super) ended_fencing: BTreeSet<CallId>,
+}
+
+/// The node that reads a batch.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Reader<'n> {
+    pub(super) node: &'n str,
+    pub(super) is_coordinator: bool,
+}
+
+impl Reader<'_> {
+    /// Whether the beginning of a message shows that it is for another node. If it has another form, it is read.
+    fn skips(self, message: &str) -> bool {
+        if message.starts_with(r#"{"Found":"#) {
+            return !self.is_coordinator;
+        }
+        let after_id =
+            message.strip_prefix(r#"{"Order":{"id":"#).map(|rest| rest.trim_start_matches(|digit: char| digit.is_ascii_digit()));
+        let node = after_id.and_then(|rest| rest.strip_prefix(r#","node":""#)?.split('"').next());
+        node.is_some_and(|node| node != self.node && !node.contains('\\'))
+    }
 }
 
 /// A message or a supplement.
@@ -64,6 +86,44 @@ impl Envelope {
         self.messages.is_empty() && self.supplements.is_empty()
     }
 
+    /// Adds the messages of a later batch.
+    pub(super) fn append(&mut self, later: Self) {
+        self.supplements
+            .extend(later.supplements.into_iter().map(|(before, supplement)| (self.messages.len() + before, supplement)));
+        self.messages.extend(later.messages);
+    }
+
+    /// Whether it has only the operations of resources and their results. No client and no fencing waits for these.
+    pub(super) fn is_routine(&self) -> bool {
+        let is_routine = |message: &Message| match message {
+            Message::Command(command) => matches!(command.work, Work::Operation(_)),
+            Message::WorkerReport(report) => report.source.operation().is_some(),
+            Message::StateChanged(change) => matches!(**change, StateChange::Result(_) | StateChange::RecurringCancelled { .. }),
+            Message::ReportHandled { .. } | Message::Publish(_) => true,
+            _ => false,
+        };
+        self.term.is_some() && self.messages.iter().all(is_routine)
+    }
+
+    /// Reads a batch, and skips the messages that mean nothing to this node. Most of them are commands and reports.
+    pub(super) fn read(bytes: &[u8], reader: Reader<'_>) -> Result<Self, serde_json::Error> {
+        #[derive(Deserialize)]
+        struct Unread<'b> {
+            term: Option<Term>,
+            #[serde(borrow)]
+            messages: Vec<&'b RawValue>,
+            #[serde(default)]
+            supplements: Vec<(usize, Supplement)>,
+        }
+        let text = std::str::from_utf8(bytes).map_err(serde_json::Error::custom)?;
+        let Unread { term, messages, supplements } = serde_json::from_str(text)?;
+        // A heartbeat has no effect, and keeps the places of the supplements.
+        let read = |message: &RawValue| {
+            if reader.skips(message.get()) { Ok(Message::Heartbeat) } else { serde_json::from_str(message.get()) }
+        };
+        Ok(Self { term, messages: messages.into_iter().map(read).collect::<Result<_, _>>()?, supplements })
+    }
+
     /// Everything in the order in which it was added.
     pub(super) fn into_items(self) -> impl Iterator<Item = Item> {
         let mut supplements = self.supplements.into_iter().peekable();
@@ -83,6 +143,34 @@ impl Envelope {
 mod tests {
     use super::super::Batch;
     use super::*;
+    use crate::core::{CallEnd, CallResult, Command, Digests, ReportSource, WorkerReport};
+    use crate::worker::StartedInstance;
+
+    #[test]
+    fn a_node_reads_only_its_own_commands_and_the_coordinator_all_reports() {
+        let (resource, class, kind) = ("db".to_owned(), "lsb".to_owned(), "db".to_owned());
+        let instance = StartedInstance { resource, class, provider: None, kind, parameters: [].into() };
+        let command =
+            |node: &str| Command { id: CallId(7), node: node.to_owned(), work: Work::Operation(Box::new(instance.probe(node))) };
+        let result = CallResult {
+            end: CallEnd::Exited,
+            exit_status: 0,
+            reason: String::new(),
+            output: String::new(),
+            exec_ms: 0,
+            queue_ms: 0,
+        };
+        let source = ReportSource::Command(command("a"));
+        let report = WorkerReport { node: "a".to_owned(), number: 1, source, result, digests: Digests::default() };
+        let mut envelope = Envelope::default();
+        ["a", "ab", "a\"b"].into_iter().for_each(|node| envelope.push(Message::Command(Box::new(command(node)))));
+        envelope.push(Message::WorkerReport(Box::new(report)));
+        let kept = |node, is_coordinator| {
+            let read = Envelope::read(&serde_json::to_vec(&envelope).unwrap(), Reader { node, is_coordinator }).unwrap();
+            read.messages.iter().zip(&envelope.messages).map(|(read, sent)| read == sent).collect::<Vec<_>>()
+        };
+        assert_eq!((kept("a", false), kept("a\"b", true)), (vec![true, false, true, false], vec![false, false, true, true]));
+    }
 
     #[test]
     fn older_nodes_read_the_messages_and_newer_ones_everything_in_order() {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::NodeId;
-use super::supplement::Envelope;
+use super::supplement::{Envelope, Reader};
 
 /// The oldest version of the protocol that this program speaks.
 pub const OLDEST_PROTOCOL: u32 = 1;
@@ -46,7 +46,7 @@ impl Assembly {
     /// # Errors
     ///
     /// What was sent is no message of this protocol.
-    pub(super) fn take(&mut self, from: NodeId, part: &[u8]) -> Result<Option<Envelope>, serde_json::Error> {
+    pub(super) fn take(&mut self, from: NodeId, part: &[u8], reader: Reader<'_>) -> Result<Option<Envelope>, serde_json::Error> {
         let Some((flags, chunk)) = part.split_first() else { return Ok(None) };
         if flags & FIRST != 0 {
             self.begun.insert(from, Vec::new());
@@ -62,7 +62,7 @@ impl Assembly {
             return Ok(None);
         }
         let bytes = self.begun.remove(&from).unwrap_or_default();
-        serde_json::from_slice(&bytes).map(Some)
+        Envelope::read(&bytes, reader).map(Some)
     }
 
     /// Drops incomplete messages after a change of the membership, because not all nodes have their first parts.
@@ -76,6 +76,8 @@ impl Assembly {
 mod tests {
     use super::super::{Message, Term};
     use super::*;
+
+    const READER: Reader<'_> = Reader { node: "alice", is_coordinator: false };
 
     fn batch(text: &str) -> Envelope {
         let mut batch = Envelope::default();
@@ -91,26 +93,26 @@ mod tests {
         assert_eq!(parts_of_it.len(), 4);
         let mut assembly = Assembly::default();
         for part in &parts_of_it[..3] {
-            assert_eq!(assembly.take(NodeId(1), part).unwrap(), None);
+            assert_eq!(assembly.take(NodeId(1), part, READER).unwrap(), None);
             // Another's message in between is another message.
             let small = batch("short");
-            assert_eq!(assembly.take(NodeId(2), &parts(&small).unwrap()[0]).unwrap(), Some(small));
+            assert_eq!(assembly.take(NodeId(2), &parts(&small).unwrap()[0], READER).unwrap(), Some(small));
         }
-        assert_eq!(assembly.take(NodeId(1), &parts_of_it[3]).unwrap(), Some(large));
+        assert_eq!(assembly.take(NodeId(1), &parts_of_it[3], READER).unwrap(), Some(large));
     }
 
     #[test]
     fn a_message_without_its_first_part_is_ignored() {
         let parts = parts(&batch(&"long ".repeat(100_000))).unwrap();
         let mut assembly = Assembly::default();
-        assert_eq!(assembly.take(NodeId(1), &parts[0]).unwrap(), None);
+        assert_eq!(assembly.take(NodeId(1), &parts[0], READER).unwrap(), None);
         assembly.forget();
-        assert_eq!(assembly.take(NodeId(1), &parts[1]).unwrap(), None);
+        assert_eq!(assembly.take(NodeId(1), &parts[1], READER).unwrap(), None);
     }
 
     #[test]
     fn an_invalid_message_is_an_error() {
-        assert!(Assembly::default().take(NodeId(1), b"\x03hello").is_err());
-        assert_eq!(Assembly::default().take(NodeId(1), b"").unwrap(), None);
+        assert!(Assembly::default().take(NodeId(1), b"\x03hello", READER).is_err());
+        assert_eq!(Assembly::default().take(NodeId(1), b"", READER).unwrap(), None);
     }
 }

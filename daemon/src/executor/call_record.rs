@@ -2,7 +2,8 @@
 //!
 //! Services inherit everything else that could tell an agent: its environment, its session and its streams.
 
-use std::fs;
+use std::fs::{self, File};
+use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
 use super::{ExecutorSettings, folders};
@@ -22,30 +23,31 @@ pub(super) fn new_path(settings: &ExecutorSettings) -> PathBuf {
 
 /// A record. It is empty until the agent has a process, and is removed when it is dropped.
 #[derive(Debug)]
-pub(super) struct CallRecord(PathBuf);
+pub(super) struct CallRecord {
+    path: PathBuf,
+    file: Option<File>,
+}
 
 impl CallRecord {
     pub(super) fn create(path: &Path) -> Self {
-        let record = Self(path.to_owned());
-        record.write("");
-        record
+        Self { path: path.to_owned(), file: File::create(path).inspect_err(|error| note_error(path, error)).ok() }
     }
 
-    pub(super) fn set_process(&self, process: u32) {
-        self.write(&process.to_string());
-    }
-
-    /// A call must not fail for want of a record.
-    fn write(&self, text: &str) {
-        if let Err(error) = fs::write(&self.0, text) {
-            tracing::debug!("a running agent can't be noted in {}: {error}", self.0.display());
+    pub(super) fn set_process(&mut self, process: u32) {
+        if let Some(Err(error)) = self.file.take().map(|mut file| file.write_all(process.to_string().as_bytes())) {
+            note_error(&self.path, &error);
         }
     }
+}
+
+/// A call must not fail for want of a record.
+fn note_error(path: &Path, error: &io::Error) {
+    tracing::debug!("a running agent can't be noted in {}: {error}", path.display());
 }
 
 impl Drop for CallRecord {
     fn drop(&mut self) {
         // It may never have been written.
-        let _ = fs::remove_file(&self.0);
+        let _ = fs::remove_file(&self.path);
     }
 }

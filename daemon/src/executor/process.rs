@@ -118,12 +118,12 @@ impl Program {
     }
 
     async fn run_keeping(&self, user: Option<&User>, most_output: usize, limits: &CallLimits) -> ProgramResult {
-        let record = self.environment.get(call_record::VARIABLE).map(Path::new).map(CallRecord::create);
+        let mut record = self.environment.get(call_record::VARIABLE).map(Path::new).map(CallRecord::create);
         let mut child = match self.start(user) {
             Ok(child) => child,
             Err(error) => return self.not_started(&error),
         };
-        if let Some((record, process)) = record.as_ref().zip(child.id()) {
+        if let Some((record, process)) = record.as_mut().zip(child.id()) {
             record.set_process(process);
         }
         let mut streams = Streams::of(&mut child, most_output);

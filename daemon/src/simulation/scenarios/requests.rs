@@ -257,7 +257,6 @@ fn a_failed_promotion_costs_a_healthy_primary_no_second_demotion() {
     let settings = pengine::Settings { now: 1, ..pengine::Settings::default() };
     let explanation = pengine::explain::diagnose(world.document(1), &settings, "db", None).unwrap().to_text();
     assert!(!explanation.contains("demote"), "{explanation}");
-    println!("{explanation}");
 
     // Without the primary, the node gets its chance.
     world.mend();

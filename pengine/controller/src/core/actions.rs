@@ -155,7 +155,8 @@ impl Core {
     /// Cancels the recurring operations of a resource, because they would take an operation for a failure (EXEC-2).
     fn cancel_all_recurring(&mut self, operation: &Operation) {
         let Operation { resource, node, .. } = operation;
-        let keys = self.document.history(node, resource).into_iter().flat_map(|history| RecurringKey::all_in(history, resource));
+        let keys =
+            self.document.indexed_history(node, resource).into_iter().flat_map(|history| RecurringKey::all_in(history, resource));
         let mut keys: BTreeSet<RecurringKey> = keys.collect();
         keys.extend(self.commands.take_delayed_of(node, resource));
         if !keys.is_empty() && matches!(operation.action.as_str(), "promote" | "demote" | "reload" | "reload-agent") {

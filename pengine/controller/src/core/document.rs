@@ -158,6 +158,13 @@ impl Document {
         history_in(node_state(&self.cib, node)?, resource)
     }
 
+    /// Like [`Self::history`], but by an index. Each operation needs this, and a node may have thousands of histories.
+    pub(super) fn indexed_history(&mut self, node: &str, resource: &str) -> Option<ElementRef<'_>> {
+        let list = node_state(&self.cib, node)?.child("lrm")?.child("lrm_resources")?.element_id();
+        let history = self.cib.tree_mut().find_child(list, "lrm_resource", resource)?;
+        Some(self.cib.element(history))
+    }
+
     /// The nodes that the state has as online.
     pub(super) fn online_members(&self) -> Vec<Member> {
         let online = node_states(&self.cib).filter(|state| state.attr("crmd") == Some("online"));

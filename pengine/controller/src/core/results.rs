@@ -1,5 +1,6 @@
 //! Records the results of operations, and draws their consequences.
 
+use pengine::cib::ElementRef;
 use pengine_control::Happening;
 
 use super::operation::ON_FAIL;
@@ -101,8 +102,9 @@ impl Core {
             self.change_state(StateChange::RecurringCancelled { node: node.clone(), key });
         }
         let since = operation.meta(LOCK).filter(|_| operation.is_expected(&result)).map(str::to_owned);
-        let is_locked = || self.document.history(&node, &resource).is_some_and(|history| history.attr(SHUTDOWN_LOCK).is_some());
-        let changes_lock = since.is_some() || (action == "start" && is_locked());
+        let is_lock = |history: ElementRef<'_>| history.attr(SHUTDOWN_LOCK).is_some();
+        let changes_lock =
+            since.is_some() || (action == "start" && self.document.indexed_history(&node, &resource).is_some_and(is_lock));
         let recorded = RecordedResult { operation, result, digests, at: self.now.epoch_s };
         self.change_state(StateChange::Result(Box::new(recorded)));
         if changes_lock {

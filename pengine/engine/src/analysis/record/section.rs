@@ -19,6 +19,9 @@ pub struct StatusSection<'c> {
     nodes: Option<ElementId>,
     /// Whether nodes that are used but not configured are added to the configuration (SIM-67.1).
     invents_nodes: bool,
+    /// Most sections make one change, so only the second search for a state builds the indexes.
+    has_searched: bool,
+    is_indexed: bool,
     states_by_name: FxHashMap<String, Vec<ElementId>>,
     states_by_id: FxHashMap<String, Vec<ElementId>>,
     /// Built on first use, because most changes concern nodes that have a state.
@@ -60,21 +63,21 @@ impl<'c> StatusSection<'c> {
         let nodes = cib.root().child("configuration").and_then(|at| at.child("nodes")).map(ElementRef::element_id);
         let tree = cib.tree_mut();
         let status = status.unwrap_or_else(|| tree.add_child(root, "status"));
-        let mut section = Self {
+        Self {
             tree,
             root,
             status,
             nodes,
             invents_nodes,
+            has_searched: false,
+            is_indexed: false,
             states_by_name: FxHashMap::default(),
             states_by_id: FxHashMap::default(),
             configured: None,
             remote_ids: FxHashMap::default(),
             histories: Histories::default(),
             updates: 0,
-        };
-        section.index_states();
-        section
+        }
     }
 
     fn index_states(&mut self) {
@@ -99,6 +102,16 @@ impl<'c> StatusSection<'c> {
     pub fn node_state(&mut self, name: &str, id: Option<&str>) -> Result<ElementId, StateError> {
         if self.invents_nodes {
             self.configure_node(name);
+        }
+        if !std::mem::replace(&mut self.has_searched, true) {
+            let mut named =
+                self.tree.get(self.status).children_named("node_state").filter(|state| state.attr("uname") == Some(name));
+            if let Some(only) = named.next().filter(|only| only.id().is_some() && named.next().is_none()) {
+                return Ok(only.element_id());
+            }
+        }
+        if !std::mem::replace(&mut self.is_indexed, true) {
+            self.index_states();
         }
         let ambiguous = || StateError::Ambiguous(name.to_owned());
         match self.states_by_name.get(name).map(Vec::as_slice) {

@@ -18,7 +18,8 @@ pub(super) struct ChildIndex {
 
 impl Tree {
     /// Returns the first child with this name and id.
-    pub(crate) fn find_child(&mut self, parent: ElementId, name: &str, id: &str) -> Option<ElementId> {
+    #[doc(hidden)]
+    pub fn find_child(&mut self, parent: ElementId, name: &str, id: &str) -> Option<ElementId> {
         let mut index = self.child_indexes.remove(&parent).unwrap_or_default();
         let first_new = index.last.map_or(self.elements[parent].first_child, |last| self.elements[last].next_sibling);
         for child in self.siblings_from(first_new) {

@@ -1,0 +1,73 @@
+//! Joins the messages of a busy node. Each one wakes all nodes, and that costs more than reading it.
+
+use super::supplement::Envelope;
+
+/// How long after a message the next routine one may be sent, in milliseconds.
+const GAP_MS: u64 = 20;
+
+/// What a node has not sent yet. To the other nodes that looks like a slow network.
+#[derive(Debug, Default)]
+pub(super) struct Outbox {
+    held: Envelope,
+    /// Routine messages wait until this moment, in milliseconds.
+    not_before_ms: u64,
+}
+
+impl Outbox {
+    /// Adds a batch, which may be empty. Returns what must be sent now, in order.
+    pub(super) fn pass(&mut self, batch: Envelope, now_ms: u64, may_hold: bool) -> Vec<Envelope> {
+        let may_hold = may_hold && now_ms < self.not_before_ms && batch.is_routine();
+        let mut due = Vec::new();
+        if self.held.term == batch.term {
+            self.held.append(batch);
+        } else {
+            due.push(std::mem::replace(&mut self.held, batch));
+        }
+        if !may_hold {
+            due.push(std::mem::take(&mut self.held));
+        }
+        due.retain(|batch| !batch.is_empty());
+        if !due.is_empty() {
+            self.not_before_ms = now_ms + GAP_MS;
+        }
+        due
+    }
+
+    /// When the held messages are due, in milliseconds.
+    pub(super) fn deadline(&self) -> Option<u64> {
+        (!self.held.is_empty()).then_some(self.not_before_ms)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{Message, NodeId, Term};
+    use super::*;
+
+    fn batch(term: u64, messages: &[Message]) -> Envelope {
+        let mut batch = Envelope::default();
+        batch.term = Some(Term { number: term, coordinator: NodeId(1), origin: 9 });
+        messages.iter().for_each(|message| batch.push(message.clone()));
+        batch
+    }
+
+    #[test]
+    fn only_routine_messages_of_one_term_wait_and_keep_their_order() {
+        let [a, b, c] = [1, 2, 3].map(|number| Message::ReportHandled { node: "n".to_owned(), number });
+        let one = |term, message: &Message| batch(term, std::slice::from_ref(message));
+        let mut outbox = Outbox::default();
+        assert_eq!(outbox.pass(one(1, &a), 100, true), [one(1, &a)]);
+        assert_eq!((outbox.pass(one(1, &b), 101, true), outbox.pass(one(1, &c), 102, true)), (vec![], vec![]));
+        assert_eq!(outbox.deadline(), Some(100 + GAP_MS));
+        assert_eq!(outbox.pass(batch(1, &[]), 100 + GAP_MS, true), [batch(1, &[b.clone(), c])]);
+
+        assert_eq!(outbox.pass(one(1, &a), 121, true), []);
+        assert_eq!(
+            outbox.pass(one(1, &Message::ShutdownRequested), 122, true),
+            [batch(1, &[a.clone(), Message::ShutdownRequested])]
+        );
+        assert_eq!(outbox.pass(one(1, &a), 123, true), []);
+        assert_eq!(outbox.pass(one(2, &b), 124, false), [one(1, &a), one(2, &b)]);
+        assert_eq!(outbox.deadline(), None);
+    }
+}
