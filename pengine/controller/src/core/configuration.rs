@@ -204,6 +204,9 @@ impl Core {
             result => result,
         };
         let thresholds = thresholds(self.document.cib());
+        if result.is_ok() {
+            self.note_stop_order(&draft.cib);
+        }
         let adopted = result.and_then(|()| self.document.adopt(&draft).map_err(|error| error.to_string()));
         match adopted {
             Ok(()) => {

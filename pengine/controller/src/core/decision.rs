@@ -78,8 +78,11 @@ impl Core {
         let busy = self.busy_resources();
         let transition = independent_part(whole, self.document.cib(), &busy);
         // Ordering removed resources reads the whole document, so other decisions skip it.
-        let (transition, orderings) =
-            if has_removed { removed_order::in_order(transition, &self.document, &busy) } else { (transition, Vec::new()) };
+        let (transition, orderings) = if has_removed {
+            removed_order::in_order(transition, &self.document, &self.shared.stop_order, &busy)
+        } else {
+            (transition, Vec::new())
+        };
         self.transitions.replace_current();
         if transition.synapses.is_empty() || self.postpone_repeated(&transition) {
             return;

@@ -245,7 +245,7 @@ impl Core {
         })
     }
 
-    fn active_in(&self, cib: &Cib) -> Vec<PrimitiveStatus> {
+    pub(super) fn active_in(&self, cib: &Cib) -> Vec<PrimitiveStatus> {
         let status = Snapshot::read(cib, &self.engine_settings()).status();
         status.primitives().into_iter().filter(|primitive| !primitive.nodes.is_empty()).cloned().collect()
     }
@@ -261,7 +261,7 @@ fn is_left_alone(primitive: &PrimitiveStatus) -> bool {
     !primitive.managed && !primitive.blocked
 }
 
-fn configured_primitives(cib: &Cib) -> BTreeSet<&str> {
+pub(super) fn configured_primitives(cib: &Cib) -> BTreeSet<&str> {
     let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
     resources.filter(|element| element.name() == "primitive").filter_map(ElementRef::id).collect()
 }

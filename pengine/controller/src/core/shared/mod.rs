@@ -32,6 +32,8 @@ pub struct SharedState {
     pub(crate) start_wait: StartWait,
     /// The names of the nodes that corosync counted last, with or without a daemon.
     pub(crate) corosync_members: BTreeSet<String>,
+    /// The order in which primitives had to stop, before a change removed some of them while they ran.
+    pub(crate) stop_order: Vec<String>,
 }
 
 /// The nodes of a live migration.
@@ -77,6 +79,7 @@ pub enum SharedChange {
     },
     StartWait(StartWait),
     CorosyncMembers(BTreeSet<String>),
+    StopOrder(Vec<String>),
     /// A change of the document.
     Status(StatusChange),
 }
@@ -96,6 +99,7 @@ impl SharedState {
             }
             SharedChange::StartWait(wait) => self.start_wait = wait.clone(),
             SharedChange::CorosyncMembers(members) => self.corosync_members.clone_from(members),
+            SharedChange::StopOrder(order) => self.stop_order.clone_from(order),
             SharedChange::Status(change) => document.apply_status_change(change),
         }
     }
