@@ -197,6 +197,23 @@ fn a_stop_that_was_called_off_is_left_out() {
 }
 
 #[test]
+fn a_move_whose_start_was_called_off_is_a_stop() {
+    let running = running_on_alice(1_700_000_060);
+    let to_bob = r#"<constraints><rsc_location id="l" rsc="web" node="bob" score="INFINITY"/>
+        <rsc_location id="failed-promotion-on-bob" rsc="web" node="bob" role="Promoted" score="0"/></constraints>"#;
+    let (start, end) = (running.find("<constraints").unwrap(), running.find("</configuration>").unwrap());
+    let moving = [&running[..start], to_bob, &running[end..]].concat().replace(r#" epoch="1""#, r#" epoch="2""#);
+    let stopped = running.replace(r#"operation="start""#, r#"operation="stop""#).replace("1:1:0:1", "1:2:0:1");
+    let folder = tempfile::tempdir().unwrap();
+    for (number, text) in [&running, &moving, &stopped].into_iter().enumerate() {
+        fs::write(folder.path().join(format!("pe-input-{number}.xml")), text).unwrap();
+    }
+    let text = history(folder.path(), &[]);
+    assert!(text.contains("stop web on alice") && text.contains("added location l"), "{text}");
+    assert!(!text.contains("move web") && !text.contains("failed-promotion"), "{text}");
+}
+
+#[test]
 fn the_json_is_what_its_schema_says() {
     let folder = life();
     for words in [&[][..], &["show", "2"], &["show", "3"], &["--compare"]] {

@@ -134,6 +134,20 @@ fn an_unmanaged_group_is_removed_in_order() {
 }
 
 #[test]
+fn what_is_removed_in_maintenance_keeps_its_order_after_a_refresh_and_in_two_changes() {
+    let mut world = Site::of(3).running(GROUP);
+    world.ask_extended(1, ExtendedRequest::Refresh { resource: "a".to_owned(), node: None });
+    world.run_for(5_000);
+    world.change(1, replacement(&format!("{GROUP}\nproperty maintenance-mode=true")));
+    world.change(1, replacement("property stonith-enabled=false maintenance-mode=true\nprimitive b Dummy"));
+    world.change(1, replacement("property stonith-enabled=false maintenance-mode=true"));
+    world.fault(None, "b", "stop", Fault::Takes(2_000));
+    world.change(1, replacement("property stonith-enabled=false"));
+    world.run_for(10_000);
+    assert!(world.calls("b", "stop")[0].ended.unwrap().at_ms <= world.calls("a", "stop")[0].began_ms);
+}
+
+#[test]
 fn what_is_removed_in_maintenance_stops_in_the_reverse_order_of_its_start() {
     let services = "primitive b Dummy\nprimitive a Dummy\nprimitive c Dummy\ngroup both c a\norder later both b";
     let mut world = Site::of(1).off(&format!("property stonith-enabled=false\n{services}"));
@@ -256,7 +270,13 @@ fn a_failed_promotion_costs_a_healthy_primary_no_second_demotion() {
     assert!(!plan_of(&mut world, mark(2)).contains("* Demote"));
     let settings = pengine::Settings { now: 1, ..pengine::Settings::default() };
     let explanation = pengine::explain::diagnose(world.document(1), &settings, "db", None).unwrap().to_text();
-    assert!(!explanation.contains("demote"), "{explanation}");
+    assert!(!explanation.contains("demote") && !explanation.contains("constraint"), "{explanation}");
+
+    // Another failure there replaces the promotion in the history.
+    world.ask_extended(1, ExtendedRequest::FailResource { resource: "db".to_owned(), node: Some(name(3)) });
+    world.run_for(30_000);
+    assert_eq!((world.promoted("db"), world.calls("db", "demote").len()), (vec![1], demotions));
+    assert!(world.health(1).problems.iter().any(|problem| problem.remedy == "pengine resource cleanup db n3"));
 
     // Without the primary, the node gets its chance.
     world.mend();

@@ -8,6 +8,7 @@ mod time;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
+use pengine::KeptPrimaries;
 use pengine::cib::{EditableCib, is_instance};
 use pengine::crm_language::{CommandChange, difference};
 use pengine::history::{Cause, History, HistoryEntry, PlannedChange, causes};
@@ -136,6 +137,7 @@ impl HistoryArgs {
             resource.is_none_or(|name| change.is_about_resource(name)) && node.is_none_or(|name| change.is_about_node(name))
         });
         changes.retain(|change| !now.moment.has_called_off(change, later.iter().map(|later| &later.moment)));
+        changes.iter_mut().for_each(|change| now.moment.shorten_move(change, later.iter().map(|later| &later.moment)));
         // A service that can't be recovered has no changes, but its failure matters most.
         let has_event = || {
             let causes = causes(before.map(|before| &before.moment), &now.moment, Vec::new());
@@ -173,5 +175,7 @@ fn entry(before: Option<&Recorded>, now: &Recorded, changes: Vec<PlannedChange>)
 /// Compares the configurations of two inputs. Both could be read before.
 fn configuration_changes(before: &SavedInput, now: &SavedInput) -> Vec<CommandChange> {
     let read = |input: &SavedInput| EditableCib::parse(&Source::File(input.path.clone()).read_text().ok()?).ok();
-    read(before).zip(read(now)).map(|(before, now)| difference(&before, &now)).unwrap_or_default()
+    let mut changes = read(before).zip(read(now)).map(|(before, now)| difference(&before, &now)).unwrap_or_default();
+    changes.retain(|change| !change.element.strip_prefix("location ").is_some_and(KeptPrimaries::is_ban));
+    changes
 }

@@ -37,9 +37,11 @@ pub(super) fn timeout_alone(timeout: Arg) -> Arg {
     timeout.requires(Resettable::<Id>::Reset)
 }
 
-/// Whether a problem is one of a node that doesn't keep the cluster from carrying a change out, such as a full disk.
+/// Whether a problem doesn't keep the cluster from carrying a change out, such as a full disk, or a primary that is kept in place.
 fn is_warning(problem: &Problem, status: &ClusterStatus) -> bool {
-    problem.kind == ProblemKind::Other && status.nodes.iter().any(|node| node.name == problem.subject)
+    let is_known = status.nodes.iter().any(|node| node.name == problem.subject)
+        || status.resources.iter().any(|resource| is_instance(&resource.id, &problem.subject));
+    problem.kind == ProblemKind::Other && is_known
 }
 
 /// Waits for the end of a change. Remembers the cluster before it, to tell old failures from new ones.
@@ -93,7 +95,7 @@ impl Waiter {
                         return Ok(Some(new_failures.join("; ")));
                     }
                     let problems = health_over(&mut client)?.map(|health| health.problems).unwrap_or_default();
-                    let due = problems.iter().filter(|problem| self.is_due_to(problem, change));
+                    let due = problems.iter().filter(|problem| self.is_due_to(problem, change, &status));
                     let (warnings, failures): (Vec<_>, Vec<_>) = due.partition(|problem| is_warning(problem, &status));
                     for Problem { text, remedy, .. } in warnings {
                         let remedy = if remedy.is_empty() { String::new() } else { format!("; {remedy}") };
@@ -116,12 +118,16 @@ impl Waiter {
     }
 
     /// Whether the change has caused a problem, or should have solved it.
-    fn is_due_to(&self, problem: &Problem, change: &Change) -> bool {
+    fn is_due_to(&self, problem: &Problem, change: &Change, status: &ClusterStatus) -> bool {
         let Problem { kind, subject, .. } = problem;
-        if let Change::Resource { resource, change: ResourceChange::Cleanup { .. } } = change
+        if let Change::Resource { resource, change: ResourceChange::Cleanup { node } } = change
             && is_instance(subject, resource)
         {
-            return true;
+            // The failures on other nodes remain.
+            let mut failures = status.failures.iter().filter(|failure| is_instance(&failure.resource, resource)).peekable();
+            let is_elsewhere =
+                |node: &String| failures.peek().is_some() && failures.all(|at| !at.node.eq_ignore_ascii_case(node));
+            return !(node.as_ref().is_some_and(is_elsewhere) && self.problems.contains(problem));
         }
         let is_relevant = match kind {
             // `wait` has already reported the failed operations.

@@ -267,6 +267,7 @@ fn of_failure(failure: &Failure, instances: &[&PrimitiveStatus]) -> Problem {
             _ if operation == "promote" && instances.iter().all(|instance| instance.role != Role::Promoted) => {
                 "is promoted nowhere"
             }
+            _ if instances.iter().any(|at| at.pending.is_some() && !at.nodes.is_empty() && is_there(at)) => "is being recovered",
             _ if instances.iter().any(|at| at.active && !at.failed && is_there(at)) => "runs again",
             [_, _, ..] if instances.iter().any(|at| at.active && !at.failed) => "runs only on other nodes",
             _ if instances.iter().any(|at| at.active && !at.failed) => "runs again",
@@ -275,7 +276,10 @@ fn of_failure(failure: &Failure, instances: &[&PrimitiveStatus]) -> Problem {
         };
         (ProblemKind::FailedResource, format!("{resource} failed on {node} ({operation}), and {now}"))
     };
-    Problem { kind, subject: resource.clone(), text, cause, remedy: cleanup(resource) }
+    // A cleanup on all nodes would also try a failed promotion again, and demote the primary for it.
+    let has_primary = instances.iter().any(|instance| instance.role == Role::Promoted);
+    let remedy = if has_primary { format!("{} {node}", cleanup(resource)) } else { cleanup(resource) };
+    Problem { kind, subject: resource.clone(), text, cause, remedy }
 }
 
 /// The problem of a primitive that has no recorded failure.

@@ -13,6 +13,9 @@ use crate::read::history::matching::base_name;
 use crate::schedule::schedule;
 use crate::transition::{ElementKind, Transition};
 
+/// How the id of a ban begins.
+const BAN_PREFIX: &str = "failed-promotion-on-";
+
 /// The names of nodes, by primitive.
 type Places = BTreeMap<String, BTreeSet<String>>;
 
@@ -53,7 +56,13 @@ impl KeptPrimaries {
         Some(Self { cib: with_bans(cib, &failed)?, passed_over: failed })
     }
 
-    /// The same, but only for a document that a controller of ours has written.
+    /// Whether a constraint is such a ban. Users can't see or remove it, so no text may name it.
+    #[must_use]
+    pub fn is_ban(id: &str) -> bool {
+        id.starts_with(BAN_PREFIX)
+    }
+
+    /// The same as [`Self::of`], but only for a document that a controller of ours has written.
     pub(crate) fn of_own_cluster(cib: &Cib, settings: &Settings) -> Option<Self> {
         is_of_pengined(cib).then(|| Self::of(cib, settings)).flatten()
     }
@@ -68,7 +77,7 @@ fn node_states(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
     cib.root().children_named("status").flat_map(|status| status.children_named("node_state"))
 }
 
-/// Where the last failure of a primitive was its promotion.
+/// Where the promotion of a primitive has failed. A later failure replaces that in the history, but not in the fail counts.
 fn failed_promotions(cib: &Cib) -> Places {
     let mut found = Places::new();
     for state in node_states(cib) {
@@ -77,6 +86,11 @@ fn failed_promotions(cib: &Cib) -> Places {
             if entry.id() == Some(&last_failure_entry(name)) {
                 found.entry(base_name(name).to_owned()).or_default().extend(state.attr("uname").map(str::to_owned));
             }
+        }
+        let counts = state.children_named("transient_attributes").flat_map(ElementRef::descendants);
+        let counts = counts.filter(|pair| pair.attr("value").is_some_and(|count| count != "0"));
+        for name in counts.filter_map(|pair| pair.attr("name")?.strip_prefix("fail-count-")?.strip_suffix("#promote_0")) {
+            found.entry(base_name(name).to_owned()).or_default().extend(state.attr("uname").map(str::to_owned));
         }
     }
     found
@@ -107,7 +121,7 @@ fn with_bans(cib: &Cib, places: &Places) -> Option<Cib> {
     for clone in cib.section("resources")?.children() {
         let primitives = clone.descendants().filter(|part| part.name() == "primitive").filter_map(ElementRef::id);
         for node in primitives.filter_map(|primitive| places.get(primitive)).flatten() {
-            let id = ids.take(&crate::cib::xml_id(&format!("failed-promotion-on-{node}")));
+            let id = ids.take(&crate::cib::xml_id(&format!("{BAN_PREFIX}{node}")));
             let ban = [("id", id.as_str()), ("rsc", clone.id()?), ("role", "Promoted"), ("node", node), ("score", "-INFINITY")];
             banned.tree_mut().add_child_with(constraints, "rsc_location", &ban);
         }

@@ -4,6 +4,7 @@ use crate::analysis::explain::{
     ActionNote, Answer, AttributeTest, Bond, Dependency, Diagnosis, FailureNote, LocationNote, MainCause, NodeCondition,
     NodeObstacle, Obstacle, PromotionNote, SettingNote, SettingPlace,
 };
+use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::Score;
 use crate::cib::edit::MoveKind;
 use crate::model::{PrintedKey, Role};
@@ -273,6 +274,9 @@ fn failure_text(failure: &FailureNote) -> String {
 }
 
 fn location_text(by: &LocationNote) -> String {
+    if KeptPrimaries::is_ban(&by.id) {
+        return "it is not tried again before a cleanup, because the primary is healthy".to_owned();
+    }
     let mut facts: Vec<String> = by.tests.iter().map(test_text).collect();
     facts.dedup();
     if by.depends_on_time {

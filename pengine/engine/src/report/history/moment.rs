@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 
 use crate::cib::{Cib, ElementRef, parse_integer};
 use crate::model::{Cluster, PrintedKey, ResourceId, Settings};
-use crate::report::document::{FailedAction, NodeStatus, PlannedAction, Verb};
+use crate::report::document::{FailedAction, NodeStatus, PlannedAction, Role, Verb};
 use crate::schedule::Snapshot;
 
 use super::cause::{Author, new_failures};
@@ -132,6 +132,27 @@ impl Moment {
         let is_online = |name: &String| end.nodes.iter().any(|node| node.name == *name && node.online);
         let mut nodes = planned.origin.iter().chain(&planned.destination).peekable();
         nodes.peek().is_some() && nodes.all(|node| before.is_untouched(after, &planned.resource, node) && is_online(node))
+    }
+
+    /// Makes a move of this plan a stop, if the later moments prove that its start was called off.
+    #[doc(hidden)]
+    pub fn shorten_move<'m>(&self, change: &mut PlannedChange, later: impl IntoIterator<Item = &'m Self>) {
+        let PlannedAction::Resource(planned) = &mut change.action else { return };
+        let Some(destination) = planned.destination.as_ref().filter(|_| planned.action == Verb::Move && !planned.blocked) else {
+            return;
+        };
+        let goes_there = |other: &PlannedChange| {
+            matches!(&other.action, PlannedAction::Resource(other)
+                if other.resource == planned.resource && other.destination == planned.destination)
+        };
+        let end = later.into_iter().find(|moment| !moment.changes.iter().any(goes_there));
+        let is_proven = |end: &Self| {
+            self.last_operations.is_untouched(&end.last_operations, &planned.resource, destination)
+                && end.nodes.iter().any(|node| node.name == *destination && node.online)
+        };
+        if end.is_some_and(is_proven) {
+            (planned.action, planned.destination, planned.next_role) = (Verb::Stop, None, Role::Stopped);
+        }
     }
 }
 
