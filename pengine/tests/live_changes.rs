@@ -86,8 +86,12 @@ fn the_end_of_a_maintenance_warns_if_it_gets_the_node_fenced() {
             _ => Reply::Changed { version: VERSION },
         })
     });
-    let output = daemon.run(&["node", "maintenance", "alice", "off"], "");
-    assert!(errors(&output).contains("this change gets alice fenced"), "{}", errors(&output));
+    for command in [&["node", "maintenance", "alice", "off"][..], &["node", "attribute", "delete", "alice", "maintenance"]] {
+        let output = daemon.run(command, "");
+        assert!(errors(&output).contains("this change gets alice fenced"), "{}", errors(&output));
+    }
+    let output = daemon.run(&["property", "maintenance-mode=false", "--yes"], "");
+    assert!(errors(&output).contains("there is no flag '--yes'"), "{}", errors(&output));
 }
 
 #[test]

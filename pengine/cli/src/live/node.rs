@@ -197,7 +197,7 @@ impl AttributeCommand {
             Self::Delete { attribute, lifetime, change } => (attribute, None, lifetime, change),
         };
         let (node, name, lifetime) = (attribute.node.clone(), attribute.name.clone(), (*lifetime).into());
-        change.make(daemon, Change::Node { node, change: NodeChange::Attribute { name, value, lifetime } })
+        change.make_with_warning(daemon, Change::Node { node, change: NodeChange::Attribute { name, value, lifetime } }, false)
     }
 }
 

@@ -165,6 +165,9 @@ pub(super) fn warning(daemon: &Daemon, change: &Change) -> Result<Option<String>
         | Change::Resource { change: ResourceChange::Manage, .. } => {
             Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
         }
+        Change::Node { change: NodeChange::Attribute { name, .. }, .. } if name == "maintenance" => {
+            Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
+        }
         _ => None,
     })
 }

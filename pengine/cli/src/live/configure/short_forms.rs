@@ -46,6 +46,10 @@ pub(in super::super) struct ValueArgs {
 impl PropertyArgs {
     pub(in super::super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         let document = Document::Cluster(daemon);
+        if let Some(flag) = self.command.words.iter().find(|word| word.starts_with("--")) {
+            let problem = format_args!("there is no flag '{flag}'; 'pengine property --help' lists them");
+            return Err(CommandError::new(status::USAGE, problem));
+        }
         match self.command.words.as_slice() {
             [name] if !name.contains('=') => show(daemon, &document, &format!("{OPTIONS_SET}.{name}"), name),
             [] => {
