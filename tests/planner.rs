@@ -6,7 +6,7 @@ use pengine::simulate::EffectiveTime;
 use pengine::{Cib, Planner, Settings};
 use pengine_benches::{Kind, State, Synthetic};
 use pengine_testing::{Failed, Trial};
-use pengine_tests::walk::{Step, difference_on_walk};
+use pengine_tests::walk::{Step, difference_on_walk, partial_plans_on_walk};
 use pengine_tests::{Fixture, REAL_NOW, recorded_cases};
 
 /// The number of steps with each cluster.
@@ -45,6 +45,20 @@ fn other_resources_are_not_read() -> Result<(), Failed> {
     let graph = graph_after_failure(100)?;
     assert!(graph.contains("r0001m5_stop_0"), "{graph}");
     assert_eq!(graph, graph_after_failure(400)?);
+    Ok(())
+}
+
+#[test]
+fn a_recovery_in_place_is_planned_alone_with_capacities() -> Result<(), Failed> {
+    for (strategy, stickiness) in [("balanced", 0), ("balanced", 100), ("utilization", 0), ("minimal", 100)] {
+        for kind in [Kind::Primitives, Kind::Chains, Kind::Groups, Kind::Clones] {
+            let cluster = Synthetic { kind, nodes: 3, resources: 120, state: State::Warm };
+            let cib = Cib::parse(cluster.cib_with_capacities(strategy, stickiness))?;
+            let steps = [0, 7].into_iter().flat_map(|choice| [Step::ResourceFailure(choice), Step::CarryOut]);
+            let partial_plans = partial_plans_on_walk(cib, &Settings { now: REAL_NOW, ..Settings::default() }, steps)?;
+            assert_eq!(partial_plans, 2, "{kind:?}, {strategy}, stickiness {stickiness}");
+        }
+    }
     Ok(())
 }
 

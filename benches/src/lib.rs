@@ -2,7 +2,7 @@
 
 mod shapes;
 
-use std::fmt::Write;
+use std::fmt::{Display, Write};
 use std::str::FromStr;
 
 pub use shapes::Shape;
@@ -102,6 +102,27 @@ impl Synthetic {
             body.add(kind, self.resources / parts.len(), prefix, self.nodes);
         }
         self.document(&body)
+    }
+
+    /// The same with a placement strategy and a default stickiness. Each primitive needs a CPU and some memory, and the nodes have a
+    /// quarter more than that.
+    #[must_use]
+    pub fn cib_with_capacities(&self, strategy: &str, stickiness: u32) -> String {
+        let pair = |name: &str, value: &dyn Display| format!("<nvpair name=\"{name}\" value=\"{value}\"/>");
+        let room = |cpus: usize| format!("<utilization>{}{}</utilization>", pair("cpu", &cpus), pair("memory", &(cpus * 512)));
+        let defaults = format!("<meta_attributes>{}</meta_attributes>", pair("resource-stickiness", &stickiness));
+        // Each node has an instance of each clone, and a group or chain has ten members.
+        let per_node = (self.resources / self.nodes).max(self.resources / 20) + 10;
+        let mut text = self
+            .cib()
+            .replace("</cluster_property_set>", &format!("{}</cluster_property_set>", pair("placement-strategy", &strategy)))
+            .replace("</primitive>", &format!("{}</primitive>", room(1)))
+            .replace("</configuration>", &format!("<rsc_defaults>{defaults}</rsc_defaults></configuration>"));
+        if let Some((start, end)) = text.find("<nodes>").zip(text.find("</nodes>")) {
+            let nodes = text[start..end].replace("/>", &format!(">{}</node>", room(per_node + per_node / 4)));
+            text.replace_range(start..end, &nodes);
+        }
+        text
     }
 
     fn document(&self, body: &Body) -> String {

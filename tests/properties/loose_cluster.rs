@@ -2,6 +2,7 @@
 
 use pengine::cib::format_utc;
 use pengine_tests::REAL_NOW;
+use proptest::array::uniform2;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select, subsequence};
@@ -69,6 +70,9 @@ const CONSTRAINTS: [&str; 13] = [
     "<rsc_location id='ID' rsc='ONE'><rule id-ref='c0r'/></rsc_location>",
 ];
 const SCORES: [&str; 4] = ["INFINITY", "-INFINITY", "20", "-20"];
+/// What nodes offer and what primitives need. Sums with the last amounts overflow.
+const OFFERS: [&str; 7] = ["3", "6", "6", "12", "40", "40", "2147483647"];
+const NEEDS: [&str; 10] = ["0", "1", "1", "1", "1", "2", "2", "5", "-1", "many"];
 
 /// CIBs of such clusters.
 pub fn loose_clusters() -> impl Strategy<Value = String> {
@@ -83,6 +87,36 @@ pub fn loose_clusters() -> impl Strategy<Value = String> {
         let resources = resources.iter().enumerate().map(|(at, (text, meta, monitor))| resource(at, text, meta, monitor));
         document(nodes, &options, &resources.collect::<String>(), &constraints.collect::<String>())
     })
+}
+
+/// The same clusters with a placement strategy that counts capacities. In many of them the room doesn't suffice for all resources.
+pub fn clusters_with_capacities() -> impl Strategy<Value = String> {
+    let strategy = select(&["balanced", "balanced", "utilization", "minimal"][..]);
+    // With two attributes, the comparison of nodes isn't transitive.
+    let offers = vec(uniform2(select(&OFFERS[..])), 4);
+    let needs = vec(proptest::option::weighted(0.8, uniform2(select(&NEEDS[..]))), 1..8);
+    (loose_clusters(), strategy, offers, needs, select(&["0", "0", "1", "100"][..])).prop_map(
+        |(text, strategy, offers, needs, stickiness)| {
+            let option = pairs(&vec![("placement-strategy", strategy)]);
+            let defaults = format!("<meta_attributes>{}</meta_attributes>", pairs(&vec![("resource-stickiness", stickiness)]));
+            let mut text = text
+                .replace("</cluster_property_set>", &format!("{option}</cluster_property_set>"))
+                .replace("</tags>", &format!("</tags><rsc_defaults>{defaults}</rsc_defaults>"));
+            for (at, offer) in offers.into_iter().enumerate() {
+                let node = format!("<node id='{at}' uname='n{at}' ");
+                text = text.replace(&format!("{node}/>"), &format!("{node}>{}</node>", utilization(offer)));
+            }
+            let parts = text.split_inclusive("</primitive>").zip(needs.iter().cycle());
+            let with_need = |(part, need): (&str, &Option<_>)| {
+                part.replace("</primitive>", &format!("{}</primitive>", need.map(utilization).unwrap_or_default()))
+            };
+            parts.map(with_need).collect()
+        },
+    )
+}
+
+fn utilization([cpu, memory]: [&'static str; 2]) -> String {
+    format!("<utilization>{}</utilization>", pairs(&vec![("cpu", cpu), ("memory", memory)]))
 }
 
 fn pairs(pairs: &Pairs) -> String {

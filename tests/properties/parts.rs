@@ -1,11 +1,14 @@
 //! Planning for a part of a cluster gives the same results as planning for all of it.
 
+use std::cell::Cell;
+
 use pengine::audit::{Audit, ScenarioReport};
-use pengine_tests::walk::{Step, difference_on_walk};
+use pengine_tests::walk::{Step, difference_on_walk, partial_plans_on_walk};
 use proptest::collection::vec;
 use proptest::prelude::*;
+use proptest::test_runner::TestRunner;
 
-use super::loose_cluster::loose_clusters;
+use super::loose_cluster::{clusters_with_capacities, loose_clusters};
 use super::random_cluster::clusters;
 use super::{config, parse, settings};
 
@@ -34,8 +37,28 @@ proptest! {
     }
 }
 
+#[test]
+fn a_planner_decides_as_a_whole_plan_with_capacities() {
+    let config = config(48);
+    let (clusters, partial_plans) = (config.cases as usize, Cell::new(0));
+    let walks = (clusters_with_capacities(), vec(0..1_usize << 24, 0..60));
+    let result = TestRunner::new(config).run(&walks, |(text, numbers)| {
+        let steps = [Step::CarryOut; 2].into_iter().chain(numbers.into_iter().map(Step::of));
+        let count = partial_plans_on_walk(parse(&text), &settings(), steps).map_err(TestCaseError::fail)?;
+        partial_plans.set(partial_plans.get() + count);
+        Ok(())
+    });
+    assert_eq!(result.map_err(|failure| failure.to_string()), Ok(()));
+    assert!(partial_plans.get() >= clusters, "only {} partial plans in {clusters} clusters", partial_plans.get());
+}
+
 proptest! {
     #![proptest_config(config(12))]
+
+    #[test]
+    fn an_audit_finds_what_whole_plans_find_with_capacities(text in clusters_with_capacities()) {
+        prop_assert_eq!(failures_of_services(&text), failures_of_services(&text.replace("</configuration>", RULE)));
+    }
 
     #[test]
     fn an_audit_finds_what_whole_plans_find(text in texts()) {

@@ -151,26 +151,39 @@ fn edit(cib: &mut Cib, choice: usize) {
 
 /// Plans after each step, once with a planner that remembers the earlier plans, and once without. Returns the first difference.
 #[must_use]
-pub fn difference_on_walk(mut cib: Cib, settings: &Settings, steps: impl Iterator<Item = Step>) -> Option<String> {
+pub fn difference_on_walk(cib: Cib, settings: &Settings, steps: impl Iterator<Item = Step>) -> Option<String> {
+    partial_plans_on_walk(cib, settings, steps).err()
+}
+
+/// The same walk. Returns how many plans that change a resource were made for only a part of the cluster.
+///
+/// # Errors
+///
+/// The first difference.
+pub fn partial_plans_on_walk(mut cib: Cib, settings: &Settings, steps: impl Iterator<Item = Step>) -> Result<usize, String> {
+    let mut partial_plans = 0;
     let (mut planner, settings) = (Planner::default(), &mut settings.clone());
     let resources = configured(&cib, &["primitive", "group", "clone"]);
     for (at, step) in steps.enumerate() {
         let whole = schedule(&cib, settings);
         let diagnostics = whole.diagnostics().to_vec();
+        let whole_graph = whole.graph();
         let expected = decisions(whole, &resources);
-        let planned = planner.schedule(&mut cib, settings);
+        let mut planned = planner.schedule(&mut cib, settings);
         if let Some(wrong) = planned.diagnostics().iter().find(|at| !diagnostics.contains(at)) {
-            return Some(format!("before step {at}, {step:?}: only the planner says: {wrong}"));
+            return Err(format!("before step {at}, {step:?}: only the planner says: {wrong}"));
         }
+        // With the same decisions, only the numbers can differ. They do if other resources weren't read.
+        partial_plans += usize::from(planned.graph() != whole_graph && !planned.summary().is_empty());
         let found = decisions(planned, &resources);
         if found != expected {
             let missing = expected.iter().filter(|action| !found.contains(action)).cloned().collect::<Vec<_>>().join("\n  ");
             let added = found.iter().filter(|action| !expected.contains(action)).cloned().collect::<Vec<_>>().join("\n  ");
-            return Some(format!("before step {at}, {step:?}:\nmissing:\n  {missing}\nadded:\n  {added}"));
+            return Err(format!("before step {at}, {step:?}:\nmissing:\n  {missing}\nadded:\n  {added}"));
         }
         step.make(&mut cib, settings);
     }
-    None
+    Ok(partial_plans)
 }
 
 /// The actions of a plan, its summary, the nodes of these resources, and the time of the next check.

@@ -3,7 +3,8 @@
 //! The functions here only keep that data consistent. They decide nothing.
 
 mod action_index;
-pub mod cluster;
+pub mod capacity_trace;
+mod cluster;
 mod cluster_queries;
 mod cluster_updates;
 mod collective_counts;
@@ -34,6 +35,7 @@ mod table_order;
 mod task;
 
 pub use action_index::*;
+pub use capacity_trace::*;
 pub use cluster::*;
 pub use collective_counts::*;
 pub use colocated_utilization::*;

@@ -5,9 +5,9 @@ use std::ops::{Index, IndexMut};
 use crate::base::limits::UsedLimits;
 use crate::cib::{Cib, ElementRef, Score};
 use crate::model::{
-    Action, ActionId, Cluster, CollectiveCounts, ColocatedUtilization, Colocation, ColocationId, Diagnostic, HistoryNotes,
-    KnownHistories, LoadTrace, Location, LocationId, Node, NodeId, OpElement, Plan, Problem, Resource, ResourceId, ScoreTrace,
-    Settings,
+    Action, ActionId, CapacityTrace, Cluster, CollectiveCounts, ColocatedUtilization, Colocation, ColocationId, Diagnostic,
+    HistoryNotes, KnownHistories, LoadTrace, Location, LocationId, Node, NodeId, OpElement, Plan, Problem, Resource, ResourceId,
+    ScoreTrace, Settings,
 };
 
 /// The state of a scheduler run.
@@ -33,6 +33,8 @@ pub struct SchedulerState<'c> {
     pub score_trace: Option<ScoreTrace>,
     /// How the load of nodes takes part in the assignment, if later plans need to know.
     pub load_trace: Option<LoadTrace>,
+    /// The same for the capacities of nodes, if the placement strategy counts them.
+    pub capacity_trace: Option<CapacityTrace>,
     /// Results of reading the operation histories.
     pub history: HistoryNotes<'c>,
     /// What an earlier run has found out about the histories.
@@ -64,6 +66,7 @@ impl<'c> SchedulerState<'c> {
             scores: Vec::new(),
             score_trace: settings.keep_causes.then(ScoreTrace::default),
             load_trace: None,
+            capacity_trace: None,
             history,
             known_histories: None,
             diagnostics: Vec::new(),

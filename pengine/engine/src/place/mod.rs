@@ -65,4 +65,7 @@ fn begin_turn(run: &mut SchedulerState<'_>) {
     if let Some(trace) = &mut run.load_trace {
         trace.begin_turn(&mut run.cluster);
     }
+    if let Some(trace) = &mut run.capacity_trace {
+        trace.begin_turn(&mut run.cluster);
+    }
 }

@@ -3,14 +3,16 @@
 use rustc_hash::FxHashMap;
 use smol_str::SmolStr;
 
+use super::capacities::Capacities;
 use super::components::{ComponentId, ComponentSet, Components};
 use super::excerpt::{Excerpt, Surroundings, copy_with};
 use super::known::is_divisible;
 use super::nodes::NodeStates;
 use super::pieces::Pieces;
 use super::turns::Turns;
-use crate::cib::{Change, Cib, is_instance, is_true};
-use crate::model::{ActionId, Cluster, LoadTrace, NodeId, ResourceId, Role, SchedulerState, Turn};
+use crate::cib::{Change, Cib, PlacementStrategy, is_instance, is_true};
+use crate::model::{ActionId, CapacityTrace, Cluster, LoadTrace, NodeId, ResourceId, Role, SchedulerState, Task, Turn};
+use crate::plan::ordering::implicit::primitive::is_load_stopped;
 use crate::schedule::{Configuration, Placement, Schedule, Snapshot};
 
 /// How many excerpts are tried for one change. Each has the components that the one before it lacked.
@@ -27,6 +29,8 @@ pub(crate) struct Baseline {
     pieces: Pieces,
     nodes: NodeStates,
     turns: Turns,
+    /// Nothing if the placement strategy doesn't count them.
+    capacities: Option<Capacities>,
     /// The component of each turn.
     turn_owners: Vec<ComponentId>,
     turns_by_component: FxHashMap<ComponentId, Vec<usize>>,
@@ -50,6 +54,8 @@ impl Baseline {
     pub fn place<'c>(mut snapshot: Snapshot<'c>, configuration: &Configuration) -> Placement<'c> {
         if is_divisible(configuration) && NodeStates::of(&snapshot.run.cluster).is_some() {
             snapshot.run.load_trace = Some(LoadTrace::default());
+            let counts_capacities = snapshot.run.cluster.options.placement_strategy != PlacementStrategy::Default;
+            snapshot.run.capacity_trace = counts_capacities.then(CapacityTrace::default);
         }
         snapshot.place()
     }
@@ -57,11 +63,14 @@ impl Baseline {
     /// Remembers a plan for all resources. Returns nothing if the cluster can't be divided.
     pub fn of(schedule: &mut Schedule<'_>, configuration: &Configuration) -> Option<Self> {
         let configured = &configuration.cluster;
+        let capacities = Capacities::of(&mut schedule.run);
         let SchedulerState { cib, cluster, load_trace, .. } = &mut schedule.run;
-        let turns = load_trace.take()?.finish(cluster, configured.top.len())?;
+        // Removed resources come last, unless capacities count. Then they are sorted in among the others.
+        let count = if capacities.is_some() { cluster.top.len() } else { configured.top.len() };
+        let turns = load_trace.take()?.finish(cluster, count)?;
         let nodes = NodeStates::of(cluster).filter(|nodes| nodes.fencing_device_exists == configured.fencing_device_exists)?;
         let components = Components::of(cib)?;
-        let turn_owners: Vec<_> = configured.top.iter().map(|&top| components.of_name(&configured[top].id)).collect();
+        let turn_owners: Vec<_> = cluster.top.iter().take(count).map(|&top| components.of_name(&cluster[top].id)).collect();
         let mut turns_by_component: FxHashMap<_, Vec<_>> = FxHashMap::default();
         for (number, &owner) in turn_owners.iter().enumerate() {
             turns_by_component.entry(owner).or_default().push(number);
@@ -71,6 +80,7 @@ impl Baseline {
             components,
             nodes,
             turns: Turns::new(turns.len(), cluster.nodes.iter().map(|(_, node)| node.name.clone()).collect()),
+            capacities,
             turn_owners,
             turns_by_component,
             unsettled: ComponentSet::new(),
@@ -105,9 +115,10 @@ impl Baseline {
             components.iter().filter_map(|at| self.turns_by_component.get(at)).flatten().copied().collect();
         turns.sort_unstable();
         let (other_loads, fencing_device_exists) = (self.turns.loads_between(&turns), self.nodes.fencing_device_exists);
+        let other_users = self.capacities.as_ref().map(|capacities| capacities.around(&turns));
         Some(Excerpt {
             cib: copy_with(cib, self.pieces.of_components(&components)),
-            surroundings: Surroundings { components, turns, other_loads, fencing_device_exists },
+            surroundings: Surroundings { components, turns, other_loads, other_users, fencing_device_exists },
         })
     }
 
@@ -118,7 +129,11 @@ impl Baseline {
             return Err(Missing::All);
         }
         let turns = run.load_trace.take().and_then(|trace| trace.finish(&run.cluster, numbers.len())).ok_or(Missing::All)?;
-        if self.turns.add_the_same(numbers, &turns) {
+        let adds_the_same = self.turns.add_the_same(numbers, &turns);
+        if let Some(capacities) = &self.capacities {
+            return if adds_the_same && capacities.are_used_alike(numbers, run) { Ok(turns) } else { Err(Missing::All) };
+        }
+        if adds_the_same {
             return Ok(turns);
         }
         let moving = self.turns.with_other_winners(numbers, &turns).into_iter().map(|number| self.turn_owners[number]);
@@ -157,17 +172,19 @@ impl Baseline {
 /// Returns the resources that the next plan needs even if they don't change. An action counts even if it can't run.
 fn unsettled<'s>(schedule: &'s Schedule<'_>) -> impl Iterator<Item = ResourceId> + 's {
     let Schedule { run, selection, .. } = schedule;
-    let is_unsettled = |&id: &ResourceId| {
+    // Even a migration that isn't needed is searched for loops through the stops of other components (GRAPH-31).
+    let counts = |&action: &ActionId| !run[action].optional || run[action].reschedule || run[action].task == Task::MigrateTo;
+    let is_unsettled = move |&id: &ResourceId| {
         let resource = &run[id];
         resource.removed
             || resource.is_primitive() && resource.next_role != Role::Unknown && resource.next_role != resource.role
-            || resource.actions.iter().any(|&action| !run[action].optional || run[action].reschedule)
+            || resource.actions.iter().any(counts)
     };
     // An action without resource belongs to the component of its neighbours.
     let owner = |&action: &ActionId| {
         run[action].resource.or_else(|| run.plan.graph.neighbors_undirected(action).find_map(|at| run[at].resource))
     };
-    let in_transition = selection.chosen.iter().filter_map(owner);
+    let in_transition = selection.chosen.iter().filter(|&&action| !is_load_stopped(&run[action])).filter_map(owner);
     run.cluster.resources.ids().filter(is_unsettled).chain(in_transition).chain(run.history.expiring.iter().copied())
 }
 

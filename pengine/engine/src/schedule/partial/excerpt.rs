@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 use super::components::ComponentSet;
 use super::pieces::is_list;
 use crate::cib::{Cib, ElementId, ElementRef, Tree};
-use crate::model::{LoadTrace, Loads, Settings};
+use crate::model::{CapacityTrace, LoadTrace, Loads, OtherUsers, Settings};
 use crate::schedule::{Snapshot, read_configuration};
 
 /// Some components of a cluster.
@@ -25,6 +25,8 @@ pub(crate) struct Surroundings {
     pub(super) turns: Vec<usize>,
     /// What the other components add before each of these turns, and after the last one.
     pub(super) other_loads: Vec<Loads>,
+    /// What they leave of the capacities, if these count.
+    pub(super) other_users: Option<OtherUsers>,
     pub(super) fencing_device_exists: bool,
 }
 
@@ -34,6 +36,7 @@ impl Surroundings {
         let mut run = read_configuration(cib, settings);
         run.cluster.fencing_device_exists = self.fencing_device_exists;
         run.load_trace = Some(LoadTrace::beside(self.other_loads.clone()));
+        run.capacity_trace = self.other_users.clone().map(CapacityTrace::beside);
         Snapshot::read_status(run)
     }
 }

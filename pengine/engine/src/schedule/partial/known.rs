@@ -1,7 +1,7 @@
 //! What a configuration may have if only a part of it is to be planned. Anything else may connect resources in a way that components
 //! don't show, and so gets a plan for all resources.
 
-use crate::cib::{ElementRef, Options, PlacementStrategy};
+use crate::cib::{ElementRef, Options};
 use crate::model::Problem;
 use crate::schedule::Configuration;
 
@@ -10,7 +10,7 @@ pub(super) const RESOURCE_NAMES: [&str; 4] = ["rsc", "with-rsc", "first", "then"
 /// The attributes of constraints and their rules that name node attributes.
 pub(super) const ATTRIBUTE_NAMES: [&str; 3] = ["attribute", "score-attribute", "node-attribute"];
 
-/// Whether only constraints and the load of nodes connect the resources.
+/// Whether only constraints, and the load and the capacities of nodes, connect the resources.
 pub(super) fn is_divisible(configuration: &Configuration) -> bool {
     let Configuration { cluster, diagnostics, .. } = configuration;
     // All resources share the limit of instances.
@@ -27,7 +27,7 @@ fn treats_resources_apart(options: &Options) -> bool {
         options,
         Options {
             shutdown_lock: false,
-            placement_strategy: PlacementStrategy::Default,
+            placement_strategy: _,
             texts: _,
             no_quorum_policy: _,
             shutdown_lock_limit_ms: _,

@@ -4,12 +4,15 @@
 //! change, the ordinary scheduler runs on an [`Excerpt`]: a small CIB with all nodes, but only the components that have changed or have
 //! something to do.
 //!
-//! This holds only for what `known.rs` lists. Components still affect each other in two ways, and the baseline checks both afterwards:
+//! This holds only for what `known.rs` lists. Components still affect each other in three ways, and the baseline checks all of them afterwards:
 //!
 //! * A failure can fence a node or put it into standby. Then all resources need a new plan.
 //! * A resource that moves or stops changes the load of nodes, which decides ties. Components whose ties end differently join the excerpt.
+//! * If the placement strategy counts capacities, each resource takes room from the later ones. Then the excerpt has to use the nodes
+//!   exactly as before.
 
 mod baseline;
+mod capacities;
 mod components;
 mod excerpt;
 mod known;

@@ -12,6 +12,10 @@ use crate::read::constraints::colocate::colocate;
 
 /// Creates them for every resource in list order.
 pub fn create_all(run: &mut SchedulerState<'_>) {
+    // A run with only some of the resources has the same of these actions as one with all.
+    for node in run.capacity_trace.as_ref().map(|trace| trace.load_nodes.clone()).unwrap_or_default() {
+        primitive::load_stopped(run, node);
+    }
     for top in run.cluster.top.clone() {
         create(run, top);
     }

@@ -2,8 +2,11 @@
 
 use crate::actions::{ensure_fencing_action, ensure_named_action, order};
 use crate::cib::{PlacementStrategy, Score, compare_names};
-use crate::model::{ActionKey, Cause, NodeId, OrderingKinds, ResourceId, Role, SchedulerState, Side, Task, ban_where};
+use crate::model::{Action, ActionKey, Cause, NodeId, OrderingKinds, ResourceId, Role, SchedulerState, Side, Task, ban_where};
 use crate::plan::ordering::implicit::{colocate_parts, link};
+
+/// The name of the action that marks that the stops on a node are done, without the name of the node.
+const LOAD_STOPPED: &str = "load_stopped_";
 
 /// Creates them. An unmanaged primitive has none.
 pub(super) fn create(run: &mut SchedulerState<'_>, id: ResourceId) {
@@ -64,11 +67,16 @@ fn order_around_load(run: &mut SchedulerState<'_>, id: ResourceId) {
     }
 }
 
-fn load_stopped(run: &mut SchedulerState<'_>, node: NodeId) -> crate::model::ActionId {
-    let action = ensure_named_action(run, &format!("load_stopped_{}", run[node].name));
+pub(super) fn load_stopped(run: &mut SchedulerState<'_>, node: NodeId) -> crate::model::ActionId {
+    let action = ensure_named_action(run, &format!("{LOAD_STOPPED}{}", run[node].name));
     run[action].node = Some(node);
     run[action].optional = false;
     action
+}
+
+/// Whether an action marks that the stops on a node are done. Such an action is in every plan, whatever the resources do.
+pub fn is_load_stopped(action: &Action) -> bool {
+    action.name.as_deref().is_some_and(|name| name.starts_with(LOAD_STOPPED))
 }
 
 /// Orders and colocates a resource with the one that launches it (ACT-30, and lines 7 to 10 of ACT-29).
