@@ -42,6 +42,8 @@ pub use schedule::{Placement, Planned, Planner, Schedule, Snapshot, schedule};
 /// Simulation: changes a copy of the CIB, schedules it, and carries out the transition on the copy.
 pub mod simulate {
     pub use crate::analysis::simulate::{EffectiveTime, Injections, Refusal, SimulateError, TicketChange, TimeSource};
+    #[doc(hidden)]
+    pub use crate::report::session::{GraphWriters, simulate_into};
     pub use crate::report::session::{Session, SessionOptions, simulate, simulate_report};
 }
 

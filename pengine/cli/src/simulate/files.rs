@@ -1,8 +1,10 @@
 //! The files that `pengine simulate` saves.
 
+use std::fmt;
+use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use pengine::simulate::Session;
+use pengine::simulate::{GraphWriters, Session};
 
 use super::super::output::NewFile;
 use super::super::{CommandError, status};
@@ -21,6 +23,8 @@ struct OutputFile {
     path: PathBuf,
     status: u8,
     file: NewFile,
+    /// The result of writing, if the file has got its text during the run.
+    written: Option<io::Result<()>>,
 }
 
 impl OutputFile {
@@ -29,12 +33,30 @@ impl OutputFile {
         let file = NewFile::create(path);
         let file =
             file.map_err(|error| CommandError::new(status, format_args!("could not create '{}': {error}", path.display())))?;
-        Ok(Some(Self { path: path.to_owned(), status, file }))
+        Ok(Some(Self { path: path.to_owned(), status, file, written: None }))
     }
 
-    fn write(self, text: &str) -> Result<(), CommandError> {
-        let Self { path, status, file } = self;
-        file.write(text).map_err(|error| CommandError::new(status, format_args!("could not write '{}': {error}", path.display())))
+    /// Returns a writer if the file can take its text during the run. A pipe can't: it must get nothing if the run fails.
+    fn as_writer(&mut self) -> Option<&mut dyn fmt::Write> {
+        let is_draft = self.file.as_file().metadata().is_ok_and(|file| file.is_file());
+        if is_draft { Some(self) } else { None }
+    }
+
+    /// Completes the file with this text, or with what it has got during the run. Without either, an old file stays.
+    fn save(self, text: Option<&str>) -> Result<(), CommandError> {
+        let Self { path, status, file, written } = self;
+        if text.is_none() && written.is_none() {
+            return Ok(());
+        }
+        let result = written.unwrap_or(Ok(())).and_then(|()| file.write(text.unwrap_or_default()));
+        result.map_err(|error| CommandError::new(status, format_args!("could not write '{}': {error}", path.display())))
+    }
+}
+
+impl fmt::Write for OutputFile {
+    fn write_str(&mut self, text: &str) -> fmt::Result {
+        let result = self.file.as_file().write_all(text.as_bytes());
+        self.written.insert(result).as_ref().copied().map_err(|_| fmt::Error)
     }
 }
 
@@ -51,19 +73,21 @@ impl OutputFiles {
         })
     }
 
+    pub(super) fn writers(&mut self) -> GraphWriters<'_> {
+        let Self { graph, dot, .. } = self;
+        GraphWriters { graph: graph.as_mut().and_then(OutputFile::as_writer), dot: dot.as_mut().and_then(OutputFile::as_writer) }
+    }
+
     pub(super) fn save(self, session: &Session) -> Result<(), CommandError> {
         let Self { graph, dot, input, cib } = self;
         if let (Some(file), Some(input)) = (input, &session.input) {
-            file.write(&input.to_xml())?;
+            file.save(Some(&input.to_xml()))?;
         }
-        if let (Some(file), Some(graph)) = (graph, &session.graph) {
-            file.write(graph)?;
-        }
-        if let (Some(file), Some(dot)) = (dot, &session.dot) {
-            file.write(dot)?;
+        for (file, text) in [(graph, &session.graph), (dot, &session.dot)] {
+            file.map_or(Ok(()), |file| file.save(text.as_deref()))?;
         }
         if let Some(file) = cib {
-            file.write(&session.cib.to_xml())?;
+            file.save(Some(&session.cib.to_xml()))?;
         }
         Ok(())
     }

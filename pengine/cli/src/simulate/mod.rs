@@ -9,7 +9,7 @@ mod structure;
 use pengine::crm_language::is_language;
 use pengine::report::Chunk;
 use pengine::report::document::SimulationReport;
-use pengine::simulate::{simulate, simulate_report};
+use pengine::simulate::{simulate_into, simulate_report};
 
 pub(super) use self::args::SimulateArgs;
 use self::files::OutputFiles;
@@ -75,14 +75,14 @@ fn execute(args: &SimulateArgs, as_document: bool, socket: &SocketArg) -> Result
     for output in [&args.output.save_graph, &args.output.save_dotfile].into_iter().chain(cibs).flatten() {
         source.refuse_as_output(output)?;
     }
-    let files = OutputFiles::create(args)?;
+    let mut files = OutputFiles::create(args)?;
     let options = args.session_options(source.may_be_sanitized());
     let failure = |error| CommandError::new(status::SOFTWARE, error);
     let (session, report) = if as_document {
         let (session, report) = simulate_report(cib, &options).map_err(failure)?;
         (session, Some(report))
     } else {
-        (simulate(cib, &options).map_err(failure)?, None)
+        (simulate_into(cib, &options, files.writers()).map_err(failure)?, None)
     };
     files.save(&session)?;
     let status = if session.complete { 0 } else { status::INCOMPLETE };

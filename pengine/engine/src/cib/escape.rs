@@ -17,9 +17,30 @@ impl fmt::Display for Escaped<'_> {
 /// # Errors
 ///
 /// Fails if `out` fails. Writing to a string can't fail.
+#[inline]
 pub fn write_escaped(out: &mut impl fmt::Write, text: &str) -> fmt::Result {
+    if text.bytes().any(is_special) { write_with_escapes(out, text) } else { out.write_str(text) }
+}
+
+#[inline]
+fn is_special(byte: u8) -> bool {
+    /// A look into a table is faster than the comparisons.
+    static SPECIAL: [bool; 256] = {
+        let mut special = [false; 256];
+        let mut byte = 0;
+        while byte < 256 {
+            special[byte] = matches!(byte as u8, b'<' | b'>' | b'&' | b'"' | 0..=0x1f | 0x7f);
+            byte += 1;
+        }
+        special
+    };
+    SPECIAL[usize::from(byte)]
+}
+
+#[cold]
+fn write_with_escapes(out: &mut impl fmt::Write, text: &str) -> fmt::Result {
     let mut rest = text;
-    while let Some(at) = rest.bytes().position(|byte| matches!(byte, b'<' | b'>' | b'&' | b'"' | 0..=0x1f | 0x7f)) {
+    while let Some(at) = rest.bytes().position(is_special) {
         out.write_str(&rest[..at])?;
         match rest.as_bytes()[at] {
             b'<' => out.write_str("&lt;")?,

@@ -1,6 +1,6 @@
 //! Runs a whole simulation: status, injections, schedule, transition summary, execution, and the status after it (SIM section 1).
 
-use std::fmt::Display;
+use std::fmt::{Display, Write};
 
 use crate::analysis::simulate::{
     EffectiveTime, Event, Execution, ExecutionOptions, Injections, PlannedTransition, SimulateError, execute, inject,
@@ -15,7 +15,7 @@ use crate::report::page::{Chunk, Page};
 use crate::report::remarks;
 use crate::report::status::StatusOptions;
 use crate::schedule::{Schedule, Snapshot};
-use crate::transition::{DotOptions, Transition, dot, graph};
+use crate::transition::{DotOptions, Transition, dot, graph, write_dot, write_graph};
 
 /// The options of a simulation.
 #[derive(Debug, Clone, Default)]
@@ -75,6 +75,17 @@ pub struct Session {
     pub complete: bool,
 }
 
+/// Writers that take the graphs while they are made. What a writer takes isn't in the [`Session`]. A writer that fails gets no more text,
+/// and has to remember its error.
+#[doc(hidden)]
+#[derive(Default)]
+pub struct GraphWriters<'w> {
+    /// For the XML.
+    pub graph: Option<&'w mut dyn Write>,
+    /// For Graphviz.
+    pub dot: Option<&'w mut dyn Write>,
+}
+
 /// Receives the results of a simulation phase by phase, and presents them.
 pub(crate) trait Presenter {
     /// A remark about the CIB.
@@ -99,10 +110,20 @@ pub(crate) trait Presenter {
 ///
 /// If an injection or the execution fails. Then there is no output.
 pub fn simulate(cib: Cib, options: &SessionOptions) -> Result<Session, SimulateError> {
+    simulate_into(cib, options, GraphWriters::default())
+}
+
+/// Does the same as [`simulate`], without keeping whole graphs in memory.
+///
+/// # Errors
+///
+/// The same. The writers may have got their texts before.
+#[doc(hidden)]
+pub fn simulate_into(cib: Cib, options: &SessionOptions, writers: GraphWriters<'_>) -> Result<Session, SimulateError> {
     let time = EffectiveTime::of(&cib, options.datetime.as_deref(), options.real_now);
     let page = Page::new(options.show_scores && options.quiet);
     let mut view = View { page, options, time: &time };
-    let mut session = run_phases(cib, options, &time, &mut view)?;
+    let mut session = run_phases(cib, options, &time, &mut view, writers)?;
     session.output = view.page.finish();
     Ok(session)
 }
@@ -115,7 +136,7 @@ pub fn simulate(cib: Cib, options: &SessionOptions) -> Result<Session, SimulateE
 pub fn simulate_report(cib: Cib, options: &SessionOptions) -> Result<(Session, SimulationReport), SimulateError> {
     let time = EffectiveTime::of(&cib, options.datetime.as_deref(), options.real_now);
     let mut recorder = Recorder::new(options, &time);
-    let mut session = run_phases(cib, options, &time, &mut recorder)?;
+    let mut session = run_phases(cib, options, &time, &mut recorder, GraphWriters::default())?;
     let (report, notes) = recorder.finish();
     session.output = notes;
     Ok((session, report))
@@ -127,6 +148,7 @@ fn run_phases(
     options: &SessionOptions,
     time: &EffectiveTime,
     presenter: &mut impl Presenter,
+    writers: GraphWriters<'_>,
 ) -> Result<Session, SimulateError> {
     cib.notes().iter().for_each(|note| presenter.note(note));
     let settings_now = settings(time, options, options.sanitized);
@@ -145,9 +167,21 @@ fn run_phases(
     }
 
     let Schedule { mut run, selection, .. } = snapshot.schedule();
-    let graph = options.graph.then(|| graph(&run, &selection));
+    let graph = match writers.graph {
+        Some(writer) => {
+            _ = write_graph(&run, &selection, writer);
+            None
+        }
+        None => options.graph.then(|| graph(&run, &selection)),
+    };
     let transition = options.transition.then(|| Transition::of(&run, &selection));
-    let dot = options.dot.map(|dot_options| dot(&run, &selection, dot_options));
+    let dot = options.dot.and_then(|dot_options| match writers.dot {
+        Some(writer) => {
+            _ = write_dot(&run, &selection, dot_options, writer);
+            None
+        }
+        None => Some(dot(&run, &selection, dot_options)),
+    });
     presenter.diagnostics(&mut run, true);
     presenter.schedule(&mut run, &selection);
     let planned = options.execute.then(|| PlannedTransition::of(&run, &selection));

@@ -22,6 +22,9 @@ pub(super) struct Name<'a> {
 }
 
 const META: &str = "CRM_meta_";
+/// The meta-attributes that name the node of an action (GRAPH-43).
+pub(super) const NODE_NAME: &str = "on_node";
+pub(super) const NODE_ID: &str = "on_node_uuid";
 
 impl<'a> Name<'a> {
     /// A name that is shown as it is.
@@ -31,7 +34,7 @@ impl<'a> Name<'a> {
 
     /// The name of a meta-attribute.
     fn meta(text: &'a str) -> Self {
-        Self { text: text.into(), is_meta: true, has_dashes: text.contains('-') }
+        Self { text: text.into(), is_meta: true, has_dashes: text.bytes().any(|byte| byte == b'-') }
     }
 
     /// The shown name, piece by piece.
@@ -39,6 +42,22 @@ impl<'a> Name<'a> {
         let pieces = self.text.split(|at| at == '-' && self.has_dashes).enumerate();
         let prefix = if self.is_meta { META } else { "" };
         std::iter::once(prefix).chain(pieces.flat_map(|(at, piece)| [if at > 0 { "_" } else { "" }, piece]))
+    }
+
+    /// Adds the shown name to a text.
+    pub fn push_to(&self, out: &mut String) {
+        if self.has_dashes {
+            return out.extend(self.pieces());
+        }
+        if self.is_meta {
+            out.push_str(META);
+        }
+        out.push_str(&self.text);
+    }
+
+    /// The name without the prefix, if it is that of a meta-attribute.
+    pub fn of_meta_attribute(&self) -> Option<&str> {
+        self.is_meta.then_some(&self.text)
     }
 
     /// The name in a digest of parameters; `None` if the attribute is not part of digests.
@@ -129,7 +148,7 @@ impl<'a> Attributes<'a> {
 
     /// Adds a meta-attribute; names with `#` or `:` are left out (GRAPH-49).
     fn add_meta_attribute(&mut self, name: &'a str, value: &'a str) {
-        if !name.contains(['#', ':']) {
+        if !name.bytes().any(|byte| matches!(byte, b'#' | b':')) {
             self.add_if_new(Name::meta(name), value.into());
         }
     }
@@ -174,8 +193,8 @@ pub(super) fn collect<'r>(run: &'r SchedulerState<'_>, id: ActionId, node: Optio
     add_resource_parameters(run, id, &mut values);
     if let Some(node) = node {
         // The node also stands among the meta-attributes (GRAPH-43).
-        values.add_meta_attribute("on_node", &run[node].name);
-        values.add_meta_attribute("on_node_uuid", &run[node].id);
+        values.add_meta_attribute(NODE_NAME, &run[node].name);
+        values.add_meta_attribute(NODE_ID, &run[node].id);
     }
     add_meta(run, id, &mut values);
     if let Some(resource) = run[id].resource {

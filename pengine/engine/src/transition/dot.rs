@@ -6,7 +6,8 @@ use crate::actions::meta;
 use crate::model::{ActionId, OrderingKinds, SchedulerState, Task};
 use crate::plan::selection::inputs::{Input, Selection};
 
-use super::element::{action_key, shown_interval, shown_task};
+use super::chunks::Chunks;
+use super::element::{key_pieces, shown_interval, shown_task};
 
 /// What the dot file shows.
 #[derive(Debug, Clone, Copy, Default)]
@@ -20,44 +21,59 @@ pub struct DotOptions {
 /// The graph in Graphviz's language.
 #[must_use]
 pub fn dot(run: &SchedulerState<'_>, selection: &Selection, options: DotOptions) -> String {
-    let mut text = String::from(" digraph \"g\" {\n");
-    let newest_first = || (0..run.plan.graph.node_count()).rev().map(ActionId::new);
-    let names = Names::of(run, options);
-    let mut shown = vec![false; run.plan.graph.node_count()];
-    for id in newest_first() {
-        if let Some((style, color, font)) = style_of(run, selection, id, options) {
-            shown[id.index()] = true;
-            let name = names.get(id);
-            text.extend(["\"", name, "\" [ style=", style, " color=\"", color, "\" fontcolor=\"", font, "\"]\n"]);
-        }
-    }
-    for id in newest_first() {
-        for input in selection.inputs(id) {
-            let both_shown = shown[id.index()] && shown[input.first.index()];
-            if let Some(style) = edge_style(input, both_shown, options) {
-                text.extend(["\"", names.get(input.first), "\" -> \"", names.get(id), "\" [ style = ", style, "]\n"]);
-            }
-        }
-    }
-    text.push_str("}\n");
+    let mut text = String::new();
+    // Writing into a string can't fail.
+    let _ = write_dot(run, selection, options, &mut text);
     text
 }
 
-/// The names of all actions, stored in one text.
+/// Writes the same text.
+pub fn write_dot(run: &SchedulerState<'_>, selection: &Selection, options: DotOptions, out: &mut dyn Write) -> fmt::Result {
+    let actions = || run.plan.graph.node_indices();
+    let shown: Vec<bool> = actions().map(|id| style_of(run, selection, id, options).is_some()).collect();
+    let edges_to = |id: ActionId| {
+        let shown = &shown;
+        let style = move |input: &Input| edge_style(input, shown[id.index()] && shown[input.first.index()], options);
+        selection.inputs(id).iter().filter_map(move |input| Some((input.first, id, style(input)?)))
+    };
+    let mut named = shown.clone();
+    for (first, then, _) in actions().flat_map(edges_to) {
+        named[first.index()] = true;
+        named[then.index()] = true;
+    }
+    let names = Names::of(run, &named, options)?;
+    let mut out = Chunks::new(out);
+    out.text.push_str(" digraph \"g\" {\n");
+    for id in actions().rev() {
+        let Some((style, color, font)) = style_of(run, selection, id, options) else { continue };
+        out.text.extend(["\"", names.get(id), "\" [ style=", style, " color=\"", color, "\" fontcolor=\"", font, "\"]\n"]);
+        out.pass_on()?;
+    }
+    for (first, then, style) in actions().rev().flat_map(edges_to) {
+        out.text.extend(["\"", names.get(first), "\" -> \"", names.get(then), "\" [ style = ", style, "]\n"]);
+        out.pass_on()?;
+    }
+    out.text.push_str("}\n");
+    out.finish()
+}
+
+/// The names of actions, stored in one text.
 struct Names {
     text: String,
     ends: Vec<usize>,
 }
 
 impl Names {
-    fn of(run: &SchedulerState<'_>, options: DotOptions) -> Self {
-        let mut names = Self { text: String::new(), ends: Vec::with_capacity(run.plan.graph.node_count()) };
-        for id in run.plan.graph.node_indices() {
-            // Writing into a string can't fail.
-            let _ = write_name(run, id, options, &mut names.text);
+    /// Makes only the wanted names. In a cluster that has little to do, most actions don't appear.
+    fn of(run: &SchedulerState<'_>, wanted: &[bool], options: DotOptions) -> Result<Self, fmt::Error> {
+        let mut names = Self { text: String::new(), ends: Vec::with_capacity(wanted.len()) };
+        for (id, &is_wanted) in run.plan.graph.node_indices().zip(wanted) {
+            if is_wanted {
+                write_name(run, id, options, &mut names.text)?;
+            }
             names.ends.push(names.text.len());
         }
-        names
+        Ok(names)
     }
 
     fn get(&self, id: ActionId) -> &str {
@@ -116,9 +132,12 @@ fn write_name(run: &SchedulerState<'_>, id: ActionId, options: DotOptions, out: 
         }
         (Some(name), _) => write!(out, "{prefix}{name}_{}_{}", shown_task(run, id), shown_interval(run, id))?,
         (None, _) if action.task == Task::Fence => write!(out, "stonith '{}'", text("stonith_action"))?,
-        (None, Some(_)) if action.resource.is_some() => out.extend([prefix, &action_key(run, id)]),
+        (None, Some(_)) if action.resource.is_some() => {
+            out.push_str(prefix);
+            push_key(run, id, out);
+        }
         (None, Some(_)) => out.push_str(run.cluster.tasks.name(action.task)),
-        (None, None) => out.push_str(&action_key(run, id)),
+        (None, None) => push_key(run, id, out),
     }
     if let Some(host) = host {
         out.extend([" ", host]);
@@ -127,4 +146,8 @@ fn write_name(run: &SchedulerState<'_>, id: ActionId, options: DotOptions, out: 
         write!(out, " ({})", id.index() + 1)?;
     }
     Ok(())
+}
+
+fn push_key(run: &SchedulerState<'_>, id: ActionId, out: &mut String) {
+    out.extend(key_pieces(run, id, &mut itoa::Buffer::new()).into_iter().filter(|piece| !piece.is_empty()));
 }

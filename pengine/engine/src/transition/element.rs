@@ -4,10 +4,9 @@
 use std::ops::Deref;
 
 use petgraph::Direction::Incoming;
-use smol_str::{SmolStr, SmolStrBuilder, ToSmolStr};
+use smol_str::{SmolStr, SmolStrBuilder};
 
 use crate::actions::meta;
-use crate::base::number_text::digits;
 use crate::model::{Action, ActionId, Cluster, NodeId, ResourceId, SchedulerState, Task};
 
 use super::ElementKind;
@@ -99,44 +98,53 @@ impl<'r, 'c> ElementWriter<'r, 'c> {
 
     /// The full element.
     pub fn element(self) -> (ElementHeader<'r>, ElementBody<'r>) {
-        let mut header = self.header();
-        if let Some(since) = self.lock_time() {
-            header.names.push((SHUTDOWN_LOCK, since.to_smolstr().into()));
-        }
-        (header, self.body())
+        (self.collect_names(true), self.body())
     }
 
     /// The element's header, as it stands among the inputs of other actions (GRAPH-41).
     pub fn header(self) -> ElementHeader<'r> {
-        let Self { run, id, kind } = self;
-        let action = &run[id];
-        let number = number(id);
+        self.collect_names(false)
+    }
+
+    fn collect_names(self, with_lock: bool) -> ElementHeader<'r> {
         let mut names = Vec::with_capacity(8);
+        self.names(with_lock, |name, pieces| names.push((name, joined(pieces).into())));
+        ElementHeader { kind: self.kind, number: number(self.id), names }
+    }
+
+    /// Hands over the element's attributes in order. Each value comes in pieces, so that a writer needs no memory for it.
+    pub fn names(self, with_lock: bool, mut add: impl FnMut(&'static str, &[&str])) {
+        let Self { run, id, .. } = self;
+        let action = &run[id];
+        let mut digits = itoa::Buffer::new();
         if action.task == Task::LrmDelete {
-            names.push(("mode", "cib".into()));
+            add("mode", &["cib"]);
         }
-        names.push(("id", digits(number).into()));
-        names.push(("operation", run.cluster.tasks.name(action.task).into()));
+        add("id", &[digits.format(number(id))]);
+        add("operation", &[run.cluster.tasks.name(action.task)]);
+        let key = key_pieces(run, id, &mut digits);
         match self.history_key() {
-            Some(key) => {
-                names.push(("operation_key", key.into()));
-                names.push(("internal_operation_key", action_key(run, id)));
+            Some(shown) => {
+                add("operation_key", &shown);
+                add("internal_operation_key", &key);
             }
-            None => names.push(("operation_key", action_key(run, id))),
+            None => add("operation_key", &key),
         }
         if let Some(node) = self.node() {
-            names.push(("on_node", run[node].name.as_str().into()));
-            names.push(("on_node_uuid", run[node].id.as_str().into()));
+            add("on_node", &[&run[node].name]);
+            add("on_node_uuid", &[&run[node].id]);
             if let Some(router) = self.router(node) {
-                names.push(("router_node", run[router].name.as_str().into()));
+                add("router_node", &[&run[router].name]);
             }
         }
-        ElementHeader { kind, number, names }
+        if with_lock && let Some(since) = self.lock_time() {
+            add(SHUTDOWN_LOCK, &[digits.format(since)]);
+        }
     }
 
     /// The operation key that the graph shows.
     pub fn key(self) -> Text<'r> {
-        self.history_key().map_or_else(|| action_key(self.run, self.id), Text::Made)
+        self.history_key().map_or_else(|| action_key(self.run, self.id), |pieces| joined(&pieces).into())
     }
 
     /// Parameters, meta-attributes and extras, unsorted.
@@ -144,7 +152,8 @@ impl<'r, 'c> ElementWriter<'r, 'c> {
         collect(self.run, self.id, self.node())
     }
 
-    fn body(self) -> ElementBody<'r> {
+    /// The children of the element.
+    pub fn body(self) -> ElementBody<'r> {
         let Self { run, id, kind } = self;
         let Attributes { mut attributes, params, .. } = self.attributes();
         attributes.sort_unstable_by(|a, b| a.0.cmp(&b.0));
@@ -170,14 +179,14 @@ impl<'r, 'c> ElementWriter<'r, 'c> {
     }
 
     /// The key with the name that the resource has in the operation history (GRAPH-42).
-    fn history_key(self) -> Option<SmolStr> {
+    fn history_key(self) -> Option<[&'r str; 6]> {
         let Self { run, id, .. } = self;
         let name = run[run[id].resource?].history_name.as_deref()?;
         if run[id].task == Task::Notify {
             let text = |name: &str| meta(run, id, name).unwrap_or_default();
-            return Some(joined(&[name, "_", text("notify_type"), "_notify_", text("notify_operation"), "_0"]));
+            return Some([name, "_", text("notify_type"), "_notify_", text("notify_operation"), "_0"]);
         }
-        Some(joined(&[name, "_", shown_task(run, id), "_", shown_interval(run, id)]))
+        Some([name, "_", shown_task(run, id), "_", shown_interval(run, id), ""])
     }
 
     /// The cluster node that forwards this action to a remote or guest node (GRAPH-44).
@@ -251,19 +260,30 @@ pub(super) fn number(action: ActionId) -> u32 {
 
 /// The key of an action, with the full id of its resource.
 pub(super) fn action_key<'r>(run: &'r SchedulerState<'_>, id: ActionId) -> Text<'r> {
+    match &run[id].name {
+        Some(name) => (&**name).into(),
+        None => joined(&key_pieces(run, id, &mut itoa::Buffer::new())).into(),
+    }
+}
+
+/// The same key in pieces, of which some are empty.
+pub(super) fn key_pieces<'a>(run: &'a SchedulerState<'_>, id: ActionId, digits: &'a mut itoa::Buffer) -> [&'a str; 7] {
     let Action { name, resource, key, .. } = &run[id];
     if let Some(name) = name {
-        return (&**name).into();
+        return [name, "", "", "", "", "", ""];
     }
     let (subject, between) = resource.map_or(("", ""), |resource| (run[resource].id.as_str(), "_"));
     let (phase, notify) = key.notify.map_or(("", ""), |phase| (phase.as_str(), "_notify_"));
-    let (task, interval) = (run.cluster.tasks.name(key.task), digits(key.interval));
-    joined(&[subject, between, phase, notify, task, "_", &interval]).into()
+    let (before_interval, interval) = if key.interval == 0 { ("_0", "") } else { ("_", digits.format(key.interval)) };
+    [subject, between, phase, notify, run.cluster.tasks.name(key.task), before_interval, interval]
 }
 
 fn joined(pieces: &[&str]) -> SmolStr {
+    if let [whole] = pieces {
+        return SmolStr::new(whole);
+    }
     let mut text = SmolStrBuilder::new();
-    pieces.iter().for_each(|piece| text.push_str(piece));
+    pieces.iter().filter(|piece| !piece.is_empty()).for_each(|piece| text.push_str(piece));
     text.finish()
 }
 

@@ -2,12 +2,14 @@
 
 mod action;
 mod attributes;
+mod chunks;
 mod dot;
 mod element;
 mod executable_action;
 mod graph;
 mod header;
 mod order;
+mod probe_text;
 #[cfg(feature = "serde")]
 mod serialize;
 mod work;
@@ -15,9 +17,9 @@ mod xml;
 
 pub use action::Action;
 pub use dot::DotOptions;
-pub(crate) use dot::dot;
+pub(crate) use dot::{dot, write_dot};
 pub(crate) use element::{key_text, resource_element, shown_key};
 pub(crate) use executable_action::{ActionWork, AgentCall, ExecutableAction};
 pub use graph::{Details, ElementKind, GraphAction, Synapse, Transition};
 pub use work::Work;
-pub(crate) use xml::graph;
+pub(crate) use xml::{graph, write_graph};

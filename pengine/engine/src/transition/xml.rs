@@ -1,18 +1,21 @@
 //! Writes the graph as XML (GRAPH section 8).
 
 use crate::cib::{Escaped, write_attribute, write_escaped};
-use crate::model::SchedulerState;
+use crate::model::{ActionId, SchedulerState};
 use crate::plan::selection::inputs::Selection;
 use crate::transition::element::priority;
 use crate::transition::header::header;
-use crate::transition::{Details, GraphAction, Transition};
+use crate::transition::{Details, ElementKind, GraphAction, Transition};
 use std::fmt::{self, Write};
+use std::ops::Range;
 
 use rustc_hash::FxHashMap;
 
-use super::attributes::Name;
-use super::element::{ElementBody, ElementHeader, ElementWriter};
+use super::attributes::{NODE_ID, NODE_NAME, Name};
+use super::chunks::Chunks;
+use super::element::{ElementBody, ElementWriter};
 use super::graph::SHUTDOWN_LOCK;
+use super::probe_text::ProbeText;
 
 /// The graph of the selected actions as XML text. It equals [`Transition::to_xml`], but doesn't build a [`Transition`].
 pub(crate) fn graph(run: &SchedulerState<'_>, selection: &Selection) -> String {
@@ -22,14 +25,32 @@ pub(crate) fn graph(run: &SchedulerState<'_>, selection: &Selection) -> String {
     text
 }
 
-fn write_graph(run: &SchedulerState<'_>, selection: &Selection, out: &mut impl Write) -> fmt::Result {
+/// Writes the same text.
+pub(crate) fn write_graph(run: &SchedulerState<'_>, selection: &Selection, out: &mut dyn Write) -> fmt::Result {
     let mut writer = GraphWriter::begin(out, &header(run), selection.chosen.is_empty())?;
+    let mut last_probe = None;
     for &id in &selection.chosen {
-        let (element, body) = ElementWriter::new(run, id).element();
-        let inputs = selection.triggers(id).map(|first| ElementWriter::new(run, first).header());
-        writer.synapse(priority(run, id), &element, Some(&body), inputs)?;
+        let children = |out: &mut String| write_children_of(run, id, &mut last_probe, out);
+        let inputs = selection.triggers(id).map(|first| ElementWriter::new(run, first));
+        writer.synapse(priority(run, id), ElementWriter::new(run, id), Some(children), inputs)?;
     }
     writer.end()
+}
+
+fn write_children_of(
+    run: &SchedulerState<'_>,
+    id: ActionId,
+    last_probe: &mut Option<ProbeText>,
+    out: &mut String,
+) -> fmt::Result {
+    if last_probe.as_ref().is_some_and(|probe| probe.write_for(run, id, out)) {
+        return Ok(());
+    }
+    let start = out.len();
+    let node = write_children(&ElementWriter::new(run, id).body(), out)?;
+    let node = node.map(|places| places.map(|place| place.start - start..place.end - start));
+    *last_probe = node.and_then(|node| ProbeText::of(run, id, &out[start..], node));
+    Ok(())
 }
 
 impl Transition {
@@ -51,9 +72,10 @@ impl Transition {
         let actions = self.by_number();
         let mut writer = GraphWriter::begin(out, &self.header, self.synapses.is_empty())?;
         for synapse in &self.synapses {
-            let inputs = synapse.inputs.iter().filter_map(|number| actions.get(number)).map(|action| action.as_header());
+            let inputs = synapse.inputs.iter().filter_map(|number| actions.get(number)).copied();
             let body = synapse.action.details.as_deref().map(Details::as_body);
-            writer.synapse(synapse.priority, &synapse.action.as_header(), body.as_ref(), inputs)?;
+            let children = body.map(|body| move |out: &mut String| write_children(&body, out).map(drop));
+            writer.synapse(synapse.priority, &synapse.action, children, inputs)?;
         }
         writer.end()
     }
@@ -65,10 +87,40 @@ impl Transition {
     }
 }
 
-impl GraphAction {
-    fn as_header(&self) -> ElementHeader<'_> {
-        let names = self.attributes.iter().map(|(name, value)| (*name, value.as_str().into())).collect();
-        ElementHeader { kind: self.kind, number: self.id, names }
+/// What the start tag of an action's element is written from.
+trait Tag: Copy {
+    fn element_kind(self) -> ElementKind;
+
+    /// Writes the attributes. The lock time is left out among inputs.
+    fn write_names(self, with_lock: bool, out: &mut String) -> fmt::Result;
+}
+
+impl Tag for &GraphAction {
+    fn element_kind(self) -> ElementKind {
+        self.kind
+    }
+
+    fn write_names(self, with_lock: bool, out: &mut String) -> fmt::Result {
+        let mut names = self.attributes.iter().filter(|(name, _)| with_lock || *name != SHUTDOWN_LOCK);
+        names.try_for_each(|(name, value)| write_attribute(out, name, value))
+    }
+}
+
+impl Tag for ElementWriter<'_, '_> {
+    fn element_kind(self) -> ElementKind {
+        self.kind()
+    }
+
+    fn write_names(self, with_lock: bool, out: &mut String) -> fmt::Result {
+        self.names(with_lock, |name, pieces| {
+            out.push(' ');
+            out.push_str(name);
+            out.push_str("=\"");
+            // Writing into a string can't fail.
+            pieces.iter().filter(|piece| !piece.is_empty()).for_each(|piece| _ = write_escaped(out, piece));
+            out.push('"');
+        });
+        Ok(())
     }
 }
 
@@ -86,120 +138,136 @@ impl Details {
 }
 
 /// Writes a graph, synapse by synapse.
-struct GraphWriter<'o, W> {
-    out: &'o mut W,
+struct GraphWriter<'o> {
+    out: Chunks<'o>,
     synapses: usize,
     empty: bool,
 }
 
-impl<'o, W: Write> GraphWriter<'o, W> {
-    fn begin(out: &'o mut W, header: &[(&'static str, String)], empty: bool) -> Result<Self, fmt::Error> {
-        out.write_str("<transition_graph")?;
+impl<'o> GraphWriter<'o> {
+    fn begin(out: &'o mut dyn Write, header: &[(&'static str, String)], empty: bool) -> Result<Self, fmt::Error> {
+        let mut out = Chunks::new(out);
+        out.text.push_str("<transition_graph");
         for (name, value) in header {
-            write_attribute(out, name, value)?;
+            write_attribute(&mut out.text, name, value)?;
         }
-        out.write_str(if empty { "/>\n" } else { ">\n" })?;
+        out.text.push_str(if empty { "/>\n" } else { ">\n" });
         Ok(Self { out, synapses: 0, empty })
     }
 
-    fn end(self) -> fmt::Result {
-        if self.empty { Ok(()) } else { self.out.write_str("</transition_graph>\n") }
+    fn end(mut self) -> fmt::Result {
+        if !self.empty {
+            self.out.text.push_str("</transition_graph>\n");
+        }
+        self.out.finish()
     }
 
-    fn synapse<'a>(
+    fn synapse<T: Tag>(
         &mut self,
         priority: i32,
-        action: &ElementHeader<'_>,
-        body: Option<&ElementBody<'_>>,
-        inputs: impl Iterator<Item = ElementHeader<'a>>,
+        action: T,
+        children: Option<impl FnOnce(&mut String) -> fmt::Result>,
+        inputs: impl Iterator<Item = T>,
     ) -> fmt::Result {
-        write!(self.out, "  <synapse id=\"{}\"", self.synapses)?;
+        let out = &mut self.out.text;
+        out.push_str("  <synapse id=\"");
+        out.push_str(itoa::Buffer::new().format(self.synapses));
         self.synapses += 1;
         if priority > 0 {
-            write!(self.out, " priority=\"{priority}\"")?;
+            write!(out, "\" priority=\"{priority}")?;
         }
-        self.out.write_str(">\n    <action_set>\n")?;
-        self.action(action, body)?;
-        self.out.write_str("    </action_set>\n")?;
-        let mut inputs = inputs.peekable();
-        if inputs.peek().is_none() {
-            return self.out.write_str("    <inputs/>\n  </synapse>\n");
+        out.push_str("\">\n    <action_set>\n      <");
+        out.push_str(action.element_kind().as_str());
+        action.write_names(true, out)?;
+        if let Some(write_children) = children {
+            out.push_str(">\n");
+            write_children(out)?;
+            out.push_str("      </");
+            out.push_str(action.element_kind().as_str());
+        } else {
+            out.push('/');
         }
-        self.out.write_str("    <inputs>\n")?;
-        for input in inputs {
-            self.out.write_str("      <trigger>\n        <")?;
-            self.names(&input, false)?;
-            self.out.write_str("/>\n      </trigger>\n")?;
-        }
-        self.out.write_str("    </inputs>\n  </synapse>\n")
+        out.push_str(">\n    </action_set>\n");
+        write_inputs(inputs, out)?;
+        self.out.pass_on()
     }
+}
 
-    fn action(&mut self, action: &ElementHeader<'_>, body: Option<&ElementBody<'_>>) -> fmt::Result {
-        self.out.write_str("      <")?;
-        self.names(action, true)?;
-        let Some(body) = body else { return self.out.write_str("/>\n") };
-        self.out.write_str(">\n")?;
-        if let Some(resource) = &body.resource {
-            self.out.write_str("        <primitive")?;
-            for (name, value) in resource {
-                write_attribute(self.out, name, value)?;
-            }
-            self.out.write_str("/>\n")?;
-        }
-        self.attributes(body)?;
-        self.nodes(body)?;
-        writeln!(self.out, "      </{}>", action.kind.as_str())
+/// Writes the inputs of a synapse, and its end.
+fn write_inputs(inputs: impl Iterator<Item = impl Tag>, out: &mut String) -> fmt::Result {
+    let mut inputs = inputs.peekable();
+    if inputs.peek().is_none() {
+        return out.write_str("    <inputs/>\n  </synapse>\n");
     }
+    out.push_str("    <inputs>\n");
+    for input in inputs {
+        out.push_str("      <trigger>\n        <");
+        out.push_str(input.element_kind().as_str());
+        input.write_names(false, out)?;
+        out.push_str("/>\n      </trigger>\n");
+    }
+    out.write_str("    </inputs>\n  </synapse>\n")
+}
 
-    /// Writes the name and attributes of an element. The lock time is left out among inputs.
-    fn names(&mut self, action: &ElementHeader<'_>, with_lock: bool) -> fmt::Result {
-        self.out.write_str(action.kind.as_str())?;
-        for (name, value) in action.names.iter().filter(|(name, _)| with_lock || *name != SHUTDOWN_LOCK) {
-            write_attribute(self.out, name, value)?;
+/// Writes the children of an action's element. Returns where the meta-attributes with the name and the id of its node have their values.
+fn write_children(body: &ElementBody<'_>, out: &mut String) -> Result<Option<[Range<usize>; 2]>, fmt::Error> {
+    if let Some(resource) = &body.resource {
+        out.push_str("        <primitive");
+        for (name, value) in resource {
+            write_attribute(out, name, value)?;
         }
-        Ok(())
+        out.push_str("/>\n");
     }
+    let (mut node_name, mut node_id) = (None, None);
+    out.push_str("        <attributes");
+    for (name, value) in &body.attributes {
+        out.push(' ');
+        name.push_to(out);
+        out.push_str("=\"");
+        let start = out.len();
+        write_escaped(out, value)?;
+        match name.of_meta_attribute() {
+            Some(NODE_NAME) => node_name = Some(start..out.len()),
+            Some(NODE_ID) => node_id = Some(start..out.len()),
+            _ => {}
+        }
+        out.push('"');
+    }
+    write_params(body, out)?;
+    write_nodes(body, out)?;
+    Ok(node_name.zip(node_id).map(Into::into))
+}
 
-    fn attributes(&mut self, body: &ElementBody<'_>) -> fmt::Result {
-        self.out.write_str("        <attributes")?;
-        for (name, value) in &body.attributes {
-            self.out.write_str(" ")?;
-            for piece in name.pieces() {
-                self.out.write_str(piece)?;
-            }
-            self.out.write_str("=\"")?;
-            write_escaped(self.out, value)?;
-            self.out.write_str("\"")?;
-        }
-        if body.params.is_empty() {
-            return self.out.write_str("/>\n");
-        }
-        self.out.write_str(">\n")?;
-        for (name, value) in &body.params {
-            self.out.write_str("          <param")?;
-            write_attribute(self.out, "name", name)?;
-            write_attribute(self.out, "value", value)?;
-            self.out.write_str("/>\n")?;
-        }
-        self.out.write_str("        </attributes>\n")
+/// Writes the rest of the `attributes` element.
+fn write_params(body: &ElementBody<'_>, out: &mut String) -> fmt::Result {
+    if body.params.is_empty() {
+        return out.write_str("/>\n");
     }
+    out.push_str(">\n");
+    for (name, value) in &body.params {
+        out.push_str("          <param");
+        write_attribute(out, "name", name)?;
+        write_attribute(out, "value", value)?;
+        out.push_str("/>\n");
+    }
+    out.write_str("        </attributes>\n")
+}
 
-    fn nodes(&mut self, body: &ElementBody<'_>) -> fmt::Result {
-        if let Some(downed) = &body.downed {
-            self.out.write_str("        <downed>\n")?;
-            for id in downed {
-                writeln!(self.out, "          <node id=\"{}\"/>", Escaped(id))?;
-            }
-            self.out.write_str("        </downed>\n")?;
+fn write_nodes(body: &ElementBody<'_>, out: &mut String) -> fmt::Result {
+    if let Some(downed) = &body.downed {
+        out.push_str("        <downed>\n");
+        for id in downed {
+            writeln!(out, "          <node id=\"{}\"/>", Escaped(id))?;
         }
-        if let Some(maintenance) = &body.maintenance {
-            self.out.write_str("        <maintenance>\n")?;
-            for (id, on) in maintenance {
-                let on = u8::from(*on);
-                writeln!(self.out, "          <node id=\"{}\" node_in_maintenance=\"{on}\"/>", Escaped(id))?;
-            }
-            self.out.write_str("        </maintenance>\n")?;
-        }
-        Ok(())
+        out.push_str("        </downed>\n");
     }
+    if let Some(maintenance) = &body.maintenance {
+        out.push_str("        <maintenance>\n");
+        for (id, on) in maintenance {
+            let on = u8::from(*on);
+            writeln!(out, "          <node id=\"{}\" node_in_maintenance=\"{on}\"/>", Escaped(id))?;
+        }
+        out.push_str("        </maintenance>\n");
+    }
+    Ok(())
 }
