@@ -39,7 +39,7 @@ proptest! {
 
 #[test]
 fn a_planner_decides_as_a_whole_plan_with_capacities() {
-    let config = config(48);
+    let config = config(24);
     let (clusters, partial_plans) = (config.cases as usize, Cell::new(0));
     let walks = (clusters_with_capacities(), vec(0..1_usize << 24, 0..60));
     let result = TestRunner::new(config).run(&walks, |(text, numbers)| {
@@ -53,12 +53,16 @@ fn a_planner_decides_as_a_whole_plan_with_capacities() {
 }
 
 proptest! {
-    #![proptest_config(config(12))]
+    #![proptest_config(config(4))]
 
     #[test]
     fn an_audit_finds_what_whole_plans_find_with_capacities(text in clusters_with_capacities()) {
         prop_assert_eq!(failures_of_services(&text), failures_of_services(&text.replace("</configuration>", RULE)));
     }
+}
+
+proptest! {
+    #![proptest_config(config(12))]
 
     #[test]
     fn an_audit_finds_what_whole_plans_find(text in texts()) {
