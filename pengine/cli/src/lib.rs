@@ -30,8 +30,11 @@ use std::fmt::Display;
 use std::process::ExitCode;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 use pengine_host::monitor::CrmMon;
+
+/// The name of the command that takes the options of `crm_simulate`.
+const SIMULATE: &str = "simulate";
 
 /// Exit statuses (SIM-9).
 mod status {
@@ -107,12 +110,20 @@ pub fn run(arguments: impl Iterator<Item = OsString>) -> ExitCode {
     if let Some(status) = interactive::run_if_called_as_crm(&arguments) {
         return status;
     }
-    ExitCode::from(execute(&arguments))
+    ExitCode::from(execute(&arguments, Then::Exit))
+}
+
+/// What the process does after a command.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Then {
+    Exit,
+    /// It carries out the next command of a script.
+    GoOn,
 }
 
 /// Carries out one command. Returns the exit status.
-fn execute(arguments: &[OsString]) -> u8 {
-    let mut command = Cli::command();
+fn execute(arguments: &[OsString], then: Then) -> u8 {
+    let mut command = command_for(arguments);
     command_line::warn_about_joined_values(&command, arguments);
     let request = command_line::quote(arguments);
     let takes_any_words = |argument: &OsString| ["configure", "property", "create"].iter().any(|name| argument == name);
@@ -135,7 +146,7 @@ fn execute(arguments: &[OsString]) -> u8 {
         }
     };
     let result = match cli.command {
-        Command::Simulate(args) => simulate::run(&args, &request, &cli.socket),
+        Command::Simulate(args) => simulate::run(&args, &request, &cli.socket, then),
         Command::Explain(args) => explain::run(&args, &cli.socket),
         Command::Audit(args) => audit::run(&args, &cli.socket),
         Command::Cluster(args) => args.run(),
@@ -160,6 +171,16 @@ fn execute(arguments: &[OsString]) -> u8 {
     }
 }
 
+/// Describes the command line. Scripts call `simulate` for thousands of files, and describing the other commands takes as long as the plan
+/// for a small cluster.
+fn command_for(arguments: &[OsString]) -> clap::Command {
+    if arguments.get(1).is_none_or(|name| name != SIMULATE) {
+        return Cli::command();
+    }
+    let simulate = simulate::SimulateArgs::augment_args(clap::Command::new(SIMULATE));
+    socket::SocketArg::augment_args(clap::Command::new("pengine")).subcommand(simulate)
+}
+
 /// Returns the time of the clock in seconds since the epoch.
 fn real_now() -> i64 {
     let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
@@ -171,5 +192,15 @@ mod tests {
     #[test]
     fn the_command_line_is_consistent() {
         <super::Cli as clap::CommandFactory>::command().debug_assert();
+    }
+
+    #[test]
+    fn simulate_answers_the_same_without_the_other_commands() {
+        for option in ["--help", "-h", "--unknown", "-x"] {
+            let arguments = ["pengine", "simulate", option].map(std::ffi::OsString::from);
+            let answer =
+                |command: clap::Command| command.try_get_matches_from(&arguments).map_err(|error| error.to_string()).err();
+            assert_eq!(answer(super::command_for(&arguments)), answer(<super::Cli as clap::CommandFactory>::command()));
+        }
     }
 }

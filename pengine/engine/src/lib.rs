@@ -42,9 +42,9 @@ pub use schedule::{Placement, Planned, Planner, Schedule, Snapshot, schedule};
 /// Simulation: changes a copy of the CIB, schedules it, and carries out the transition on the copy.
 pub mod simulate {
     pub use crate::analysis::simulate::{EffectiveTime, Injections, Refusal, SimulateError, TicketChange, TimeSource};
-    #[doc(hidden)]
-    pub use crate::report::session::{GraphWriters, simulate_into};
     pub use crate::report::session::{Session, SessionOptions, simulate, simulate_report};
+    #[doc(hidden)]
+    pub use crate::report::session::{Shortcuts, simulate_with};
 }
 
 /// What a cluster did and why, from the inputs that its scheduler saved.

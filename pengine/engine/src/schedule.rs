@@ -81,6 +81,7 @@ impl<'c> Snapshot<'c> {
     }
 
     fn read_status(mut run: SchedulerState<'c>) -> Self {
+        run.plan.make_room(run.cluster.resources.len());
         if !run.cib.is_too_new() {
             status::read(&mut run);
         }

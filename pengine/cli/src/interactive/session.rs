@@ -8,7 +8,7 @@ use clap::{Command, CommandFactory as _};
 
 use super::super::input::Source;
 use super::super::output::print_stdout;
-use super::super::{Cli, CommandError, execute, status};
+use super::super::{Cli, CommandError, Then, execute, status};
 use super::level::Level;
 use super::step::{Step, translate};
 use super::working_copy::WorkingCopy;
@@ -161,7 +161,7 @@ impl Session {
         let socket = self.settings.named_socket.iter().flat_map(|path| ["--socket".into(), path.clone().into_os_string()]);
         let arguments: Vec<OsString> = socket.chain(command.iter().map(OsString::from)).collect();
         if !self.settings.is_interactive {
-            return execute(&[OsString::from("pengine")].into_iter().chain(arguments).collect::<Vec<_>>());
+            return execute(&[OsString::from("pengine")].into_iter().chain(arguments).collect::<Vec<_>>(), Then::GoOn);
         }
         // In a process of its own, Ctrl-C ends the command and not the shell. The path works after an upgrade of the program too.
         let result = std::process::Command::new("/proc/self/exe").arg0("pengine").args(arguments).status();

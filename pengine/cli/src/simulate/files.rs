@@ -4,7 +4,7 @@ use std::fmt;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use pengine::simulate::{GraphWriters, Session};
+use pengine::simulate::{Session, Shortcuts};
 
 use super::super::output::NewFile;
 use super::super::{CommandError, status};
@@ -73,9 +73,10 @@ impl OutputFiles {
         })
     }
 
-    pub(super) fn writers(&mut self) -> GraphWriters<'_> {
-        let Self { graph, dot, .. } = self;
-        GraphWriters { graph: graph.as_mut().and_then(OutputFile::as_writer), dot: dot.as_mut().and_then(OutputFile::as_writer) }
+    /// Returns the shortcuts with the files that can take their graphs during the run.
+    pub(super) fn shortcuts(&mut self, exits_next: bool) -> Shortcuts<'_> {
+        let [graph, dot] = [&mut self.graph, &mut self.dot].map(|file| file.as_mut().and_then(OutputFile::as_writer));
+        Shortcuts { graph, dot, exits_next }
     }
 
     pub(super) fn save(self, session: &Session) -> Result<(), CommandError> {

@@ -9,7 +9,7 @@ mod structure;
 use pengine::crm_language::is_language;
 use pengine::report::Chunk;
 use pengine::report::document::SimulationReport;
-use pengine::simulate::{simulate_into, simulate_report};
+use pengine::simulate::{simulate_report, simulate_with};
 
 pub(super) use self::args::SimulateArgs;
 use self::files::OutputFiles;
@@ -17,12 +17,12 @@ use self::output::{OutputWriter, SimulationOutput};
 use self::profile::profile;
 use super::output::print_message;
 use super::socket::SocketArg;
-use super::{CommandError, real_now, status};
+use super::{CommandError, Then, real_now, status};
 
 /// Runs a simulation. Returns the exit status. `request` is the command line.
-pub(super) fn run(args: &SimulateArgs, request: &str, socket: &SocketArg) -> Result<u8, CommandError> {
+pub(super) fn run(args: &SimulateArgs, request: &str, socket: &SocketArg, then: Then) -> Result<u8, CommandError> {
     let output = OutputWriter::create(&args.output.output_as, args.output.output_to.as_deref(), request)?;
-    match execute(args, output.is_document(), socket) {
+    match execute(args, output.is_document(), socket, then) {
         Ok(outcome) => output.write(outcome),
         // A program that reads JSON or XML gets a document even if the run fails.
         Err(failure) => output.write_failure(failure),
@@ -30,7 +30,7 @@ pub(super) fn run(args: &SimulateArgs, request: &str, socket: &SocketArg) -> Res
 }
 
 /// Runs a simulation. Returns its result.
-fn execute(args: &SimulateArgs, as_document: bool, socket: &SocketArg) -> Result<SimulationOutput, CommandError> {
+fn execute(args: &SimulateArgs, as_document: bool, socket: &SocketArg, then: Then) -> Result<SimulationOutput, CommandError> {
     // The version needs no input, but errors in the options come first (SIM-6).
     if args.version {
         let version = Chunk::Out(format!("pengine {}\n", env!("CARGO_PKG_VERSION")));
@@ -82,7 +82,7 @@ fn execute(args: &SimulateArgs, as_document: bool, socket: &SocketArg) -> Result
         let (session, report) = simulate_report(cib, &options).map_err(failure)?;
         (session, Some(report))
     } else {
-        (simulate_into(cib, &options, files.writers()).map_err(failure)?, None)
+        (simulate_with(cib, &options, files.shortcuts(then == Then::Exit)).map_err(failure)?, None)
     };
     files.save(&session)?;
     let status = if session.complete { 0 } else { status::INCOMPLETE };

@@ -1,6 +1,7 @@
 //! Parameter digests. They show whether a running resource was started with the current parameters (HIST section 15).
 
 use crate::actions::operation_settings;
+use crate::base::number_text::digits;
 use crate::cib::{
     FEATURE_SET, IdScope, NameValues, NextChange, RuleInput, compare_versions, parse_integer, read_sets, write_attribute,
 };
@@ -17,7 +18,8 @@ const LATE_ADDRESS: &str = "#uname";
 pub fn digest_of(parameters: &NameValues) -> String {
     let mut sorted: Vec<_> = parameters.iter().collect();
     sorted.sort_unstable();
-    let mut text = String::from(" <parameters");
+    let mut text = String::with_capacity(256);
+    text.push_str(" <parameters");
     for (name, value) in sorted {
         let _ = write_attribute(&mut text, name, value);
     }
@@ -53,7 +55,7 @@ pub fn filter_parameters(parameters: &mut NameValues, interval_ms: u32) {
     let timeout = parameters.get(TIMEOUT).and_then(parse_integer).filter(|&timeout| timeout > 0);
     parameters.retain(is_counted);
     if interval_ms > 0 {
-        parameters.insert(TIMEOUT, timeout.unwrap_or(20_000).to_string());
+        parameters.insert(TIMEOUT, digits(timeout.unwrap_or(20_000)));
     }
 }
 
@@ -62,7 +64,7 @@ pub fn digests_for_unfencing(run: &mut SchedulerState<'_>, device: ResourceId, n
     const PRIVATE: &str = "passwd password user";
     let key = ActionKey::once(run.cluster.tasks.task("stonith-on"));
     let set = parameter_set(run, device, node, key);
-    let secure = secure_digest(run, device, node, &set, None, Some(PRIVATE));
+    let secure = secure_digest(run, device, node, &set.parameters, None, Some(PRIVATE));
     (digest_of(&set.parameters), secure)
 }
 
@@ -99,7 +101,9 @@ pub fn parameter_set(run: &mut SchedulerState<'_>, resource: ResourceId, node: N
         set.insert_new(name, value);
     }
     // Other meta-attributes of the operation aren't part of the digest.
-    set.insert_new(TIMEOUT, run.plan.operations[settings].timeout_ms.to_string());
+    if key.interval > 0 {
+        set.insert_new(TIMEOUT, digits(run.plan.operations[settings].timeout_ms));
+    }
     filter_parameters(&mut set, key.interval);
     ParameterSet { parameters: set, has_op_parameters }
 }
@@ -114,6 +118,9 @@ fn host_of(run: &SchedulerState<'_>, connection: ResourceId) -> Option<NodeId> {
 fn read_op_parameters(run: &mut SchedulerState<'_>, resource: ResourceId, node: NodeId, settings: OperationId) -> NameValues {
     let mut values = NameValues::default();
     let Some(op) = run.plan.operations[settings].op else { return values };
+    if op_element(run, op).children().next().is_none() {
+        return values;
+    }
     let mut change = NextChange::default();
     let definition = run.cluster.definitions.get(run[resource].xml);
     let own = matches!(op, OpElement::Definition(_)).then_some(definition);
@@ -132,13 +139,13 @@ pub fn secure_digest(
     run: &mut SchedulerState<'_>,
     resource: ResourceId,
     node: NodeId,
-    set: &ParameterSet,
+    all: &NameValues,
     feature_set: Option<&str>,
     private: Option<&str>,
 ) -> String {
     let feature_set = feature_set.or(run.cib.root().attr("crm_feature_set")).unwrap_or(FEATURE_SET);
     let is_new = compare_versions(feature_set, "3.16.0") != Ordering::Less;
-    let mut values = if is_new { set.parameters.clone() } else { (*parameters(run, resource, Some(node))).clone() };
+    let mut values = if is_new { all.clone() } else { (*parameters(run, resource, Some(node))).clone() };
     let drops_fencer_parameters = !is_new && run[resource].fencing_device;
     values.retain(|name| {
         let is_private = private.is_some_and(|names| is_listed(names, name));

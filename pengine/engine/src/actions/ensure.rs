@@ -71,13 +71,11 @@ fn requirement(run: &SchedulerState<'_>, resource: ResourceId, task: Task) -> Re
 
 /// Updates whether an action is optional. One-time actions of unmanaged resources are always optional (ACT-9).
 fn update_optional(run: &mut SchedulerState<'_>, resource: ResourceId, id: ActionId, optional: bool) {
-    let managed = run[resource].managed;
-    let recurs = meta(run, id, "interval").is_some();
-    let action = &mut run[id];
-    if action.node.is_some() && !action.pseudo && !managed && !recurs {
-        action.optional = true;
+    let is_unmanaged = run[id].node.is_some() && !run[id].pseudo && !run[resource].managed;
+    if is_unmanaged && meta(run, id, "interval").is_none() {
+        run[id].optional = true;
     } else if !optional {
-        action.optional = false;
+        run[id].optional = false;
     }
 }
 

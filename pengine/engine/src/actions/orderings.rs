@@ -21,9 +21,15 @@ fn is_decisive(run: &SchedulerState<'_>, first: ActionId, then: ActionId, kinds:
 
 /// Adds an ordering, and the matching ones for live migration (ORD-14, ORD-15).
 pub fn order(run: &mut SchedulerState<'_>, first: Side, then: Side, kinds: OrderingKinds) {
-    let equivalents = migration_equivalents(run, first, then);
     run.plan.orderings.push(Ordering { first, then, kinds });
-    run.plan.orderings.extend(equivalents);
+    let later = task_of(run, then).map(|(resource, _)| resource);
+    if let Side::Key(resource, ActionKey { task: Task::ReloadAgent, .. }) = first {
+        run.plan.awaits_reload |= later != Some(resource);
+    }
+    if later.is_some_and(|resource| run[resource].may_migrate) {
+        let equivalents = migration_equivalents(run, first, then);
+        run.plan.orderings.extend(equivalents);
+    }
 }
 
 /// Adds an ordering between two one-time actions of resources.
@@ -41,12 +47,13 @@ fn task_of(run: &SchedulerState<'_>, side: Side) -> Option<(ResourceId, Task)> {
     }
 }
 
+/// Returns the orderings for live migration, if the later resource may migrate.
 fn migration_equivalents(run: &SchedulerState<'_>, first: Side, then: Side) -> Vec<Ordering> {
     let (Some((a, first_task)), Some((b, then_task))) = (task_of(run, first), task_of(run, then)) else {
         return Vec::new();
     };
-    let (a_migrates, b_migrates) = (run[a].may_migrate, run[b].may_migrate);
-    if a == b || !b_migrates || run.cluster.is_ancestor(a, b) || run.cluster.is_ancestor(b, a) {
+    let a_migrates = run[a].may_migrate;
+    if a == b || run.cluster.is_ancestor(a, b) || run.cluster.is_ancestor(b, a) {
         return Vec::new();
     }
     let unless_migrating =

@@ -94,22 +94,37 @@ fn largest_prime_below(size: usize) -> u32 {
 /// Sorts with the same merge sort as Pacemaker (INST-10). Some comparisons are not transitive, so another algorithm can give another
 /// order.
 pub fn merge_sort<T: Clone>(items: &mut [T], compare: &mut impl FnMut(&T, &T) -> Ordering) {
-    if items.len() < 2 {
-        return;
-    }
-    let (first, second) = items.split_at_mut(items.len() / 2);
-    merge_sort(first, compare);
-    merge_sort(second, compare);
-    let (first, second) = (first.to_vec(), second.to_vec());
-    let (mut left, mut right) = (first.into_iter().peekable(), second.into_iter().peekable());
-    for slot in items {
-        let take_left = match (left.peek(), right.peek()) {
-            (Some(a), Some(b)) => compare(a, b) != Ordering::Greater,
-            (a, _) => a.is_some(),
-        };
-        if let Some(item) = if take_left { left.next() } else { right.next() } {
-            *slot = item;
+    sort_with_buffer(items, &mut Vec::new(), compare);
+}
+
+fn sort_with_buffer<T: Clone>(items: &mut [T], buffer: &mut Vec<T>, compare: &mut impl FnMut(&T, &T) -> Ordering) {
+    match items {
+        [] | [_] => {}
+        [first, second] => {
+            if compare(first, second) == Ordering::Greater {
+                std::mem::swap(first, second);
+            }
         }
+        _ => {
+            let (first, second) = items.split_at_mut(items.len() / 2);
+            sort_with_buffer(first, buffer, compare);
+            sort_with_buffer(second, buffer, compare);
+            buffer.extend_from_slice(first);
+            merge(buffer, items, compare);
+        }
+    }
+}
+
+/// Merges two sorted lists into `items`. The first one is taken from the buffer; the second one is the rest of `items` behind its length.
+fn merge<T>(buffer: &mut Vec<T>, items: &mut [T], compare: &mut impl FnMut(&T, &T) -> Ordering) {
+    let (mut free, mut next) = (0, buffer.len());
+    for left in buffer.drain(..) {
+        while items.get(next).is_some_and(|right| compare(&left, right) == Ordering::Greater) {
+            items.swap(free, next);
+            (free, next) = (free + 1, next + 1);
+        }
+        items[free] = left;
+        free += 1;
     }
 }
 

@@ -13,7 +13,23 @@ pub struct LeadingInteger<'t> {
 
 /// Parses an integer at the start of a text: optional white space, an optional sign, and digits (CIB-79).
 #[must_use]
+#[inline]
 pub fn leading_integer(text: &str) -> Option<LeadingInteger<'_>> {
+    // So few digits can't overflow, and nearly all texts begin with them.
+    const SHORT: usize = 18;
+    let (mut value, mut length) = (0, 0);
+    for digit in text.bytes().take(SHORT).map(|byte| byte.wrapping_sub(b'0')).take_while(|&digit| digit < 10) {
+        value = value * 10 + i64::from(digit);
+        length += 1;
+    }
+    if length == 0 || length == SHORT {
+        return any_leading_integer(text);
+    }
+    Some(LeadingInteger { value, overflow: false, rest: text.get(length..).unwrap_or_default() })
+}
+
+#[cold]
+fn any_leading_integer(text: &str) -> Option<LeadingInteger<'_>> {
     let bytes = text.as_bytes();
     let is_space = |byte: &u8| matches!(byte, b' ' | b'\t' | b'\n' | b'\r' | 0x0b | 0x0c);
     let mut at = bytes.iter().take_while(|byte| is_space(byte)).count();

@@ -350,7 +350,10 @@ impl Cluster {
     /// Returns the number at the end of an instance's id: after the last `:`, or for a container after the last `-` (INST-11).
     #[must_use]
     pub fn instance_number(&self, resource: ResourceId) -> u64 {
-        let id = &self[resource].id;
+        let Resource { id, instance, .. } = &self[resource];
+        if let Some(number) = *instance {
+            return number.into();
+        }
         let number = id.rsplit_once(':').or_else(|| id.rsplit_once('-'));
         number.and_then(|(_, digits)| digits.parse().ok()).unwrap_or(0)
     }

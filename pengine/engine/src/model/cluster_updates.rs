@@ -1,5 +1,7 @@
 //! Changes of the cluster that keep several of its parts consistent.
 
+use smol_str::SmolStr;
+
 use crate::model::{Cluster, ResourceId};
 
 impl Cluster {
@@ -24,9 +26,14 @@ impl Cluster {
         }
     }
 
+    /// Makes `find` return the resource for its id.
+    pub fn index_id(&mut self, resource: ResourceId) {
+        self.index_name(self[resource].id.as_str().into(), resource);
+    }
+
     /// Makes `find` return the resource for this name.
-    pub fn index_name(&mut self, name: &str, resource: ResourceId) {
-        let entry = self.by_name.entry(name.to_owned()).or_default();
+    fn index_name(&mut self, name: SmolStr, resource: ResourceId) {
+        let entry = self.by_name.entry(name).or_default();
         if let Err(place) = entry.binary_search(&resource) {
             entry.insert(place, resource);
         }
@@ -36,13 +43,13 @@ impl Cluster {
     pub fn set_history_name(&mut self, resource: ResourceId, name: Option<&str>) {
         if let Some(old) = self[resource].history_name.take()
             && old != self[resource].id
-            && let Some(entry) = self.by_name.get_mut(&old)
+            && let Some(entry) = self.by_name.get_mut(old.as_str())
         {
-            entry.retain(|&at| at != resource);
+            entry.retain(|&mut at| at != resource);
         }
         if let Some(name) = name {
             self[resource].history_name = Some(name.to_owned());
-            self.index_name(name, resource);
+            self.index_name(name.into(), resource);
         }
     }
 

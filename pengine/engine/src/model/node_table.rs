@@ -48,6 +48,12 @@ impl NodeTable {
         self.get(node).is_some()
     }
 
+    /// Makes room for so many nodes at once.
+    pub fn make_room(&mut self, nodes: usize) {
+        self.rows.reserve_exact(nodes.saturating_sub(self.rows.len()));
+        self.order.reserve_exact(nodes.saturating_sub(self.order.len()));
+    }
+
     /// Adds a node, or replaces its entry.
     pub fn insert(&mut self, node: NodeId, entry: AllowedNode) {
         if self.rows.len() <= node.index() {
@@ -60,8 +66,8 @@ impl NodeTable {
 
     /// Returns the entry of a node, to change it. A missing node is added with its base score first (PLACE-11).
     pub fn entry(&mut self, id: NodeId, node: &Node) -> &mut AllowedNode {
-        if self.rows.len() <= id.index() {
-            self.rows.resize(id.index() + 1, None);
+        while self.rows.len() <= id.index() {
+            self.rows.push(None);
         }
         let row = &mut self.rows[id.index()];
         if row.is_none() {
@@ -131,6 +137,7 @@ struct Tracked {
 
 impl NodeTables {
     /// Returns the table of a resource, to change it.
+    #[inline]
     pub fn table_mut(&mut self, resource: ResourceId) -> &mut NodeTable {
         let index = resource.index();
         if self.tables.len() <= index {

@@ -8,6 +8,7 @@ use crate::model::{ActionIndex, ActionKey, NodeId, OperationId, Operations, Orde
 use std::ops::Index;
 
 use petgraph::graph::{DiGraph, EdgeIndex, NodeIndex};
+use petgraph::visit::EdgeRef;
 use rustc_hash::FxHashMap;
 
 /// The index of an action in the plan. The printed number is higher by one.
@@ -144,6 +145,10 @@ pub struct Ordering {
     pub kinds: OrderingKinds,
 }
 
+/// So many of the relations that lead away from an action are searched in the graph. Most actions have no more, and so need no memory in
+/// a map.
+const NEWEST_RELATIONS: usize = 4;
+
 /// All actions, relations and orderings of a run.
 #[derive(Debug, Clone, Default)]
 pub struct Plan {
@@ -157,8 +162,10 @@ pub struct Plan {
     index: ActionIndex,
     /// Actions without resource, by their key.
     pub by_name: FxHashMap<String, ActionId>,
-    /// All kinds that ever related two actions, as the first one sees them.
-    pub related: FxHashMap<(ActionId, ActionId), OrderingKinds>,
+    /// Whether an action is ordered after the reload of another resource. Such a reload is created if it is missing (ORD-52).
+    pub awaits_reload: bool,
+    /// The kinds of all relations between two actions, as the first one sees them, apart from its newest ones.
+    older_relations: FxHashMap<(ActionId, ActionId), OrderingKinds>,
 }
 
 impl Index<ActionId> for Plan {
@@ -169,6 +176,22 @@ impl Index<ActionId> for Plan {
 }
 
 impl Plan {
+    /// Makes room for what so many running resources need. Lists that grow step by step touch much more memory, and room that stays
+    /// unused costs nothing.
+    pub fn make_room(&mut self, resources: usize) {
+        let actions = 4 * resources;
+        self.graph.reserve_nodes(actions);
+        self.graph.reserve_edges(2 * actions);
+        self.orderings.reserve(3 * actions);
+        self.index.make_room(resources, actions);
+    }
+
+    /// Whether a resource has a reload, or may get one when the orderings are applied. If not, orderings with it have no effect.
+    #[must_use]
+    pub fn may_reload(&self, resource: ResourceId) -> bool {
+        self.awaits_reload || !self.with_key(resource, ActionKey::once(Task::ReloadAgent)).is_empty()
+    }
+
     /// Adds an action.
     pub fn add(&mut self, action: Action) -> ActionId {
         let id = self.graph.add_node(action);
@@ -214,11 +237,20 @@ impl Plan {
     ///
     /// A relation is `decisive` if it can decide more than the order of its two actions; see [`DecisiveRelations`].
     pub fn relate(&mut self, first: ActionId, then: ActionId, kinds: OrderingKinds, decisive: bool) -> bool {
-        let known = self.related.entry((first, then)).or_default();
-        if known.intersects(kinds) {
-            return false;
+        let mut last_searched = None;
+        for (rank, relation) in (1..=NEWEST_RELATIONS).zip(self.graph.edges(first)) {
+            if relation.target() == then && relation.weight().after.intersects(kinds) {
+                return false;
+            }
+            last_searched = (rank == NEWEST_RELATIONS).then(|| (relation.target(), relation.weight().after));
         }
-        *known |= kinds;
+        if let Some((target, its_kinds)) = last_searched {
+            if self.older_relations.get(&(first, then)).is_some_and(|known| known.intersects(kinds)) {
+                return false;
+            }
+            // With the new relation, the search ends before this one.
+            *self.older_relations.entry((first, target)).or_default() |= its_kinds;
+        }
         let older = self[then].decisive;
         let relation = self.graph.add_edge(first, then, Relation { before: kinds, after: kinds, decisive: older });
         if decisive {

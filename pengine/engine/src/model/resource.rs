@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::base::arena::Id;
 use crate::cib::{ElementId, NameValues, Score};
-use crate::model::{ActionId, ColocationId, LocationId, NodeId, NodeSet, OpElement, Role, Task, TicketUseId};
+use crate::model::{ActionId, ColocationId, LocationId, NodeId, NodeSet, OpElement, ResourceMeta, Role, Task, TicketUseId};
 
 /// The index of a resource.
 pub type ResourceId = Id<Resource>;
@@ -184,7 +184,7 @@ pub struct Resource {
     /// Its members, instances or parts, in their current order.
     pub children: Vec<ResourceId>,
     /// Meta-attributes, including inherited values and defaults (CIB-116).
-    pub meta: NameValues,
+    pub meta: ResourceMeta,
     /// Utilization attributes, as text.
     pub utilization: NameValues,
     /// Configured operations in order.
@@ -339,7 +339,7 @@ impl Resource {
             kind: Kind::Primitive,
             parent: None,
             children: Vec::new(),
-            meta: NameValues::default(),
+            meta: ResourceMeta::default(),
             utilization: NameValues::default(),
             ops: Arc::new([]),
             sets: Arc::new([]),

@@ -1,11 +1,23 @@
 //! Resources' scores on nodes. All changes go through these functions, so that the score trace is complete.
 
 use crate::cib::Score;
-use crate::model::{AllowedNode, Cause, NodeId, NodeTable, ResourceId, SchedulerState, Sheet, copy_table};
+use crate::model::{AllowedNode, Cause, Node, NodeId, NodeTable, ResourceId, SchedulerState, Sheet, copy_table};
 
-/// Adds a node to a resource's table, with the node's base score (PLACE-11).
-pub fn allow_node(run: &mut SchedulerState<'_>, resource: ResourceId, node: NodeId) {
-    add_or_insert_node(run, resource, node, Score::ZERO, Cause::Node);
+/// Adds the nodes for which `is_allowed` holds to a resource's table, each with its base score (PLACE-11).
+pub fn allow_nodes(run: &mut SchedulerState<'_>, resource: ResourceId, is_allowed: impl Fn(&Node) -> bool) {
+    let SchedulerState { cluster, score_trace: trace, .. } = run;
+    let table = cluster.allowed.table_mut(resource);
+    table.make_room(cluster.nodes.len());
+    for &id in cluster.node_order.iter().filter(|&&id| is_allowed(&cluster.nodes[id])) {
+        let node = &cluster.nodes[id];
+        if let Some(trace) = trace {
+            if !table.contains(id) {
+                trace.add(resource, id, node.score, Cause::Node);
+            }
+            trace.add(resource, id, Score::ZERO, Cause::Node);
+        }
+        table.entry(id, node);
+    }
 }
 
 /// Adds a score to a resource and everything inside it, for one node or for all (PLACE-12).
@@ -109,6 +121,15 @@ pub fn restore_scores(run: &mut SchedulerState<'_>, resource: ResourceId, saved:
     }
 }
 
+/// Gives a new resource the scores of another one, with the nodes in the same order.
+pub fn copy_scores(run: &mut SchedulerState<'_>, from: ResourceId, to: ResourceId) {
+    let SavedScores { table, sheet } = save_scores(run, from);
+    *run.cluster.allowed.table_mut(to) = table;
+    if let (Some(trace), Some(sheet)) = (&mut run.score_trace, sheet) {
+        trace.replace(to, sheet);
+    }
+}
+
 /// Whether a resource can run on a node: the node is available and the resource's score isn't negative (PLACE-60).
 pub fn is_usable(run: &SchedulerState<'_>, node: NodeId, entry: &AllowedNode) -> bool {
     !entry.score.is_negative() && run[node].is_available()
@@ -121,7 +142,10 @@ pub fn has_usable(run: &SchedulerState<'_>, table: &NodeTable) -> bool {
 
 /// Returns the nodes in a resource's table, in order of creation.
 pub fn known_nodes(run: &SchedulerState<'_>, resource: ResourceId) -> Vec<NodeId> {
-    run.cluster.allowed[resource].iter().map(|(node, _)| node).collect()
+    let table = &run.cluster.allowed[resource];
+    let mut nodes = Vec::with_capacity(table.insertion_order().len());
+    nodes.extend(table.iter().map(|(node, _)| node));
+    nodes
 }
 
 /// Bans this resource only, from all nodes in its table for which `is_banned` holds.

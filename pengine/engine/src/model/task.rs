@@ -1,5 +1,7 @@
 //! Tasks, and the keys that identify actions.
 
+use std::hash::{Hash, Hasher};
+
 use rustc_hash::FxHashMap;
 
 macro_rules! tasks {
@@ -13,7 +15,26 @@ macro_rules! tasks {
             Other(OtherTask),
         }
 
+        /// Numbers the predefined tasks.
+        enum Position {
+            $($task,)*
+        }
+
         impl Task {
+            /// The number of predefined tasks.
+            pub const PREDEFINED: usize = [$($name,)*].len();
+
+            /// Returns the position of a predefined task among them.
+            #[must_use]
+            pub fn position(self) -> Option<usize> {
+                // With a number in each arm, the match needs no jump.
+                let position = match self {
+                    $(Self::$task => Position::$task as usize,)*
+                    Self::Other(_) => Self::PREDEFINED,
+                };
+                (position < Self::PREDEFINED).then_some(position)
+            }
+
             /// Returns the predefined task with this name (exact case).
             #[must_use]
             pub fn from_name(name: &str) -> Option<Self> {
@@ -176,7 +197,7 @@ impl NotifyPhase {
 }
 
 /// The key of a resource's action. Printed after the resource's id, it is `TASK_INTERVAL` or `PHASE_notify_TASK_0` (ACT-3).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ActionKey {
     /// The phase, if it is a notification.
     pub notify: Option<NotifyPhase>,
@@ -184,6 +205,18 @@ pub struct ActionKey {
     pub task: Task,
     /// The interval in milliseconds; 0 if the action isn't recurring.
     pub interval: u32,
+}
+
+impl Hash for ActionKey {
+    /// Hashes one number instead of five. Each request for an action hashes a key.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let task = match self.task {
+            Task::Other(OtherTask(number)) => Task::PREDEFINED as u64 + u64::from(number),
+            task => task.position().unwrap_or_default() as u64,
+        };
+        let phase = self.notify.map_or(0, |phase| phase as u64 + 1);
+        state.write_u64((u64::from(self.interval) << 32) ^ (task << 3) ^ phase);
+    }
 }
 
 impl ActionKey {

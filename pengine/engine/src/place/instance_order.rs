@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxBuildHasher, FxHashMap};
 
 use crate::base::pacemaker_order::merge_sort;
 use crate::cib::Score;
@@ -46,7 +46,7 @@ impl InstanceRank {
             may_stay: node.is_none_or(|node| allowed(&node)),
             current: node.filter(allowed).map(current),
             priority: resource.priority,
-            failed: run.cluster.tree_of(id).iter().any(|&at| run[at].failed),
+            failed: resource.failed || resource.children.iter().any(|&member| run[member].failed),
             number: run.cluster.instance_number(id),
         }
     }
@@ -71,7 +71,7 @@ fn sort_by(
     first: impl Fn(&SchedulerState<'_>, ResourceId, ResourceId) -> Ordering,
 ) {
     let mut ranked: Vec<InstanceRank> = instances.iter().map(|&id| InstanceRank::of(run, id)).collect();
-    let mut colocation_scores = FxHashMap::default();
+    let mut colocation_scores = FxHashMap::with_capacity_and_hasher(instances.len(), FxBuildHasher);
     // The comparison isn't transitive, so the sort algorithm decides the result. This one is Pacemaker's (INST-10).
     merge_sort(&mut ranked, &mut |a, b| first(run, a.id, b.id).then_with(|| compare(run, &mut colocation_scores, a, b)));
     for (slot, instance) in instances.iter_mut().zip(ranked) {
@@ -116,14 +116,18 @@ fn compare(
 
 /// Returns the score that an instance's colocations give to its current node (INST-15).
 fn colocation_score(run: &mut PlacementState<'_>, instance: ResourceId, node: NodeId) -> Score {
+    let (primaries, dependents) = (this_with(run, instance), with_this(run, instance));
+    if primaries.is_empty() && dependents.is_empty() {
+        return run[node].score;
+    }
     let mut table = NodeTable::default();
     table.insert(node, AllowedNode { score: run[node].score, count: 0, discovery: run[node].discovery });
     let merge = Merge { target: instance, nonnegative: false, may_roll_back: false };
-    for id in this_with(run, instance) {
+    for id in primaries {
         let primary = run[id].primary;
         table = merge.merge(run, primary, id, table);
     }
-    for id in with_this(run, instance) {
+    for id in dependents {
         if has_influence(run, &run[id], instance) {
             let dependent = run[id].dependent;
             table = Merge { nonnegative: true, ..merge }.merge(run, dependent, id, table);

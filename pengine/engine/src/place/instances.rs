@@ -205,15 +205,15 @@ pub(super) fn count(run: &mut PlacementState<'_>, collective: ResourceId, node: 
 
 /// Bans an instance from nodes that are full or that its clone or bundle can't use (INST-20).
 fn ban_unfit_nodes(run: &mut PlacementState<'_>, instance: ResourceId, limits: InstanceLimits) {
-    let removed = run[instance].removed;
-    for node in known_nodes(run, instance) {
-        let entry = run.cluster.allowed[limits.collective].get(node);
-        let fits = entry.is_some_and(|entry| is_usable(run, node, entry) && entry.count < limits.per_node);
-        if removed || !fits {
-            add_if_known(run, instance, node, Score::MINUS_INFINITY, Cause::Instances);
-            for member in run[instance].children.clone() {
-                add_if_known(run, member, node, Score::MINUS_INFINITY, Cause::Instances);
-            }
+    let (removed, counts) = (run[instance].removed, &run.cluster.allowed[limits.collective]);
+    let fits = |node| counts.get(node).is_some_and(|entry| entry.count < limits.per_node && is_usable(run, node, entry));
+    let mut unfit = known_nodes(run, instance);
+    unfit.retain(|&node| removed || !fits(node));
+    let members = run[instance].children.clone();
+    for node in unfit {
+        add_if_known(run, instance, node, Score::MINUS_INFINITY, Cause::Instances);
+        for &member in &members {
+            add_if_known(run, member, node, Score::MINUS_INFINITY, Cause::Instances);
         }
     }
 }

@@ -47,8 +47,11 @@ pub(super) fn sorted_by_base_score(run: &SchedulerState<'_>) -> Vec<NodeId> {
 /// Returns the best node of a table.
 pub(super) fn best(run: &SchedulerState<'_>, table: &NodeTable, preferred: Option<NodeId>) -> Option<Candidate> {
     if is_transitive(run) {
-        let all = table.iter().map(|(node, entry)| (node, entry.score));
-        return all.min_by(|&a, &b| compare(run, a, b, preferred));
+        // Comparing scores first saves the ties among the other nodes.
+        let all = || table.iter().map(|(node, entry)| (node, entry.score));
+        let highest = all().map(|candidate| effective_score(run, candidate)).max()?;
+        let good = all().filter(|&candidate| candidate.1 >= highest && effective_score(run, candidate) == highest);
+        return good.min_by(|&a, &b| compare(run, a, b, preferred));
     }
     let mut candidates = candidates(run, table);
     sort(run, &mut candidates, preferred);

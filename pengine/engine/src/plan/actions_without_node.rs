@@ -6,7 +6,8 @@ use crate::model::{ActionId, ActionKey, Cluster, NodeId, ResourceId, Role, Sched
 /// Gives each action without node the node that its resource leaves or gets. A resource that is active somewhere counts as
 /// started from here on (ACT-94 to ACT-96).
 pub fn assign_nodes(run: &mut SchedulerState<'_>) {
-    let leaves: Vec<ResourceId> = run.cluster.top.iter().flat_map(|&top| summary_leaves(&run.cluster, top)).collect();
+    let mut leaves = Vec::new();
+    run.cluster.top.iter().for_each(|&top| add_summary_leaves(&run.cluster, top, &mut leaves));
     for resource in leaves {
         assign_nodes_of(run, resource);
     }
@@ -16,14 +17,20 @@ pub fn assign_nodes(run: &mut SchedulerState<'_>) {
 /// comes last (ACT-95).
 #[must_use]
 pub fn summary_leaves(cluster: &Cluster, id: ResourceId) -> Vec<ResourceId> {
+    let mut leaves = Vec::new();
+    add_summary_leaves(cluster, id, &mut leaves);
+    leaves
+}
+
+fn add_summary_leaves(cluster: &Cluster, id: ResourceId, leaves: &mut Vec<ResourceId>) {
     if cluster[id].is_primitive() {
-        return vec![id];
+        return leaves.push(id);
     }
     let Some(bundle) = cluster[id].bundle() else {
-        return cluster[id].children.iter().flat_map(|&child| summary_leaves(cluster, child)).collect();
+        return cluster[id].children.iter().for_each(|&child| add_summary_leaves(cluster, child, leaves));
     };
     let parts = bundle.replicas.iter().flat_map(|at| [at.ip, at.container, at.connection, at.child]);
-    parts.flatten().flat_map(|part| summary_leaves(cluster, part)).collect()
+    parts.flatten().for_each(|part| add_summary_leaves(cluster, part, leaves));
 }
 
 fn assign_nodes_of(run: &mut SchedulerState<'_>, resource: ResourceId) {

@@ -3,7 +3,8 @@
 use crate::actions::{clear_fail_count, digest, ensure_action, order, set_reason, trigger_unfencing};
 use crate::cib::{ElementId, ElementRef, whole_minutes_text};
 use crate::model::{
-    ActionKey, DeferredCheck, KnownHistory, NodeId, OrderingKinds, Reason, ResourceId, SchedulerState, ScoreLine, Side, Task,
+    ActionKey, DeferredCheck, DigestCache, KnownHistory, NodeId, OrderingKinds, Reason, ResourceId, SchedulerState, ScoreLine,
+    Side, Task,
 };
 use crate::plan::recurring::{cancel, clean_up, stop_before_cancel};
 use crate::read::history::digests::{DigestComparison, compare_digests, differs_only_privately, restart_digest};
@@ -13,6 +14,7 @@ use crate::read::history::index::lists;
 use crate::read::history::order::{ActiveSpan, sorted_entries};
 use crate::read::history::{CountedFailures, update_fail_count};
 use rustc_hash::FxHashMap;
+use smallvec::SmallVec;
 
 /// Compares the histories of all nodes that take part with the configuration (HIST-87).
 pub fn check_all(run: &mut SchedulerState<'_>) {
@@ -34,9 +36,10 @@ pub fn check_all(run: &mut SchedulerState<'_>) {
             let Some(id) = history.attr("id") else { continue };
             let agent = AGENT.map(|name| history.attr(name));
             let found = namesakes.entry(id).or_insert_with(|| HistoryOwners::find(run, id, &rank));
-            let concerned = if found.share_agent(agent) { found.active_on(node) } else { &found.all };
-            for &resource in concerned {
-                check_history(run, node, resource, history);
+            if found.share_agent(agent) {
+                found.active_on(node).iter().for_each(|&resource| check_entries(run, node, resource, history));
+            } else {
+                found.all.iter().for_each(|&resource| check_history(run, node, resource, history));
             }
         }
     }
@@ -45,17 +48,17 @@ pub fn check_all(run: &mut SchedulerState<'_>) {
 /// The primitives that a history can belong to: all instances of a clone. The last one in the resource tree comes first.
 struct HistoryOwners {
     all: Vec<ResourceId>,
-    active: FxHashMap<NodeId, Vec<ResourceId>>,
+    active: FxHashMap<NodeId, SmallVec<[ResourceId; 2]>>,
     /// The agent that all of them are configured with. Nothing if there are several, or if a primitive is no longer configured.
     agent: Option<[Option<String>; 3]>,
 }
 
 impl HistoryOwners {
     fn find(run: &SchedulerState<'_>, name: &str, rank: &[usize]) -> Self {
-        let mut all = run.cluster.by_name.get(name).cloned().unwrap_or_default();
+        let mut all = run.cluster.by_name.get(name).map(|found| found.to_vec()).unwrap_or_default();
         all.retain(|&resource| run[resource].is_primitive());
         all.sort_by_key(|resource| std::cmp::Reverse(rank.get(resource.index()).copied()));
-        let mut active: FxHashMap<_, Vec<_>> = FxHashMap::default();
+        let mut active: FxHashMap<_, SmallVec<_>> = FxHashMap::default();
         for &resource in &all {
             for &node in &run[resource].active_on {
                 let there = active.entry(node).or_default();
@@ -66,14 +69,16 @@ impl HistoryOwners {
         }
         let agent = all.first().filter(|_| all.iter().all(|&resource| !run[resource].removed)).and_then(|&first| {
             let first = run.cluster.definitions.get(run[first].xml);
-            let is_same = |&resource: &ResourceId| differing(run, run[resource].xml, first).next().is_none();
+            let is_same = |&resource: &ResourceId| {
+                run[resource].xml == first.element_id() || differing(run, run[resource].xml, first).next().is_none()
+            };
             all.iter().all(is_same).then(|| AGENT.map(|name| first.attr(name).map(str::to_owned)))
         });
         Self { all, active, agent }
     }
 
     fn active_on(&self, node: NodeId) -> &[ResourceId] {
-        self.active.get(&node).map_or(&[], Vec::as_slice)
+        self.active.get(&node).map_or(&[], SmallVec::as_slice)
     }
 
     /// Returns whether all of them are configured with the agent of a history, so that it concerns only those that are active.
@@ -185,6 +190,8 @@ pub fn check_deferred(run: &mut SchedulerState<'_>) {
             clear_fail_count(run, check.resource, check.node, Reason::ParametersChanged);
         }
     }
+    // These were the last comparisons. The actions that come next can use the memory.
+    run.history.digests = DigestCache::default();
 }
 
 /// Checks an entry, and clears the fail count if the configuration changed: failures with other parameters don't count (ACT-41).

@@ -1,5 +1,7 @@
 //! The actions that take a primitive from its current role to its next one (ACT section 9).
 
+use smallvec::SmallVec;
+
 use crate::actions::{actions_on_node, ensure_action, ensure_fencing_action, order_after_unfencing, relate, set_reason};
 use crate::model::{ActionKey, MultipleActive, NodeId, OrderingKinds, Reason, ResourceId, Role, SchedulerState, Task};
 use crate::plan::{migration, recurring};
@@ -150,7 +152,7 @@ fn is_expected_node(run: &SchedulerState<'_>, id: ResourceId, node: Option<NodeI
 
 /// Stops a primitive on every node where it is active (ACT-54).
 fn stop(run: &mut SchedulerState<'_>, id: ResourceId, mut optional: bool) {
-    for node in run[id].active_on.clone() {
+    for node in SmallVec::<[NodeId; 4]>::from_slice(&run[id].active_on) {
         if is_expected_node(run, id, Some(node)) {
             continue;
         }

@@ -157,8 +157,10 @@ fn order_before_start(run: &mut SchedulerState<'_>, id: ResourceId, probe: Actio
         kinds |= OrderingKinds::UNRUNNABLE_BLOCKS;
     }
     order(run, Side::Action(probe), Side::Key(starts, ActionKey::once(Task::Start)), kinds);
-    let reload = Side::Key(starts, ActionKey::once(Task::ReloadAgent));
-    order(run, Side::Action(probe), reload, OrderingKinds::SEQUENCE);
+    if run.plan.may_reload(starts) {
+        let reload = Side::Key(starts, ActionKey::once(Task::ReloadAgent));
+        order(run, Side::Action(probe), reload, OrderingKinds::SEQUENCE);
+    }
 }
 
 /// Plans the probes of a clone: each instance of a unique clone, one instance of an anonymous clone (INST-75).

@@ -61,11 +61,14 @@ fn create_active(run: &mut SchedulerState<'_>, id: ResourceId, op: &Op, node: No
 fn order_monitor(run: &mut SchedulerState<'_>, id: ResourceId, monitor: ActionId) {
     let follows = OrderingKinds::FIRST_IMPLIES_THEN | OrderingKinds::UNRUNNABLE_BLOCKS;
     let in_order = OrderingKinds::SEQUENCE | OrderingKinds::UNRUNNABLE_BLOCKS;
+    let may_reload = run.plan.may_reload(id);
     let mut after = |task: Task, kinds: OrderingKinds| {
         order(run, Side::Key(id, ActionKey::once(task)), Side::Action(monitor), kinds);
     };
     after(Task::Start, follows);
-    after(Task::ReloadAgent, follows);
+    if may_reload {
+        after(Task::ReloadAgent, follows);
+    }
     let (role, next) = (run[id].role, run[id].next_role);
     let mut after = |task: Task| order(run, Side::Key(id, ActionKey::once(task)), Side::Action(monitor), in_order);
     if next == Role::Promoted {

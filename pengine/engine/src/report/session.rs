@@ -75,15 +75,19 @@ pub struct Session {
     pub complete: bool,
 }
 
-/// Writers that take the graphs while they are made. What a writer takes isn't in the [`Session`]. A writer that fails gets no more text,
-/// and has to remember its error.
+/// What a program can offer to make a simulation cheaper.
+///
+/// A writer takes a graph while it is made, and then the [`Session`] doesn't have it. A writer that fails gets no more text, and has to
+/// remember its error.
 #[doc(hidden)]
 #[derive(Default)]
-pub struct GraphWriters<'w> {
-    /// For the XML.
+pub struct Shortcuts<'w> {
+    /// The writer for the XML.
     pub graph: Option<&'w mut dyn Write>,
-    /// For Graphviz.
+    /// The writer for Graphviz.
     pub dot: Option<&'w mut dyn Write>,
+    /// The process ends soon, so the plan need not be freed piece by piece.
+    pub exits_next: bool,
 }
 
 /// Receives the results of a simulation phase by phase, and presents them.
@@ -110,20 +114,20 @@ pub(crate) trait Presenter {
 ///
 /// If an injection or the execution fails. Then there is no output.
 pub fn simulate(cib: Cib, options: &SessionOptions) -> Result<Session, SimulateError> {
-    simulate_into(cib, options, GraphWriters::default())
+    simulate_with(cib, options, Shortcuts::default())
 }
 
-/// Does the same as [`simulate`], without keeping whole graphs in memory.
+/// Does the same as [`simulate`], with less time and memory.
 ///
 /// # Errors
 ///
 /// The same. The writers may have got their texts before.
 #[doc(hidden)]
-pub fn simulate_into(cib: Cib, options: &SessionOptions, writers: GraphWriters<'_>) -> Result<Session, SimulateError> {
+pub fn simulate_with(cib: Cib, options: &SessionOptions, shortcuts: Shortcuts<'_>) -> Result<Session, SimulateError> {
     let time = EffectiveTime::of(&cib, options.datetime.as_deref(), options.real_now);
     let page = Page::new(options.show_scores && options.quiet);
     let mut view = View { page, options, time: &time };
-    let mut session = run_phases(cib, options, &time, &mut view, writers)?;
+    let mut session = run_phases(cib, options, &time, &mut view, shortcuts)?;
     session.output = view.page.finish();
     Ok(session)
 }
@@ -136,7 +140,7 @@ pub fn simulate_into(cib: Cib, options: &SessionOptions, writers: GraphWriters<'
 pub fn simulate_report(cib: Cib, options: &SessionOptions) -> Result<(Session, SimulationReport), SimulateError> {
     let time = EffectiveTime::of(&cib, options.datetime.as_deref(), options.real_now);
     let mut recorder = Recorder::new(options, &time);
-    let mut session = run_phases(cib, options, &time, &mut recorder, GraphWriters::default())?;
+    let mut session = run_phases(cib, options, &time, &mut recorder, Shortcuts::default())?;
     let (report, notes) = recorder.finish();
     session.output = notes;
     Ok((session, report))
@@ -148,7 +152,7 @@ fn run_phases(
     options: &SessionOptions,
     time: &EffectiveTime,
     presenter: &mut impl Presenter,
-    writers: GraphWriters<'_>,
+    shortcuts: Shortcuts<'_>,
 ) -> Result<Session, SimulateError> {
     cib.notes().iter().for_each(|note| presenter.note(note));
     let settings_now = settings(time, options, options.sanitized);
@@ -167,7 +171,7 @@ fn run_phases(
     }
 
     let Schedule { mut run, selection, .. } = snapshot.schedule();
-    let graph = match writers.graph {
+    let graph = match shortcuts.graph {
         Some(writer) => {
             _ = write_graph(&run, &selection, writer);
             None
@@ -175,7 +179,7 @@ fn run_phases(
         None => options.graph.then(|| graph(&run, &selection)),
     };
     let transition = options.transition.then(|| Transition::of(&run, &selection));
-    let dot = options.dot.and_then(|dot_options| match writers.dot {
+    let dot = options.dot.and_then(|dot_options| match shortcuts.dot {
         Some(writer) => {
             _ = write_dot(&run, &selection, dot_options, writer);
             None
@@ -196,6 +200,10 @@ fn run_phases(
             let settings_then = settings(time, options, false);
             presenter.revised_status(&mut Snapshot::read(&cib, &settings_then).run);
         }
+    } else if shortcuts.exits_next {
+        std::mem::forget(run);
+    } else {
+        drop(run);
     }
     Ok(Session { output: Vec::new(), transition, graph, dot, input, cib, complete })
 }

@@ -46,11 +46,14 @@ pub fn write_dot(run: &SchedulerState<'_>, selection: &Selection, options: DotOp
     out.text.push_str(" digraph \"g\" {\n");
     for id in actions().rev() {
         let Some((style, color, font)) = style_of(run, selection, id, options) else { continue };
-        out.text.extend(["\"", names.get(id), "\" [ style=", style, " color=\"", color, "\" fontcolor=\"", font, "\"]\n"]);
+        push_all(
+            &mut out.text,
+            ["\"", names.get(id), "\" [ style=", style, " color=\"", color, "\" fontcolor=\"", font, "\"]\n"],
+        );
         out.pass_on()?;
     }
     for (first, then, style) in actions().rev().flat_map(edges_to) {
-        out.text.extend(["\"", names.get(first), "\" -> \"", names.get(then), "\" [ style = ", style, "]\n"]);
+        push_all(&mut out.text, ["\"", names.get(first), "\" -> \"", names.get(then), "\" [ style = ", style, "]\n"]);
         out.pass_on()?;
     }
     out.text.push_str("}\n");
@@ -140,7 +143,7 @@ fn write_name(run: &SchedulerState<'_>, id: ActionId, options: DotOptions, out: 
         (None, None) => push_key(run, id, out),
     }
     if let Some(host) = host {
-        out.extend([" ", host]);
+        push_all(out, [" ", host]);
     }
     if options.numbers {
         write!(out, " ({})", id.index() + 1)?;
@@ -149,5 +152,15 @@ fn write_name(run: &SchedulerState<'_>, id: ActionId, options: DotOptions, out: 
 }
 
 fn push_key(run: &SchedulerState<'_>, id: ActionId, out: &mut String) {
-    out.extend(key_pieces(run, id, &mut itoa::Buffer::new()).into_iter().filter(|piece| !piece.is_empty()));
+    push_all(out, key_pieces(run, id, &mut itoa::Buffer::new()));
+}
+
+/// Adds pieces to a text. Inlined, the constant ones are copied without a call.
+#[inline(always)]
+fn push_all<const COUNT: usize>(out: &mut String, pieces: [&str; COUNT]) {
+    for piece in &pieces {
+        if !piece.is_empty() {
+            out.push_str(piece);
+        }
+    }
 }

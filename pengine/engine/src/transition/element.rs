@@ -267,6 +267,7 @@ pub(super) fn action_key<'r>(run: &'r SchedulerState<'_>, id: ActionId) -> Text<
 }
 
 /// The same key in pieces, of which some are empty.
+#[inline]
 pub(super) fn key_pieces<'a>(run: &'a SchedulerState<'_>, id: ActionId, digits: &'a mut itoa::Buffer) -> [&'a str; 7] {
     let Action { name, resource, key, .. } = &run[id];
     if let Some(name) = name {

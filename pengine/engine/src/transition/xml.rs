@@ -112,14 +112,19 @@ impl Tag for ElementWriter<'_, '_> {
     }
 
     fn write_names(self, with_lock: bool, out: &mut String) -> fmt::Result {
-        self.names(with_lock, |name, pieces| {
-            out.push(' ');
-            out.push_str(name);
-            out.push_str("=\"");
-            // Writing into a string can't fail.
-            pieces.iter().filter(|piece| !piece.is_empty()).for_each(|piece| _ = write_escaped(out, piece));
-            out.push('"');
-        });
+        // Inlined, each name is a constant, and is copied without a call.
+        self.names(
+            with_lock,
+            #[inline(always)]
+            |name, pieces| {
+                out.push(' ');
+                out.push_str(name);
+                out.push_str("=\"");
+                // Writing into a string can't fail.
+                pieces.iter().filter(|piece| !piece.is_empty()).for_each(|piece| _ = write_escaped(out, piece));
+                out.push('"');
+            },
+        );
         Ok(())
     }
 }

@@ -47,8 +47,8 @@ fn note_unknown_resource<'d>(collector: &mut FindingCollector<'d>, cluster: &Clu
     if clone_around(collector, name).is_some() {
         return;
     }
-    let known = cluster.by_name.keys().chain(cluster.templates.keys()).chain(cluster.tags.keys());
-    let suggestion = collector.suggest(name, known.map(String::as_str));
+    let known = cluster.templates.keys().chain(cluster.tags.keys()).map(String::as_str);
+    let suggestion = collector.suggest(name, cluster.by_name.keys().map(|name| name.as_str()).chain(known));
     let (place, attribute) = reference_to(constraint, name);
     let message = format!("there is no resource, template or tag '{name}'{suggestion}");
     collector.note(Code::DanglingReference, place, attribute, message);

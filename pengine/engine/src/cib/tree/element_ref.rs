@@ -60,6 +60,14 @@ impl<'t> ElementRef<'t> {
         })
     }
 
+    /// The same with the names as bytes. These need no test for the borders of characters, which counts in large histories.
+    pub(crate) fn attributes_by_bytes(self) -> impl Iterator<Item = (&'t [u8], &'t str)> {
+        self.list().iter().map(move |&attribute| {
+            let (name, value) = self.tree.parts(attribute);
+            (self.tree.names.bytes(name), self.tree.read(&value))
+        })
+    }
+
     /// Returns the parent element.
     #[must_use]
     pub fn parent(self) -> Option<ElementRef<'t>> {

@@ -87,6 +87,13 @@ impl Names {
         self.text.get(span.start as usize..span.end as usize).unwrap_or_default()
     }
 
+    /// Returns the bytes of a name.
+    #[inline]
+    pub fn bytes(&self, id: NameId) -> &[u8] {
+        let Some(span) = self.spans.get(id.index()) else { return &[] };
+        self.text.as_bytes().get(span.start as usize..span.end as usize).unwrap_or_default()
+    }
+
     /// Returns the name as it begins an attribute in most documents, with the quotation mark of the value.
     pub fn begin_of_attribute(&self, id: NameId) -> Option<&[u8]> {
         let span = self.spans.get(id.index())?;

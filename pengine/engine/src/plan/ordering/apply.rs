@@ -62,7 +62,7 @@ pub(super) fn resource_of(run: &SchedulerState<'_>, side: Side) -> Option<Resour
 fn add(run: &SchedulerState<'_>, side: Side, actions: &mut Vec<ActionId>) {
     match side {
         Side::Action(action) => actions.push(action),
-        Side::Key(resource, key) => actions.extend(find(run, resource, key)),
+        Side::Key(resource, key) => actions.extend_from_slice(find(run, resource, key)),
     }
 }
 
@@ -81,10 +81,12 @@ fn add_firsts(run: &mut SchedulerState<'_>, ordering: Ordering, firsts: &mut Vec
     add(run, ordering.first, firsts);
     let Side::Key(resource, key) = ordering.first else { return };
     let is_settled = |task: Task, role: Role| key.task == task && key.notify.is_none() && run.cluster.role_of(resource) == role;
-    let may_be_missing = resource_of(run, ordering.then) == Some(resource)
-        || is_settled(Task::Stop, Role::Stopped)
-        || is_settled(Task::Demote, Role::Unpromoted);
-    if firsts.is_empty() && !may_be_missing {
+    let may_be_missing = || {
+        resource_of(run, ordering.then) == Some(resource)
+            || is_settled(Task::Stop, Role::Stopped)
+            || is_settled(Task::Demote, Role::Unpromoted)
+    };
+    if firsts.is_empty() && !may_be_missing() {
         firsts.push(ensure_action(run, resource, key, None, true));
     }
 }

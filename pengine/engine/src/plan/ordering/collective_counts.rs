@@ -63,8 +63,11 @@ pub(super) fn count(
 }
 
 fn count_parts(run: &SchedulerState<'_>, collective: ResourceId, task: Task) -> Option<TaskCounts> {
+    let parts = parts(run, collective, task);
     let mut task_counts = TaskCounts::default();
-    for part in parts(run, collective, task) {
+    task_counts.flags_by_part.reserve(parts.len());
+    task_counts.counts.reserve(parts.len().min(run.cluster.nodes.len()) + 1);
+    for part in parts {
         if !run[part].is_primitive() {
             return None;
         }

@@ -8,6 +8,7 @@ use crate::plan::ordering::apply::resource_of;
 use petgraph::Direction::{Incoming, Outgoing};
 use petgraph::visit::EdgeRef;
 use rustc_hash::FxHashSet;
+use smallvec::SmallVec;
 
 /// Orders all probes.
 pub(super) fn order_all(run: &mut SchedulerState<'_>) {
@@ -34,7 +35,7 @@ struct RestartReachability {
 impl RestartReachability {
     fn find(run: &SchedulerState<'_>) -> Self {
         let mut reaches = vec![false; run.plan.graph.node_count()];
-        let mut open: Vec<ActionId> = run.plan.graph.node_indices().filter(|&at| !restart_of(run, at).is_empty()).collect();
+        let mut open: Vec<ActionId> = run.plan.graph.node_indices().filter(|&at| restart_of(run, at).next().is_some()).collect();
         for &at in &open {
             reaches[at.index()] = true;
         }
@@ -52,15 +53,15 @@ impl RestartReachability {
 }
 
 /// Returns the stops that belong to a start, or the demotions that belong to a promotion. Pseudo-actions don't count.
-fn restart_of(run: &SchedulerState<'_>, action: ActionId) -> Vec<ActionId> {
+fn restart_of<'r>(run: &'r SchedulerState<'_>, action: ActionId) -> impl Iterator<Item = ActionId> + 'r {
     let undone = match run[action].task {
-        Task::Start => Task::Stop,
-        Task::Promote => Task::Demote,
-        _ => return Vec::new(),
+        Task::Start => Some(Task::Stop),
+        Task::Promote => Some(Task::Demote),
+        _ => None,
     };
-    let Some(resource) = run[action].resource.filter(|&resource| run[resource].is_primitive()) else { return Vec::new() };
-    let found = run.plan.with_key(resource, ActionKey::once(undone));
-    found.iter().copied().filter(|&at| !run[at].pseudo).collect()
+    let found = undone.zip(run[action].resource).filter(|&(_, resource)| run[resource].is_primitive());
+    let found = found.map_or(&[][..], |(undone, resource)| run.plan.with_key(resource, ActionKey::once(undone)));
+    found.iter().copied().filter(|&at| !run[at].pseudo)
 }
 
 /// Returns whether a walk may go on from one action to the next, whatever the probe is.
@@ -78,7 +79,7 @@ fn is_member_of(run: &SchedulerState<'_>, member: ActionId, collective: ActionId
 /// Orders the stops that a probe may cause after the probe (step 1 of ORD-60).
 fn order_before_restarts(run: &mut SchedulerState<'_>, resource: ResourceId, probe: ActionId, restarts: &RestartReachability) {
     let top = run.cluster.top_of(resource);
-    let followers: Vec<(ActionId, OrderingKinds)> =
+    let followers: SmallVec<[(ActionId, OrderingKinds); 4]> =
         run.plan.graph.edges_directed(probe, Outgoing).map(|edge| (edge.target(), edge.weight().after)).collect();
     for (then, kinds) in followers {
         let is_top_start =
@@ -118,7 +119,7 @@ impl ProbeWalk {
                 continue;
             }
             if run[at].resource != Some(self.resource) {
-                for stop in restart_of(run, at) {
+                for stop in restart_of(run, at).collect::<Vec<_>>() {
                     relate(run, self.probe, stop, OrderingKinds::SEQUENCE);
                 }
             }

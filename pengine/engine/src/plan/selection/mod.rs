@@ -59,8 +59,8 @@ impl Selector {
     }
 
     fn add_own(&mut self, run: &mut SchedulerState<'_>, id: ResourceId) {
-        for action in run[id].actions.clone().into_iter().rev() {
-            self.consider(run, action);
+        for index in (0..run[id].actions.len()).rev() {
+            self.consider(run, run[id].actions[index]);
         }
     }
 

@@ -1,7 +1,10 @@
 //! Compares the parameters that an operation ran with and the current ones (HIST section 15).
 
+use std::sync::Arc;
+
 use crate::actions::digest::{digest_of, is_listed, parameter_set, secure_digest};
-use crate::model::{ActionKey, Digests, NodeId, ResourceId, SchedulerState};
+use crate::cib::NameValues;
+use crate::model::{ActionKey, DigestedParameters, Digests, NodeId, ResourceId, SchedulerState};
 use crate::read::history::entry::HistoryEntry;
 
 /// The result of comparing digests (HIST-85).
@@ -38,7 +41,7 @@ pub fn compare_digests(
     let comparison = match entry.digest {
         _ if restart_differs => DigestComparison::Restart,
         None => DigestComparison::Unknown,
-        Some(digest) if *digest == *digests.all => DigestComparison::Match,
+        Some(digest) if digest == digests.all.digest => DigestComparison::Match,
         Some(_) if digests.needs_restart => DigestComparison::Restart,
         Some(_) => DigestComparison::Changed,
     };
@@ -50,7 +53,7 @@ pub fn compare_digests(
     comparison
 }
 
-/// Whether all parameters that aren't private are the same.
+/// Whether all parameters that aren't private are the same. Only a sanitized CIB needs this.
 pub fn differs_only_privately(
     run: &mut SchedulerState<'_>,
     resource: ResourceId,
@@ -59,7 +62,9 @@ pub fn differs_only_privately(
 ) -> bool {
     let key = entry.action_key(run);
     let digests = digests(run, resource, node, entry, key);
-    entry.secure_digest.is_some() && entry.secure_digest == digests.secure.as_deref()
+    let first = HistoryEntry::read(run.cib.element(digests.entry));
+    let secure = |run| secure_digest(run, resource, node, &digests.all.values, first.feature_set, first.secure_names);
+    entry.secure_digest.is_some_and(|recorded| recorded == secure(run))
 }
 
 fn digests(
@@ -74,21 +79,29 @@ fn digests(
         return known.clone();
     }
     let set = parameter_set(run, resource, node, key);
+    let all = digest_all(run, resource, key, set.parameters);
     let restart = restart_digest(run, entry).map(|_| match entry.restart_names {
-        None => digest_of(&set.parameters),
+        None => all.digest.as_str().into(),
         Some(names) => {
-            let mut limited = set.parameters.clone();
+            let mut limited = all.values.clone();
             limited.retain(|name| is_listed(names, name));
-            digest_of(&limited)
+            digest_of(&limited).into()
         }
     });
-    let secure = run.settings.sanitized.then(|| secure_digest(run, resource, node, &set, entry.feature_set, entry.secure_names));
-    let digests = Digests {
-        all: digest_of(&set.parameters).into(),
-        restart: restart.map(Into::into),
-        secure: secure.map(Into::into),
-        needs_restart: set.has_op_parameters && key.interval == 0,
-    };
+    let digests = Digests { all, restart, entry: entry.element, needs_restart: set.has_op_parameters && key.interval == 0 };
     run.history.digests.digests.insert(place, digests.clone());
     digests
+}
+
+fn digest_all(run: &mut SchedulerState<'_>, resource: ResourceId, key: ActionKey, values: NameValues) -> Arc<DigestedParameters> {
+    let place = run[resource].instance.map(|_| (run[resource].xml, key));
+    let of_instances = &mut run.history.digests.of_instances;
+    if let Some(known) = place.and_then(|place| of_instances.get(&place))
+        && known.values.iter().eq(&values)
+    {
+        return Arc::clone(known);
+    }
+    let digested = Arc::new(DigestedParameters { digest: digest_of(&values), values });
+    of_instances.extend(place.map(|place| (place, Arc::clone(&digested))));
+    digested
 }

@@ -89,27 +89,27 @@ impl<'c> HistoryEntry<'c> {
     /// Reads an `lrm_rsc_op`.
     pub fn read(element: ElementRef<'c>) -> Self {
         let mut entry = Self::empty(element.element_id());
-        for (name, value) in element.attributes() {
+        for (name, value) in element.attributes_by_bytes() {
             let field = match name {
-                "id" => &mut entry.id,
-                "operation" => &mut entry.operation,
-                "operation_key" => &mut entry.operation_key,
-                "interval" => &mut entry.interval,
-                "call-id" => &mut entry.call_id,
-                "op-status" => &mut entry.op_status,
-                "rc-code" => &mut entry.rc_code,
-                "on_node" => &mut entry.on_node,
-                "transition-key" => &mut entry.transition_key,
-                "transition-magic" => &mut entry.transition_magic,
-                "migrate_source" => &mut entry.migrate_source,
-                "migrate_target" => &mut entry.migrate_target,
-                "crm_feature_set" => &mut entry.feature_set,
-                "op-digest" => &mut entry.digest,
-                "op-restart-digest" => &mut entry.restart_digest,
-                "op-secure-digest" => &mut entry.secure_digest,
-                "op-force-restart" => &mut entry.restart_names,
-                "op-secure-params" => &mut entry.secure_names,
-                "last-rc-change" => {
+                b"id" => &mut entry.id,
+                b"operation" => &mut entry.operation,
+                b"operation_key" => &mut entry.operation_key,
+                b"interval" => &mut entry.interval,
+                b"call-id" => &mut entry.call_id,
+                b"op-status" => &mut entry.op_status,
+                b"rc-code" => &mut entry.rc_code,
+                b"on_node" => &mut entry.on_node,
+                b"transition-key" => &mut entry.transition_key,
+                b"transition-magic" => &mut entry.transition_magic,
+                b"migrate_source" => &mut entry.migrate_source,
+                b"migrate_target" => &mut entry.migrate_target,
+                b"crm_feature_set" => &mut entry.feature_set,
+                b"op-digest" => &mut entry.digest,
+                b"op-restart-digest" => &mut entry.restart_digest,
+                b"op-secure-digest" => &mut entry.secure_digest,
+                b"op-force-restart" => &mut entry.restart_names,
+                b"op-secure-params" => &mut entry.secure_names,
+                b"last-rc-change" => {
                     entry.last_rc_change = parse_integer(value);
                     continue;
                 }

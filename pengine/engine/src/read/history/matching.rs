@@ -103,7 +103,8 @@ fn free_instance(run: &mut SchedulerState<'_>, clone: ResourceId, base: &str) ->
 }
 
 fn primitive_named(run: &SchedulerState<'_>, instance: ResourceId, name: &str) -> Option<ResourceId> {
-    let mut parts = run.cluster.tree_of(instance).into_iter();
+    // An instance is a primitive, or a group of primitives.
+    let mut parts = std::iter::once(instance).chain(run[instance].children.iter().copied());
     parts.find(|&part| run[part].is_primitive() && (run[part].id == name || run[part].xml_id == name))
 }
 

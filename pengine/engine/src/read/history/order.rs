@@ -8,7 +8,9 @@ use crate::read::history::entry::HistoryEntry;
 
 /// Returns the entries of an `lrm_resource`, oldest first.
 pub fn sorted_entries<'c>(history: ElementRef<'c>) -> Vec<HistoryEntry<'c>> {
-    let mut entries: Vec<_> = history.children_named("lrm_rsc_op").map(HistoryEntry::read).collect();
+    // Entries are large, and most histories have only one or two.
+    let mut entries = Vec::with_capacity(history.children().count());
+    entries.extend(history.children_named("lrm_rsc_op").map(HistoryEntry::read));
     // Among equal entries, the later element comes first (HIST-26).
     entries.reverse();
     merge_sort(&mut entries, &mut compare);

@@ -78,7 +78,7 @@ fn build_inner<'c>(
     add_name_value_set(tree, element, "meta_attributes", &values);
     let definition = crate::read::resources::definition::define(run, DefinitionSource::Created(element), None)?;
     let inner = crate::read::resources::allocate(run, &definition, Some(bundle), None);
-    run[inner].meta = crate::read::resources::meta::read(run, inner);
+    run[inner].meta = crate::read::resources::meta::read(run, inner).into();
     crate::read::resources::properties::derive_settings(run, inner);
     crate::read::resources::clone::build_instances(run, inner, content.parent()?)?;
     crate::read::resources::add_default_nodes(run, inner);
@@ -238,7 +238,7 @@ fn build_connection(
     run[node].connection = Some(connection);
     run[node].attributes.insert("#kind", "container");
     if let Some(address) = &replica.address {
-        run[child].meta.insert("external-ip", address.clone());
+        run[child].meta.change().insert("external-ip", address.clone());
     }
     Some(connection)
 }
@@ -283,7 +283,7 @@ fn copy_inner_settings(run: &mut SchedulerState<'_>, bundle: ResourceId, inner: 
     let last = replicas.last().and_then(|replica| replica.child);
     if let Some(target) = last.and_then(|child| run[child].meta("container-attribute-target")).map(str::to_owned) {
         for at in [bundle, inner] {
-            run[at].meta.insert("container-attribute-target", target.clone());
+            run[at].meta.change().insert("container-attribute-target", target.clone());
         }
     }
 }

@@ -1,8 +1,9 @@
 //! Reads clones and creates their instances (RSC-71 to RSC-84).
 
 use crate::base::limits::UsedLimits;
+use crate::base::number_text::digits;
 use crate::cib::{ElementRef, is_true, leading_integer};
-use crate::model::{CloneConfig, Definition, Kind, ResourceId, SchedulerState};
+use crate::model::{CloneConfig, Definition, INSTANCE_NUMBER, Kind, ResourceId, SchedulerState, copy_scores};
 use crate::read::resources::definition::DefinitionSource;
 
 /// What agents of a class support (RSC-70).
@@ -36,7 +37,7 @@ pub(super) fn build_instances(run: &mut SchedulerState<'_>, clone: ResourceId, s
     let content = source.children().find(|child| matches!(child.name(), "primitive" | "group"))?;
     read_numbers(run, clone, content);
     let unique = run[clone].unique;
-    let meta = &mut run[clone].meta;
+    let meta = run[clone].meta.change();
     // The instances inherit this stickiness. That of the clone itself stays 0 (RSC-45).
     meta.insert_new("resource-stickiness", "1");
     meta.insert("globally-unique", unique.to_string());
@@ -47,8 +48,33 @@ pub(super) fn build_instances(run: &mut SchedulerState<'_>, clone: ResourceId, s
         if count >= max.max(1) {
             return Some(());
         }
-        create_instance(run, clone)?;
+        match run[clone].children[..] {
+            // The first instance can still change the clone, by making it anonymous. From the second one on all are read alike.
+            [.., before, last] if is_plain_instance(run, before) && is_plain_instance(run, last) => {
+                copy_instance(run, clone, last)
+            }
+            _ => _ = create_instance(run, clone)?,
+        }
     }
+}
+
+/// Whether an instance is a primitive, and has its number as the meta-attribute `clone`. A set of the configuration can replace that.
+fn is_plain_instance(run: &SchedulerState<'_>, id: ResourceId) -> bool {
+    let number = run[id].meta(INSTANCE_NUMBER).and_then(|text| text.parse().ok());
+    run[id].is_primitive() && number == run[id].instance
+}
+
+/// Creates the next instance as a copy of the last one. That is much faster than reading its settings again.
+fn copy_instance(run: &mut SchedulerState<'_>, clone: ResourceId, last: ResourceId) {
+    let mut copy = run[last].clone();
+    let number = copy.instance.map_or(0, |number| number + 1);
+    copy.instance = Some(number);
+    copy.id.truncate(copy.xml_id.len());
+    copy.id.extend([":", &digits(number)]);
+    copy.meta.renumber(number);
+    let instance = run.cluster.resources.alloc(copy);
+    copy_scores(run, last, instance);
+    run[clone].children.push(instance);
 }
 
 fn read_numbers(run: &mut SchedulerState<'_>, clone: ResourceId, content: ElementRef<'_>) {
@@ -88,7 +114,7 @@ fn create_instance(run: &mut SchedulerState<'_>, clone: ResourceId) -> Option<Re
     }
     run[clone].children.push(instance);
     run[clone].clone_config_mut()?.in_order = false;
-    run[instance].meta.insert("clone-max", max.to_string());
+    run[instance].meta.change().insert("clone-max", max.to_string());
     Some(instance)
 }
 
@@ -124,6 +150,6 @@ fn force_anonymous(run: &mut SchedulerState<'_>, clone: ResourceId, primitive: R
     affected.push(primitive);
     for at in affected {
         run[at].unique = false;
-        run[at].meta.insert("globally-unique", "false");
+        run[at].meta.change().insert("globally-unique", "false");
     }
 }

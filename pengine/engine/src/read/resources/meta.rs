@@ -1,7 +1,7 @@
 //! Reads a resource's meta-attributes from all sources. The first source that has a value wins (CIB-116).
 
 use crate::cib::{Agent, IdScope, NameValues, NextChange, RuleInput, read_sets};
-use crate::model::{ResourceId, SchedulerState};
+use crate::model::{INSTANCE_NUMBER, ResourceId, SchedulerState};
 
 /// Returns all meta-attributes of a resource.
 pub(super) fn read(run: &mut SchedulerState<'_>, resource: ResourceId) -> NameValues {
@@ -22,7 +22,7 @@ fn collect(run: &SchedulerState<'_>, resource: ResourceId, change: &mut NextChan
 
     let mut values = NameValues::default();
     if let Some(number) = cluster[resource].instance {
-        values.insert("clone", number.to_string());
+        values.insert(INSTANCE_NUMBER, number.to_string());
     }
     merge(&mut values, own.attributes().filter(|(_, value)| !value.is_empty()));
     let mut read = |at: ResourceId, values: &mut NameValues| {
@@ -42,7 +42,7 @@ fn collect(run: &SchedulerState<'_>, resource: ResourceId, change: &mut NextChan
         read_sets(defaults.children(), "meta_attributes", scope, &input, words, &mut values, change);
     }
     if let Some(parent) = cluster[resource].parent {
-        merge(&mut values, cluster[parent].meta.iter().map(|(name, value)| (name.as_str(), value.as_str())));
+        merge(&mut values, cluster[parent].meta.all().iter().map(|(name, value)| (name.as_str(), value.as_str())));
     }
     values
 }

@@ -16,7 +16,7 @@ pub mod removed;
 use crate::base::limits::{Limits, UsedLimits};
 use crate::cib::{ElementId, ElementRef};
 use crate::model::{
-    Definition, ElementKind, Group, Kind, NameSet, Problem, Resource, ResourceId, SchedulerState, Template, allow_node,
+    Definition, ElementKind, Group, Kind, NameSet, Problem, Resource, ResourceId, SchedulerState, Template, allow_nodes,
 };
 use crate::read::nodes;
 use crate::read::resources::definition::{DefinitionSource, define};
@@ -92,8 +92,7 @@ fn add_top(run: &mut SchedulerState<'_>, resource: ResourceId) {
 
 fn index_tree(run: &mut SchedulerState<'_>, resource: ResourceId) {
     for at in run.cluster.tree_of(resource) {
-        let id = run[at].id.clone();
-        run.cluster.index_name(&id, at);
+        run.cluster.index_id(at);
     }
 }
 
@@ -115,7 +114,7 @@ fn build<'c>(
 ) -> Option<ResourceId> {
     let definition = define(run, source, instance)?;
     let resource = allocate(run, &definition, parent, instance);
-    run[resource].meta = meta::read(run, resource);
+    run[resource].meta = meta::read(run, resource).into();
     properties::derive_settings(run, resource);
     let built = match definition.kind {
         ElementKind::Primitive => clone::apply_agent_class(run, resource),
@@ -177,10 +176,5 @@ fn add_default_nodes(run: &mut SchedulerState<'_>, resource: ResourceId) {
     if !symmetric && !is_guest_connection || symmetric && run[resource].exclusive_discovery {
         return;
     }
-    for index in 0..run.cluster.node_order.len() {
-        let node = run.cluster.node_order[index];
-        if !symmetric || run[node].discovery != crate::model::Discovery::Never {
-            allow_node(run, resource, node);
-        }
-    }
+    allow_nodes(run, resource, |node| !symmetric || node.discovery != crate::model::Discovery::Never);
 }

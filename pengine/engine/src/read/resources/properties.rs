@@ -40,7 +40,7 @@ pub(super) fn derive_settings(run: &mut SchedulerState<'_>, id: ResourceId) {
     resource.notify = value("notify").is_some_and(is_true);
     resource.is_connection = connection;
     // The connection of a remote node can migrate by default. That of a guest or bundle node moves with its launcher.
-    let is_remote_connection = connection && !meta.contains_key("container");
+    let is_remote_connection = connection && value("container").is_none();
     resource.may_migrate = value("allow-migrate").map_or(is_remote_connection, is_true);
     if let Some(managed) = value("is-managed").filter(|text| !text.eq_ignore_ascii_case("default")) {
         resource.managed = is_true(managed);
@@ -57,7 +57,7 @@ pub(super) fn derive_settings(run: &mut SchedulerState<'_>, id: ResourceId) {
     resource.migration_threshold = threshold.unwrap_or(Score::INFINITY);
     resource.fencing_device = fencing_device;
     resource.failure_timeout_ms = value("failure-timeout").and_then(parse_interval_ms).unwrap_or(0);
-    let launched = meta.contains_key("container");
+    let launched = value("container").is_some();
     resource.meta = meta;
 
     run.cluster.fencing_device_exists |= fencing_device;

@@ -82,14 +82,10 @@ impl<'c> Rule<'c> {
 
     fn passes(&self, run: &mut SchedulerState<'_>, resource: ResourceId, node: NodeId, submatches: Option<&[String]>) -> bool {
         let parameters = self.reads_parameters.then(|| parameters(run, resource, Some(node)));
-        let none = NameValues::default();
+        let (none, meta) = (NameValues::default(), run[resource].meta.all());
         let input = RuleInput {
             node: Some(&run[node].attributes),
-            location: Some(LocationInput {
-                parameters: parameters.as_deref().unwrap_or(&none),
-                meta: &run[resource].meta,
-                submatches,
-            }),
+            location: Some(LocationInput { parameters: parameters.as_deref().unwrap_or(&none), meta: &meta, submatches }),
             ..run.cluster.rule_input()
         };
         let mut change = NextChange::default();
