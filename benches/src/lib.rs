@@ -104,8 +104,8 @@ impl Synthetic {
         self.document(&body)
     }
 
-    /// The same with a placement strategy and a default stickiness. Each primitive needs a CPU and some memory, and the nodes have a
-    /// quarter more than that.
+    /// The same with a placement strategy and a default stickiness. Each primitive needs a CPU and some memory, and the nodes have
+    /// room to spare.
     #[must_use]
     pub fn cib_with_capacities(&self, strategy: &str, stickiness: u32) -> String {
         let pair = |name: &str, value: &dyn Display| format!("<nvpair name=\"{name}\" value=\"{value}\"/>");
