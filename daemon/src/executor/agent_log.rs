@@ -84,10 +84,12 @@ impl<'a> AgentLog<'a> {
         loop {
             let done = timeout(POLL_INTERVAL, &mut work).await;
             // Most calls log nothing, and there is no file then.
-            let news = self.news(done.is_ok()).unwrap_or_default();
-            news.lines().for_each(|line| self.pass_on(line));
+            let news = self.news(done.is_ok());
+            news.iter().flat_map(|news| news.lines()).for_each(|line| self.pass_on(line));
             if let Ok(done) = done {
-                let _ = fs::remove_file(&self.path);
+                if !news.is_err_and(|error| error.kind() == io::ErrorKind::NotFound) {
+                    let _ = fs::remove_file(&self.path);
+                }
                 return (done, self.text.text());
             }
         }

@@ -129,8 +129,9 @@ impl Context {
         let delay = call.start_delay();
         let queued = Instant::now() + delay;
         let mut permit = tokio::select! {
-            permit = async { sleep(delay).await; self.acquire_permit(call).await } => Some(permit),
+            biased;
             () = call_limits::cancellation(cancelled.clone()) => None,
+            permit = self.acquire_permit(call, delay) => Some(permit),
         };
         let begun = Instant::now();
         let outcome = match &mut permit {
@@ -187,7 +188,11 @@ impl Context {
     }
 
     /// Waits until a call may run.
-    async fn acquire_permit(&self, call: &AgentCall) -> Permit {
+    async fn acquire_permit(&self, call: &AgentCall, delay: Duration) -> Permit {
+        // Even a timer without a delay would wake the daemon once more.
+        if !delay.is_zero() {
+            sleep(delay).await;
+        }
         self.orphans.wait_for(&call.resource).await;
         self.limits.acquire(call).await
     }

@@ -1,5 +1,6 @@
 //! Corosync: a process group for views and ordered messages, the quorum service, and the list of nodes in its map.
 
+mod event_queue;
 mod node;
 mod nodes;
 mod one_way_link;
@@ -19,6 +20,7 @@ use tokio::sync::watch;
 pub(crate) use self::node::CorosyncNode;
 pub use self::nodes::configured_name;
 
+use self::event_queue::{EventReceiver, event_queue};
 use self::one_way_link::OneWayLinkDetector;
 use self::own_messages::OwnMessages;
 use self::quorum_sync::{GroupEvent, QuorumSync};
@@ -193,15 +195,14 @@ impl Corosync {
             .map_err(|source| CorosyncError::Refused { what: "follow its list of nodes", source })?;
         retry(|| cpg::join(&group, GROUP)).map_err(|source| CorosyncError::Refused { what: "join its group", source })?;
 
-        let (events, waiting) = mpsc::channel();
-        // The receiver is still there.
-        let _ = events.send(CorosyncEvent::ConfigurationRead);
-        let (listener, counter, reader) = (group.clone(), events.clone(), events.clone());
-        thread::spawn(move || follow(&events, || cpg::dispatch(&listener, DispatchFlags::One)));
-        thread::spawn(move || follow(&counter, || quorum::dispatch(&count, DispatchFlags::One)));
-        thread::spawn(move || follow(&reader, || cmap::dispatch(&changes, DispatchFlags::One)));
-        let (parts, outgoing) = mpsc::channel();
         let own_messages = OwnMessages::new(self.id, inbox);
+        let (events, waiting) = event_queue(own_messages.clone());
+        events.send(CorosyncEvent::ConfigurationRead);
+        let (listener, counter, reader) = (group.clone(), events.clone(), events.clone());
+        thread::spawn(move || follow(|event| events.send(event), || cpg::dispatch(&listener, DispatchFlags::One)));
+        thread::spawn(move || follow(|event| counter.send(event), || quorum::dispatch(&count, DispatchFlags::One)));
+        thread::spawn(move || follow(|event| reader.send(event), || cmap::dispatch(&changes, DispatchFlags::One)));
+        let (parts, outgoing) = mpsc::channel();
         let listener = Listener {
             map,
             own_messages: own_messages.clone(),
@@ -211,7 +212,7 @@ impl Corosync {
             quorum: false,
             one_way_links: OneWayLinkDetector::new(self.id),
         };
-        thread::spawn(move || listener.run(&waiting));
+        thread::spawn(move || listener.run(waiting));
         thread::spawn(move || {
             send_all(|part| cpg::mcast_joined(&group, cpg::Guarantee::TypeAgreed, part), &outgoing, &own_messages)
         });
@@ -240,12 +241,12 @@ fn refuse_shutdowns() -> Result<(), CorosyncError> {
     retry(|| cfg::track_start(&corosync, cfg::TrackFlags::None))
         .map_err(|source| CorosyncError::Refused { what: "hear of its end", source })?;
     // The other services report a lost connection.
-    thread::spawn(move || follow(&mpsc::channel().0, || cfg::dispatch(&corosync, DispatchFlags::One)));
+    thread::spawn(move || follow(|_| false, || cfg::dispatch(&corosync, DispatchFlags::One)));
     Ok(())
 }
 
 /// Waits for events of one service, until the connection is lost.
-fn follow(sender: &mpsc::Sender<CorosyncEvent>, mut wait: impl FnMut() -> Result<(), CsError>) {
+fn follow(send: impl Fn(CorosyncEvent) -> bool, mut wait: impl FnMut() -> Result<(), CsError>) {
     loop {
         let result = wait();
         let mut events = EVENTS.take();
@@ -256,7 +257,7 @@ fn follow(sender: &mpsc::Sender<CorosyncEvent>, mut wait: impl FnMut() -> Result
         }
         let is_last = events.last().is_some_and(|event| matches!(event, CorosyncEvent::Lost(_)));
         for event in events {
-            if sender.send(event).is_err() {
+            if !send(event) {
                 return;
             }
         }
@@ -280,12 +281,12 @@ struct Listener {
 
 impl Listener {
     /// Passes events on to the node, in the right order.
-    fn run(mut self, waiting: &mpsc::Receiver<CorosyncEvent>) {
+    fn run(mut self, mut waiting: EventReceiver) {
         let mut sync = QuorumSync::default();
         let mut waits_until = None;
         loop {
             let wait = waits_until.map_or(QUIET, |at: Instant| at.saturating_duration_since(Instant::now()));
-            let events = match waiting.recv_timeout(wait) {
+            let events = match waiting.take(wait) {
                 Ok(CorosyncEvent::Group(event)) => sync.handle_group_event(event),
                 Ok(CorosyncEvent::Quorum(quorum, nodes)) => {
                     self.quorum = quorum;
@@ -328,6 +329,9 @@ impl Listener {
                 waits_until.get_or_insert(Instant::now() + Duration::from_millis(self.state.borrow().pause_ms()));
             }
             events.into_iter().for_each(|event| self.own_messages.forward(event));
+            if !sync.is_waiting() {
+                waiting.finish_taken();
+            }
         }
     }
 
@@ -338,7 +342,7 @@ impl Listener {
     }
 
     /// Ends corosync, so that the other nodes can continue. Then it ends the daemon in order, with its services.
-    fn leave(self, waiting: &mpsc::Receiver<CorosyncEvent>) {
+    fn leave(self, mut waiting: EventReceiver) {
         tracing::error!(
             "this node hears others, or they hear it, but not both: it leaves, so that they can go on. Look after the network between \
              the nodes, and then start corosync and pengined here"
@@ -349,7 +353,7 @@ impl Listener {
             return self.own_messages.inbox.send_blocking(NodeEvent::ConnectionLost(error.to_string()));
         }
         // Messages of the other nodes don't matter any more.
-        while waiting.recv_timeout(QUIET).is_ok() {}
+        while waiting.take(QUIET).is_ok() {}
         self.own_messages.continue_alone();
         self.own_messages.inbox.send_blocking(NodeEvent::Stop { leave_running: false });
     }
