@@ -204,6 +204,7 @@ fn a_move_whose_start_was_called_off_is_a_stop() {
     let (start, end) = (running.find("<constraints").unwrap(), running.find("</configuration>").unwrap());
     let moving = [&running[..start], to_bob, &running[end..]].concat().replace(r#" epoch="1""#, r#" epoch="2""#);
     let stopped = running.replace(r#"operation="start""#, r#"operation="stop""#).replace("1:1:0:1", "1:2:0:1");
+    let stopped = stopped.replace(r#" epoch="1""#, r#" epoch="3""#);
     let folder = tempfile::tempdir().unwrap();
     for (number, text) in [&running, &moving, &stopped].into_iter().enumerate() {
         fs::write(folder.path().join(format!("pe-input-{number}.xml")), text).unwrap();

@@ -138,7 +138,7 @@ fn what_is_removed_in_maintenance_keeps_its_order_after_a_refresh_and_in_two_cha
     let mut world = Site::of(3).running(GROUP);
     world.ask_extended(1, ExtendedRequest::Refresh { resource: "a".to_owned(), node: None });
     world.run_for(5_000);
-    world.change(1, replacement(&format!("{GROUP}\nproperty maintenance-mode=true")));
+    world.change(1, replacement(&GROUP.replace("=false", "=false maintenance-mode=true")));
     world.change(1, replacement("property stonith-enabled=false maintenance-mode=true\nprimitive b Dummy"));
     world.change(1, replacement("property stonith-enabled=false maintenance-mode=true"));
     world.fault(None, "b", "stop", Fault::Takes(2_000));
