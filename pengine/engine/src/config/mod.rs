@@ -61,7 +61,6 @@ pub struct Config {
 
 impl Config {
     /// Begins an empty configuration.
-    #[must_use]
     pub fn builder() -> ConfigBuilder {
         ConfigBuilder::default()
     }

@@ -68,7 +68,7 @@ fn check_values<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>) {
         }
     }
     let thresholds = op.descendants().filter(|pair| pair.attribute("name") == Some("failure-threshold"));
-    for pair in thresholds.filter(|pair| !pair.attribute("value").is_some_and(|text| text.parse::<NonZeroU32>().is_ok())) {
+    for pair in thresholds.filter(|pair| pair.attribute("value").is_none_or(|text| text.parse::<NonZeroU32>().is_err())) {
         collector.note(Code::InvalidValue, pair, "value", "failure-threshold must be a number from 1".to_owned());
     }
     check_failed_stop(collector, op);
