@@ -1,5 +1,5 @@
-//! Takes the events of corosync's services to the listener. A message that nothing is ahead of goes straight to the node, because
-//! waking the listener costs more than all that it would do.
+//! Takes the events of corosync's services to the listener. While no event waits, a message goes straight to the node.
+//! That saves waking the listener.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -53,7 +53,7 @@ impl EventReceiver {
         self.receiver.recv_timeout(wait).inspect(|_| self.taken += 1)
     }
 
-    /// The node has got all that follows from the events so far.
+    /// Says that the listener has passed on all events that it has taken.
     pub(super) fn finish_taken(&mut self) {
         self.unfinished.fetch_sub(std::mem::take(&mut self.taken), Ordering::SeqCst);
     }

@@ -33,7 +33,7 @@ impl Core {
         if !configured.difference(&kept).any(|id| active.contains(id)) {
             return;
         }
-        // What an earlier change has removed is in its place only in the earlier order.
+        // The present configuration lacks what an earlier change has removed, so keep the earlier order.
         let earlier = self.shared.stop_order.iter().filter(|_| !active.is_subset(&configured));
         let earlier: Vec<String> = earlier.filter(|id| active.contains(id.as_str())).cloned().collect();
         let mut known: BTreeSet<String> = earlier.iter().cloned().collect();
@@ -86,7 +86,7 @@ fn extend_timeouts(transition: &mut Transition, document: &Document) {
     }
 }
 
-/// Makes each removed resource wait for the stop of the one that is noted before it, or else started after it.
+/// Makes removed resources stop one at a time, in the noted order. Those without a note follow, the last started first.
 fn stops_in_order(transition: &Transition, document: &Document, noted: &[String]) -> Vec<Precedence> {
     let ranks: BTreeMap<&str, _> = noted.iter().enumerate().map(|(rank, id)| (id.as_str(), Reverse(rank))).collect();
     let actions = transition.synapses.iter().map(|synapse| &synapse.action).enumerate();

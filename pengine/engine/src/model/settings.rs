@@ -61,9 +61,9 @@ pub struct NodeMembership {
 pub enum NodeState {
     /// It is a member of the cluster.
     Online,
-    /// It has gone without a word, so it may still run its resources.
+    /// It went offline unexpectedly, so it may still run its resources.
     Lost,
-    /// It has left in order, or was fenced.
+    /// It has shut down cleanly, or was fenced.
     Off,
 }
 
