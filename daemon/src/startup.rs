@@ -199,7 +199,11 @@ impl EffectHandler for Machine {
     }
 
     fn keep_tickets(&mut self, tickets: &Tickets) {
-        self.tickets.keep(tickets);
+        if self.network.is_some() {
+            self.disk.keep_tickets(tickets.clone());
+        } else {
+            self.tickets.keep(tickets);
+        }
     }
 
     fn keep_attributes(&mut self, attributes: &Attributes) {
@@ -395,7 +399,8 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
         node.set_watchdog_timeout(watchdog.timeout_ms());
     }
     let (tickets, kept) = RuntimeFile::<Tickets>::open(&agents, "tickets").map_err(StartError::io("can't keep tickets"))?;
-    node.restore_tickets(kept.still_valid(clock.now().epoch_s));
+    let is_alone = matches!(own_node, OwnNode::Alone(_));
+    node.restore_tickets(if is_alone { kept.still_valid(clock.now().epoch_s) } else { store.tickets() });
     let (attributes, kept) = RuntimeFile::open(&agents, "attributes").map_err(StartError::io("can't keep attributes"))?;
     node.restore_attributes(kept);
     if let Some(port) = options.metrics {

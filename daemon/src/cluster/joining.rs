@@ -61,12 +61,19 @@ impl Joining {
         shared
     }
 
-    /// The tickets of the new term. Only daemons that were running know them (NODE-22).
+    /// The tickets of the new term. Only daemons that were running can have a grant (NODE-22).
     fn tickets(&self) -> Tickets {
-        let running = || self.joins.values().filter(|join| join.position.is_some());
-        let best = running().max_by_key(|join| (join.state_term, &join.tickets));
-        let mut tickets = best.map(|join| join.tickets.clone()).unwrap_or_default();
-        running().for_each(|join| tickets.take_revocations_of(&join.tickets));
+        let running = || self.joins.iter().filter(|(_, join)| join.position.is_some());
+        let informed = running().map(|(_, join)| join).filter(|join| join.tickets != Tickets::default());
+        let Some(best) = informed.max_by_key(|join| (join.state_term, &join.tickets)) else { return Tickets::default() };
+        let mut tickets = best.tickets.clone();
+        let former = |id: &NodeId| self.details.get(id).and_then(|details| details.former_tickets.as_ref());
+        let known = running().map(|(_, join)| &join.tickets).chain(self.joins.keys().filter_map(former));
+        known.for_each(|theirs| tickets.take_revocations_of(theirs));
+        // These nodes have restarted in a partition with quorum. Only their disks show that they revoked nothing before.
+        for (id, _) in running().filter(|(_, join)| join.state_term > best.state_term) {
+            tickets.keep_grants_of(former(id).unwrap_or(&Tickets::default()));
+        }
         tickets
     }
 }
@@ -107,6 +114,7 @@ impl ClusterNode {
             shared: self.replica.shared().clone(),
             runs_nothing: self.worker.runs_nothing(),
             ended_fencing: self.worker.ended_fencing().collect(),
+            former_tickets: (*self.replica.tickets() == Tickets::default()).then(|| self.former_tickets.clone()),
         };
         self.outgoing = Envelope::default();
         self.outgoing.supplement(Supplement::Join(Box::new(details)));

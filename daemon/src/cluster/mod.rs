@@ -73,6 +73,8 @@ pub struct ClusterNode {
     corosync: Option<CorosyncState>,
     /// What the node says about itself when a term begins.
     details: NodeDetails,
+    /// The tickets that an earlier run of the daemon knew last.
+    former_tickets: Tickets,
     /// When the node tries again to save the configuration, in milliseconds.
     save_again_ms: Option<u64>,
     /// The last term's coordinator keeps the state that all nodes have. One before version 5 of the protocol doesn't.
@@ -136,6 +138,7 @@ impl ClusterNode {
             worker: Worker::new(settings.node.clone()),
             details: NodeDetails { action_limit: settings.node_limit, ..NodeDetails::default() },
             corosync: None,
+            former_tickets: Tickets::default(),
             save_again_ms: None,
             has_shared_state: false,
             settings,
@@ -331,8 +334,10 @@ impl Node for ClusterNode {
         self.banishment
     }
 
-    /// Other nodes may have revoked a ticket meanwhile, so only running daemons know the tickets (NODE-22).
-    fn restore_tickets(&mut self, _: Tickets) {}
+    /// Other nodes may have revoked a ticket meanwhile, so these tickets grant nothing (NODE-22).
+    fn restore_tickets(&mut self, tickets: Tickets) {
+        self.former_tickets = tickets;
+    }
 
     /// A lost node comes back without its attributes, as in Pacemaker.
     fn restore_attributes(&mut self, _: Attributes) {}

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
 use super::{Message, NodeId, Term};
-use crate::core::{CallId, NodeDetails, RequestDetails, SharedChange, SharedState, StateChange, Work};
+use crate::core::{CallId, NodeDetails, RequestDetails, SharedChange, SharedState, StateChange, Tickets, Work};
 
 /// A message that older nodes don't know.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,6 +34,8 @@ pub(super) struct JoinDetails {
     pub(super) runs_nothing: bool,
     /// The commands of fencing whose results it has yet to tell.
     pub(super) ended_fencing: BTreeSet<CallId>,
+    /// The tickets that an earlier run of its daemon knew, while this run knows none.
+    pub(super) former_tickets: Option<Tickets>,
 }
 
 /// The node that reads a batch.

@@ -30,7 +30,7 @@ pub use runtime_file::{RUNTIME_FOLDER, RuntimeFile};
 pub use store::{Loaded, Skipped, Store, StoreError};
 pub use term_record::TermRecord;
 
-use crate::core::TransitionInput;
+use crate::core::{Tickets, TransitionInput};
 use crate::inbox::Inbox;
 use crate::node::NodeEvent;
 use crate::term::LastTerm;
@@ -48,6 +48,7 @@ enum SaveRequest {
     Configuration(Version, String),
     Aside(Version, String),
     Term(LastTerm),
+    Tickets(Tickets),
 }
 
 /// Writes what the node wants to keep, in threads beside the event loop, and in the order of the requests.
@@ -83,6 +84,11 @@ impl Disk {
     /// Keeps a term, before everything that is saved after it.
     pub fn keep_term(&self, last: LastTerm) {
         self.keep(SaveRequest::Term(last));
+    }
+
+    /// Keeps the tickets of a cluster, also over a reboot.
+    pub(crate) fn keep_tickets(&self, tickets: Tickets) {
+        self.keep(SaveRequest::Tickets(tickets));
     }
 
     fn keep(&self, what: SaveRequest) {
@@ -132,6 +138,11 @@ fn save_all(mut store: Store, mut waiting: mpsc::UnboundedReceiver<SaveRequest>,
             SaveRequest::Term(last) => {
                 if let Err(error) = record.keep_term(last, |last| store.keep_term(last)) {
                     error!("the number of the present term can't be kept: {error}");
+                }
+            }
+            SaveRequest::Tickets(tickets) => {
+                if let Err(error) = store.keep_tickets(&tickets) {
+                    warn!("the tickets can't be kept for the next run of the daemon: {error}");
                 }
             }
         }

@@ -12,6 +12,7 @@ use tracing::warn;
 
 use super::CONFIGURATION;
 use super::folder::{self, Access, Durability};
+use crate::core::Tickets;
 use crate::digest::sha256;
 use crate::term::LastTerm;
 
@@ -20,6 +21,7 @@ const SUFFIX: &str = ".xml";
 const DAMAGED: &str = ".damaged";
 const ASIDE: &str = "aside-";
 pub(super) const TERM: &str = "term";
+const TICKETS: &str = "tickets";
 
 /// Where configurations are kept.
 #[derive(Debug)]
@@ -172,6 +174,20 @@ impl Store {
     #[must_use]
     pub fn term(&self) -> Option<LastTerm> {
         serde_json::from_str(&fs::read_to_string(self.folder.join(TERM)).ok()?).ok()
+    }
+
+    /// Keeps the tickets. If that fails, the old ones are removed: they may show a grant that has been revoked.
+    pub(crate) fn keep_tickets(&self, tickets: &Tickets) -> io::Result<()> {
+        let text = serde_json::to_vec(tickets)?;
+        folder::write(&self.folder, TICKETS, &[&text, b"\n"], Durability::Durable).map(drop).inspect_err(|_| {
+            // There may be none.
+            let _ = fs::remove_file(self.folder.join(TICKETS));
+        })
+    }
+
+    /// The tickets that were kept last. There are none if they can't be read.
+    pub(crate) fn tickets(&self) -> Tickets {
+        fs::read(self.folder.join(TICKETS)).ok().and_then(|text| serde_json::from_slice(&text).ok()).unwrap_or_default()
     }
 }
 

@@ -115,6 +115,7 @@ impl World {
         let cib = Cib::parse(machine.disk.configuration.clone()).unwrap();
         let mut state = ClusterNode::new(settings, NodeId(node), &cib, machine.disk.last_term, self.clock(node)).unwrap();
         state.restore_instances(machine.started.values().cloned().collect());
+        state.restore_tickets(machine.disk.tickets.clone());
         machine.start_state.into_iter().for_each(|start_state| state.set_start_state(start_state));
         self.site.watchdog_ms.into_iter().for_each(|watchdog_ms| state.set_watchdog_timeout(watchdog_ms));
         let daemon = Daemon {
@@ -313,6 +314,7 @@ impl World {
             NodeEffect::Reply(request, reply) => self.pass_reply(node, request, reply),
             NodeEffect::Save { version, xml } => self.write(node, Write::Configuration(version, xml)),
             NodeEffect::KeepTerm(last) => self.write(node, Write::Term(last)),
+            NodeEffect::KeepTickets(tickets) => self.write(node, Write::Tickets(tickets)),
             NodeEffect::Send(part) => self.send(node, part),
             // All nodes publish what the coordinator says.
             NodeEffect::Publish(event) if self.is_repeated_by(node, &event.what) => {}
@@ -326,7 +328,7 @@ impl World {
                 self.machine_mut(node).started.remove(&resource);
             }
             NodeEffect::KeepAside { version, .. } => self.record(node, Event::Note(format!("keeps {version} aside"))),
-            NodeEffect::Archive { .. } | NodeEffect::Alert(_) | NodeEffect::KeepAttributes(_) | NodeEffect::KeepTickets(_) => {}
+            NodeEffect::Archive { .. } | NodeEffect::Alert(_) | NodeEffect::KeepAttributes(_) => {}
         }
     }
 

@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 
 use pengine_control::Version;
 
+use crate::core::Tickets;
 use crate::disk::TermRecord;
 use crate::node::NodeEvent;
 use crate::term::LastTerm;
@@ -13,6 +14,7 @@ use crate::term::LastTerm;
 pub enum Write {
     Configuration(Version, String),
     Term(LastTerm),
+    Tickets(Tickets),
 }
 
 /// A disk. It keeps its files when the power is off.
@@ -20,6 +22,7 @@ pub enum Write {
 pub struct Disk {
     pub configuration: String,
     pub last_term: Option<LastTerm>,
+    pub tickets: Tickets,
     /// No configuration can be written.
     pub is_full: bool,
     record: TermRecord,
@@ -48,7 +51,7 @@ impl Disk {
 
     /// Ends the oldest write, and returns what the daemon learns. A full disk may still have room for the small record of a term.
     pub fn finish(&mut self, has_some_room: bool) -> Option<NodeEvent> {
-        let Self { configuration, last_term, is_full, record, writing } = self;
+        let Self { configuration, last_term, tickets, is_full, record, writing } = self;
         let room = |has_room: bool| if has_room { Ok(()) } else { Err("the disk is full".to_owned()) };
         let keep = |last| room(!*is_full || has_some_room).map(|()| *last_term = Some(last));
         match writing.pop_front()?.1 {
@@ -59,6 +62,10 @@ impl Disk {
             Write::Term(last) => {
                 // If this fails, the next configuration records the term.
                 let _ = record.keep_term(last, keep);
+                None
+            }
+            Write::Tickets(new) => {
+                *tickets = if !*is_full || has_some_room { new } else { Tickets::default() };
                 None
             }
         }

@@ -30,3 +30,29 @@ fn a_ticket_lasts_while_a_daemon_runs() {
     world.run_for(120_000);
     assert!(!runs(&world), "another site may have the ticket by now");
 }
+
+/// Node 1 runs `db` alone, while the others may revoke the ticket, and then reboot. Returns whether `db` runs after they meet again.
+fn runs_after_a_split(is_revoked: bool) -> bool {
+    let mut world = Site::of(3).running(
+        "property stonith-enabled=false no-quorum-policy=ignore\nprimitive db pgsql\nlocation home db inf: n1\n\
+         location not-2 db -inf: n2\nlocation not-3 db -inf: n3\nrsc_ticket needs here: db loss-policy=stop",
+    );
+    grant(&mut world, true);
+    world.cut(&[1]);
+    world.run_for(30_000);
+    if is_revoked {
+        grant(&mut world, false);
+    }
+    [2, 3].into_iter().for_each(|node| world.reset(node));
+    world.run_for(60_000);
+    assert_eq!((world.active("db"), world.status(2).have_quorum), (vec![1], true));
+    world.connect();
+    world.run_for(60_000);
+    !world.active("db").is_empty()
+}
+
+/// NODE-22: nodes that reboot during a split neither end a grant nor forget a revocation.
+#[test]
+fn a_reboot_of_most_nodes_changes_no_ticket() {
+    assert_eq!((runs_after_a_split(false), runs_after_a_split(true)), (true, false));
+}

@@ -1,6 +1,8 @@
 //! Tickets of this site. They are part of the state. A cluster keeps them while one of its daemons runs. A standalone node
 //! keeps them until it reboots: by then another site may have them.
 
+use std::collections::BTreeMap;
+
 use pengine::cib::edit::is_id;
 use pengine::cib::{is_true, parse_bool};
 use pengine::record::{StatusSection, TicketStates, ticket_states};
@@ -43,12 +45,24 @@ impl Tickets {
     pub fn take_revocations_of(&mut self, other: &Self) {
         for (ticket, ours) in &mut self.states {
             let Some(theirs) = other.states.get(ticket).filter(|_| other.changed > self.changed) else { continue };
-            let is_revoked = !theirs.get(GRANTED).is_some_and(|granted| is_true(granted));
-            if is_revoked && theirs.get(LAST_GRANTED) == ours.get(LAST_GRANTED) {
+            if !is_granted(theirs) && theirs.get(LAST_GRANTED) == ours.get(LAST_GRANTED) {
                 ours.clone_from(theirs);
             }
         }
     }
+
+    /// Revokes the grants that other tickets don't have, too.
+    pub fn keep_grants_of(&mut self, other: &Self) {
+        for (ticket, ours) in &mut self.states {
+            if is_granted(ours) && !other.states.get(ticket).is_some_and(is_granted) {
+                ours.insert(GRANTED.to_owned(), "false".to_owned());
+            }
+        }
+    }
+}
+
+fn is_granted(state: &BTreeMap<String, String>) -> bool {
+    state.get(GRANTED).is_some_and(|granted| is_true(granted))
 }
 
 /// Replaces the tickets of a document.
