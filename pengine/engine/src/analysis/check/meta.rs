@@ -100,5 +100,10 @@ fn check_operation<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>,
     if meta_attribute(name).is_some_and(|known| known.distinct) {
         let message = format!("{name} is a meta-attribute of resources, not of operations");
         collector.note(Code::MisplacedSetting, pair, "name", message);
+    } else if let Some(similar) =
+        nearest(name, OPERATION_SETTINGS.iter().copied()).filter(|_| !OPERATION_SETTINGS.contains(&name))
+    {
+        let message = format!("operations have no meta-attribute '{name}'{}", suggestion(Some(similar)));
+        collector.note(Code::UnknownMetaAttribute, pair, "name", message);
     }
 }

@@ -14,7 +14,7 @@ struct ValuePath<'p> {
     name: &'p str,
 }
 
-/// Reads `ID.NAME` or `ID.LIST.NAME`. Ids may have dots too, so the longest one counts.
+/// Reads `ID.NAME`, `ID.LIST.NAME` or `ID.OPERATION.meta.NAME`. Ids may have dots too, so the longest one counts.
 fn value_path<'p>(cib: &EditableCib, path: &'p str) -> Result<ValuePath<'p>, EditError> {
     let all = elements(cib);
     let mut known = all.iter().filter_map(|&(kind, element)| {
@@ -36,6 +36,12 @@ fn value_path<'p>(cib: &EditableCib, path: &'p str) -> Result<ValuePath<'p>, Edi
         let (_, list) = lists.iter().find(|(known, _)| *known == word)?;
         Some((*list, name))
     });
+    if let Some((operation, name)) = rest.split_once('.').filter(|_| named.is_none())
+        && let Some(name) = name.strip_prefix("meta.").or((name == "failure-threshold").then_some(name))
+        && let Some(operation) = only_operation(element, operation)?
+    {
+        return Ok(ValuePath { element: operation.element_id(), list: Some("meta_attributes"), name });
+    }
     let (list, name) = named.map_or((None, rest), |(list, name)| (Some(list), name));
     if name.is_empty() {
         return Err(EditError::NoPath { path: path.to_owned() });
@@ -92,7 +98,7 @@ pub fn set_value(cib: &mut EditableCib, path: &str, value: Option<&str>) -> Resu
     if let Some(section) = element.parent().filter(|_| is_set).map(ElementRef::element_id) {
         let kind = element.name().to_owned();
         Sets::of(cib.tree_mut(), section, &kind).set_in(&id, place.name, value);
-    } else if known.is_some() || is_resource(element.name()) || matches!(element.name(), "template" | "node" | "alert") {
+    } else if known.is_some() || is_resource(element.name()) || matches!(element.name(), "template" | "node" | "alert" | "op") {
         let kind = known.map(ElementRef::name).or(place.list).unwrap_or("instance_attributes").to_owned();
         Sets::of(cib.tree_mut(), place.element, &kind).set(place.name, value);
     } else {
@@ -118,12 +124,20 @@ fn xml_attribute<'p>(cib: &EditableCib, path: &ValuePath<'p>) -> Result<Option<(
         return check(element, path.name);
     }
     let Some((operation, name)) = path.name.split_once('.').filter(|_| path.list.is_none()) else { return Ok(None) };
-    let operations = element.child("operations").into_iter().flat_map(ElementRef::children);
-    let found: Vec<ElementRef<'_>> = operations.filter(|known| known.attr("name") == Some(operation)).collect();
-    match found.as_slice() {
-        [] if pair(cib, path).is_some() || !is_resource(element.name()) => Ok(None),
-        [] => Err(EditError::NoOperation { id: id(), operation: operation.to_owned() }),
-        [only] => check(*only, name),
-        several => Err(EditError::SeveralOperations { id: id(), operation: operation.to_owned(), count: several.len() }),
+    match only_operation(element, operation)? {
+        None if pair(cib, path).is_some() || !is_resource(element.name()) => Ok(None),
+        None => Err(EditError::NoOperation { id: id(), operation: operation.to_owned() }),
+        Some(only) => check(only, name),
     }
+}
+
+/// Returns the operation of a resource that has this name. Fails if there are several.
+fn only_operation<'c>(resource: ElementRef<'c>, name: &str) -> Result<Option<ElementRef<'c>>, EditError> {
+    let operations = resource.child("operations").into_iter().flat_map(ElementRef::children);
+    let found: Vec<ElementRef<'_>> = operations.filter(|known| known.attr("name") == Some(name)).collect();
+    if found.len() > 1 {
+        let id = resource.id().unwrap_or_default().to_owned();
+        return Err(EditError::SeveralOperations { id, operation: name.to_owned(), count: found.len() });
+    }
+    Ok(found.first().copied())
 }
