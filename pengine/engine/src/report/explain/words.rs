@@ -40,7 +40,9 @@ pub(super) fn contribution_text(note: &ContributionNote) -> String {
 fn colocation_text(note: &ContributionNote, id: &str) -> String {
     let other = note.resource.as_deref().unwrap_or_default();
     match (note.relation, note.is_ban()) {
-        (Some(Relation::With), true) => format!("colocation {id}: must be with {other}, which will not be there"),
+        (Some(Relation::With), true) => {
+            format!("colocation {id}: must be with {other}, which will be absent there, or in another role")
+        }
         (Some(Relation::Apart), true) => format!("colocation {id}: must be apart from {other}, which will be there"),
         (Some(Relation::For), true) => format!("colocation {id}: {other}, which has to be with it, can't be there"),
         (Some(Relation::With | Relation::Apart), false) => format!("colocation {id}: where {other} is"),
