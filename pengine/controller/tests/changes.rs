@@ -1,6 +1,8 @@
 //! Changes of a running cluster. The world compares each with its preview.
 
-use pengine::config::{Config, Location, Node, Promotion, Resource, Score, Ticket, attribute, promoted, secs};
+use pengine::config::{
+    Config, ConfigBuilder, Fencing, Location, Node, Promotion, Resource, Score, Ticket, attribute, promote, promoted, secs, start,
+};
 use pengine_controller::{Change, Controller, Error, Event};
 
 use crate::world::{NOTHING, World, three, vm};
@@ -59,15 +61,76 @@ fn a_resource_that_is_being_removed_cannot_be_added() {
 }
 
 #[test]
-fn a_removal_that_cannot_succeed_is_refused_in_the_preview_and_later() {
-    let mut world = World::running(three().resource(Resource::group("site", [vm("db"), vm("web")])));
-    world.change(Change::manage("web", false));
-    assert!(
-        matches!(world.cluster.preview(&Change::remove("db")), Err(Error::Refused(reason)) if reason.contains("did not stop"))
-    );
-    world.cluster.apply(world.now, Change::remove("db")).unwrap();
-    assert_eq!(world.settle(), NOTHING);
+fn a_removal_that_cannot_succeed_is_refused_before_anything_stops() {
+    let mut world = World::running(three().resource(Resource::group("site", [vm("address"), vm("db"), vm("web")])));
+    world.change(Change::manage("db", false));
+    let before = world.cluster.cib().to_xml();
+    let removal = Change::update(Config::builder().resource(Resource::group("site", [vm("db"), vm("web")])));
+    for error in [world.cluster.preview(&removal).unwrap_err(), world.cluster.apply(world.now, removal).unwrap_err()] {
+        assert!(error.to_string().contains("address would not stop"), "{error}");
+    }
+    assert_eq!((world.settle(), world.cluster.cib().to_xml()), (vec![], before));
+}
+
+#[test]
+fn a_removal_is_refused_later_if_a_stop_fails() {
+    let mut world = World::running(three().fencing(Fencing::Off).resource(vm("vm")));
+    world.machines.broken.insert("stop vm on a".to_owned());
+    assert_eq!(world.change(Change::remove("vm")), ["stop vm on a"]);
     assert!(world.notices().iter().any(|notice| notice.contains("did not stop")));
+}
+
+#[test]
+fn what_another_resource_needs_is_not_removed() {
+    let site = Resource::group("site", [vm("address"), vm("web")]);
+    let mut world = World::running(on_disk(three().resource(site), vm("vm")));
+    for (needed, dependent) in [("disk", "vm"), ("address", "web")] {
+        let error = world.cluster.apply(world.now, Change::remove(needed)).unwrap_err().to_string();
+        assert!(error.contains(&format!("'{dependent}' needs '{needed}")), "{error}");
+    }
+    assert_eq!(world.change(Change::remove("web")).len(), 1);
+    let work = world.change(Change::update(Config::builder().remove("disk").remove("vm")));
+    assert!(work[0].starts_with("stop vm") && work.iter().all(|work| !work.starts_with("start")), "{work:?}");
+}
+
+/// A disk whose primary is on `a`, and a resource that needs it.
+fn on_disk(config: ConfigBuilder, dependent: Resource) -> ConfigBuilder {
+    let config = config.resources([vm("disk").promotable(Promotion::Anywhere), dependent]).prefer(promoted("disk"), "a", 10);
+    config.colocate("vm", promoted("disk"), Score::MUST).order(promote("disk"), start("vm"))
+}
+
+#[test]
+fn a_primary_stays_below_an_unmanaged_resource() {
+    let mut world = World::running(on_disk(three(), vm("vm")));
+    world.change(Change::manage("vm", false));
+    assert_eq!(world.change(Change::standby("a", true)), NOTHING);
+    let problem = world.cluster.status().problems[0].to_string();
+    assert!(problem.contains("vm needs it there, and is unmanaged"), "{problem}");
+    let explanation = world.cluster.explain("disk").unwrap().to_text();
+    assert!(explanation.contains("vm is unmanaged, and needs") && !explanation.contains("is-managed"), "{explanation}");
+    assert_eq!(world.change(Change::manage("vm", true))[..2], ["stop vm on a", "demote disk on a"]);
+}
+
+#[test]
+fn a_primary_stays_below_a_group_that_cannot_stop() {
+    let group = Resource::group("vm", [vm("volume"), vm("guest")]);
+    let mut world = World::running(on_disk(three().fencing(Fencing::Off), group));
+    world.machines.broken.insert("stop guest on a".to_owned());
+    assert_eq!(world.change(Change::standby("a", true)), ["stop guest on a"]);
+    assert_eq!((world.run_for(secs(2000)), world.machines.primaries("disk")), (vec![], vec!["a"]));
+    world.machines.broken.clear();
+    assert_eq!(world.change(Change::cleanup("guest"))[..3], ["stop guest on a", "stop volume on a", "demote disk on a"]);
+}
+
+#[test]
+fn an_unmanaged_resource_holds_no_primary_that_has_failed_or_lost_quorum() {
+    let failure = Event::Failed { resource: "disk".to_owned(), node: "a".to_owned() };
+    for event in [failure, Event::members(["a"], false)] {
+        let mut world = World::running(on_disk(three(), vm("vm")));
+        world.change(Change::manage("vm", false));
+        let work = world.after(event);
+        assert!(work.contains(&"stop disk on a".to_owned()), "{work:?}");
+    }
 }
 
 #[test]
@@ -91,7 +154,7 @@ fn capacities_rules_and_tickets_decide() {
         .constraint(Location::rule("vm1", attribute("gpu").is_unset().or(attribute("gpu").less_than(2)), Score::NEVER))
         .constraint(Ticket::new("vm3", "site"));
     let nodes = ["a", "b"].map(|name| Node::new(name).capacity("memory", 4));
-    let config = Config::builder().nodes(nodes).node("c").fencing(pengine::config::Fencing::ByCaller).build().unwrap();
+    let config = Config::builder().nodes(nodes).node("c").fencing(Fencing::ByCaller).build().unwrap();
     let mut world = World::new(&config);
     world.after(Event::members(["a", "b", "c"], true));
     assert_eq!(world.change(Change::update(parts)), ["start vm2 on a"]);

@@ -25,9 +25,9 @@ pub use analysis::check;
 pub use analysis::fence_devices::FenceDevice;
 #[doc(hidden)]
 pub use analysis::fencing;
-#[doc(hidden)]
-pub use analysis::kept_primaries::KeptPrimaries;
 pub use analysis::{audit, comparison, explain, interruption, record};
+#[doc(hidden)]
+pub use analysis::{held_primaries::Hold, kept_primaries::KeptPrimaries};
 pub use base::limits::Limits;
 #[cfg(feature = "check")]
 #[doc(hidden)]

@@ -174,8 +174,10 @@ fn entry(before: Option<&Recorded>, now: &Recorded, changes: Vec<PlannedChange>)
 
 /// Compares the configurations of two inputs. Both could be read before.
 fn configuration_changes(before: &SavedInput, now: &SavedInput) -> Vec<CommandChange> {
-    let read = |input: &SavedInput| EditableCib::parse(&Source::File(input.path.clone()).read_text().ok()?).ok();
-    let mut changes = read(before).zip(read(now)).map(|(before, now)| difference(&before, &now)).unwrap_or_default();
-    changes.retain(|change| !change.element.strip_prefix("location ").is_some_and(KeptPrimaries::is_ban));
-    changes
+    let read = |input: &SavedInput| {
+        let mut cib = EditableCib::parse(&Source::File(input.path.clone()).read_text().ok()?).ok()?;
+        KeptPrimaries::remove_from(&mut cib);
+        Some(cib)
+    };
+    read(before).zip(read(now)).map(|(before, now)| difference(&before, &now)).unwrap_or_default()
 }

@@ -39,8 +39,8 @@ impl Change {
         Self(Kind::Update(Box::new(parts)))
     }
 
-    /// Removes a constraint, a node that is off, or a resource. A resource stops first, in order. What has depended on it stops
-    /// with it, and then starts again without it.
+    /// Removes a constraint, a node that is off, or a resource. A resource stops first, in order. The controller refuses to
+    /// remove one that another needs, as [`ConfigBuilder::remove`] describes.
     pub fn remove(id: &str) -> Self {
         Self::update(Config::builder().remove(id))
     }
@@ -140,7 +140,7 @@ impl Change {
 impl Controller {
     /// Makes a change. Its jobs follow.
     ///
-    /// A change that removes running resources only stops them at first, and is made when they have stopped. If one can't stop, you
+    /// A change that removes running resources only stops them at first, and is made when they have stopped. If a stop fails, you
     /// get a [`Notice::ChangeRefused`](super::Notice::ChangeRefused), and they remain told to stop until a [`Change::start`].
     ///
     /// # Errors

@@ -181,6 +181,7 @@ impl Core {
             Ok(())
         })?;
         self.check_removal_of_failed(&draft.cib)?;
+        self.check_removed_can_stop(&draft.cib)?;
         Ok(Draft { corrections, ..draft })
     }
 

@@ -6,7 +6,7 @@ use pengine::cib::edit::{MoveKind, OPTIONS_SET, moves};
 use pengine::cib::{ElementRef, is_true};
 use pengine::record::ticket_states;
 use pengine::report::document::{self, NodeType, PrimitiveStatus, Role};
-use pengine::{Cib, KeptPrimaries, Snapshot};
+use pengine::{Cib, Hold, KeptPrimaries, Snapshot};
 use pengine_control::{FailedFencing, Failure, Problem, ProblemKind, TransitionState};
 
 use super::change::short_list;
@@ -45,13 +45,13 @@ impl Core {
         if is_settled && status.nodes.iter().all(|node| !node.unclean) {
             let stopped = stopped(&self.document, &status, &problems);
             problems.extend(stopped);
-            problems.extend(self.passed_over_nodes());
+            problems.extend(self.kept_primaries());
         }
         problems
     }
 
-    /// Nodes with the best promotion score that are not tried again, because their promotion has failed.
-    fn passed_over_nodes(&self) -> Vec<Problem> {
+    /// Primaries that stay although the scheduler would demote them.
+    fn kept_primaries(&self) -> Vec<Problem> {
         let Some(kept) = KeptPrimaries::of(self.document.cib(), &self.engine_settings()) else { return Vec::new() };
         let problem = |(primitive, nodes): (String, BTreeSet<String>)| {
             let nodes = short_list(nodes.iter().map(String::as_str));
@@ -65,7 +65,19 @@ impl Core {
                 subject: primitive,
             }
         };
-        kept.passed_over.into_iter().map(problem).collect()
+        kept.passed_over.into_iter().map(problem).chain(kept.holds.into_iter().map(held_primary)).collect()
+    }
+}
+
+fn held_primary(Hold { primary, node, dependent, is_blocked, .. }: Hold) -> Problem {
+    let (state, remedy) =
+        if is_blocked { ("blocked", cleanup(&dependent)) } else { ("unmanaged", format!("pengine resource manage {dependent}")) };
+    Problem {
+        kind: ProblemKind::BlockedResource,
+        text: format!("{primary} should be demoted on {node}, but the cluster leaves it alone"),
+        cause: format!("{dependent} needs it there, and is {state}"),
+        remedy,
+        subject: primary,
     }
 }
 

@@ -115,6 +115,28 @@ impl Core {
         Err(Refusal::Invalid { reason })
     }
 
+    /// Fails if a change removes primitives that would not stop. A busy cluster can't tell, and finds out by trying.
+    pub(super) fn check_removed_can_stop(&self, changed: &Cib) -> Result<(), Refusal> {
+        if self.removals.is_finishing || !self.progress().is_at_rest {
+            return Ok(());
+        }
+        let primitives = self.running_and_removed(changed);
+        let stopping = self.draft_that_stops(&primitives).filter(|stopping| !self.is_known_not_to_stop(&primitives, stopping));
+        let Some(stopping) = stopping else { return Ok(()) };
+        let left = self.active_in(&self.simulation(stopping.cib, true)?.cib);
+        let left = left.iter().map(|primitive| base_name(&primitive.name)).filter(|id| primitives.contains(*id));
+        let left: Ids = left.map(str::to_owned).collect();
+        if left.is_empty() {
+            return Ok(());
+        }
+        let reason = format!(
+            "{} would not stop, so nothing is changed; something that depends on it may be unmanaged. To remove it anyway, tell it \
+             to stop first",
+            names(&left)
+        );
+        Err(Refusal::Invalid { reason })
+    }
+
     /// The nodes that would be fenced for this document.
     fn unclean_nodes(&self, cib: &Cib) -> BTreeSet<String> {
         let nodes = Snapshot::read(cib, &self.engine_settings()).status().nodes;
@@ -180,18 +202,7 @@ impl Core {
             return Ok(text(self.simulation(changed.clone(), false)?.output));
         };
         let first = text(self.simulation(stopping.cib.clone(), false)?.output);
-        let insists = self.is_known_not_to_stop(&primitives, &stopping);
         let stopped = self.simulation(stopping.cib, true)?.cib;
-        let left = self.active_in(&stopped);
-        let left = left.iter().map(|primitive| base_name(&primitive.name)).filter(|id| primitives.contains(*id));
-        let left: Ids = left.map(str::to_owned).collect();
-        if !left.is_empty() && !insists {
-            let reason = format!(
-                "{} would not stop, so the change would not be made; something that depends on it may be unmanaged",
-                names(&left)
-            );
-            return Err(Refusal::Invalid { reason });
-        }
         let second = text(self.simulation(with_state(changed, &stopped)?, false)?.output);
         let names = names(&primitives);
         Ok(format!(

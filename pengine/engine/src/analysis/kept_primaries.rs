@@ -1,13 +1,17 @@
-//! Keeps a healthy instance promoted although a node whose promotion has failed has a better score.
+//! Keeps healthy instances promoted that the scheduler would demote. A controller of ours plans with a changed document for that, and
+//! never saves it.
 //!
-//! The scheduler would demote the instance and try that node again, at each decision. A controller of ours plans with a ban in
-//! its place. The ban is never saved, and it counts only if it spares an instance: without a primary every node may try.
+//! A node whose promotion has failed may have a better score. The scheduler would demote the primary and try that node again, at each
+//! decision. So the node gets a ban, but only if that spares an instance: without a primary every node may try.
+//!
+//! The other reason to keep a primary is in [`super::held_primaries`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::analysis::held_primaries::{Hold, holds, leave_alone};
 use crate::analysis::record::last_failure_entry;
 use crate::cib::edit::{Ids, section};
-use crate::cib::{Cib, ElementRef};
+use crate::cib::{Cib, EditableCib, ElementId, ElementRef};
 use crate::model::Settings;
 use crate::read::history::matching::base_name;
 use crate::schedule::schedule;
@@ -15,45 +19,50 @@ use crate::transition::{ElementKind, Transition};
 
 /// How the id of a ban begins.
 const BAN_PREFIX: &str = "failed-promotion-on-";
+/// How the id of a set begins that leaves a resource alone.
+const HOLD_PREFIX: &str = "held-for-a-dependent-";
 
 /// The names of nodes, by primitive.
 type Places = BTreeMap<String, BTreeSet<String>>;
 
-/// A document in which failed promotions are not tried again.
+/// A document whose plan spares healthy primaries.
 #[derive(Debug)]
 pub struct KeptPrimaries {
     /// The document to plan with.
     pub cib: Cib,
     /// The nodes that are not tried, by primitive.
     pub passed_over: Places,
+    /// The primaries that stay for a resource that the cluster can't stop.
+    pub holds: Vec<Hold>,
 }
 
 impl KeptPrimaries {
     /// Whether a transition could give a reason for [`Self::of`]. This is cheap.
     #[must_use]
     pub fn may_concern(transition: &Transition) -> bool {
-        let demoted = planned(transition, "demote");
-        planned(transition, "promote").keys().any(|primitive| demoted.contains_key(primitive))
+        !planned(transition, "demote").is_empty()
     }
 
-    /// None if the plan for this document gives up no primary for a node whose promotion has failed.
+    /// None if the plan for this document gives up no primary that should stay.
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings) -> Option<Self> {
-        let mut failed = failed_promotions(cib);
-        if failed.is_empty() {
+        let failed = failed_promotions(cib);
+        let is_promotable = |element: ElementRef<'_>| element.name() == "master" || element.attr("name") == Some("promotable");
+        if failed.is_empty() && !cib.section("configuration")?.descendants().any(is_promotable) {
             return None;
         }
-        let plan = schedule(cib, settings).transition();
-        let (promoted, demoted) = (planned(&plan, "promote"), planned(&plan, "demote"));
-        failed.retain(|primitive, nodes| {
-            let (Some(promoted), Some(demoted)) = (promoted.get(primitive), demoted.get(primitive)) else { return false };
-            nodes.retain(|node| !demoted.contains(node));
-            !nodes.is_disjoint(promoted)
-        });
-        let still_demoted = planned(&schedule(&with_bans(cib, &failed)?, settings).transition(), "demote");
-        let count = |places: &Places, primitive: &str| places.get(primitive).map_or(0, BTreeSet::len);
-        failed.retain(|primitive, _| count(&still_demoted, primitive) < count(&demoted, primitive));
-        Some(Self { cib: with_bans(cib, &failed)?, passed_over: failed })
+        let whole = schedule(cib, settings);
+        let plan = whole.transition();
+        let (promoted, mut demoted) = (planned(&plan, "promote"), planned(&plan, "demote"));
+        let passed_over = nodes_to_pass_over(cib, settings, failed, &promoted, &demoted);
+        demoted.retain(|primitive, _| !passed_over.contains_key(primitive));
+        let holds = holds(&whole.run.cluster, &demoted);
+        if passed_over.is_empty() && holds.is_empty() {
+            return None;
+        }
+        let mut kept = with_bans(cib, &passed_over)?;
+        leave_alone(&mut kept, &holds, HOLD_PREFIX);
+        Some(Self { cib: Cib::parse(kept.to_xml()).ok()?, passed_over, holds })
     }
 
     /// Whether a constraint is such a ban. Users can't see or remove it, so no text may name it.
@@ -62,10 +71,38 @@ impl KeptPrimaries {
         id.starts_with(BAN_PREFIX)
     }
 
+    /// Removes what [`Self::of`] has added to a document.
+    pub fn remove_from(cib: &mut EditableCib) {
+        let is_added = |element: &ElementRef<'_>| match (element.name(), element.id()) {
+            ("rsc_location", Some(id)) => Self::is_ban(id),
+            ("meta_attributes", Some(id)) => id.starts_with(HOLD_PREFIX),
+            _ => false,
+        };
+        let added: Vec<ElementId> = cib.root().descendants().filter(is_added).map(ElementRef::element_id).collect();
+        added.into_iter().for_each(|element| cib.tree_mut().remove(element));
+    }
+
     /// The same as [`Self::of`], but only for a document that a controller of ours has written.
     pub(crate) fn of_own_cluster(cib: &Cib, settings: &Settings) -> Option<Self> {
         is_of_pengined(cib).then(|| Self::of(cib, settings)).flatten()
     }
+}
+
+/// The nodes with failed promotions whose ban spares a primary.
+fn nodes_to_pass_over(cib: &Cib, settings: &Settings, mut failed: Places, promoted: &Places, demoted: &Places) -> Places {
+    failed.retain(|primitive, nodes| {
+        let (Some(promoted), Some(demoted)) = (promoted.get(primitive), demoted.get(primitive)) else { return false };
+        nodes.retain(|node| !demoted.contains(node));
+        !nodes.is_disjoint(promoted)
+    });
+    if failed.is_empty() {
+        return failed;
+    }
+    let Some(banned) = with_bans(cib, &failed).and_then(|banned| Cib::parse(banned.to_xml()).ok()) else { return Places::new() };
+    let still_demoted = planned(&schedule(&banned, settings).transition(), "demote");
+    let count = |places: &Places, primitive: &str| places.get(primitive).map_or(0, BTreeSet::len);
+    failed.retain(|primitive, _| count(&still_demoted, primitive) < count(demoted, primitive));
+    failed
 }
 
 /// Whether the document comes from a cluster of pengined. The daemon signs the node states that it writes.
@@ -110,11 +147,8 @@ fn planned(transition: &Transition, operation: &str) -> Places {
     found
 }
 
-/// A copy in which the clones of these primitives can't be promoted there. None without any.
+/// A copy in which the clones of these primitives can't be promoted there. It must be parsed again.
 fn with_bans(cib: &Cib, places: &Places) -> Option<Cib> {
-    if places.is_empty() {
-        return None;
-    }
     let mut banned = cib.clone();
     let constraints = section(banned.tree_mut(), cib.root().element_id(), "constraints");
     let mut ids: Ids = cib.section("constraints").into_iter().flat_map(ElementRef::children).filter_map(ElementRef::id).collect();
@@ -126,5 +160,5 @@ fn with_bans(cib: &Cib, places: &Places) -> Option<Cib> {
             banned.tree_mut().add_child_with(constraints, "rsc_location", &ban);
         }
     }
-    Cib::parse(banned.to_xml()).ok()
+    Some(banned)
 }

@@ -8,6 +8,7 @@ pub mod departure;
 pub mod explain;
 pub mod fence_devices;
 pub mod fencing;
+pub mod held_primaries;
 pub mod interruption;
 pub mod kept_primaries;
 pub mod reason;

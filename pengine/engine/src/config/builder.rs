@@ -139,7 +139,8 @@ impl ConfigBuilder {
         self
     }
 
-    /// In an update, removes a node, a constraint, or a resource with its members and its constraints.
+    /// In an update, removes a node, a constraint, or a resource with its members and its constraints. The update fails if a
+    /// resource remains that needs a removed one, unless it also removes or replaces the constraint or the group between them.
     pub fn remove(mut self, id: impl Into<String>) -> Self {
         self.removed.push(id.into());
         self

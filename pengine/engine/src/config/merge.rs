@@ -2,6 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use super::dependents;
 use super::part::{Part, Values};
 use super::{
     CALLER_DEVICE, ConfigBuilder, ConfigError, Constraint, Fencing, Location, Promotion, Resource, Strategy, attribute, promoted,
@@ -70,7 +71,14 @@ impl ConfigBuilder {
             (has_caller && self.fencing.is_some_and(|fencing| fencing != Fencing::ByCaller)).then(|| CALLER_DEVICE.to_owned()),
         );
         let nodes: FxHashSet<String> = children(cib, "nodes").filter_map(|node| node.attr("uname")).map(str::to_owned).collect();
-        crm_language::remove(cib, &ids).map_err(|error| ConfigError::of([error]))?;
+        if ids.is_empty() {
+            return Ok(());
+        }
+        let before = cib.clone();
+        let gone = crm_language::remove(cib, &ids).map_err(|error| ConfigError::of([error]))?;
+        let parts = self.resources.iter().map(|resource| resource.id.as_str()).chain(self.constraints.iter().map(Part::id));
+        let redefined = parts.chain(named.iter().copied()).collect();
+        ConfigError::if_any(dependents::problems(&before, &gone.iter().map(String::as_str).collect(), &redefined))?;
         let is_gone = |node: &str| named.contains(node) && nodes.contains(node);
         let orphans = children(cib, "constraints").chain(children(cib, "fencing-topology"));
         let orphans = orphans.filter(|element| element.attr("node").or(element.attr("target")).is_some_and(is_gone));

@@ -17,6 +17,7 @@
 
 mod builder;
 mod constraint;
+mod dependents;
 mod error;
 mod merge;
 mod node;

@@ -35,9 +35,9 @@ impl Diagnosis {
     #[doc(hidden)]
     #[must_use]
     pub fn passages(&self) -> Vec<Passage> {
-        // What holds for all resources must not look like a setting of this one.
+        // What holds for other resources, too, must not look like a setting of this one.
         let cause = self.answer.as_ref().map(|answer| &answer.cause);
-        let is_general = matches!(cause, Some(MainCause::NoFenceDevice | MainCause::MaintenanceMode));
+        let is_general = matches!(cause, Some(MainCause::NoFenceDevice | MainCause::MaintenanceMode | MainCause::Held { .. }));
         let mut passages = vec![Passage::new(PassageKind::Sentence, self.explanation.headline(!is_general, &self.doubts))];
         // The details begin with the comparison of scores, so it isn't said twice.
         if let Some(answer) = self.answer.as_ref().filter(|answer| !matches!(answer.cause, MainCause::Scores { .. })) {
@@ -49,7 +49,8 @@ impl Diagnosis {
         });
         passages.extend(Passage::list("What 'pengine check' says", hints));
         let has_remedy = self.answer.as_ref().is_some_and(|answer| !answer.remedies.is_empty());
-        let with_change = !has_remedy && (self.explanation.change.is_some() || self.hints.is_empty());
+        let is_held = matches!(cause, Some(MainCause::Held { .. }));
+        let with_change = !has_remedy && !is_held && (self.explanation.change.is_some() || self.hints.is_empty());
         passages.extend(self.explanation.details(!is_general, with_change, &self.doubts));
         let companions = self.companions.iter().map(|other| format!("{} ({})", part_text(&other.part), other.constraint));
         passages.extend(Passage::list("What changes with it", companions));
@@ -162,6 +163,13 @@ fn cause_text(cause: &MainCause) -> String {
         }
         MainCause::NotManaged { resource, setting } => {
             format!("The cluster doesn't manage {resource}, so it leaves it as it is{}.", setting_text(setting.as_ref()))
+        }
+        MainCause::Held { resource, primary, node, dependent, is_blocked } => {
+            let (state, end) = if *is_blocked { ("blocked", "cleaned up") } else { ("unmanaged", "managed again") };
+            format!(
+                "{dependent} is {state}, and needs {primary} promoted on {node}. So the cluster leaves {resource} as it is until \
+                 {dependent} is {end}."
+            )
         }
         MainCause::TargetRole { resource, setting } => {
             let is_stopped = setting.as_ref().is_none_or(|note| note.value.eq_ignore_ascii_case("stopped"));

@@ -49,6 +49,19 @@ pub enum MainCause {
         /// The setting that says so.
         setting: Option<SettingNote>,
     },
+    /// `pengined` or a controller leaves the resource alone, so that a primary isn't demoted below another resource.
+    Held {
+        /// The resource.
+        resource: String,
+        /// The promotable clone.
+        primary: String,
+        /// The node where it stays promoted.
+        node: String,
+        /// The primitive that has to run with it.
+        dependent: String,
+        /// That primitive is blocked by a failure. Otherwise it is unmanaged.
+        is_blocked: bool,
+    },
     /// The resource has to be stopped, or may not be promoted.
     TargetRole {
         /// The resource.

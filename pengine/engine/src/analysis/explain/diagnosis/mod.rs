@@ -16,6 +16,7 @@ pub use cause::{
 pub(crate) use doubts::{Doubt, Doubts};
 pub use remedy::{Condition, Measure, Remedy};
 
+use crate::analysis::held_primaries::Hold;
 use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::Cib;
 use crate::model::Settings;
@@ -24,6 +25,7 @@ use crate::schedule;
 use super::context::{ExplainContext, with_causes};
 use super::resource::explain_schedule;
 use super::{Explanation, Unknown};
+use search::Found;
 
 /// The explanation of a resource, with a short answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -68,14 +70,27 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
     let cib = kept.as_ref().map_or(cib, |kept| &kept.cib);
     let settings = with_causes(settings);
     let mut schedule = schedule(cib, &settings);
-    let explanation = explain_schedule(cib, &settings, &mut schedule, resource, node)?;
+    let mut explanation = explain_schedule(cib, &settings, &mut schedule, resource, node)?;
     let context = ExplainContext::of(&schedule);
     let asked = context.resource(resource)?;
-    let answer = context.main_cause(asked).map(|found| Answer {
-        remedies: context.remedies(cib, &settings, asked, &found),
-        path: found.path,
-        cause: found.cause,
+    let answer = context.main_cause(asked).map(|found| {
+        let mut holds = kept.iter().flat_map(|kept| &kept.holds);
+        match (holds.find(|hold| hold.left_alone.contains(&context.run[found.at].xml_id)), found.cause) {
+            // The setting that makes it unmanaged is only in the document for this plan.
+            (Some(hold), MainCause::NotManaged { resource, .. }) => {
+                let Hold { primary, node, dependent, is_blocked, .. } = hold.clone();
+                let cause = MainCause::Held { resource, primary, node, dependent, is_blocked };
+                Answer { cause, path: found.path, remedies: Vec::new() }
+            }
+            (_, cause) => {
+                let found = Found { cause, ..found };
+                Answer { remedies: context.remedies(cib, &settings, asked, &found), path: found.path, cause: found.cause }
+            }
+        }
     });
+    if answer.as_ref().is_some_and(|answer| matches!(answer.cause, MainCause::Held { .. })) {
+        explanation.change = None;
+    }
     let (companions, later) = (context.companions(asked), context.later_actions(asked));
     #[cfg(feature = "check")]
     let hints = hints::about(cib, settings.now, &context, asked);

@@ -280,7 +280,7 @@ impl ExplainContext<'_, '_> {
                 let clean = nodes.map(|&node| Change::Cleanup { resource: name.clone(), node: self.node_name(node) });
                 clean.map(|cleanup| (change(cleanup), Some(Condition::Mended))).collect()
             }
-            MainCause::ActiveOnSeveral { .. } => Vec::new(),
+            MainCause::ActiveOnSeveral { .. } | MainCause::Held { .. } => Vec::new(),
             MainCause::NodeMaintenance { node } => vec![(change(Change::LeaveMaintenance { node: node.clone() }), None)],
             MainCause::NotManaged { setting, .. } => match setting {
                 Some(note) if note.place == SettingPlace::Defaults => {
