@@ -45,7 +45,7 @@ const ENGINE: &[&str] = &[
 ];
 
 /// The layers of `pengine/controller/src`.
-const CONTROLLER: &[&str] = &["xpath", "core", "alerts", "worker", "controller", "lib"];
+const CONTROLLER: &[&str] = &["xpath", "core", "completion", "alerts", "worker", "controller", "lib"];
 
 /// The layers of `daemon/src`.
 const DAEMON: &[&str] = &[

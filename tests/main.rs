@@ -22,6 +22,7 @@ mod repeatable;
 mod robustness;
 mod rule_codes;
 mod score_trace;
+mod validation;
 
 use std::process::ExitCode;
 

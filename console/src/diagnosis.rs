@@ -49,7 +49,7 @@ mod tests {
         let (mut cib, _) = parse(&format!("node 1: {node}\nprimitive {service} Dummy\nproperty stonith-enabled=false")).unwrap();
         put_nodes_online(&mut cib);
         let root = cib.root().element_id();
-        add_move(cib.tree_mut(), root, MoveKind::Ban, service, node);
+        add_move(cib.tree_mut(), root, MoveKind::Ban, service, node, Default::default());
         let cib = Cib::parse(cib.to_xml()).unwrap();
         let session = Session::new(User { name: "alice".to_owned(), rights: Rights::Change }, ClusterName::default());
         element(&session, &diagnose(&cib, &Settings::default(), service, None).unwrap(), &cib).into_string()

@@ -1,10 +1,8 @@
 //! What `pengine check` finds in a configuration.
 
-use std::collections::HashMap;
-
 use maud::{Markup, html};
 use pengine::Severity;
-use pengine::check::{Finding, check};
+use pengine::check::Finding;
 
 use crate::clock::now;
 
@@ -13,20 +11,7 @@ const SHOWN: usize = 20;
 
 /// The findings that only the new configuration has.
 pub(crate) fn new_findings(before: &str, after: &str) -> Vec<Finding> {
-    let findings = |text: &str| check(text, now()).map(|found| found.findings).unwrap_or_default();
-    let mut known: HashMap<_, usize> = HashMap::new();
-    for finding in findings(before) {
-        *known.entry((finding.code.name(), finding.id, finding.message)).or_default() += 1;
-    }
-    let mut after = findings(after);
-    after.retain(|finding| match known.get_mut(&(finding.code.name(), finding.id.clone(), finding.message.clone())) {
-        Some(count @ 1..) => {
-            *count -= 1;
-            false
-        }
-        _ => true,
-    });
-    after
+    pengine::check::new_findings(before, after, now())
 }
 
 /// A list of findings, and of what agents say about changed services. It is empty without any.

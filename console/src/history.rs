@@ -11,7 +11,7 @@ use pengine::cib::EditableCib;
 use pengine::crm_language::difference;
 use pengine::history::{HistoryEntry, Moment, causes};
 use pengine::simulate::{EffectiveTime, Injections};
-use pengine::{Cib, Settings};
+use pengine::{Cib, KeptPrimaries, Settings};
 use pengine_host::pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, UnreadableFolder, newest_inputs};
 
 use crate::access::Visitor;
@@ -72,7 +72,7 @@ async fn list(Visitor(session): Visitor, State(app): State<Shared>) -> Result<Ma
             _ => {},
         }
         ol.history {
-            @for entry in entries.iter().rev() { li { a href={ "/history/" (entry.input) } { (time_text(entry.time)) } " " (entry.to_line()) } }
+            @for entry in entries.iter().rev() { li { a href={ "/history/" (entry.input) } { (time_text(entry.time)) } " " (entry.line) } }
         }
     };
     Ok(page(&session, PATH, "History", &content))
@@ -104,7 +104,14 @@ struct Past {
     /// The names of those that can't be read.
     damaged: Vec<String>,
     /// What happened between them.
-    entries: Vec<HistoryEntry>,
+    entries: Vec<Entry>,
+}
+
+/// A decision in one line.
+struct Entry {
+    input: String,
+    time: i64,
+    line: String,
 }
 
 fn past(folder: Option<PathBuf>) -> Result<Past, Problem> {
@@ -146,18 +153,23 @@ fn read(input: &SavedInput) -> Result<String, Problem> {
 }
 
 /// The changes since the input before, with their causes. `None` if there are none.
-fn entry(before: &Recorded, now: &Recorded, later: &[Recorded]) -> Option<HistoryEntry> {
+fn entry(before: &Recorded, now: &Recorded, later: &[Recorded]) -> Option<Entry> {
     let mut changes = now.moment.new_changes(Some(&before.moment));
     changes.retain(|change| !now.moment.has_called_off(change, later.iter().map(|later| &later.moment)));
     let configuration = if before.moment.has_configuration_of(&now.moment) {
         Vec::new()
     } else {
-        let parse = |at: &Recorded| EditableCib::parse(&read(&at.input).ok()?).ok();
+        let parse = |at: &Recorded| {
+            let mut cib = EditableCib::parse(&read(&at.input).ok()?).ok()?;
+            KeptPrimaries::remove_from(&mut cib);
+            Some(cib)
+        };
         parse(before).zip(parse(now)).map(|(before, now)| difference(&before, &now)).unwrap_or_default()
     };
     let causes = causes(Some(&before.moment), &now.moment, configuration);
     let is_empty = changes.is_empty() && causes.is_empty();
-    (!is_empty).then(|| HistoryEntry { input: name(&now.input), time: now.moment.time, changes, causes })
+    let entry = HistoryEntry { input: name(&now.input), time: now.moment.time, changes, causes };
+    (!is_empty).then(|| Entry { line: entry.to_line_with(now.moment.request()), input: entry.input, time: entry.time })
 }
 
 async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(wanted): Path<String>) -> Result<Markup, Problem> {
@@ -174,7 +186,7 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(wanted)
         Ok::<_, Problem>(html! {
             p { a href=(PATH) { "Back to the history" } }
             h1 { "What the cluster planned at " (time_text(time)) }
-            @if let Some(entry) = entry { p { (entry.to_line()) } }
+            @if let Some(entry) = entry { p { (entry.line) } }
             (plan::element(&plan))
             p.soft { "The input of this decision is in " code { (input.path.display()) } "." }
         })

@@ -6,6 +6,7 @@ use maud::{Markup, html};
 use pengine::Cib;
 use pengine::cib::edit::{MoveKind, moves};
 use pengine::explain::{self, Measure};
+use pengine::pengine_command;
 use pengine_control::{Change, NodeChange, Problem, ProblemKind, ResourceChange};
 use serde::{Deserialize, Serialize};
 
@@ -82,14 +83,24 @@ impl Wish {
             return None;
         }
         let is_online = || view.status.nodes.iter().any(|node| node.name == *subject && node.online);
+        // The remedy may be about another service, which is in the way.
+        let meant = |verb| {
+            let mut services = view.status.resources.iter().map(|resource| service_id(&resource.id));
+            services.find(|service| *remedy == pengine_command(&["resource", verb, service]))
+        };
         Some(match kind {
+            ProblemKind::BlockedResource if meant("manage").is_some() => Self::new(Action::Manage, meant("manage")?),
+            ProblemKind::BlockedResource if meant("cleanup").is_some() => Self::new(Action::Cleanup, meant("cleanup")?),
+            ProblemKind::BlockedResource if !remedy.starts_with("pengine ") => return None,
             ProblemKind::UncleanNode => Self::new(Action::ConfirmOff, subject),
             ProblemKind::FailedFencing if !is_online() => Self::new(Action::ConfirmOff, subject),
             ProblemKind::BlockedResource
             | ProblemKind::FailedResource
             | ProblemKind::NotInstalled
             | ProblemKind::RepeatedActions => Self::new(Action::Cleanup, service_id(subject)),
-            ProblemKind::StoppedResource if view.outline.is_banned(subject) => Self::new(Action::Clear, subject),
+            ProblemKind::StoppedResource | ProblemKind::Other if view.outline.is_banned(subject) => {
+                Self::new(Action::Clear, subject)
+            }
             _ => return None,
         })
     }
@@ -213,7 +224,7 @@ mod tests {
         let nodes = vec![NodeStatus { name, online: true, standby: false, maintenance: false, dc: true, unclean: false }];
         let outline = Arc::new(Outline::read(CONSTRAINTS, Version::default()));
         let status = ClusterStatus { nodes, ..ClusterStatus::default() };
-        let view = View { moment: 0, read_at: 0, status, health: Health::default(), outline };
+        let view = View { moment: 0, read_at: 0, status, health: Health::default(), notes: Vec::new(), outline };
         let expected = [
             (ProblemKind::FailedResource, "my web:1", "words", Some("Clean up the failures of my web")),
             (ProblemKind::FailedResource, "web", "", None),

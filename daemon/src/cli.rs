@@ -67,7 +67,7 @@ pub struct Cli {
     max_agents: Option<u16>,
 
     /// How many generations of the configuration to keep
-    #[arg(long, value_name = "N", default_value_t = 10, value_parser = clap::value_parser!(u16).range(1..))]
+    #[arg(long, value_name = "N", default_value_t = 50, value_parser = clap::value_parser!(u16).range(1..))]
     generations: u16,
 
     /// How many inputs of decisions to keep, for `pengine simulate -x`; 0 keeps none
@@ -264,7 +264,7 @@ mod tests {
         assert_eq!(options.node, "alice");
         assert_eq!(options.state, Path::new("/var/lib/pengine"));
         assert_eq!(options.server.path, Path::new("/run/pengine/socket"));
-        assert_eq!((options.generations, options.inputs, options.metrics), (10, 200, None));
+        assert_eq!((options.generations, options.inputs, options.metrics), (50, 200, None));
     }
 
     #[test]

@@ -386,11 +386,11 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
     let OpenedState { lock, store, archive, file, cib, .. } = kept;
     let (inbox, receiver) = Inbox::new();
 
-    let server = Server::bind(&options.server)?;
+    let server = Server::bind(&options.server)?.with_store(store.folder().to_owned());
     let settings = executor_settings(options)?;
     let (name, mut node) = (own_node.name().to_owned(), own_node.node(settings.most_at_once, &cib, &clock)?);
     let agents = settings.state.clone();
-    let alerts = AlertRunner::new(&settings);
+    let alerts = AlertRunner::new(&settings).reporting_to(inbox.clone());
     let executor = Executor::new(settings, inbox.clone()).map_err(StartError::io("can't make agents' folders"))?;
     let (instances, started) = InstanceStore::open(&agents).map_err(StartError::io("can't keep what was started"))?;
     node.restore_instances(started);

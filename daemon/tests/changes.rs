@@ -333,8 +333,8 @@ fn the_dry_run_of_a_removal_shows_both_steps() {
     let change = patch(r#"<delete><primitive id="files"/></delete>"#);
     let Reply::Plan { text } = world.ask(Request::Change { change, dry_run: true }) else { panic!() };
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let (first, second) = text.split_once("Step 2: remove files").unwrap();
-    assert!(first.contains("* Stop files") && first.contains("* Stop web") && second.contains("* Start web"), "{text}");
+    assert!(text.contains("* Restart web") && text.contains("* Stop files"), "{text}");
+    assert!(text.contains("* stop web on alice * stop files on alice * start web on alice"), "{text}");
     assert!(world.log().is_empty() && !world.saved().contains("Stopped"));
 }
 

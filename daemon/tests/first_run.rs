@@ -151,7 +151,8 @@ fn idling_costs_next_to_nothing() {
         sleep(Duration::from_secs(1));
         (number("voluntary_ctxt_switches:") - before <= 1).then_some(())
     });
-    assert!(number("VmRSS:") < 30 * 1024, "{} kB", number("VmRSS:"));
+    // Without the program's code, which is large in a debug build.
+    assert!(number("RssAnon:") < 8 * 1024, "{} kB", number("RssAnon:"));
     // In hundredths of a second, which is the best resolution there is.
     let processor_time = || -> u64 {
         let stat = file("stat");

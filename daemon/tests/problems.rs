@@ -1,7 +1,7 @@
 //! Problems in the status, and whether the command that comes with each of them helps.
 
 use crate::world::World;
-use pengine_control::{Change, CibChange, Problem, ProblemKind, Reply, Request, ResourceChange};
+use pengine_control::{AgentRequest, Change, CibChange, Problem, ProblemKind, Reply, Request, ResourceChange};
 
 const WEB: &str = r#"<primitive id="web" class="ocf" provider="heartbeat" type="apache">
       <operations><op id="web-monitor" name="monitor" interval="10s"/></operations>
@@ -25,8 +25,14 @@ fn patch(world: &mut World, xml: &str) {
 
 /// Runs the command that comes with a problem.
 fn carry_out(world: &mut World, command: &str) {
-    if let Some(xml) = command.strip_prefix("echo '").and_then(|rest| rest.strip_suffix("' | pengine cib patch -")) {
-        return patch(world, xml);
+    if let Some((name, value)) = command.strip_prefix("pengine property ").and_then(|option| option.split_once('=')) {
+        let option = AgentRequest::SetOption { name: name.to_owned(), value: Some(value.to_owned()), set: None };
+        return assert!(matches!(world.ask(Request::Agent(option)), Reply::Agent(_)));
+    }
+    if let Some(node) = command.strip_prefix("pengine configure delete ") {
+        let cib = pengine::Cib::parse(world.saved()).unwrap();
+        let node = cib.section("nodes").unwrap().children().find(|element| element.attr("uname") == Some(node)).unwrap();
+        return patch(world, &format!(r#"<delete><node id="{}"/></delete>"#, node.id().unwrap()));
     }
     let resource = command.strip_prefix("pengine resource cleanup ").unwrap_or_else(|| panic!("{command}")).to_owned();
     let change = Change::Resource { resource, change: ResourceChange::Cleanup { node: None } };

@@ -62,13 +62,14 @@ fn similar_configurations_have_no_findings() {
     let changed = |code: Code, from: &str, to: &str| {
         let text = fs::read_to_string(folder().join(format!("{}.xml", code.name()))).unwrap();
         assert!(text.contains(from), "{from}");
-        check(&text.replace(from, to), 0).unwrap().findings
+        let parts: Vec<String> = text.replace(from, to).split("{n}").enumerate().map(|(n, part)| format!("{n}{part}")).collect();
+        check(&parts.concat()[1..], 0).unwrap().findings
     };
     let promoted =
         r#"<rsc_colocation id="c" rsc="ip" with-rsc="mail-store" with-rsc-role="Promoted" score="INFINITY"/></constraints>"#;
     let interleave =
         r#"<clone id="volumes"><meta_attributes id="m"><nvpair id="i" name="interleave" value="true"/></meta_attributes>"#;
-    let node = r##"<expression attribute="#uname" operation="eq" value="bob"/><date_expression"##;
+    let node = r##"<expression id="on-bob-{n}" attribute="#uname" operation="eq" value="bob"/><date_expression"##;
     for (code, from, to) in [
         (Code::OrderWithoutColocation, "</constraints>", promoted),
         (Code::StartBeforePromotion, r#"first="mail-store""#, r#"first="mail-store" first-action="promote" then-action="start""#),

@@ -51,7 +51,7 @@ fn daemon_with_one_node() -> Scripted {
 }
 
 fn changes(daemon: &Scripted) -> usize {
-    daemon.asked().iter().filter(|line| line.starts_with(r#"{"request":"change""#)).count()
+    daemon.asked().iter().filter(|line| line.starts_with(r#"{"request":"change""#) && !line.contains(r#""dry_run":true"#)).count()
 }
 
 #[test]
@@ -388,6 +388,7 @@ fn daemon_where_web_runs(state: TransitionState, answer_change: fn() -> Reply) -
                 Reply::Status(Box::new(ClusterStatus { nodes: vec![alice], ..status(state, "Started", vec![]) }))
             }
             Request::Cib { .. } | Request::Preview { .. } => Reply::Cib { xml: cib("", ""), version: VERSION },
+            Request::Change { dry_run: true, .. } => Reply::Plan { text: String::new() },
             Request::Change { .. } => answer_change(),
             Request::Health if was_asked.swap(true, std::sync::atomic::Ordering::Relaxed) => {
                 let full = Problem {

@@ -60,7 +60,7 @@ const COMMANDS: &[(&[&str], &str)] = &[
     (&["cib", "query"], r#"{"request":"cib","section":null}"#),
     (
         &["cib", "replace", "-", "--force", "--dry-run"],
-        r#"{"request":"change","change":{"what":"cib","change":"replace","xml":"<cib/>","base":null},"dry_run":true}"#,
+        r#"{"request":"change","change":{"what":"cib","change":"replace","xml":"<cib/>","base":null},"dry_run":true,"force":true}"#,
     ),
     (
         &["cib", "patch", "-"],

@@ -9,21 +9,22 @@ use crate::cluster::off_topic;
 use crate::problem::Problem;
 use crate::session::{Draft, Session};
 
-/// Makes changes in their order, and removes those that are made from the list. Those of the configuration that follow each other are one
-/// change: all of them are made, or none. `version` is that of the plan which the user has seen.
+/// The changes as the daemon gets them, each with the number of its drafts. Those of the configuration that follow each other are one
+/// change: all of them are made, or none. The first of these needs the version `base`.
+pub(super) fn batches(drafts: &[Draft], mut base: Option<Version>) -> Vec<(Change, usize)> {
+    let batch = |drafts: &[Draft]| match drafts {
+        [only] if only.change.is_of_state() => (only.change.clone(), 1),
+        _ => (
+            Change::Several { changes: drafts.iter().map(|draft| draft.change.clone()).collect(), base: base.take() },
+            drafts.len(),
+        ),
+    };
+    drafts.chunk_by(|one, next| !one.change.is_of_state() && !next.change.is_of_state()).map(batch).collect()
+}
+
+/// Makes changes in their order, and removes those that are made from the list. `version` is that of the plan which the user has seen.
 pub(super) async fn apply(app: &App, session: &Session, drafts: &mut VecDeque<Draft>, version: Version) -> Result<(), Problem> {
-    let mut base = Some(version);
-    while let Some(first) = drafts.front() {
-        let together =
-            if first.change.is_of_state() { 1 } else { drafts.iter().take_while(|draft| !draft.change.is_of_state()).count() };
-        let change = if first.change.is_of_state() {
-            first.change.clone()
-        } else {
-            Change::Several {
-                changes: drafts.iter().take(together).map(|draft| draft.change.clone()).collect(),
-                base: base.take(),
-            }
-        };
+    for (change, together) in batches(drafts.make_contiguous(), Some(version)) {
         match app.cluster.ask(&session.user, Request::Change { change, dry_run: false }).await? {
             Reply::Changed { .. } => {}
             other => return Err(off_topic(other)),

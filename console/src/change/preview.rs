@@ -9,6 +9,7 @@ use pengine::simulate::Injections;
 use pengine::{Cib, Settings};
 use pengine_control::{Change, ResourceChange, Version};
 
+use super::apply::batches;
 use super::configuration;
 use super::removal::{Stopping, stopping};
 use super::staying::staying;
@@ -81,7 +82,8 @@ pub(super) async fn preview(
     (before, version): (String, Version),
 ) -> Result<Preview, Problem> {
     let changes = changes_of(drafts);
-    let after = outcome(app, &session.user, changes.clone()).await?;
+    let (after, forecast) =
+        app.cluster.forecast(&session.user, batches(drafts, None).into_iter().map(|(change, _)| change).collect()).await?;
     let stopping = stopping(app, &session.user, &changes, (before.clone(), after.clone())).await?;
     let session = session.clone();
     in_background(move || {
@@ -90,7 +92,7 @@ pub(super) async fn preview(
             Some(Stopping { services, document }) => Plan::after_removal(services, &document, &after)?,
             None => Plan::of(&after, Injections::default(), PlannedFor::Now)?,
         };
-        let plan = plan.starting_from(&before)?;
+        let plan = plan.starting_from(&before)?.with_forecast(forecast);
         let moves = changes.iter().any(is_move);
         let mut findings = new_findings(&before, &after);
         // The user has just asked for it.

@@ -12,7 +12,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use pengine::Cib;
-use pengine_control::{Client, ClientError, Reply, Request, Version};
+use pengine_control::{Change, Client, ClientError, Forecast, Reply, ReplyDetails, Request, RequestOptions, Version};
 use pengine_host::pacemaker::live_cib;
 use tokio::sync::{Mutex as AsyncMutex, watch};
 
@@ -87,12 +87,28 @@ impl Cluster {
 
     /// Sends a request for a user.
     pub(crate) async fn ask(&self, user: &User, request: Request) -> Result<Reply, Problem> {
-        let [reply] = self.ask_all(user, [request]).await?;
+        let [(reply, _)] = self.ask_all(user, [request], RequestOptions::default()).await?;
         Ok(reply)
     }
 
+    /// The CIB after some changes, and what the cluster would do then. An older daemon has no forecast, and nor has a user from whom
+    /// access control lists hide something.
+    pub(crate) async fn forecast(&self, user: &User, changes: Vec<Change>) -> Result<(String, Option<Forecast>), Problem> {
+        let mut options = RequestOptions::default();
+        options.forecast = true;
+        match self.ask_all(user, [Request::Outcome { changes }], options).await? {
+            [(Reply::Cib { xml, .. }, details)] => Ok((xml, details.forecast)),
+            [(other, _)] => Err(off_topic(other)),
+        }
+    }
+
     /// Sends requests for a user, one after the other.
-    async fn ask_all<const N: usize>(&self, user: &User, requests: [Request; N]) -> Result<[Reply; N], Problem> {
+    async fn ask_all<const N: usize>(
+        &self,
+        user: &User,
+        requests: [Request; N],
+        options: RequestOptions,
+    ) -> Result<[(Reply, ReplyDetails); N], Problem> {
         let requests = requests.map(|request| on_behalf(user, request));
         let manager = self.manager.clone();
         in_background(move || {
@@ -103,9 +119,12 @@ impl Cluster {
                     let patience = if requests.iter().all(is_about_state) { PATIENCE_FOR_STATE } else { PATIENCE };
                     let patience = (!requests.iter().any(Request::needs_write)).then_some(patience);
                     client.set_patience(patience)?;
-                    requests.iter().map(|request| client.ask(request)).collect::<Result<Vec<_>, _>>()?
+                    requests.iter().map(|request| client.ask_with(request, &options)).collect::<Result<Vec<_>, _>>()?
                 }
-                Manager::Pacemaker => requests.iter().map(ask_pacemaker).collect::<Result<_, _>>()?,
+                Manager::Pacemaker => requests
+                    .iter()
+                    .map(|request| Ok((ask_pacemaker(request)?, ReplyDetails::default())))
+                    .collect::<Result<_, Problem>>()?,
             };
             replies.try_into().map_err(|_| Problem::Internal("a reply is missing".to_owned()))
         })
@@ -180,7 +199,8 @@ impl Cluster {
 
     async fn daemon_view(&self, user: &User, moment: u64, known: Option<&View>) -> Result<View, Problem> {
         let read_at = now();
-        let [status, health] = self.ask_all(user, [Request::Status, Request::Health]).await?;
+        let [(status, _), (health, details)] =
+            self.ask_all(user, [Request::Status, Request::Health], RequestOptions::default()).await?;
         let (Reply::Status(status), Reply::Health(mut health)) = (status, health) else {
             return Err(Problem::Internal("the daemon answers something else than its state".to_owned()));
         };
@@ -203,7 +223,7 @@ impl Cluster {
                 }
             }
         }
-        Ok(View { moment, read_at, status: *status, health: *health, outline })
+        Ok(View { moment, read_at, status: *status, health: *health, notes: details.notes, outline })
     }
 }
 
@@ -251,7 +271,7 @@ fn pacemaker_view(moment: u64, known: Option<&View>) -> Result<View, Problem> {
         Some(known) => health = known.health.clone(),
         None => health.problems.extend(pacemaker::stopped(&cib, &health)),
     }
-    Ok(View { moment, read_at, outline: Arc::new(Outline::of(&cib, status.version)), status, health })
+    Ok(View { moment, read_at, outline: Arc::new(Outline::of(&cib, status.version)), status, health, notes: Vec::new() })
 }
 
 /// Does something that takes a while without keeping other requests waiting.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use pengine_control::{ClusterStatus, Health};
+use pengine_control::{ClusterStatus, Health, Problem};
 
 use super::Outline;
 
@@ -15,5 +15,7 @@ pub(crate) struct View {
     pub(crate) read_at: i64,
     pub(crate) status: ClusterStatus,
     pub(crate) health: Health,
+    /// What is no problem, but good to know.
+    pub(crate) notes: Vec<Problem>,
     pub(crate) outline: Arc<Outline>,
 }

@@ -47,6 +47,7 @@ fn verdict(session: &Session, view: &View, board: &Board) -> Markup {
                 }
             }
         }
+        @if !view.notes.is_empty() { ul.problems.soft { @for note in view.notes.iter().take(SHOWN) { li { (description(note)) } } } }
     }
 }
 
@@ -152,8 +153,14 @@ mod tests {
     fn shown(problems: Vec<Problem>) -> String {
         let session = Session::new(User { name: "guest".to_owned(), rights: Rights::Look }, ClusterName::default());
         let health = Health { problems, ..Health::default() };
-        let view =
-            View { moment: 0, read_at: 0, status: ClusterStatus::default(), health, outline: Arc::new(Outline::default()) };
+        let view = View {
+            moment: 0,
+            read_at: 0,
+            status: ClusterStatus::default(),
+            health,
+            notes: Vec::new(),
+            outline: Arc::new(Outline::default()),
+        };
         element(&session, &view, &Board::default()).into_string()
     }
 

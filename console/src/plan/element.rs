@@ -9,20 +9,15 @@ use super::{Plan, warnings};
 use crate::links::{node_path, service_id, service_path};
 
 /// How many actions are shown at once.
-const SHOWN: usize = 60;
+pub(super) const SHOWN: usize = 60;
 
 /// With more actions, a line sums them up.
-const FEW: usize = 10;
+pub(super) const FEW: usize = 10;
 
 /// How many actions of each kind there are, such as "Move: 12, Start: 3".
-fn count(actions: &[PlannedAction]) -> String {
+pub(super) fn count<'v>(verbs: impl Iterator<Item = &'v str>) -> String {
     let mut kinds: Vec<(&str, usize)> = Vec::new();
-    for action in actions {
-        let kind = match action {
-            PlannedAction::Node(NodeAction { action: NodeVerb::Fence, .. }) => "Fence",
-            PlannedAction::Node(NodeAction { action: NodeVerb::Shutdown, .. }) => "Shut down",
-            PlannedAction::Resource(action) => action.action.as_str(),
-        };
+    for kind in verbs {
         match kinds.iter_mut().find(|(known, _)| *known == kind) {
             Some((_, count)) => *count += 1,
             None => kinds.push((kind, 1)),
@@ -33,17 +28,24 @@ fn count(actions: &[PlannedAction]) -> String {
 
 /// The whole plan.
 pub(crate) fn element(plan: &Plan) -> Markup {
-    let Some(first) = &plan.stopping else { return step(plan) };
-    let removed: Vec<&str> = first.removed.iter().map(String::as_str).collect();
+    let removed: Vec<&str> = plan.stopping.iter().flat_map(|first| &first.removed).map(String::as_str).collect();
     html! {
-        p.verdict.notable {
-            "This removes services that are running: " (removed.join(", ")) ". First they stop in their present order, and Apply waits for \
-             that. If one doesn't stop, nothing is removed."
+        @if !removed.is_empty() {
+            p.verdict.notable {
+                "This removes services that are running: " (removed.join(", ")) ". First they stop in their present order, and Apply waits for \
+                 that. If one doesn't stop, nothing is removed."
+            }
         }
-        (step(first))
-        @if !plan.actions().is_empty() || plan.misses_fence_device {
-            p { "When they are removed:" }
-            (step(plan))
+        @match (&plan.forecast, &plan.stopping) {
+            (Some(forecast), _) => (super::forecast::element(plan, forecast)),
+            (None, None) => (step(plan)),
+            (None, Some(first)) => {
+                (step(first))
+                @if !plan.actions().is_empty() || plan.misses_fence_device {
+                    p { "When they are removed:" }
+                    (step(plan))
+                }
+            }
         }
     }
 }
@@ -56,7 +58,7 @@ fn step(plan: &Plan) -> Markup {
         @if actions.is_empty() {
             (standstill(plan))
         } @else {
-            @if actions.len() > FEW { p { (count(actions)) } }
+            @if actions.len() > FEW { p { (count(actions.iter().map(verb))) } }
             div.scroll {
                 table.plan.full {
                     thead { tr { th scope="col" { "What happens" } th scope="col" { "Without the service" } th scope="col" { "Reason" } } }
@@ -72,7 +74,7 @@ fn step(plan: &Plan) -> Markup {
 }
 
 /// What to say if nothing happens. The warnings have said enough if there is no fence device.
-fn standstill(plan: &Plan) -> Markup {
+pub(super) fn standstill(plan: &Plan) -> Markup {
     html! {
         @if plan.before().is_some_and(|status| status.maintenance_mode) {
             p.verdict.notable { "Maintenance mode is on, so the cluster starts, stops and moves nothing." }
@@ -96,9 +98,12 @@ fn row(plan: &Plan, action: &PlannedAction) -> Markup {
 }
 
 /// Why something happens to a service.
-fn reason(plan: &Plan, action: &ResourceAction) -> Option<String> {
+pub(super) fn reason(plan: &Plan, action: &ResourceAction) -> Option<String> {
     if plan.removed.contains(service_id(&action.resource)) {
         return Some("it is removed".to_owned());
+    }
+    if plan.returning.contains(&action.resource) {
+        return Some("it needs a service that is removed".to_owned());
     }
     let reason = action.reason.as_ref()?;
     if reason.kind != "node_availability" {
@@ -116,7 +121,7 @@ fn reason(plan: &Plan, action: &ResourceAction) -> Option<String> {
 }
 
 /// For how long a service is away, if it is.
-fn time_without(plan: &Plan, resource: &str) -> Option<String> {
+pub(super) fn time_without(plan: &Plan, resource: &str) -> Option<String> {
     let service = service_id(resource);
     let text = match plan.interruptions.iter().find(|at| at.resource == resource) {
         _ if plan.returning.contains(resource) => "until the removal is done",
@@ -152,5 +157,13 @@ fn resource_action(plan: &Plan, action: &ResourceAction) -> Markup {
             (None, None) => {}
         }
         @if action.blocked { " " strong { "(can't be done)" } }
+    }
+}
+
+fn verb(action: &PlannedAction) -> &str {
+    match action {
+        PlannedAction::Node(NodeAction { action: NodeVerb::Fence, .. }) => "Fence",
+        PlannedAction::Node(NodeAction { action: NodeVerb::Shutdown, .. }) => "Shut down",
+        PlannedAction::Resource(action) => action.action.as_str(),
     }
 }

@@ -1,6 +1,7 @@
 //! A plan: what the cluster would do from some state on, and what comes of it.
 
 mod element;
+mod forecast;
 mod services;
 mod warnings;
 
@@ -13,6 +14,7 @@ use pengine::report::document::{ClusterStatus, NodeVerb, PlannedAction, Simulati
 use pengine::simulate::{Injections, SessionOptions, simulate_report};
 use pengine::transition::Transition;
 use pengine::{Cib, Settings, Snapshot};
+use pengine_control::Forecast;
 
 use crate::clock::now;
 use crate::links::service_id;
@@ -51,6 +53,8 @@ pub(crate) struct Plan {
     returning: BTreeSet<String>,
     /// The plan that comes first, and stops the services that a change removes.
     stopping: Option<Box<Plan>>,
+    /// What the daemon says will happen. The rest of the plan then only adds reasons and times.
+    forecast: Option<Forecast>,
 }
 
 impl Plan {
@@ -101,6 +105,7 @@ impl Plan {
             removed: BTreeSet::new(),
             returning: BTreeSet::new(),
             stopping: None,
+            forecast: None,
         };
         Ok((plan, session.cib))
     }
@@ -113,6 +118,11 @@ impl Plan {
         let planned = self.before().into_iter().flat_map(ClusterStatus::primitives).map(|at| service_id(&at.name));
         self.new_services = planned.filter(|service| !known.contains(service)).map(str::to_owned).collect();
         Ok(self)
+    }
+
+    /// The same plan, with what the daemon says will happen.
+    pub(crate) fn with_forecast(self, forecast: Option<Forecast>) -> Self {
+        Self { forecast, ..self }
     }
 
     /// Whether something happens to a service.
@@ -132,6 +142,9 @@ impl Plan {
                     (at.action.as_str(), &at.resource, &at.origin, &at.destination, at.blocked).hash(&mut hasher);
                 }
             }
+        }
+        for step in self.forecast.iter().flat_map(|forecast| &forecast.summary) {
+            (step.action, &step.resource, &step.node, &step.target).hash(&mut hasher);
         }
         self.losses.lost.hash(&mut hasher);
         self.stopping.as_ref().map(|first| first.fingerprint()).hash(&mut hasher);

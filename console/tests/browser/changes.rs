@@ -19,7 +19,7 @@ fn a_node_goes_into_standby() {
             for service in ["web-ip", "web-server"] {
                 page.has(&format!("//table[contains(@class, 'plan')]//td[.='Move {service} from alice to bob']")).await;
             }
-            page.has("//table[contains(@class, 'plan')]//tr[td[.='Stop postgres:0 on alice']]/td[.='alice is in standby']").await;
+            page.has("//table[contains(@class, 'plan')]//tr[td[.='Stop postgres on alice']]/td[.='alice is in standby']").await;
         };
         plan().await;
         page.press("Cancel").await;

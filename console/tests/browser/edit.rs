@@ -57,8 +57,8 @@ fn the_plan_says_that_a_removed_member_stops_after_those_that_need_it() {
         page.press("Show the plan").await;
         page.shows("This removes services that are running: web-ip.").await;
         page.has("//tr[td[starts-with(., 'Stop web-ip on ')]][td[.='it is removed']]").await;
-        page.has("//tr[td[starts-with(., 'Stop web-server on ')]][td[.='until the removal is done']]").await;
-        page.has(&planned_start("web-server")).await;
+        page.has("//tr[td[starts-with(., 'Restart web-server on ')]][td[.='until the removal is done']]").await;
+        page.shows("it needs a service that is removed").await;
         page.press("Apply").await;
         page.has(&in_state("web-server", "running")).await;
         page.has("//main[not(contains(., 'web-ip'))]").await;

@@ -12,3 +12,4 @@ mod pages;
 mod pictures;
 mod read_only;
 mod unreachable;
+mod verdict;

@@ -33,8 +33,8 @@ pub enum Change {
     },
     /// Makes several changes of the configuration in this order, all or none of them. They count as one change.
     Several {
-        /// The changes, at most [`Change::MAX_SEVERAL`]. None of them may change the state ([`Change::is_of_state`]) or be
-        /// `Several`.
+        /// The changes, at most [`Change::MAX_SEVERAL`]. None of them may be `Several`. None may change the state
+        /// ([`Change::is_of_state`]), unless all of them are restarts and cleanups.
         changes: Vec<Change>,
         /// The version that the changes were made from, as for [`CibChange::Replace`].
         base: Option<Version>,

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use serde::Serialize;
 
-use crate::{Event, ExtendedRequest, Refusal, Reply, Request};
+use crate::{Event, ExtendedRequest, Refusal, Reply, ReplyDetails, Request, RequestOptions, WithFields};
 
 /// A connection to a daemon.
 #[derive(Debug)]
@@ -130,21 +130,14 @@ impl Client {
         self.exchange(request)
     }
 
-    /// Like [`Client::ask`], but the daemon changes the configuration without quorum, too. Such a change is lost if other nodes
-    /// have a newer configuration when they return. In JSON the request has the further field `"force": true`, which older
-    /// daemons ignore.
+    /// Like [`Client::ask`], with further fields in the request and in the reply. `request` is a [`Request`] or an [`ExtendedRequest`].
     ///
     /// # Errors
     ///
     /// As [`Client::ask`].
-    pub fn ask_forced(&mut self, request: &Request) -> Result<Reply, ClientError> {
-        #[derive(Serialize)]
-        struct Forced<'r> {
-            #[serde(flatten)]
-            request: &'r Request,
-            force: bool,
-        }
-        self.exchange(&Forced { request, force: true })
+    pub fn ask_with(&mut self, request: &impl Serialize, options: &RequestOptions) -> Result<(Reply, ReplyDetails), ClientError> {
+        let line = self.exchange_lines(&WithFields { message: request, fields: options })?;
+        Ok((reply_in(&line)?, serde_json::from_str(&line)?))
     }
 
     /// Like [`Client::ask`], for a further request.
@@ -157,13 +150,14 @@ impl Client {
     }
 
     fn exchange(&mut self, request: &impl Serialize) -> Result<Reply, ClientError> {
+        reply_in(&self.exchange_lines(request)?)
+    }
+
+    fn exchange_lines(&mut self, request: &impl Serialize) -> Result<String, ClientError> {
         let mut line = serde_json::to_string(request)?;
         line.push('\n');
         self.stream.get_mut().write_all(line.as_bytes()).map_err(|source| self.broken(source))?;
-        match serde_json::from_str(&self.line()?)? {
-            Reply::Refused(refusal) => Err(refusal.into()),
-            reply => Ok(reply),
-        }
+        self.line()
     }
 
     /// Waits for the next event. Send [`Request::Follow`] first.
@@ -190,5 +184,12 @@ impl Client {
             (ErrorKind::WouldBlock | ErrorKind::TimedOut, Ok(Some(patience))) => ClientError::Silent { path, patience },
             _ => ClientError::Broken { path, source },
         }
+    }
+}
+
+fn reply_in(line: &str) -> Result<Reply, ClientError> {
+    match serde_json::from_str(line)? {
+        Reply::Refused(refusal) => Err(refusal.into()),
+        reply => Ok(reply),
     }
 }

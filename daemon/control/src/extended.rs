@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{AgentRequest, Change, Lifetime, NodeChange, Request, ResourceChange};
+use crate::{AgentRequest, Change, CibChange, Lifetime, NodeChange, Request, ResourceChange};
 
 /// Why a request is refused that not all nodes understand.
 #[doc(hidden)]
@@ -29,6 +29,19 @@ pub enum ExtendedRequest {
         /// The node, which may be down. Without a node, all that are online.
         node: Option<String>,
     },
+    /// Restarts the instances of a resource on one node: [`Reply::Changed`](crate::Reply::Changed), or
+    /// [`Reply::Plan`](crate::Reply::Plan) for a dry run.
+    RestartOn {
+        /// The id of the resource.
+        resource: String,
+        /// The node.
+        node: String,
+        /// Whether the daemon only shows what the restart would do.
+        dry_run: bool,
+    },
+    /// The configurations that the node has saved, in the [details](crate::ReplyDetails) of a [`Reply::Cib`](crate::Reply::Cib)
+    /// with the present one.
+    Configurations,
     /// Records a failure of a resource, so that the cluster recovers it: [`Reply::Changed`](crate::Reply::Changed).
     FailResource {
         /// The id of a primitive.
@@ -99,6 +112,13 @@ impl ExtendedRequest {
             Self::Refresh { resource, node } => change(Change::Resource { resource, change: ResourceChange::Cleanup { node } }),
             Self::TryRefresh { resource, node } => {
                 Request::Change { change: Change::Resource { resource, change: ResourceChange::Cleanup { node } }, dry_run: true }
+            }
+            Self::RestartOn { resource, dry_run, .. } => {
+                Request::Change { change: Change::Resource { resource, change: ResourceChange::Restart }, dry_run }
+            }
+            // This needs the right to read everything.
+            Self::Configurations => {
+                Request::Preview { change: Change::Cib(CibChange::Patch { xml: "<patch/>".to_owned(), base: None }) }
             }
             Self::FailResource { resource, node } => Request::Agent(AgentRequest::ClearFailCount { resource, node }),
             Self::SetMatchingAttributes { pattern, value, node, lifetime } => Request::Agent(AgentRequest::SetAttribute {

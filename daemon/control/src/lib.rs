@@ -3,6 +3,8 @@
 //! The client sends each [`Request`] as one line of JSON, and the daemon answers with one line, a [`Reply`]. After
 //! [`Request::Follow`] the daemon also sends each [`Event`] as a line, until the client disconnects. [`Client`] does this for a program.
 //!
+//! A request may have the further fields of [`RequestOptions`], and a reply those of [`ReplyDetails`].
+//!
 //! The permissions of the socket decide who can connect. Only root, the daemon's own user and the members of a configured group may send
 //! requests that change something ([`Request::needs_write`]).
 #![forbid(unsafe_code)]
@@ -11,8 +13,10 @@ mod change;
 #[cfg(unix)]
 mod client;
 mod copy;
+mod details;
 mod event;
 mod extended;
+mod forecast;
 mod request;
 mod status;
 
@@ -20,8 +24,10 @@ pub use change::*;
 #[cfg(unix)]
 pub use client::{Client, ClientError, exit_status};
 pub use copy::copy_variable;
+pub use details::{ReplyDetails, RequestOptions, SavedConfiguration, WithFields};
 pub use event::*;
 pub use extended::{ExtendedRequest, FenceAction, TOO_OLD};
+pub use forecast::{Forecast, Step, StepKind};
 pub use request::*;
 pub use status::*;
 

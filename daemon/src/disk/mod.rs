@@ -5,6 +5,7 @@ pub use crate::former_paths::disk::*;
 mod archive;
 mod cib_file;
 mod folder;
+mod generations;
 mod instances;
 mod lock;
 mod previous_mode;
@@ -23,6 +24,7 @@ use tracing::{error, info, warn};
 
 pub use archive::Archive;
 pub use cib_file::{CibFile, ConfigurationError, EMPTY, EMPTY_STANDALONE, first_configuration};
+pub(crate) use generations::saved_configurations;
 pub use instances::InstanceStore;
 pub use lock::{Lock, LockError};
 pub use previous_mode::PreviousMode;
@@ -30,7 +32,7 @@ pub use runtime_file::{RUNTIME_FOLDER, RuntimeFile};
 pub use store::{Loaded, Skipped, Store, StoreError};
 pub use term_record::TermRecord;
 
-use crate::core::{Tickets, TransitionInput};
+use crate::core::{NO_TRANSITION, Tickets, TransitionInput};
 use crate::inbox::Inbox;
 use crate::node::NodeEvent;
 use crate::term::LastTerm;
@@ -163,6 +165,7 @@ fn archive_all(mut archive: Archive, mut waiting: mpsc::Receiver<TransitionInput
     while let Some(input) = waiting.blocking_recv() {
         let transition = input.transition;
         match archive.keep_input(&input) {
+            Ok(Some(path)) if transition == NO_TRANSITION => info!("the state is kept in {}", path.display()),
             Ok(Some(path)) => info!("the input of transition {transition} is kept in {}", path.display()),
             Ok(None) => {}
             Err(error) => warn!("the input of transition {transition} is not kept: {error}"),

@@ -207,7 +207,7 @@ fn trailer(document: &[u8]) -> String {
 }
 
 /// The document in a file, if it is undamaged.
-fn document(mut file: Vec<u8>) -> Option<String> {
+pub(super) fn document(mut file: Vec<u8>) -> Option<String> {
     let end = file.len().checked_sub(trailer(b"").len())?;
     if file[end..] != *trailer(&file[..end]).as_bytes() {
         return None;

@@ -1,6 +1,6 @@
 //! Calls alert agents. Nothing ever waits for them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -8,9 +8,10 @@ use std::time::Duration;
 
 use jiff::ZonedDateTime;
 use jiff::fmt::strtime;
+use pengine_control::{AgentRequest, Lifetime, Request};
 use pengine_host::users::User;
 use rustix::process::geteuid;
-use tokio::sync::Semaphore;
+use tokio::sync::{Mutex, Semaphore};
 use tokio::time::timeout;
 use tracing::warn;
 
@@ -18,7 +19,8 @@ use super::ExecutorSettings;
 use super::call_limits::CallLimits;
 use super::process::{Program, ProgramResult};
 use crate::alerts::Alert;
-use crate::core::CallEnd;
+use crate::core::{CallEnd, FAILED_ALERT};
+use crate::inbox::Inbox;
 
 /// How many agents run at once.
 const MAX_AT_ONCE: usize = 16;
@@ -41,6 +43,28 @@ pub struct AlertRunner {
     /// How many calls have not ended.
     open: Arc<AtomicUsize>,
     sequence: u64,
+    failures: Option<Arc<Failures>>,
+}
+
+/// Tells the cluster when an alert begins or ceases to fail, so that its status shows that.
+#[derive(Debug)]
+struct Failures {
+    inbox: Inbox,
+    /// The alerts whose last call has failed.
+    failed: Mutex<BTreeSet<String>>,
+}
+
+impl Failures {
+    async fn note(&self, alert: &str, failure: Option<String>) {
+        let mut failed = self.failed.lock().await;
+        let is_new = if failure.is_some() { failed.insert(alert.to_owned()) } else { failed.remove(alert) };
+        if is_new {
+            let (name, lifetime) = (format!("{FAILED_ALERT}{alert}"), Lifetime::Reboot);
+            let update =
+                AgentRequest::SetAttribute { name, value: failure, node: None, lifetime, private: true, dampening: None };
+            self.inbox.request(Request::Agent(update)).await;
+        }
+    }
 }
 
 impl AlertRunner {
@@ -57,7 +81,12 @@ impl AlertRunner {
         ]);
         common.extend(settings.tools.clone().map(|tools| ("HA_SBIN_DIR".to_owned(), tools.into())));
         let (places, open) = (Arc::new(Semaphore::new(MAX_AT_ONCE)), Arc::default());
-        Self { common, grace: settings.grace, user, places, open, sequence: 0 }
+        Self { common, grace: settings.grace, user, places, open, sequence: 0, failures: None }
+    }
+
+    /// The same runner, which tells the cluster about failures.
+    pub(crate) fn reporting_to(self, inbox: Inbox) -> Self {
+        Self { failures: Some(Arc::new(Failures { inbox, failed: Mutex::default() })), ..self }
     }
 
     /// Calls an agent as soon as the limit allows it. Errors are logged.
@@ -69,16 +98,22 @@ impl AlertRunner {
         }
         let (program, limits) = (self.program(&alert, &ZonedDateTime::now()), Duration::from_millis(alert.timeout_ms.into()));
         let (places, open, user) = (Arc::clone(&self.places), Arc::clone(&self.open), self.user.clone());
+        let failures = self.failures.clone();
         open.fetch_add(1, Ordering::Relaxed);
         tokio::spawn(async move {
             // Nobody closes the semaphore, so it always returns a place in the end.
             let place = places.acquire_owned().await;
-            if let Some(failure) = failure(program.run_as(user.as_ref(), &CallLimits::time(limits)).await, limits) {
+            let failure = failure(program.run_as(user.as_ref(), &CallLimits::time(limits)).await, limits);
+            if let Some(failure) = &failure {
                 let user = user.map_or_else(String::new, |user| format!(" (run as {})", user.name));
                 warn!(alert = alert.id, "{}{user}: {failure}", alert.path);
             }
             drop(place);
             open.fetch_sub(1, Ordering::Relaxed);
+            if let Some(failures) = failures {
+                // The program's output is only in the log, because it may have secrets.
+                failures.note(&alert.id, failure.map(|_| format!("the log of pengined says why {} failed", alert.path))).await;
+            }
         });
     }
 

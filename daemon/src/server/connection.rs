@@ -1,11 +1,14 @@
 //! One connection: answers requests in their order, or sends events to a follower.
 
 use std::io;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use pengine_control::{Event as ClusterEvent, ExtendedRequest, Happening, Refusal, Reply, Request};
-use serde::{Deserialize, Serialize};
+use pengine_control::{
+    Event as ClusterEvent, ExtendedRequest, Happening, Refusal, Reply, ReplyDetails, Request, RequestOptions, WithFields,
+};
+use serde::Serialize;
 use tokio::io::AsyncWriteExt;
 use tokio::net::UnixStream;
 use tokio::net::unix::{OwnedReadHalf, OwnedWriteHalf};
@@ -16,6 +19,7 @@ use super::access::{Access, Peer, Policy};
 use super::lines::{Line, Lines};
 use super::sender::Sender;
 use crate::core::{RequestDetails, RequestSource};
+use crate::disk::saved_configurations;
 use crate::inbox::Inbox;
 
 /// The longest request. No sensible configuration is longer.
@@ -34,6 +38,8 @@ const SEND_TIME: Duration = Duration::from_secs(30);
 #[derive(Debug)]
 pub(super) struct Connection {
     pub(super) inbox: Inbox,
+    /// The folder of saved configurations, if the node has one.
+    pub(super) store: Option<PathBuf>,
     /// Closes when the server ends.
     pub(super) closing: watch::Receiver<()>,
 }
@@ -69,8 +75,8 @@ impl Connection {
             };
             let Some(line) = line else { return Ok(()) };
             let judged = match request(&line, longest) {
-                Ok((request, details)) => {
-                    sender.judge(request).await.map(|(source, request)| (source.with_details(details), request))
+                Ok((request, details, program)) => {
+                    sender.judge_from(program, request).await.map(|(source, request)| (source.with_details(details), request))
                 }
                 Err(refusal) => Err(refusal),
             };
@@ -80,10 +86,28 @@ impl Connection {
                     Reply::Following => return self.send_events(&mut lines, &mut output).await,
                     refused => refused,
                 },
+                Ok((source, request)) if source.details.extended.as_deref() == Some(&ExtendedRequest::Configurations) => {
+                    let reply = self.request(source, request).await;
+                    send(&mut output, &WithFields { message: &reply, fields: &self.configurations(&reply).await }).await?;
+                    continue;
+                }
                 Ok((source, request)) => self.request(source, request).await,
             };
-            send(&mut output, &reply).await?;
+            match RequestDetails::packed_line(&reply) {
+                Some(line) => send_line(&mut output, line.into()).await?,
+                None => send(&mut output, &reply).await?,
+            }
         }
+    }
+
+    /// The saved configurations, if the cluster has allowed the request for them.
+    async fn configurations(&self, reply: &Reply) -> ReplyDetails {
+        let mut details = ReplyDetails::default();
+        if let (&Reply::Cib { version, .. }, Some(store)) = (reply, self.store.clone()) {
+            details.configurations =
+                tokio::task::spawn_blocking(move || saved_configurations(&store, version)).await.unwrap_or_default();
+        }
+        details
     }
 
     async fn request(&self, source: RequestSource, request: Request) -> Reply {
@@ -130,8 +154,11 @@ pub(super) async fn refuse(stream: UnixStream) -> io::Result<()> {
     send(&mut output, &Reply::Refused(Refusal::NotAllowed)).await
 }
 
+/// A request, and the name of the program that has sent it.
+type Parsed = (Request, RequestDetails, Option<String>);
+
 /// Parses a request.
-fn request(line: &Line<'_>, longest: usize) -> Result<(Request, RequestDetails), Refusal> {
+fn request(line: &Line<'_>, longest: usize) -> Result<Parsed, Refusal> {
     let malformed = |reason: String| Refusal::Malformed { reason };
     match line {
         Line::Whole(line) => parse(line).map_err(|error| malformed(error.to_string())),
@@ -139,27 +166,25 @@ fn request(line: &Line<'_>, longest: usize) -> Result<(Request, RequestDetails),
     }
 }
 
-fn parse(line: &[u8]) -> Result<(Request, RequestDetails), serde_json::Error> {
-    #[derive(Deserialize)]
-    struct Flags {
-        #[serde(default)]
-        force: bool,
-    }
-    match serde_json::from_slice::<Request>(line) {
-        Ok(request) => {
-            let is_forced = request.needs_write() && serde_json::from_slice::<Flags>(line)?.force;
-            Ok((request, RequestDetails { is_forced, ..RequestDetails::default() }))
-        }
+fn parse(line: &[u8]) -> Result<Parsed, serde_json::Error> {
+    let (request, extended) = match serde_json::from_slice::<Request>(line) {
+        Ok(request) => (request, None),
         Err(error) => {
             let extended: ExtendedRequest = serde_json::from_slice(line).map_err(|_| error)?;
-            Ok((extended.with_same_rights(), RequestDetails { extended: Some(Box::new(extended)), ..RequestDetails::default() }))
+            (extended.with_same_rights(), Some(Box::new(extended)))
         }
-    }
+    };
+    let options: RequestOptions = serde_json::from_slice(line)?;
+    let details = RequestDetails { extended, ..RequestDetails::of(&request, &options) };
+    Ok((request, details, options.program))
 }
 
 /// Sends a line.
 async fn send(output: &mut OwnedWriteHalf, what: &impl Serialize) -> io::Result<()> {
-    let mut line = serde_json::to_vec(what)?;
+    send_line(output, serde_json::to_vec(what)?).await
+}
+
+async fn send_line(output: &mut OwnedWriteHalf, mut line: Vec<u8>) -> io::Result<()> {
     line.push(b'\n');
     timeout(SEND_TIME, output.write_all(&line)).await?
 }

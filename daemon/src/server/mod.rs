@@ -59,6 +59,7 @@ pub enum ServerError {
 pub struct Server {
     socket: Socket,
     policy: Arc<Policy>,
+    store: Option<PathBuf>,
 }
 
 impl Server {
@@ -70,7 +71,12 @@ impl Server {
     pub fn bind(settings: &ServerSettings) -> Result<Self, ServerError> {
         let policy = Policy::new(settings.group.as_deref(), settings.read_group.as_deref())?;
         let socket = Socket::bind(&settings.path, policy.socket_access())?;
-        Ok(Self { socket, policy: Arc::new(policy) })
+        Ok(Self { socket, policy: Arc::new(policy), store: None })
+    }
+
+    /// Lets clients read the configurations that are saved in this folder.
+    pub(crate) fn with_store(self, folder: PathBuf) -> Self {
+        Self { store: Some(folder), ..self }
     }
 
     /// Answers until `stop` is done. Then the socket is removed.
@@ -87,7 +93,7 @@ impl Server {
             };
             match accepted {
                 Ok((stream, permit)) => {
-                    let connection = Connection { inbox: inbox.clone(), closing: closed.clone() };
+                    let connection = Connection { inbox: inbox.clone(), store: self.store.clone(), closing: closed.clone() };
                     let policy = self.policy.clone();
                     connections.spawn(async move {
                         connection.serve(stream, policy).await;

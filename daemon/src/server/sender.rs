@@ -21,6 +21,20 @@ pub(super) struct Sender {
 }
 
 impl Sender {
+    /// Like [`Self::judge`], for a program that may have given its name.
+    pub(super) async fn judge_from(
+        &self,
+        program: Option<String>,
+        request: Request,
+    ) -> Result<(RequestSource, Request), Refusal> {
+        let (mut source, request) = self.judge(request).await?;
+        if let Some((author, program)) = source.author.as_mut().zip(program) {
+            check_name("program", &program)?;
+            author.client = program;
+        }
+        Ok((source, request))
+    }
+
     /// Judges a request by what its sender may do. Returns for whom it is made, and what is requested. A request on behalf of
     /// somebody becomes the one that it contains.
     pub(super) async fn judge(&self, request: Request) -> Result<(RequestSource, Request), Refusal> {
@@ -52,8 +66,7 @@ impl Sender {
 fn check_name(what: &str, name: &str) -> Result<(), Refusal> {
     let is_unusable = |character: char| character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}');
     if name.is_empty() || name.len() > LONGEST_NAME || name.contains(is_unusable) {
-        let reason =
-            format!("a request on behalf of somebody needs a '{what}': a name of at most {LONGEST_NAME} bytes, in one line");
+        let reason = format!("this request needs a '{what}': a name of at most {LONGEST_NAME} bytes, in one line");
         return Err(Refusal::Invalid { reason });
     }
     Ok(())

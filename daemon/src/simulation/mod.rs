@@ -30,6 +30,7 @@ mod corosync;
 mod daemons;
 mod devices;
 mod disk;
+mod forecasts;
 mod judge;
 mod lives;
 mod scenarios;

@@ -55,7 +55,7 @@ pub fn replacement(configuration: &str) -> Change {
 }
 
 impl World {
-    fn request_with(&mut self, node: u32, request: Request, details: RequestDetails) -> RequestId {
+    pub fn request_with(&mut self, node: u32, request: Request, details: RequestDetails) -> RequestId {
         self.last_number += 1;
         let id = RequestId(self.last_number);
         let source = RequestSource::new(None, Author::new("ann", "console")).with_details(details);
@@ -85,7 +85,7 @@ impl World {
         self.request_with(
             node,
             Request::Change { change, dry_run: false },
-            RequestDetails { is_forced, ..RequestDetails::default() },
+            RequestDetails { needs_no_quorum: is_forced, ..RequestDetails::default() },
         )
     }
 

@@ -76,7 +76,7 @@ pub(super) struct Cibadmin {
     /// Without effect: the tool always waits for the answer
     #[arg(short = 's', long, hide = true)]
     sync_call: bool,
-    /// Without effect: there is nothing to force
+    /// Make the change although it gives the configuration errors
     #[arg(short = 'f', long, hide = true)]
     force: bool,
     /// Without effect: the tool waits until the daemon answers or the connection breaks
@@ -88,6 +88,9 @@ pub(super) struct Cibadmin {
 
 impl Tool for Cibadmin {
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
+        if self.force {
+            session.force();
+        }
         if self.query {
             return self.query(session);
         }

@@ -1,9 +1,12 @@
 //! `crm_attribute` and `crm_master`: node attributes, promotion scores and cluster options.
 
 use clap::{Args, Parser, ValueEnum};
-use pengine_control::{AgentRequest, Lifetime, UtilizationOwner};
+use pengine::cib::is_true;
+use pengine_control::{AgentRequest, Change, CibChange, Lifetime, NodeChange, Reply, Request, UtilizationOwner};
+use pengine_controller::core::change::{Editor, set_option};
 
 use super::attribute_update::{WaitArgs, set_matching};
+use super::document::parse;
 use super::session::{Session, ToolError};
 use super::{CommonArgs, Tool};
 
@@ -176,6 +179,9 @@ impl AttributeArgs {
 
     fn set(self, session: &mut Session<'_>, name: &str, target: &Target) -> Result<String, ToolError> {
         let (name, value) = (name.to_owned(), self.update);
+        if session.file().is_none() && !value.as_deref().is_some_and(is_true) {
+            warn_at_end_of_maintenance(session, target, &name, self.node.clone())?;
+        }
         let request = match target {
             Target::Option { set } => AgentRequest::SetOption { name, value, set: set.clone() },
             &Target::Attribute(lifetime) => {
@@ -213,6 +219,28 @@ impl AttributeArgs {
             _ => (AgentRequest::GetUtilization { of: UtilizationOwner::Node(node), name }, owner),
         })
     }
+}
+
+/// Managing the services of a node that has left gets it fenced (NODE-36).
+fn warn_at_end_of_maintenance(
+    session: &mut Session<'_>,
+    target: &Target,
+    name: &str,
+    node: Option<String>,
+) -> Result<(), ToolError> {
+    let change = match (target, name) {
+        (Target::Attribute(_), "maintenance") => {
+            Change::Node { node: session.node(node)?, change: NodeChange::Maintenance { on: false } }
+        }
+        (Target::Option { .. }, "maintenance-mode") => {
+            let Ok(Reply::Cib { xml, .. }) = session.ask(&Request::Cib { section: None }) else { return Ok(()) };
+            let mut cib = parse(xml)?;
+            set_option(&mut Editor::new(&mut cib), name, None, None);
+            Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: None })
+        }
+        _ => return Ok(()),
+    };
+    session.warn_of_fencing(change)
 }
 
 /// A value in the form that scripts read.

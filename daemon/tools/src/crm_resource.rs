@@ -4,11 +4,12 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use clap::{ArgGroup, Parser};
-use pengine::cib::edit::pairs_named;
-use pengine::cib::{ElementRef, write_xml};
+use pengine::cib::edit::{MoveLimits, pairs_named};
+use pengine::cib::{ElementRef, parse_interval_ms, write_xml};
 use pengine::{Settings, Snapshot};
 use pengine_control::{
-    AgentAnswer, AgentRequest, Change, ExtendedRequest, Reply, Request, ResourceChange, TransitionState, UtilizationOwner,
+    AgentAnswer, AgentRequest, Change, ClientError, ExtendedRequest, Reply, Request, ResourceChange, TransitionState,
+    UtilizationOwner,
 };
 use pengine_host::duration::parse_duration;
 
@@ -16,7 +17,7 @@ use super::operations::operations;
 use super::session::{Session, ToolError, real_now, unexpected_reply};
 use super::{CommonArgs, Tool};
 use pengine_controller::core::base_name;
-use pengine_controller::core::change::Editor;
+use pengine_controller::core::change::{Editor, move_with_limits};
 
 /// How long to wait before looking again.
 const PAUSE: Duration = Duration::from_millis(200);
@@ -32,6 +33,12 @@ pub(super) struct CrmResource {
     /// The node
     #[arg(short = 'N', long, value_name = "NODE")]
     node: Option<String>,
+    /// Move or ban only the promoted role
+    #[arg(long, alias = "master")]
+    promoted: bool,
+    /// Let a move or a ban end after this time, such as PT30M
+    #[arg(short = 'u', long, value_name = "DURATION", value_parser = lifetime_ms)]
+    lifetime: Option<u32>,
 
     /// Print a parameter, or a meta-attribute or utilization attribute
     #[arg(short, long, value_name = "NAME", group = "task")]
@@ -137,8 +144,20 @@ impl Tool for CrmResource {
             () if self.ban => ResourceChange::Ban { node },
             () => ResourceChange::Clear { node },
         };
-        session.change(Change::Resource { resource, change })
+        let until = self.lifetime.map(|ms| real_now() + i64::from(ms / 1000));
+        let limits = MoveLimits { is_of_primary: self.promoted, until };
+        if limits == MoveLimits::default() || self.clear {
+            return session.change(Change::Resource { resource, change });
+        }
+        let refused = |refusal| ToolError::from(ClientError::Refused(refusal));
+        session.change_cib(&|cib| move_with_limits(cib, &resource, &change, limits, real_now()).map_err(refused))?;
+        Ok(String::new())
     }
+}
+
+/// Reads a duration such as PT30M, and returns milliseconds.
+fn lifetime_ms(text: &str) -> Result<u32, String> {
+    parse_interval_ms(text).ok_or_else(|| "write a duration such as PT30M".to_owned())
 }
 
 impl CrmResource {

@@ -121,8 +121,10 @@ fn outcome<T: Tool>(words: &[OsString], environment: &Environment) -> ToolOutput
         Err(error) if !error.use_stderr() => return ToolOutput { out: error.to_string(), ..ToolOutput::default() },
         Err(error) => return ToolOutput { status: exit_status::USAGE, err: error.to_string(), ..ToolOutput::default() },
     };
-    match tool.run(&mut Session::new(environment)) {
-        Ok(out) => ToolOutput { out, ..ToolOutput::default() },
+    let name = words.first().map(Path::new).and_then(Path::file_name).unwrap_or_default().to_string_lossy();
+    let mut session = Session::new(environment, &name);
+    match tool.run(&mut session) {
+        Ok(out) => ToolOutput { out, err: session.warnings, ..ToolOutput::default() },
         Err(ToolError { status, message, out }) => {
             let name = T::command().get_name().to_owned();
             let err = if message.is_empty() { message } else { format!("{name}: {message}\n") };

@@ -90,7 +90,7 @@ fn kinds(requests: &[Value]) -> Vec<&str> {
 
 /// NODE-20: the tools change the configuration without quorum, too.
 #[test]
-fn changes_of_the_configuration_are_forced() {
+fn changes_of_the_configuration_need_no_quorum_and_are_checked() {
     for line in [
         "crm_attribute -n maintenance-mode -v true",
         "crm_attribute -N alice -n data -v LATEST",
@@ -100,7 +100,8 @@ fn changes_of_the_configuration_are_forced() {
         "crm_resource -r db --ban -N alice",
         "cibadmin --delete --xpath //group",
     ] {
-        assert_eq!(requests(line).last().unwrap()["force"], true, "{line}");
+        let request = requests(line).pop().unwrap();
+        assert_eq!((&request["without_quorum"], &request["force"]), (&json!(true), &Value::Null), "{line}");
     }
 }
 

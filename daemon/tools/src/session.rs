@@ -6,7 +6,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use pengine_control::{
     AgentAnswer, AgentRequest, Change, Client, ClientError, DEFAULT_SOCKET, ExtendedRequest, NodeName, NodeValue, Refusal, Reply,
-    Request, SOCKET_VARIABLE, exit_status,
+    ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, StepKind, exit_status,
 };
 
 /// What a tool knows about the agent that calls it.
@@ -116,11 +116,37 @@ impl From<ClientError> for ToolError {
 pub(super) struct Session<'e> {
     environment: &'e Environment,
     client: Option<Client>,
+    /// What goes with each change.
+    options: RequestOptions,
+    /// Lines for standard error.
+    pub(super) warnings: String,
 }
 
 impl<'e> Session<'e> {
-    pub(super) fn new(environment: &'e Environment) -> Self {
-        Self { environment, client: None }
+    /// Agents change the configuration during a takeover, which may have no quorum (NODE-20), and ban resources to protect data.
+    pub(super) fn new(environment: &'e Environment, tool: &str) -> Self {
+        let mut options = RequestOptions::default();
+        (options.without_quorum, options.lenient, options.program) = (true, true, Some(tool.to_owned()));
+        Self { environment, client: None, options, warnings: String::new() }
+    }
+
+    /// Lets changes pass that give the configuration errors.
+    pub(super) fn force(&mut self) {
+        self.options.force = true;
+    }
+
+    fn send(&mut self, request: &Request) -> Result<Result<(Reply, ReplyDetails), ClientError>, ToolError> {
+        let options = self.options.clone();
+        Ok(self.client()?.ask_with(request, &options))
+    }
+
+    /// Warns if a change gets a node fenced. A change that can't be tried fails later with the reason.
+    pub(super) fn warn_of_fencing(&mut self, change: Change) -> Result<(), ToolError> {
+        let forecast = self.send(&Request::Change { change, dry_run: true })?.ok().and_then(|(_, details)| details.forecast);
+        for step in forecast.iter().flat_map(|forecast| &forecast.summary).filter(|step| step.action == StepKind::Fence) {
+            self.warnings += &format!("warning: the cluster now fences {}, because services there can't be stopped\n", step.node);
+        }
+        Ok(())
     }
 
     /// The file that replaces the cluster's CIB.
@@ -167,9 +193,9 @@ impl<'e> Session<'e> {
         self.try_extended(request)?.then_some(()).ok_or_else(too_old)
     }
 
-    /// Makes a change, also without quorum: agents need that during a takeover (NODE-20). The caller handles a refusal.
+    /// Makes a change. The caller handles a refusal.
     pub(super) fn try_change(&mut self, change: Change) -> Result<Result<(), ClientError>, ToolError> {
-        Ok(self.client()?.ask_forced(&Request::Change { change, dry_run: false }).map(|_| ()))
+        Ok(self.send(&Request::Change { change, dry_run: false })?.map(|_| ()))
     }
 
     /// Makes a change. There is nothing to print.
@@ -191,9 +217,9 @@ impl<'e> Session<'e> {
         Ok(self.values(request)?.into_iter().next().map(|value| value.value))
     }
 
-    /// Makes an agent's change, also without quorum. There is nothing to print.
+    /// Makes an agent's change. There is nothing to print.
     pub(super) fn make_change(&mut self, request: AgentRequest) -> Result<String, ToolError> {
-        match self.client()?.ask_forced(&Request::Agent(request))? {
+        match self.send(&Request::Agent(request))??.0 {
             Reply::Agent(AgentAnswer::Done) => Ok(String::new()),
             other => Err(unexpected_reply(other)),
         }

@@ -398,7 +398,7 @@ fn wrong_words_are_refused_before_anything_is_asked() {
         "crm_resource -r db",
         "crm_resource --fail",
         "crm_resource -r db -z -p cpu",
-        "crm_resource -r db -B --lifetime PT1H",
+        "crm_resource -r db -B --lifetime soon",
         "crm_mon -1 --brief",
         "crm_mon -1 --include=nonsense",
         "crm_mon --daemonize",

@@ -60,18 +60,17 @@ pub(super) fn options_first(mut command: &Command, arguments: &[OsString]) -> Ve
     options
 }
 
+/// Whether the arguments have `--output-as json`.
+pub(super) fn asks_for_json(arguments: &[OsString]) -> bool {
+    arguments.iter().any(|word| word == "--output-as=json")
+        || arguments.windows(2).any(|pair| pair[0] == "--output-as" && pair[1] == "json")
+}
+
 /// Joins arguments to a command line, and quotes those with special characters (SIM-150).
 pub(super) fn quote(arguments: &[OsString]) -> String {
-    let is_plain = |c: char| c.is_alphanumeric() || "_-./:=@%+,".contains(c);
-    let quoted = arguments.iter().map(|argument| {
-        let argument = argument.to_string_lossy();
-        if !argument.is_empty() && argument.chars().all(is_plain) {
-            argument.into_owned()
-        } else {
-            format!("'{}'", argument.replace('\'', r"'\''"))
-        }
-    });
-    quoted.collect::<Vec<_>>().join(" ")
+    let words: Vec<String> =
+        arguments.iter().map(|argument| pengine::shell_word(&argument.to_string_lossy()).into_owned()).collect();
+    words.join(" ")
 }
 
 /// Finds the values that are joined to a short option. Returns `-xFILE` for `-SxFILE`.

@@ -87,7 +87,7 @@ impl Source {
     /// Returns the source that applies if the command line names none: standard input if something is sent there, or else the running
     /// cluster.
     pub(super) fn unnamed(socket: &SocketArg) -> Self {
-        if running_cluster::has_standard_input() { Self::StandardInput } else { Self::running_cluster(socket) }
+        if running_cluster::has_standard_input(socket.named()) { Self::StandardInput } else { Self::running_cluster(socket) }
     }
 
     /// Returns the source for the running cluster. Pacemaker's variable `CIB_file` may name a file instead.

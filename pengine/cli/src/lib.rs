@@ -145,11 +145,13 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
             return status;
         }
     };
+    // These two answer as Pacemaker's tools do.
+    let wants_json = !matches!(cli.command, Command::Simulate(_) | Command::CrmMon(_)) && command_line::asks_for_json(arguments);
     let result = match cli.command {
         Command::Simulate(args) => simulate::run(&args, &request, &cli.socket, then),
         Command::Explain(args) => explain::run(&args, &cli.socket),
         Command::Audit(args) => audit::run(&args, &cli.socket),
-        Command::Cluster(args) => args.run(),
+        Command::Cluster(args) => args.run(&cli.socket),
         Command::Check(args) => check::run(&args, &cli.socket),
         Command::History(args) => history::run(&args),
         Command::Convert(args) => convert::run(&args),
@@ -166,6 +168,13 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
         Ok(status) => status,
         Err(CommandError { status, message, .. }) => {
             output::print_message(&message);
+            if wants_json {
+                // The error may be that nothing can be written.
+                let _ = output::print_stdout(format!(
+                    "{:#}\n",
+                    serde_json::json!({ "error": { "message": message, "status": status } })
+                ));
+            }
             status
         }
     }

@@ -10,12 +10,17 @@ use std::path::{Path, PathBuf};
 
 use pengine_control::{Client, ClientError, Reply, Request, copy_variable};
 use pengine_host::pacemaker::{LiveCibError, live_cib};
+use rustix::event::{PollFd, PollFlags, Timespec, poll};
 
+use super::output::print_message;
 use super::socket::{REPLY_TIMEOUT, daemon_socket, named_socket};
 use super::{CommandError, status};
 
 /// The variables by which Pacemaker's tools are sent to another CIB. `cibadmin` understands them.
 const OTHER_CIBS: [&str; 2] = ["CIB_shadow", "CIB_port"];
+
+/// How long a pipe may be silent before the running cluster is taken.
+const INPUT_PATIENCE: Timespec = Timespec { tv_sec: 2, tv_nsec: 0 };
 
 /// Returns the file that Pacemaker's variable `CIB_file` names.
 pub(super) fn named_by_environment(socket: Option<&Path>) -> Option<PathBuf> {
@@ -78,10 +83,27 @@ fn from_daemon(socket: &Path) -> Result<String, ClientError> {
     }
 }
 
-/// Whether somebody sends a document to standard input. A terminal and `/dev/null` send nothing.
-pub(super) fn has_standard_input() -> bool {
-    let input = io::stdin().as_fd().try_clone_to_owned().and_then(|input| File::from(input).metadata());
-    input.is_ok_and(|input| !input.file_type().is_char_device())
+/// Whether somebody sends a document to standard input. A terminal and `/dev/null` send nothing. Under cron and ssh it is a pipe that
+/// ends empty, or stays silent. That doesn't count if there is a daemon to ask.
+pub(super) fn has_standard_input(socket: Option<&Path>) -> bool {
+    let Ok(input) = io::stdin().as_fd().try_clone_to_owned().and_then(|input| File::from(input).metadata()) else { return false };
+    if input.file_type().is_char_device() {
+        return false;
+    }
+    if input.is_file() && input.len() > 0 || !daemon_socket(socket).exists() && socket.is_none() {
+        return true;
+    }
+    if input.is_file() || socket.is_some() {
+        return false;
+    }
+    let stdin = io::stdin();
+    let is_silent = poll(&mut [PollFd::new(&stdin, PollFlags::IN)], Some(&INPUT_PATIENCE)) == Ok(0);
+    if is_silent {
+        print_message(
+            "nothing comes from standard input, so this is about the running cluster; name the file '-' to wait for it",
+        );
+    }
+    !is_silent && rustix::io::ioctl_fionread(&stdin) != Ok(0)
 }
 
 fn variable(name: &str) -> Option<OsString> {

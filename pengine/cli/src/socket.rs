@@ -12,10 +12,10 @@ pub(super) const REPLY_TIMEOUT: Duration = Duration::from_secs(10);
 pub(super) const SOCKET_HELP: &str =
     "Socket of the daemon [default: $PENGINE_SOCKET, the socket of your own daemon, or /run/pengine/socket]";
 
-/// The option `--socket` before the command.
+/// The option `--socket`, in any position.
 #[derive(Debug, Args)]
 pub(super) struct SocketArg {
-    #[arg(long, value_name = "PATH", help = SOCKET_HELP)]
+    #[arg(long, value_name = "PATH", help = SOCKET_HELP, global = true)]
     socket: Option<PathBuf>,
 }
 

@@ -7,6 +7,8 @@ mod controller;
 #[doc(hidden)]
 pub mod alerts;
 #[doc(hidden)]
+pub mod completion;
+#[doc(hidden)]
 #[allow(unnameable_types)]
 pub mod core;
 #[doc(hidden)]

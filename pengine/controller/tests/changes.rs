@@ -104,8 +104,8 @@ fn a_primary_stays_below_an_unmanaged_resource() {
     let mut world = World::running(on_disk(three(), vm("vm")));
     world.change(Change::manage("vm", false));
     assert_eq!(world.change(Change::standby("a", true)), NOTHING);
-    let problem = world.cluster.status().problems[0].to_string();
-    assert!(problem.contains("vm needs it there, and is unmanaged"), "{problem}");
+    let problems: Vec<String> = world.cluster.status().problems.iter().map(ToString::to_string).collect();
+    assert!(problems.iter().any(|problem| problem.contains("vm needs it there, and is unmanaged")), "{problems:?}");
     let explanation = world.cluster.explain("disk").unwrap().to_text();
     assert!(explanation.contains("vm is unmanaged, and needs") && !explanation.contains("is-managed"), "{explanation}");
     assert_eq!(world.change(Change::manage("vm", true))[..2], ["stop vm on a", "demote disk on a"]);
@@ -120,6 +120,41 @@ fn a_primary_stays_below_a_group_that_cannot_stop() {
     assert_eq!((world.run_for(secs(2000)), world.machines.primaries("disk")), (vec![], vec!["a"]));
     world.machines.broken.clear();
     assert_eq!(world.change(Change::cleanup("guest"))[..3], ["stop guest on a", "stop volume on a", "demote disk on a"]);
+}
+
+#[test]
+fn a_cleanup_lets_the_blocked_group_stop_before_the_primary_is_demoted() {
+    let group = Resource::group("vm", [vm("volume"), vm("guest")]);
+    let mut world = World::running(on_disk(three().fencing(Fencing::Off), group));
+    world.machines.broken.insert("stop volume on a".to_owned());
+    world.change(Change::update(Config::builder().prefer(promoted("disk"), "b", 900)));
+    assert_eq!(world.change(Change::cleanup("volume")), ["stop volume on a"]);
+    assert_eq!(world.machines.primaries("disk"), ["a"]);
+}
+
+#[test]
+fn a_cleanup_of_a_recovered_primary_restarts_nothing() {
+    let mut world = World::running(on_disk(three(), vm("vm")));
+    world.after(Event::Failed { resource: "disk".to_owned(), node: "a".to_owned() });
+    assert_eq!((world.change(Change::cleanup("disk")), world.change(Change::refresh("disk"))), (vec![], vec![]));
+}
+
+#[test]
+fn a_clone_with_fewer_instances_keeps_its_primary() {
+    let disk = || vm("disk").promotable(Promotion::Anywhere);
+    let mut world = World::running(three().resource(disk()).prefer(promoted("disk"), "c", 10));
+    assert_eq!(world.change(Change::update(Config::builder().resource(disk().instances(2)))), ["stop disk on b"]);
+    assert_eq!(world.run_for(secs(2000)), NOTHING);
+}
+
+#[test]
+fn a_removal_is_given_up_if_a_later_change_needs_the_resource() {
+    let mut world = World::running(three().resource(vm("vm")));
+    world.cluster.apply(world.now, Change::remove("vm")).unwrap();
+    world.cluster.apply(world.now, Change::update(Config::builder().resource(vm("app")).order("vm", "app"))).unwrap();
+    assert_eq!(world.settle(), ["stop vm on a"]);
+    assert!(world.notices().iter().any(|notice| notice.contains("dangling-reference")));
+    assert!(world.cluster.status().notes.iter().any(|note| note.to_string().contains("app should start")));
 }
 
 #[test]

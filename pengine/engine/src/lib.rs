@@ -27,8 +27,14 @@ pub use analysis::fence_devices::FenceDevice;
 pub use analysis::fencing;
 pub use analysis::{audit, comparison, explain, interruption, record};
 #[doc(hidden)]
-pub use analysis::{held_primaries::Hold, kept_primaries::KeptPrimaries};
+pub use analysis::{
+    blocked::{BlockedChange, Blocker},
+    held_primaries::Hold,
+    kept_primaries::KeptPrimaries,
+};
 pub use base::limits::Limits;
+#[doc(hidden)]
+pub use base::shell::{pengine_command, shell_word};
 #[cfg(feature = "check")]
 #[doc(hidden)]
 pub use base::spelling;
@@ -51,6 +57,6 @@ pub mod simulate {
 #[cfg(feature = "configure")]
 pub mod history {
     pub use crate::report::history::{
-        Author, Cause, History, HistoryEntry, Moment, NodeChange, PlannedChange, TransitionDetails, causes,
+        Author, Cause, History, HistoryEntry, Moment, NodeChange, PlannedChange, Requested, TransitionDetails, causes,
     };
 }

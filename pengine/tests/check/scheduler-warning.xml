@@ -24,10 +24,8 @@
       </primitive>
     </resources>
     <constraints>
-      <rsc_colocation id="web-with-ip" rsc="web" with-rsc="ip" score="INFINITY"/>
+      <rsc_colocation id="web-with-ip" rsc="web" with-rsc="ip" score="INFINITY" influence="maybe"/>
       <rsc_order id="ip-then-web" first="ip" then="web" kind="Mandatory"/>
-      <rsc_order id="ip-then-web-kind" first="ip" then="web" kind="mandatory"/>
-      <rsc_ticked id="web-ticket" rsc="web" ticket="site"/>
     </constraints>
   </configuration>
   <status/>

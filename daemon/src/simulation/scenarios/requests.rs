@@ -378,6 +378,7 @@ fn the_status_warns_of_a_node_that_has_left_in_maintenance() {
 #[test]
 fn the_dry_run_of_fencing_says_if_no_device_knows_the_node() {
     let mut world = Site::of(3).running("primitive power stonith:fence_power params pcmk_host_list=n1,n2");
-    assert!(plan_of(&mut world, node_change(2, NodeChange::Fence)).starts_with("n2 is fenced"));
-    assert!(plan_of(&mut world, node_change(3, NodeChange::Fence)).starts_with("No other node has a device for n3"));
+    let plan = plan_of(&mut world, node_change(2, NodeChange::Fence));
+    assert!(plan.contains("* Fence n2") && !plan.contains("No other node"), "{plan}");
+    assert!(plan_of(&mut world, node_change(3, NodeChange::Fence)).contains("No other node has a device for n3"));
 }

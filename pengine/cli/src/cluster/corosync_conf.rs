@@ -185,12 +185,23 @@ impl Section {
         if let Some(list) = self.section_mut("nodelist") {
             list.entries.push(Entry::Section("node".to_owned(), Self { entries }));
         }
-        self.update_quorum();
+        self.update_quorum(1);
     }
 
-    /// Adapts the quorum section to one more node. A cluster of two nodes needs `two_node` to go on when one fails.
-    fn update_quorum(&mut self) {
-        let has_two_nodes = self.nodes().len() == 2;
+    /// Removes a node. Returns whether it was there.
+    pub(super) fn remove_node(&mut self, name: &str) -> bool {
+        let is_meant = |entry: &Entry| matches!(entry, Entry::Section(_, node) if node.value("name").or(node.value("ring0_addr")) == Some(name));
+        let Some(list) = self.section_mut("nodelist").filter(|list| list.entries.iter().any(is_meant)) else { return false };
+        list.entries.retain(|entry| !is_meant(entry));
+        self.update_quorum(-1);
+        true
+    }
+
+    /// Adapts the quorum section to so many more nodes. A cluster of two nodes needs `two_node` to go on when one fails.
+    fn update_quorum(&mut self, more: i32) {
+        // Corosync refuses `two_node` beside a quorum device.
+        let has_two_nodes =
+            self.nodes().len() == 2 && self.section("quorum").is_none_or(|quorum| quorum.section("device").is_none());
         let Some(quorum) = self.section_mut("quorum") else { return };
         quorum.entries.retain(|entry| !matches!(entry, Entry::Value(name, _) if name == "two_node"));
         if has_two_nodes {
@@ -201,7 +212,7 @@ impl Section {
                 && name == "expected_votes"
                 && let Ok(votes) = value.parse::<u32>()
             {
-                *value = votes.saturating_add(1).to_string();
+                *value = votes.saturating_add_signed(more).to_string();
             }
         }
     }

@@ -13,8 +13,14 @@ use clap::{Args, Subcommand};
 use self::corosync_conf::Section;
 use self::files::{Files, Folder};
 use self::node::{Node, NodeError};
+use super::live::node_removal;
 use super::output::print_stdout;
+use super::socket::SocketArg;
 use super::{CommandError, status};
+
+/// How often, and after which pause, to try whether the daemon knows a new list of nodes.
+const RELOAD_TRIES: usize = 20;
+const RELOAD_PAUSE: std::time::Duration = std::time::Duration::from_millis(500);
 
 /// The folder where corosync looks for its configuration.
 const DIRECTORY: &str = "/etc/corosync";
@@ -77,14 +83,20 @@ enum ClusterCommand {
     },
     /// Copy corosync.conf and the key of this machine to all other nodes
     Propagate,
+    /// Take a node out of the cluster for good: out of corosync's list on all other nodes, and out of the configuration
+    Remove {
+        /// The node's name; it must be off, or have left in order
+        node: String,
+    },
 }
 
 impl ClusterArgs {
     /// Runs the command. Returns the exit status.
-    pub(super) fn run(&self) -> Result<u8, CommandError> {
+    pub(super) fn run(&self, socket: &SocketArg) -> Result<u8, CommandError> {
         match &self.command {
             ClusterCommand::Init { name, force, nodes } => self.init(name, nodes, *force),
             ClusterCommand::Join { member, address, force } => self.join(member, address, *force),
+            ClusterCommand::Remove { node } => self.remove(node, socket),
             ClusterCommand::Propagate => {
                 let files = self.folder(None).read()?;
                 let nodes = parse(&files)?.nodes();
@@ -159,6 +171,34 @@ impl ClusterArgs {
             }
         }
         print_line("Next: restart corosync, and start pengined, on this machine")
+    }
+
+    fn remove(&self, name: &str, socket: &SocketArg) -> Result<(), CommandError> {
+        let files = self.folder(None).read()?;
+        let mut configuration = parse(&files)?;
+        let is_listed = configuration.remove_node(name);
+        let nodes = configuration.nodes();
+        if !is_listed {
+            let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
+            let problem =
+                format_args!("corosync's list has no node '{name}', only {}; see 'pengine configure delete'", names.join(", "));
+            return Err(CommandError::new(status::CANNOT_CREATE, problem));
+        }
+        node_removal::refuse_running_node(socket, name)?;
+        self.check_contains_this_machine(&nodes)?;
+        let mut folders = vec![self.folder(None)];
+        folders.extend(self.others(&nodes)?);
+        self.install(&Files { configuration: configuration.to_string(), ..files }, &folders)?;
+        if self.dry_run {
+            return print_line(&format!("Would reload the configuration of corosync, and remove {name} from the cluster's"));
+        }
+        self.folder(None).reload()?;
+        // The daemon keeps a node until corosync has told it the new list.
+        let has_ended = || node_removal::remove_node(socket, name).inspect_err(|_| std::thread::sleep(RELOAD_PAUSE)).is_ok();
+        if !std::iter::repeat_with(has_ended).take(RELOAD_TRIES).any(|has_ended| has_ended) {
+            node_removal::remove_node(socket, name)?;
+        }
+        print_line(&format!("Removed {name}. Next: disable corosync and pengined there, so that they don't start again"))
     }
 
     /// Returns the name of this machine in the cluster.

@@ -5,13 +5,14 @@ mod inputs;
 mod show;
 mod time;
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use pengine::KeptPrimaries;
 use pengine::cib::{EditableCib, is_instance};
 use pengine::crm_language::{CommandChange, difference};
-use pengine::history::{Cause, History, HistoryEntry, PlannedChange, causes};
+use pengine::history::{Cause, History, HistoryEntry, PlannedChange, Requested, causes};
 use pengine_host::pacemaker::SavedInput;
 
 use super::answer::{Format, write};
@@ -116,16 +117,32 @@ pub(super) fn run(args: &HistoryArgs) -> Result<u8, CommandError> {
     if history.transitions.is_empty() && args.common.output_as == Format::Text {
         print_message(&format!("none of {} saved inputs shows such a transition", found.len()));
     }
+    let requests: BTreeMap<String, &Requested> =
+        wanted.iter().filter_map(|(_, now, _)| Some((short_name(&now.input), now.moment.request()?))).collect();
     let newest = recorded.last().map(|newest| short_name(&newest.input));
     let is_open = |entry: &&HistoryEntry| Some(&entry.input) == newest.as_ref() && !entry.changes.is_empty();
     if let Some(entry) = history.transitions.last().filter(is_open).filter(|_| args.common.output_as == Format::Text) {
         print_message(&format!("each line shows a plan; no later input shows whether that of {} was carried out", entry.input));
     }
     write(match args.common.output_as {
-        Format::Text => history.to_text_with(time::text),
-        Format::Json => history.to_json().map_err(|error| CommandError::new(status::SOFTWARE, error))?,
+        Format::Text => history.to_text_with_requests(time::text, |input| requests.get(input).copied()),
+        Format::Json => json(&history, &requests).map_err(|error| CommandError::new(status::SOFTWARE, error))?,
     })?;
     Ok(0)
+}
+
+/// The history as JSON. A transition after a request has the further field `request`.
+fn json(history: &History, requests: &BTreeMap<String, &Requested>) -> Result<String, serde_json::Error> {
+    if requests.is_empty() {
+        return history.to_json();
+    }
+    let mut value = serde_json::to_value(history)?;
+    for entry in value["transitions"].as_array_mut().into_iter().flatten() {
+        if let Some(request) = entry["input"].as_str().and_then(|input| requests.get(input)) {
+            entry["request"] = serde_json::to_value(request)?;
+        }
+    }
+    Ok(format!("{value:#}\n"))
 }
 
 impl HistoryArgs {
@@ -138,12 +155,13 @@ impl HistoryArgs {
         });
         changes.retain(|change| !now.moment.has_called_off(change, later.iter().map(|later| &later.moment)));
         changes.iter_mut().for_each(|change| now.moment.shorten_move(change, later.iter().map(|later| &later.moment)));
+        let is_requested = now.moment.request().is_some() && resource.is_none() && node.is_none();
         // A service that can't be recovered has no changes, but its failure matters most.
         let has_event = || {
             let causes = causes(before.map(|before| &before.moment), &now.moment, Vec::new());
             causes.iter().any(|cause| is_event(cause, resource, node))
         };
-        (!changes.is_empty() || has_event()).then_some(changes)
+        (!changes.is_empty() || is_requested || has_event()).then_some(changes)
     }
 }
 

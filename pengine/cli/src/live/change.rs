@@ -4,22 +4,26 @@ use std::io::{self, IsTerminal};
 use std::time::Instant;
 
 use clap::{Arg, Args};
-use pengine_control::{Change, ClientError, ExtendedRequest, Refusal, Reply, Request, ResourceChange, Version, exit_status};
+use pengine_control::{Change, ExtendedRequest, Forecast, Reply, Request, RequestOptions, Version, exit_status};
 use serde::Serialize;
 
 use super::super::CommandError;
 use super::super::output::print_message;
 use super::super::question::ask;
+use super::interruption::refuse_interruptions;
 use super::wait::WaitArgs;
 use super::{Daemon, end_last_line, preview, unexpected_reply};
 
 /// Options of all commands that change something.
-#[derive(Debug, Args)]
+#[derive(Debug, Clone, Args)]
 pub(super) struct ChangeArgs {
     /// Change nothing, but show what the cluster would do
     #[arg(long, conflicts_with = "wait")]
     dry_run: bool,
-    /// Change the configuration even without quorum; the change is lost if the other nodes have a newer configuration
+    /// Change nothing if that would stop, restart, move or demote a service that the command doesn't name
+    #[arg(long)]
+    no_interruption: bool,
+    /// Make the change although it has errors, or there is no quorum; without quorum it can be lost
     #[arg(long)]
     force: bool,
     #[command(flatten)]
@@ -31,14 +35,65 @@ pub(super) fn unused_force(force: Arg) -> Arg {
     force.hide(true)
 }
 
-/// The result of a change.
+/// A change on its way to the daemon.
+#[derive(Debug, Clone)]
+pub(super) struct Submission {
+    /// What the user wants. `--wait` judges by it.
+    goal: Change,
+    form: Form,
+    /// The resources that the command names.
+    named: Vec<String>,
+    lenient: bool,
+}
+
+/// How a change is sent.
+#[derive(Debug, Clone)]
+enum Form {
+    Change(Change),
+    /// The request that makes it, and the one that tries it.
+    Extended(ExtendedRequest, ExtendedRequest),
+}
+
+impl From<Change> for Submission {
+    fn from(change: Change) -> Self {
+        let parts =
+            if let Change::Several { changes, .. } = &change { changes.as_slice() } else { std::slice::from_ref(&change) };
+        let name = |part: &Change| if let Change::Resource { resource, .. } = part { Some(resource.clone()) } else { None };
+        Self { named: parts.iter().filter_map(name).collect(), goal: change.clone(), form: Form::Change(change), lenient: false }
+    }
+}
+
+impl Submission {
+    /// The same, with the resources that the command names.
+    pub(super) fn naming(self, named: &[String]) -> Self {
+        Self { named: named.to_vec(), ..self }
+    }
+
+    /// The same goal, which this edit of the constraints reaches.
+    pub(super) fn by_constraints(self, edit: Change) -> Self {
+        Self { form: Form::Change(edit), lenient: true, ..self }
+    }
+
+    /// The same goal, which the first request reaches. The second one is its dry run.
+    pub(super) fn by_request(self, real: ExtendedRequest, trial: ExtendedRequest) -> Self {
+        Self { form: Form::Extended(real, trial), ..self }
+    }
+}
+
+/// The answer to a dry run.
 #[derive(Debug, Serialize)]
-#[serde(rename_all = "snake_case")]
-enum ChangeResult {
-    /// The change is saved; the new version of the CIB.
-    Version(Version),
-    /// A dry run; what the cluster would do.
-    Plan(String),
+pub(super) struct Plan {
+    /// The forecast as text.
+    pub(super) plan: String,
+    /// An older daemon sends none.
+    #[serde(flatten)]
+    pub(super) forecast: Option<Forecast>,
+}
+
+/// The answer to a change: the new version of the CIB.
+#[derive(Debug, Serialize)]
+struct Saved {
+    version: Version,
 }
 
 impl ChangeArgs {
@@ -52,88 +107,111 @@ impl ChangeArgs {
         self.force
     }
 
+    /// The same options for a step that the command has to wait for.
+    pub(super) fn waiting(&self) -> Self {
+        Self { wait: self.wait.required(), ..self.clone() }
+    }
+
     /// Returns the end of the time to wait, counted from now.
     pub(super) fn deadline(&self) -> Option<Instant> {
         self.wait.deadline()
     }
 
     /// Makes a change, or only tries it, and shows the result.
-    pub(super) fn make(&self, daemon: &Daemon, change: Change) -> Result<(), CommandError> {
+    pub(super) fn make(&self, daemon: &Daemon, change: impl Into<Submission>) -> Result<(), CommandError> {
         self.make_until(daemon, change, self.deadline())
     }
 
     /// The same for a command that has used a part of its time already.
-    pub(super) fn make_until(&self, daemon: &Daemon, change: Change, deadline: Option<Instant>) -> Result<(), CommandError> {
-        let request = Request::Change { change: change.clone(), dry_run: self.dry_run };
-        self.make_by(daemon, &change, deadline, || match (&change, deadline) {
-            (Change::Cib(_), Some(deadline)) if !self.dry_run => daemon.ask_until(&request, self.force, deadline),
-            _ => daemon.ask_with_force(&request, self.force),
-        })
-    }
-
-    /// Drops the history of a resource. To waiting, this is a cleanup.
-    pub(super) fn refresh(&self, daemon: &Daemon, resource: String, node: Option<String>) -> Result<(), CommandError> {
-        let cleanup = Change::Resource { resource: resource.clone(), change: ResourceChange::Cleanup { node: node.clone() } };
-        self.make_by(daemon, &cleanup, self.deadline(), || {
-            let reply = if self.dry_run {
-                daemon.connect_with_timeout()?.ask_extended(&ExtendedRequest::TryRefresh { resource, node })
-            } else {
-                daemon.connect_to_change()?.ask_extended(&ExtendedRequest::Refresh { resource, node })
-            };
-            match reply {
-                // A daemon that doesn't know the request drops the history at each cleanup.
-                Err(ClientError::Refused(Refusal::Malformed { .. })) => {
-                    daemon.ask(&Request::Change { change: cleanup.clone(), dry_run: self.dry_run })
-                }
-                reply => Ok(reply?),
-            }
-        })
-    }
-
-    fn make_by(
+    pub(super) fn make_until(
         &self,
         daemon: &Daemon,
-        change: &Change,
+        change: impl Into<Submission>,
         deadline: Option<Instant>,
-        send: impl FnOnce() -> Result<Reply, CommandError>,
     ) -> Result<(), CommandError> {
-        let waiter = self.wait.prepare(daemon, deadline)?;
-        let outcome = match send()? {
-            Reply::Changed { version } => ChangeResult::Version(version),
-            Reply::Plan { text } => ChangeResult::Plan(text),
-            other => return Err(unexpected_reply(other)),
-        };
-        let text = match &outcome {
-            ChangeResult::Version(version) if waiter.is_none() => {
-                format!("The change is saved; the CIB is at version {version}\n")
-            }
-            ChangeResult::Version(version) => format!("The change is saved and carried out; the CIB is at version {version}\n"),
-            ChangeResult::Plan(text) => end_last_line(text.clone()),
-        };
-        if let Some(waiter) = waiter {
-            waiter.wait(daemon, change)?;
+        let change = change.into();
+        if self.dry_run {
+            let plan = self.plan(daemon, &change)?;
+            return daemon.show(|_| end_last_line(plan.plan.clone()), &plan);
         }
-        daemon.show(|_| text, &outcome)
+        let version = self.carry_out(daemon, &change, deadline)?;
+        self.show_saved(daemon, version)
     }
 
-    /// Makes a change that may leave a resource without a node, or get a node fenced. In that case, warns first, and asks for confirmation on a terminal.
-    pub(super) fn make_with_warning(&self, daemon: &Daemon, change: Change, yes: bool) -> Result<(), CommandError> {
+    /// Says that a change is made.
+    pub(super) fn show_saved(&self, daemon: &Daemon, version: Version) -> Result<(), CommandError> {
+        let done = if self.wait.is_wanted() { "saved and carried out" } else { "saved" };
+        daemon.show(|_| format!("The change is {done}; the CIB is at version {version}\n"), &Saved { version })
+    }
+
+    /// Makes a change, and waits for it if the user wants that.
+    pub(super) fn carry_out(
+        &self,
+        daemon: &Daemon,
+        change: &Submission,
+        deadline: Option<Instant>,
+    ) -> Result<Version, CommandError> {
+        let forecast = match (self.no_interruption, self.wait.is_wanted()) {
+            (true, _) => self.plan(daemon, change)?.forecast,
+            // The change itself says what is wrong with it.
+            (false, true) => self.plan(daemon, change).ok().and_then(|plan| plan.forecast),
+            (false, false) => None,
+        };
+        let waiter = self.wait.prepare(daemon, change.goal.clone(), forecast.as_ref(), deadline)?;
+        let options = self.options(change);
+        let (reply, _) = match &change.form {
+            Form::Change(change) => {
+                // The daemon first stops the resources that a new configuration lacks.
+                let deadline = deadline.filter(|_| matches!(change, Change::Cib(_)));
+                daemon.send(&Request::Change { change: change.clone(), dry_run: false }, &options, deadline)?
+            }
+            Form::Extended(real, _) => daemon.send_extended(real, &options)?,
+        };
+        let Reply::Changed { version } = reply else { return Err(unexpected_reply(reply)) };
+        waiter.map_or(Ok(()), |waiter| waiter.wait(daemon))?;
+        Ok(version)
+    }
+
+    /// Asks what a change would lead to. Fails if the daemon would refuse it, or if `--no-interruption` does.
+    pub(super) fn plan(&self, daemon: &Daemon, change: &Submission) -> Result<Plan, CommandError> {
+        let options = self.options(change);
+        let (reply, details) = match &change.form {
+            Form::Change(change) => daemon.send(&Request::Change { change: change.clone(), dry_run: true }, &options, None)?,
+            Form::Extended(_, trial) => daemon.send_extended(trial, &options)?,
+        };
+        let Reply::Plan { text } = reply else { return Err(unexpected_reply(reply)) };
+        if self.no_interruption {
+            refuse_interruptions(daemon, details.forecast.as_ref(), &change.named)?;
+        }
+        Ok(Plan { plan: text, forecast: details.forecast })
+    }
+
+    pub(super) fn options(&self, change: &Submission) -> RequestOptions {
+        let mut options = RequestOptions::default();
+        (options.force, options.lenient) = (self.force, change.lenient);
+        options
+    }
+
+    /// Warns if a change may leave a resource without a node, or get a node fenced. On a terminal, it then asks whether to go on.
+    pub(super) fn warn(&self, daemon: &Daemon, change: &Change, yes: bool) -> Result<(), CommandError> {
         if !self.dry_run
-            && let Some(warning) = preview::warning(daemon, &change)?
+            && let Some(warning) = preview::warning(daemon, change)?
         {
             print_message(&warning);
-            if !yes && !ask_to_continue()? {
-                return Err(CommandError::new(exit_status::FAILED, "nothing was changed"));
-            }
+            confirm("Make the change anyway?", yes)?;
         }
+        Ok(())
+    }
+
+    /// Makes a change after [`Self::warn`].
+    pub(super) fn make_with_warning(&self, daemon: &Daemon, change: Change, yes: bool) -> Result<(), CommandError> {
+        self.warn(daemon, &change, yes)?;
         self.make(daemon, change)
     }
 }
 
-/// Asks whether to make the change. Without a terminal, the answer is yes.
-fn ask_to_continue() -> Result<bool, CommandError> {
-    if !io::stdin().is_terminal() || !io::stderr().is_terminal() {
-        return Ok(true);
-    }
-    ask("Make the change anyway?", false)
+/// Fails unless the user agrees. Without a terminal, the answer is yes.
+pub(super) fn confirm(question: &str, yes: bool) -> Result<(), CommandError> {
+    let agrees = yes || !io::stdin().is_terminal() || !io::stderr().is_terminal() || ask(question, false)?;
+    if agrees { Ok(()) } else { Err(CommandError::new(exit_status::FAILED, "nothing was changed")) }
 }

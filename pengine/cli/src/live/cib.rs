@@ -24,7 +24,7 @@ Examples:
     echo '<modify><nvpair id=\"cib-bootstrap-options-fencing-enabled\" value=\"true\"/></modify>' | pengine cib patch -";
 
 const FORCED_REPLACE: &str =
-    "Replace the configuration whatever its version is, and even without quorum; such a change can be lost";
+    "Replace the configuration whatever its version is, although it has errors, and even without quorum; then it can be lost";
 
 /// Show and change the CIB
 #[derive(Debug, Args)]
@@ -70,7 +70,7 @@ struct EditArgs {
     /// Change nothing unless the CIB is still at this version, such as 0.12.3 [default for 'replace': the version in FILE]
     #[arg(long, value_name = "VERSION")]
     base: Option<Version>,
-    /// Change nothing if 'pengine check' would find new problems
+    /// Change nothing if 'pengine check' would find new problems; without this, only errors keep a change from being made
     #[arg(long)]
     strict: bool,
     #[command(flatten)]
@@ -80,7 +80,7 @@ struct EditArgs {
 impl EditArgs {
     fn make(&self, daemon: &Daemon, change: CibChange, deadline: Option<Instant>) -> Result<(), CommandError> {
         let change = Change::Cib(change);
-        check_change(daemon, &change, Refuses::of_strict(self.strict))?;
+        check_change(daemon, &change, Refuses::of(self.strict, self.change.is_forced()))?;
         self.change.make_until(daemon, change, deadline)
     }
 }
@@ -99,7 +99,7 @@ impl CibArgs {
                     args.base.map_or_else(|| base_version(daemon, &source, &xml), |base| Ok(Some(base)))?
                 };
                 let deadline = args.change.deadline();
-                let base = if *stop_first { stop_removed(daemon, &xml, base, &args.change, deadline)? } else { base };
+                let base = if *stop_first { stop_removed(daemon, &xml, base, (&args.change, &[]), deadline)? } else { base };
                 args.make(daemon, CibChange::Replace { xml, base }, deadline)
             }
             CibCommand::Patch { file, args } => {

@@ -2,7 +2,9 @@
 
 use std::path::Path;
 
-use pengine_control::{Client, ClientError, ClusterStatus, Health, Problem, ProblemKind, Refusal, Reply, Request};
+use pengine_control::{
+    Client, ClientError, ClusterStatus, Health, Problem, ProblemKind, Refusal, Reply, Request, RequestOptions,
+};
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -17,22 +19,25 @@ pub(super) struct StatusReport {
     /// The problems; `None` if the daemon is too old to report them.
     #[serde(flatten)]
     pub(super) health: Option<Health>,
+    /// What is no problem, but good to know.
+    notes: Vec<Problem>,
 }
 
 impl StatusReport {
     /// Asks the daemon for the state and the problems.
     pub(super) fn ask(daemon: &Daemon, client: &mut Client) -> Result<Self, CommandError> {
         let status = status_over(client)?;
-        let mut health = health_over(client)?;
+        let (mut health, notes) = health_over(client)?.unzip();
+        let mut notes = notes.unwrap_or_default();
         if let (Some(health), Some(socket)) = (&mut health, &daemon.named_socket) {
-            health.problems.iter_mut().for_each(|problem| problem.remedy = add_socket(&problem.remedy, socket));
+            health.problems.iter_mut().chain(&mut notes).for_each(|problem| problem.remedy = add_socket(&problem.remedy, socket));
         }
-        Ok(Self { status, health })
+        Ok(Self { status, health, notes })
     }
 
     /// Whether the cluster has no known problem.
     pub(super) fn is_healthy(&self) -> bool {
-        let Self { status, health } = self;
+        let Self { status, health, .. } = self;
         let no_problems = health.as_ref().is_none_or(|health| health.problems.iter().all(is_note) && health.local_copy.is_none());
         let failed = status.resources.iter().any(|resource| resource.failed || resource.blocked);
         let unclean = status.nodes.iter().any(|node| node.unclean);
@@ -47,8 +52,9 @@ impl StatusReport {
     /// Formats the problems and notes as text, with an empty line at the end.
     pub(super) fn problems(&self, palette: Palette) -> String {
         let Some(health) = &self.health else { return String::new() };
-        let notes: String =
-            health.problems.iter().filter(|problem| is_note(problem)).map(|note| format!("  * {}\n", note.text)).collect();
+        let notes = health.problems.iter().filter(|problem| is_note(problem)).chain(&self.notes);
+        let cause = |note: &Problem| if note.cause.is_empty() { String::new() } else { format!(": {}", note.cause) };
+        let notes: String = notes.map(|note| format!("  * {}{}\n", note.text, cause(note))).collect();
         let mut text: String =
             health.problems.iter().filter(|problem| !is_note(problem)).map(|problem| text(palette, problem)).collect();
         if let Some(reason) = &health.local_copy {
@@ -60,11 +66,11 @@ impl StatusReport {
     }
 }
 
-/// Asks the daemon for problems. Returns `None` if the daemon is too old to report them.
-pub(super) fn health_over(client: &mut Client) -> Result<Option<Health>, CommandError> {
-    match client.ask(&Request::Health) {
-        Ok(Reply::Health(health)) => Ok(Some(*health)),
-        Ok(other) => Err(unexpected_reply(other)),
+/// Asks the daemon for problems and notes. Returns `None` if the daemon is too old to report them.
+pub(super) fn health_over(client: &mut Client) -> Result<Option<(Health, Vec<Problem>)>, CommandError> {
+    match client.ask_with(&Request::Health, &RequestOptions::default()) {
+        Ok((Reply::Health(health), details)) => Ok(Some((*health, details.notes))),
+        Ok((other, _)) => Err(unexpected_reply(other)),
         Err(ClientError::Refused(Refusal::Malformed { .. })) => Ok(None),
         Err(error) => Err(error.into()),
     }

@@ -5,13 +5,17 @@ mod cib;
 mod configure;
 pub(super) mod crm_mon;
 mod events;
+mod fail_counts;
 mod fence;
-mod goal;
 mod health;
+mod interruption;
+mod moves;
 mod node;
+pub(super) mod node_removal;
 mod palette;
 mod preview;
 mod resource;
+mod selection;
 mod status;
 mod stop_first;
 mod table;
@@ -24,7 +28,11 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use clap::{Args, Subcommand, ValueEnum};
-use pengine_control::{Client, ClientError, ClusterStatus, Refusal, Reply, Request, exit_status};
+use pengine::cib::EditableCib;
+use pengine_control::{
+    Client, ClientError, ClusterStatus, ExtendedRequest, Refusal, Reply, ReplyDetails, Request, RequestOptions, Version,
+    exit_status,
+};
 use serde::Serialize;
 
 use super::output::print_stdout;
@@ -148,18 +156,17 @@ impl Daemon {
         Ok(client.ask(request)?)
     }
 
-    /// Sends a change. A forced one needs no quorum.
-    fn ask_with_force(&self, request: &Request, is_forced: bool) -> Result<Reply, CommandError> {
-        if is_forced && request.needs_write() { Ok(self.connect_to_change()?.ask_forced(request)?) } else { self.ask(request) }
-    }
-
-    /// Sends a change whose answer may take long, because the daemon first stops the resources that it removes.
-    fn ask_until(&self, request: &Request, is_forced: bool, deadline: Instant) -> Result<Reply, CommandError> {
-        let mut client = self.connect_to_change()?;
-        let patience = deadline.saturating_duration_since(Instant::now()).max(SHORTEST_PATIENCE);
-        client.set_patience(Some(patience))?;
-        let reply = if is_forced { client.ask_forced(request) } else { client.ask(request) };
-        reply.map_err(|error| match error {
+    /// Sends a request with options. With a deadline, it waits no longer for the answer.
+    fn send(
+        &self,
+        request: &Request,
+        options: &RequestOptions,
+        deadline: Option<Instant>,
+    ) -> Result<(Reply, ReplyDetails), CommandError> {
+        let mut client = if request.needs_write() { self.connect_to_change()? } else { self.connect_with_timeout()? };
+        let Some(deadline) = deadline else { return Ok(client.ask_with(request, options)?) };
+        client.set_patience(Some(deadline.saturating_duration_since(Instant::now()).max(SHORTEST_PATIENCE)))?;
+        client.ask_with(request, options).map_err(|error| match error {
             ClientError::Silent { .. } => CommandError::new(
                 exit_status::FAILED,
                 "the time is up, and the change is not saved yet; the cluster may still be stopping what it removes, and then \
@@ -167,6 +174,38 @@ impl Daemon {
             ),
             error => error.into(),
         })
+    }
+
+    /// Sends a request that older daemons don't know.
+    fn send_extended(&self, request: &ExtendedRequest, options: &RequestOptions) -> Result<(Reply, ReplyDetails), CommandError> {
+        let older = request.with_same_rights();
+        let mut client = if older.needs_write() { self.connect_to_change()? } else { self.connect_with_timeout()? };
+        match (client.ask_with(request, options), request) {
+            // Such a daemon drops the history at each cleanup.
+            (
+                Err(ClientError::Refused(Refusal::Malformed { .. })),
+                ExtendedRequest::Refresh { .. } | ExtendedRequest::TryRefresh { .. },
+            ) => self.send(&older, options, None),
+            (Err(ClientError::Refused(Refusal::Malformed { .. })), _) => Err(CommandError::new(
+                exit_status::FAILED,
+                "the running daemon is too old for that; update pengined, and restart it",
+            )),
+            (answer, _) => Ok(answer?),
+        }
+    }
+
+    /// The CIB, or a section of it, with its version.
+    fn cib_text(&self, section: Option<&str>) -> Result<(String, Version), CommandError> {
+        match self.ask(&Request::Cib { section: section.map(str::to_owned) })? {
+            Reply::Cib { xml, version } => Ok((xml, version)),
+            other => Err(unexpected_reply(other)),
+        }
+    }
+
+    /// The CIB to edit, with its version.
+    fn configuration(&self) -> Result<(EditableCib, Version), CommandError> {
+        let (xml, version) = self.cib_text(None)?;
+        Ok((EditableCib::parse(&xml).map_err(|error| CommandError::new(exit::UNREADABLE, error))?, version))
     }
 
     fn status(&self) -> Result<ClusterStatus, CommandError> {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use pengine::check::{Finding, check};
+use pengine::check::{Finding, new_findings};
 use pengine::cib::{ElementId, ElementRef};
 use pengine::{Cib, Settings, Severity, Snapshot, schedule};
 use pengine_control::{Change, ClientError, NodeChange, Refusal, Reply, Request, ResourceChange, exit_status};
@@ -66,15 +66,7 @@ impl Preview {
 
     /// Returns the findings of `pengine check` that only the changed configuration has.
     fn new_findings(&self) -> Vec<Finding> {
-        let findings = |text: &str| check(text, real_now()).map(|found| found.findings).unwrap_or_default();
-        let mut known = findings(&self.before);
-        let mut is_new = |finding: &Finding| {
-            let is_same =
-                |other: &Finding| (other.code, &other.id, &other.message) == (finding.code, &finding.id, &finding.message);
-            let same = known.iter().position(is_same);
-            same.map(|at| known.swap_remove(at)).is_none()
-        };
-        findings(&self.after).into_iter().filter(|finding| is_new(finding)).collect()
+        new_findings(&self.before, &self.after, real_now())
     }
 }
 
@@ -91,6 +83,11 @@ impl Refuses {
     /// Everything with the option `--strict`, or else nothing.
     pub(super) fn of_strict(strict: bool) -> Self {
         if strict { Self::Everything } else { Self::Nothing }
+    }
+
+    /// What the options `--strict` and `--force` leave.
+    pub(super) fn of(strict: bool, force: bool) -> Self {
+        if strict || force { Self::of_strict(strict) } else { Self::Errors }
     }
 
     fn refuses(self, finding: &Finding) -> bool {
@@ -166,6 +163,11 @@ pub(super) fn warning(daemon: &Daemon, change: &Change) -> Result<Option<String>
             Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
         }
         Change::Node { change: NodeChange::Attribute { name, .. }, .. } if name == "maintenance" => {
+            Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
+        }
+        Change::Several { changes, .. }
+            if changes.iter().any(|part| matches!(part, Change::Resource { change: ResourceChange::Manage, .. })) =>
+        {
             Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
         }
         _ => None,

@@ -9,10 +9,11 @@ use std::time::Instant;
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::record::is_instance;
 use pengine_control::{Change, CibChange, Reply, Request, ResourceChange, ResourceStatus, Version, exit_status};
+use pengine_controller::core::REMOVAL_STEP;
 
 use super::super::output::print_message;
 use super::super::{CommandError, status};
-use super::change::ChangeArgs;
+use super::change::{ChangeArgs, Submission};
 use super::wait::Waiter;
 use super::{Daemon, unexpected_reply};
 
@@ -23,13 +24,10 @@ pub(super) fn stop_removed(
     daemon: &Daemon,
     new: &str,
     base: Option<Version>,
-    args: &ChangeArgs,
+    (args, named): (&ChangeArgs, &[String]),
     deadline: Option<Instant>,
 ) -> Result<Option<Version>, CommandError> {
-    let (before, mut version) = match daemon.ask(&Request::Cib { section: None })? {
-        Reply::Cib { xml, version } => (xml, version),
-        other => return Err(unexpected_reply(other)),
-    };
+    let (before, mut version) = daemon.cib_text(None)?;
     // The daemon refuses a change of an old version, and says why.
     if base.is_some_and(|base| (base.admin_epoch, base.epoch) != (version.admin_epoch, version.epoch)) {
         return Ok(base);
@@ -41,9 +39,14 @@ pub(super) fn stop_removed(
     let removed = ids(running.iter());
     let Some(last) = removed.last().filter(|_| !args.is_dry_run()) else { return Ok(base) };
     let stop = |resource: &String| Change::Resource { resource: resource.clone(), change: ResourceChange::Stop };
-    let send = |change| daemon.ask_with_force(&Request::Change { change, dry_run: false }, args.is_forced());
+    let whole = Submission::from(Change::Cib(CibChange::Replace { xml: new.to_owned(), base })).naming(named);
+    // What the daemon or --no-interruption would refuse in the end must stop nothing.
+    let forecast = args.plan(daemon, &whole)?.forecast;
+    let mut options = args.options(&whole);
+    options.program = Some(format!("pengine{REMOVAL_STEP}"));
+    let send = |change| daemon.send(&Request::Change { change, dry_run: false }, &options, None).map(|(reply, _)| reply);
     let first_epoch = version.epoch;
-    let waiter = Waiter::new(daemon, deadline)?;
+    let waiter = Waiter::new(daemon, stop(last), forecast.as_ref(), deadline)?;
     let mut refusal = None;
     for resource in &removed {
         match send(stop(resource)) {
@@ -62,7 +65,7 @@ pub(super) fn stop_removed(
         Some(refusal) => refusal,
         None => {
             print_message(&format!("stopping {} first", removed.join(", ")));
-            let outcome = waiter.what_went_wrong(daemon, &stop(last));
+            let outcome = waiter.what_went_wrong(daemon);
             let left = || removed_and_active(daemon, &before, new).map(|running| ids(running.iter()));
             match outcome.and_then(|trouble| Ok(why_not_stopped(&left()?, trouble, deadline))) {
                 Ok(None) => return Ok(Some(version)),

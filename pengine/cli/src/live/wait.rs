@@ -5,16 +5,13 @@ use std::time::{Duration, Instant};
 
 use clap::builder::Resettable;
 use clap::{Arg, Args, Id};
-use pengine::record::is_instance;
-use pengine_control::{
-    Change, ClusterStatus, Failure as FailedOperation, Problem, ProblemKind, ResourceChange, TransitionState, exit_status,
-};
+use pengine_control::{Change, Client, Forecast, Problem, TransitionState, exit_status};
+use pengine_controller::completion::{Expectation, Miss};
 use pengine_host::duration::parse_duration;
 
 use super::super::CommandError;
 use super::super::output::print_message;
 use super::Daemon;
-use super::goal::missed_goal;
 use super::health::health_over;
 use super::status::failed_operation;
 
@@ -22,7 +19,7 @@ use super::status::failed_operation;
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The options that say whether and how long to wait.
-#[derive(Debug, Args)]
+#[derive(Debug, Clone, Copy, Args)]
 pub(super) struct WaitArgs {
     /// Wait until the cluster has carried out the change; fail if an action fails
     #[arg(long)]
@@ -37,24 +34,31 @@ pub(super) fn timeout_alone(timeout: Arg) -> Arg {
     timeout.requires(Resettable::<Id>::Reset)
 }
 
-/// Whether a problem doesn't keep the cluster from carrying a change out, such as a full disk, or a primary that is kept in place.
-fn is_warning(problem: &Problem, status: &ClusterStatus) -> bool {
-    let is_known = status.nodes.iter().any(|node| node.name == problem.subject)
-        || status.resources.iter().any(|resource| is_instance(&resource.id, &problem.subject));
-    problem.kind == ProblemKind::Other && is_known
-}
-
-/// Waits for the end of a change. Remembers the cluster before it, to tell old failures from new ones.
+/// Waits for the end of a change.
 pub(super) struct Waiter {
-    before: ClusterStatus,
-    problems: Vec<Problem>,
+    expectation: Expectation,
     deadline: Option<Instant>,
 }
 
 impl WaitArgs {
+    pub(super) fn is_wanted(&self) -> bool {
+        self.wait
+    }
+
+    /// The same options for a command that waits in any case.
+    pub(super) fn required(&self) -> Self {
+        Self { wait: true, ..*self }
+    }
+
     /// Looks at the cluster before a change, if the user wants to wait for it.
-    pub(super) fn prepare(&self, daemon: &Daemon, deadline: Option<Instant>) -> Result<Option<Waiter>, CommandError> {
-        self.wait.then(|| Waiter::new(daemon, deadline)).transpose()
+    pub(super) fn prepare(
+        &self,
+        daemon: &Daemon,
+        change: Change,
+        forecast: Option<&Forecast>,
+        deadline: Option<Instant>,
+    ) -> Result<Option<Waiter>, CommandError> {
+        self.wait.then(|| Waiter::new(daemon, change, forecast, deadline)).transpose()
     }
 
     /// Returns the end of the time to wait, counted from now.
@@ -63,50 +67,38 @@ impl WaitArgs {
     }
 }
 
+fn problems_over(client: &mut Client) -> Result<Vec<Problem>, CommandError> {
+    Ok(health_over(client)?.map(|(health, _)| health.problems).unwrap_or_default())
+}
+
 impl Waiter {
     /// Looks at the cluster before a change.
-    pub(super) fn new(daemon: &Daemon, deadline: Option<Instant>) -> Result<Self, CommandError> {
-        let problems = health_over(&mut daemon.connect_with_timeout()?)?.map(|health| health.problems).unwrap_or_default();
-        Ok(Self { before: daemon.status()?, problems, deadline })
+    pub(super) fn new(
+        daemon: &Daemon,
+        change: Change,
+        forecast: Option<&Forecast>,
+        deadline: Option<Instant>,
+    ) -> Result<Self, CommandError> {
+        let problems = problems_over(&mut daemon.connect_with_timeout()?)?;
+        Ok(Self { expectation: Expectation::new(change, daemon.status()?, problems, forecast), deadline })
     }
 
     /// Waits until nothing is left to do. Fails if the change has caused a failure or a problem.
-    pub(super) fn wait(self, daemon: &Daemon, change: &Change) -> Result<(), CommandError> {
-        match self.what_went_wrong(daemon, change)? {
+    pub(super) fn wait(self, daemon: &Daemon) -> Result<(), CommandError> {
+        match self.what_went_wrong(daemon)? {
             Some(reason) => Err(CommandError::new(exit_status::FAILED, format_args!("the change is saved, but {reason}"))),
             None => Ok(()),
         }
     }
 
     /// Waits until nothing is left to do. Returns the failure or the problem that the change has caused, if any.
-    pub(super) fn what_went_wrong(self, daemon: &Daemon, change: &Change) -> Result<Option<String>, CommandError> {
+    pub(super) fn what_went_wrong(mut self, daemon: &Daemon) -> Result<Option<String>, CommandError> {
         let mut client = daemon.connect_with_timeout()?;
-        let mut known = self.before.failures.clone();
-        loop {
+        let status = loop {
             let status = super::status_over(&mut client)?;
-            // A failure that was cleaned up and occurs again is new.
-            known.retain(|failure| status.failures.contains(failure));
+            self.expectation.observe(&status);
             match status.transition.state {
-                TransitionState::Idle => {
-                    let new_failures =
-                        status.failures.iter().filter(|failure| !known.contains(failure) && self.is_caused(failure));
-                    let new_failures: Vec<String> = new_failures.map(failed_operation).collect();
-                    if !new_failures.is_empty() {
-                        return Ok(Some(new_failures.join("; ")));
-                    }
-                    let problems = health_over(&mut client)?.map(|health| health.problems).unwrap_or_default();
-                    let due = problems.iter().filter(|problem| self.is_due_to(problem, change, &status));
-                    let (warnings, failures): (Vec<_>, Vec<_>) = due.partition(|problem| is_warning(problem, &status));
-                    for Problem { text, remedy, .. } in warnings {
-                        let remedy = if remedy.is_empty() { String::new() } else { format!("; {remedy}") };
-                        print_message(&format!("warning: {text}{remedy}"));
-                    }
-                    if let Some(Problem { text, cause, .. }) = failures.first() {
-                        let cause = if cause.is_empty() { String::new() } else { format!(": {cause}") };
-                        return Ok(Some(format!("{text}{cause}")));
-                    }
-                    return missed_goal(daemon, change, &self.before, &status);
-                }
+                TransitionState::Idle => break status,
                 TransitionState::Stopping => return Ok(Some("the daemon stops".to_owned())),
                 TransitionState::Starting | TransitionState::Running | TransitionState::Aborting => {}
             }
@@ -114,36 +106,16 @@ impl Waiter {
                 return Ok(Some("the cluster is still carrying it out; see 'pengine status'".to_owned()));
             }
             sleep(POLL_INTERVAL);
-        }
-    }
-
-    /// Whether the change has caused a problem, or should have solved it.
-    fn is_due_to(&self, problem: &Problem, change: &Change, status: &ClusterStatus) -> bool {
-        let Problem { kind, subject, .. } = problem;
-        if let Change::Resource { resource, change: ResourceChange::Cleanup { node } } = change
-            && is_instance(subject, resource)
-        {
-            // The failures on other nodes remain.
-            let mut failures = status.failures.iter().filter(|failure| is_instance(&failure.resource, resource)).peekable();
-            let is_elsewhere =
-                |node: &String| failures.peek().is_some() && failures.all(|at| !at.node.eq_ignore_ascii_case(node));
-            return !(node.as_ref().is_some_and(is_elsewhere) && self.problems.contains(problem));
-        }
-        let is_relevant = match kind {
-            // `wait` has already reported the failed operations.
-            ProblemKind::FailedResource => false,
-            ProblemKind::UnheededOption => false,
-            // Other changes warn before they leave a resource without a node.
-            ProblemKind::StoppedResource => matches!(change, Change::Cib(_)),
-            _ => true,
         };
-        is_relevant && !self.problems.contains(problem)
-    }
-
-    /// Whether the change can be the cause of a failure. It is not if a monitor fails for a resource that ran before the change.
-    fn is_caused(&self, failure: &FailedOperation) -> bool {
-        let FailedOperation { resource, node, interval_ms, .. } = failure;
-        let mut ran = self.before.resources.iter().filter(|at| at.role != "Stopped" && at.node.as_ref() == Some(node));
-        *interval_ms == 0 || !ran.any(|at| is_instance(&at.id, resource) || is_instance(resource, &at.id))
+        let mut sections = |name: &str| daemon.cib_text(Some(name)).map(|(xml, _)| xml);
+        let judgement = self.expectation.judge(&status, &problems_over(&mut client)?, &mut sections)?;
+        for Problem { text, remedy, .. } in judgement.warnings {
+            let remedy = if remedy.is_empty() { String::new() } else { format!("; {remedy}") };
+            print_message(&format!("warning: {text}{remedy}"));
+        }
+        Ok(judgement.miss.map(|miss| match miss {
+            Miss::Failures(failures) => failures.iter().map(failed_operation).collect::<Vec<_>>().join("; "),
+            Miss::State(text) => text,
+        }))
     }
 }

@@ -7,9 +7,10 @@ use pengine::config::{Config, ConfigBuilder};
 use pengine::record::ticket_states;
 use pengine_control::{self as control, CibChange, ExtendedRequest, Lifetime, NodeChange, Request, ResourceChange, TicketChange};
 
+use super::clients::{own_extended, own_source};
 use super::event::check_attribute;
-use super::{Controller, Error, State, Time};
-use crate::core::Document;
+use super::{Controller, Error, State, Status, Time};
+use crate::core::{Document, RequestSource};
 
 /// A change of the configuration or of the cluster's state, for [`Controller::preview`] and [`Controller::apply`].
 ///
@@ -40,7 +41,7 @@ impl Change {
     }
 
     /// Removes a constraint, a node that is off, or a resource. A resource stops first, in order. The controller refuses to
-    /// remove one that another needs, as [`ConfigBuilder::remove`] describes.
+    /// remove one that another needs, as [`ConfigBuilder::remove`] describes. It stops an unmanaged one, too.
     pub fn remove(id: &str) -> Self {
         Self::update(Config::builder().remove(id))
     }
@@ -159,7 +160,13 @@ impl Controller {
 }
 
 impl State {
-    pub(super) fn apply(&mut self, change: Change) -> Result<(), Error> {
+    fn apply(&mut self, change: Change) -> Result<(), Error> {
+        let (source, request) = self.request_for(change)?;
+        self.ask_as(source, request)
+    }
+
+    /// A change in the words of the core.
+    pub(super) fn request_for(&self, change: Change) -> Result<(RequestSource, Request), Error> {
         let change = match change.0 {
             Kind::Update(parts) => {
                 self.check_not_leaving(|id| parts.has_primitive(id))?;
@@ -171,7 +178,7 @@ impl State {
                 self.check_not_leaving(|id| primitives.have(id))?;
                 self.replacement(&config)?
             }
-            Kind::Refresh(resource) => return self.ask_extended(ExtendedRequest::Refresh { resource, node: None }),
+            Kind::Refresh(resource) => return Ok(own_extended(ExtendedRequest::Refresh { resource, node: None })),
             Kind::Command(change) => change,
         };
         match &change {
@@ -184,7 +191,7 @@ impl State {
             control::Change::Ticket { ticket, .. } => self.check_ticket(ticket)?,
             _ => {}
         }
-        self.ask(Request::Change { change, dry_run: false })
+        Ok((own_source(None), Request::Change { change, dry_run: false }))
     }
 
     /// A misspelt revocation would leave the real ticket granted.
@@ -209,7 +216,7 @@ impl State {
         let kept: BTreeSet<&str> = nodes.filter_map(|node| node.attr("uname")).collect();
         if self.core.configured_members().any(|node| !kept.contains(node.name.as_str())) {
             // The cluster would start the node's resources elsewhere, and fence nobody.
-            let nodes = self.status().nodes;
+            let nodes = Status::of(&self.core).nodes;
             if let Some(node) = nodes.iter().find(|node| node.state != NodeState::Off && !kept.contains(node.name.as_str())) {
                 return Err(Error::Refused(format!(
                     "{} may still run resources; let it leave, or fence it, before you remove it",

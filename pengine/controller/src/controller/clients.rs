@@ -7,7 +7,7 @@ use pengine_control::{Event as ClusterEvent, ExtendedRequest, Reply, Request};
 use serde::{Deserialize, Serialize};
 
 use super::{Controller, Error, Input, Notice, State, Time};
-use crate::core::{CoreEvent, RequestDetails, RequestId, RequestSource, Settings};
+use crate::core::{Checks, CoreEvent, RequestDetails, RequestId, RequestSource, Settings};
 
 /// Something for the clients of a socket.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -67,16 +67,15 @@ impl Controller {
 impl State {
     /// Makes a request. If the answer has to wait, a later refusal is a [`Notice`].
     pub(super) fn ask(&mut self, request: Request) -> Result<(), Error> {
-        self.ask_with(request, None)
+        self.ask_as(own_source(None), request)
     }
 
     pub(super) fn ask_extended(&mut self, request: ExtendedRequest) -> Result<(), Error> {
-        self.ask_with(request.with_same_rights(), Some(Box::new(request)))
+        let (source, request) = own_extended(request);
+        self.ask_as(source, request)
     }
 
-    fn ask_with(&mut self, request: Request, extended: Option<Box<ExtendedRequest>>) -> Result<(), Error> {
-        // Only this controller has the configuration, so a change needs no quorum.
-        let source = RequestSource::default().with_details(RequestDetails { is_forced: true, extended, key: None });
+    pub(super) fn ask_as(&mut self, source: RequestSource, request: Request) -> Result<(), Error> {
         let id = self.clients.next_id();
         self.clients.own = Some((id, None));
         self.run(Input::Core(CoreEvent::UserRequest(source, id, request)));
@@ -96,4 +95,20 @@ impl State {
             self.notify(Notice::ChangeRefused { reason: refusal.to_string() });
         }
     }
+}
+
+/// Only this controller has the configuration, so a change needs no quorum. The builder has checked the constraints.
+pub(super) fn own_source(extended: Option<ExtendedRequest>) -> RequestSource {
+    let details = RequestDetails {
+        needs_no_quorum: true,
+        checks: Checks::Validity,
+        extended: extended.map(Box::new),
+        ..Default::default()
+    };
+    RequestSource::default().with_details(details)
+}
+
+pub(super) fn own_extended(request: ExtendedRequest) -> (RequestSource, Request) {
+    let rights = request.with_same_rights();
+    (own_source(Some(request)), rights)
 }

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::job::result;
 use super::{Error, Input, Job, JobId, Outcome, Time};
-use crate::core::{ASK_AUTOMATIC, AgentCall, CallEnd, CallId, CallResult, Now};
+use crate::core::{AgentCall, CallEnd, CallId, CallResult, Now, ideal_device_answer};
 
 /// How long after its timeout the caller may still report a job, in milliseconds.
 const GRACE_MS: u64 = 10_000;
@@ -159,10 +159,9 @@ impl JobList {
 /// The answer to a call that only real fence agents need. The caller says by its outcome whether it can fence a node.
 fn own_answer(job: &Job) -> Option<CallResult> {
     let exited = |exit_status| result(CallEnd::Exited, exit_status, "");
-    match (job.work.resource(), job.action()) {
-        (None, "list") => Some(CallResult { output: job.call.parameters.get(AgentCall::TARGET_PORT)?.clone(), ..exited(0) }),
-        (None, "status" | ASK_AUTOMATIC) => Some(exited(0)),
-        (Some(CALLER_DEVICE), _) => Some(exited(if matches!(job.work, Work::Monitor { interval: None, .. }) { 7 } else { 0 })),
+    match job.work.resource() {
+        None => ideal_device_answer(&job.call),
+        Some(CALLER_DEVICE) => Some(exited(if matches!(job.work, Work::Monitor { interval: None, .. }) { 7 } else { 0 })),
         _ => None,
     }
 }

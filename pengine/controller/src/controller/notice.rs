@@ -23,7 +23,8 @@ pub enum Notice {
     /// The controller waits no longer for a job: it has timed out, or its node is gone. End it if it still runs.
     #[non_exhaustive]
     JobClosed { job: Job },
-    /// A node that wants to leave runs nothing any more. It won't be fenced when it goes.
+    /// A node that wants to leave runs nothing that the controller manages, and isn't fenced when it goes. If it takes an unmanaged
+    /// resource along, it is fenced when that one is managed again.
     #[non_exhaustive]
     MayLeave { node: String },
     /// A change is given up, because a resource that it removes did not stop. What it removes remains told to stop.

@@ -7,8 +7,8 @@ use pengine::NodeState;
 use pengine::config::CALLER_DEVICE;
 use pengine::report::document::Role;
 
-use super::{Controller, State};
-use crate::core::base_name;
+use super::Controller;
+use crate::core::{Core, base_name};
 
 /// The state of a cluster. Until the controller has probed a resource, it takes it for stopped.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -22,6 +22,8 @@ pub struct Status {
     pub resources: Vec<ResourceStatus>,
     /// What somebody should look at, the most urgent first. A failure stays here until it expires or you clean it up.
     pub problems: Vec<Problem>,
+    /// What is no problem, but good to know: maintenance, unmanaged resources, missing tickets, recent fencing.
+    pub notes: Vec<Problem>,
 }
 
 /// The state of a node.
@@ -103,15 +105,15 @@ impl Controller {
     /// The state of the cluster. This reads all of it, so don't call it for each job.
     #[must_use]
     pub fn status(&self) -> Status {
-        self.state.status()
+        Status::of(&self.state.core)
     }
 }
 
-impl State {
-    pub(super) fn status(&self) -> Status {
-        let status = self.core.status();
+impl Status {
+    pub(super) fn of(core: &Core) -> Self {
+        let status = core.status();
         let node = |node: pengine_control::NodeStatus| {
-            let state = match (self.core.membership().has(&node.name), node.unclean) {
+            let state = match (core.membership().has(&node.name), node.unclean) {
                 (true, _) => NodeState::Online,
                 (false, true) => NodeState::Lost,
                 (false, false) => NodeState::Off,
@@ -134,11 +136,12 @@ impl State {
             text: problem.text,
             cause: some(problem.cause),
         };
-        Status {
+        Self {
+            notes: core.notes().into_iter().map(problem).collect(),
             quorum: status.have_quorum,
             resources: resources.into_iter().map(resource).collect(),
             nodes: status.nodes.into_iter().map(node).collect(),
-            problems: self.core.health().problems.into_iter().map(problem).collect(),
+            problems: core.health().problems.into_iter().map(problem).collect(),
         }
     }
 }

@@ -15,6 +15,11 @@ use super::{Core, RequestId, RequestSource};
 
 impl Core {
     pub(super) fn answer_agent(&mut self, request: RequestId, source: &RequestSource, what: AgentRequest) {
+        if let AgentRequest::SetAttribute { name, value, .. } = &what
+            && let Err(refusal) = source.details.checks.check_attribute(name, value.as_deref())
+        {
+            return self.reply_to(Some(request), Reply::Refused(refusal));
+        }
         let answer = match what {
             AgentRequest::GetAttribute { name, node, lifetime } => self.attribute(&name, node.as_deref(), lifetime),
             AgentRequest::SetAttribute { lifetime: Lifetime::Forever, private: false, .. }

@@ -6,12 +6,12 @@ use pengine::Snapshot;
 use pengine::cib::ElementRef;
 use pengine::record::{AgentName, Outcome, StatusSection, TransitionKey, has_failed_stop, last_entry};
 use pengine::report::document::Role;
-use pengine_control::{Change, Refusal, Reply, ResourceChange};
+use pengine_control::{Change, Refusal, ResourceChange};
 
 use super::change::Forget;
 use super::document::base_name;
 use super::recording::ORIGIN;
-use super::{Core, Document, Operation, StateChange};
+use super::{Core, Document, Operation, RequestSource, StateChange};
 
 /// The exit status of an agent whose instance is promoted.
 const RUNNING_PROMOTED: i32 = 8;
@@ -35,9 +35,11 @@ impl Core {
     }
 
     /// Drops the history of a resource, whether it has failed or not.
-    pub(super) fn refresh(&mut self, resource: &str, node: Option<&str>) -> Result<(), Refusal> {
+    pub(super) fn refresh(&mut self, source: &RequestSource, resource: &str, node: Option<&str>) -> Result<(), Refusal> {
         let primitives = self.primitives_to_refresh(resource, node)?;
         self.backoff.reset();
+        self.record_state_before(source);
+        self.record_request(source, format!("refresh of resource {resource}"));
         self.forget_failed_fencing_by(&primitives);
         for node in self.nodes_to_clean(node) {
             self.change_state(StateChange::Forgotten { primitives: primitives.clone(), node: Some(node), what: Forget::History });
@@ -46,17 +48,7 @@ impl Core {
         Ok(())
     }
 
-    /// What the cluster would do after a refresh. Probes find again what an online node runs, but nobody probes any other node.
-    pub(super) fn plan_of_refresh(&self, resource: &str, node: Option<&str>) -> Result<Reply, Refusal> {
-        let primitives = self.primitives_to_refresh(resource, node)?;
-        let mut next = self.document.clone();
-        match node.map(|node| self.node_name(Some(node))).filter(|node| !self.membership.has(node)) {
-            Some(absent) => next.apply(&StateChange::Forgotten { primitives, node: Some(absent), what: Forget::History }),
-            None => self.clean_up(&mut next, &primitives, node),
-        }
-        Ok(Reply::Plan { text: self.plan_in_steps(next.cib())? })
-    }
-
+    /// The primitives of a resource, if they may be refreshed now.
     fn primitives_to_refresh(&self, resource: &str, node: Option<&str>) -> Result<Vec<String>, Refusal> {
         let cleanup = ResourceChange::Cleanup { node: node.map(str::to_owned) };
         let change = self.state_change_for(&Change::Resource { resource: resource.to_owned(), change: cleanup })?;
@@ -84,7 +76,7 @@ impl Core {
     }
 
     /// The primitives that need a new probe, with the nodes: those that have failed, are blocked, or aren't configured.
-    fn failed_primitives(&self) -> BTreeSet<(String, String)> {
+    pub(super) fn failed_primitives(&self) -> BTreeSet<(String, String)> {
         let configured = self.document.primitives();
         let histories = self.document.histories().filter_map(|(node, history)| Some((node, history, history.id()?)));
         let failed = histories.filter(|&(_, history, name)| !configured.have(name) || history.children().any(has_failed));

@@ -68,6 +68,11 @@ impl ConfigurationChanges {
         self.current.is_some()
     }
 
+    /// The version that is being saved.
+    pub(super) fn saving(&self) -> Option<Version> {
+        self.current.as_ref().map(|(_, draft)| draft.version)
+    }
+
     /// Remembers a warning about the present configuration. Returns whether it is new.
     pub(super) fn add_warning(&mut self, text: &str) -> bool {
         self.warnings.insert(text.to_owned())
@@ -88,7 +93,7 @@ impl Core {
     /// Makes a change as soon as the earlier ones are saved. Without quorum, other nodes may change the configuration at the
     /// same time, and only one change would last. So people must force it; agents can't wait (NODE-20).
     pub(super) fn change_configuration(&mut self, pending: PendingChange) {
-        if !self.acts_as_with_quorum() && pending.change.is_by_person() && !pending.source.details.is_forced {
+        if !self.acts_as_with_quorum() && pending.change.is_by_person() && !pending.source.details.needs_no_quorum {
             return self.reply_to(pending.request, Reply::Refused(Refusal::NoQuorum));
         }
         self.configuration.waiting.push_back(pending);
@@ -127,9 +132,9 @@ impl Core {
 
     fn save_next(&mut self) {
         while let Some(pending) = self.configuration.take_next() {
-            let check = |draft: Draft| match &pending.source.limited {
-                Some(requester) => self.check_draft(requester, &draft).map(|()| draft),
-                None => Ok(draft),
+            let check = |draft: Draft| {
+                pending.source.limited.iter().try_for_each(|requester| self.check_draft(requester, &draft))?;
+                self.check_findings(&pending, &draft).map(|()| draft)
             };
             match self.draft(&pending.change).and_then(check) {
                 Ok(draft) if !self.needs_saving(&pending, &draft) => {
@@ -207,6 +212,7 @@ impl Core {
         let thresholds = thresholds(self.document.cib());
         if result.is_ok() {
             self.note_stop_order(&draft.cib);
+            self.record_state_before(&pending.source);
         }
         let adopted = result.and_then(|()| self.document.adopt(&draft).map_err(|error| error.to_string()));
         match adopted {
@@ -214,6 +220,7 @@ impl Core {
                 self.emit(CoreEffect::Adopted(version));
                 self.configuration.warnings.clear();
                 draft.corrections.into_iter().for_each(|text| self.publish(Happening::Warning { text }));
+                self.record_request(&pending.source, what_changed(&pending.change));
                 let what = describe(&pending);
                 self.publish(Happening::Configured { version, what });
                 self.end_transient_switches(&pending.change);
@@ -260,13 +267,17 @@ fn success_reply(change: &ConfigurationChange, version: Version) -> Reply {
     }
 }
 
-/// What was changed, and by whom.
-fn describe(pending: &PendingChange) -> String {
-    let what = match &pending.change {
+fn what_changed(change: &ConfigurationChange) -> String {
+    match change {
         ConfigurationChange::Command(change) => change::describe(change),
         ConfigurationChange::Agent(_) | ConfigurationChange::AgentCommand(_) => "an attribute, by an agent".to_owned(),
         ConfigurationChange::ReconcileNodes => "members".to_owned(),
-    };
+    }
+}
+
+/// What was changed, and by whom.
+fn describe(pending: &PendingChange) -> String {
+    let what = what_changed(&pending.change);
     match &pending.source.author {
         Some(author) => format!("{what} (requested by {} with {})", author.user, author.client),
         None => what,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use pengine::cib::unheeded_options;
 use pengine::transition::{GraphAction, Transition};
-use pengine::{KeptPrimaries, NodeMembership, NodeState, Settings, Severity};
+use pengine::{Cib, KeptPrimaries, NodeMembership, NodeState, Settings, Severity};
 use pengine_control::Happening;
 
 use super::fencing::unfences_absent_node;
@@ -12,7 +12,8 @@ use super::health::unheeded_text;
 use super::independence::{BusyResource, independent_part, without_actions};
 use super::input_writer::InputWriter;
 use super::load::Limits;
-use super::{ClusterOption, Core, TransitionInput, removed_order, unsupported};
+use super::precedence::probes_before_demotions;
+use super::{ClusterOption, Core, NO_TRANSITION, TransitionInput, removed_order, unsupported};
 
 /// How often to decide even if nothing happens, in seconds, unless `cluster-recheck-interval` is set.
 const RECHECK_S: i64 = 15 * 60;
@@ -64,11 +65,6 @@ impl Core {
         } else {
             without_actions(whole, |action| self.starts_departed_guest(action))
         };
-        let parts = match changed {
-            _ if whole.synapses.is_empty() || !self.keeps_inputs => Vec::new(),
-            None => self.document.input_parts(self.now.epoch_s),
-            Some(cib) => InputWriter::default().write(&cib, self.now.epoch_s),
-        };
         self.counters.decisions += 1;
         self.publish_warnings(warnings);
         self.plan_next_check(next_check);
@@ -85,13 +81,30 @@ impl Core {
         };
         self.transitions.replace_current();
         if transition.synapses.is_empty() || self.postpone_repeated(&transition) {
+            if self.requested.is_waiting() {
+                self.keep_input(NO_TRANSITION, changed.as_ref());
+            }
             return;
         }
+        let orderings = [orderings, probes_before_demotions(&transition, self.document.cib())].concat();
+        self.keep_input(self.transitions.count() + 1, changed.as_ref());
         let (actions, limits) = (transition.synapses.len(), self.limits(&transition));
         let number = self.transitions.start(transition, orderings, limits);
         self.note_owed_notifications();
-        self.inputs.extend(self.keeps_inputs.then_some(TransitionInput { transition: number, parts }));
         self.publish(Happening::Planned { number, actions, cause: cause.to_owned() });
+    }
+
+    /// Keeps the document that a decision was made from. That is the core's own, unless there is a changed one.
+    pub(super) fn keep_input(&mut self, transition: u32, changed: Option<&Cib>) {
+        if !self.keeps_inputs {
+            return;
+        }
+        let request = self.requested.take(self.document.version());
+        let parts = match changed {
+            None => self.document.input_parts(self.now.epoch_s, &request),
+            Some(cib) => InputWriter::default().write(cib, self.now.epoch_s, &request),
+        };
+        self.inputs.push(TransitionInput { transition, parts });
     }
 
     /// The resources that agents are working on, or that wait for a notification.

@@ -206,13 +206,13 @@ impl Document {
     /// The document as the input of a decision at this time, in seconds since the epoch.
     #[must_use]
     pub fn input(&mut self, epoch_s: i64) -> String {
-        self.input_parts(epoch_s).iter().map(TextPart::as_str).collect()
+        self.input_parts(epoch_s, &[]).iter().map(TextPart::as_str).collect()
     }
 
     /// The same text in parts. Only those that have changed are written again.
-    pub(super) fn input_parts(&mut self, epoch_s: i64) -> Vec<TextPart> {
-        let text = self.inputs.write(&self.cib, epoch_s);
-        debug_assert!(text == InputWriter::default().write(&self.cib, epoch_s), "a kept text is out of date");
+    pub(super) fn input_parts(&mut self, epoch_s: i64, request: &[(&str, String)]) -> Vec<TextPart> {
+        let text = self.inputs.write(&self.cib, epoch_s, request);
+        debug_assert!(text == InputWriter::default().write(&self.cib, epoch_s, request), "a kept text is out of date");
         text
     }
 

@@ -14,8 +14,20 @@ use super::{Core, RequestId, RequestSource};
 impl Core {
     pub(super) fn answer_extended(&mut self, request: RequestId, source: &RequestSource, what: ExtendedRequest) {
         let reply = match what {
-            ExtendedRequest::Refresh { resource, node } => self.refresh(&resource, node.as_deref()).map(|()| self.changed()),
-            ExtendedRequest::TryRefresh { resource, node } => self.plan_of_refresh(&resource, node.as_deref()),
+            ExtendedRequest::Refresh { resource, node } => {
+                self.refresh(source, &resource, node.as_deref()).map(|()| self.changed())
+            }
+            ExtendedRequest::TryRefresh { resource, node } => {
+                Ok(self.extended_dry_run(source, ExtendedRequest::Refresh { resource, node }))
+            }
+            ExtendedRequest::RestartOn { resource, node, dry_run: false } => self.restart_on(source, resource, &node),
+            ExtendedRequest::RestartOn { resource, node, .. } => {
+                Ok(self.extended_dry_run(source, ExtendedRequest::RestartOn { resource, node, dry_run: false }))
+            }
+            // The server of the node adds what it has on its disk.
+            ExtendedRequest::Configurations => {
+                Ok(Reply::Cib { xml: self.document.configuration(), version: self.document.version() })
+            }
             ExtendedRequest::FailResource { resource, node } => {
                 let node = self.node_name(node.as_deref().or(source.node.as_deref()));
                 self.fail_resource(&resource, &node).map(|()| self.changed())
@@ -50,6 +62,12 @@ impl Core {
             _ => Err(Refusal::Invalid { reason: "this version of pengined doesn't know the request; update it".to_owned() }),
         };
         self.reply_to(Some(request), reply.unwrap_or_else(Reply::Refused));
+    }
+
+    fn extended_dry_run(&self, source: &RequestSource, what: ExtendedRequest) -> Reply {
+        let (mut source, rights) = (source.clone(), what.with_same_rights());
+        source.details.extended = Some(Box::new(what));
+        self.dry_run(&source, rights)
     }
 
     /// The answer to a change of the state.

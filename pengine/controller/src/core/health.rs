@@ -1,11 +1,22 @@
 //! Problems that need attention.
 
 use pengine::cib::{UnheededOption, unheeded_options};
-use pengine_control::{Health, Problem, ProblemKind};
+use pengine_control::{Health, Problem, ProblemKind, Reply, ReplyDetails};
 
-use super::{Core, unsupported};
+use super::{Core, RequestSource, unsupported};
+
+/// How the name of a private node attribute begins that says why an alert has failed there. The alert's id follows.
+pub const FAILED_ALERT: &str = "failed-alert-";
 
 impl Core {
+    pub(super) fn health_reply(&self, source: &RequestSource) -> Reply {
+        let mut details = ReplyDetails::default();
+        if source.details.takes_details {
+            details.notes = self.notes();
+        }
+        source.details.reply_with(Reply::Health(Box::new(self.health())), &details)
+    }
+
     pub(crate) fn health(&self) -> Health {
         let failed_fencing = self.failed_fencing();
         let mut problems = self.problems(&failed_fencing);
@@ -16,6 +27,7 @@ impl Core {
         problems.extend(self.unheeded_options());
         problems.extend(self.unsaved_configurations());
         problems.extend(self.nodes_that_cannot_leave());
+        problems.extend(self.failed_alerts());
         problems.sort_by_key(|problem| problem.kind);
         Health { problems, failed_fencing, local_copy: None }
     }
@@ -63,6 +75,24 @@ impl Core {
                 text: format!("{node} can't save the configuration, and has it only in memory"),
                 cause: details.disk_error.clone()?,
                 remedy: format!("make room in the state folder of {node}, or repair its disk; it then saves by itself"),
+            })
+        })
+    }
+
+    /// The configured alerts whose last call on a node has failed.
+    fn failed_alerts(&self) -> impl Iterator<Item = Problem> {
+        let alerts = self.document.cib().section("alerts").into_iter().flat_map(|section| section.children_named("alert"));
+        alerts.filter_map(|alert| alert.id()).flat_map(|id| {
+            let failures =
+                self.shared.attributes.get(&format!("{FAILED_ALERT}{id}")).into_iter().flat_map(|failed| &failed.hidden);
+            failures.filter_map(move |(node, cause)| {
+                Some(Problem {
+                    kind: ProblemKind::Other,
+                    subject: node.clone(),
+                    text: format!("the alert {id} has failed on {node}, so its recipients may have missed events"),
+                    cause: cause.clone()?,
+                    remedy: "repair the alert's program; its next success ends this".to_owned(),
+                })
             })
         })
     }

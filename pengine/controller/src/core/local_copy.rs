@@ -43,7 +43,9 @@ impl LocalCopy<'_> {
 
     /// The answer of such a core. It takes a change of the configuration for saved.
     pub fn answer_with(&self, core: &mut Core, source: &RequestSource, what: &Request, reason: &str) -> Option<Reply> {
-        core.answer_for(source, RequestId(0), what.clone());
+        let mut source = source.clone();
+        source.details.takes_details = false;
+        core.answer_for(&source, RequestId(0), what.clone());
         let saved = core.effects.iter().find_map(|effect| match effect {
             AnyEffect::Released(CoreEffect::Save { version, .. }) => Some(*version),
             _ => None,

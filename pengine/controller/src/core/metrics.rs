@@ -38,6 +38,8 @@ impl Core {
             ("gauge", "nodes_online", "Nodes that are there.", count(online)),
             ("gauge", "resources_active", "Resources that are active.", count(active)),
             ("gauge", "failures", "Failures that are not forgotten.", count(status.failures.len())),
+            ("gauge", "problems", "Problems that 'pengine status' names.", count(self.health().problems.len())),
+            ("gauge", "notes", "Notes that 'pengine status' shows, such as a maintenance.", count(self.notes().len())),
             ("gauge", "calls_running", "Calls of agents under way.", count(self.commands.iter().count())),
             ("gauge", "quorum", "Whether this partition has quorum.", u64::from(status.have_quorum)),
         ];

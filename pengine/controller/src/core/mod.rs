@@ -22,6 +22,8 @@ mod event;
 mod extended_requests;
 mod failure_counts;
 mod fencing;
+mod forecast;
+mod guard;
 mod health;
 mod independence;
 mod input_writer;
@@ -32,6 +34,7 @@ mod membership;
 mod metrics;
 mod migrations;
 mod name;
+mod notes;
 mod notifications;
 mod open_commands;
 mod operation;
@@ -40,9 +43,11 @@ mod own_settings;
 mod precedence;
 mod problems;
 mod recording;
+mod rehearsal;
 mod removal;
 mod removed_order;
 mod replaced_agents;
+mod request_record;
 mod request_source;
 mod requests;
 mod results;
@@ -59,6 +64,7 @@ mod takeover;
 mod thresholds;
 mod tickets;
 mod transitions;
+mod unfulfilled;
 mod unsupported;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -78,6 +84,9 @@ pub use document::{base_name, section};
 pub use event::*;
 pub use fencing::{ASK_AUTOMATIC, HISTORY_SECTION, IS_AUTOMATIC, lists, watchdog_problem};
 pub use fencing::{Banishment, WATCHDOG_AGENT};
+pub use forecast::forecast_text;
+pub use guard::Checks;
+pub use health::FAILED_ALERT;
 pub use known_nodes::NodeList;
 pub use local_copy::LocalCopy;
 pub use metrics::metric;
@@ -85,6 +94,9 @@ pub use operation::{Operation, RecurringKey};
 pub use option::ClusterOption;
 pub use recording::execution_status;
 pub(crate) use recording::reason_of;
+pub(crate) use rehearsal::{Rehearsal, ideal_device_answer};
+pub use removal::REMOVAL_STEP;
+pub use request_record::NO_TRANSITION;
 pub use request_source::RequestDetails;
 pub use request_source::{Author, RequestSource};
 pub use settings::{ResumeState, Settings};
@@ -134,6 +146,7 @@ pub struct Core {
     inherited: BTreeSet<TransitionKey>,
     configuration: ConfigurationChanges,
     removals: removal::Removals,
+    requested: request_record::RequestRecord,
     shutdown: Shutdown,
     counters: Counters,
     /// The caller wants the inputs of transitions.
@@ -187,6 +200,7 @@ impl Core {
             corosync: takeover.corosync,
             configuration: ConfigurationChanges::default(),
             removals: removal::Removals::default(),
+            requested: request_record::RequestRecord::default(),
             shutdown: Shutdown::default(),
             counters: Counters::default(),
             keeps_inputs: true,

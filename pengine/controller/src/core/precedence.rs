@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::transition::{GraphAction, Transition};
+use pengine::Cib;
+use pengine::transition::{ElementKind, GraphAction, Transition};
 
-use super::independence::with_dependents;
+use super::independence::{connected_to, with_dependents};
 
 /// The number of an action, and the index of the synapse that waits for it.
 pub(super) type Precedence = (u32, usize);
@@ -38,6 +39,26 @@ fn probes_before_promotions(transition: &Transition) -> Vec<Precedence> {
     waiting.flat_map(|(at, probes)| probes.iter().map(move |&probe| (probe, at))).collect()
 }
 
+/// Demotions wait for the probes of connected resources on their nodes. A resource that is found there has to stop first.
+pub(super) fn probes_before_demotions(transition: &Transition, cib: &Cib) -> Vec<Precedence> {
+    let synapses = || transition.synapses.iter().enumerate();
+    let is_demotion =
+        |action: &GraphAction| action.kind == ElementKind::Resource && action.attribute("operation") == Some("demote");
+    let demotions: Vec<_> = synapses().filter(|(_, synapse)| is_demotion(&synapse.action)).collect();
+    if demotions.is_empty() || !synapses().any(|(_, synapse)| is_probe(&synapse.action)) {
+        return Vec::new();
+    }
+    let connected = connected_to(cib, demotions.iter().map(|(_, demotion)| primitive(&demotion.action)));
+    let later = with_dependents(transition, is_demotion);
+    let mut probes: BTreeMap<Option<&str>, Vec<u32>> = BTreeMap::new();
+    for probe in synapses().map(|(_, synapse)| &synapse.action).filter(|action| is_probe(action) && !later.contains(&action.id)) {
+        probes.entry(probe.attribute("on_node")).or_default().extend(connected.contains(primitive(probe)).then_some(probe.id));
+    }
+    let waiting =
+        demotions.into_iter().filter_map(|(at, demotion)| Some((at, probes.get(&demotion.action.attribute("on_node"))?)));
+    waiting.flat_map(|(at, probes)| probes.iter().map(move |&probe| (probe, at))).collect()
+}
+
 /// Probes wait for stops of other resources with the same agent on the same node. Otherwise a probe could find the instance
 /// that is still stopping, for example after a resource was renamed.
 fn stops_before_probes(transition: &Transition) -> Vec<Precedence> {
@@ -45,8 +66,14 @@ fn stops_before_probes(transition: &Transition) -> Vec<Precedence> {
         let synapses = transition.synapses.iter().enumerate().filter(|(_, synapse)| synapse.inputs.is_empty());
         synapses.map(|(at, synapse)| (at, &synapse.action))
     };
+    let actions = transition.synapses.iter().map(|synapse| &synapse.action);
+    // What starts again is still configured, and may have to stop only because the probed resource seems to be stopped.
+    let starting: BTreeSet<&str> =
+        actions.filter(|action| action.attribute("operation") == Some("start")).map(primitive).collect();
+    let is_final_stop =
+        |action: &GraphAction| action.attribute("operation") == Some("stop") && !starting.contains(primitive(action));
     let mut stops: BTreeMap<_, Vec<&GraphAction>> = BTreeMap::new();
-    for (_, stop) in free().filter(|(_, action)| action.attribute("operation") == Some("stop")) {
+    for (_, stop) in free().filter(|(_, action)| is_final_stop(action)) {
         stops.entry(agent_on_node(stop)).or_default().push(stop);
     }
     let waiting = free()

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::cib::edit::{MoveKind, OPTIONS_SET, moves};
+use pengine::cib::edit::{MoveKind, moves};
 use pengine::cib::{ElementRef, is_true};
 use pengine::record::ticket_states;
 use pengine::report::document::{self, NodeType, PrimitiveStatus, Role};
-use pengine::{Cib, Hold, KeptPrimaries, Snapshot};
+use pengine::{Blocker, Cib, Hold, KeptPrimaries, Snapshot, pengine_command};
 use pengine_control::{FailedFencing, Failure, Problem, ProblemKind, TransitionState};
 
 use super::change::short_list;
@@ -16,6 +16,7 @@ use super::known_nodes::configured_nodes;
 use super::membership::is_pending;
 use super::status::failures;
 use super::status_change::node_states;
+use super::unfulfilled::{blocked_change, left_in_place, without_failover};
 use super::{Core, Document, Operation};
 
 /// The exit status of an agent that lacks something it needs.
@@ -32,7 +33,7 @@ impl Core {
         let is_online = |name: &str| status.nodes.iter().any(|node| node.name == name && node.online);
         let mut problems: Vec<Problem> =
             failed_fencing.iter().map(|failed| failed_to_fence(failed, is_online(&failed.node))).collect();
-        problems.extend((!self.membership.quorum).then(no_quorum));
+        problems.extend((!self.membership.quorum).then(|| no_quorum(self.acts_as_with_quorum())));
         problems.extend(misses_device.then(|| no_fence_device(&self.document)));
         problems.extend(missing.iter().map(|node| missing_node(node, !self.node_list.nodes.is_empty())));
         let is_told = |name: &str| missing.iter().any(|at| at.name == name) || failed_fencing.iter().any(|at| at.node == name);
@@ -43,8 +44,13 @@ impl Core {
         // While actions run, or none can run, nothing is known about other resources.
         let is_settled = self.transition_state() == TransitionState::Idle && self.membership.quorum && !misses_device;
         if is_settled && status.nodes.iter().all(|node| !node.unclean) {
+            let mut blocked = self.blocked_changes(&status);
+            blocked.retain(|change| change.obstacle != Blocker::Stopped);
+            problems.extend(blocked.iter().map(blocked_change));
+            problems.extend(left_in_place(&status));
             let stopped = stopped(&self.document, &status, &problems);
             problems.extend(stopped);
+            problems.extend(without_failover(self.document.cib(), &status));
             problems.extend(self.kept_primaries());
         }
         problems
@@ -83,7 +89,6 @@ fn held_primary(Hold { primary, node, dependent, is_blocked, .. }: Hold) -> Prob
 
 /// A configured node that was never online.
 struct MissingNode<'d> {
-    id: &'d str,
     name: &'d str,
     /// Corosync's list of nodes doesn't have it, so it can't come online.
     is_unlisted: bool,
@@ -92,14 +97,14 @@ struct MissingNode<'d> {
 fn missing_nodes<'d>(document: &'d Document, unlisted: &[String]) -> Vec<MissingNode<'d>> {
     let states = node_states(document.cib());
     let seen: BTreeSet<&str> = states.filter(|state| !is_pending(*state)).filter_map(|state| state.attr("uname")).collect();
-    let nodes = configured_nodes(document.cib()).filter_map(|node| Some((node.id()?, node.attr("uname")?)));
-    let nodes = nodes.map(|(id, name)| MissingNode { id, name, is_unlisted: unlisted.iter().any(|unlisted| unlisted == name) });
+    let nodes = configured_nodes(document.cib()).filter_map(|node| node.attr("uname"));
+    let nodes = nodes.map(|name| MissingNode { name, is_unlisted: unlisted.iter().any(|unlisted| unlisted == name) });
     nodes.filter(|node| node.is_unlisted || !seen.contains(node.name)).collect()
 }
 
 fn missing_node(node: &MissingNode<'_>, has_list: bool) -> Problem {
-    let MissingNode { id, name, is_unlisted } = node;
-    let removal = patch(&format!(r#"<delete><node id="{id}"/></delete>"#));
+    let MissingNode { name, is_unlisted } = node;
+    let removal = pengine_command(&["configure", "delete", name]);
     let (text, remedy) = match (is_unlisted, has_list) {
         (true, _) => {
             ("is configured, but is not in corosync's list of nodes: add it there, or remove it from the configuration", removal)
@@ -119,11 +124,16 @@ fn missing_node(node: &MissingNode<'_>, has_list: bool) -> Problem {
     }
 }
 
-fn no_quorum() -> Problem {
+fn no_quorum(is_ignored: bool) -> Problem {
+    let result = if is_ignored {
+        "and decide all the same, because no-quorum-policy is ignore"
+    } else {
+        "and may not decide for the others"
+    };
     Problem {
         kind: ProblemKind::NoQuorum,
         subject: String::new(),
-        text: "the nodes that are here have no quorum, and may not decide for the others".to_owned(),
+        text: format!("the nodes that are here have no quorum, {result}"),
         cause: String::new(),
         remedy: "start the other nodes, or mend the network between them".to_owned(),
     }
@@ -160,7 +170,10 @@ fn failed_to_fence(failed: &FailedFencing, is_online: bool) -> Problem {
     let times = if *attempts == 1 { "once".to_owned() } else { format!("{attempts} times") };
     let said: Vec<String> = devices.iter().map(ToString::to_string).collect();
     let (advice, remedy) = if is_online {
-        ("to take back the request for it", format!("pengine node attribute delete {node} terminate --lifetime=reboot"))
+        (
+            "to take back the request for it",
+            pengine_command(&["node", "attribute", "delete", node, "terminate", "--lifetime=reboot"]),
+        )
     } else {
         ("if somebody has made sure that it is off, say so", confirm_off(node))
     };
@@ -174,7 +187,7 @@ fn failed_to_fence(failed: &FailedFencing, is_online: bool) -> Problem {
 }
 
 fn confirm_off(node: &str) -> String {
-    format!("pengine node confirm-off {node}")
+    pengine_command(&["node", "confirm-off", node])
 }
 
 fn no_fence_device(document: &Document) -> Problem {
@@ -185,33 +198,15 @@ fn no_fence_device(document: &Document) -> Problem {
                where no data can be lost"
             .to_owned(),
         cause: String::new(),
-        remedy: patch(&without_fencing(document)),
+        remedy: without_fencing(document),
     }
 }
 
-/// The patch that switches fencing off.
+/// The command that switches fencing off. It uses the option's older name if the configuration does.
 fn without_fencing(document: &Document) -> String {
-    let sets =
-        document.cib().section("crm_config").into_iter().flat_map(|section| section.children_named("cluster_property_set"));
-    let sets: Vec<ElementRef<'_>> = sets.collect();
-    let is_switch = |pair: &ElementRef<'_>| matches!(pair.attr("name"), Some("fencing-enabled" | "stonith-enabled"));
-    let switches = sets.iter().flat_map(|set| set.children_named("nvpair")).filter(is_switch).filter_map(ElementRef::id);
-    let switches: String = switches.map(|id| format!(r#"<nvpair id="{id}" value="false"/>"#)).collect();
-    if !switches.is_empty() {
-        return format!("<modify>{switches}</modify>");
-    }
-    let switch = r#"<nvpair id="no-fencing" name="fencing-enabled" value="false"/>"#;
-    match sets.iter().find_map(|set| set.id()) {
-        Some(set) => format!(r#"<create parent="{set}">{switch}</create>"#),
-        None => format!(
-            r#"<create parent="crm_config"><cluster_property_set id="{OPTIONS_SET}">{switch}</cluster_property_set></create>"#
-        ),
-    }
-}
-
-/// A command that changes the configuration.
-fn patch(xml: &str) -> String {
-    format!("echo '{xml}' | pengine cib patch -")
+    let mut pairs = document.cib().section("crm_config").into_iter().flat_map(ElementRef::descendants);
+    let name = pairs.find_map(|pair| pair.attr("name").filter(|name| matches!(*name, "fencing-enabled" | "stonith-enabled")));
+    pengine_command(&["property", &format!("{}=false", name.unwrap_or("fencing-enabled"))])
 }
 
 /// Why a resource can't run on a node, as a probe found out.
@@ -290,7 +285,7 @@ fn of_failure(failure: &Failure, instances: &[&PrimitiveStatus]) -> Problem {
     };
     // A cleanup on all nodes would also try a failed promotion again, and demote the primary for it.
     let has_primary = instances.iter().any(|instance| instance.role == Role::Promoted);
-    let remedy = if has_primary { format!("{} {node}", cleanup(resource)) } else { cleanup(resource) };
+    let remedy = if has_primary { format!("{} {}", cleanup(resource), pengine::shell_word(node)) } else { cleanup(resource) };
     Problem { kind, subject: resource.clone(), text, cause, remedy }
 }
 
@@ -331,7 +326,7 @@ fn stopped(document: &Document, status: &document::ClusterStatus, problems: &[Pr
 }
 
 /// The resources that need a ticket which this site doesn't have.
-fn without_ticket(cib: &Cib) -> impl Iterator<Item = &str> {
+pub(super) fn without_ticket(cib: &Cib) -> impl Iterator<Item = &str> {
     let tickets = ticket_states(cib);
     let has = move |ticket: &str| {
         let is_on = |name: &str| tickets.get(ticket).and_then(|state| state.get(name)).is_some_and(|text| is_true(text));

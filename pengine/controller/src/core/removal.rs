@@ -11,7 +11,6 @@ use std::collections::BTreeSet;
 use std::convert::Infallible;
 
 use pengine::cib::{EditableCib, ElementRef};
-use pengine::report::Chunk;
 use pengine::report::document::PrimitiveStatus;
 use pengine::{Cib, Snapshot};
 use pengine_control::{Change, CibChange, Refusal, Reply, ResourceChange, Version};
@@ -21,6 +20,9 @@ use super::change::{short_list, stop_primitives};
 use super::configuration::{ConfigurationChange, PendingChange};
 use super::document::{Draft, base_name};
 use super::{Core, Document, Work};
+
+/// What follows the program's name in the record of a change that only prepares a removal.
+pub const REMOVAL_STEP: &str = ", before a removal";
 
 /// The ids of primitives.
 type Ids = BTreeSet<String>;
@@ -72,7 +74,9 @@ impl Core {
 
         let stop = |resource: &String| Change::Resource { resource: resource.clone(), change: ResourceChange::Stop };
         let change = ConfigurationChange::Command(Change::Several { changes: primitives.iter().map(stop).collect(), base: None });
-        let step = PendingChange { request: None, source: requested.source.clone(), change };
+        let mut source = requested.source.clone();
+        source.author.iter_mut().for_each(|author| author.client += REMOVAL_STEP);
+        let step = PendingChange { request: None, source, change };
         let version = if is_new { stopping.version } else { self.document.version() };
         let wanted = draft.configuration();
         stopping.corrections = draft.corrections;
@@ -123,7 +127,7 @@ impl Core {
         let primitives = self.running_and_removed(changed);
         let stopping = self.draft_that_stops(&primitives).filter(|stopping| !self.is_known_not_to_stop(&primitives, stopping));
         let Some(stopping) = stopping else { return Ok(()) };
-        let left = self.active_in(&self.simulation(stopping.cib, true)?.cib);
+        let left = self.active_in(&self.simulation(stopping.cib)?.cib);
         let left = left.iter().map(|primitive| base_name(&primitive.name)).filter(|id| primitives.contains(*id));
         let left: Ids = left.map(str::to_owned).collect();
         if left.is_empty() {
@@ -190,24 +194,6 @@ impl Core {
             }
             Err(error) => self.reply_to(requested.request, Reply::Refused(Refusal::Invalid { reason: error.to_string() })),
         }
-    }
-
-    /// The text of a dry run that leads to this document. If running resources are removed, it has both steps.
-    pub(super) fn plan_in_steps(&self, changed: &Cib) -> Result<String, Refusal> {
-        let text = |output: Vec<Chunk>| -> String {
-            output.into_iter().filter_map(|chunk| if let Chunk::Out(text) = chunk { Some(text) } else { None }).collect()
-        };
-        let primitives = self.running_and_removed(changed);
-        let Some(stopping) = self.draft_that_stops(&primitives) else {
-            return Ok(text(self.simulation(changed.clone(), false)?.output));
-        };
-        let first = text(self.simulation(stopping.cib.clone(), false)?.output);
-        let stopped = self.simulation(stopping.cib, true)?.cib;
-        let second = text(self.simulation(with_state(changed, &stopped)?, false)?.output);
-        let names = names(&primitives);
-        Ok(format!(
-            "Step 1: stop {names} in order.\n\n{first}\nStep 2: remove {names}, and make the rest of the change.\n\n{second}"
-        ))
     }
 
     /// The primitives that run, and that the cluster would stop because a changed document lacks them.

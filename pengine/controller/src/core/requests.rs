@@ -5,9 +5,9 @@ use std::fmt::Display;
 use pengine::cib::write_xml;
 use pengine::simulate::{Session, SessionOptions, simulate};
 use pengine::{Cib, KeptPrimaries};
-use pengine_control::{Change, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange};
+use pengine_control::{Change, Lifetime, NodeChange, Refusal, Reply, ReplyDetails, Request, ResourceChange};
 
-use super::change::{Editor, Forget, primitives_below};
+use super::change::{Editor, Forget, describe, primitives_below};
 use super::configuration::{ConfigurationChange, PendingChange};
 use super::document::{self, base_name};
 use super::fencing::{HISTORY_SECTION, TERMINATE};
@@ -22,13 +22,13 @@ impl Core {
         }
         let reply = match what {
             Request::Status => Reply::Status(Box::new(self.status())),
-            Request::Health => Reply::Health(Box::new(self.health())),
+            Request::Health => self.health_reply(source),
             Request::Cib { section: Some(name) } if name == HISTORY_SECTION => self.fencing_history(),
             Request::Cib { section } => self.document_text(section.as_deref()).unwrap_or_else(Reply::Refused),
-            Request::Change { change, dry_run: true } => self.plan_of(change).unwrap_or_else(Reply::Refused),
+            Request::Change { change, dry_run: true } => self.dry_run(source, Request::Change { change, dry_run: false }),
             Request::Change { change, dry_run: false } => return self.change(request, source, change),
             Request::Preview { change } => self.preview(change).unwrap_or_else(Reply::Refused),
-            Request::Outcome { changes } => self.outcome_text(changes).unwrap_or_else(Reply::Refused),
+            Request::Outcome { changes } => self.outcome_text(source, changes).unwrap_or_else(Reply::Refused),
             // The server has taken off the first one.
             Request::OnBehalf { .. } => {
                 Reply::Refused(invalid("a request on behalf of somebody can't contain another request on behalf of somebody"))
@@ -61,9 +61,20 @@ impl Core {
         Ok(Reply::Cib { xml: draft.configuration(), version: draft.version })
     }
 
-    fn outcome_text(&mut self, changes: Vec<Change>) -> Result<Reply, Refusal> {
-        let outcome = self.outcome(changes)?;
-        self.text_of(outcome.cib(), None)
+    fn outcome_text(&mut self, source: &RequestSource, changes: Vec<Change>) -> Result<Reply, Refusal> {
+        let outcome = self.outcome(changes.clone())?;
+        self.with_forecast(self.text_of(outcome.cib(), None)?, source, changes)
+    }
+
+    /// Adds the forecast of some changes to a reply, if the client wants it.
+    pub(super) fn with_forecast(&self, reply: Reply, source: &RequestSource, changes: Vec<Change>) -> Result<Reply, Refusal> {
+        if !source.details.wants_forecast {
+            return Ok(reply);
+        }
+        let mut details = ReplyDetails::default();
+        details.forecast =
+            Some(self.forecast(source, changes.into_iter().map(|change| Request::Change { change, dry_run: false }).collect())?);
+        Ok(source.details.reply_with(reply, &details))
     }
 
     /// The document as it would be after some changes. Each is judged by the document after those before it.
@@ -85,18 +96,21 @@ impl Core {
     /// The document as it would be after a change.
     fn document_after(&self, change: Change) -> Result<Document, Refusal> {
         let mut next = self.document.clone();
-        match self.state_change_for(&change)? {
-            None => {
-                self.ended_transient_switches(&change).iter().for_each(|state| next.apply(state));
-                let draft = self.draft(&ConfigurationChange::Command(change))?;
-                if self.document.differs(&draft) {
-                    next.adopt(&draft).map_err(invalid)?;
+        let states = self.state_changes_for(&change)?;
+        if states.is_empty() {
+            self.ended_transient_switches(&change).iter().for_each(|state| next.apply(state));
+            let draft = self.draft(&ConfigurationChange::Command(change))?;
+            if self.document.differs(&draft) {
+                next.adopt(&draft).map_err(invalid)?;
+            }
+        }
+        for state in states {
+            match state {
+                StateChange::Forgotten { primitives, node, what: Forget::History } => {
+                    self.clean_up(&mut next, &primitives, node.as_deref())
                 }
+                state => next.apply(&state),
             }
-            Some(StateChange::Forgotten { primitives, node, what: Forget::History }) => {
-                self.clean_up(&mut next, &primitives, node.as_deref());
-            }
-            Some(state) => next.apply(&state),
         }
         Ok(next)
     }
@@ -116,26 +130,8 @@ impl Core {
         is_set.then(|| StateChange::Attribute { node, name: name.to_owned(), value: None }).into_iter().collect()
     }
 
-    /// What the cluster would do after a change, as the text of a simulation.
-    fn plan_of(&mut self, change: Change) -> Result<Reply, Refusal> {
-        // In maintenance the scheduler plans no fencing, but the request is carried out.
-        let fencing = match &change {
-            Change::Node { node, change: NodeChange::Fence } => {
-                if self.fence_setup().unfenceable_nodes().any(|name| name.eq_ignore_ascii_case(node)) {
-                    format!(
-                        "No other node has a device for {node}, so expect the fencing to fail. This plan assumes that it succeeds.\n\n"
-                    )
-                } else {
-                    format!("{node} is fenced, also in maintenance.\n\n")
-                }
-            }
-            _ => String::new(),
-        };
-        Ok(Reply::Plan { text: fencing + self.plan_in_steps(self.document_after(change)?.cib())?.as_str() })
-    }
-
-    /// Plans for a document, and carries the plan out on it if `execute` is set.
-    pub(super) fn simulation(&self, mut cib: Cib, execute: bool) -> Result<Session, Refusal> {
+    /// Plans for a document, and carries the plan out on it.
+    pub(super) fn simulation(&self, mut cib: Cib) -> Result<Session, Refusal> {
         let unsupported = unsupported::unsupported(&cib);
         if !unsupported.is_empty() {
             cib = unsupported::with_placeholders(&unsupported, cib);
@@ -145,30 +141,65 @@ impl Core {
         }
         let root = cib.root().element_id();
         cib.tree_mut().unset(root, "execution-date");
-        let options = SessionOptions { process: true, execute, real_now: self.now.epoch_s, ..SessionOptions::default() };
+        let options = SessionOptions { process: true, execute: true, real_now: self.now.epoch_s, ..SessionOptions::default() };
         simulate(cib, &options).map_err(invalid)
     }
 
     fn change(&mut self, request: RequestId, source: &RequestSource, change: Change) {
         self.backoff.reset();
-        match self.state_change_for(&change) {
+        match source.details.checks.check_attributes(&change).and_then(|()| self.state_changes_for(&change)) {
             Err(refusal) => self.reply_to(Some(request), Reply::Refused(refusal)),
-            Ok(None) => {
+            Ok(states) if states.is_empty() => {
                 let change = ConfigurationChange::Command(change);
                 self.change_configuration(PendingChange { request: Some(request), source: source.clone(), change });
             }
-            Ok(Some(state)) => {
-                if let StateChange::Attribute { node, name, .. } = &state {
-                    self.drop_waiting_value(node, name);
+            Ok(states) => {
+                self.record_state_before(source);
+                for state in states {
+                    if let StateChange::Attribute { node, name, .. } = &state {
+                        self.drop_waiting_value(node, name);
+                    }
+                    self.make_requested_state_change(state, source);
                 }
-                self.make_requested_state_change(state, source);
                 if let Change::Node { node, change: NodeChange::Fence } = &change {
                     self.fence_unless_scheduled(&self.node_name(Some(node)), source);
                 }
+                self.record_request(source, describe(&change));
                 self.reply_to(Some(request), self.changed());
                 self.request_decision("somebody changed the state");
             }
         }
+    }
+
+    /// Restarts the instances of a resource on one node.
+    pub(super) fn restart_on(&mut self, source: &RequestSource, resource: String, node: &str) -> Result<Reply, Refusal> {
+        let node = Editor::new(&mut self.document.cib().clone()).node_name(node)?;
+        let restart = Change::Resource { resource: resource.clone(), change: ResourceChange::Restart };
+        let Some(StateChange::Forgotten { primitives, what, .. }) = self.state_change_for(&restart)? else {
+            return Ok(self.changed());
+        };
+        if !self.active_resources().nodes_of(&primitives).contains(&node) {
+            return Err(invalid(format_args!("{resource} does not run on {node}")));
+        }
+        self.backoff.reset();
+        self.record_state_before(source);
+        self.prepare_restart(&primitives, Some(&node));
+        self.record_request(source, format!("{} on {node}", describe(&restart)));
+        self.change_state(StateChange::Forgotten { primitives, node: Some(node), what });
+        self.request_decision("somebody changed the state");
+        Ok(self.changed())
+    }
+
+    /// The changes of the state that a request means. There are none if it is about the configuration.
+    pub(super) fn state_changes_for(&self, change: &Change) -> Result<Vec<StateChange>, Refusal> {
+        let is_of_history = |change: &Change| matches!(change, Change::Resource { .. }) && change.is_of_state();
+        let changes = match change {
+            Change::Several { changes, .. } if changes.len() <= Change::MAX_SEVERAL && changes.iter().all(is_of_history) => {
+                changes
+            }
+            change => std::slice::from_ref(change),
+        };
+        changes.iter().filter_map(|change| self.state_change_for(change).transpose()).collect()
     }
 
     /// Makes a change of the state that somebody requested. Some of them also affect failed fencing.
@@ -183,16 +214,19 @@ impl Core {
                     .into_iter()
                     .for_each(|change| self.change_state(change));
             }
-            StateChange::Forgotten { primitives, what: Forget::Parameters, .. } => self.prepare_restart(primitives),
+            StateChange::Forgotten { primitives, what: Forget::Parameters, .. } => self.prepare_restart(primitives, None),
             _ => {}
         }
         self.change_state(change);
     }
 
-    /// Makes sure that outdated parameters restart all instances of these primitives.
-    fn prepare_restart(&mut self, primitives: &[String]) {
-        self.commands.restart_after_start(primitives);
-        let demoted = self.document.histories().filter(|(_, history)| last_demotion(*history).is_some());
+    /// Makes sure that outdated parameters restart the instances of these primitives, on all nodes or on one.
+    fn prepare_restart(&mut self, primitives: &[String], only: Option<&str>) {
+        if only.is_none() {
+            self.commands.restart_after_start(primitives);
+        }
+        let histories = self.document.histories().filter(|&(node, _)| only.is_none_or(|only| only == node));
+        let demoted = histories.filter(|(_, history)| last_demotion(*history).is_some());
         let changes = demoted.filter_map(|(node, history)| {
             let resource = history.id().filter(|name| primitives.iter().any(|primitive| primitive == base_name(name)))?;
             Some(StatusChange::DemotionAsStart { node: node.to_owned(), resource: resource.to_owned() })

@@ -224,12 +224,17 @@ impl RecordedResult {
         // An instance that must restart must still do so after it was promoted or demoted.
         let keeps_digests = matches!(operation.action.as_str(), "promote" | "demote") && section.has_outdated_parameters(history);
         let digests = if keeps_digests { Digests::default() } else { self.digests.clone() };
-        let leaves_started = operation.is_reload() || (operation.action == "demote" && !failed && keeps_digests);
+        let recorded_as = match operation.action.as_str() {
+            // Only a start and a promotion say which parameters an instance has. A primary must not pass for unpromoted (EXEC-24).
+            _ if operation.is_reload() && section.is_promoted(history) => "promote",
+            _ if operation.is_reload() => "start",
+            // The scheduler doesn't compare the parameters of a demotion, so it would not restart the instance.
+            "demote" if !failed && keeps_digests => "start",
+            action => action,
+        };
         let outcome = Outcome {
             resource: &operation.resource,
-            // A reload leaves the same trace as a start. So does the demotion of an instance that is to be restarted: the scheduler
-            // doesn't compare the parameters of a demotion.
-            operation: if leaves_started { "start" } else { &operation.action },
+            operation: recorded_as,
             interval: operation.interval_ms,
             node: &operation.node,
             status: result.exit_status,

@@ -12,12 +12,6 @@ impl Core {
         let settings = self.engine_settings();
         let mut snapshot = Snapshot::read(self.document.cib(), &settings);
         let status = snapshot.status();
-        let mut page = Page::new(false);
-        snapshot.write_status(&mut page, "Cluster status", StatusOptions { pending: true, attributes: false, failures: false });
-        let texts = page.finish().into_iter().filter_map(|chunk| match chunk {
-            Chunk::Out(text) => Some(text),
-            Chunk::Err(_) => None,
-        });
         ClusterStatus {
             local_node: self.settings.node.clone(),
             nodes: status.nodes.iter().map(|node| self.node_status(node)).collect(),
@@ -26,8 +20,23 @@ impl Core {
             have_quorum: self.membership.quorum,
             transition: self.transition_status(),
             version: self.document.version(),
-            text: self.probing_note().into_iter().chain(texts).collect(),
+            text: self.text_of_status(&mut snapshot, "Cluster status"),
         }
+    }
+
+    /// The state as text, below a title.
+    pub(super) fn status_text(&self, title: &str) -> String {
+        self.text_of_status(&mut Snapshot::read(self.document.cib(), &self.engine_settings()), title)
+    }
+
+    fn text_of_status(&self, snapshot: &mut Snapshot<'_>, title: &str) -> String {
+        let mut page = Page::new(false);
+        snapshot.write_status(&mut page, title, StatusOptions { pending: true, attributes: false, failures: false });
+        let texts = page.finish().into_iter().filter_map(|chunk| match chunk {
+            Chunk::Out(text) => Some(text),
+            Chunk::Err(_) => None,
+        });
+        self.probing_note().into_iter().chain(texts).collect()
     }
 
     /// A resource without a history is shown as stopped, though it may run.

@@ -4,7 +4,9 @@
 //! A node whose promotion has failed may have a better score. The scheduler would demote the primary and try that node again, at each
 //! decision. So the node gets a ban, but only if that spares an instance: without a primary every node may try.
 //!
-//! The other reason to keep a primary is in [`super::held_primaries`].
+//! When a clone gets fewer instances, the scheduler stops those on the last nodes, even the primary. So its node comes first.
+//!
+//! The third reason to keep a primary is in [`super::held_primaries`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +14,7 @@ use crate::analysis::held_primaries::{Hold, holds, leave_alone};
 use crate::analysis::record::last_failure_entry;
 use crate::cib::edit::{Ids, section};
 use crate::cib::{Cib, EditableCib, ElementId, ElementRef};
-use crate::model::Settings;
+use crate::model::{Cluster, Role, Settings};
 use crate::read::history::matching::base_name;
 use crate::schedule::schedule;
 use crate::transition::{ElementKind, Transition};
@@ -57,10 +59,12 @@ impl KeptPrimaries {
         let passed_over = nodes_to_pass_over(cib, settings, failed, &promoted, &demoted);
         demoted.retain(|primitive, _| !passed_over.contains_key(primitive));
         let holds = holds(&whole.run.cluster, &demoted);
-        if passed_over.is_empty() && holds.is_empty() {
+        let surplus = surplus_primaries(&whole.run.cluster);
+        if passed_over.is_empty() && holds.is_empty() && surplus.is_empty() {
             return None;
         }
         let mut kept = with_bans(cib, &passed_over)?;
+        read_first(&mut kept, &surplus);
         leave_alone(&mut kept, &holds, HOLD_PREFIX);
         Some(Self { cib: Cib::parse(kept.to_xml()).ok()?, passed_over, holds })
     }
@@ -103,6 +107,26 @@ fn nodes_to_pass_over(cib: &Cib, settings: &Settings, mut failed: Places, promot
     let count = |places: &Places, primitive: &str| places.get(primitive).map_or(0, BTreeSet::len);
     failed.retain(|primitive, _| count(&still_demoted, primitive) < count(demoted, primitive));
     failed
+}
+
+/// The nodes of primaries that count as too many, because their anonymous clone runs on more nodes than it has instances.
+fn surplus_primaries(cluster: &Cluster) -> BTreeSet<&str> {
+    let resources = cluster.resources.iter().map(|(_, resource)| resource);
+    let surplus = resources.filter(|resource| resource.removed && resource.parent.is_some() && !resource.unique);
+    surplus
+        .filter(|instance| instance.role == Role::Promoted)
+        .flat_map(|instance| &instance.active_on)
+        .map(|&node| cluster[node].name.as_str())
+        .collect()
+}
+
+/// Puts the states of these nodes before the others. The scheduler gives out the instances in that order.
+fn read_first(cib: &mut Cib, nodes: &BTreeSet<&str>) {
+    let (early, late): (Vec<_>, Vec<_>) =
+        node_states(cib).partition(|state| state.attr("uname").is_some_and(|name| nodes.contains(name)));
+    let Some(first) = late.first().map(|state| state.element_id()) else { return };
+    let early: Vec<ElementId> = early.into_iter().map(ElementRef::element_id).collect();
+    early.into_iter().for_each(|state| cib.tree_mut().move_before(state, first));
 }
 
 /// Whether the document comes from a cluster of pengined. The daemon signs the node states that it writes.

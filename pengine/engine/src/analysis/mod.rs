@@ -1,6 +1,7 @@
 //! Features built on the scheduler: simulation, recording results in the CIB, explanations, audits, and checks of configurations.
 
 pub mod audit;
+pub mod blocked;
 #[cfg(feature = "check")]
 pub mod check;
 pub mod comparison;

@@ -5,5 +5,6 @@ pub mod limits;
 pub mod number_text;
 pub mod pacemaker_order;
 #[cfg(feature = "check")]
+pub mod shell;
 pub mod spelling;
 pub mod text_part;

@@ -39,6 +39,14 @@ const ATTRIBUTES: &[(&[&str], &str)] = &[
     (&["rsc_expression"], "id class provider type"),
     (&["op_expression"], "id name interval"),
     (&["node"], "id uname type score description"),
+    (&["configuration", "crm_config", "nodes", "resources", "constraints", "rsc_defaults", "op_defaults"], ""),
+    (&["fencing-topology", "acls", "tags", "alerts", "storage"], ""),
+    (&["tag", "role"], "id"),
+    (&["alert"], "id path description"),
+    (&["recipient"], "id value description"),
+    (&["acl_role", "acl_target", "acl_group"], "id name description"),
+    (&["acl_permission"], "id kind xpath reference object-type attribute description"),
+    (&["date_spec", "duration"], "id years months weeks days hours minutes seconds monthdays weekdays yeardays weekyears moon"),
     (&["fencing-level"], "id target target-pattern target-attribute target-value index devices description"),
 ];
 

@@ -8,7 +8,7 @@ use super::{
     CALLER_DEVICE, ConfigBuilder, ConfigError, Constraint, Fencing, Location, Promotion, Resource, Strategy, attribute, promoted,
 };
 use crate::agent::{AgentClass, AgentName};
-use crate::cib::edit::{Sets, is_id, is_resource, pairs_named};
+use crate::cib::edit::{Sets, is_id, is_resource, pairs_named, remove_mentions_of_nodes};
 use crate::cib::{EditableCib, ElementId, ElementRef, xml_id};
 use crate::crm_language;
 
@@ -79,10 +79,7 @@ impl ConfigBuilder {
         let parts = self.resources.iter().map(|resource| resource.id.as_str()).chain(self.constraints.iter().map(Part::id));
         let redefined = parts.chain(named.iter().copied()).collect();
         ConfigError::if_any(dependents::problems(&before, &gone.iter().map(String::as_str).collect(), &redefined))?;
-        let is_gone = |node: &str| named.contains(node) && nodes.contains(node);
-        let orphans = children(cib, "constraints").chain(children(cib, "fencing-topology"));
-        let orphans = orphans.filter(|element| element.attr("node").or(element.attr("target")).is_some_and(is_gone));
-        orphans.map(ElementRef::element_id).collect::<Vec<_>>().into_iter().for_each(|orphan| cib.tree_mut().remove(orphan));
+        remove_mentions_of_nodes(cib, |node| named.contains(node) && nodes.contains(node));
         Ok(())
     }
 

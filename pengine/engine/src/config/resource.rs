@@ -84,7 +84,7 @@ pub enum OnFail {
     Restart,
     /// It stays stopped until a cleanup.
     Stop,
-    /// The cluster leaves it alone until a cleanup.
+    /// The cluster leaves it alone until a cleanup, or until the failed monitor succeeds again.
     Block,
     /// Nothing.
     Ignore,

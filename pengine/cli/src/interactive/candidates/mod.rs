@@ -139,7 +139,7 @@ fn with_candidates(group: &str, arg: Arg, typed: &Arc<Typed>) -> Arg {
     }
     let offer: fn(&Typed) -> Vec<String> = match (group, arg.get_id().as_str()) {
         ("node" | "resource", "node") => |typed| typed.place.nodes(),
-        ("resource", "resource") => |typed| typed.place.resources(),
+        ("resource", "resource" | "resources" | "ids") => |typed| typed.place.resources(),
         ("configure", "ids" | "old" | "path") => |typed| typed.place.ids(),
         ("configure", "words") => |typed| {
             let start = typed.done.iter().position(|word| word == "configure").map_or(0, |at| at + 1);

@@ -2,7 +2,9 @@
 
 use std::path::Path;
 
-use pengine::cib::{EditableCib, write_xml};
+use pengine::agent::{HIDDEN_VALUE, Secrecy};
+use pengine::cib::edit::is_resource;
+use pengine::cib::{EditableCib, ElementId, ElementRef, write_xml};
 use pengine::crm_language::{EditError, LoadMode, LoadOptions, WriteOptions, element, load, remove, write};
 use pengine_host::agents::AgentCatalog;
 use serde_json::json;
@@ -10,8 +12,8 @@ use serde_json::json;
 use super::super::super::input::Source;
 use super::super::super::output::{NewFile, print_message, print_stdout};
 use super::super::super::{CommandError, language_errors, status};
-use super::super::Daemon;
 use super::super::preview::{Refuses, check_texts};
+use super::super::{Daemon, selection};
 use super::document::Document;
 use super::new_resource;
 use super::{DeleteArgs, EditArgs, LoadArgs, LoadModeArg, ShowArgs};
@@ -40,11 +42,26 @@ impl DeleteArgs {
                 return Err(CommandError::new(status::INCOMPLETE, reason));
             }
         }
+        self.remove(document, &self.ids)
+    }
+
+    /// Removes resources from the running cluster, with their members.
+    pub(in super::super) fn remove_resources(&self, daemon: &Daemon) -> Result<(), CommandError> {
+        let (cib, _) = daemon.configuration()?;
+        let ids = selection::resources(daemon, &self.ids);
+        if let Some(id) = ids.iter().find(|id| !element(&cib, id).is_some_and(|found| is_resource(found.name()))) {
+            return Err(CommandError::new(status::CANNOT_CREATE, format_args!("there is no resource '{id}'")));
+        }
+        self.remove(&Document::Cluster(daemon), &selection::with_members(cib.section("resources"), &ids))
+    }
+
+    fn remove(&self, document: &Document<'_>, ids: &[String]) -> Result<(), CommandError> {
         let mut removed = Vec::new();
-        change(document, &self.edit, |cib| remove(cib, &self.ids).map(|ids| removed = ids))?;
+        change(document, &self.edit, ids, |cib| remove(cib, ids).map(|ids| removed = ids))?;
         let others: Vec<&str> = removed.iter().filter(|id| !self.ids.contains(id)).map(String::as_str).collect();
         if !others.is_empty() {
-            print_message(&format!("this also removed {}", others.join(", ")));
+            let verb = if self.edit.change.is_dry_run() { "would also remove" } else { "also removed" };
+            print_message(&format!("this {verb} {}", others.join(", ")));
         }
         Ok(())
     }
@@ -65,24 +82,26 @@ pub(super) fn save(document: &Document<'_>, file: &Path, force: bool) -> Result<
     NewFile::create_private(file).and_then(|new| new.write(&text)).map_err(failed)
 }
 
-/// Makes a small change, and saves the configuration.
+/// Makes a small change, and saves the configuration. `named` are the resources that the command names.
 pub(super) fn change(
     document: &Document<'_>,
     edit: &EditArgs,
+    named: &[String],
     mut change: impl FnMut(&mut EditableCib) -> Result<(), EditError>,
 ) -> Result<(), CommandError> {
     repeat_if_stale(|| {
         let (before, version) = document.read()?;
         let mut cib = before.clone();
         change(&mut cib).map_err(|error| CommandError::new(status::CANNOT_CREATE, error))?;
+        new_resource::check_agents(&before, &cib, &AgentCatalog::new());
         check_file(document, &before, &cib, edit.refuses())?;
-        document.save(&cib, version, edit)
+        document.save(&cib, version, edit, named)
     })
 }
 
 impl ShowArgs {
     pub(super) fn run(&self, daemon: &Daemon, document: &Document<'_>) -> Result<(), CommandError> {
-        let (cib, _) = document.read()?;
+        let (mut cib, _) = document.read()?;
         let (is_xml, ids) = match self.ids.split_first() {
             Some((first, ids)) if first == "xml" => (true, ids),
             _ => (false, self.ids.as_slice()),
@@ -94,6 +113,7 @@ impl ShowArgs {
             .map(String::as_str)
             .collect();
         if is_xml {
+            hide_secrets(&mut cib);
             let xml = match ids {
                 [] => cib.section("configuration").map(write_xml).unwrap_or_default(),
                 ids => ids.iter().filter_map(|id| element(&cib, id)).map(write_xml).collect(),
@@ -108,6 +128,13 @@ impl ShowArgs {
         }
         Err(CommandError::new(status::CANNOT_CREATE, format_args!("there is nothing called {}", unknown.join(", "))))
     }
+}
+
+fn hide_secrets(cib: &mut EditableCib) {
+    let is_secret = |pair: &ElementRef<'_>| pair.attr("name").is_some_and(|name| Secrecy::of(name, false).is_hidden());
+    let pairs = cib.root().descendants().filter(|element| element.name() == "nvpair" && element.attr("value").is_some());
+    let secrets: Vec<ElementId> = pairs.filter(is_secret).map(ElementRef::element_id).collect();
+    secrets.into_iter().for_each(|pair| cib.tree_mut().set(pair, "value", HIDDEN_VALUE));
 }
 
 impl LoadArgs {
@@ -161,7 +188,7 @@ pub(super) fn load_text(
             &cib,
             if mode == LoadMode::Add { edit.refuses() } else { Refuses::of_strict(edit.strict) },
         )?;
-        document.save(&cib, version, edit)
+        document.save(&cib, version, edit, &[])
     })
 }
 

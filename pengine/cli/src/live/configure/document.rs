@@ -5,16 +5,17 @@ use std::path::Path;
 use pengine::Cib;
 use pengine::check::check;
 use pengine::cib::EditableCib;
-use pengine::crm_language::put_nodes_online;
+use pengine::crm_language::{WriteOptions, is_language, parse, put_nodes_online, write};
 use pengine::simulate::{SessionOptions, simulate};
-use pengine_control::{Change, CibChange, Reply, Request, Version};
+use pengine_control::{Change, CibChange, Version};
 
 use super::super::super::input::Source;
 use super::super::super::output::{NewFile, print_message, print_stdout, write_chunks};
-use super::super::super::{CommandError, real_now, status};
+use super::super::super::{CommandError, language_errors, real_now, status};
+use super::super::change::Submission;
 use super::super::preview::{check_change, print_findings};
 use super::super::stop_first::stop_removed;
-use super::super::{Daemon, end_last_line, unexpected_reply};
+use super::super::{Daemon, end_last_line};
 use super::EditArgs;
 
 pub(super) enum Document<'d> {
@@ -36,15 +37,13 @@ impl<'d> Document<'d> {
                     return Ok((EditableCib::empty("pacemaker-4.0"), None));
                 }
                 let invalid = |error| CommandError::new(status::UNREADABLE, format_args!("{}: {error}", source.name()));
-                Ok((EditableCib::parse(&source.read_text()?).map_err(invalid)?, None))
-            }
-            Self::Cluster(daemon) => match daemon.ask(&Request::Cib { section: None })? {
-                Reply::Cib { xml, version } => {
-                    let invalid = |error| CommandError::new(status::UNREADABLE, error);
-                    Ok((EditableCib::parse(&xml).map_err(invalid)?, Some(version)))
+                let text = source.read_text()?;
+                if is_language(&text) {
+                    return Ok((parse(&text).map_err(|errors| language_errors::report(&text, &source.name(), &errors))?.0, None));
                 }
-                other => Err(unexpected_reply(other)),
-            },
+                Ok((EditableCib::parse(&text).map_err(invalid)?, None))
+            }
+            Self::Cluster(daemon) => daemon.configuration().map(|(cib, version)| (cib, Some(version))),
         }
     }
 
@@ -65,18 +64,22 @@ impl<'d> Document<'d> {
                 write_chunks(&session.output).map_err(|error| CommandError::new(status::CANNOT_WRITE, error))
             }
             Self::Cluster(daemon) => {
-                let change = Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: version });
+                let change = replacement(cib, version);
                 check_change(daemon, &change, edit.refuses())?;
-                match daemon.ask(&Request::Change { change, dry_run: true })? {
-                    Reply::Plan { text } => print_stdout(end_last_line(text)).map(|_| ()),
-                    other => Err(unexpected_reply(other)),
-                }
+                print_stdout(end_last_line(edit.change.plan(daemon, &change.into())?.plan)).map(|_| ())
             }
         }
     }
 
-    /// Saves a changed CIB. Fails if somebody else has changed the cluster's since it was read.
-    pub fn save(&self, cib: &EditableCib, version: Option<Version>, edit: &EditArgs) -> Result<(), CommandError> {
+    /// Saves a changed CIB. Fails if somebody else has changed the cluster's since it was read. `named` are the resources that the
+    /// command names.
+    pub fn save(
+        &self,
+        cib: &EditableCib,
+        version: Option<Version>,
+        edit: &EditArgs,
+        named: &[String],
+    ) -> Result<(), CommandError> {
         match self {
             Self::File(_) if edit.change.is_dry_run() => self.show_plan(cib, version, edit),
             Self::File(path) if Source::of(path).is_compressed() => {
@@ -90,16 +93,32 @@ impl<'d> Document<'d> {
                 let failed = |error| {
                     CommandError::new(status::CANNOT_CREATE, format_args!("could not write '{}': {error}", path.display()))
                 };
-                NewFile::create(path).and_then(|file| file.write(&cib.to_xml())).map_err(failed)
+                // The file stays in its form.
+                let is_text = pengine_host::files::read(path)
+                    .map_or_else(|_| path.extension().is_some_and(|end| end == "crm"), |text| is_language(&text));
+                let text = if is_text { write(cib, &WriteOptions::default()) } else { cib.to_xml() };
+                NewFile::create(path).and_then(|file| file.write(&text)).map_err(failed)
             }
             Self::Cluster(daemon) => {
                 let xml = cib.to_xml();
                 check_change(daemon, &Change::Cib(CibChange::Replace { xml: xml.clone(), base: version }), edit.refuses())?;
                 let deadline = edit.change.deadline();
-                let base =
-                    if edit.change.is_forced() { version } else { stop_removed(daemon, &xml, version, &edit.change, deadline)? };
-                edit.change.make_until(daemon, Change::Cib(CibChange::Replace { xml, base }), deadline)
+                let base = if edit.change.is_forced() {
+                    version
+                } else {
+                    stop_removed(daemon, &xml, version, (&edit.change, named), deadline)?
+                };
+                edit.change.make_until(
+                    daemon,
+                    Submission::from(Change::Cib(CibChange::Replace { xml, base })).naming(named),
+                    deadline,
+                )
             }
         }
     }
+}
+
+/// The change that replaces the configuration of this version.
+pub(super) fn replacement(cib: &EditableCib, version: Option<Version>) -> Change {
+    Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: version })
 }

@@ -59,7 +59,7 @@ pub(super) fn edit(document: &Document<'_>, ids: &[String], args: &EditArgs) -> 
                     .and_then(|()| document.show_plan(&changed, version, args))
                     .and_then(|()| {
                         let is_wanted = !args.change.is_dry_run() && ask_or(true, "Save this configuration?")?;
-                        if is_wanted { document.save(&changed, version, args) } else { Err(unchanged()) }
+                        if is_wanted { document.save(&changed, version, args, ids) } else { Err(unchanged()) }
                     });
                 return result.map_err(|error| {
                     let place = draft.keep().map(|path| format!("; your text is in {}", path.display())).unwrap_or_default();

@@ -3,6 +3,7 @@
 mod changes;
 mod document;
 mod editor;
+mod log;
 mod new_resource;
 mod short_forms;
 
@@ -10,6 +11,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
 use pengine::crm_language::{LoadMode, quote_word, rename, set_value};
+use pengine_control::exit_status;
 use pengine_host::agents::AgentCatalog;
 
 use super::super::CommandError;
@@ -20,7 +22,7 @@ use changes::{change, load_text, save};
 use document::Document;
 use new_resource::NewResource;
 pub(crate) use short_forms::PropertyArgs;
-pub(super) use short_forms::ValueArgs;
+pub(super) use short_forms::{MaintenanceArgs, ValueArgs};
 
 /// What messages call a command that was typed.
 const COMMAND: &str = "the command";
@@ -43,7 +45,7 @@ Examples:
 pub(in super::super) struct ConfigureArgs {
     #[command(flatten)]
     pub(super) common: CommonArgs,
-    /// Work on the CIB in this file, and not on the running cluster
+    /// Work on this file, which has a CIB or a text in the language, and not on the running cluster
     #[arg(short, long, value_name = "FILE", global = true)]
     xml_file: Option<PathBuf>,
     #[command(subcommand)]
@@ -68,6 +70,15 @@ enum ConfigureCommand {
     },
     /// Remove resources, constraints and other elements
     Delete(DeleteArgs),
+    /// List the last changes of the configuration, with their times and authors
+    Log,
+    /// Show a change of the configuration
+    Diff {
+        /// The number of the change in 'log' [default: the last one that a user has made]
+        number: Option<u32>,
+    },
+    /// Take a change back, after showing the plan for that
+    Undo(log::UndoArgs),
     /// Give something another id
     Rename {
         /// The present id
@@ -179,7 +190,7 @@ struct EditorArgs {
 }
 
 #[derive(Debug, Args)]
-struct DeleteArgs {
+pub(super) struct DeleteArgs {
     /// What to remove
     #[arg(value_name = "ID", required = true)]
     ids: Vec<String>,
@@ -223,11 +234,7 @@ struct EditArgs {
 
 impl EditArgs {
     fn refuses(&self) -> Refuses {
-        match (self.strict, self.change.is_forced()) {
-            (true, _) => Refuses::Everything,
-            (_, true) => Refuses::Nothing,
-            _ => Refuses::Errors,
-        }
+        Refuses::of(self.strict, self.change.is_forced())
     }
 }
 
@@ -240,9 +247,19 @@ impl ConfigureArgs {
             ConfigureCommand::Edit(args) => return editor::edit(&document, &args.ids, &args.edit),
             ConfigureCommand::Save { file, force } => return save(&document, file, *force),
             ConfigureCommand::Delete(args) => return args.run(daemon, &document),
-            ConfigureCommand::Rename { old, new, edit } => return change(&document, edit, |cib| rename(cib, old, new)),
+            ConfigureCommand::Log | ConfigureCommand::Diff { .. } | ConfigureCommand::Undo(_) if self.xml_file.is_some() => {
+                return Err(CommandError::new(exit_status::USAGE, "a file has no log of its changes; leave out --xml-file"));
+            }
+            ConfigureCommand::Log => return log::log(daemon),
+            ConfigureCommand::Diff { number } => return log::diff(daemon, *number),
+            ConfigureCommand::Undo(args) => return args.run(daemon),
+            ConfigureCommand::Rename { old, new, edit } => {
+                return change(&document, edit, std::slice::from_ref(old), |cib| rename(cib, old, new));
+            }
             ConfigureCommand::Set { path, value, edit } => {
-                return change(&document, edit, |cib| set_value(cib, path, Some(value)));
+                // Ids may have dots, too.
+                let named: Vec<String> = path.match_indices('.').map(|(end, _)| path[..end].to_owned()).collect();
+                return change(&document, edit, &named, |cib| set_value(cib, path, Some(value)));
             }
             ConfigureCommand::Primitive(args) => return args.run("primitive", &document),
             ConfigureCommand::Template(args) => return args.run("rsc_template", &document),

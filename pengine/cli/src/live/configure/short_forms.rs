@@ -1,4 +1,4 @@
-//! Short forms of commands that are typed every day: `pengine resource create|param|meta` and `pengine property`.
+//! Short forms of commands that are typed every day: `pengine resource create|param|meta|maintenance` and `pengine property`.
 
 use clap::Args;
 use pengine::cib::edit::OPTIONS_SET;
@@ -6,7 +6,7 @@ use pengine::crm_language::{LoadMode, WriteOptions, set_value, value, write};
 use serde_json::json;
 
 use super::super::super::{CommandError, status};
-use super::super::{CommonArgs, Daemon};
+use super::super::{CommonArgs, Daemon, selection};
 use super::document::Document;
 use super::{COMMAND, EditArgs, WordArgs, change, load_text};
 
@@ -43,6 +43,31 @@ pub(in super::super) struct ValueArgs {
     edit: EditArgs,
 }
 
+/// Resources that begin or end their maintenance.
+#[derive(Debug, Args)]
+pub(in super::super) struct MaintenanceArgs {
+    /// The ids of resources or tags, and then 'on' or 'off' [default: on]
+    #[arg(value_name = "RESOURCE", required = true)]
+    words: Vec<String>,
+    #[command(flatten)]
+    edit: EditArgs,
+}
+
+impl MaintenanceArgs {
+    pub(in super::super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
+        let (names, is_on) = match self.words.split_last() {
+            Some((last, names)) if !names.is_empty() && matches!(last.as_str(), "on" | "off") => (names, last == "on"),
+            _ => (self.words.as_slice(), true),
+        };
+        let named = selection::resources(daemon, names);
+        change(&Document::Cluster(daemon), &self.edit, &named, |cib| {
+            // A member's own setting would outlast that of its group.
+            let ids = if is_on { named.clone() } else { selection::with_members(cib.section("resources"), &named) };
+            ids.iter().try_for_each(|id| set_value(cib, &format!("{id}.meta.maintenance"), is_on.then_some("true")))
+        })
+    }
+}
+
 impl PropertyArgs {
     pub(in super::super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         let document = Document::Cluster(daemon);
@@ -74,7 +99,7 @@ impl ValueArgs {
         if value.is_none() && !self.delete {
             return show(daemon, &document, &path, name);
         }
-        change(&document, &self.edit, |cib| set_value(cib, &path, value))
+        change(&document, &self.edit, std::slice::from_ref(&self.resource), |cib| set_value(cib, &path, value))
     }
 }
 

@@ -133,10 +133,9 @@ impl Core {
                 needs(table.reads_all(cib), "see the configuration with a change in it: that needs the right to read all of it")?;
                 self.check_change(requester, change).map(|()| Permitted::Fully)
             }
-            Request::Change { change, dry_run: false } => match self.state_change_for(change)? {
-                Some(state) => allow(cib, &self.document.with(&state), requester).map(|()| Permitted::Fully),
-                None => Ok(Permitted::Fully),
-            },
+            Request::Change { change, dry_run: false } => {
+                self.check_states(requester, &self.state_changes_for(change)?).map(|()| Permitted::Fully)
+            }
             // This is refused for everybody.
             Request::OnBehalf { .. } => Ok(Permitted::Fully),
             // Changes of the configuration are checked when they are made.
@@ -163,10 +162,14 @@ impl Core {
 
     /// Fails if a user may not make a change.
     fn check_change(&self, requester: &Requester, change: &Change) -> Result<(), Refusal> {
-        match self.state_change_for(change)? {
-            Some(state) => allow(self.document.cib(), &self.document.with(&state), requester),
-            None => self.check_draft(requester, &self.draft(&ConfigurationChange::Command(change.clone()))?),
+        match &self.state_changes_for(change)?[..] {
+            [] => self.check_draft(requester, &self.draft(&ConfigurationChange::Command(change.clone()))?),
+            states => self.check_states(requester, states),
         }
+    }
+
+    fn check_states(&self, requester: &Requester, states: &[super::StateChange]) -> Result<(), Refusal> {
+        states.iter().try_for_each(|state| allow(self.document.cib(), &self.document.with(state), requester))
     }
 
     /// Fails if a user may not make the configuration of a draft.

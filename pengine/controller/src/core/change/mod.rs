@@ -10,9 +10,11 @@ mod resource;
 mod sections;
 mod switch;
 
+use pengine::cib::edit::MoveLimits;
 use pengine::record::is_instance;
-use pengine::{Cib, Snapshot};
-use pengine_control::{Change, CibChange, Refusal, Version};
+use pengine::report::document::Role;
+use pengine::{Cib, Settings, Snapshot};
+use pengine_control::{Change, CibChange, Refusal, ResourceChange, Version};
 
 pub use description::describe;
 pub use editor::Editor;
@@ -63,7 +65,9 @@ impl ActiveResources {
 pub fn configure(cib: &mut Cib, change: &Change, active: &ActiveResources, present: Version) -> Result<(), Refusal> {
     match change {
         Change::Node { node, change } => node::configure(&mut Editor::new(cib), node, change),
-        Change::Resource { resource, change } => resource::configure(&mut Editor::new(cib), resource, change, active),
+        Change::Resource { resource, change } => {
+            resource::configure(&mut Editor::new(cib), resource, change, active, MoveLimits::default())
+        }
         Change::Cib(change) => {
             let (CibChange::Replace { base, .. } | CibChange::Patch { base, .. }) = change;
             check_base(*base, present)?;
@@ -84,6 +88,25 @@ pub fn configure(cib: &mut Cib, change: &Change, active: &ActiveResources, prese
             changes.iter().try_for_each(|change| configure(cib, change, active, present))
         }
     }
+}
+
+/// Moves or bans a resource in a document with state, for some time or only its promoted role. No [`Change`] can say that.
+///
+/// # Errors
+///
+/// The change makes no sense for this document.
+pub fn move_with_limits(
+    cib: &mut Cib,
+    resource: &str,
+    change: &ResourceChange,
+    limits: MoveLimits,
+    now: i64,
+) -> Result<(), Refusal> {
+    let status = Snapshot::read(cib, &Settings { now, ..Settings::default() }).status();
+    let instances = status.primitives().into_iter().filter(|instance| !limits.is_of_primary || instance.role == Role::Promoted);
+    let active =
+        instances.flat_map(|instance| instance.nodes.iter().map(|node| (instance.name.clone(), node.name.clone()))).collect();
+    resource::configure(&mut Editor::new(cib), resource, change, &ActiveResources { active }, limits)
 }
 
 /// Refuses changes that can't be made as one.

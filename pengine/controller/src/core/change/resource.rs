@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use pengine::Cib;
-use pengine::cib::edit::{MoveKind, add_move, moves, remove_moves};
-use pengine::cib::{ElementId, ElementRef};
+use pengine::cib::edit::{MoveKind, MoveLimits, add_move, moves, pairs_named, remove_moves};
+use pengine::cib::{ElementId, ElementRef, is_true};
 use pengine_control::{Refusal, ResourceChange};
 use serde::{Deserialize, Serialize};
 
@@ -41,14 +41,21 @@ pub(crate) fn stop_primitives(cib: &mut Cib, ids: &BTreeSet<String>) {
     primitives.into_iter().for_each(|primitive| TARGET_ROLE.turn_off(&mut editor, primitive));
 }
 
-/// Makes a change of a resource's configuration. Does nothing for a change of its history.
+/// Makes a change of a resource's configuration. Does nothing for a change of its history. The limits are for moves and bans. With
+/// those of a primary, `active` must have only promoted instances.
 pub(super) fn configure(
     editor: &mut Editor<'_>,
     id: &str,
     change: &ResourceChange,
     active: &ActiveResources,
+    limits: MoveLimits,
 ) -> Result<(), Refusal> {
     let (root, resource) = (editor.root().element_id(), editor.resource(id)?);
+    if limits.is_of_primary && !is_promotable(editor.tree().get(resource)) {
+        return Err(Refusal::Invalid {
+            reason: format!("'{id}' has no promoted role: it is no promotable clone, and no part of one"),
+        });
+    }
     match change {
         ResourceChange::Start => TARGET_ROLE.turn_on(editor, resource),
         ResourceChange::Stop => TARGET_ROLE.turn_off(editor, resource),
@@ -61,7 +68,7 @@ pub(super) fn configure(
             remove_moves(editor.tree(), root, |earlier| {
                 earlier.resource == id && (earlier.kind != MoveKind::Ban || earlier.is_on(&node))
             });
-            add_move(editor.tree(), root, MoveKind::Prefer, &id, &node);
+            add_move(editor.tree(), root, MoveKind::Prefer, &id, &node, limits);
         }
         ResourceChange::Move { node: None } => {
             let node = only_node(editor, resource, id, active)?;
@@ -69,7 +76,7 @@ pub(super) fn configure(
             // Otherwise a second move between two nodes would stop the resource.
             let ends_bans = !has_other_node(editor.root(), &id, &node);
             remove_moves(editor.tree(), root, |earlier| earlier.resource == id && (ends_bans || earlier.kind != MoveKind::Ban));
-            add_move(editor.tree(), root, MoveKind::Ban, &id, &node);
+            add_move(editor.tree(), root, MoveKind::Ban, &id, &node, limits);
         }
         ResourceChange::Ban { node } => {
             let node = match node {
@@ -78,7 +85,7 @@ pub(super) fn configure(
             };
             let node = editor.node_name(&node)?;
             let id = placement_id(editor, resource);
-            add_move(editor.tree(), root, MoveKind::Ban, &id, &node);
+            add_move(editor.tree(), root, MoveKind::Ban, &id, &node, limits);
         }
         ResourceChange::Clear { node } => {
             let mut ids: BTreeSet<String> = primitives_below(editor.tree().get(resource)).into_iter().collect();
@@ -117,4 +124,11 @@ fn placement_id(editor: &mut Editor<'_>, resource: ElementId) -> String {
     let above = std::iter::successors(Some(own), |at| at.parent());
     let collective = above.filter(|at| matches!(at.name(), "clone" | "master" | "bundle")).last();
     collective.unwrap_or(own).id().unwrap_or_default().to_owned()
+}
+
+fn is_promotable(resource: ElementRef<'_>) -> bool {
+    let is_set = |clone: ElementRef<'_>| {
+        pairs_named(clone, "meta_attributes", "promotable").any(|pair| pair.attr("value").is_some_and(is_true))
+    };
+    std::iter::successors(Some(resource), |at| at.parent()).any(|at| at.name() == "master" || at.name() == "clone" && is_set(at))
 }

@@ -86,17 +86,24 @@ impl InputWriter {
         self.changed.entry(node.to_ascii_lowercase()).or_default().insert(key(name));
     }
 
-    /// Writes the document with the time of the decision.
-    pub fn write(&mut self, cib: &Cib, epoch_s: i64) -> Vec<TextPart> {
+    /// Writes the document with the time of the decision. The `status` element gets the attributes of a request.
+    pub fn write(&mut self, cib: &Cib, epoch_s: i64, request: &[(&str, String)]) -> Vec<TextPart> {
         let mut output = Output::default();
-        self.write_element(&mut output, cib.root(), 0, &epoch_s.to_string(), "");
+        self.write_element(&mut output, cib.root(), 0, Additions { time: &epoch_s.to_string(), request }, "");
         self.changed.clear();
         output.extend([]);
         output.parts
     }
 
     /// Writes an element. It calls itself only along [`PATHS`].
-    fn write_element(&mut self, output: &mut Output, element: ElementRef<'_>, depth: usize, time: &str, node: &str) {
+    fn write_element(
+        &mut self,
+        output: &mut Output,
+        element: ElementRef<'_>,
+        depth: usize,
+        additions: Additions<'_>,
+        node: &str,
+    ) {
         let name = element.name();
         if name == "configuration" {
             return output.extend(self.configuration(element, depth));
@@ -105,13 +112,13 @@ impl InputWriter {
             return write_indented(&mut output.text, element, depth);
         }
         let node = if name == "node_state" { element.attr("uname").unwrap_or_default() } else { node };
-        write_start(&mut output.text, element, depth, time);
+        write_start(&mut output.text, element, depth, additions);
         if depth + 1 == PATHS.len() {
             let lists = if name == "lrm_resources" { &mut self.histories } else { &mut self.attributes };
             let changed = self.changed.get(&node.to_ascii_lowercase());
             output.extend(lists.entry(element.element_id()).or_default().parts(element, depth + 1, changed));
         } else {
-            element.children().for_each(|child| self.write_element(output, child, depth + 1, time, node));
+            element.children().for_each(|child| self.write_element(output, child, depth + 1, additions, node));
         }
         indent(&mut output.text, depth);
         output.text.extend(["</", name, ">\n"]);
@@ -127,8 +134,15 @@ impl InputWriter {
     }
 }
 
-/// Writes the start tag of an element. The root gets the time.
-fn write_start(text: &mut String, element: ElementRef<'_>, depth: usize, time: &str) {
+/// What an input has beyond the document.
+#[derive(Clone, Copy)]
+struct Additions<'a> {
+    time: &'a str,
+    request: &'a [(&'a str, String)],
+}
+
+/// Writes the start tag of an element.
+fn write_start(text: &mut String, element: ElementRef<'_>, depth: usize, Additions { time, request }: Additions<'_>) {
     indent(text, depth);
     text.extend(["<", element.name()]);
     let is_root = depth == 0;
@@ -137,6 +151,8 @@ fn write_start(text: &mut String, element: ElementRef<'_>, depth: usize, time: &
     }
     if is_root {
         write_attribute(text, TIME, time);
+    } else if depth == 1 {
+        request.iter().for_each(|(name, value)| write_attribute(text, name, value));
     }
     text.push_str(">\n");
 }
@@ -191,7 +207,7 @@ mod tests {
 
     #[test]
     fn an_input_is_the_document_with_the_time() {
-        let parts = InputWriter::default().write(&Cib::parse(CIB).unwrap(), 1_700_000_000);
+        let parts = InputWriter::default().write(&Cib::parse(CIB).unwrap(), 1_700_000_000, &[]);
         let input: String = parts.iter().map(TextPart::as_str).collect();
         assert_eq!(input, CIB.replace("epoch=\"7\"", "epoch=\"7\" execution-date=\"1700000000\""));
     }

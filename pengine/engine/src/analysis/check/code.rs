@@ -47,7 +47,7 @@ codes! {
     "A meta-attribute has a name that the cluster doesn't know, but that is similar to a known one. The cluster ignores it, and the \
      one that was meant keeps its default. You may use names of your own, for example in rules; choose less similar ones.";
     /// An XML attribute that the element doesn't have.
-    UnknownAttribute, "unknown-attribute", Warning,
+    UnknownAttribute, "unknown-attribute", Error,
     "An element has an XML attribute that such elements can't have. The attribute is ignored, and a cluster that validates its \
      configuration refuses the document.";
     /// A setting in a place where it has no effect.
@@ -57,8 +57,8 @@ codes! {
      place.";
     /// A value that the option or attribute doesn't accept.
     InvalidValue, "invalid-value", Error,
-    "The option or attribute doesn't accept this value. The cluster uses the default in its place, which may be the opposite of what \
-     was meant.";
+    "The option or attribute doesn't accept this value, or an element lacks something that it needs. The cluster uses the default in \
+     its place, which may be the opposite of what was meant, or it ignores the element.";
     /// A reference to something that doesn't exist.
     DanglingReference, "dangling-reference", Error,
     "The configuration refers to something that doesn't exist: a resource, template or tag in a constraint, an element by id-ref, \
@@ -115,9 +115,10 @@ codes! {
     RedundantInterval, "redundant-interval", Warning,
     "Two recurring operations of a resource do the same, and one interval is a multiple of the other. The less frequent one only adds \
      load. Remove it, or give it other parameters (for example OCF_CHECK_LEVEL) or another interval.";
-    /// An interval or timeout was probably meant in milliseconds.
+    /// A time counts otherwise than it was probably meant.
     SuspiciousUnit, "suspicious-unit", Warning,
-    "A number without a unit means seconds. This one is a multiple of 1000 and at least an hour, so it was probably meant in \
+    "A time is one whole number with one unit. The cluster ignores the rest, so 1m30s counts as 1min, and a timeout that isn't above 0 \
+     counts as 20 seconds. A number without a unit means seconds. If it is a multiple of 1000 and at least an hour, it was probably meant in \
      milliseconds. Write the unit: 30s, 5min or 30000ms.";
     /// The daemon ignores an option.
     UnheededOption, "unheeded-option", Warning,

@@ -1,10 +1,11 @@
 //! The document that is checked, with the findings so far.
 
 use roxmltree::{Attribute, Document, Node};
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::{Code, Finding, Findings, Place};
 use crate::base::spelling::{nearest, suggestion};
+use crate::model::Severity;
 
 /// The maximum number of suggestions for unknown names. It limits the time for documents with many of them.
 const MAX_SUGGESTIONS: u32 = 100;
@@ -62,6 +63,21 @@ impl<'d> FindingCollector<'d> {
         self.root.attribute("validate-with") == Some("none")
     }
 
+    /// Whether the document follows a schema since Pacemaker 1.1.12. Older ones have other elements and values.
+    pub(super) fn follows_modern_schema(&self) -> bool {
+        let version = self.root.attribute("validate-with").and_then(|schema| schema.strip_prefix("pacemaker-"));
+        version.is_some_and(|version| !version.starts_with(['0', '1']))
+    }
+
+    /// Where the errors begin that were found so far.
+    pub(super) fn places_of_errors(&self) -> FxHashSet<usize> {
+        self.findings
+            .iter()
+            .filter(|finding| finding.severity == Severity::Error)
+            .map(|finding| finding.place.span.start)
+            .collect()
+    }
+
     /// Suggests a name for an unknown one, as the end of a message.
     pub(super) fn suggest<'n>(&mut self, name: &str, known: impl Iterator<Item = &'n str>) -> String {
         let may_suggest = self.suggestions_left > 0;
@@ -73,6 +89,12 @@ impl<'d> FindingCollector<'d> {
     pub(super) fn note(&mut self, code: Code, element: Node<'d, 'd>, attribute: &str, message: String) {
         let place = self.value_place(element, attribute);
         self.push(code, element, place, message, None);
+    }
+
+    /// Like [`Self::note`], for a mild case of an error.
+    pub(super) fn warn(&mut self, code: Code, element: Node<'d, 'd>, attribute: &str, message: String) {
+        self.note(code, element, attribute, message);
+        self.findings.last_mut().into_iter().for_each(|finding| finding.severity = Severity::Warning);
     }
 
     /// Adds a finding about the name of an attribute.
@@ -91,10 +113,13 @@ impl<'d> FindingCollector<'d> {
     fn push(&mut self, code: Code, element: Node<'d, 'd>, place: Place, message: String, related: Option<(Place, String)>) {
         let owner = element.ancestors().find_map(|at| at.attribute("id"));
         let id = owner.map(str::to_owned);
-        self.findings.push(Finding { code, severity: code.severity(), message, id, place, related });
+        // Without a schema, no cluster refuses an unknown attribute.
+        let severity =
+            if code == Code::UnknownAttribute && self.follows_no_schema() { Severity::Warning } else { code.severity() };
+        self.findings.push(Finding { code, severity, message, id, place, related });
     }
 
-    fn value_place(&self, element: Node<'d, 'd>, attribute: &str) -> Place {
+    pub(super) fn value_place(&self, element: Node<'d, 'd>, attribute: &str) -> Place {
         match element.attribute_node(attribute) {
             Some(attribute) => self.place(attribute.range_value()),
             None => self.element_place(element),

@@ -13,6 +13,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, dia
         let element = collector.element(&diagnostic.element).unwrap_or_else(|| collector.root());
         match &diagnostic.what {
             // These follow from other problems, which are reported elsewhere.
+            Problem::UnsupportedConstraint { .. } if !collector.follows_no_schema() => {}
             Problem::InvalidName { .. } | Problem::InvalidSets { .. } | Problem::DanglingReference { .. } => {}
             Problem::InvalidResource { .. } if is_of_unknown_template(collector, element) => {}
             Problem::UnknownName { name }

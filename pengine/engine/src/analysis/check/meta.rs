@@ -3,17 +3,23 @@
 use roxmltree::Node;
 use rustc_hash::FxHashSet;
 
-use super::vocabulary::{Concern, OPERATION_SETTINGS, is_option, meta_attribute, meta_names};
+use super::vocabulary::{
+    Concern, ON_FAIL, OPERATION_SETTINGS, is_one_of, is_option, meta_attribute, meta_names, shortened_score,
+};
 use super::{Code, collector::FindingCollector};
 use crate::base::spelling::{nearest, suggestion};
+use crate::cib::parse_bool;
 
 /// The owner of a set of attributes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Owner {
     /// A resource, or the defaults of all resources; `cloned` says whether a clone may use the set.
-    Resource { cloned: bool },
+    Resource {
+        cloned: bool,
+    },
     /// An operation, or the defaults of all operations.
     Operation,
+    Node,
 }
 
 pub(super) fn check(collector: &mut FindingCollector<'_>) {
@@ -30,6 +36,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
                 Owner::Resource { cloned } if is_meta => check_meta(collector, pair, name, cloned, &used_by_rules),
                 Owner::Resource { .. } => check_parameter(collector, pair, name),
                 Owner::Operation if is_meta => check_operation(collector, pair, name),
+                Owner::Node => check_node_attribute(collector, pair, name),
                 Owner::Operation => {}
             }
         }
@@ -51,6 +58,7 @@ fn owner_of(set: Node<'_, '_>) -> Option<Owner> {
         }
         "clone" | "master" | "bundle" | "template" | "rsc_defaults" => Some(Owner::Resource { cloned: true }),
         "op" | "op_defaults" => Some(Owner::Operation),
+        "node" => Some(Owner::Node),
         _ => None,
     }
 }
@@ -79,7 +87,9 @@ fn check_meta<'d>(
         let message = format!("{name} is a meta-attribute of clones, and this resource is not cloned");
         collector.note(Code::MisplacedSetting, pair, "name", message);
     }
-    if known.accepts.is_some_and(|accepts| !accepts(value)) && !value.eq_ignore_ascii_case("#default") {
+    if let Some(score) = shortened_score(name, value) {
+        collector.warn(Code::InvalidValue, pair, "value", format!("{name}={value} counts as {score}; write a whole number"));
+    } else if known.accepts.is_some_and(|accepts| !accepts(value)) && !value.eq_ignore_ascii_case("#default") {
         collector.note(
             Code::InvalidValue,
             pair,
@@ -96,8 +106,30 @@ fn check_parameter<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>,
     }
 }
 
+/// Checks the node attributes that the cluster takes for switches.
+fn check_node_attribute<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>, name: &str) {
+    if let Some(message) = node_attribute_problem(name, pair.attribute("value").unwrap_or_default()) {
+        collector.note(Code::InvalidValue, pair, "value", message);
+    }
+}
+
+/// Says what is wrong with the value of a node attribute, if anything is.
+#[must_use]
+pub fn node_attribute_problem(name: &str, value: &str) -> Option<String> {
+    let is_wrong = matches!(name, "standby" | "maintenance") && parse_bool(value).is_none();
+    is_wrong.then(|| format!("'{value}' is not a valid value for {name}, and counts as false; write true or false"))
+}
+
 fn check_operation<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>, name: &str) {
-    if meta_attribute(name).is_some_and(|known| known.distinct) {
+    let value = pair.attribute("value").filter(|value| !value.eq_ignore_ascii_case("#default"));
+    let is_wrong = |value: &&str| match name {
+        "on-fail" => !is_one_of(value, &ON_FAIL),
+        "record-pending" | "enabled" => parse_bool(value).is_none(),
+        _ => false,
+    };
+    if let Some(value) = value.filter(is_wrong) {
+        collector.note(Code::InvalidValue, pair, "value", format!("'{value}' is not a valid value for {name}"));
+    } else if meta_attribute(name).is_some_and(|known| known.distinct) {
         let message = format!("{name} is a meta-attribute of resources, not of operations");
         collector.note(Code::MisplacedSetting, pair, "name", message);
     } else if let Some(similar) =

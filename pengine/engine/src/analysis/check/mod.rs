@@ -24,11 +24,15 @@ mod options;
 mod orders;
 mod promotions;
 mod references;
+mod schema;
 mod structure;
+mod times;
 mod utilization;
 mod vocabulary;
 
 use std::borrow::Cow;
+
+use rustc_hash::FxHashMap;
 
 use crate::analysis::fencing::FenceSetup;
 use crate::analysis::kept_primaries::is_of_pengined;
@@ -41,6 +45,8 @@ pub use code::Code;
 pub use finding::{Finding, Findings, Place};
 #[cfg(feature = "configure")]
 pub use language::check_language;
+#[doc(hidden)]
+pub use meta::node_attribute_problem;
 
 use collector::FindingCollector;
 use constraint_view::ConstraintView;
@@ -72,6 +78,7 @@ pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibErro
     options::check(&mut collector, is_of_pengined(cib));
     meta::check(&mut collector);
     operations::check(&mut collector);
+    times::check(&mut collector);
     location_texts::check(&mut collector);
 
     let settings = Settings { now, ..Settings::default() };
@@ -92,6 +99,7 @@ pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibErro
     let setup = FenceSetup::of(&mut run);
     fencing::check(&mut collector, &run.cluster, &setup);
     fence_delays::check(&mut collector, &run.cluster, &setup);
+    schema::check(&mut collector);
     Ok(collector.finish())
 }
 
@@ -104,7 +112,7 @@ fn without_status<'t>(text: &'t str, cib: &Cib) -> Cow<'t, str> {
     before.map_or(Cow::Borrowed(text), |before| Cow::Owned(format!("{before}</cib>")))
 }
 
-/// Finds only elements that Pacemaker's schema forbids, and sections that it demands.
+/// Finds only what Pacemaker's schema refuses: elements, attributes, values and ids.
 ///
 /// # Errors
 ///
@@ -113,7 +121,34 @@ pub fn check_structure(text: &str) -> Result<Findings, CibError> {
     let document = parse_document(text)?;
     let mut collector = FindingCollector::new(&document);
     structure::check(&mut collector);
+    if collector.follows_modern_schema() {
+        attributes::check(&mut collector);
+        ids::check(&mut collector);
+        schema::check(&mut collector);
+    }
     Ok(collector.finish())
+}
+
+/// The findings that a changed text has, and the text before the change has not. A text that is no CIB has none.
+#[must_use]
+pub fn new_findings(before: &str, after: &str, now: i64) -> Vec<Finding> {
+    let findings = |text: &str| check(text, now).map(|found| found.findings).unwrap_or_default();
+    let mut found = findings(after);
+    if found.is_empty() {
+        return found;
+    }
+    let mut known: FxHashMap<_, usize> = FxHashMap::default();
+    for finding in findings(before) {
+        *known.entry((finding.code, finding.id, finding.message)).or_default() += 1;
+    }
+    found.retain(|finding| match known.get_mut(&(finding.code, finding.id.clone(), finding.message.clone())) {
+        Some(count @ 1..) => {
+            *count -= 1;
+            false
+        }
+        _ => true,
+    });
+    found
 }
 
 /// Checks a document that is newer than this program. Its names and values may be right in the newer version.

@@ -6,10 +6,10 @@ use std::num::NonZeroU32;
 use roxmltree::Node;
 use rustc_hash::FxHashMap;
 
-use super::vocabulary::is_one_of;
+use super::vocabulary::{ON_FAIL, is_one_of};
 use super::{Code, collector::FindingCollector};
 use crate::agent::ActionTime;
-use crate::cib::{leading_integer, parse_bool, parse_interval_ms, parse_time_ms};
+use crate::cib::{leading_integer, parse_bool, parse_interval_ms};
 
 const AN_HOUR: i64 = 3600;
 
@@ -41,25 +41,16 @@ fn check_timeout<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>, has
             collector.note(Code::NoTimeout, op, "timeout", format!("the operation {name} has no timeout"));
         }
         None => {}
-        Some(text) if parse_time_ms(text).is_none() => {
-            collector.note(Code::InvalidValue, op, "timeout", format!("'{text}' is no timeout"));
-        }
         Some(text) => check_unit(collector, op, "timeout", text),
     }
 }
 
 fn check_values<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>) {
     if let Some(text) = op.attribute("interval") {
-        if parse_interval_ms(text).is_none() {
-            collector.note(Code::InvalidValue, op, "interval", format!("'{text}' is no interval"));
-        } else {
-            check_unit(collector, op, "interval", text);
-        }
+        check_unit(collector, op, "interval", text);
     }
-    let words: [(&str, &[&str]); 2] = [
-        ("on-fail", &["ignore", "block", "stop", "restart", "standby", "fence", "demote", "restart-container"]),
-        ("role", &["Stopped", "Started", "Unpromoted", "Promoted", "Slave", "Master"]),
-    ];
+    let words: [(&str, &[&str]); 2] =
+        [("on-fail", &ON_FAIL), ("role", &["Stopped", "Started", "Unpromoted", "Promoted", "Slave", "Master"])];
     for (name, words) in words {
         let Some(text) = op.attribute(name) else { continue };
         if !is_one_of(text, words) {

@@ -28,6 +28,12 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
                     add_dangling_reference(collector, element, "template", format!("there is no template '{id}'{suggestion}"));
                 }
             }
+            "role" => {
+                let id = element.attribute("id").unwrap_or_default();
+                if !collector.element(id).is_some_and(|role| role.has_tag_name("acl_role")) {
+                    add_dangling_reference(collector, element, "id", format!("there is no role '{id}'"));
+                }
+            }
             "fencing-level" => check_level(collector, element, &devices),
             _ => {}
         }

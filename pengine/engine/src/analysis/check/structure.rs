@@ -4,7 +4,7 @@ use roxmltree::Node;
 
 use super::{Code, collector::FindingCollector};
 
-/// The elements that may be inside others, in any schema. The scheduler itself reports unknown constraints.
+/// The elements that may be inside others, in any schema.
 const CHILDREN: &[(&[&str], &str)] = &[
     (&["configuration"], "crm_config nodes resources constraints rsc_defaults op_defaults fencing-topology acls tags alerts"),
     (&["crm_config"], "cluster_property_set"),
@@ -21,6 +21,7 @@ const CHILDREN: &[(&[&str], &str)] = &[
     (&["storage"], "storage-mapping"),
     (&["operations"], "op"),
     (&["op"], "meta_attributes instance_attributes"),
+    (&["constraints"], "rsc_location rsc_colocation rsc_order rsc_ticket"),
     (&["rsc_location"], "rule resource_set lifetime"),
     (&["rsc_colocation", "rsc_order", "rsc_ticket"], "resource_set lifetime"),
     (&["resource_set"], "resource_ref"),
@@ -33,6 +34,11 @@ const CHILDREN: &[(&[&str], &str)] = &[
     (&["alerts"], "alert"),
     (&["alert"], "meta_attributes instance_attributes select recipient"),
     (&["recipient"], "meta_attributes instance_attributes"),
+    (&["acls"], "acl_role acl_target acl_group acl_user"),
+    (&["acl_role"], "acl_permission read write deny"),
+    (&["acl_target", "acl_group"], "role"),
+    (&["nvpair", "expression", "rsc_expression", "op_expression", "date_spec", "duration", "resource_ref", "obj_ref"], ""),
+    (&["fencing-level", "acl_permission", "role", "port-mapping", "storage-mapping", "docker", "podman", "rkt"], ""),
 ];
 
 /// The sections that each configuration has.

@@ -1,6 +1,8 @@
 //! The known names of options, meta-attributes and XML attributes.
 
-use crate::cib::{HealthWords, Score, option_accepts, option_names, parse_bool, parse_integer, parse_interval_ms};
+use crate::cib::{
+    HealthWords, Score, leading_integer, option_accepts, option_names, parse_bool, parse_integer, parse_interval_ms,
+};
 
 /// The type of an option's value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -104,9 +106,7 @@ fn is_interval(text: &str) -> bool {
 }
 
 fn is_score(text: &str) -> bool {
-    // The scheduler ignores what stands behind a number, but nobody means that.
-    let has_rest = text.starts_with(|first: char| first.is_ascii_digit()) && !text.bytes().all(|byte| byte.is_ascii_digit());
-    text.eq_ignore_ascii_case("default") || !has_rest && Score::parse(text, HealthWords::default()).is_some()
+    text.eq_ignore_ascii_case("default") || Score::parse(text, HealthWords::default()).is_some()
 }
 
 fn is_role(text: &str) -> bool {
@@ -119,6 +119,13 @@ fn is_activity_policy(text: &str) -> bool {
 
 fn is_requirement(text: &str) -> bool {
     is_one_of(text, &["nothing", "quorum", "fencing", "unfencing", "default"])
+}
+
+/// The value that counts, if a meta-attribute is a score, and the scheduler ignores what stands behind its number.
+pub(super) fn shortened_score(name: &str, text: &str) -> Option<Score> {
+    let has_rest = leading_integer(text).is_some_and(|number| !number.rest.trim().is_empty());
+    let is_score = matches!(name, "priority" | "resource-stickiness" | "migration-threshold");
+    Score::parse(text, HealthWords::default()).filter(|_| is_score && has_rest)
 }
 
 /// Whether a text is one of these words, ignoring case.
@@ -165,6 +172,9 @@ const META: &[MetaAttribute] = &[
     of_clones("master-node-max", is_integer),
     of_clones("globally-unique", is_boolean),
 ];
+
+/// The reactions to a failed operation.
+pub(super) const ON_FAIL: [&str; 8] = ["ignore", "block", "stop", "restart", "standby", "fence", "demote", "restart-container"];
 
 /// Settings of operations that no resource has.
 pub(super) const OPERATION_SETTINGS: &[&str] =

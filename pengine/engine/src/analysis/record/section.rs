@@ -241,6 +241,18 @@ impl<'c> StatusSection<'c> {
         }
     }
 
+    /// Whether the last result in a history has left the instance promoted, or has found it so.
+    #[must_use]
+    pub fn is_promoted(&self, history: HistoryId) -> bool {
+        let result = |last: ElementRef<'_>| {
+            matches!(
+                (last.attr("operation"), last.attr("rc-code")),
+                (Some("promote"), Some("0")) | (Some("monitor"), Some("8" | "191"))
+            )
+        };
+        super::last_entry(self.tree.get(self.histories.element(history))).is_some_and(result)
+    }
+
     /// Whether [`Self::outdate_parameters`] marked the history, and the resource hasn't been started since.
     pub fn has_outdated_parameters(&self, history: HistoryId) -> bool {
         let mut entries = self.tree.get(self.histories.element(history)).children();

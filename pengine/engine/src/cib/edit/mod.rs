@@ -7,7 +7,7 @@ mod sets;
 use super::{ElementId, ElementRef, Tree};
 
 pub use ids::{Ids, OPTIONS_SET, is_id};
-pub use moves::{Move, MoveKind, add_move, moves, remove_moves};
+pub use moves::{Move, MoveKind, MoveLimits, add_move, moves, remove_moves};
 pub use sets::{Sets, pairs_named};
 
 /// Returns a section of the configuration below the `cib` element, and adds it if it is missing. `configuration` is the configuration
@@ -26,4 +26,15 @@ fn child(tree: &mut Tree, parent: ElementId, name: &str) -> ElementId {
 #[must_use]
 pub fn is_resource(name: &str) -> bool {
     matches!(name, "primitive" | "group" | "clone" | "master" | "bundle")
+}
+
+/// Removes the constraints and fencing levels that are about some nodes.
+pub fn remove_mentions_of_nodes(cib: &mut super::EditableCib, is_gone: impl Fn(&str) -> bool) {
+    let elements = ["constraints", "fencing-topology"]
+        .into_iter()
+        .filter_map(|name| cib.section(name))
+        .flat_map(|section| section.children());
+    let orphans = elements.filter(|element| element.attr("node").or(element.attr("target")).is_some_and(&is_gone));
+    let orphans: Vec<ElementId> = orphans.map(|element| element.element_id()).collect();
+    orphans.into_iter().for_each(|orphan| cib.tree_mut().remove(orphan));
 }

@@ -1,7 +1,7 @@
 //! The location constraints that a command to move or ban a resource leaves.
 
 use super::{Ids, section};
-use crate::cib::{ElementId, ElementRef, Tree, xml_id};
+use crate::cib::{ElementId, ElementRef, Tree, format_utc, xml_id};
 
 const PREFER: &str = "cli-prefer-";
 const BAN: &str = "cli-ban-";
@@ -36,7 +36,7 @@ pub struct Move<'t> {
     pub kind: MoveKind,
     /// The resource.
     pub resource: &'t str,
-    /// The node. A constraint with a rule has none.
+    /// The node, if the constraint or its rule names one.
     pub node: Option<&'t str>,
 }
 
@@ -52,12 +52,24 @@ impl Move<'_> {
 pub fn moves(root: ElementRef<'_>) -> impl Iterator<Item = Move<'_>> {
     let constraints = root.child("configuration").and_then(|configuration| configuration.child("constraints"));
     constraints.into_iter().flat_map(|section| section.children_named("rsc_location")).filter_map(|element| {
-        Some(Move { element, kind: MoveKind::of_id(element.id()?)?, resource: element.attr("rsc")?, node: element.attr("node") })
+        let is_about_node =
+            |test: &ElementRef<'_>| test.attr("attribute") == Some("#uname") && test.attr("operation") == Some("eq");
+        let node = element.attr("node").or_else(|| element.descendants().find(is_about_node)?.attr("value"));
+        Some(Move { element, kind: MoveKind::of_id(element.id()?)?, resource: element.attr("rsc")?, node })
     })
 }
 
+/// What limits a move or a ban.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct MoveLimits {
+    /// It is only about the promoted role.
+    pub is_of_primary: bool,
+    /// When it ends, in seconds since the epoch.
+    pub until: Option<i64>,
+}
+
 /// Adds the constraint of a move or a ban, or renews the one that is there.
-pub fn add_move(tree: &mut Tree, root: ElementId, kind: MoveKind, resource: &str, node: &str) {
+pub fn add_move(tree: &mut Tree, root: ElementId, kind: MoveKind, resource: &str, node: &str, limits: MoveLimits) {
     let (wanted, score) = match kind {
         MoveKind::Prefer => (format!("{PREFER}{resource}"), "INFINITY"),
         MoveKind::Ban => (xml_id(&format!("{BAN}{resource}-on-{node}")), "-INFINITY"),
@@ -73,9 +85,24 @@ pub fn add_move(tree: &mut Tree, root: ElementId, kind: MoveKind, resource: &str
         let constraints = section(tree, root, "constraints");
         tree.add_child_with(constraints, "rsc_location", &[("id", &id)])
     });
-    for (name, value) in [("rsc", resource), ("role", "Started"), ("node", node), ("score", score)] {
+    let rules: Vec<ElementId> = tree.get(location).children().map(ElementRef::element_id).collect();
+    rules.into_iter().for_each(|rule| tree.remove(rule));
+    let role = if limits.is_of_primary { "Promoted" } else { "Started" };
+    for (name, value) in [("rsc", resource), ("role", role), ("node", node), ("score", score)] {
         tree.set(location, name, value);
     }
+    let Some(until) = limits.until else { return };
+    ["node", "score"].into_iter().for_each(|name| tree.unset(location, name));
+    let id = tree.get(location).id().unwrap_or_default().to_owned();
+    let rule = [("id", &*format!("{id}-rule")), ("score", score), ("boolean-op", "and"), ("role", role)];
+    let rule = tree.add_child_with(location, "rule", &rule);
+    let on_node = [("id", &*format!("{id}-node")), ("attribute", "#uname"), ("operation", "eq"), ("value", node)];
+    tree.add_child_with(rule, "expression", &on_node);
+    tree.add_child_with(
+        rule,
+        "date_expression",
+        &[("id", &format!("{id}-end")), ("operation", "lt"), ("end", &format_utc(until))],
+    );
 }
 
 /// Removes some moves and bans.
@@ -94,7 +121,7 @@ mod tests {
         let mut cib = EditableCib::empty("pacemaker-4.0");
         let root = cib.root().element_id();
         for (resource, node) in [("a-on-b", "c"), ("a", "b-on-c"), ("a", "b-on-c"), ("a-on-b", "c")] {
-            add_move(cib.tree_mut(), root, MoveKind::Ban, resource, node);
+            add_move(cib.tree_mut(), root, MoveKind::Ban, resource, node, MoveLimits::default());
         }
         let bans: Vec<_> = moves(cib.root()).map(|ban| (ban.element.id(), ban.resource, ban.node)).collect();
         let first = (Some("cli-ban-a-on-b-on-c"), "a-on-b", Some("c"));

@@ -201,6 +201,13 @@ fn cause_text(cause: &MainCause) -> String {
                 nodes.iter().filter(|note| note.agent_score == best).partition(|note| note.next_role == Some(Role::Promoted));
             let reason = match (with_best.is_empty(), others.is_empty()) {
                 (true, _) => "",
+                // Something has outweighed the constraints, so the agent's scores alone don't decide.
+                _ if nodes.iter().any(|note| {
+                    note.next_role != Some(Role::Promoted) && note.locations.iter().any(|by| by.score > Score::ZERO)
+                }) =>
+                {
+                    ""
+                }
                 (false, true) => ", because its promotion score is the highest there",
                 (false, false) => ", because no node has a higher promotion score",
             };

@@ -4,6 +4,7 @@ use crate::analysis::explain::{
     Answer, Bond, Change, Condition, LocationNote, MainCause, Measure, NodeCondition, NodeObstacle, Obstacle, Part,
     PromotionNote, Remedy,
 };
+use crate::base::shell::pengine_command;
 use crate::cib::Score;
 use crate::report::passage::Item;
 
@@ -124,34 +125,38 @@ fn measure_text(measure: &Measure) -> String {
 
 /// The command that does it, if there is one.
 fn command(measure: &Measure) -> Option<String> {
-    let words = match measure {
-        Measure::SetOption { name, value } => format!("property {name}={value}"),
-        Measure::SetDefault { name, value } => format!("configure rsc_defaults {name}={value}"),
-        Measure::SetMeta { resource, name, value } => format!("resource meta {resource} {name} {value}"),
-        Measure::ActivateTicket { ticket } => format!("ticket activate {ticket}"),
+    Some(match measure {
+        Measure::SetOption { name, value } => pengine_command(&["property", &format!("{name}={value}")]),
+        Measure::SetDefault { name, value } => pengine_command(&["configure", "rsc_defaults", &format!("{name}={value}")]),
+        Measure::SetMeta { resource, name, value } => pengine_command(&["resource", "meta", resource, name, value]),
+        Measure::ActivateTicket { ticket } => pengine_command(&["ticket", "activate", ticket]),
         Measure::SetPriorities { .. } => return None,
         Measure::StopChecks { constraint, cleanup: Change::Cleanup { resource, node } } => {
-            return Some(format!(
-                "pengine configure set {constraint}.resource-discovery never, then pengine resource cleanup {resource} {node}"
-            ));
+            let first = pengine_command(&["configure", "set", &format!("{constraint}.resource-discovery"), "never"]);
+            format!("{first}, then {}", pengine_command(&["resource", "cleanup", resource, node]))
         }
         Measure::StopChecks { .. } => return None,
         Measure::SetPromotionScore { resource, node, score } => {
-            format!("node attribute set {node} master-{resource} {score} --lifetime reboot")
+            let (name, score) = (format!("master-{resource}"), score.to_string());
+            pengine_command(&["node", "attribute", "set", node, &name, &score, "--lifetime", "reboot"])
         }
         Measure::Change { change } => match change {
-            Change::Cleanup { resource, node } => format!("resource cleanup {resource} {node}"),
-            Change::LeaveStandby { node } => format!("node online {node}"),
-            Change::LeaveMaintenance { node } => format!("node maintenance {node} off"),
-            Change::Manage { resource } => format!("resource manage {resource}"),
-            Change::Start { resource } => format!("resource start {resource}"),
-            Change::Grant { ticket } => format!("ticket grant {ticket}"),
-            Change::Remove { constraint } => format!("configure delete {constraint}"),
-            Change::Prefer { resource, node, score } => {
-                format!("configure location {resource}-on-{node} {resource} {score}: {node}")
-            }
+            Change::Cleanup { resource, node } => pengine_command(&["resource", "cleanup", resource, node]),
+            Change::LeaveStandby { node } => pengine_command(&["node", "online", node]),
+            Change::LeaveMaintenance { node } => pengine_command(&["node", "maintenance", node, "off"]),
+            Change::Manage { resource } => pengine_command(&["resource", "manage", resource]),
+            Change::Start { resource } => pengine_command(&["resource", "start", resource]),
+            Change::Grant { ticket } => pengine_command(&["ticket", "grant", ticket]),
+            Change::Remove { constraint } => pengine_command(&["configure", "delete", constraint]),
+            Change::Prefer { resource, node, score } => pengine_command(&[
+                "configure",
+                "location",
+                &format!("{resource}-on-{node}"),
+                resource,
+                &format!("{score}:"),
+                node,
+            ]),
             Change::Online { .. } | Change::Quorum | Change::Recover { .. } | Change::Enlarge { .. } => return None,
         },
-    };
-    Some(format!("pengine {words}"))
+    })
 }

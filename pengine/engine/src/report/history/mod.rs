@@ -7,9 +7,11 @@ mod details;
 mod entry;
 mod last_operations;
 mod moment;
+mod request;
 mod text;
 
 pub use cause::{Author, Cause, NodeChange, causes};
 pub use details::TransitionDetails;
 pub use entry::{History, HistoryEntry};
 pub use moment::{Moment, PlannedChange};
+pub use request::Requested;

@@ -9,6 +9,7 @@ use crate::model::{Cluster, PrintedKey, ResourceId, Settings};
 use crate::report::document::{FailedAction, NodeStatus, PlannedAction, Role, Verb};
 use crate::schedule::Snapshot;
 
+use super::Requested;
 use super::cause::{Author, new_failures};
 use super::last_operations::LastOperations;
 
@@ -30,6 +31,7 @@ pub struct Moment {
     /// The version of the CIB: `admin_epoch`, `epoch` and `num_updates`. It grows with each change.
     pub version: [i64; 3],
     pub(super) author: Author,
+    request: Option<Requested>,
     pub(super) last_operations: LastOperations,
 }
 
@@ -92,8 +94,15 @@ impl Moment {
             tickets: cluster.tickets.iter().map(|ticket| (ticket.id.clone(), ticket.granted)).collect(),
             version: ["admin_epoch", "epoch", "num_updates"].map(number),
             author: Author { user: text("update-user"), client: text("update-client"), node: text("update-origin") },
+            request: Requested::of(cib),
             last_operations,
         }
+    }
+
+    /// What a user had just asked for. Only `pengined` records that.
+    #[must_use]
+    pub fn request(&self) -> Option<&Requested> {
+        self.request.as_ref()
     }
 
     /// Whether both inputs have the same configuration, as far as its version says.

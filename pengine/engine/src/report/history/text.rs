@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use super::Requested;
 use super::cause::{Author, Cause, NodeChange};
 use super::entry::{History, HistoryEntry};
 use super::moment::PlannedChange;
@@ -25,11 +26,27 @@ impl History {
     /// Does the same, with another format of times.
     #[must_use]
     pub fn to_text_with(&self, time_text: impl Fn(i64) -> String) -> String {
+        self.to_text_with_requests(time_text, |_| None)
+    }
+
+    /// The same, with what users had asked for. `request_of` gets the name of an input.
+    #[must_use]
+    pub fn to_text_with_requests<'r>(
+        &self,
+        time_text: impl Fn(i64) -> String,
+        request_of: impl Fn(&str) -> Option<&'r Requested>,
+    ) -> String {
         let width = self.transitions.iter().map(|entry| entry.input.len()).max().unwrap_or_default();
         let mut text = String::new();
         for entry in &self.transitions {
             // Writing into a string can't fail.
-            let _ = writeln!(text, "{:>width$}  {}  {}", entry.input, time_text(entry.time), entry.to_line());
+            let _ = writeln!(
+                text,
+                "{:>width$}  {}  {}",
+                entry.input,
+                time_text(entry.time),
+                entry.to_line_with(request_of(&entry.input))
+            );
         }
         text
     }
@@ -39,9 +56,19 @@ impl HistoryEntry {
     /// What changed and why, in one line.
     #[must_use]
     pub fn to_line(&self) -> String {
-        let important = self.causes.iter().filter(|cause| !is_minor(cause));
-        let mut reasons: Vec<String> = important.map(cause_text).collect();
-        if matches!(self.causes[..], [Cause::Unknown]) {
+        self.to_line_with(None)
+    }
+
+    /// The same, with what a user had just asked for.
+    #[must_use]
+    pub fn to_line_with(&self, request: Option<&Requested>) -> String {
+        let request = request.filter(|_| !self.causes.iter().any(|cause| matches!(cause, Cause::Configuration { .. })));
+        let is_vague =
+            |cause: &Cause| request.is_some() && matches!(cause, Cause::Unknown | Cause::Beginning | Cause::Continuation);
+        let important = self.causes.iter().filter(|cause| !is_minor(cause) && !is_vague(cause));
+        let request_text = request.map(|request| format!("{} requested {}", author_text(&request.author), request.what));
+        let mut reasons: Vec<String> = request_text.into_iter().chain(important.map(cause_text)).collect();
+        if request.is_none() && matches!(self.causes[..], [Cause::Unknown]) {
             // The plan itself may say more.
             reasons = self.changes.iter().filter_map(plan_reason).map(|reason| reason.text.clone()).collect();
             reasons.dedup();

@@ -3,10 +3,9 @@
 use std::slice;
 
 use pengine::record::is_instance;
-use pengine_control::{Change, ClusterStatus, NodeChange, Reply, Request, ResourceChange, ResourceStatus};
+use pengine_control::{Change, ClusterStatus, NodeChange, ResourceChange, ResourceStatus};
 
-use super::super::CommandError;
-use super::{Daemon, unexpected_reply};
+use super::Sections;
 
 /// What a command wants of a resource.
 enum Goal<'a> {
@@ -48,6 +47,11 @@ impl<'a> Goal<'a> {
             Self::On(node) => (!runs_on(node)).then(|| format!("does not run on {node}")),
             Self::Elsewhere if !before.is_empty() && after.is_empty() => Self::Runs.missed(before, after),
             Self::Elsewhere => Self::AwayFrom(None).missed(before, after),
+            Self::AwayFrom(node) if before.iter().any(|at| at.role == "Promoted") => {
+                // A ban may be only for the promoted role.
+                let node = node.or_else(|| before.iter().find(|at| at.role == "Promoted")?.node.as_deref())?;
+                after.iter().any(|at| at.role == "Promoted" && is_on(at, node)).then(|| format!("is still promoted on {node}"))
+            }
             Self::AwayFrom(node) => {
                 let node = node.or_else(|| before.first()?.node.as_deref())?;
                 runs_on(node).then(|| format!("still runs on {node}"))
@@ -57,12 +61,12 @@ impl<'a> Goal<'a> {
 }
 
 /// Says how the cluster differs from what a change wanted, although nothing is left to do.
-pub(super) fn missed_goal(
-    daemon: &Daemon,
+pub(super) fn missed_goal<E>(
+    sections: Sections<'_, E>,
     change: &Change,
     before: &ClusterStatus,
     after: &ClusterStatus,
-) -> Result<Option<String>, CommandError> {
+) -> Result<Option<String>, E> {
     let (resource, change) = match change {
         Change::Resource { resource, change } => (resource, change),
         Change::Node { node, change: NodeChange::Standby { on: true } } => {
@@ -72,7 +76,7 @@ pub(super) fn missed_goal(
         _ => return Ok(None),
     };
     let Some(goal) = Goal::of(change) else { return Ok(None) };
-    let primitives = primitives_of(daemon, resource)?;
+    let primitives = primitives_of(sections, resource)?;
     let ran = active(before, &primitives);
     if let Some(lost) = ran.iter().find_map(|at| lost(at.node.as_ref()?, before, after)) {
         return Ok(Some(lost));
@@ -81,7 +85,7 @@ pub(super) fn missed_goal(
         return Ok(Some(with_hint(resource, &format!("may still run on {node}, which is lost"))));
     }
     // A resource that was told to stop stays stopped after a move.
-    if matches!(goal, Goal::On(_)) && ran.is_empty() && is_told_to_stop(daemon, resource)? {
+    if matches!(goal, Goal::On(_)) && ran.is_empty() && is_told_to_stop(sections, resource)? {
         return Ok(None);
     }
     let missed = goal.missed(&ran, &active(after, &primitives));
@@ -115,16 +119,9 @@ fn is_on(resource: &ResourceStatus, node: &str) -> bool {
     resource.node.as_ref().is_some_and(|at| at.eq_ignore_ascii_case(node))
 }
 
-fn section(daemon: &Daemon, name: &str) -> Result<String, CommandError> {
-    match daemon.ask(&Request::Cib { section: Some(name.to_owned()) })? {
-        Reply::Cib { xml, .. } => Ok(xml),
-        other => Err(unexpected_reply(other)),
-    }
-}
-
 /// Whether the target role `Stopped` is set for a resource, for a member, for what it belongs to, or as the default.
-fn is_told_to_stop(daemon: &Daemon, resource: &str) -> Result<bool, CommandError> {
-    let configuration = section(daemon, "configuration")?;
+fn is_told_to_stop<E>(sections: Sections<'_, E>, resource: &str) -> Result<bool, E> {
+    let configuration = sections("configuration")?;
     let Ok(configuration) = roxmltree::Document::parse(&configuration) else { return Ok(false) };
     let named = |name: &'static str| configuration.descendants().filter(move |element| element.has_tag_name(name));
     let meant = named("resources").flat_map(|all| all.descendants()).find(|element| element.attribute("id") == Some(resource));
@@ -135,8 +132,8 @@ fn is_told_to_stop(daemon: &Daemon, resource: &str) -> Result<bool, CommandError
     Ok(roles.any(|pair| pair.attribute("value").is_some_and(|role| role.eq_ignore_ascii_case("Stopped"))))
 }
 
-fn primitives_of(daemon: &Daemon, resource: &str) -> Result<Vec<String>, CommandError> {
-    let section = section(daemon, "resources")?;
+pub(super) fn primitives_of<E>(sections: Sections<'_, E>, resource: &str) -> Result<Vec<String>, E> {
+    let section = sections("resources")?;
     let Ok(section) = roxmltree::Document::parse(&section) else { return Ok(Vec::new()) };
     let element = section.descendants().find(|at| at.attribute("id") == Some(resource));
     let parts = element.into_iter().flat_map(|element| element.descendants()).filter(|at| at.has_tag_name("primitive"));

@@ -1,0 +1,71 @@
+//! Further fields of requests and replies. Older daemons and clients ignore them.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{Forecast, Problem, Version};
+
+/// Further fields of a request.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct RequestOptions {
+    /// Changes the configuration although that adds errors, and also without quorum.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub force: bool,
+    /// Changes the configuration also without quorum. Such a change is lost if other nodes have a newer one when they return.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub without_quorum: bool,
+    /// Accepts what is valid but can't work, such as constraints that leave a resource no node. A ban that protects data may do that.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub lenient: bool,
+    /// Adds a forecast to the reply to [`Request::Outcome`](crate::Request::Outcome).
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub forecast: bool,
+    /// The name of the program that asks, for the record of the change.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub program: Option<String>,
+}
+
+/// Further fields of a reply.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct ReplyDetails {
+    /// Beside [`Reply::Plan`](crate::Reply::Plan): the same as values.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub forecast: Option<Forecast>,
+    /// Beside [`Reply::Health`](crate::Reply::Health): what is no problem, but good to know.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<Problem>,
+    /// The answer to [`ExtendedRequest::Configurations`](crate::ExtendedRequest::Configurations), the oldest first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub configurations: Vec<SavedConfiguration>,
+}
+
+/// A configuration that a node has on its disk.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SavedConfiguration {
+    /// Its version.
+    pub version: Version,
+    /// The document. Its root says who has changed it, and when.
+    pub xml: String,
+}
+
+impl SavedConfiguration {
+    /// The document with this version.
+    #[must_use]
+    pub fn new(version: Version, xml: String) -> Self {
+        Self { version, xml }
+    }
+}
+
+/// A request or a reply with its further fields, as one JSON object.
+#[derive(Debug, Serialize)]
+#[doc(hidden)]
+pub struct WithFields<'a, T, F> {
+    #[serde(flatten)]
+    pub message: &'a T,
+    #[serde(flatten)]
+    pub fields: &'a F,
+}

@@ -1,0 +1,183 @@
+//! What a cluster would do after a change.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use crate::Problem;
+
+/// What a cluster would do after a change, until nothing is left to do.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct Forecast {
+    /// The calls of agents and fence devices, in a possible order. Monitors and notifications are not among them.
+    pub actions: Vec<Step>,
+    /// What these mean for each resource and node: a stop and a start are a restart or a move.
+    pub summary: Vec<Step>,
+    /// The problems that the change causes, and all that stays blocked.
+    pub problems: Vec<Problem>,
+    /// What must hold for all this to come true.
+    pub assumptions: Vec<String>,
+}
+
+/// Something that happens to a resource or a node.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Step {
+    /// What happens.
+    pub action: StepKind,
+    /// The primitive. Fencing has none.
+    pub resource: Option<String>,
+    /// Where it happens, or where a move or a migration begins.
+    pub node: String,
+    /// Where a move or a migration ends.
+    pub target: Option<String>,
+}
+
+/// What happens in a [`Step`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+#[allow(missing_docs)]
+pub enum StepKind {
+    Start,
+    Stop,
+    Promote,
+    Demote,
+    Migrate,
+    Reload,
+    Fence,
+    Unfence,
+    /// Only in a summary.
+    Restart,
+    /// Only in a summary.
+    Move,
+    /// A kind from a newer version.
+    #[serde(other)]
+    Other,
+}
+
+impl StepKind {
+    /// The verb, with a capital letter.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Start => "Start",
+            Self::Stop => "Stop",
+            Self::Promote => "Promote",
+            Self::Demote => "Demote",
+            Self::Migrate => "Migrate",
+            Self::Reload => "Reload",
+            Self::Fence => "Fence",
+            Self::Unfence => "Unfence",
+            Self::Restart => "Restart",
+            Self::Move => "Move",
+            Self::Other => "Change",
+        }
+    }
+
+    /// Whether the users of a service notice it. Only a summary tells that: a migration ends with a stop, too.
+    #[must_use]
+    pub fn interrupts(self) -> bool {
+        matches!(self, Self::Stop | Self::Demote | Self::Fence | Self::Restart | Self::Move)
+    }
+}
+
+impl Step {
+    /// A step on one node.
+    #[must_use]
+    pub fn new(action: StepKind, resource: Option<&str>, node: &str) -> Self {
+        Self { action, resource: resource.map(str::to_owned), node: node.to_owned(), target: None }
+    }
+
+    /// The same step, which ends on another node.
+    #[must_use]
+    pub fn to(self, target: &str) -> Self {
+        Self { target: Some(target.to_owned()), ..self }
+    }
+}
+
+impl fmt::Display for Step {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (verb, node) = (self.action.as_str().to_lowercase(), &self.node);
+        match (&self.resource, &self.target) {
+            (Some(resource), Some(target)) => write!(out, "{verb} {resource} from {node} to {target}"),
+            (Some(resource), None) => write!(out, "{verb} {resource} on {node}"),
+            (None, _) => write!(out, "{verb} {node}"),
+        }
+    }
+}
+
+impl Forecast {
+    /// The forecast of these actions.
+    #[must_use]
+    pub fn new(actions: Vec<Step>, problems: Vec<Problem>, assumptions: Vec<String>) -> Self {
+        let mut by_resource: BTreeMap<Option<&String>, Vec<(usize, &Step)>> = BTreeMap::new();
+        actions.iter().enumerate().for_each(|(at, step)| by_resource.entry(step.resource.as_ref()).or_default().push((at, step)));
+        let mut summary: Vec<(usize, Step)> = by_resource.into_values().flat_map(|steps| summary(&steps)).collect();
+        summary.sort_by_key(|&(at, _)| at);
+        Self { summary: summary.into_iter().map(|(_, step)| step).collect(), actions, problems, assumptions }
+    }
+}
+
+/// Joins the steps of one resource. Each has its place among all steps.
+fn summary(steps: &[(usize, &Step)]) -> Vec<(usize, Step)> {
+    let mut joined: Vec<(usize, Step)> = Vec::new();
+    // The places in `joined` of stops that no start has followed yet, and of demotions that no stop has, by node.
+    let (mut stops, mut demotions) = (BTreeMap::<&str, usize>::new(), BTreeMap::<&str, usize>::new());
+    let mut migrated = BTreeSet::new();
+    let mut last_starts = BTreeMap::new();
+    last_starts
+        .extend(steps.iter().filter(|(_, step)| step.action == StepKind::Start).map(|&(at, step)| (step.node.as_str(), at)));
+    for &(at, step) in steps {
+        let node = step.node.as_str();
+        match step.action {
+            StepKind::Stop if migrated.remove(node) => continue,
+            StepKind::Stop => {
+                let place = demotions.remove(node).unwrap_or(joined.len());
+                stops.insert(node, place);
+                if let Some((_, demotion)) = joined.get_mut(place) {
+                    demotion.action = StepKind::Stop;
+                    continue;
+                }
+            }
+            StepKind::Start => {
+                let stays_away = |other: &&str| last_starts.get(other).is_none_or(|&start| start < at);
+                let origin = if stops.contains_key(node) { Some(node) } else { stops.keys().copied().find(stays_away) };
+                if let Some((_, stop)) = origin.and_then(|origin| joined.get_mut(stops.remove(origin)?)) {
+                    (stop.action, stop.target) =
+                        if origin == Some(node) { (StepKind::Restart, None) } else { (StepKind::Move, Some(node.to_owned())) };
+                    continue;
+                }
+            }
+            StepKind::Demote => drop(demotions.insert(node, joined.len())),
+            StepKind::Promote => drop(demotions.remove(node)),
+            StepKind::Migrate => drop(migrated.insert(node)),
+            _ => {}
+        }
+        joined.push((at, step.clone()));
+    }
+    joined
+}
+
+#[cfg(test)]
+mod tests {
+    use super::StepKind::{Demote, Migrate, Promote, Start, Stop};
+    use super::*;
+
+    #[test]
+    fn the_summary_joins_the_actions_of_a_resource() {
+        let summary = |steps: &[(StepKind, &str)]| {
+            let actions = steps.iter().map(|&(action, node)| Step::new(action, Some("db"), node)).collect();
+            let summary = Forecast::new(actions, Vec::new(), Vec::new()).summary;
+            summary.iter().map(Step::to_string).collect::<Vec<_>>().join(", ")
+        };
+        assert_eq!(summary(&[(Stop, "a"), (Start, "b")]), "move db from a to b");
+        assert_eq!(summary(&[(Demote, "a"), (Stop, "a"), (Promote, "b")]), "stop db on a, promote db on b");
+        assert_eq!(summary(&[(Stop, "a"), (Stop, "b"), (Start, "c"), (Start, "a")]), "restart db on a, move db from b to c");
+        assert_eq!(summary(&[(Migrate, "a"), (Stop, "a")]), "migrate db on a");
+        assert_eq!(summary(&[(Start, "a"), (Stop, "a")]), "start db on a, stop db on a");
+    }
+}

@@ -1,0 +1,290 @@
+//! Random changes of random clusters: each does what its dry run has said, and `--wait` judges it as the machines show it.
+
+use std::collections::BTreeSet;
+use std::convert::Infallible;
+
+use fastrand::Rng;
+use pengine_control::{
+    Change, Forecast, NodeChange, Reply, ReplyDetails, Request, RequestOptions, ResourceChange, StepKind, TransitionState,
+};
+use pengine_controller::completion::Expectation;
+
+use super::agents::Fault;
+use super::site::{Site, name, number};
+use super::tools::{node_change, replacement, resource_change};
+use super::trace::Call;
+use super::world::World;
+use crate::core::RequestDetails;
+
+/// How many clusters there are by default, and how many changes each gets.
+const CLUSTERS: u64 = 20;
+const CHANGES: usize = 8;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Single,
+    Migrating,
+    Group,
+    Clone,
+    Promotable,
+}
+
+/// The resource `rN`. The members of a group are `rNa` and `rNb`, and a clone has `rNa`.
+#[derive(Debug, Clone)]
+struct Service {
+    id: String,
+    kind: Kind,
+    size: u8,
+    /// An earlier service, and whether this one must run with it, too.
+    needs: Option<(String, bool)>,
+    home: u32,
+}
+
+impl Service {
+    fn random(chance: &mut Rng, id: String, earlier: &[Self], nodes: u32) -> Self {
+        let kind =
+            chance.choice([Kind::Single, Kind::Single, Kind::Migrating, Kind::Group, Kind::Clone, Kind::Promotable]).unwrap();
+        let needs = chance.choice(earlier).filter(|_| !matches!(kind, Kind::Clone | Kind::Promotable));
+        let needs = needs.map(|other| (other.id.clone(), chance.bool())).filter(|_| chance.u8(..3) > 0);
+        Self { id, kind, size: 0, needs, home: chance.u32(1..=nodes) }
+    }
+
+    fn primitives(&self) -> Vec<String> {
+        let ends: &[&str] = match self.kind {
+            Kind::Single | Kind::Migrating => &[""],
+            Kind::Group => &["a", "b"],
+            Kind::Clone | Kind::Promotable => &["a"],
+        };
+        ends.iter().map(|end| format!("{}{end}", self.id)).collect()
+    }
+
+    fn lines(&self, all: &[Self]) -> Vec<String> {
+        let Self { id, kind, size, home, .. } = self;
+        let meta = if *kind == Kind::Migrating { "meta allow-migrate=true" } else { "" };
+        let monitor = if *kind == Kind::Promotable { "" } else { "op monitor interval=60s" };
+        let mut lines: Vec<String> = self
+            .primitives()
+            .iter()
+            .map(|primitive| format!("primitive {primitive} Dummy params size={size} {meta} {monitor}"))
+            .collect();
+        lines.push(match kind {
+            Kind::Group => format!("group {id} {id}a {id}b\nlocation {id}-home {id} 50: n{home}"),
+            Kind::Clone => format!("clone {id} {id}a meta interleave=true"),
+            Kind::Promotable => format!(
+                "clone {id} {id}a meta promotable=true notify=true\nlocation {id}-any {id} rule $role=Promoted 500: defined #uname\n\
+                 location {id}-home {id} role=Promoted 50: n{home}"
+            ),
+            _ => format!("location {id}-home {id} 50: n{home}"),
+        });
+        if let Some((other, is_with)) =
+            self.needs.as_ref().and_then(|(id, is_with)| Some((all.iter().find(|other| other.id == *id)?, is_with)))
+        {
+            let (action, role) = if other.kind == Kind::Promotable { (":promote", ":Promoted") } else { (":start", "") };
+            lines.push(format!("order {id}-later Mandatory: {}{action} {id}:start", other.id));
+            lines.extend(is_with.then(|| format!("colocation {id}-with inf: {id} {}{role}", other.id)));
+        }
+        lines
+    }
+}
+
+struct Trial {
+    world: World,
+    chance: Rng,
+    services: Vec<Service>,
+    stickiness: u32,
+}
+
+impl Trial {
+    fn configuration(services: &[Service], stickiness: u32) -> String {
+        let lines = services.iter().flat_map(|service| service.lines(services)).collect::<Vec<_>>().join("\n");
+        format!(
+            "primitive power stonith:fence_power params pcmk_host_check=none\n{lines}\nrsc_defaults resource-stickiness={stickiness}"
+        )
+    }
+
+    fn new(seed: u64) -> Self {
+        let mut chance = Rng::with_seed(seed);
+        let site = Site { seed: Some(seed), ..Site::of(chance.u32(2..=4)) };
+        let mut services = Vec::new();
+        for at in 0..chance.u8(2..=5) {
+            services.push(Service::random(&mut chance, format!("r{at}"), &services, site.nodes));
+        }
+        let stickiness = chance.choice([0, 10, 100]).unwrap();
+        let mut world = site.running(&Self::configuration(&services, stickiness));
+        world.title = format!("PENGINE_SEED={seed}: {}", Self::configuration(&services, stickiness));
+        Self { world, chance, services, stickiness }
+    }
+
+    /// A change, and the services after it.
+    fn random_change(&mut self) -> (Change, Vec<Service>) {
+        let mut services = self.services.clone();
+        let (at, node) = (self.chance.usize(..services.len()), self.chance.u32(self.world.nodes()));
+        let (id, primitive) = (services[at].id.clone(), self.chance.choice(services[at].primitives()).unwrap());
+        let change = match self.chance.u8(..15) {
+            0 | 1 => node_change(node, NodeChange::Standby { on: self.chance.u8(..3) > 0 }),
+            2 => resource_change(&id, ResourceChange::Stop),
+            3 => resource_change(&id, ResourceChange::Start),
+            4 | 5 => resource_change(&primitive, ResourceChange::Restart),
+            6 => resource_change(&id, ResourceChange::Move { node: Some(name(node)) }),
+            7 => resource_change(&id, ResourceChange::Ban { node: Some(name(node)) }),
+            8 => resource_change(&id, ResourceChange::Clear { node: None }),
+            9 => resource_change(&primitive, if self.chance.bool() { ResourceChange::Unmanage } else { ResourceChange::Manage }),
+            10 => resource_change(&id, ResourceChange::Cleanup { node: None }),
+            edit => {
+                match edit {
+                    11 if services.len() > 1 => drop(services.remove(at)),
+                    12 => services.push(Service::random(
+                        &mut self.chance,
+                        format!("s{}", self.world.now),
+                        &services,
+                        self.world.site.nodes,
+                    )),
+                    13 => services[at].home = node,
+                    _ => services[at].size += 1,
+                }
+                replacement(&Self::configuration(&services, self.stickiness))
+            }
+        };
+        (change, services)
+    }
+
+    fn forecast(&mut self, node: u32, change: &Change) -> Option<Forecast> {
+        let request = Request::Change { change: change.clone(), dry_run: true };
+        let details = RequestDetails::of(&request, &RequestOptions::default());
+        let request = self.world.request_with(node, request, details);
+        let reply = self.world.wait_for_reply(node, request);
+        serde_json::from_str::<ReplyDetails>(RequestDetails::packed_line(&reply)?).unwrap().forecast
+    }
+
+    fn settle(&mut self) {
+        for _ in 0..1000 {
+            if self.world.status(1).transition.state == TransitionState::Idle {
+                return;
+            }
+            self.world.run_for(500);
+        }
+        panic!("the cluster doesn't settle");
+    }
+
+    fn play(&mut self) {
+        self.settle();
+        let (change, services) = self.random_change();
+        let node = self.chance.u32(self.world.nodes());
+        let Some(forecast) = self.forecast(node, &change) else {
+            let calls = self.world.all_calls.len();
+            assert!(
+                matches!(self.world.try_change(node, change.clone()), Reply::Refused(_)),
+                "only the dry run refuses {change:?}"
+            );
+            self.settle();
+            return assert_eq!(work(&self.world.all_calls[calls..]), [], "a refused change has an effect");
+        };
+        // A start that fails makes the forecast wrong, and `--wait` must say so.
+        let starts =
+            forecast.actions.iter().filter(|step| step.action == StepKind::Start && step.resource.as_deref() != Some("power"));
+        let doomed = self.chance.choice(starts.collect::<Vec<_>>()).filter(|_| self.chance.u8(..8) == 0);
+        doomed
+            .iter()
+            .for_each(|step| self.world.fault(number(&step.node), step.resource.as_ref().unwrap(), "start", Fault::Exits(1)));
+
+        let (before, problems) = (self.world.status(node), self.world.health(node).problems);
+        let mut expectation = Expectation::new(change.clone(), before, problems, Some(&forecast));
+        let first = self.world.all_calls.len();
+        self.world.change(node, change.clone());
+        self.services = services;
+        self.settle();
+        self.world.mend();
+        let done = work(&self.world.all_calls[first..]);
+        let (status, problems) = (self.world.status(node), self.world.health(node).problems);
+        expectation.observe(&status);
+        let mut sections = |section: &str| match self.world.ask(node, Request::Cib { section: Some(section.to_owned()) }) {
+            Reply::Cib { xml, .. } => Ok::<_, Infallible>(xml),
+            other => panic!("{other:?}"),
+        };
+        let Ok(judgement) = expectation.judge(&status, &problems, &mut sections);
+        let context = format!("{change:?}\n{forecast:#?}\n{judgement:?}\n{}", status.text);
+        if doomed.is_some() {
+            return assert!(judgement.miss.is_some(), "--wait misses a failed start: {context}");
+        }
+        assert_eq!(done, planned(&forecast), "the agents do otherwise than the dry run: {context}");
+        let is_all_managed = status.resources.iter().all(|resource| resource.managed);
+        match self.is_reached(&change, &done) {
+            Some(false) => assert!(judgement.miss.is_some(), "--wait succeeds too early: {context}"),
+            // An unmanaged service may block another part of the change.
+            Some(true) if is_all_managed => assert_eq!(judgement.miss, None, "--wait fails without a cause: {context}"),
+            _ => {}
+        }
+    }
+
+    /// Whether the machines show what a command wanted. None if the command doesn't say that by itself.
+    fn is_reached(&self, change: &Change, done: &[Work]) -> Option<bool> {
+        let nodes = |id: &str| -> Vec<BTreeSet<u32>> {
+            let primitives =
+                self.services.iter().find(|service| service.id == id).map_or_else(|| vec![id.to_owned()], Service::primitives);
+            primitives.iter().map(|primitive| self.world.active(primitive).into_iter().collect()).collect()
+        };
+        match change {
+            Change::Node { node, change: NodeChange::Standby { on: true } } => {
+                Some(self.world.machine(number(node)).services.is_empty())
+            }
+            Change::Resource { resource, change } => {
+                let (places, primaries) = (nodes(resource), self.world.promoted(&format!("{resource}a")));
+                match change {
+                    ResourceChange::Stop => Some(places.iter().all(BTreeSet::is_empty)),
+                    ResourceChange::Start => Some(places.iter().all(|nodes| !nodes.is_empty())),
+                    ResourceChange::Restart => {
+                        let has_stopped = |node: &u32| done.contains(&(resource.clone(), "stop", *node));
+                        Some(!places[0].is_empty() && places[0].iter().all(has_stopped))
+                    }
+                    ResourceChange::Ban { node: Some(node) } => Some(places.iter().all(|nodes| !nodes.contains(&number(node)))),
+                    // A move of something that is told to stop is over at once.
+                    ResourceChange::Move { .. } if places[0].is_empty() && done.is_empty() => None,
+                    ResourceChange::Move { node: Some(node) } if !primaries.is_empty() => Some(primaries == [number(node)]),
+                    ResourceChange::Move { node: Some(node) } => Some(places[0].contains(&number(node))),
+                    ResourceChange::Unmanage | ResourceChange::Cleanup { .. } | ResourceChange::Clear { .. } => Some(true),
+                    _ => None,
+                }
+            }
+            _ => None,
+        }
+    }
+}
+
+/// A primitive, an action and a node.
+type Work = (String, &'static str, u32);
+
+const ACTIONS: [(&str, StepKind); 5] = [
+    ("start", StepKind::Start),
+    ("stop", StepKind::Stop),
+    ("promote", StepKind::Promote),
+    ("demote", StepKind::Demote),
+    ("migrate_to", StepKind::Migrate),
+];
+
+/// The calls that change the role or the place of a service, sorted.
+fn work(calls: &[Call]) -> Vec<Work> {
+    let of_call =
+        |call: &Call| Some((call.resource.clone(), ACTIONS.iter().find(|(name, _)| *name == call.action)?.0, call.node));
+    let mut work: Vec<Work> = calls.iter().filter(|call| !call.is_of_device).filter_map(of_call).collect();
+    work.sort();
+    work
+}
+
+fn planned(forecast: &Forecast) -> Vec<Work> {
+    let steps = forecast.actions.iter().filter(|step| step.resource.as_deref() != Some("power"));
+    let mut work: Vec<Work> = steps
+        .filter_map(|step| {
+            Some((step.resource.clone()?, ACTIONS.iter().find(|(_, kind)| *kind == step.action)?.0, number(&step.node)))
+        })
+        .collect();
+    work.sort();
+    work
+}
+
+#[test]
+fn each_change_does_what_its_dry_run_says() {
+    pengine_testing::lives::all_end_well(CLUSTERS, |seed| {
+        let mut trial = Trial::new(seed);
+        (0..CHANGES).for_each(|_| trial.play());
+    });
+}

@@ -1,0 +1,52 @@
+//! `pengine resource failcount`: how often resources have failed.
+
+use std::collections::BTreeMap;
+
+use pengine::{Cib, Settings, Snapshot};
+use pengine_control::exit_status;
+use pengine_controller::core::base_name;
+use serde::Serialize;
+
+use super::super::{CommandError, real_now, status};
+use super::Daemon;
+use super::selection::with_members;
+use super::table::{plain, table};
+
+/// The failures of a primitive on a node since the last cleanup.
+#[derive(Debug, Serialize)]
+struct FailCount {
+    resource: String,
+    node: String,
+    /// A number, or INFINITY after a failure that bans the resource from the node.
+    count: String,
+}
+
+/// Shows the fail counts of all resources, or of one, on all nodes or on one.
+pub(super) fn show(daemon: &Daemon, resource: Option<&String>, node: Option<&String>) -> Result<(), CommandError> {
+    let cib = Cib::parse(daemon.cib_text(None)?.0).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+    let status = Snapshot::read(&cib, &Settings { now: real_now(), ..Settings::default() }).status();
+    let unknown = |what, name| Err(CommandError::new(exit_status::NO_SUCH, format_args!("there is no {what} '{name}'")));
+    let mut configured = cib.section("resources").into_iter().flat_map(|section| section.descendants());
+    if let Some(id) = resource.filter(|id| !configured.any(|element| element.id() == Some(id))) {
+        return unknown("resource", id);
+    }
+    if let Some(name) = node.filter(|name| status.nodes.iter().all(|known| known.name != **name)) {
+        return unknown("node", name);
+    }
+    let meant = resource.map(|id| with_members(cib.section("resources"), std::slice::from_ref(id)));
+    let nodes = status.fail_counts.iter().flatten().filter(|at| node.is_none_or(|node| at.node == *node));
+    let entries = nodes.flat_map(|at| at.failures.iter().map(move |entry| (&at.node, entry)));
+    let counts: Vec<FailCount> = entries
+        .filter(|(_, entry)| meant.as_ref().is_none_or(|meant| meant.iter().any(|id| id == base_name(&entry.resource))))
+        .map(|(node, entry)| FailCount {
+            resource: entry.resource.clone(),
+            node: node.clone(),
+            count: entry.fail_count.to_string(),
+        })
+        .collect();
+    let rows: Vec<_> = counts.iter().map(|count| [plain(&count.resource), plain(&count.node), plain(&count.count)]).collect();
+    let text = |palette| {
+        if rows.is_empty() { "No failures\n".to_owned() } else { table(palette, ["RESOURCE", "NODE", "FAILURES"], &rows) }
+    };
+    daemon.show(text, &BTreeMap::from([("fail_counts", &counts)]))
+}

@@ -1,0 +1,33 @@
+//! The option `--no-interruption`: refuses a change that users of other services would notice.
+
+use std::collections::BTreeSet;
+
+use pengine::cib::ElementRef;
+use pengine_control::{Forecast, Step, exit_status};
+
+use super::super::CommandError;
+use super::Daemon;
+
+/// How many interruptions the error names.
+const NAMED: usize = 10;
+
+/// Fails if a forecast interrupts a service other than the named resources and their parts.
+pub(super) fn refuse_interruptions(daemon: &Daemon, forecast: Option<&Forecast>, named: &[String]) -> Result<(), CommandError> {
+    let refusal =
+        |reason: String| Err(CommandError::new(exit_status::FAILED, format_args!("nothing was changed, because {reason}")));
+    let Some(forecast) = forecast else { return refusal("the daemon is too old for --no-interruption; update it".to_owned()) };
+    let (cib, _) = daemon.configuration()?;
+    let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+    let named = resources.filter(|resource| resource.id().is_some_and(|id| named.iter().any(|name| name == id)));
+    let named: BTreeSet<&str> = named.flat_map(ElementRef::descendants).filter_map(ElementRef::id).collect();
+    let is_unwanted = |step: &&Step| step.action.interrupts() && step.resource.as_deref().is_none_or(|id| !named.contains(id));
+    let unwanted: Vec<String> = forecast.summary.iter().filter(is_unwanted).map(Step::to_string).collect();
+    if unwanted.is_empty() {
+        return Ok(());
+    }
+    let more = if unwanted.len() > NAMED { ", and more" } else { "" };
+    refusal(format!(
+        "--no-interruption is given, and the cluster would {}{more}",
+        unwanted[..unwanted.len().min(NAMED)].join(", ")
+    ))
+}

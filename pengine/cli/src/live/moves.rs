@@ -1,0 +1,129 @@
+//! `pengine resource move` and `ban`.
+
+use std::time::Duration;
+
+use clap::Args;
+use pengine::Cib;
+use pengine::cib::edit::{MoveLimits, moves};
+use pengine::cib::{EditableCib, write_xml};
+use pengine_control::{Change, CibChange, ClientError, Reply, Request, ResourceChange, Step, exit_status};
+use pengine_controller::core::change::move_with_limits;
+use pengine_host::duration::parse_duration;
+
+use super::super::{CommandError, real_now, status};
+use super::change::{ChangeArgs, Submission};
+use super::{Daemon, unexpected_reply};
+
+#[derive(Debug, Args)]
+pub(super) struct BanArgs {
+    /// The id of a primitive, group, clone or bundle
+    resource: String,
+    /// The node's name
+    node: Option<String>,
+    /// Only the promoted role of a promotable clone; the instance itself stays
+    #[arg(long, alias = "master")]
+    promoted: bool,
+    /// Let the constraint end after this time, such as 30min or 2h
+    #[arg(long, value_name = "TIME", value_parser = parse_duration)]
+    lifetime: Option<Duration>,
+    /// Don't ask for confirmation, even if the resource can't run on any node afterwards
+    #[arg(long)]
+    yes: bool,
+    #[command(flatten)]
+    change: ChangeArgs,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct MoveArgs {
+    #[command(flatten)]
+    common: BanArgs,
+    /// Wait for the move, and then remove its constraint; refused if the resource would move back
+    #[arg(long, conflicts_with = "lifetime")]
+    once: bool,
+}
+
+impl BanArgs {
+    pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
+        self.make(daemon, ResourceChange::Ban { node: self.node.clone() })
+    }
+
+    fn make(&self, daemon: &Daemon, change: ResourceChange) -> Result<(), CommandError> {
+        let goal = Change::Resource { resource: self.resource.clone(), change: change.clone() };
+        if !self.promoted {
+            self.change.warn(daemon, &goal, self.yes)?;
+        }
+        if !self.promoted && self.lifetime.is_none() {
+            return self.change.make(daemon, goal);
+        }
+        let (moved, version) = self.moved(daemon, &change)?;
+        let edit = Change::Cib(CibChange::Replace { xml: moved.to_xml(), base: Some(version) });
+        self.change.make(daemon, Submission::from(goal).by_constraints(edit))
+    }
+
+    /// The CIB with the constraint in it, and the version that it is made from.
+    fn moved(&self, daemon: &Daemon, change: &ResourceChange) -> Result<(Cib, pengine_control::Version), CommandError> {
+        let (xml, version) = daemon.cib_text(None)?;
+        let mut cib = Cib::parse(xml).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+        let until = self.lifetime.map(|time| real_now().saturating_add(i64::try_from(time.as_secs()).unwrap_or(i64::MAX)));
+        let limits = MoveLimits { is_of_primary: self.promoted, until };
+        move_with_limits(&mut cib, &self.resource, change, limits, real_now()).map_err(ClientError::Refused)?;
+        Ok((cib, version))
+    }
+}
+
+impl MoveArgs {
+    pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
+        let BanArgs { resource, node, change: args, .. } = &self.common;
+        let change = ResourceChange::Move { node: node.clone() };
+        if !self.once {
+            return self.common.make(daemon, change);
+        }
+        let (present, _) = daemon.configuration()?;
+        let (moved, version) = self.common.moved(daemon, &change)?;
+        let edit = Change::Cib(CibChange::Replace { xml: moved.to_xml(), base: Some(version) });
+        let first = Submission::from(Change::Resource { resource: resource.clone(), change }).by_constraints(edit.clone());
+        let clear = removal_of_new_moves(&present, &moved);
+        refuse_return(daemon, args, &first, [edit, clear.clone()])?;
+        if args.is_dry_run() {
+            return args.make(daemon, first);
+        }
+        let (args, deadline) = (args.waiting(), args.deadline());
+        let moved = args.carry_out(daemon, &first, deadline);
+        // The constraint must go also if the move has failed. If it was never saved, nothing has to go.
+        let is_saved = moved.is_ok() || daemon.status()?.version.epoch != version.epoch;
+        let cleared = is_saved.then(|| args.carry_out(daemon, &Submission::from(clear.clone()).by_constraints(clear), deadline));
+        let version = moved?;
+        args.show_saved(daemon, cleared.unwrap_or(Ok(version))?)
+    }
+}
+
+/// The patch that removes the constraints which a move has added or changed.
+fn removal_of_new_moves(before: &EditableCib, after: &Cib) -> Change {
+    let known: Vec<String> = moves(before.root()).map(|found| write_xml(found.element)).collect();
+    let new = moves(after.root()).filter(|found| !known.contains(&write_xml(found.element)));
+    let deletions: String =
+        new.filter_map(|found| Some(format!(r#"<delete><rsc_location id="{}"/></delete>"#, found.element.id()?))).collect();
+    Change::Cib(CibChange::Patch { xml: format!("<patch>{deletions}</patch>"), base: None })
+}
+
+/// Fails if removing the constraint after the move would interrupt anything again.
+fn refuse_return(daemon: &Daemon, args: &ChangeArgs, first: &Submission, both: [Change; 2]) -> Result<(), CommandError> {
+    let mut options = args.options(first);
+    options.forecast = true;
+    let (reply, details) = daemon.send(&Request::Outcome { changes: both.into() }, &options, None)?;
+    let (Reply::Cib { .. }, alone) = (&reply, args.plan(daemon, first)?.forecast) else { return Err(unexpected_reply(reply)) };
+    let refusal =
+        |reason: String| Err(CommandError::new(exit_status::FAILED, format_args!("nothing was changed, because {reason}")));
+    let (Some(alone), Some(whole)) = (alone, details.forecast) else {
+        return refusal("the daemon can't tell whether the resource would move back; move it without --once".to_owned());
+    };
+    let later: Vec<String> = whole.actions.iter().skip(alone.actions.len()).take(3).map(Step::to_string).collect();
+    if later.is_empty() {
+        return Ok(());
+    }
+    refusal(format!(
+        "it would not stay: without the constraint the cluster would {}, and so on. Give it more resource-stickiness, or move it \
+         without --once",
+        later.join(", ")
+    ))
+}

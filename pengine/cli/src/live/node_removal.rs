@@ -1,0 +1,51 @@
+//! What `pengine cluster remove` asks of the running cluster.
+
+use pengine::Cib;
+use pengine::cib::EditableCib;
+use pengine::cib::edit::remove_mentions_of_nodes;
+use pengine::crm_language::remove;
+use pengine_control::{Change, CibChange, Request, RequestOptions, exit_status};
+
+use super::super::socket::SocketArg;
+use super::super::{CommandError, status};
+use super::{CommonArgs, Daemon, OutputFormat};
+
+fn daemon_at(socket: &SocketArg) -> Daemon {
+    Daemon::of(&CommonArgs { socket: None, output_as: OutputFormat::Text }, socket)
+}
+
+/// Fails unless the cluster knows that a node is off.
+pub(crate) fn refuse_running_node(socket: &SocketArg, name: &str) -> Result<(), CommandError> {
+    let status = daemon_at(socket).status()?;
+    let node = status.nodes.iter().find(|node| node.name == name);
+    let problem = match node {
+        _ if !status.have_quorum => "the cluster has no quorum; start more of its nodes".to_owned(),
+        Some(node) if node.online => format!("{name} is online; stop pengined and corosync there first"),
+        Some(node) if node.unclean => {
+            format!("{name} may still run services; wait for its fencing, or use 'pengine node confirm-off'")
+        }
+        _ if status.resources.iter().any(|resource| resource.node.as_deref() == Some(name)) => {
+            format!("{name} has left with services running")
+        }
+        _ => return Ok(()),
+    };
+    Err(CommandError::new(exit_status::FAILED, format_args!("nothing was changed: {problem}")))
+}
+
+/// Removes a node from the configuration of the running cluster, with its constraints and fencing levels.
+pub(crate) fn remove_node(socket: &SocketArg, name: &str) -> Result<(), CommandError> {
+    let daemon = daemon_at(socket);
+    let (xml, version) = daemon.cib_text(None)?;
+    let invalid = |error: &dyn std::fmt::Display| CommandError::new(status::UNREADABLE, error);
+    let cib = Cib::parse(xml).map_err(|error| invalid(&error))?;
+    if cib.section("nodes").into_iter().flat_map(|nodes| nodes.children()).all(|node| node.attr("uname") != Some(name)) {
+        return Ok(());
+    }
+    let mut changed = EditableCib::parse(&cib.to_xml()).map_err(|error| invalid(&error))?;
+    remove(&mut changed, &[name.to_owned()]).map_err(|error| invalid(&error))?;
+    remove_mentions_of_nodes(&mut changed, |node| node == name);
+    let change = Change::Cib(CibChange::Replace { xml: changed.to_xml(), base: Some(version) });
+    let mut options = RequestOptions::default();
+    options.lenient = true;
+    daemon.send(&Request::Change { change, dry_run: false }, &options, None).map(drop)
+}

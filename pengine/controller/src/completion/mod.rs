@@ -1,0 +1,145 @@
+//! Judges whether a cluster has carried out a change. Only what the change concerns counts.
+
+mod goal;
+
+use std::collections::BTreeSet;
+
+use pengine::record::is_instance;
+use pengine_control::{Change, ClusterStatus, Failure, Forecast, Problem, ProblemKind, ResourceChange};
+
+use crate::core::base_name;
+use goal::{missed_goal, primitives_of};
+
+/// Reads a section of the present CIB.
+pub type Sections<'s, E> = &'s mut dyn FnMut(&str) -> Result<String, E>;
+
+/// A change, and the cluster before it.
+#[derive(Debug)]
+pub struct Expectation {
+    change: Change,
+    before: ClusterStatus,
+    problems: Vec<Problem>,
+    /// The failures that have been there all the time.
+    old_failures: Vec<Failure>,
+    /// The resources and nodes in the forecast. Without a forecast, all may be concerned.
+    concerned: Option<BTreeSet<String>>,
+}
+
+/// Why a change is not carried out.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Miss {
+    /// These operations have failed.
+    Failures(Vec<Failure>),
+    /// What is otherwise than the change wanted.
+    State(String),
+}
+
+/// What has come of a change.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Judgement {
+    /// None if the change is carried out.
+    pub miss: Option<Miss>,
+    /// New problems that don't keep the cluster from carrying it out, such as a full disk.
+    pub warnings: Vec<Problem>,
+}
+
+impl Expectation {
+    /// The state and the problems are those before the change.
+    #[must_use]
+    pub fn new(change: Change, before: ClusterStatus, problems: Vec<Problem>, forecast: Option<&Forecast>) -> Self {
+        let concerned = forecast.map(|forecast| {
+            let steps = forecast.actions.iter().flat_map(|step| step.resource.iter().chain([&step.node]).chain(&step.target));
+            steps.chain(forecast.problems.iter().map(|problem| &problem.subject)).map(|name| base_name(name).to_owned()).collect()
+        });
+        Self { change, old_failures: before.failures.clone(), before, problems, concerned }
+    }
+
+    /// Notes a state while the cluster is at work. A failure that is cleaned up and occurs again is new.
+    pub fn observe(&mut self, status: &ClusterStatus) {
+        self.old_failures.retain(|failure| status.failures.contains(failure));
+    }
+
+    /// Judges a cluster that has nothing left to do.
+    ///
+    /// # Errors
+    ///
+    /// Those of `sections`.
+    pub fn judge<E>(&self, status: &ClusterStatus, problems: &[Problem], sections: Sections<'_, E>) -> Result<Judgement, E> {
+        let changes = match &self.change {
+            Change::Several { changes, .. } => changes.as_slice(),
+            change => std::slice::from_ref(change),
+        };
+        // A restart or a cleanup has failed if its resource has a problem afterwards, even an old one.
+        let (mut restarted, mut cleaned) = (BTreeSet::new(), Vec::new());
+        for change in changes {
+            match change {
+                Change::Resource { resource, change: ResourceChange::Restart } => {
+                    restarted.extend(primitives_of(sections, resource)?)
+                }
+                Change::Resource { resource, change: ResourceChange::Cleanup { node } } => cleaned.push((resource, node)),
+                _ => {}
+            }
+        }
+        let is_concerned = |name: &str| {
+            cleaned.iter().any(|(resource, _)| is_instance(name, resource))
+                || self.concerned.as_ref().is_none_or(|concerned| concerned.contains(base_name(name)))
+        };
+        let is_new = |failure: &&Failure| {
+            !self.old_failures.contains(failure) && is_concerned(&failure.resource) && self.is_caused(failure)
+        };
+        let failures: Vec<Failure> = status.failures.iter().filter(is_new).cloned().collect();
+        if !failures.is_empty() {
+            return Ok(Judgement { miss: Some(Miss::Failures(failures)), warnings: Vec::new() });
+        }
+        let is_due = |problem: &&Problem| match cleaned.iter().find(|(resource, _)| is_instance(&problem.subject, resource)) {
+            _ if problem.kind == ProblemKind::BlockedResource && restarted.contains(base_name(&problem.subject)) => true,
+            Some((resource, node)) => {
+                !(has_failed_only_elsewhere(status, resource, node.as_deref()) && self.problems.contains(problem))
+            }
+            None => self.is_due_to_change(problem) && (is_concerned(&problem.subject) || self.is_warning(problem, status)),
+        };
+        let (warnings, faults): (Vec<Problem>, Vec<Problem>) =
+            problems.iter().filter(is_due).cloned().partition(|problem| self.is_warning(problem, status));
+        let mut miss = faults
+            .first()
+            .map(|Problem { text, cause, .. }| if cause.is_empty() { text.clone() } else { format!("{text}: {cause}") });
+        for change in changes {
+            if miss.is_none() {
+                miss = missed_goal(sections, change, &self.before, status)?;
+            }
+        }
+        Ok(Judgement { miss: miss.map(Miss::State), warnings })
+    }
+
+    fn is_due_to_change(&self, problem: &Problem) -> bool {
+        let is_relevant = match problem.kind {
+            // Failed operations are judged by themselves.
+            ProblemKind::FailedResource | ProblemKind::UnheededOption => false,
+            // Other changes warn before they leave a resource without a node.
+            ProblemKind::StoppedResource => matches!(self.change, Change::Cib(_)),
+            _ => true,
+        };
+        is_relevant && !self.problems.contains(problem)
+    }
+
+    /// Whether a problem doesn't keep the cluster from carrying a change out. An unknown one of a newer daemon may.
+    fn is_warning(&self, problem: &Problem, status: &ClusterStatus) -> bool {
+        let is_known = status.nodes.iter().any(|node| node.name == problem.subject)
+            || status.resources.iter().any(|resource| is_instance(&resource.id, &problem.subject))
+            || self.concerned.as_ref().is_some_and(|concerned| concerned.contains(&problem.subject));
+        problem.kind == ProblemKind::Other && is_known
+    }
+
+    /// Whether the change can be the cause of a failure. It is not if a monitor fails for a resource that ran before the change.
+    fn is_caused(&self, failure: &Failure) -> bool {
+        let Failure { resource, node, interval_ms, .. } = failure;
+        let mut ran = self.before.resources.iter().filter(|at| at.role != "Stopped" && at.node.as_ref() == Some(node));
+        *interval_ms == 0 || !ran.any(|at| is_instance(&at.id, resource) || is_instance(resource, &at.id))
+    }
+}
+
+/// A cleanup on one node leaves the failures on other nodes.
+fn has_failed_only_elsewhere(status: &ClusterStatus, resource: &str, node: Option<&str>) -> bool {
+    let mut failures = status.failures.iter().filter(|failure| is_instance(&failure.resource, resource)).peekable();
+    node.is_some_and(|node| failures.peek().is_some() && failures.all(|at| !at.node.eq_ignore_ascii_case(node)))
+}

@@ -1,0 +1,185 @@
+//! Runs a copy of the core until it has settled, with agents that always succeed.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use pengine::report::document::Role;
+use pengine::transition::Work;
+use pengine_control::{Refusal, Reply, Request};
+
+use super::document::base_name;
+use super::{
+    AgentCall, AnyEffect, CallEnd, CallResult, Command, Core, CoreEffect, CoreEvent, Digests, Now, Operation, ReportSource,
+    RequestId, RequestSource, WorkerReport, command,
+};
+
+/// How often time passes at most. Each time, the core has waited for a decision, a delay or a pause.
+const MAX_WAITS: usize = 200;
+/// No real request has this number.
+const OWN: RequestId = RequestId(u64::MAX);
+
+/// A primitive and a node.
+pub(super) type Place = (String, String);
+
+/// A copy of a core, and the machines that it commands.
+#[derive(Debug)]
+pub(crate) struct Rehearsal {
+    pub(crate) core: Core,
+    /// What it has commanded, without monitors.
+    pub(crate) work: Vec<Work>,
+    /// What the probes have looked for, and whether they found it running.
+    pub(super) probed: BTreeMap<Place, bool>,
+    /// What runs, and whether it is promoted.
+    active: BTreeMap<Place, bool>,
+    /// The commands without a result, and whether they count as work.
+    commands: VecDeque<(Command, bool)>,
+    refusal: Option<Refusal>,
+    /// The configured nodes, if they decide which nodes can be members.
+    nodes: Option<BTreeSet<String>>,
+}
+
+impl Rehearsal {
+    pub(crate) fn of(core: &Core) -> Self {
+        // A failed instance that isn't blocked will stop anyway. A blocked one may well run.
+        let instances = core.active_in(core.document.cib()).into_iter().filter(|instance| !instance.failed || instance.blocked);
+        let active = instances.flat_map(|instance| {
+            let (name, is_promoted) = (base_name(&instance.name).to_owned(), instance.role == Role::Promoted);
+            instance.nodes.into_iter().map(move |node| ((name.clone(), node.name), is_promoted))
+        });
+        let mut rehearsal = Self {
+            core: Core { effects: Vec::new(), inputs: Vec::new(), ..core.clone() }.without_inputs(),
+            work: Vec::new(),
+            probed: BTreeMap::new(),
+            active: active.collect(),
+            commands: core.commands.iter().map(|command| (command.clone(), false)).collect(),
+            refusal: None,
+            nodes: None,
+        };
+        core.configuration.saving().into_iter().for_each(|version| rehearsal.handle(CoreEvent::Saved(version, Ok(()))));
+        rehearsal
+    }
+
+    /// Lets nodes come and go with the configuration, as they do for an embedder.
+    pub(crate) fn following_nodes(self) -> Self {
+        Self { nodes: Some(self.core.configured_members().map(|node| node.name).collect()), ..self }
+    }
+
+    /// The membership after a change of the configured nodes.
+    fn follow_nodes(&mut self) -> Option<CoreEvent> {
+        let nodes = self.nodes.as_mut()?;
+        let before = std::mem::replace(nodes, self.core.configured_members().map(|node| node.name).collect());
+        (before != *nodes).then(|| {
+            self.core.note_configured_nodes(&before);
+            let mut membership = self.core.membership.clone();
+            membership.members.retain(|node| nodes.contains(&node.name));
+            CoreEvent::MembershipChanged(membership)
+        })
+    }
+
+    /// Makes a request, and does all that follows from it.
+    pub(crate) fn request(&mut self, source: &RequestSource, what: Request) -> Result<(), Refusal> {
+        self.handle(CoreEvent::UserRequest(source.clone(), OWN, what));
+        for _ in 0..MAX_WAITS {
+            self.refusal.take().map_or(Ok(()), Err)?;
+            while let Some((command, is_new)) = self.commands.pop_front() {
+                self.carry_out(command, is_new);
+            }
+            let is_over = self.core.is_settled() || self.core.membership.members.is_empty();
+            let Some(next_ms) = self.core.deadline().filter(|_| !is_over) else { break };
+            let Now { monotonic_ms, epoch_s } = self.core.now;
+            let waited_s = i64::try_from(next_ms.saturating_sub(monotonic_ms) / 1000).unwrap_or(0);
+            self.core.now = Now { monotonic_ms: monotonic_ms.max(next_ms), epoch_s: epoch_s.saturating_add(waited_s) };
+            self.handle(CoreEvent::Tick);
+        }
+        self.refusal.take().map_or(Ok(()), Err)
+    }
+
+    fn handle(&mut self, event: CoreEvent) {
+        let mut events = VecDeque::from([event]);
+        while let Some(event) = events.pop_front() {
+            for effect in self.core.react(self.core.now, event).into_iter().filter_map(AnyEffect::released) {
+                match effect {
+                    CoreEffect::Command(command) => self.commands.push_back((*command, true)),
+                    CoreEffect::Save { version, .. } => events.push_back(CoreEvent::Saved(version, Ok(()))),
+                    CoreEffect::Adopted(_) => events.extend(self.follow_nodes()),
+                    CoreEffect::Reply(OWN, Reply::Refused(refusal)) => self.refusal = Some(refusal),
+                    _ => {}
+                }
+            }
+        }
+    }
+
+    fn carry_out(&mut self, command: Command, is_new: bool) {
+        let (work, result) = match &command.work {
+            // Nothing waits for a monitor with a start delay.
+            command::Work::Operation(operation) if operation.interval_ms > 0 && operation.start_delay_ms() > 0 => return,
+            command::Work::Operation(operation) => self.operate(operation),
+            command::Work::Fencing { call, .. } => self.fence(call),
+        };
+        self.work.extend(work.filter(|_| is_new));
+        let (node, source) = (command.node.clone(), ReportSource::Command(command));
+        self.handle(CoreEvent::WorkerReported(Box::new(WorkerReport {
+            node,
+            number: 0,
+            source,
+            result,
+            digests: Digests::default(),
+        })));
+    }
+
+    fn operate(&mut self, operation: &Operation) -> (Option<Work>, CallResult) {
+        let Operation { action, resource, node, .. } = operation;
+        let work = Work::of_operation(action, resource, node, |name| operation.meta(name));
+        let place = (base_name(resource).to_owned(), node.clone());
+        match work {
+            Work::Monitor { .. } => {
+                let found = self.active.get(&place).copied();
+                self.probed.extend(operation.is_probe().then_some((place, found.is_some())));
+                // A failed instance that the cluster leaves running is taken to have recovered.
+                let expected = || operation.meta("CRM_meta_role").map_or(0, |role| if is_promoted(role) { 8 } else { 0 });
+                let is_wanted = !operation.is_probe() && operation.meta("CRM_meta_role") != Some("Stopped");
+                let status =
+                    found.map_or_else(|| if is_wanted { expected() } else { 7 }, |promoted| if promoted { 8 } else { 0 });
+                return (None, exited(status));
+            }
+            Work::Start { .. } | Work::MigrateFrom { .. } | Work::Demote { .. } => drop(self.active.insert(place, false)),
+            Work::Promote { .. } => drop(self.active.insert(place, true)),
+            Work::Stop { .. } | Work::MigrateTo { .. } => drop(self.active.remove(&place)),
+            _ => {}
+        }
+        (Some(work), exited(0))
+    }
+
+    fn fence(&mut self, call: &AgentCall) -> (Option<Work>, CallResult) {
+        let target = call.parameters.get(AgentCall::TARGET).map_or("", String::as_str);
+        if let Some(answer) = ideal_device_answer(call) {
+            return (None, answer);
+        }
+        let work = Work::of_fencing(&call.action, target);
+        if matches!(work, Work::Fence { .. }) {
+            self.active.retain(|(_, node), _| node != target);
+        }
+        (Some(work), exited(0))
+    }
+
+    /// The primitives that run.
+    pub(super) fn running(&self) -> BTreeSet<&str> {
+        self.active.keys().map(|(primitive, _)| primitive.as_str()).collect()
+    }
+}
+
+fn is_promoted(role: &str) -> bool {
+    matches!(role, "Promoted" | "Master")
+}
+
+/// What a device that can fence each node answers to a question. None for a call that fences or unfences.
+pub(crate) fn ideal_device_answer(call: &AgentCall) -> Option<CallResult> {
+    match call.action.as_str() {
+        "list" => Some(CallResult { output: call.parameters.get(AgentCall::TARGET_PORT)?.clone(), ..exited(0) }),
+        "status" | super::ASK_AUTOMATIC => Some(exited(0)),
+        _ => None,
+    }
+}
+
+fn exited(exit_status: i32) -> CallResult {
+    CallResult { end: CallEnd::Exited, exit_status, reason: String::new(), output: String::new(), exec_ms: 0, queue_ms: 0 }
+}

@@ -1,0 +1,100 @@
+//! Finds the changes that a plan wants but can't make, and the resource that is in their way.
+
+use std::collections::VecDeque;
+use std::collections::hash_map::Entry;
+
+use rustc_hash::FxHashMap;
+
+use crate::model::{ActionId, Resource, ResourceId, Role, Task};
+use crate::schedule::Schedule;
+
+/// A change of a primitive that waits for another one.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct BlockedChange {
+    /// The primitive.
+    pub resource: String,
+    /// What should happen to it: `start`, `stop`, `restart`, `move`, `promote` or `demote`.
+    pub change: &'static str,
+    /// Where it is, or else where it should be.
+    pub node: String,
+    /// The primitive that is in the way.
+    pub by: String,
+    /// Why that one is in the way.
+    pub obstacle: Blocker,
+}
+
+/// Why a primitive is in the way of a change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Blocker {
+    /// The cluster doesn't manage it.
+    Unmanaged,
+    /// It has failed, and the cluster leaves it alone.
+    Blocked,
+    /// It has to start first, and has no node.
+    Stopped,
+}
+
+impl Schedule<'_> {
+    /// The changes that wait for another primitive. Those that wait for quorum or for fencing are not among them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn blocked_changes(&self) -> Vec<BlockedChange> {
+        let cluster = &self.run.cluster;
+        let blockers = self.blockers();
+        let change = |(id, resource): (ResourceId, &Resource)| {
+            let waiting = |task: Task| {
+                let mut actions =
+                    resource.actions.iter().filter(|&&action| self.run[action].task == task && !self.run[action].optional);
+                actions.find_map(|action| blockers.get(action).copied().filter(|&(by, _)| by != id))
+            };
+            let (present, next) = (resource.active_on.first().copied(), resource.assigned);
+            let (change, (by, obstacle)) = match (present, next) {
+                (None, Some(_)) => ("start", waiting(Task::Start)?),
+                (None, None) => return None,
+                (Some(_), None) => ("stop", waiting(Task::Stop)?),
+                (Some(present), Some(next)) if present != next => ("move", waiting(Task::Stop)?),
+                _ if resource.next_role == Role::Promoted && resource.role != Role::Promoted => {
+                    ("promote", waiting(Task::Promote)?)
+                }
+                _ if resource.role == Role::Promoted && resource.next_role != Role::Promoted => {
+                    ("demote", waiting(Task::Demote)?)
+                }
+                _ => ("restart", waiting(Task::Stop)?),
+            };
+            let node = cluster[present.or(next)?].name.clone();
+            Some(BlockedChange { resource: resource.xml_id.clone(), change, node, by: cluster[by].xml_id.clone(), obstacle })
+        };
+        cluster.resources.iter().filter(|(_, resource)| resource.is_primitive() && resource.managed).filter_map(change).collect()
+    }
+
+    /// For each action that can't run because of a primitive, the nearest such primitive.
+    fn blockers(&self) -> FxHashMap<ActionId, (ResourceId, Blocker)> {
+        let graph = &self.run.plan.graph;
+        let origin = |id: ActionId| {
+            let action = &self.run[id];
+            let (owner, resource) =
+                action.resource.map(|owner| (owner, &self.run[owner])).filter(|(_, owner)| owner.is_primitive())?;
+            let is_active = !resource.active_on.is_empty();
+            let obstacle = match action.task {
+                Task::Stop | Task::Demote if is_active && resource.blocked && resource.failed => Blocker::Blocked,
+                Task::Stop | Task::Demote if is_active && !resource.managed => Blocker::Unmanaged,
+                Task::Start if !is_active && !resource.managed => Blocker::Unmanaged,
+                Task::Start if !is_active && resource.assigned.is_none() => Blocker::Stopped,
+                _ => return None,
+            };
+            Some((id, (owner, obstacle)))
+        };
+        let mut waiting: VecDeque<_> = graph.node_indices().filter_map(origin).collect();
+        let mut found = FxHashMap::default();
+        while let Some((action, blocker)) = waiting.pop_front() {
+            let later = graph.neighbors(action).filter(|&then| !self.run[then].runnable);
+            for then in later {
+                if let Entry::Vacant(free) = found.entry(then) {
+                    waiting.push_back((then, *free.insert(blocker)));
+                }
+            }
+        }
+        found
+    }
+}

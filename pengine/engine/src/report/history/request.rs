@@ -1,0 +1,29 @@
+//! What a user asked for right before an input was saved. `pengined` notes that in the input's `status` element, where no schema
+//! objects.
+
+use super::cause::Author;
+use crate::cib::Cib;
+
+/// A request of a user.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct Requested {
+    /// What the user asked for, such as `restart of resource web`.
+    pub what: String,
+    /// Who asked.
+    #[cfg_attr(feature = "serde", serde(flatten))]
+    pub author: Author,
+}
+
+impl Requested {
+    /// The names of the attributes for the request, the user, the program and the node.
+    #[doc(hidden)]
+    pub const ATTRIBUTES: [&str; 4] = ["request", "request-user", "request-client", "request-origin"];
+
+    pub(super) fn of(cib: &Cib) -> Option<Self> {
+        let status = cib.root().child("status")?;
+        let [what, user, client, node] = Self::ATTRIBUTES.map(|name| status.attr(name).map(str::to_owned));
+        Some(Self { what: what?, author: Author { user, client, node } })
+    }
+}
