@@ -233,14 +233,16 @@ impl Trial {
                     ResourceChange::Stop => Some(places.iter().all(BTreeSet::is_empty)),
                     ResourceChange::Start => Some(places.iter().all(|nodes| !nodes.is_empty())),
                     ResourceChange::Restart => {
-                        let has_stopped = |node: &u32| done.contains(&(resource.clone(), "stop", *node));
-                        Some(!places[0].is_empty() && places[0].iter().all(has_stopped))
+                        let is_new = |node: &u32| done.contains(&(resource.clone(), "start", *node));
+                        Some(!places[0].is_empty() && places[0].iter().all(is_new))
                     }
                     ResourceChange::Ban { node: Some(node) } => Some(places.iter().all(|nodes| !nodes.contains(&number(node)))),
                     // A move of something that is told to stop is over at once.
                     ResourceChange::Move { .. } if places[0].is_empty() && done.is_empty() => None,
                     ResourceChange::Move { node: Some(node) } if !primaries.is_empty() => Some(primaries == [number(node)]),
                     ResourceChange::Move { node: Some(node) } => Some(places[0].contains(&number(node))),
+                    // A cleanup of something that can't run fails, unless that is told to stop.
+                    ResourceChange::Cleanup { .. } if places.iter().any(BTreeSet::is_empty) => None,
                     ResourceChange::Unmanage | ResourceChange::Cleanup { .. } | ResourceChange::Clear { .. } => Some(true),
                     _ => None,
                 }

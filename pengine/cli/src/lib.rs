@@ -142,6 +142,12 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
             let status = if error.use_stderr() { status::USAGE } else { 0 };
             // If this can't be written, there is no way to report it.
             let _ = error.print();
+            if error.use_stderr()
+                && command_line::asks_for_json(arguments)
+                && arguments.get(1).is_some_and(|name| name != SIMULATE)
+            {
+                print_error_as_json(error.to_string().lines().next().unwrap_or_default().trim_start_matches("error: "), status);
+            }
             return status;
         }
     };
@@ -169,15 +175,16 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
         Err(CommandError { status, message, .. }) => {
             output::print_message(&message);
             if wants_json {
-                // The error may be that nothing can be written.
-                let _ = output::print_stdout(format!(
-                    "{:#}\n",
-                    serde_json::json!({ "error": { "message": message, "status": status } })
-                ));
+                print_error_as_json(&message, status);
             }
             status
         }
     }
+}
+
+fn print_error_as_json(message: &str, status: u8) {
+    // The error may be that nothing can be written.
+    let _ = output::print_stdout(format!("{:#}\n", serde_json::json!({ "error": { "message": message, "status": status } })));
 }
 
 /// Describes the command line. Scripts call `simulate` for thousands of files, and describing the other commands takes as long as the plan

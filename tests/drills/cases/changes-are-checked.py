@@ -66,11 +66,14 @@ def records(c):
     c.run(node, "pengine node attribute set n2 rack 1 --wait")
     as_ann(c, node, {"what": "resource", "resource": "web", "change": {"change": "restart"}})
     c.settle()
+    for _ in range(2):
+        c.run(node, "pengine resource restart web --wait")
     c.run(node, "pengine resource param web monitor_password example-two --wait")
     c.run(node, "pengine resource stop site --wait")
     c.settle()
-    lines = c.run(node, "pengine history 2>/dev/null").splitlines()[-4:]
-    expected = [("no action", "root", "rack"), ("restart web", "ann", "script"), ("root",), ("stop", "root", "site")]
+    lines = c.run(node, "pengine history 2>/dev/null").splitlines()[-6:]
+    expected = [("no action", "root", "rack"), ("restart web on", "ann", "script"), *[("restart web on", "root")] * 2]
+    expected += [("root",), ("stop", "root", "site")]
     for line, words in zip(lines, expected, strict=True):
         c.expect(all(word in line for word in words), f"the history lacks {words}: {lines}")
     for command in ["configure show", "configure show xml", "configure log", "history"]:
@@ -97,7 +100,9 @@ def scripts(c):
 
 def failed_alert(c):
     c.write("alert", "#!/bin/sh\ntest -e /srv/mail-works\n")
-    c.run("n1", "chmod 755 /srv/alert && pengine configure alert mail /srv/alert && pengine resource restart power --wait")
+    c.run(
+        "n1", "chmod 755 /srv/alert && pengine configure alert mail /srv/alert && pengine resource restart power --wait"
+    )
     c.wait(lambda: "the alert mail has failed" in c.run("n3", "pengine status"), "the status hides a failed alert")
     c.write("mail-works", "")
     c.run("n1", "pengine resource restart power --wait")

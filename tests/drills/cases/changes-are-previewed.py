@@ -40,7 +40,8 @@ WORK = r"(?P<part>n. \w+ (start|stop|promote|demote)) done"
 def change(c, words):
     """Make a change, and return its actions. They must be those of its dry run."""
     plan = json.loads(c.run("n2", f"pengine {words} --dry-run --output-as json 2>/dev/null"))
-    planned = [f"{step['node']} {step['resource']} {step['action']}" for step in plan["actions"]]
+    steps = [step for step in plan["actions"] if step["action"] != "reload"]
+    planned = [f"{step['node']} {step['resource']} {step['action']}" for step in steps]
     c.mark()
     c.run("n2", f"pengine {words} --wait")
     done = c.seen(WORK)
@@ -76,10 +77,27 @@ def databases(c):
     done = change(c, "resource move dbc n2 --promoted --once")
     c.expect(done == ["n1 app stop", "n1 db demote", "n2 db promote", "n2 app start"], f"wrong switch: {done}")
     c.expect("cli-" not in c.run("n2", "pengine configure show"), "--once leaves a constraint")
+    reloads = len(change(c, "resource param db level 7") + c.seen("n. db reload-agent done"))
+    c.expect(reloads == 3, "the demoted instance keeps its old parameters")
+    c.expect(len(change(c, "resource restart dbc")) == 10, "the database doesn't restart once")
+    c.mark()
     c.run("n2", "crm_resource --ban --master --resource dbc --lifetime PT5S")
-    c.wait("n2 db demote done", "the primary is not banned")
+    c.wait("n. db demote done", "the primary is not banned")
     c.settle()
-    c.expect(not c.seen("n2 db stop done"), "the ban stops the instance")
+    c.expect(not c.seen("n. db stop done"), "the ban stops the instance")
+
+
+def held_primary(c):
+    c.watch(5)
+    c.run("n2", "pengine resource clear dbc && pengine resource move dbc n1 --promoted --wait")
+    c.run("n2", "pengine node attribute set n1 master-db 10 --wait")
+    refused(c, "resource move dbc n3 --promoted", "no promotion score")
+    change(c, "resource maintenance app on")
+    refused(c, "resource restart dbc", "would get stuck")
+    c.attempt("n2", "pengine node standby n1 --wait")
+    c.expect("try: pengine resource maintenance app off" in c.run("n2", "pengine status"), "the remedy is wrong")
+    refused(c, "resource ban dbc n3 --wait", "stop db")
+    c.run("n2", "pengine resource clear dbc && pengine node online n1 && pengine resource maintenance app off --wait")
 
 
 def bans(c):
@@ -95,6 +113,7 @@ def steps(c):
     blocked_changes(c)
     c.mark()
     databases(c)
+    held_primary(c)
     bans(c)
     c.expect(len(change(c, "resource stop front")) == 2, "a tag doesn't stand for its members")
     change(c, "resource start app httpd")

@@ -1,12 +1,14 @@
 //! `pengine resource move` and `ban`.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use clap::Args;
 use pengine::Cib;
 use pengine::cib::edit::{MoveLimits, moves};
-use pengine::cib::{EditableCib, write_xml};
+use pengine::cib::{EditableCib, ElementRef, write_xml};
 use pengine_control::{Change, CibChange, ClientError, Reply, Request, ResourceChange, Step, exit_status};
+use pengine_controller::core::base_name;
 use pengine_controller::core::change::move_with_limits;
 use pengine_host::duration::parse_duration;
 
@@ -64,6 +66,9 @@ impl BanArgs {
     fn moved(&self, daemon: &Daemon, change: &ResourceChange) -> Result<(Cib, pengine_control::Version), CommandError> {
         let (xml, version) = daemon.cib_text(None)?;
         let mut cib = Cib::parse(xml).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+        if let (ResourceChange::Move { node: Some(node) }, true) = (change, self.promoted && !self.change.is_forced()) {
+            refuse_unfit_primary(&cib, &self.resource, node)?;
+        }
         let until = self.lifetime.map(|time| real_now().saturating_add(i64::try_from(time.as_secs()).unwrap_or(i64::MAX)));
         let limits = MoveLimits { is_of_primary: self.promoted, until };
         move_with_limits(&mut cib, &self.resource, change, limits, real_now()).map_err(ClientError::Refused)?;
@@ -95,6 +100,29 @@ impl MoveArgs {
         let version = moved?;
         args.show_saved(daemon, cleared.unwrap_or(Ok(version))?)
     }
+}
+
+/// Fails if the agent gives promotion scores, and none to this node. The constraint would override that, and promote old data.
+fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str) -> Result<(), CommandError> {
+    let clone =
+        cib.section("resources").into_iter().flat_map(ElementRef::descendants).find(|element| element.id() == Some(resource));
+    let ids: BTreeSet<&str> = clone.into_iter().flat_map(ElementRef::descendants).filter_map(ElementRef::id).collect();
+    let is_score = |pair: &ElementRef<'_>| {
+        let primitive = pair.attr("name").and_then(|name| name.strip_prefix("master-"));
+        primitive.is_some_and(|name| ids.contains(base_name(name)))
+            && pair.attr("value").is_some_and(|score| !score.starts_with('-'))
+    };
+    let nodes = cib.root().descendants().filter(|element| matches!(element.name(), "node" | "node_state"));
+    let fit: Vec<&str> =
+        nodes.filter(|node| node.descendants().any(|pair| is_score(&pair))).filter_map(|node| node.attr("uname")).collect();
+    if fit.is_empty() || fit.iter().any(|name| name.eq_ignore_ascii_case(node)) {
+        return Ok(());
+    }
+    let reason = format_args!(
+        "nothing was changed, because {resource} has no promotion score on {node}, or a negative one; its data may be old. --force promotes \
+         it all the same"
+    );
+    Err(CommandError::new(exit_status::FAILED, reason))
 }
 
 /// The patch that removes the constraints which a move has added or changed.

@@ -79,9 +79,23 @@ impl TicketArgs {
             TicketCommand::Standby(args) => (args, "standby", true),
             TicketCommand::Activate(args) => (args, "standby", false),
         };
+        if matches!(self.command, TicketCommand::Revoke(_) | TicketCommand::Standby(_)) {
+            warn_of_unmanaged(daemon)?;
+        }
         let change = TicketChange::set(name, value);
         args.change.make(daemon, Change::Ticket { ticket: args.ticket.clone(), change })
     }
+}
+
+/// Another site may take over next, so the user must know what stays.
+fn warn_of_unmanaged(daemon: &Daemon) -> Result<(), CommandError> {
+    let resources = daemon.status()?.resources;
+    let left: Vec<&str> = resources.iter().filter(|at| !at.managed && at.node.is_some()).map(|at| at.id.as_str()).collect();
+    if !left.is_empty() {
+        let names = left.join(", ");
+        super::super::output::print_stderr(&format!("warning: the cluster doesn't manage {names}, so no ticket stops that\n"));
+    }
+    Ok(())
 }
 
 fn list(daemon: &Daemon) -> Result<(), CommandError> {

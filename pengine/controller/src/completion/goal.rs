@@ -17,6 +17,8 @@ enum Goal<'a> {
     Elsewhere,
     /// Without a name, this is the node where the resource ran before.
     AwayFrom(Option<&'a str>),
+    /// The same, but only for the promoted role.
+    NotPromotedOn(Option<&'a str>),
 }
 
 impl<'a> Goal<'a> {
@@ -47,8 +49,10 @@ impl<'a> Goal<'a> {
             Self::On(node) => (!runs_on(node)).then(|| format!("does not run on {node}")),
             Self::Elsewhere if !before.is_empty() && after.is_empty() => Self::Runs.missed(before, after),
             Self::Elsewhere => Self::AwayFrom(None).missed(before, after),
-            Self::AwayFrom(node) if before.iter().any(|at| at.role == "Promoted") => {
-                // A ban may be only for the promoted role.
+            Self::AwayFrom(None) if before.iter().any(|at| at.role == "Promoted") => {
+                Self::NotPromotedOn(None).missed(before, after)
+            }
+            Self::NotPromotedOn(node) => {
                 let node = node.or_else(|| before.iter().find(|at| at.role == "Promoted")?.node.as_deref())?;
                 after.iter().any(|at| at.role == "Promoted" && is_on(at, node)).then(|| format!("is still promoted on {node}"))
             }
@@ -76,6 +80,10 @@ pub(super) fn missed_goal<E>(
         _ => return Ok(None),
     };
     let Some(goal) = Goal::of(change) else { return Ok(None) };
+    let goal = match goal {
+        Goal::AwayFrom(Some(node)) if bans_only_primary(sections, resource, node)? => Goal::NotPromotedOn(Some(node)),
+        goal => goal,
+    };
     let primitives = primitives_of(sections, resource)?;
     let ran = active(before, &primitives);
     if let Some(lost) = ran.iter().find_map(|at| lost(at.node.as_ref()?, before, after)) {
@@ -94,6 +102,14 @@ pub(super) fn missed_goal<E>(
     let mut members = primitives.iter().filter(|_| *change == ResourceChange::Start);
     let missed = missed.or_else(|| members.find_map(|id| Some((id, goal.missed(&[], &active(after, slice::from_ref(id)))?))));
     Ok(missed.map(|(id, instead)| with_hint(id, &instead)))
+}
+
+/// Whether the ban of a resource from a node is only for the promoted role.
+fn bans_only_primary<E>(sections: Sections<'_, E>, resource: &str, node: &str) -> Result<bool, E> {
+    let (constraints, id) = (sections("constraints")?, format!("cli-ban-{resource}-on-{node}"));
+    let Ok(constraints) = roxmltree::Document::parse(&constraints) else { return Ok(false) };
+    let ban = constraints.descendants().find(|ban| ban.attribute("id").is_some_and(|own| own.eq_ignore_ascii_case(&id)));
+    Ok(ban.is_some_and(|ban| ban.descendants().any(|part| matches!(part.attribute("role"), Some("Promoted" | "Master")))))
 }
 
 fn with_hint(resource: &str, state: &str) -> String {

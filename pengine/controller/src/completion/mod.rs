@@ -93,6 +93,7 @@ impl Expectation {
         }
         let is_due = |problem: &&Problem| match cleaned.iter().find(|(resource, _)| is_instance(&problem.subject, resource)) {
             _ if problem.kind == ProblemKind::BlockedResource && restarted.contains(base_name(&problem.subject)) => true,
+            Some(_) if problem.kind == ProblemKind::Other => false,
             Some((resource, node)) => {
                 !(has_failed_only_elsewhere(status, resource, node.as_deref()) && self.problems.contains(problem))
             }

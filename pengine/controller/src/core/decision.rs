@@ -34,6 +34,7 @@ impl Core {
     pub(super) fn decide(&mut self, cause: &str) {
         self.end_start_wait();
         self.probe_after_lost_migrations();
+        self.compare_demoted_instances();
         let settings = self.engine_settings();
         let unsupported = self.document.unsupported();
         let mut changed =
@@ -173,6 +174,7 @@ impl Core {
             node: of_node.unwrap_or(self.settings.node_limit),
             of_nodes: own_limits.filter(|_| of_node.is_none()).collect(),
             migrations: limit("migration-limit"),
+            are_estimates: of_node.is_none(),
         }
     }
 }

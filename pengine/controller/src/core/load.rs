@@ -18,12 +18,19 @@ pub struct Limits {
     pub of_nodes: BTreeMap<String, usize>,
     /// Live migrations from or to one node (`migration-limit`).
     pub migrations: usize,
+    /// The limits of nodes come from their processors, not from `node-action-limit`.
+    pub are_estimates: bool,
 }
+
+/// So many actions of systemd units count as one under estimated limits. They mostly wait.
+const UNITS_PER_ACTION: usize = 4;
 
 /// The nodes that an action keeps busy.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Demand {
     Node(String),
+    /// An action of a systemd unit.
+    Unit(String),
     /// A live migration counts on its source and on its target.
     Migration([String; 2]),
 }
@@ -32,26 +39,29 @@ impl Demand {
     /// Only calls of agents have one.
     pub fn of_action(action: &GraphAction) -> Option<Self> {
         let node = action.attribute("on_node").filter(|_| action.kind == ElementKind::Resource)?;
-        Some(Self::new(action.attribute("operation").unwrap_or_default(), node, |name| action.detail(name)))
+        let mut agent = action.details.iter().flat_map(|details| details.resource.iter().flatten());
+        let class = agent.find(|(name, _)| *name == "class").map_or("", |(_, class)| class.as_str());
+        Some(Self::new(action.attribute("operation").unwrap_or_default(), class, node, |name| action.detail(name)))
     }
 
     pub fn of_operation(operation: &Operation) -> Self {
-        Self::new(&operation.action, &operation.node, |name| operation.meta(name))
+        Self::new(&operation.action, &operation.class, &operation.node, |name| operation.meta(name))
     }
 
-    fn new<'a>(action: &str, node: &'a str, meta: impl Fn(&str) -> Option<&'a str>) -> Self {
+    fn new<'a>(action: &str, class: &str, node: &'a str, meta: impl Fn(&str) -> Option<&'a str>) -> Self {
         match action {
             "migrate_to" | "migrate_from" => {
                 let ends = ["CRM_meta_migrate_source", "CRM_meta_migrate_target"];
                 Self::Migration(ends.map(|end| meta(end).unwrap_or(node).to_owned()))
             }
+            _ if class.eq_ignore_ascii_case("systemd") => Self::Unit(node.to_owned()),
             _ => Self::Node(node.to_owned()),
         }
     }
 
     fn nodes(&self) -> &[String] {
         match self {
-            Self::Node(node) => std::slice::from_ref(node),
+            Self::Node(node) | Self::Unit(node) => std::slice::from_ref(node),
             Self::Migration(ends) => ends,
         }
     }
@@ -67,6 +77,8 @@ pub struct Load {
 #[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
 struct NodeLoad {
     actions: usize,
+    /// How many of the actions are those of units.
+    units: usize,
     migrations: usize,
 }
 
@@ -84,8 +96,10 @@ impl Load {
         for node in demand.nodes() {
             let load = self.nodes.entry(node.clone()).or_default();
             load.actions = load.actions.saturating_add_signed(step);
-            if matches!(demand, Demand::Migration(_)) {
-                load.migrations = load.migrations.saturating_add_signed(step);
+            match demand {
+                Demand::Node(_) => {}
+                Demand::Unit(_) => load.units = load.units.saturating_add_signed(step),
+                Demand::Migration(_) => load.migrations = load.migrations.saturating_add_signed(step),
             }
         }
     }
@@ -95,8 +109,9 @@ impl Load {
         let fits = |load: usize, limit: usize| limit == 0 || load < limit;
         let fits_on = |node: &String| {
             let load = self.nodes.get(node).copied().unwrap_or_default();
-            fits(load.actions, limits.of_nodes.get(node).copied().unwrap_or(limits.node))
-                && (matches!(demand, Demand::Node(_)) || fits(load.migrations, limits.migrations))
+            let uncounted = if limits.are_estimates { load.units - load.units / UNITS_PER_ACTION } else { 0 };
+            fits(load.actions.saturating_sub(uncounted), limits.of_nodes.get(node).copied().unwrap_or(limits.node))
+                && (!matches!(demand, Demand::Migration(_)) || fits(load.migrations, limits.migrations))
         };
         fits(self.total, limits.total) && demand.nodes().iter().all(fits_on)
     }
@@ -122,5 +137,16 @@ mod tests {
         assert!(load.has_room(&between("c", "d"), &one_migration) && load.has_room(&on("a"), &one_migration));
         load.remove(&between("a", "b"));
         assert!(load.has_room(&on("a"), &one_each));
+    }
+
+    #[test]
+    fn four_units_count_as_one_action_unless_the_limit_is_configured() {
+        let (unit, mut load) = (Demand::Unit("a".to_owned()), Load::default());
+        let configured = Limits { node: 1, ..Limits::default() };
+        let estimated = Limits { are_estimates: true, ..configured.clone() };
+        for is_room_left in [true, true, true, false] {
+            load.add(&unit);
+            assert_eq!((load.has_room(&unit, &estimated), load.has_room(&unit, &configured)), (is_room_left, false));
+        }
     }
 }

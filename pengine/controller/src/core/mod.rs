@@ -50,6 +50,7 @@ mod replaced_agents;
 mod request_record;
 mod request_source;
 mod requests;
+mod restart;
 mod results;
 mod runner;
 mod saving;
@@ -91,7 +92,7 @@ pub use known_nodes::NodeList;
 pub use local_copy::LocalCopy;
 pub use metrics::metric;
 pub use operation::{Operation, RecurringKey};
-pub use option::ClusterOption;
+pub use option::{ClusterOption, use_old_option_names};
 pub use recording::execution_status;
 pub(crate) use recording::reason_of;
 pub(crate) use rehearsal::{Rehearsal, ideal_device_answer};
@@ -105,6 +106,7 @@ pub use state_change::{RecordedResult, StateChange};
 pub use step::{Step, TransitionInput};
 pub use takeover::{NodeDetails, StartState, Takeover};
 pub use tickets::Tickets;
+pub use unsupported::unsupported as unsupported_resources;
 
 use backoff::Backoff;
 use configuration::ConfigurationChanges;
@@ -147,6 +149,8 @@ pub struct Core {
     configuration: ConfigurationChanges,
     removals: removal::Removals,
     requested: request_record::RequestRecord,
+    /// The last configuration that demoted instances were compared with.
+    compared_configuration: Option<pengine_control::Version>,
     shutdown: Shutdown,
     counters: Counters,
     /// The caller wants the inputs of transitions.
@@ -201,6 +205,7 @@ impl Core {
             configuration: ConfigurationChanges::default(),
             removals: removal::Removals::default(),
             requested: request_record::RequestRecord::default(),
+            compared_configuration: None,
             shutdown: Shutdown::default(),
             counters: Counters::default(),
             keeps_inputs: true,

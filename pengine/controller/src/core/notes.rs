@@ -31,7 +31,7 @@ impl Core {
         }));
         if self.is_settled() {
             let waiting = self.blocked_changes(&status).into_iter().filter(|change| change.obstacle == Blocker::Stopped);
-            notes.extend(waiting.map(|change| blocked_change(&change)));
+            notes.extend(waiting.map(|change| blocked_change(self.document.cib(), &change)));
         }
         notes
     }

@@ -76,6 +76,12 @@ impl RecurringKey {
 }
 
 impl Operation {
+    /// The digest of the parameters that count.
+    pub(crate) fn digest_of(&self, counts: impl Fn(&str) -> bool) -> String {
+        let given = self.parameters.iter().filter(|(name, _)| counts(name));
+        pengine::record::parameter_digest(given.map(|(name, value)| (name.as_str(), value.as_str())), 0)
+    }
+
     /// After how many such results in a row a failure counts. A resource in the wrong role may do harm, so that counts at once.
     pub(crate) fn failure_threshold(&self, result: &CallResult) -> u32 {
         let has_other_role =

@@ -1,9 +1,15 @@
 //! Cluster options that the daemon itself uses. The engine reads its own.
 
 use pengine::Cib;
-use pengine::cib::{HealthWords, IdScope, NameValues, NextChange, RuleInput, parse_bool, parse_interval_ms, read_sets};
+use pengine::cib::{
+    ElementRef, HealthWords, IdScope, NameValues, NextChange, RuleInput, parse_bool, parse_interval_ms, read_sets,
+    renamed_options,
+};
 
 use super::Document;
+
+/// The new and the old name of the option that says what a fenced node does.
+pub(super) const FENCING_REACTION: [&str; 2] = ["fencing-reaction", "fence-reaction"];
 
 macro_rules! cluster_options {
     ($($option:ident $names:expr,)*) => {
@@ -50,6 +56,25 @@ impl ClusterOption {
         let pairs = || cib.section("crm_config").into_iter().flat_map(|section| section.descendants());
         let named = self.names().iter().flat_map(|&name| pairs().filter(move |pair| pair.attr("name") == Some(name)));
         named.filter_map(|pair| pair.attr("value")).find(|&value| values.has_rules || values.get(self) == Some(value))
+    }
+}
+
+/// Gives the options the names that every Pacemaker knows. Older ones would ignore the new names, and use the defaults.
+pub fn use_old_option_names(cib: &mut Cib) {
+    let ours = ClusterOption::ALL.iter().filter_map(|option| match *option.names() {
+        [new, old] if new.starts_with("fencing-") => Some((new, old)),
+        _ => None,
+    });
+    for (new, old) in renamed_options().chain(ours).chain([FENCING_REACTION.into()]) {
+        let named = |name| {
+            let pairs = cib.section("crm_config").into_iter().flat_map(ElementRef::descendants);
+            pairs.filter(|pair| pair.attr("name") == Some(name)).map(ElementRef::element_id).collect::<Vec<_>>()
+        };
+        let (with_new, with_old) = (named(new), named(old));
+        if !with_new.is_empty() {
+            with_old.into_iter().for_each(|pair| cib.tree_mut().remove(pair));
+            with_new.into_iter().for_each(|pair| cib.tree_mut().set(pair, "name", old));
+        }
     }
 }
 

@@ -16,7 +16,7 @@ use super::known_nodes::configured_nodes;
 use super::membership::is_pending;
 use super::status::failures;
 use super::status_change::node_states;
-use super::unfulfilled::{blocked_change, left_in_place, without_failover};
+use super::unfulfilled::{blocked_change, left_in_place, why_unmanaged, without_failover};
 use super::{Core, Document, Operation};
 
 /// The exit status of an agent that lacks something it needs.
@@ -46,8 +46,8 @@ impl Core {
         if is_settled && status.nodes.iter().all(|node| !node.unclean) {
             let mut blocked = self.blocked_changes(&status);
             blocked.retain(|change| change.obstacle != Blocker::Stopped);
-            problems.extend(blocked.iter().map(blocked_change));
-            problems.extend(left_in_place(&status));
+            problems.extend(blocked.iter().map(|change| blocked_change(self.document.cib(), change)));
+            problems.extend(left_in_place(self.document.cib(), &status));
             let stopped = stopped(&self.document, &status, &problems);
             problems.extend(stopped);
             problems.extend(without_failover(self.document.cib(), &status));
@@ -71,17 +71,21 @@ impl Core {
                 subject: primitive,
             }
         };
-        kept.passed_over.into_iter().map(problem).chain(kept.holds.into_iter().map(held_primary)).collect()
+        kept.passed_over
+            .into_iter()
+            .map(problem)
+            .chain(kept.holds.into_iter().map(|hold| held_primary(self.document.cib(), hold)))
+            .collect()
     }
 }
 
-fn held_primary(Hold { primary, node, dependent, is_blocked, .. }: Hold) -> Problem {
-    let (state, remedy) =
-        if is_blocked { ("blocked", cleanup(&dependent)) } else { ("unmanaged", format!("pengine resource manage {dependent}")) };
+fn held_primary(cib: &Cib, Hold { primary, node, dependent, is_blocked, waiting, .. }: Hold) -> Problem {
+    let (state, remedy) = if is_blocked { ("blocked", cleanup(&dependent)) } else { why_unmanaged(cib, &dependent) };
+    let waiting = (!waiting.is_empty()).then(|| format!("; these wait, too: {}", waiting.join(", ")));
     Problem {
         kind: ProblemKind::BlockedResource,
         text: format!("{primary} should be demoted on {node}, but the cluster leaves it alone"),
-        cause: format!("{dependent} needs it there, and is {state}"),
+        cause: format!("{dependent} needs it there, and is {state}{}", waiting.unwrap_or_default()),
         remedy,
         subject: primary,
     }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use pengine::record::ParameterDigest;
 use pengine::report::document::Role;
 use pengine::transition::Work;
 use pengine_control::{Refusal, Reply, Request};
@@ -33,6 +34,8 @@ pub(crate) struct Rehearsal {
     /// The commands without a result, and whether they count as work.
     commands: VecDeque<(Command, bool)>,
     refusal: Option<Refusal>,
+    /// The parameters that need a restart, for each primitive whose agent can reload the others.
+    fixed_parameters: BTreeMap<String, Vec<String>>,
     /// The configured nodes, if they decide which nodes can be members.
     nodes: Option<BTreeSet<String>>,
 }
@@ -45,7 +48,12 @@ impl Rehearsal {
             let (name, is_promoted) = (base_name(&instance.name).to_owned(), instance.role == Role::Promoted);
             instance.nodes.into_iter().map(move |node| ((name.clone(), node.name), is_promoted))
         });
+        let fixed_parameters = core.document.histories().filter_map(|(_, history)| {
+            let names = history.children().find_map(|entry| entry.attr("op-force-restart"))?;
+            Some((base_name(history.id()?).to_owned(), names.split_whitespace().map(str::to_owned).collect()))
+        });
         let mut rehearsal = Self {
+            fixed_parameters: fixed_parameters.collect(),
             core: Core { effects: Vec::new(), inputs: Vec::new(), ..core.clone() }.without_inputs(),
             work: Vec::new(),
             probed: BTreeMap::new(),
@@ -78,6 +86,11 @@ impl Rehearsal {
     /// Makes a request, and does all that follows from it.
     pub(crate) fn request(&mut self, source: &RequestSource, what: Request) -> Result<(), Refusal> {
         self.handle(CoreEvent::UserRequest(source.clone(), OWN, what));
+        self.settle()
+    }
+
+    /// Does all that the core wants to do.
+    pub(super) fn settle(&mut self) -> Result<(), Refusal> {
         for _ in 0..MAX_WAITS {
             self.refusal.take().map_or(Ok(()), Err)?;
             while let Some((command, is_new)) = self.commands.pop_front() {
@@ -117,13 +130,15 @@ impl Rehearsal {
         };
         self.work.extend(work.filter(|_| is_new));
         let (node, source) = (command.node.clone(), ReportSource::Command(command));
-        self.handle(CoreEvent::WorkerReported(Box::new(WorkerReport {
-            node,
-            number: 0,
-            source,
-            result,
-            digests: Digests::default(),
-        })));
+        let digests = Digests { restart: source.operation().and_then(|operation| self.restart_digest(operation)), secure: None };
+        self.handle(CoreEvent::WorkerReported(Box::new(WorkerReport { node, number: 0, source, result, digests })));
+    }
+
+    /// What a node would report from the agent's meta-data. The histories show which parameters need a restart.
+    fn restart_digest(&self, operation: &Operation) -> Option<ParameterDigest> {
+        let names = self.fixed_parameters.get(base_name(&operation.resource)).filter(|_| operation.interval_ms == 0)?.clone();
+        let digest = operation.digest_of(|name| names.iter().any(|fixed| fixed == name));
+        Some(ParameterDigest { names, digest })
     }
 
     fn operate(&mut self, operation: &Operation) -> (Option<Work>, CallResult) {

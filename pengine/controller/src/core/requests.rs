@@ -11,8 +11,7 @@ use super::change::{Editor, Forget, describe, primitives_below};
 use super::configuration::{ConfigurationChange, PendingChange};
 use super::document::{self, base_name};
 use super::fencing::{HISTORY_SECTION, TERMINATE};
-use super::status_change::{StatusChange, last_demotion};
-use super::{ClusterOption, Core, Document, RequestId, RequestSource, SharedChange, StateChange, unsupported, version_of};
+use super::{ClusterOption, Core, Document, RequestId, RequestSource, StateChange, unsupported, version_of};
 
 impl Core {
     /// Answers a request. Access control lists allow it, or will be asked when a change of the configuration is made.
@@ -147,7 +146,8 @@ impl Core {
 
     fn change(&mut self, request: RequestId, source: &RequestSource, change: Change) {
         self.backoff.reset();
-        match source.details.checks.check_attributes(&change).and_then(|()| self.state_changes_for(&change)) {
+        let states = source.details.checks.check_attributes(&change).and_then(|()| self.state_changes_for(&change));
+        match states.and_then(|states| self.check_restarts(&states).map(|()| states)) {
             Err(refusal) => self.reply_to(Some(request), Reply::Refused(refusal)),
             Ok(states) if states.is_empty() => {
                 let change = ConfigurationChange::Command(change);
@@ -181,11 +181,13 @@ impl Core {
         if !self.active_resources().nodes_of(&primitives).contains(&node) {
             return Err(invalid(format_args!("{resource} does not run on {node}")));
         }
+        let change = StateChange::Forgotten { primitives: primitives.clone(), node: Some(node.clone()), what };
+        self.check_restarts(std::slice::from_ref(&change))?;
         self.backoff.reset();
         self.record_state_before(source);
         self.prepare_restart(&primitives, Some(&node));
         self.record_request(source, format!("{} on {node}", describe(&restart)));
-        self.change_state(StateChange::Forgotten { primitives, node: Some(node), what });
+        self.change_state(change);
         self.request_decision("somebody changed the state");
         Ok(self.changed())
     }
@@ -218,22 +220,6 @@ impl Core {
             _ => {}
         }
         self.change_state(change);
-    }
-
-    /// Makes sure that outdated parameters restart the instances of these primitives, on all nodes or on one.
-    fn prepare_restart(&mut self, primitives: &[String], only: Option<&str>) {
-        if only.is_none() {
-            self.commands.restart_after_start(primitives);
-        }
-        let histories = self.document.histories().filter(|&(node, _)| only.is_none_or(|only| only == node));
-        let demoted = histories.filter(|(_, history)| last_demotion(*history).is_some());
-        let changes = demoted.filter_map(|(node, history)| {
-            let resource = history.id().filter(|name| primitives.iter().any(|primitive| primitive == base_name(name)))?;
-            Some(StatusChange::DemotionAsStart { node: node.to_owned(), resource: resource.to_owned() })
-        });
-        for change in changes.collect::<Vec<_>>() {
-            self.share(SharedChange::Status(change));
-        }
     }
 
     /// The change of the state that a request means. None if it is about the configuration.

@@ -239,7 +239,7 @@ mod tests {
         TransitionRunner::new(1, Transition { synapses, ..Transition::default() }, Vec::new(), limits)
     }
 
-    const NONE: Limits = Limits { total: 0, node: 0, of_nodes: BTreeMap::new(), migrations: 0 };
+    const NONE: Limits = Limits { total: 0, node: 0, of_nodes: BTreeMap::new(), migrations: 0, are_estimates: false };
 
     fn all_that_can_begin(runner: &mut TransitionRunner) -> Vec<usize> {
         std::iter::from_fn(|| runner.start_next(&Load::default())).collect()

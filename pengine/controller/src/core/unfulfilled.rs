@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::cib::edit::{MoveKind, moves};
+use pengine::cib::edit::{MoveKind, moves, pairs_named};
+use pengine::cib::{ElementRef, is_true};
 use pengine::report::document::{ClusterStatus, PrimitiveStatus};
 use pengine::{BlockedChange, Blocker, Cib, pengine_command, schedule};
 use pengine_control::{Problem, ProblemKind};
@@ -25,14 +26,17 @@ impl Core {
 }
 
 /// Says what waits, and for what.
-pub(super) fn blocked_change(BlockedChange { resource, change, node, by, obstacle, .. }: &BlockedChange) -> Problem {
+pub(super) fn blocked_change(cib: &Cib, BlockedChange { resource, change, node, by, obstacle, .. }: &BlockedChange) -> Problem {
     let wanted = match *change {
         "promote" | "demote" => format!("be {change}d on {node}"),
         "move" => format!("move away from {node}"),
         _ => format!("{change} on {node}"),
     };
     let (cause, remedy) = match obstacle {
-        Blocker::Unmanaged => (format!("{by} is in the way, and is unmanaged"), pengine_command(&["resource", "manage", by])),
+        Blocker::Unmanaged => {
+            let (state, remedy) = why_unmanaged(cib, by);
+            (format!("{by} is in the way, and is {state}"), remedy)
+        }
         Blocker::Blocked => (format!("{by} is in the way, and has failed"), pengine_command(&["resource", "cleanup", by])),
         Blocker::Stopped => (format!("it waits for {by}, which does not run"), pengine_command(&["explain", by])),
     };
@@ -40,8 +44,26 @@ pub(super) fn blocked_change(BlockedChange { resource, change, node, by, obstacl
     Problem { kind: ProblemKind::BlockedResource, subject: resource.clone(), text, cause, remedy }
 }
 
+/// Why the cluster leaves a primitive alone, and the command that ends that.
+pub(super) fn why_unmanaged(cib: &Cib, primitive: &str) -> (&'static str, String) {
+    let element = cib.find_unique("primitive", primitive);
+    let is_on = |owner, set| pairs_named(owner, set, "maintenance").any(|pair| pair.attr("value").is_some_and(is_true));
+    let mut family = std::iter::successors(element, |element| element.parent());
+    match family.find(|&owner| is_on(owner, "meta_attributes")).and_then(ElementRef::id) {
+        Some(owner) => ("in maintenance", pengine_command(&["resource", "maintenance", owner, "off"])),
+        None => {
+            let nodes = cib.section("nodes").into_iter().flat_map(ElementRef::children);
+            let has_it = |node: &&str| super::status_change::may_run_on(cib, node, primitive);
+            match nodes.filter(|&node| is_on(node, "instance_attributes")).filter_map(|node| node.attr("uname")).find(has_it) {
+                Some(node) => ("on a node in maintenance", pengine_command(&["node", "maintenance", node, "off"])),
+                None => ("unmanaged", pengine_command(&["resource", "manage", primitive])),
+            }
+        }
+    }
+}
+
 /// The unmanaged primitives that run although they are told to stop, or their node is in standby.
-pub(super) fn left_in_place(status: &ClusterStatus) -> Vec<Problem> {
+pub(super) fn left_in_place(cib: &Cib, status: &ClusterStatus) -> Vec<Problem> {
     let in_standby: BTreeSet<&String> =
         status.nodes.iter().filter(|node| node.standby && node.online).map(|node| &node.name).collect();
     let mut problems = Vec::new();
@@ -49,17 +71,17 @@ pub(super) fn left_in_place(status: &ClusterStatus) -> Vec<Problem> {
         let name = base_name(&primitive.name);
         for node in primitive.nodes.iter().map(|node| &node.name).filter(|node| primitive.disabled || in_standby.contains(node)) {
             let why = if primitive.disabled { "it is told to stop" } else { "that node is in standby" };
-            let (cause, remedy) = if primitive.maintenance {
-                ("it is in maintenance", "end the maintenance".to_owned())
+            let (state, remedy) = if status.maintenance_mode {
+                ("in maintenance", pengine_command(&["property", "maintenance-mode=false"]))
             } else {
-                ("it is unmanaged", pengine_command(&["resource", "manage", name]))
+                why_unmanaged(cib, name)
             };
             let text = format!("{name} still runs on {node}, although {why}");
             problems.push(Problem {
                 kind: ProblemKind::BlockedResource,
                 subject: name.to_owned(),
                 text,
-                cause: cause.to_owned(),
+                cause: format!("it is {state}"),
                 remedy,
             });
         }

@@ -1,14 +1,8 @@
 //! Digests of parameters that agents mark in their meta-data.
 
-use pengine::record::{ParameterDigest, parameter_digest};
+use pengine::record::ParameterDigest;
 
 use crate::core::{AgentMetadata, AgentParameter, Digests, Operation};
-
-/// The digest of some parameters of an operation. The interval is 0, so that the timeout isn't included (HIST-84).
-fn digest_of(operation: &Operation, counts: impl Fn(&str) -> bool) -> String {
-    let given = operation.parameters.iter().filter(|(name, _)| counts(name));
-    parameter_digest(given.map(|(name, value)| (name.as_str(), value.as_str())), 0)
-}
 
 /// The digests that an agent's meta-data require.
 pub(super) fn of(operation: &Operation, metadata: &AgentMetadata) -> Digests {
@@ -23,7 +17,7 @@ fn restart_parameters(operation: &Operation, metadata: &AgentMetadata) -> Option
         return None;
     }
     let names: Vec<String> = fixed.into_iter().map(|parameter| parameter.name.clone()).collect();
-    let digest = digest_of(operation, |name| names.iter().any(|fixed| fixed == name));
+    let digest = operation.digest_of(|name| names.iter().any(|fixed| fixed == name));
     Some(ParameterDigest { names, digest })
 }
 
@@ -34,6 +28,6 @@ fn secure_parameters(operation: &Operation, metadata: &AgentMetadata) -> Option<
     if names.is_empty() {
         return None;
     }
-    let digest = digest_of(operation, |name| !names.iter().any(|private| private == name));
+    let digest = operation.digest_of(|name| !names.iter().any(|private| private == name));
     Some(ParameterDigest { names, digest })
 }

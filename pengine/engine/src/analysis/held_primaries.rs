@@ -8,6 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cib::edit::is_resource;
 use crate::cib::{Cib, ElementId, ElementRef, Score};
 use crate::model::{Cluster, NodeId, ResourceId, Role};
+use crate::read::history::matching::base_name;
+use crate::transition::{Action, Transition, Work};
 
 /// A primary that stays, and the resource that holds it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -21,6 +23,8 @@ pub struct Hold {
     pub dependent: String,
     /// That primitive is blocked by a failure. Otherwise it is unmanaged.
     pub is_blocked: bool,
+    /// What else has to wait for it, such as "start db on c".
+    pub waiting: Vec<String>,
     /// The resources that are left alone for it, with their parts.
     pub(crate) left_alone: BTreeSet<String>,
 }
@@ -55,6 +59,7 @@ pub(super) fn holds(cluster: &Cluster, demoted: &BTreeMap<String, BTreeSet<Strin
             node: cluster[node].name.clone(),
             dependent: cluster[dependent].xml_id.clone(),
             is_blocked: cluster[dependent].blocked,
+            waiting: Vec::new(),
             left_alone: parts.filter(|&part| cluster[part].managed).map(|part| cluster[part].xml_id.clone()).collect(),
         })
     };
@@ -66,6 +71,22 @@ pub(super) fn holds(cluster: &Cluster, demoted: &BTreeMap<String, BTreeSet<Strin
         found.extend(nodes.into_iter().filter(stays).filter_map(|node| hold(clone, dependents, node)));
     }
     found
+}
+
+impl Hold {
+    /// Notes what a plan does to the resources that are left alone, beside the switch of the primary.
+    pub(super) fn note_waiting(&mut self, plan: &Transition) {
+        let work = plan.synapses.iter().filter_map(|synapse| match synapse.action.to_action() {
+            Action::Work(work) => Some(work),
+            _ => None,
+        });
+        let is_other = |work: &Work| match work {
+            Work::Start { .. } | Work::Stop { .. } => work.node() != self.node,
+            _ => matches!(work, Work::Reload { .. }),
+        };
+        let is_held = |work: &Work| work.resource().is_some_and(|name| self.left_alone.contains(base_name(name)));
+        self.waiting = work.filter(|work| is_other(work) && is_held(work)).map(|work| work.to_string()).collect();
+    }
 }
 
 /// The primitives of a resource that are active on a node.

@@ -58,7 +58,8 @@ impl KeptPrimaries {
         let (promoted, mut demoted) = (planned(&plan, "promote"), planned(&plan, "demote"));
         let passed_over = nodes_to_pass_over(cib, settings, failed, &promoted, &demoted);
         demoted.retain(|primitive, _| !passed_over.contains_key(primitive));
-        let holds = holds(&whole.run.cluster, &demoted);
+        let mut holds = holds(&whole.run.cluster, &demoted);
+        holds.iter_mut().for_each(|hold| hold.note_waiting(&plan));
         let surplus = surplus_primaries(&whole.run.cluster);
         if passed_over.is_empty() && holds.is_empty() && surplus.is_empty() {
             return None;

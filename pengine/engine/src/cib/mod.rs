@@ -50,7 +50,7 @@ pub use interval::{ms_to_seconds, parse_time_ms, parse_timeout_ms};
 #[doc(hidden)]
 pub use names::{compare_names, is_instance};
 #[doc(hidden)]
-pub use options::{HealthStrategy, NoQuorumPolicy, Options, PlacementStrategy, option_names};
+pub use options::{HealthStrategy, NoQuorumPolicy, Options, PlacementStrategy, option_names, renamed_options};
 #[doc(hidden)]
 pub use rules::{expand_submatches, rule_passes};
 #[doc(hidden)]

@@ -179,6 +179,12 @@ pub fn option_names() -> impl Iterator<Item = &'static str> {
     KNOWN_OPTIONS.iter().flat_map(|option| std::iter::once(option.name).chain(option.old_name))
 }
 
+/// The new and the old name of each option of the scheduler that Pacemaker 3.0.2 has renamed.
+#[doc(hidden)]
+pub fn renamed_options() -> impl Iterator<Item = (&'static str, &'static str)> {
+    KNOWN_OPTIONS.iter().filter_map(|option| Some((option.name, option.old_name?)))
+}
+
 /// The old name of an option for its new one, or the new name for the old one.
 #[cfg(feature = "configure")]
 pub(crate) fn other_option_name(name: &str) -> Option<&'static str> {

@@ -65,12 +65,21 @@ impl CommandChange {
     }
 }
 
+/// What the start of an XML element defines, in the words of the command that would define it.
+fn element_in_xml(tag: &str) -> Option<String> {
+    let (kind, id) = (tag.split(' ').next()?, tag.split_once(" id=\"")?.1.split('"').next()?);
+    let kind = kind.strip_prefix("rsc_").filter(|kind| ["location", "colocation", "order"].contains(kind)).unwrap_or(kind);
+    Some(format!("{kind} {id}"))
+}
+
 /// Splits a text into commands: what each of them defines, and its lines.
 fn commands(text: &str) -> BTreeMap<String, Vec<&str>> {
     let mut found: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     let mut element = String::new();
     for line in text.lines().filter(|line| !line.starts_with('#')) {
-        if !line.starts_with(['\t', ' ']) {
+        if let Some(name) = line.strip_prefix("xml <").and_then(element_in_xml) {
+            element = name;
+        } else if !line.starts_with(['\t', ' ', '<']) {
             let mut words = line.trim_end_matches('\\').split_whitespace();
             let (kind, name) = (words.next().unwrap_or_default(), words.next().filter(|name| !name.contains('=')));
             element = name.map_or_else(|| kind.to_owned(), |name| format!("{kind} {}", name.trim_end_matches(':')));

@@ -26,7 +26,7 @@ pub enum Banishment {
 impl Banishment {
     /// What a node does that hears of its own fencing.
     pub fn after_fencing(document: &Document) -> Self {
-        let reaction = document.named_option(&["fencing-reaction", "fence-reaction"]);
+        let reaction = document.named_option(&super::super::option::FENCING_REACTION);
         if reaction.is_some_and(|reaction| reaction.eq_ignore_ascii_case("panic")) { Self::Panic } else { Self::Fenced }
     }
 }

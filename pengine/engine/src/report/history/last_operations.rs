@@ -71,6 +71,19 @@ impl LastOperations {
         later.get(resource, node).is_some_and(is_no_start) && later.on_nodes(resource).any(has_run)
     }
 
+    /// Whether a resource was started or promoted since an earlier input.
+    pub(super) fn has_activated_since(&self, before: &Self, resource: &str) -> bool {
+        self.on_nodes(resource).any(|(node, last)| {
+            last.kind == Kind::Activation
+                && before.get(resource, node).is_none_or(|old| old.transition_key != last.transition_key)
+        })
+    }
+
+    /// Whether nothing has happened to a resource on a node since a probe found it.
+    pub(super) fn is_only_probed(&self, resource: &str, node: &str) -> bool {
+        self.get(resource, node).is_some_and(|last| last.kind == Kind::ProbeThatFound)
+    }
+
     /// Whether a later input proves that no operation has changed a resource on a node.
     pub(super) fn is_untouched(&self, later: &Self, resource: &str, node: &str) -> bool {
         self.get(resource, node).is_some_and(|last| last.transition_key.is_some() && later.get(resource, node) == Some(last))

@@ -120,7 +120,10 @@ impl Moment {
         let failed: Vec<&str> = new_failures(before, self).filter_map(|at| Some(PrintedKey::parse(&at.key)?.resource)).collect();
         let is_new = |change: &&PlannedChange| {
             let has_failed = failed.iter().any(|resource| change.is_about_resource(resource));
-            has_failed || !before.changes.iter().any(|old| old.action == change.action)
+            // The plan before may have been carried out, and a user asks for the same again.
+            let is_repeated = matches!(&change.action, PlannedAction::Resource(planned)
+                if self.request.is_some() && self.last_operations.has_activated_since(&before.last_operations, &planned.resource));
+            has_failed || is_repeated || !before.changes.iter().any(|old| old.action == change.action)
         };
         self.changes.iter().filter(is_new).cloned().collect()
     }
@@ -136,6 +139,11 @@ impl Moment {
         if matches!(planned.action, Verb::Start | Verb::Restart) {
             let node = planned.destination.as_ref().or(planned.origin.as_ref());
             return node.is_some_and(|node| before.needed_no_start(after, &planned.resource, node));
+        }
+        if planned.action == Verb::Promote
+            && planned.destination.iter().chain(&planned.origin).any(|node| after.is_only_probed(&planned.resource, node))
+        {
+            return true;
         }
         // Without fencing, a service leaves a lost node with no trace there.
         let is_online = |name: &String| end.nodes.iter().any(|node| node.name == *name && node.online);

@@ -1,0 +1,83 @@
+//! Restarts that a user asks for, or that changed parameters need. The scheduler plans both from the digests in the histories.
+
+use std::collections::BTreeSet;
+
+use pengine::KeptPrimaries;
+use pengine_control::{Problem, ProblemKind, Refusal, Version};
+
+use super::document::base_name;
+use super::shared::SharedChange;
+use super::status_change::{StatusChange, last_demotion};
+use super::{Core, Forget, Rehearsal, StateChange};
+
+impl Core {
+    /// Makes sure that outdated parameters restart the instances of these primitives, on all nodes or on one.
+    pub(super) fn prepare_restart(&mut self, primitives: &[String], only: Option<&str>) {
+        if only.is_none() {
+            self.commands.restart_after_start(primitives);
+        }
+        let is_meant =
+            |node: &str, name: &str| only.is_none_or(|only| only == node) && primitives.iter().any(|id| id == base_name(name));
+        self.record_as_starts(self.demoted_instances().into_iter().filter(|(node, name)| is_meant(node, name)).collect());
+    }
+
+    /// Lets a new configuration reach demoted instances, too (EXEC-24). A demotion that is under way counts when it has ended.
+    pub(super) fn compare_demoted_instances(&mut self) {
+        let configuration = Some(Version { num_updates: 0, ..self.document.version() });
+        if self.compared_configuration == configuration {
+            return;
+        }
+        if self.commands.iter().next().is_none() {
+            self.compared_configuration = configuration;
+        }
+        let mut demoted = self.demoted_instances();
+        if !demoted.is_empty() {
+            // A start would end the failure, and with it the recovery.
+            let failed = self.active_in(self.document.cib()).into_iter().filter(|instance| instance.failed);
+            let failed: BTreeSet<String> = failed.map(|instance| base_name(&instance.name).to_owned()).collect();
+            demoted.retain(|(_, name)| !failed.contains(base_name(name)));
+        }
+        self.record_as_starts(demoted);
+    }
+
+    /// The node and the name of each instance whose last operation was a demotion.
+    fn demoted_instances(&self) -> Vec<(String, String)> {
+        let demoted = self.document.histories().filter(|(_, history)| last_demotion(*history).is_some());
+        demoted.filter_map(|(node, history)| Some((node.to_owned(), history.id()?.to_owned()))).collect()
+    }
+
+    /// The scheduler compares the parameters of a start, but not those of a demotion.
+    fn record_as_starts(&mut self, demoted: Vec<(String, String)>) {
+        for (node, resource) in demoted {
+            self.share(SharedChange::Status(StatusChange::DemotionAsStart { node, resource }));
+        }
+    }
+
+    /// Fails if a restart would get stuck half way, because something that the cluster can't stop is in the way.
+    pub(super) fn check_restarts(&self, changes: &[StateChange]) -> Result<(), Refusal> {
+        let restarts = || {
+            changes.iter().filter_map(|change| match change {
+                StateChange::Forgotten { primitives, node, what: Forget::Parameters } => Some((change, primitives, node)),
+                _ => None,
+            })
+        };
+        if restarts().next().is_none() || self.active_in(self.document.cib()).iter().all(|instance| instance.managed) {
+            return Ok(());
+        }
+        let mut rehearsal = Rehearsal::of(self);
+        for (change, primitives, node) in restarts() {
+            rehearsal.core.prepare_restart(primitives, node.as_deref());
+            rehearsal.core.change_state(change.clone());
+        }
+        rehearsal.core.request_decision("a restart is tried");
+        rehearsal.settle()?;
+        let (after, known) = (&rehearsal.core, self.health().problems);
+        let is_new = |problem: &Problem| problem.kind == ProblemKind::BlockedResource && !known.contains(problem);
+        let Some(Problem { text, cause, .. }) = after.health().problems.into_iter().find(is_new) else { return Ok(()) };
+        let holds = KeptPrimaries::of(after.document.cib(), &after.engine_settings()).is_some_and(|kept| !kept.holds.is_empty());
+        if rehearsal.work.is_empty() && !holds {
+            return Ok(());
+        }
+        Err(Refusal::Invalid { reason: format!("nothing was changed, because the restart would get stuck: {text}: {cause}") })
+    }
+}
