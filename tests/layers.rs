@@ -51,6 +51,7 @@ const CONTROLLER: &[&str] = &["xpath", "core", "completion", "alerts", "worker",
 const DAEMON: &[&str] = &[
     "digest",
     "term",
+    "memory",
     "core",
     "alerts",
     "worker",

@@ -95,6 +95,10 @@ pub struct Cli {
     #[arg(long, short, action = ArgAction::Count)]
     verbose: u8,
 
+    /// Save the configuration in this file as this node's newest, and start nothing; no daemon may run
+    #[arg(long, value_name = "FILE")]
+    pub(crate) import: Option<PathBuf>,
+
     /// Print the manual page, and start nothing
     #[arg(long, exclusive = true)]
     pub(crate) manual: bool,

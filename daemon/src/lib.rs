@@ -34,6 +34,7 @@ mod former_paths;
 pub mod inbox;
 #[doc(hidden)]
 pub mod membership;
+mod memory;
 #[doc(hidden)]
 pub mod mode;
 #[doc(hidden)]

@@ -21,13 +21,14 @@ use crate::cluster;
 use crate::core::{AgentCall, Attributes, Banishment, CallId, Member, Settings, Tickets, TransitionInput};
 #[cfg(feature = "corosync")]
 use crate::core::{CorosyncState, StartState};
-use crate::disk::{self, Archive, CibFile, Disk, InstanceStore, Lock, RuntimeFile, Store};
+use crate::disk::{self, Archive, CibFile, Disk, InstanceStore, Lock, RuntimeChange, RuntimeFile, RuntimeWriter, Store};
 use crate::event_loop::{Clock, EffectHandler, EventLoop, Exit};
 use crate::executor::{self, AlertRunner, Executor, ExecutorSettings};
 use crate::inbox::Inbox;
 use crate::membership::{self, Standalone};
 #[cfg(feature = "corosync")]
 use crate::membership::{Corosync, CorosyncError};
+use crate::memory;
 use crate::mode::{Mode, ModeError};
 use crate::node::{Node, Reliability};
 use crate::observability::{Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError};
@@ -118,7 +119,15 @@ fn run_daemon(cli: Cli) -> Result<ExitCode, StartError> {
         clap_mangen::Man::new(Cli::command()).section("8").render(&mut io::stdout()).map_err(StartError::io("can't write"))?;
         return Ok(ExitCode::SUCCESS);
     }
+    let import = cli.import.clone();
     let options = cli.options(&ProcessContext::of_process())?;
+    if let Some(file) = import {
+        let _lock = Lock::take(&options.state)?;
+        let (mut store, _) = Store::open(&options.state, options.generations)?;
+        let text = CibFile::new(file, &store).read()?;
+        disk::first_configuration(&mut store, None, None, &text)?;
+        return Ok(ExitCode::SUCCESS);
+    }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(StartError::io("can't begin"))?;
     let ended = runtime.block_on(async { start(&options).await?.run().await });
@@ -142,9 +151,7 @@ struct Daemon {
 struct Machine {
     executor: Executor,
     alerts: AlertRunner,
-    instances: InstanceStore,
-    tickets: RuntimeFile<Tickets>,
-    attributes: RuntimeFile<Attributes>,
+    runtime: RuntimeWriter,
     disk: Disk,
     network: Network,
 }
@@ -175,7 +182,7 @@ impl Machine {
 
 impl EffectHandler for Machine {
     fn keep_instance(&mut self, change: &InstanceChange) {
-        self.instances.keep(change);
+        self.runtime.keep(RuntimeChange::Instance(change.clone()));
     }
 
     fn call(&mut self, call: AgentCall) {
@@ -202,12 +209,12 @@ impl EffectHandler for Machine {
         if self.network.is_some() {
             self.disk.keep_tickets(tickets.clone());
         } else {
-            self.tickets.keep(tickets);
+            self.runtime.keep(RuntimeChange::Tickets(tickets.clone()));
         }
     }
 
     fn keep_attributes(&mut self, attributes: &Attributes) {
-        self.attributes.keep(attributes);
+        self.runtime.keep(RuntimeChange::Attributes(attributes.clone()));
     }
 
     fn alert(&mut self, alert: Alert) {
@@ -417,8 +424,9 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
         // The daemon has also ended if the sender was dropped.
         let _ = stop.await;
     }));
-    let machine =
-        Machine { executor, alerts, instances, tickets, attributes, disk: Disk::start(store, archive, inbox.clone()), network };
+    let runtime = RuntimeWriter::start(instances, tickets, attributes);
+    memory::lock_if_protected();
+    let machine = Machine { executor, alerts, runtime, disk: Disk::start(store, archive, inbox.clone()), network };
     let notifier = Notifier::from_environment();
     notifier.ready();
     info!(version = env!("CARGO_PKG_VERSION"), node = name, socket = %options.server.path.display(), "ready");
@@ -450,6 +458,7 @@ impl Daemon {
         }
         machine.executor.close().await;
         machine.alerts.close().await;
+        machine.runtime.close().await;
         machine.disk.close().await;
         info!("ended");
         Ok(status(0))

@@ -10,6 +10,7 @@ mod instances;
 mod lock;
 mod previous_mode;
 mod runtime_file;
+mod runtime_writer;
 mod store;
 mod term_record;
 
@@ -29,6 +30,7 @@ pub use instances::InstanceStore;
 pub use lock::{Lock, LockError};
 pub use previous_mode::PreviousMode;
 pub use runtime_file::{RUNTIME_FOLDER, RuntimeFile};
+pub(crate) use runtime_writer::{RuntimeChange, RuntimeWriter};
 pub use store::{Loaded, Skipped, Store, StoreError};
 pub use term_record::TermRecord;
 

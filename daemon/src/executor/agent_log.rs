@@ -116,10 +116,10 @@ impl<'a> AgentLog<'a> {
         let words = self.secrets.hide(&words);
         let AgentCall { resource, action, .. } = self.call;
         match level {
-            Level::Error => error!(resource, action, "{words}"),
-            Level::Warning => warn!(resource, action, "{words}"),
-            Level::Info => info!(resource, action, "{words}"),
-            Level::Debug => debug!(resource, action, "{words}"),
+            Level::Error => error!(resource, action, "{action} of {resource}: {words}"),
+            Level::Warning => warn!(resource, action, "{action} of {resource}: {words}"),
+            Level::Info => info!(resource, action, "{action} of {resource}: {words}"),
+            Level::Debug => debug!(resource, action, "{action} of {resource}: {words}"),
         }
         let mark = if entry.is_some() && level == Level::Error { reason::ERROR } else { "" };
         self.text.add(format!("{mark}{words}\n").as_bytes());

@@ -45,14 +45,15 @@ impl ConcurrencyLimits {
     }
 
     /// Waits until a call may run. The first to come is the first to run. Fencing doesn't wait for other agents: they may hang
-    /// until the node is fenced.
+    /// until the node is fenced. A systemd unit needs no agent.
     pub(super) async fn acquire(&self, call: &AgentCall) -> Permit {
         let device = match device_limit(call) {
             // Nobody closes the semaphore, so it always returns a place in the end.
             Some(limit) => self.device(&call.resource, limit).await.acquire_owned().await.ok(),
             None => None,
         };
-        let place = if is_fencing(call) { None } else { Arc::clone(&self.places).acquire_owned().await.ok() };
+        let is_free = is_fencing(call) || call.agent.class == AgentClass::Systemd;
+        let place = if is_free { None } else { Arc::clone(&self.places).acquire_owned().await.ok() };
         Permit { _device: device, place }
     }
 

@@ -1,5 +1,5 @@
-//! Starts a process without what is special about the daemon's own: its priority and its open files (EXEC-22). Services
-//! would inherit both.
+//! Starts a process without what is special about the daemon's own: its priority, its protection from the OOM killer, and its
+//! open files (EXEC-22). Services would inherit them.
 
 use std::io;
 use std::path::Path;
@@ -9,6 +9,7 @@ use rustix::process::{geteuid, getpriority_process, setpriority_process};
 use tokio::process::{Child, Command};
 
 use super::process_info::ProcessInfo;
+use crate::memory;
 
 /// The program of util-linux that runs another one with a scheduling policy.
 const CHRT: &str = "/usr/bin/chrt";
@@ -32,7 +33,7 @@ pub(super) fn spawn(command: &mut Command) -> io::Result<Child> {
     // A child gets the value of the thread that starts it. Only root can change it and change it back.
     let own = getpriority_process(None).ok().filter(|&nice| nice != 0 && geteuid().is_root());
     let own = own.filter(|_| setpriority_process(None, 0).is_ok());
-    let child = command.spawn();
+    let child = memory::unprotected(|| command.spawn());
     if let Some(Err(error)) = own.map(|nice| setpriority_process(None, nice)) {
         tracing::warn!("the daemon can't get its nice value back: {error}");
     }

@@ -8,7 +8,6 @@ mod alert;
 mod call_limits;
 mod call_record;
 mod concurrency;
-mod drop_in;
 mod environment;
 mod folders;
 mod heartbeat;
@@ -141,7 +140,12 @@ impl Context {
         if outcome.end == CallEnd::TimedOut && !outcome.unfinished.is_empty() {
             let (resource, action) = (&call.resource, &call.action);
             let unfinished: Vec<String> = outcome.unfinished.iter().map(ToString::to_string).collect();
-            tracing::warn!(resource, action, "took too long; it was ended in the middle of: {}", unfinished.join(", "));
+            tracing::warn!(
+                resource,
+                action,
+                "{action} of {resource} took too long; it was ended in the middle of: {}",
+                unfinished.join(", ")
+            );
         }
         CallResult {
             end: outcome.end,

@@ -1,4 +1,4 @@
-//! The agents that come with the daemon, for a first run and for tests on a machine that has no others.
+//! The agents that come with the daemon: two for a first run and for tests, and one for the lock manager.
 
 use std::path::Path;
 use std::{fs, io};
@@ -6,7 +6,8 @@ use std::{fs, io};
 use pengine_host::files::NewFile;
 
 /// Their names and texts, for the provider `pengine`.
-const AGENTS: [(&str, &str); 2] = [
+const AGENTS: [(&str, &str); 3] = [
+    ("Dlm", include_str!("../../agents/resource.d/pengine/Dlm")),
     ("Service", include_str!("../../agents/resource.d/pengine/Service")),
     ("Stateful", include_str!("../../agents/resource.d/pengine/Stateful")),
 ];

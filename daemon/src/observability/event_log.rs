@@ -4,19 +4,19 @@ use pengine::report::exit_text;
 use pengine_control::Happening;
 use tracing::{debug, info, warn};
 
-/// Logs an event.
+/// Logs an event. The journal shows only the message, so that names all.
 pub fn log(happening: &Happening) {
     match happening {
         Happening::Planned { number, actions, cause } => info!(transition = number, actions, "transition planned: {cause}"),
         Happening::Ended { number, complete: true } => info!(transition = number, "transition complete"),
         Happening::Ended { number, complete: false } => info!(transition = number, "transition ended before its time"),
-        Happening::Began { key, node } => debug!(operation = key, node, "began"),
-        Happening::Succeeded { key, node, took_ms } => info!(operation = key, node, took_ms, "succeeded"),
+        Happening::Began { key, node } => debug!(operation = key, node, "{key} on {node} began"),
+        Happening::Succeeded { key, node, took_ms } => info!(operation = key, node, took_ms, "{key} on {node} succeeded"),
         Happening::Failed { key, node, exit_status, reason } => {
-            warn!(operation = key, node, exit_status, "failed: {}", words(*exit_status, reason));
+            warn!(operation = key, node, exit_status, "{key} on {node} failed: {}", words(*exit_status, reason));
         }
         Happening::Configured { version, what } => info!(%version, "configuration changed: {what}"),
-        Happening::Elected { node } => info!(node, "decides from now on"),
+        Happening::Elected { node } => info!(node, "{node} decides from now on"),
         Happening::Warning { text } => warn!("{text}"),
         Happening::Stopping { leave_running: true } => info!("ends, and leaves running what runs"),
         Happening::Stopping { leave_running: false } => info!("stops what runs, and ends"),

@@ -75,7 +75,12 @@ const ENDING: &str = "deactivating";
 struct Unit {
     name: String,
     states: States,
+    folder: PathBuf,
+    additions: Additions,
 }
+
+/// The same unit as a service.
+struct Service;
 
 /// A job of this systemd.
 struct Job {
@@ -136,9 +141,16 @@ impl Manager {
 
     async fn load_unit(&self, name: &str, #[zbus(connection)] connection: &Connection) -> fdo::Result<OwnedObjectPath> {
         let path = unit_path(name);
-        let unit = Unit { name: name.to_owned(), states: Arc::clone(&self.states) };
+        let (folder, additions) = (self.units.join(format!("{name}.d")), Arc::clone(&self.additions));
+        let unit = Unit { name: name.to_owned(), states: Arc::clone(&self.states), folder, additions };
+        connection.object_server().at(&path, Service).await?;
         connection.object_server().at(&path, unit).await?;
         Ok(path)
+    }
+
+    fn get_unit_processes(&self, name: &str) -> Vec<(String, u32, String)> {
+        let is_left = self.states.lock().unwrap().contains_key(&format!("process of {name}"));
+        is_left.then(|| (String::new(), 4711, String::new())).into_iter().collect()
     }
 
     async fn start_unit(
@@ -211,18 +223,49 @@ impl Unit {
     /// The unit's file has changed since systemd read it.
     #[zbus(property)]
     fn need_daemon_reload(&self) -> bool {
-        self.states.lock().unwrap().contains_key("changed on disk")
+        let is_removed = self.additions.lock().unwrap().0.contains_key(&self.name) && !self.folder.exists();
+        is_removed || self.states.lock().unwrap().contains_key("changed on disk")
     }
 
     #[zbus(property)]
-    fn sub_state(&self) -> String {
-        "somehow".to_owned()
+    fn drop_in_paths(&self) -> Vec<String> {
+        let is_read = self.additions.lock().unwrap().0.contains_key(&self.name);
+        let files = fs::read_dir(&self.folder).into_iter().flatten().filter(|_| is_read);
+        files.map(|file| file.unwrap().path().display().to_string()).collect()
+    }
+
+    #[zbus(property)]
+    fn after(&self) -> Vec<String> {
+        Vec::new()
+    }
+
+    #[zbus(property)]
+    fn consists_of(&self) -> Vec<String> {
+        Vec::new()
     }
 
     #[zbus(property)]
     fn job(&self) -> (u32, OwnedObjectPath) {
         let is_ending = self.states.lock().unwrap().get(&self.name) == Some(&ENDING);
-        if is_ending { (7, job_path(7)) } else { (0, ObjectPath::try_from("/").unwrap().into()) }
+        if is_ending || self.name == "slow.service" { (1, job_path(1)) } else { (0, ObjectPath::try_from("/").unwrap().into()) }
+    }
+}
+
+#[interface(name = "org.freedesktop.systemd1.Service")]
+impl Service {
+    #[zbus(property, name = "Type")]
+    fn kind(&self) -> String {
+        "notify".to_owned()
+    }
+
+    #[zbus(property)]
+    fn kill_mode(&self) -> String {
+        "control-group".to_owned()
+    }
+
+    #[zbus(property, name = "Result")]
+    fn end(&self) -> String {
+        "somehow".to_owned()
     }
 }
 
@@ -314,6 +357,20 @@ async fn systemd_knows_who_manages_a_unit_as_long_as_that_is_so() {
     assert_eq!(bus.reloads(), 2);
     bench.expect(&web.repeated(), "monitor", 0).await;
     assert!(bus.addition_to("web.service").is_some());
+}
+
+/// EXEC-27: a unit has stopped only when no process of it is left.
+#[test]
+async fn a_process_that_outlives_its_unit_fails_the_stop() {
+    needs::programs(&["dbus-daemon"]);
+    let bus = Bus::new();
+    let (_systemd, states) = systemd(&bus).await;
+    let (mut bench, web) = (bench_on(&bus), Resource::new("web", "systemd:web"));
+    states.lock().unwrap().insert("process of web.service".to_owned(), "lives");
+    assert!(bench.expect(&web, "monitor", 1).await.reason.ends_with("live on: 4711"));
+    assert_eq!(bench.run(&web.clone().within(Duration::from_secs(1)), "stop").await.end, CallEnd::TimedOut);
+    states.lock().unwrap().remove("process of web.service");
+    bench.expect(&web, "stop", 0).await;
 }
 
 #[test]
