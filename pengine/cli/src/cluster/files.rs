@@ -3,14 +3,14 @@
 //! New files first lie beside the current ones. They replace them when corosync has accepted them on all machines.
 
 use std::fs::{self, File};
-use std::io::{Read as _, Write as _};
+use std::io::Read as _;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output, Stdio};
 
 use pengine_host::files::{Durability, NewFile};
 
 use super::super::{CommandError, status};
 use super::corosync_check::{self, quote};
+use super::machine::Machine;
 
 const CONFIGURATION: &str = "corosync.conf";
 const KEY: &str = "authkey";
@@ -128,9 +128,10 @@ impl Folder<'_> {
 
     fn check(&self, configuration: &str, key: &str) -> Result<(), CommandError> {
         let command = corosync_check::command(&self.path(configuration), &self.path(key));
-        let output = self.shell(&command, b"")?;
+        let machine = Machine { address: self.address };
+        let output = machine.shell(&command, b"")?;
         if output.status.code() != Some(corosync_check::REFUSED) {
-            return self.result(&command, output).map(drop);
+            return machine.result(&command, output).map(drop);
         }
         match corosync_check::refusal_reason(&String::from_utf8_lossy(&output.stderr), self.directory) {
             None => Ok(()),
@@ -160,46 +161,7 @@ impl Folder<'_> {
     }
 
     fn run(&self, command: &str, input: &[u8]) -> Result<Vec<u8>, CommandError> {
-        let output = self.shell(command, input)?;
-        self.result(command, output)
-    }
-
-    fn result(&self, command: &str, Output { status, stdout, stderr }: Output) -> Result<Vec<u8>, CommandError> {
-        if status.success() { Ok(stdout) } else { Err(self.failure(command, String::from_utf8_lossy(&stderr).trim())) }
-    }
-
-    fn failure(&self, command: &str, reason: &str) -> CommandError {
-        match self.address {
-            Some(address) => {
-                CommandError::new(status::DISCONNECTED, format_args!("can't run '{command}' on {address} by ssh: {reason}"))
-            }
-            None => CommandError::new(status::CANNOT_WRITE, format_args!("can't run '{command}': {reason}")),
-        }
-    }
-
-    /// Runs a command in a shell on the machine.
-    fn shell(&self, command: &str, input: &[u8]) -> Result<Output, CommandError> {
-        let mut program = match self.address {
-            Some(address) => {
-                let mut ssh = Command::new("ssh");
-                ssh.args(["-o", "BatchMode=yes", "--", address, command]);
-                ssh
-            }
-            None => {
-                let mut shell = Command::new("sh");
-                shell.args(["-c", command]);
-                shell
-            }
-        };
-        let mut run = || {
-            let mut child = program.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
-            if let Some(mut stdin) = child.stdin.take() {
-                // A command that doesn't read its input prints the reason.
-                let _ = stdin.write_all(input);
-            }
-            child.wait_with_output()
-        };
-        run().map_err(|error| self.failure(command, &error.to_string()))
+        Machine { address: self.address }.run(command, input)
     }
 }
 

@@ -1,10 +1,14 @@
-//! `pengine cluster`: creates the configuration of corosync, and copies it to all nodes.
+//! `pengine cluster`: works on the machines of a cluster, by ssh.
 
 pub(super) mod converted;
 mod corosync_check;
 mod corosync_conf;
+mod doctor;
 mod files;
+mod handover;
+mod machine;
 mod node;
+mod setup;
 
 use std::path::{Path, PathBuf};
 
@@ -12,6 +16,8 @@ use clap::{Args, Subcommand};
 
 use self::corosync_conf::Section;
 use self::files::{Files, Folder};
+use self::handover::{Handover, Kind, Manager};
+use self::machine::{Machine, Member};
 use self::node::{Node, NodeError};
 use super::live::node_removal;
 use super::output::print_stdout;
@@ -35,9 +41,12 @@ Examples:
   Show which files would be written:
     pengine cluster propagate --dry-run
   Add a third machine; this one is carol:
-    pengine cluster join 192.0.2.11 --address 192.0.2.13";
+    pengine cluster join 192.0.2.11 --address 192.0.2.13
+  Take a running cluster over from Pacemaker:
+    pengine cluster adopt --dry-run
+    pengine cluster adopt";
 
-/// Create a cluster: write the configuration and key of corosync, and copy them to the other nodes
+/// Create a cluster, add and remove its machines, check them, and take over from Pacemaker
 ///
 /// The program uses ssh to reach other nodes at the addresses in corosync.conf. It doesn't ask for passwords.
 #[derive(Debug, Args)]
@@ -88,6 +97,14 @@ enum ClusterCommand {
         /// The node's name; it must be off, or have left in order
         node: String,
     },
+    /// Replace a running Pacemaker by pengined on all nodes, while services go on
+    Adopt,
+    /// Replace pengined by Pacemaker on all nodes, with the present configuration, while services go on
+    HandBack,
+    /// Restart pengined on this machine while its services go on, for example after an upgrade
+    RestartDaemon,
+    /// Check on all nodes what no CIB shows: agents, secrets, units, fence devices, and the times of corosync, watchdog and sbd
+    Doctor,
 }
 
 impl ClusterArgs {
@@ -97,6 +114,14 @@ impl ClusterArgs {
             ClusterCommand::Init { name, force, nodes } => self.init(name, nodes, *force),
             ClusterCommand::Join { member, address, force } => self.join(member, address, *force),
             ClusterCommand::Remove { node } => self.remove(node, socket),
+            ClusterCommand::Adopt => Handover::new(Kind::Adopt, &self.members(&self.nodes()?)?)?.run(self.dry_run),
+            ClusterCommand::HandBack => Handover::new(Kind::HandBack, &self.members(&self.nodes()?)?)?.run(self.dry_run),
+            ClusterCommand::RestartDaemon => {
+                let (name, machine) =
+                    (Manager::Pengined.node_name(Machine { address: None }).or_else(|_| self.here())?, Machine { address: None });
+                Handover::new(Kind::RestartDaemon, &[Member { name: &name, machine }])?.run(self.dry_run)
+            }
+            ClusterCommand::Doctor => return doctor::run(&self.members(&self.nodes()?)?),
             ClusterCommand::Propagate => {
                 let files = self.folder(None).read()?;
                 let nodes = parse(&files)?.nodes();
@@ -199,6 +224,21 @@ impl ClusterArgs {
             node_removal::remove_node(socket, name)?;
         }
         print_line(&format!("Removed {name}. Next: disable corosync and pengined there, so that they don't start again"))
+    }
+
+    /// The nodes in corosync's list. A machine that is alone has only itself.
+    fn nodes(&self) -> Result<Vec<Node>, CommandError> {
+        match self.folder(None).current_configuration().filter(|text| is_in_use(text)) {
+            Some(configuration) => Ok(parse(&Files { configuration, key: Vec::new() })?.nodes()),
+            None => Ok(vec![Node::new(&self.here()?, Vec::new()).map_err(usage)?]),
+        }
+    }
+
+    fn members<'a>(&self, nodes: &'a [Node]) -> Result<Vec<Member<'a>>, CommandError> {
+        self.check_contains_this_machine(nodes)?;
+        let here = self.here()?;
+        let machine = |node: &'a Node| Machine { address: Some(node.address()).filter(|_| !node.is_host(&here)) };
+        Ok(nodes.iter().map(|node| Member { name: &node.name, machine: machine(node) }).collect())
     }
 
     /// Returns the name of this machine in the cluster.

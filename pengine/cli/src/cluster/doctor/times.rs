@@ -1,0 +1,140 @@
+//! Checks that corosync, the quorum device, the watchdog, sbd and fencing fit each other (STON-12, STON-14).
+
+use pengine::cib::{NextChange, Options, RuleInput, is_true, parse_interval_ms};
+use pengine::{Cib, Settings, Snapshot};
+
+use super::super::super::real_now;
+use super::super::handover::Manager;
+use super::super::setup::Setup;
+
+pub(super) fn problems(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String> {
+    let mut problems = Vec::new();
+    let has_own_watchdog = manager == Manager::Pengined && setup.has_option("--watchdog");
+    if has_own_watchdog {
+        problems.extend(of_watchdog(setup));
+    }
+    if manager == Manager::Pengined {
+        problems.extend(setup.sbd_obstacle().map(str::to_owned));
+    }
+    if setup.is_active("sbd") && setup.sbd_disks() > 0 {
+        problems.extend(of_sbd(setup, cib, manager));
+    }
+    problems
+}
+
+fn of_watchdog(setup: &Setup) -> Vec<String> {
+    let mut problems = Vec::new();
+    if setup.text("two-node") == "1" {
+        problems.push("with two_node both nodes keep quorum, so a watchdog can't fence; add a quorum device".to_owned());
+    }
+    let Some(watchdog_s) = setup.number("watchdog-s") else {
+        problems.push("the watchdog of --watchdog doesn't exist, or doesn't tell its timeout".to_owned());
+        return problems;
+    };
+    if let Some(sync_ms) = setup.number("sync-timeout-ms").filter(|&sync_ms| watchdog_s * 1000 < sync_ms) {
+        problems
+            .push(format!("the watchdog's timeout ({watchdog_s} s) is below the quorum device's sync_timeout ({sync_ms} ms)"));
+    }
+    let pause_ms = setup.number("token-ms").zip(setup.number("consensus-ms")).map(|(token, consensus)| token + consensus);
+    if let Some(pause_ms) = pause_ms.filter(|&pause_ms| watchdog_s * 1000 <= pause_ms) {
+        problems.push(format!(
+            "the watchdog's timeout ({watchdog_s} s) isn't above corosync's token plus consensus ({pause_ms} ms), so a healthy node may reset"
+        ));
+    }
+    problems
+}
+
+fn of_sbd(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String> {
+    let mut problems = Vec::new();
+    if manager == Manager::Pengined {
+        if setup.sbd_disks() < 3 {
+            problems.push(format!("sbd has {} of three disks, so the loss of one resets all nodes", setup.sbd_disks()));
+        }
+        if ["sbd-pacemaker", "sbd-sync"].iter().any(|name| setup.text(name).is_empty() || is_true(setup.text(name))) {
+            problems.push("sbd waits for Pacemaker; set SBD_PACEMAKER=no and SBD_SYNC_RESOURCE_STARTUP=no".to_owned());
+        }
+    }
+    let (Some(watchdog_s), Some(wait_s)) = (setup.number("sbd-watchdog-s"), setup.number("sbd-msgwait-s")) else {
+        problems.push("the header of sbd's first disk can't be read".to_owned());
+        return problems;
+    };
+    if wait_s <= watchdog_s {
+        problems.push(format!(
+            "sbd's msgwait ({wait_s} s) isn't above its watchdog's timeout ({watchdog_s} s), so fencing ends too early"
+        ));
+    }
+    let short = sbd_timeouts(cib).into_iter().filter(|&(_, timeout_ms)| timeout_ms <= wait_s * 1000);
+    problems.extend(
+        short.map(|(id, ms)| {
+            format!("fencing by {id} times out after {} s, before sbd's msgwait ({wait_s} s) is over", ms / 1000)
+        }),
+    );
+    problems
+}
+
+/// The devices of `fence_sbd`, each with the time that it gets for fencing.
+fn sbd_timeouts(cib: &Cib) -> Vec<(String, u64)> {
+    let input = RuleInput { now: real_now(), ..RuleInput::default() };
+    let options = Options::read(cib, &input, true, &mut NextChange::default());
+    let (default_ms, action) =
+        (parse_interval_ms(options.text("fencing-timeout")).unwrap_or(0).into(), options.text("fencing-action"));
+    let devices = Snapshot::read(cib, &Settings { now: real_now(), ..Settings::default() }).fence_devices();
+    let of_sbd = devices.into_iter().filter(|device| device.agent == "fence_sbd");
+    of_sbd
+        .map(|device| {
+            let own = device.parameters.get(&format!("pcmk_{action}_timeout")).and_then(|text| parse_interval_ms(text));
+            (device.id, own.map_or(default_ms, u64::from))
+        })
+        .collect()
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    fn found(setup: &str) -> Vec<String> {
+        let cib = Cib::parse(
+            r#"<cib validate-with="pacemaker-4.0"><configuration><crm_config/><nodes><node id="1" uname="a"/></nodes>
+               <resources><primitive id="disks" class="stonith" type="fence_sbd"/></resources><constraints/></configuration></cib>"#,
+        );
+        problems(&Setup::parse(&setup.replace(", ", "\n")), &cib.unwrap(), Manager::Pengined)
+    }
+
+    fn assert_finds(good: &str, changes: &[(&str, &str)]) {
+        assert_eq!(found(good), [""; 0]);
+        for (change, words) in changes {
+            let found = found(&format!("{good}, {change}"));
+            assert!(matches!(&found[..], [only] if only.contains(words)), "{change}: {found:?}");
+        }
+    }
+
+    /// STON-12: a watchdog needs a quorum that only one partition can have.
+    #[test]
+    fn a_watchdog_must_fit_the_quorum() {
+        assert_finds(
+            "options=--watchdog /dev/watchdog0, watchdog-s=30, token-ms=3000, consensus-ms=3600, sync-timeout-ms=30000",
+            &[
+                ("two-node=1", "two_node"),
+                ("watchdog-s=15", "sync_timeout"),
+                ("token-ms=30000", "consensus"),
+                ("watchdog-s=", "exist"),
+            ],
+        );
+    }
+
+    /// STON-14: sbd can't ask `pengined`, so it needs three disks, and fencing must outlast `msgwait`.
+    #[test]
+    fn sbd_must_work_without_pacemaker() {
+        assert_finds(
+            "sbd-active=active, sbd-disks=a;b;c, sbd-pacemaker=no, sbd-sync=no, sbd-watchdog-s=15, sbd-msgwait-s=30",
+            &[
+                ("sbd-disks=a", "1 of three"),
+                ("sbd-disks=", "without disks"),
+                ("sbd-pacemaker=", "SBD_PACEMAKER"),
+                ("sbd-msgwait-s=15", "too early"),
+                ("sbd-msgwait-s=60", "fencing by disks times out"),
+            ],
+        );
+    }
+}

@@ -1,0 +1,84 @@
+//! The two cluster managers. Both answer to Pacemaker's tools.
+
+use pengine::Cib;
+
+use super::super::super::{CommandError, status};
+use super::super::corosync_check::quote;
+use super::super::machine::Machine;
+
+/// Where Pacemaker saves its configuration.
+const PACEMAKER_FOLDER: &str = "/var/lib/pacemaker/cib";
+
+/// A program that runs a cluster.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::cluster) enum Manager {
+    Pacemaker,
+    Pengined,
+}
+
+impl Manager {
+    /// The name of its unit.
+    pub(in crate::cluster) fn unit(self) -> &'static str {
+        match self {
+            Self::Pacemaker => "pacemaker",
+            Self::Pengined => "pengined",
+        }
+    }
+
+    /// Calls its tools, and returns their output.
+    pub(super) fn tools(self, machine: Machine<'_>, command: &str) -> Result<String, CommandError> {
+        match self {
+            Self::Pacemaker => machine.text(command),
+            Self::Pengined => machine.text(&format!("PATH=/var/lib/pengine/tools:$PATH; {command}")),
+        }
+    }
+
+    /// The CIB of the running cluster.
+    pub(in crate::cluster) fn cib(self, machine: Machine<'_>) -> Result<Cib, CommandError> {
+        Cib::parse(self.tools(machine, "cibadmin --query")?).map_err(|error| CommandError::new(status::UNREADABLE, error))
+    }
+
+    /// The name that a machine has in the running cluster.
+    pub(in crate::cluster) fn node_name(self, machine: Machine<'_>) -> Result<String, CommandError> {
+        self.tools(machine, "crm_node --name").map(|name| name.trim().to_owned())
+    }
+
+    /// The text of the file with which it starts on a machine. This changes nothing there.
+    pub(super) fn file_of(self, machine: Machine<'_>, cib: &Cib) -> Result<Vec<u8>, CommandError> {
+        let mut cib = cib.clone();
+        if let Some(state) = cib.root().child("status").map(|state| state.element_id()) {
+            cib.tree_mut().remove(state);
+        }
+        if self == Self::Pengined {
+            return Ok(cib.to_xml().into_bytes());
+        }
+        pengine_controller::core::use_old_option_names(&mut cib);
+        let section = cib.root().child("configuration").map(pengine::cib::write_xml).unwrap_or_default();
+        // Pacemaker's own tool writes the file, so it is valid for that version. The schema that the user had comes first.
+        let write = |schema: &str| {
+            let script = format!(
+                "CIB_file=$(mktemp) && trap 'rm -f $CIB_file' EXIT && cibadmin --empty {schema} >$CIB_file && export CIB_file && \
+                 cibadmin --replace --scope configuration --xml-pipe >&2 && cat $CIB_file"
+            );
+            machine.run(&script, section.as_bytes())
+        };
+        let saved = machine
+            .text(&format!(r#"sed -n 's/^<cib .*validate-with="\([^"]*\)".*/\1/p' {PACEMAKER_FOLDER}/cib.xml || true"#))?;
+        match saved.trim() {
+            "" => write(""),
+            schema => write(&quote(schema)).or_else(|_| write("")),
+        }
+    }
+
+    /// Saves such a file on a machine where it doesn't run. Its earlier configurations stay as copies.
+    pub(super) fn import(self, machine: Machine<'_>, file: &[u8]) -> Result<(), CommandError> {
+        let script = match self {
+            Self::Pengined => "pengined --import /dev/stdin".to_owned(),
+            Self::Pacemaker => format!(
+                "cd {PACEMAKER_FOLDER} && old=$(mktemp -d before-hand-back.XXXXXX) && find . -maxdepth 1 -name 'cib*' -exec mv {{}} $old ';' && \
+                 umask 077 && cat >cib.xml && chown hacluster:haclient cib.xml && sync"
+            ),
+        };
+        machine.run(&script, file).map(drop)
+    }
+}

@@ -1,0 +1,257 @@
+//! Replaces or restarts the cluster manager while services go on: `pengine cluster adopt`, `hand-back` and `restart-daemon`.
+//!
+//! Each step looks at what is there, so a handover can be run again after an interruption.
+
+mod manager;
+mod obstacles;
+mod record;
+mod state;
+
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use pengine::Cib;
+
+pub(super) use self::manager::Manager;
+use self::record::Record;
+use self::state::MAINTENANCE;
+use super::super::{CommandError, status};
+use super::machine::{Machine, Member};
+use super::print_line;
+use super::setup::Setup;
+
+/// How long a cluster may take to become quiet, and how often to look.
+const PATIENCE: Duration = Duration::from_secs(600);
+const PAUSE: Duration = Duration::from_secs(1);
+/// The machine where the command runs.
+const HERE: Machine<'static> = Machine { address: None };
+
+/// A kind of handover.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kind {
+    Adopt,
+    HandBack,
+    RestartDaemon,
+}
+
+/// A handover on some machines.
+#[derive(Debug)]
+pub(super) struct Handover<'a> {
+    from: Manager,
+    to: Manager,
+    record: Record,
+    /// Each with its setup before the first step.
+    members: Vec<(Member<'a>, Setup)>,
+}
+
+impl<'a> Handover<'a> {
+    pub(super) fn new(kind: Kind, members: &[Member<'a>]) -> Result<Self, CommandError> {
+        let (from, to, name) = match kind {
+            Kind::Adopt => (Manager::Pacemaker, Manager::Pengined, "adopt"),
+            Kind::HandBack => (Manager::Pengined, Manager::Pacemaker, "hand-back"),
+            Kind::RestartDaemon => (Manager::Pengined, Manager::Pengined, "restart-daemon"),
+        };
+        let members = members.iter().map(|member| Ok((*member, Setup::of(member.machine)?)));
+        Ok(Self { from, to, record: Record(name), members: members.collect::<Result<_, CommandError>>()? })
+    }
+
+    pub(super) fn run(&self, is_dry_run: bool) -> Result<(), CommandError> {
+        let goes_on = self.may_go_on()?;
+        if !self.is_restart() && self.runs_everywhere(self.to) && !goes_on {
+            return print_line(&format!("Nothing to do: {} runs on all nodes", self.to.unit()));
+        }
+        if !goes_on {
+            self.check()?;
+        }
+        if is_dry_run {
+            return print_line(&self.steps());
+        }
+        let steps = || {
+            let frozen = match self.record.frozen().filter(|_| goes_on) {
+                Some(frozen) => frozen,
+                None => self.freeze()?,
+            };
+            self.swap(&frozen)?;
+            self.restore(&frozen)
+        };
+        let cib = steps().map_err(|error| {
+            let next = "No service was touched, but the cluster may be in maintenance. Repair this, and run the command again";
+            CommandError::new(error.status, format_args!("{}. {next}", error.message))
+        })?;
+        self.finish(&cib)
+    }
+
+    fn is_restart(&self) -> bool {
+        self.from == self.to
+    }
+
+    fn names(&self) -> Vec<&str> {
+        self.members.iter().map(|(member, _)| member.name).collect()
+    }
+
+    fn runs_everywhere(&self, manager: Manager) -> bool {
+        self.members.iter().all(|(_, setup)| setup.is_active(manager.unit()))
+    }
+
+    /// Whether an earlier run has begun to swap the managers, and its maintenance still holds.
+    fn may_go_on(&self) -> Result<bool, CommandError> {
+        if self.record.frozen().is_none() || !self.is_restart() && self.runs_everywhere(self.from) {
+            return Ok(false);
+        }
+        for (member, setup) in &self.members {
+            for manager in [self.from, self.to].into_iter().filter(|manager| setup.is_active(manager.unit())) {
+                if !state::is_in_maintenance(&manager.cib(member.machine)?) {
+                    return Ok(false);
+                }
+            }
+        }
+        Ok(true)
+    }
+
+    /// Names all that stands in the way, before anything changes.
+    fn check(&self) -> Result<(), CommandError> {
+        let mut found = Vec::new();
+        for (member, setup) in &self.members {
+            let idle = (!setup.is_active(self.from.unit())).then(|| format!("{} doesn't run", self.from.unit()));
+            let others = if self.is_restart() { Vec::new() } else { obstacles::on_machine(setup, self.to) };
+            found.extend(idle.into_iter().chain(others).map(|obstacle| format!("{}: {obstacle}", member.name)));
+        }
+        if self.runs_everywhere(self.from) {
+            let cib = self.from.cib(HERE)?;
+            found.extend(self.unrest(&cib).map(|unrest| format!("the cluster isn't quiet: {unrest}")));
+            if !self.is_restart() {
+                found.extend(obstacles::in_configuration(&cib, self.to));
+            }
+            for (member, _) in self.members.iter().filter(|(_, setup)| !self.is_restart() && setup.is_installed(self.to.unit())) {
+                let refusal = self.to.file_of(member.machine, &cib).err();
+                found.extend(
+                    refusal.map(|error| format!("{}: Pacemaker refuses the configuration: {}", member.name, error.message)),
+                );
+            }
+        }
+        if found.is_empty() {
+            return Ok(());
+        }
+        Err(CommandError::new(
+            status::INCOMPLETE,
+            format_args!("nothing was changed, because of this:\n  * {}", found.join("\n  * ")),
+        ))
+    }
+
+    fn steps(&self) -> String {
+        let (from, to, nodes) = (self.from.unit(), self.to.unit(), self.names().join(", "));
+        let swap = if self.is_restart() {
+            format!("Restart {to} on {nodes}")
+        } else {
+            format!("Stop {from} on {nodes}, and start {to} there with the present configuration")
+        };
+        format!(
+            "Nothing stands in the way. The steps would be:\n1. Put the cluster into maintenance; services go on\n2. {swap}\n\
+             3. Wait for the probes, and restore transient attributes and tickets\n4. End the maintenance, if that changes no service"
+        )
+    }
+
+    /// Begins the maintenance. Returns the CIB when the cluster has come to rest.
+    fn freeze(&self) -> Result<Cib, CommandError> {
+        if !state::is_in_maintenance(&self.from.cib(HERE)?) {
+            print_line("Putting the cluster into maintenance")?;
+            Record::clear()?;
+            self.record.keep_own_maintenance()?;
+            self.from.tools(HERE, &format!("crm_attribute --name {MAINTENANCE} --update true"))?;
+        }
+        let cib = self.wait_until_quiet(self.from)?;
+        if !state::is_in_maintenance(&cib) {
+            return Err(CommandError::new(status::INCOMPLETE, format_args!("another setting or a rule overrides {MAINTENANCE}")));
+        }
+        self.record.keep_frozen(&cib)?;
+        Ok(cib)
+    }
+
+    fn swap(&self, frozen: &Cib) -> Result<(), CommandError> {
+        let (from, to) = (self.from.unit(), self.to.unit());
+        if self.is_restart() {
+            print_line(&format!("Restarting {to}"))?;
+            return HERE.text(&format!("systemctl daemon-reload && systemctl restart {to}")).map(drop);
+        }
+        // No new manager starts before all old ones have ended, and none starts at a boot before it has the configuration.
+        for (member, _) in &self.members {
+            print_line(&format!("Stopping {from} on {}", member.name))?;
+            member.machine.text(&format!("systemctl stop {from}"))?;
+        }
+        for (member, _) in self.members.iter().filter(|(_, setup)| !setup.is_active(to)) {
+            self.to.import(member.machine, &self.to.file_of(member.machine, frozen)?)?;
+        }
+        for (member, _) in &self.members {
+            print_line(&format!("Starting {to} on {}", member.name))?;
+            let at_boot =
+                format!("if systemctl --quiet is-enabled {from}; then systemctl enable {to} && systemctl disable {from}; fi");
+            member
+                .machine
+                .text(&format!("{at_boot} && systemctl add-wants pengined.service corosync.service && systemctl start {to}"))?;
+        }
+        Ok(())
+    }
+
+    /// Tells the new manager what no probe finds out. Returns its CIB after that.
+    fn restore(&self, frozen: &Cib) -> Result<Cib, CommandError> {
+        print_line("Waiting for the probes")?;
+        let lost = |cib: &Cib| {
+            // In a restart the other nodes keep the tickets, and may revoke one.
+            let tickets = if self.is_restart() { Vec::new() } else { state::lost_tickets(frozen, cib) };
+            [state::lost_attributes(frozen, cib, &self.names()), tickets].concat()
+        };
+        for command in lost(&self.wait_until_quiet(self.to)?) {
+            self.to.tools(HERE, &command)?;
+        }
+        self.wait(self.to, |cib| {
+            self.unrest(cib).or_else(|| lost(cib).pop().map(|command| format!("'{command}' has no effect yet")))
+        })
+    }
+
+    fn finish(&self, cib: &Cib) -> Result<(), CommandError> {
+        let (to, work) = (self.to.unit(), state::work_after_maintenance(cib));
+        let end = format!("crm_attribute --name {MAINTENANCE} --delete");
+        let by_hand = if self.to == Manager::Pengined { format!("pengine property {MAINTENANCE}=false") } else { end.clone() };
+        if !self.record.owns_maintenance() {
+            Record::clear()?;
+            return print_line(&format!("{to} runs. The cluster was in maintenance before, and stays so until '{by_hand}'"));
+        }
+        if !work.is_empty() {
+            let problem = format_args!(
+                "{to} runs, but the cluster stays in maintenance, because it would then do this:\n  * {}\n'pengine explain' says why. \
+                 Repair that and run the command again, or accept it with '{by_hand}'",
+                work.join("\n  * ")
+            );
+            return Err(CommandError::new(status::INCOMPLETE, problem));
+        }
+        print_line("The plan changes no service. Ending the maintenance")?;
+        self.to.tools(HERE, &end)?;
+        Record::clear()?;
+        self.wait_until_quiet(self.to)?;
+        print_line(&format!("{to} runs the cluster"))
+    }
+
+    fn unrest(&self, cib: &Cib) -> Option<String> {
+        state::unrest(cib, &self.names())
+    }
+
+    fn wait_until_quiet(&self, manager: Manager) -> Result<Cib, CommandError> {
+        self.wait(manager, |cib| self.unrest(cib))
+    }
+
+    /// Waits until nothing is amiss in the CIB of a manager, which may still be starting.
+    fn wait(&self, manager: Manager, amiss: impl Fn(&Cib) -> Option<String>) -> Result<Cib, CommandError> {
+        let end = Instant::now() + PATIENCE;
+        loop {
+            sleep(PAUSE);
+            let reason = match manager.cib(HERE).map(|cib| (amiss(&cib), cib)) {
+                Ok((None, cib)) => return Ok(cib),
+                Ok((Some(reason), _)) => reason,
+                Err(error) => error.message,
+            };
+            if Instant::now() > end {
+                return Err(CommandError::new(status::INCOMPLETE, format_args!("the cluster doesn't come to rest: {reason}")));
+            }
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! Reads how a machine is set up: its units, corosync, its watchdog and sbd.
+
+use std::collections::BTreeMap;
+
+use super::super::CommandError;
+use super::machine::Machine;
+
+/// Prints lines of the form `name=value`.
+const SCRIPT: &str = include_str!("setup.sh");
+
+/// What no CIB shows about a machine.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Setup(BTreeMap<String, String>);
+
+impl Setup {
+    pub(super) fn of(machine: Machine<'_>) -> Result<Self, CommandError> {
+        Ok(Self::parse(&String::from_utf8_lossy(&machine.run("sh -s", SCRIPT.as_bytes())?)))
+    }
+
+    pub(super) fn parse(text: &str) -> Self {
+        let pairs = text.lines().filter_map(|line| line.split_once('='));
+        Self(pairs.map(|(name, value)| (name.to_owned(), value.trim().to_owned())).collect())
+    }
+
+    pub(super) fn text(&self, name: &str) -> &str {
+        self.0.get(name).map_or("", String::as_str)
+    }
+
+    pub(super) fn number(&self, name: &str) -> Option<u64> {
+        self.text(name).parse().ok()
+    }
+
+    pub(super) fn is_installed(&self, unit: &str) -> bool {
+        self.text(&format!("{unit}-loaded")) == "loaded"
+    }
+
+    pub(super) fn is_active(&self, unit: &str) -> bool {
+        self.text(&format!("{unit}-active")) == "active"
+    }
+
+    pub(super) fn is_enabled(&self, unit: &str) -> bool {
+        self.text(&format!("{unit}-enabled")) == "enabled"
+    }
+
+    /// Whether `pengined` is started with this option.
+    pub(super) fn has_option(&self, option: &str) -> bool {
+        self.text("options").split([' ', '=', '"', '\'']).any(|word| word == option)
+    }
+
+    pub(super) fn sbd_disks(&self) -> usize {
+        self.text("sbd-disks").split(';').filter(|disk| !disk.trim().is_empty()).count()
+    }
+
+    /// Why `pengined` must not run beside this machine's sbd.
+    pub(super) fn sbd_obstacle(&self) -> Option<&'static str> {
+        if self.is_active("sbd") && self.sbd_disks() == 0 {
+            Some("sbd runs without disks, and then protects nothing under pengined; give it disks, or use 'pengined --watchdog'")
+        } else if self.is_enabled("sbd") && !self.is_active("sbd") && self.is_active("corosync") {
+            Some("sbd is enabled but doesn't run, so pengined doesn't start; repair or disable sbd")
+        } else {
+            None
+        }
+    }
+}

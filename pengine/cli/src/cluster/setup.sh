@@ -1,0 +1,45 @@
+#!/bin/sh
+# Prints how this machine is set up, as lines of the form name=value. A value is empty if it is unknown.
+exec 2>/dev/null
+
+for unit in pengined pacemaker corosync sbd; do
+  echo "$unit-loaded=$(systemctl show --property=LoadState --value "$unit.service")"
+  echo "$unit-active=$(systemctl is-active "$unit.service")"
+  echo "$unit-enabled=$(systemctl is-enabled "$unit.service")"
+done
+
+# Prints the last value of a variable in some files, without quotes.
+setting() {
+  name=$1
+  shift
+  sed -n "s/^ *$name=//p" "$@" | tail -n 1 | tr -d "\"'"
+}
+
+options=$(setting PENGINED_OPTIONS /etc/default/pengined)
+echo "options=$options"
+watchdog=$(echo "$options" | sed -n 's/.*--watchdog[= ] *\([^ ]*\).*/\1/p')
+if [ -n "$watchdog" ]; then
+  watchdog=${watchdog##*/}
+  [ "$watchdog" != watchdog ] || watchdog=watchdog0
+  echo "watchdog-s=$(cat "/sys/class/watchdog/$watchdog/timeout")"
+fi
+
+corosync_value() { corosync-cmapctl -g "$1" | sed -n 's/.* = //p'; }
+echo "corosync-files=$(cat /etc/corosync/corosync.conf /etc/corosync/authkey | sha256sum)"
+echo "token-ms=$(corosync_value runtime.config.totem.token)"
+echo "consensus-ms=$(corosync_value runtime.config.totem.consensus)"
+echo "two-node=$(corosync_value quorum.two_node)"
+if [ -n "$(corosync_value quorum.device.model)" ]; then
+  sync=$(corosync_value quorum.device.sync_timeout)
+  echo "sync-timeout-ms=${sync:-30000}"
+fi
+
+sbd_setting() { setting "$1" /etc/default/sbd /etc/sysconfig/sbd; }
+disks=$(sbd_setting SBD_DEVICE)
+echo "sbd-disks=$disks"
+echo "sbd-pacemaker=$(sbd_setting SBD_PACEMAKER)"
+echo "sbd-sync=$(sbd_setting SBD_SYNC_RESOURCE_STARTUP)"
+if [ -n "$disks" ]; then
+  timeout 20 sbd -d "${disks%%;*}" dump </dev/null | sed -n 's/^Timeout (\(watchdog\|msgwait\)) *: /sbd-\1-s=/p'
+fi
+exit 0
