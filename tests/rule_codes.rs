@@ -119,9 +119,6 @@ fn comments_say_rules_in_words() {
     });
 }
 
-/// The rules about sbd. No test has a machine that boots with it.
-const UNTESTED: [&str; 2] = ["STON-13", "STON-14"];
-
 /// The comments of test functions, and the descriptions of drills.
 fn descriptions_of_tests() -> Vec<String> {
     let mut descriptions = Vec::new();
@@ -132,7 +129,7 @@ fn descriptions_of_tests() -> Vec<String> {
         let of_tests = comments(&source).into_iter().filter(|comment| comment.last().is_some_and(|&(line, _)| is_test(line)));
         descriptions.extend(of_tests.flatten().map(|(_, text)| text.to_owned()));
     }
-    for path in files(&root().join("tests/drills/cases"), "py") {
+    for path in ["tests/drills/cases", "tests/machines/cases"].iter().flat_map(|folder| files(&root().join(folder), "py")) {
         descriptions.extend(fs::read_to_string(path).unwrap().split(r#"""""#).nth(1).map(str::to_owned));
     }
     descriptions
@@ -143,5 +140,5 @@ fn each_rule_of_the_daemon_has_a_test() {
     let (chapters, descriptions) = (chapters(), descriptions_of_tests());
     let named: BTreeSet<&str> = descriptions.iter().flat_map(|text| words(text)).collect();
     let of_daemon = rules(&chapters).into_iter().filter(|rule| matches!(prefix(rule), Some("NODE" | "STON" | "EXEC" | "ATTR")));
-    assert_eq!(of_daemon.filter(|rule| !named.contains(rule)).collect::<Vec<_>>(), UNTESTED);
+    assert_eq!(of_daemon.filter(|rule| !named.contains(rule)).collect::<Vec<_>>(), [""; 0]);
 }

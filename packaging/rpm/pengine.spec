@@ -1,0 +1,90 @@
+# packaging/rpm/build passes the version, and the folders of the checkout and of the built programs.
+%global debug_package %{nil}
+%global __os_install_post %{nil}
+%global _build_id_links none
+
+Name: pengine
+Version: %{pengine_version}
+Release: 1%{?dist}
+Summary: Commands for high-availability clusters
+License: MIT OR Apache-2.0
+Suggests: pengined
+
+%description
+pengine shows what a cluster would do and why, and controls a running cluster.
+pengine-console shows the cluster in the browser. pengine-practice runs a
+cluster in memory. pengine-schedulerd decides for a running Pacemaker.
+
+%package -n pengined
+Summary: Node daemon for high-availability clusters
+Recommends: pengine
+Suggests: corosync
+Suggests: resource-agents
+
+%description -n pengined
+pengined runs the services of a machine or of a cluster through resource
+agents. It starts them in the right order, notices failures and recovers.
+
+%install
+for package in pengine pengined; do
+  "%{checkout}/packaging/stage" $package "%{programs}" "%{buildroot}"
+  install -D -m 644 -t "%{buildroot}/usr/share/licenses/$package" "%{checkout}"/LICENSE-*
+done
+mkdir -p "%{buildroot}/etc/pam.d"
+%if 0%{?suse_version}
+printf 'auth include common-auth\naccount include common-account\n' >"%{buildroot}/etc/pam.d/pengine-console"
+%else
+printf 'auth include password-auth\naccount include password-auth\n' >"%{buildroot}/etc/pam.d/pengine-console"
+%endif
+
+%post
+if [ -d /run/systemd/system ]; then
+  systemctl daemon-reload
+  systemctl try-restart pengine-console.service
+fi
+
+%preun
+if [ "$1" = 0 ]; then
+  [ ! -x /usr/sbin/pacemakerd ] || /usr/sbin/pengine-schedulerd uninstall || :
+  [ ! -d /run/systemd/system ] || systemctl disable --now pengine-console.service
+fi
+
+# After an upgrade the old daemon goes on, so that no service is interrupted.
+%post -n pengined
+[ ! -d /run/systemd/system ] || systemctl daemon-reload
+
+%preun -n pengined
+if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
+  systemctl disable --now pengined.service
+fi
+
+%postun -n pengined
+if [ "$1" = 0 ]; then
+  rm -rf /var/lib/pengine/tools /etc/systemd/system/pengined.service.wants
+  find /usr/sbin -maxdepth 1 -type l -lname '*/pengined' -delete
+fi
+
+%files
+%license /usr/share/licenses/pengine
+%config(noreplace) /etc/default/pengine-console
+%config(noreplace) /etc/pam.d/pengine-console
+/usr/bin/pengine*
+/usr/sbin/pengine-schedulerd
+/usr/lib/systemd/system/pengine-console.service
+/usr/share/bash-completion/completions/pengine
+/usr/share/fish/vendor_completions.d/pengine.fish
+/usr/share/zsh/vendor-completions/_pengine
+/usr/share/pengine
+%doc /usr/share/doc/pengine
+/usr/share/man/man1/*
+/usr/share/man/man8/pengine-schedulerd.8.gz
+
+%files -n pengined
+%license /usr/share/licenses/pengined
+%config(noreplace) /etc/default/pengined
+/usr/sbin/pengined
+/usr/sbin/pengine_dlm_fence
+/usr/lib/systemd/system/pengined.service
+/usr/lib/systemd/system/pengined-units.target
+/usr/share/man/man8/pengined.8.gz
+/usr/share/man/man8/pengine_dlm_fence.8.gz

@@ -1,0 +1,95 @@
+"""Two machines follow the guide with the last release. Then they are upgraded, rebooted, lose power, and are purged."""
+
+NEEDS_RELEASE = True
+BOTH = ["alice", "bob"]
+ONLINE = "pengine status | grep 'Online: . alice bob'"
+PAGE = "curl --silent --max-time 1 http://192.0.2.8/ | grep hello"
+FOLDERS = """mkdir -p /srv/web/exported /srv/web/htdocs; echo hello >/srv/web/exported/index.html
+sed s/192.168.1.8/192.0.2.8/ /shared/nginx.conf >/srv/web/nginx.conf"""
+
+
+def server(site):
+    """The machine and the process of the web server."""
+    found = [(name, site.attempt(name, "pidof nginx").stdout) for name in BOTH]
+    found = [place for place in found if place[1].strip().isdigit()]
+    site.expect(len(found) == 1, f"the web server runs here: {found}")
+    return found[0]
+
+
+def both_online(site):
+    site.wait_for("alice", ONLINE)
+    site.wait_for("alice", "pengine resource start web --wait")
+
+
+def follow_the_guide(site):
+    site.follow_guide("Make a cluster", "alice")
+    site.follow_guide("Start it", *BOTH)
+    for name in BOTH:
+        site.run(name, FOLDERS)
+    site.wait_for("alice", ONLINE)
+    site.follow_guide("Run a web service", "alice", only=slice(-1))
+    both_online(site)
+    site.follow_guide("Try it", "alice", only=slice(1, None))
+    site.run("alice", "pengine configure primitive power stonith:fence_note pcmk_host_list=alice,bob")
+    site.run("alice", "pengine property fencing-enabled=true --wait")
+    site.wait_for("bob", PAGE)
+
+
+def upgrade(site):
+    before = server(site)
+    for name in BOTH:
+        site.run(name, "dpkg --force-confold --install /shared/new/*.deb; pengine cluster restart-daemon")
+        site.run(name, "cmp /proc/$(pidof pengined)/exe /usr/sbin/pengined")
+    site.expect(server(site) == before and not site.fenced(), "the upgrade disturbs the service")
+
+
+def doctor(site):
+    site.run("alice", "pengine cluster doctor")
+    site.run("alice", "pengine configure primitive ssh systemd:ssh meta target-role=Stopped is-managed=false")
+    site.run("bob", "chmod -x /usr/lib/ocf/resource.d/heartbeat/nginx; touch /shared/no-answer")
+    found = site.attempt("alice", "pengine cluster doctor").stdout
+    site.run("bob", "chmod +x /usr/lib/ocf/resource.d/heartbeat/nginx; rm /shared/no-answer")
+    for words in [
+        "bob: the agent ocf:heartbeat:nginx",
+        "bob: ssh.service starts at boot",
+        "device power doesn't answer",
+    ]:
+        site.expect(words in found, f"the doctor misses '{words}': {found}")
+
+
+def failures(site):
+    first = server(site)[0]
+    site.reboot(first)
+    both_online(site)
+    second = server(site)[0]
+    site.expect(second != first and not site.fenced(), "a reboot doesn't move the service in order")
+    site.machines("kill", second)
+    site.wait_for(first, PAGE)
+    site.expect(site.fenced() == [second], f"fenced: {site.fenced()}")
+    site.machines("up", second)
+    both_online(site)
+    # The device doesn't switch it off, so the daemon hears of its own fencing.
+    site.run(first, f"pengine node fence {second}")
+    site.wait_for(second, "systemctl is-active pengined | grep -x 'failed\\|inactive'")
+    site.run(second, "sleep 3; ! pidof pengined")
+    site.reboot(second)
+    both_online(site)
+
+
+def console(site):
+    site.run("alice", "systemctl enable --now pengine-console")
+    site.wait_for("alice", "curl --silent --location http://127.0.0.1:7630/ | grep -i 'log in'")
+
+
+def purge(site):
+    for name in BOTH:
+        site.run(name, "dpkg --purge pengine pengined")
+        links = site.run(name, "find /etc/systemd /usr/sbin /var/lib/pengine -xtype l")
+        site.expect("pengine" not in links, f"links are left: {links}")
+        site.expect(site.attempt(name, "pidof nginx").returncode, "the web server is left")
+
+
+def steps(site):
+    site.boot(*BOTH, packages="released")
+    for part in [follow_the_guide, upgrade, failures, console, doctor, purge]:
+        part(site)

@@ -1,0 +1,102 @@
+"""Booted machines for one test, with the packages of pengine."""
+
+import os
+import re
+import shutil
+import subprocess
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+CHECKOUT = HERE.parent.parent
+
+
+class Failure(Exception):
+    """The product did something wrong."""
+
+
+class Site:
+    """The first machine has the address 192.0.2.1, the second 192.0.2.2."""
+
+    def __init__(self, folder: Path, packages: Path, released: Path | None) -> None:
+        self.shared = folder / "shared"
+        self.has_release = released is not None
+        self._folder = folder
+        self.close()
+        shutil.rmtree(self.shared, ignore_errors=True)
+        shutil.copytree(packages, self.shared / "new")
+        if released:
+            shutil.copytree(released, self.shared / "released")
+        shutil.copytree(HERE / "units", self.shared / "units")
+        shutil.copy(HERE / "fence_note", self.shared)
+        shutil.copy(CHECKOUT / "fixtures/daemon-web/nginx.conf", self.shared)
+
+    def close(self) -> None:
+        self.machines("down")
+
+    def machines(self, *words: str, check: bool = True) -> subprocess.CompletedProcess[str]:
+        """Run the program `machines`. The result has its output and its errors together."""
+        result = subprocess.run(
+            [HERE / "machines", *words],
+            env={**os.environ, "MACHINES": str(self._folder)},
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            timeout=900,
+        )
+        self.expect(not (check and result.returncode), f"{words} exits with {result.returncode}: {result.stdout}")
+        return result
+
+    def attempt(self, name: str, command: str) -> subprocess.CompletedProcess[str]:
+        return self.machines("in", name, "bash", "-ec", command, check=False)
+
+    def run(self, name: str, command: str) -> str:
+        print(f"{time.strftime('%T')} {name}$ {command}", flush=True)
+        output = self.machines("in", name, "bash", "-ec", command).stdout.strip()
+        print(output, flush=True)
+        return output
+
+    def boot(self, *names: str, packages: str = "new") -> None:
+        """Boot new machines that reach each other by ssh, and install the packages."""
+        for name in names:
+            self.machines("up", name)
+            self.run(name, "install /shared/fence_note /usr/sbin")
+            self.run(name, f"dpkg --install /shared/{packages}/*.deb")
+            self.run(name, "[ -e /shared/key ] || ssh-keygen -q -N '' -t ed25519 -f /shared/key")
+            self.run(name, "cd /root/.ssh; install -m 600 /shared/key id_ed25519; cp /shared/key.pub authorized_keys")
+            self.run(name, "echo StrictHostKeyChecking accept-new >/root/.ssh/config")
+
+    def reboot(self, name: str) -> None:
+        self.machines("off", name)
+        self.machines("up", name)
+
+    def expect(self, condition: object, complaint: str) -> None:
+        if not condition:
+            raise Failure(complaint)
+
+    def wait(self, condition: Callable[[], object], complaint: str, within: float = 120) -> None:
+        end = time.monotonic() + within
+        while not condition():
+            self.expect(time.monotonic() < end, complaint)
+            time.sleep(0.5)
+
+    def wait_for(self, name: str, command: str, within: float = 120) -> None:
+        """Wait until a command succeeds."""
+        end = time.monotonic() + within
+        while (result := self.attempt(name, command)).returncode:
+            self.expect(time.monotonic() < end, f"'{command}' fails on {name}: {result.stdout}")
+            time.sleep(0.5)
+
+    def fenced(self) -> list[str]:
+        file = self.shared / "fenced"
+        return file.read_text().split() if file.exists() else []
+
+    def follow_guide(self, heading: str, *names: str, only: slice = slice(None)) -> None:
+        """Run the commands of a section of the guide for a cluster on these machines."""
+        text = (CHECKOUT / "docs/cluster-setup.md").read_text()
+        section = text.split(f"\n## {heading}\n")[1].split("\n## ")[0]
+        for command in re.findall(r"^    (.*)", section, re.MULTILINE)[only]:
+            for name in names:
+                self.run(name, command)
