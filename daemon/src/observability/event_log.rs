@@ -10,10 +10,10 @@ pub fn log(happening: &Happening) {
         Happening::Planned { number, actions, cause } => info!(transition = number, actions, "transition planned: {cause}"),
         Happening::Ended { number, complete: true } => info!(transition = number, "transition complete"),
         Happening::Ended { number, complete: false } => info!(transition = number, "transition ended before its time"),
-        Happening::Began { key, node } => debug!(operation = key, node, "{key} on {node} began"),
-        Happening::Succeeded { key, node, took_ms } => info!(operation = key, node, took_ms, "{key} on {node} succeeded"),
+        Happening::Began { key, node } => debug!(operation = key, node, "{} began", subject(key, node)),
+        Happening::Succeeded { key, node, took_ms } => info!(operation = key, node, took_ms, "{} succeeded", subject(key, node)),
         Happening::Failed { key, node, exit_status, reason } => {
-            warn!(operation = key, node, exit_status, "{key} on {node} failed: {}", words(*exit_status, reason));
+            warn!(operation = key, node, exit_status, "{} failed: {}", subject(key, node), words(*exit_status, reason));
         }
         Happening::Configured { version, what } => info!(%version, "configuration changed: {what}"),
         Happening::Elected { node } => info!(node, "{node} decides from now on"),
@@ -21,6 +21,11 @@ pub fn log(happening: &Happening) {
         Happening::Stopping { leave_running: true } => info!("ends, and leaves running what runs"),
         Happening::Stopping { leave_running: false } => info!("stops what runs, and ends"),
     }
+}
+
+/// Names an operation with its node. The key of a fencing, such as "reboot of bob", has the node already.
+fn subject(key: &str, node: &str) -> String {
+    if key.contains(' ') { key.to_owned() } else { format!("{key} on {node}") }
 }
 
 /// The meaning of an exit status, and the agent's reason.

@@ -112,7 +112,6 @@ def failed_alert(c):
 def node_removal(c):
     # All machines share corosync's folder, so there is nothing to copy.
     c.write("ssh", "#!/bin/sh\ncat >/dev/null\n")
-    c.write("corosync/authkey", "unused")
     remove = "chmod 755 /srv/ssh && PATH=/srv:$PATH pengine cluster remove n3 --here n1"
     c.run("n1", "pengine configure location away site -10: n3")
     c.expect("n3 is online" in c.attempt("n1", remove).output, "an online node is removed")

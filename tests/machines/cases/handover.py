@@ -13,8 +13,6 @@ hba_file = '/var/lib/database/hba.conf'
 include '/var/lib/database/own.conf'
 """
 CONFIG = """
-node 1: alice
-node 2: bob
 primitive power stonith:fence_note params pcmk_host_list=alice,bob
 primitive db ocf:heartbeat:pgsqlms params bindir={bin} pgdata={data} pghost=/tmp \\
     op monitor interval=3s role=Promoted op monitor interval=4s role=Unpromoted
@@ -71,7 +69,7 @@ def start_pacemaker(site):
     site.run("alice", "cibadmin --replace --xml-file /tmp/cib.xml")
     site.run("alice", "crm_ticket --ticket site --grant --force; attrd_updater --name mark --update 1")
     site.wait_for("alice", f"{PSQL} -c 'select state from pg_stat_replication' | grep streaming")
-    site.wait_for("alice", "crm_attribute --node bob --name master-db --query --quiet | grep -x 1000")
+    site.wait_for("alice", "crm_mon -1A | grep 'master-db.*: 1000'")
     site.run("alice", "crm_resource --wait")
 
 
@@ -109,6 +107,7 @@ def steps(site):
     # This interrupts the command after its first step on the other machine.
     site.attempt("alice", "pengine cluster adopt | sed '/Stopping pacemaker on bob/{e pkill -KILL -x pengine\nq}'")
     site.expect(site.attempt("alice", "systemctl is-active pacemaker").returncode, "the first try has done nothing")
+    site.expect("run it again there" in site.attempt("bob", "pengine cluster adopt").stdout, "bob gives no hint")
     site.run("alice", "pengine cluster adopt")
     is_undisturbed("pengined")
 
@@ -122,3 +121,9 @@ def steps(site):
         site.machines("in", "alice", "bash", "-c", f"{PSQL} -c 'select id from rows'").stdout.split()
     )
     site.expect(not lost, f"{len(lost)} rows are lost")
+
+    # A shutdown must leave the unit to Pacemaker again.
+    site.expect("pengined" not in site.run("alice", "systemctl cat fork"), "the unit keeps the drop-in of pengined")
+    site.expect("pacemaker" in site.run("alice", "systemctl show --property Before fork"), "the unit has no order")
+    site.reboot("alice")
+    site.expect(not site.fenced(), "a reboot gets a node fenced")

@@ -23,9 +23,10 @@ pub(super) struct Files {
 }
 
 impl Files {
-    /// Returns each file with its name, permissions and content.
-    fn each(&self) -> [(&'static str, u32, &[u8]); 2] {
-        [(KEY, 0o400, &self.key), (CONFIGURATION, 0o644, self.configuration.as_bytes())]
+    /// Returns each file with its name, permissions and content. A cluster without encryption may have no key.
+    fn each(&self) -> impl Iterator<Item = (&'static str, u32, &[u8])> {
+        let files = [(KEY, 0o400, self.key.as_slice()), (CONFIGURATION, 0o644, self.configuration.as_bytes())];
+        files.into_iter().filter(|(name, _, contents)| *name != KEY || !contents.is_empty())
     }
 }
 
@@ -73,6 +74,14 @@ impl Folder<'_> {
         Ok(Files { configuration: String::from_utf8_lossy(&configuration).into_owned(), key: read(KEY)? })
     }
 
+    /// The same on this machine, where the key may be missing.
+    pub(super) fn read_with_any_key(&self) -> Result<Files, CommandError> {
+        match self.current_configuration().filter(|_| !self.path(KEY).exists()) {
+            Some(configuration) => Ok(Files { configuration, key: Vec::new() }),
+            None => self.read(),
+        }
+    }
+
     /// Writes new files beside the current ones, and lets corosync check them.
     pub(super) fn stage(&self, files: &Files) -> Result<(), CommandError> {
         self.stage_unchecked(files)?;
@@ -106,7 +115,8 @@ impl Folder<'_> {
             let keep = format!("[ ! -e {target} ] || cmp -s {new_path} {target} || cp -p --backup=numbered {target} {old}");
             format!("{{ {keep}; }} && mv {new_path} {target}")
         };
-        self.run(&format!("{} && {} && sync", replace(KEY), replace(CONFIGURATION)), b"").map(drop)
+        let key = format!("if [ -e {} ]; then {}; fi", self.quoted(&new_name(KEY)), replace(KEY));
+        self.run(&format!("{key} && {} && sync", replace(CONFIGURATION)), b"").map(drop)
     }
 
     /// Removes staged files.

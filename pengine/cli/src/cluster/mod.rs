@@ -199,7 +199,7 @@ impl ClusterArgs {
     }
 
     fn remove(&self, name: &str, socket: &SocketArg) -> Result<(), CommandError> {
-        let files = self.folder(None).read()?;
+        let files = self.folder(None).read_with_any_key()?;
         let mut configuration = parse(&files)?;
         let is_listed = configuration.remove_node(name);
         let nodes = configuration.nodes();

@@ -47,6 +47,12 @@ impl Setup {
         self.text("options").split([' ', '=', '"', '\'']).any(|word| word == option)
     }
 
+    /// Says that a handover was begun on this machine, and has not ended.
+    pub(super) fn unfinished_handover(&self) -> Option<String> {
+        let command = self.0.get("handover")?;
+        Some(format!("'pengine cluster {command}' has not finished; run it again there, or remove /var/lib/pengine/handover"))
+    }
+
     pub(super) fn sbd_disks(&self) -> usize {
         self.text("sbd-disks").split(';').filter(|disk| !disk.trim().is_empty()).count()
     }

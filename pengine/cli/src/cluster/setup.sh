@@ -8,6 +8,11 @@ for unit in pengined pacemaker corosync sbd; do
   echo "$unit-enabled=$(systemctl is-enabled "$unit.service")"
 done
 
+for record in /var/lib/pengine/handover/*; do
+  [ ! -e "$record" ] || echo "handover=$(basename "${record%.*}")"
+done
+echo "pengine=$(command -v pengine)"
+
 # Prints the last value of a variable in some files, without quotes.
 setting() {
   name=$1

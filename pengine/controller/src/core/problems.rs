@@ -278,7 +278,12 @@ fn of_failure(failure: &Failure, instances: &[&PrimitiveStatus]) -> Problem {
             _ if operation == "promote" && instances.iter().all(|instance| instance.role != Role::Promoted) => {
                 "is promoted nowhere"
             }
-            _ if instances.iter().any(|at| at.pending.is_some() && !at.nodes.is_empty() && is_there(at)) => "is being recovered",
+            _ if instances
+                .iter()
+                .any(|at| at.pending.is_some() && !at.nodes.is_empty() && (is_there(at) || instances.len() == 1)) =>
+            {
+                "is being recovered"
+            }
             _ if instances.iter().any(|at| at.active && !at.failed && is_there(at)) => "runs again",
             [_, _, ..] if instances.iter().any(|at| at.active && !at.failed) => "runs only on other nodes",
             _ if instances.iter().any(|at| at.active && !at.failed) => "runs again",

@@ -50,6 +50,12 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
     ];
     let mut problems: Vec<String> = conditions.iter().filter(|(holds, _)| *holds).map(|(_, text)| (*text).to_owned()).collect();
     problems.extend(times::problems(&setup, cib, manager));
-    problems.extend(services::problems(member, cib)?);
+    problems.extend((!setup.is_active(manager.unit())).then(|| format!("{} doesn't run", manager.unit())));
+    problems.extend(setup.unfinished_handover());
+    if setup.text("pengine").is_empty() {
+        problems.push("pengine is not installed, so agents, units and devices are not examined".to_owned());
+    } else {
+        problems.extend(services::problems(member, cib)?);
+    }
     Ok(problems)
 }

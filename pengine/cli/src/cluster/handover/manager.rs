@@ -70,6 +70,25 @@ impl Manager {
         }
     }
 
+    /// Gives it the drop-in files of the running units. A manager writes one when it starts a unit, so that a shutdown leaves the unit
+    /// to it, and removes that file when it stops the unit.
+    pub(super) fn take_units(self, machine: Machine<'_>) -> Result<(), CommandError> {
+        let (theirs, own) = match self {
+            Self::Pacemaker => ("??-pengined.conf", "50-pacemaker.conf"),
+            // The daemon replaces this file of its earlier versions at the first monitor.
+            Self::Pengined => ("50-pacemaker.conf", "50-pengined.conf"),
+        };
+        let script = format!(
+            r#"for file in /run/systemd/system/*.d/{theirs}; do
+                 [ -e "$file" ] || continue
+                 {{ printf '[Unit]\nBefore={}.service\n'; case $file in *.service.d/*) printf '[Service]\nRestart=no\n';; esac; }} >"${{file%/*}}/{own}"
+                 rm "$file"
+               done; systemctl daemon-reload"#,
+            self.unit()
+        );
+        machine.text(&script).map(drop)
+    }
+
     /// Saves such a file on a machine where it doesn't run. Its earlier configurations stay as copies.
     pub(super) fn import(self, machine: Machine<'_>, file: &[u8]) -> Result<(), CommandError> {
         let script = match self {

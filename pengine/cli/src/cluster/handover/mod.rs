@@ -51,7 +51,14 @@ impl<'a> Handover<'a> {
             Kind::HandBack => (Manager::Pengined, Manager::Pacemaker, "hand-back"),
             Kind::RestartDaemon => (Manager::Pengined, Manager::Pengined, "restart-daemon"),
         };
-        let members = members.iter().map(|member| Ok((*member, Setup::of(member.machine)?)));
+        let members = members.iter().map(|member| {
+            let unreachable = |error: CommandError| {
+                let problem =
+                    format_args!("nothing was changed, because {} is off or can't be reached: {}", member.name, error.message);
+                CommandError::new(error.status, problem)
+            };
+            Ok((*member, Setup::of(member.machine).map_err(unreachable)?))
+        });
         Ok(Self { from, to, record: Record(name), members: members.collect::<Result<_, CommandError>>()? })
     }
 
@@ -113,6 +120,12 @@ impl<'a> Handover<'a> {
         let mut found = Vec::new();
         for (member, setup) in &self.members {
             let idle = (!setup.is_active(self.from.unit())).then(|| format!("{} doesn't run", self.from.unit()));
+            found.extend(
+                setup
+                    .unfinished_handover()
+                    .filter(|_| member.machine.address.is_some())
+                    .map(|text| format!("{}: {text}", member.name)),
+            );
             let others = if self.is_restart() { Vec::new() } else { obstacles::on_machine(setup, self.to) };
             found.extend(idle.into_iter().chain(others).map(|obstacle| format!("{}: {obstacle}", member.name)));
         }
@@ -180,6 +193,7 @@ impl<'a> Handover<'a> {
         }
         for (member, _) in self.members.iter().filter(|(_, setup)| !setup.is_active(to)) {
             self.to.import(member.machine, &self.to.file_of(member.machine, frozen)?)?;
+            self.to.take_units(member.machine)?;
         }
         for (member, _) in &self.members {
             print_line(&format!("Starting {to} on {}", member.name))?;

@@ -118,11 +118,11 @@ pub(super) fn log(daemon: &Daemon) -> Result<(), CommandError> {
     let or_dash = |text: &Option<String>| plain(text.as_deref().unwrap_or("-"));
     let row = |entry: &Entry| {
         [
-            plain(&entry.number.to_string()),
+            plain(entry.number.to_string()),
             or_dash(&entry.time),
             or_dash(&entry.user),
             or_dash(&entry.program),
-            plain(&entry.summary()),
+            plain(entry.summary()),
         ]
     };
     let rows: Vec<_> = entries.iter().map(row).collect();
