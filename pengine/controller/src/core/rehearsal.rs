@@ -176,6 +176,14 @@ impl Rehearsal {
         (Some(work), exited(0))
     }
 
+    /// What runs, and was not started by this rehearsal.
+    pub(super) fn never_started(&self) -> impl Iterator<Item = &Place> {
+        let starts = self.work.iter().filter(|work| matches!(work, Work::Start { .. }));
+        let started: BTreeSet<(&str, &str)> =
+            starts.filter_map(|work| Some((base_name(work.resource()?), work.node()))).collect();
+        self.active.keys().filter(move |(primitive, node)| !started.contains(&(primitive.as_str(), node.as_str())))
+    }
+
     /// The primitives that run.
     pub(super) fn running(&self) -> BTreeSet<&str> {
         self.active.keys().map(|(primitive, _)| primitive.as_str()).collect()

@@ -53,7 +53,8 @@ impl Core {
         }
     }
 
-    /// Fails if a restart would get stuck half way, because something that the cluster can't stop is in the way.
+    /// Fails if a restart would do something else: get stuck below an unmanaged resource, or become a migration to a node whose
+    /// failure it ends. A busy cluster can't tell.
     pub(super) fn check_restarts(&self, changes: &[StateChange]) -> Result<(), Refusal> {
         let restarts = || {
             changes.iter().filter_map(|change| match change {
@@ -61,7 +62,12 @@ impl Core {
                 _ => None,
             })
         };
-        if restarts().next().is_none() || self.active_in(self.document.cib()).iter().all(|instance| instance.managed) {
+        if restarts().next().is_none() || !self.is_settled() {
+            return Ok(());
+        }
+        let active = self.active_in(self.document.cib());
+        let unmanaged: BTreeSet<&str> = active.iter().filter(|at| !at.managed).map(|at| base_name(&at.name)).collect();
+        if unmanaged.is_empty() && self.failed_primitives().is_empty() {
             return Ok(());
         }
         let mut rehearsal = Rehearsal::of(self);
@@ -71,13 +77,24 @@ impl Core {
         }
         rehearsal.core.request_decision("a restart is tried");
         rehearsal.settle()?;
+        let is_meant = |(primitive, place): &&(String, String)| {
+            !unmanaged.contains(primitive.as_str())
+                && restarts().any(|(_, primitives, node)| primitives.contains(primitive) && node.iter().all(|node| node == place))
+        };
+        let Some((primitive, _)) = rehearsal.never_started().find(is_meant) else { return Ok(()) };
         let (after, known) = (&rehearsal.core, self.health().problems);
-        let is_new = |problem: &Problem| problem.kind == ProblemKind::BlockedResource && !known.contains(problem);
-        let Some(Problem { text, cause, .. }) = after.health().problems.into_iter().find(is_new) else { return Ok(()) };
         let holds = KeptPrimaries::of(after.document.cib(), &after.engine_settings()).is_some_and(|kept| !kept.holds.is_empty());
         if rehearsal.work.is_empty() && !holds {
             return Ok(());
         }
-        Err(Refusal::Invalid { reason: format!("nothing was changed, because the restart would get stuck: {text}: {cause}") })
+        let is_new = |problem: &Problem| problem.kind == ProblemKind::BlockedResource && !known.contains(problem);
+        let why = match (after.health().problems.into_iter().find(is_new), rehearsal.work.first()) {
+            (None, Some(work)) => format!("the cluster would {work}, and not restart {primitive}; stop and start it instead"),
+            (problem, _) => {
+                let cause = problem.map_or_else(String::new, |Problem { text, cause, .. }| format!(": {text}: {cause}"));
+                format!("the restart would get stuck{cause}")
+            }
+        };
+        Err(Refusal::Invalid { reason: format!("nothing was changed, because {why}") })
     }
 }

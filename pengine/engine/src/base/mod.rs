@@ -4,7 +4,7 @@ pub mod arena;
 pub mod limits;
 pub mod number_text;
 pub mod pacemaker_order;
-#[cfg(feature = "check")]
 pub mod shell;
+#[cfg(feature = "check")]
 pub mod spelling;
 pub mod text_part;
