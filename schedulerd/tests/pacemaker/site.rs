@@ -14,8 +14,9 @@ use super::machine::{Machine, Scheduler, name, run};
 use super::status::Status;
 use super::wait_for;
 
-/// How long a machine is off when it is fenced.
-const OFF: Duration = Duration::from_secs(1);
+/// How long a fenced machine stays off. If it returns before corosync has noticed its loss, it hears of its own fencing, and its
+/// Pacemaker ends for good.
+const OFF: Duration = Duration::from_secs(8);
 
 /// How long to wait before asking for the state again.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
