@@ -131,7 +131,9 @@ fn agents_of_debian() {
     let names: Vec<&str> = cases.iter().map(|case| case.agent).collect();
     println!("{} agents run: {}", names.len(), names.join(", "));
     // The agent's own output, from a successful call.
-    assert!(home.log().contains(r#"INFO Adding inet address 192.0.2.11/24 to device net0 resource="ipaddr2" action="start""#));
+    assert!(home.log().contains(
+        r#"INFO start of ipaddr2: Adding inet address 192.0.2.11/24 to device net0 resource="ipaddr2" action="start""#
+    ));
 
     let reloads: Vec<(String, &str, &str)> =
         cases.iter().filter_map(|case| case.reload.map(|(name, value)| (id(case), name, value))).collect();
