@@ -112,6 +112,30 @@ fn a_primary_stays_below_an_unmanaged_resource() {
 }
 
 #[test]
+fn the_replicas_of_a_held_primary_are_still_managed() {
+    let group = || Resource::group("vm", [vm("volume"), vm("guest")]);
+    let reasons = [
+        || Change::standby("a", true),
+        || Change::update(Config::builder().prefer(promoted("disk"), "c", Score::MUST)),
+        || Change::ban("disk", "a"),
+    ];
+    for (reason, is_blocked) in reasons.into_iter().flat_map(|reason| [(reason, false), (reason, true)]) {
+        let mut world = World::running(on_disk(three().fencing(Fencing::Off), group()));
+        if is_blocked {
+            world.machines.broken.insert("stop guest on a".to_owned());
+        } else {
+            world.change(Change::manage("guest", false));
+        }
+        world.change(reason());
+        let failure = Event::Failed { resource: "disk".to_owned(), node: "b".to_owned() };
+        assert_eq!(world.after(failure), ["stop disk on b", "start disk on b"]);
+        assert_eq!(world.change(Change::standby("c", true)), ["stop disk on c"]);
+        assert_eq!(world.change(Change::standby("c", false)), ["start disk on c"]);
+        assert_eq!((world.run_for(secs(2000)), world.machines.primaries("disk")), (vec![], vec!["a"]));
+    }
+}
+
+#[test]
 fn a_primary_stays_below_a_group_that_cannot_stop() {
     let group = Resource::group("vm", [vm("volume"), vm("guest")]);
     let mut world = World::running(on_disk(three().fencing(Fencing::Off), group));

@@ -286,6 +286,27 @@ fn a_failed_promotion_costs_a_healthy_primary_no_second_demotion() {
 }
 
 #[test]
+fn other_parameters_try_no_failed_promotion_again_but_the_failure_timeout_does() {
+    let configuration =
+        |size| format!("{POWER}{} failure-timeout=1h", DATABASE.replace("Dummy", &format!("Dummy params size={size}")));
+    let mut world = Site::of(3).running(&configuration(1));
+    score(&mut world, 1, "500");
+    world.fault(3, "db", "promote", Fault::Exits(1));
+    score(&mut world, 3, "900");
+    world.run_for(30_000);
+    world.mend();
+    let demotions = world.calls("db", "demote").len();
+    world.change(1, replacement(&configuration(2)));
+    world.run_for(1_000_000);
+    assert_eq!(world.calls("db", "reload-agent").len(), 3);
+    world.change(1, resource_change("db", ResourceChange::Restart));
+    world.run_for(100_000);
+    assert_eq!((world.promoted("db"), world.calls("db", "demote").len()), (vec![1], demotions + 1));
+    world.run_for(3_600_000);
+    assert_eq!(world.promoted("db"), [3]);
+}
+
+#[test]
 fn a_cleanup_tries_a_failed_promotion_again() {
     let mut world = Site::of(3).running(&format!("{POWER}{DATABASE}"));
     score(&mut world, 1, "500");

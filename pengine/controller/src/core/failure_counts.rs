@@ -1,5 +1,6 @@
 //! Forgets failures of resources, and records those that other programs report.
 
+use pengine::KeptPrimaries;
 use pengine_control::Refusal;
 
 use super::document::base_name;
@@ -50,7 +51,11 @@ impl Core {
     /// may be allowed to run again.
     pub(super) fn clear_failures_of_action(&mut self, resource: &str, node: &str) {
         let had_failures = self.fail_count(resource, node) > 0;
+        let lasting = KeptPrimaries::lasting_failure(self.document.cib(), &self.engine_settings(), resource, node);
         self.clear_fail_counts(resource, Some(node));
+        if let Some((name, time)) = lasting {
+            self.change_state(StateChange::Attribute { node: node.to_owned(), name, value: Some(time) });
+        }
         if had_failures {
             self.request_decision(&format!("the failures of {resource} on {node} were forgotten"));
         }

@@ -79,13 +79,12 @@ impl Core {
     }
 }
 
-fn held_primary(cib: &Cib, Hold { primary, node, dependent, is_blocked, waiting, .. }: Hold) -> Problem {
+fn held_primary(cib: &Cib, Hold { primary, node, dependent, is_blocked, .. }: Hold) -> Problem {
     let (state, remedy) = if is_blocked { ("blocked", cleanup(&dependent)) } else { why_unmanaged(cib, &dependent) };
-    let waiting = (!waiting.is_empty()).then(|| format!("; these wait, too: {}", waiting.join(", ")));
     Problem {
         kind: ProblemKind::BlockedResource,
         text: format!("{primary} should be demoted on {node}, but the cluster leaves it alone"),
-        cause: format!("{dependent} needs it there, and is {state}{}", waiting.unwrap_or_default()),
+        cause: format!("{dependent} needs it there, and is {state}"),
         remedy,
         subject: primary,
     }

@@ -5,6 +5,7 @@ use std::collections::hash_map::Entry;
 
 use rustc_hash::FxHashMap;
 
+use crate::analysis::held_primaries::held_moves;
 use crate::model::{ActionId, Resource, ResourceId, Role, Task};
 use crate::schedule::Schedule;
 
@@ -65,7 +66,15 @@ impl Schedule<'_> {
             let node = cluster[present.or(next)?].name.clone();
             Some(BlockedChange { resource: resource.xml_id.clone(), change, node, by: cluster[by].xml_id.clone(), obstacle })
         };
-        cluster.resources.iter().filter(|(_, resource)| resource.is_primitive() && resource.managed).filter_map(change).collect()
+        let moves = held_moves(cluster).into_iter().map(|(resource, node, by)| BlockedChange {
+            resource: cluster[resource].xml_id.clone(),
+            change: "move",
+            node: cluster[node].name.clone(),
+            by: cluster[by].xml_id.clone(),
+            obstacle: if cluster[by].blocked && cluster[by].failed { Blocker::Blocked } else { Blocker::Unmanaged },
+        });
+        let managed = cluster.resources.iter().filter(|(_, resource)| resource.is_primitive() && resource.managed);
+        managed.filter_map(change).chain(moves).collect()
     }
 
     /// For each action that can't run because of a primitive, the nearest such primitive.

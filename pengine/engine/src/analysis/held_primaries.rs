@@ -1,15 +1,15 @@
-//! Finds primaries that must not be demoted, because a resource that the cluster can't stop has to run with them.
+//! Finds primaries that must not be demoted, and moves that can't be made, because a resource that the cluster can't stop has to run with them.
 //!
 //! The scheduler demotes a primary below an unmanaged resource, and below a group with a blocked member. A controller of ours
-//! leaves the primary alone in that case, together with all else that the resource has to run with.
+//! leaves the primary alone in that case, together with all else that the resource has to run with on that node. The instances on
+//! other nodes stay managed, but none of them is promoted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cib::edit::is_resource;
-use crate::cib::{Cib, ElementId, ElementRef, Score};
-use crate::model::{Cluster, NodeId, ResourceId, Role};
-use crate::read::history::matching::base_name;
-use crate::transition::{Action, Transition, Work};
+use crate::cib::edit::{MoveKind, is_resource};
+use crate::cib::{Cib, ElementRef, Score};
+use crate::model::{Cluster, Colocation, Location, NodeId, ResourceId, Role};
+use crate::read::history::active::HELD_ON;
 
 /// A primary that stays, and the resource that holds it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -23,10 +23,12 @@ pub struct Hold {
     pub dependent: String,
     /// That primitive is blocked by a failure. Otherwise it is unmanaged.
     pub is_blocked: bool,
-    /// What else has to wait for it, such as "start db on c".
-    pub waiting: Vec<String>,
     /// The resources that are left alone for it, with their parts.
     pub(crate) left_alone: BTreeSet<String>,
+    /// Those of them that are clones or in clones. They are left alone only on the node.
+    cloned: BTreeSet<String>,
+    /// The primitives and nodes that must not be promoted. The scheduler could put them before an unmanaged primary (INST-49).
+    pub(super) rivals: Vec<(String, String)>,
 }
 
 /// Mandatory colocations, from each outermost resource to others.
@@ -40,7 +42,7 @@ pub(super) fn holds(cluster: &Cluster, demoted: &BTreeMap<String, BTreeSet<Strin
     }
     let (mut needs, mut needed_by, mut promoted_for) = (Links::new(), Links::new(), Links::new());
     let colocations = cluster.colocations.iter().map(|(_, colocation)| colocation);
-    for colocation in colocations.filter(|colocation| colocation.score == Score::INFINITY && colocation.attribute == "#uname") {
+    for colocation in colocations.filter(|colocation| is_mandatory(colocation)) {
         let (dependent, primary) = (cluster.top_of(colocation.dependent), cluster.top_of(colocation.primary));
         needs.entry(dependent).or_default().push(primary);
         needed_by.entry(primary).or_default().push(dependent);
@@ -53,14 +55,19 @@ pub(super) fn holds(cluster: &Cluster, demoted: &BTreeMap<String, BTreeSet<Strin
             reach(&needed_by, dependents).into_iter().filter(|&top| top != clone).flat_map(|top| on_node(cluster, top, node));
         let dependent = above.find(|&leaf| !cluster[leaf].managed)?;
         let needed = reach(&needs, &[cluster.top_of(dependent)]);
-        let parts = needed.iter().flat_map(|&top| cluster.tree_of(top));
+        let clones = || needed.iter().copied().filter(|&top| cluster[top].is_clone());
+        let names = |tops: &mut dyn Iterator<Item = ResourceId>| {
+            let parts = tops.flat_map(|top| cluster.tree_of(top));
+            parts.filter(|&part| cluster[part].managed).map(|part| cluster[part].xml_id.clone()).collect()
+        };
         needed.iter().all(|&top| may_stay(cluster, top, node)).then(|| Hold {
             primary: cluster[clone].id.clone(),
             node: cluster[node].name.clone(),
             dependent: cluster[dependent].xml_id.clone(),
             is_blocked: cluster[dependent].blocked,
-            waiting: Vec::new(),
-            left_alone: parts.filter(|&part| cluster[part].managed).map(|part| cluster[part].xml_id.clone()).collect(),
+            left_alone: names(&mut needed.iter().copied()),
+            cloned: names(&mut clones()),
+            rivals: clones().filter(|&top| cluster[top].promotable).flat_map(|top| rivals(cluster, top)).collect(),
         })
     };
     let mut found = Vec::new();
@@ -73,20 +80,44 @@ pub(super) fn holds(cluster: &Cluster, demoted: &BTreeMap<String, BTreeSet<Strin
     found
 }
 
-impl Hold {
-    /// Notes what a plan does to the resources that are left alone, beside the switch of the primary.
-    pub(super) fn note_waiting(&mut self, plan: &Transition) {
-        let work = plan.synapses.iter().filter_map(|synapse| match synapse.action.to_action() {
-            Action::Work(work) => Some(work),
-            _ => None,
-        });
-        let is_other = |work: &Work| match work {
-            Work::Start { .. } | Work::Stop { .. } => work.node() != self.node,
-            _ => matches!(work, Work::Reload { .. }),
-        };
-        let is_held = |work: &Work| work.resource().is_some_and(|name| self.left_alone.contains(base_name(name)));
-        self.waiting = work.filter(|work| is_other(work) && is_held(work)).map(|work| work.to_string()).collect();
+/// The resources that a user has moved, but that stay on a node with an unmanaged primitive. Each comes with that node and primitive.
+pub(super) fn held_moves(cluster: &Cluster) -> Vec<(ResourceId, NodeId, ResourceId)> {
+    let mut moves =
+        cluster.locations.iter().map(|(_, at)| at).filter(|at| MoveKind::of_id(&at.id) == Some(MoveKind::Prefer)).peekable();
+    let mut companions = Links::new();
+    for (_, at) in cluster.colocations.iter().filter(|(_, at)| moves.peek().is_some() && is_mandatory(at)) {
+        let (dependent, primary) = (cluster.top_of(at.dependent), cluster.top_of(at.primary));
+        if !cluster[dependent].is_clone() && !cluster[primary].is_clone() {
+            companions.entry(dependent).or_default().push(primary);
+            companions.entry(primary).or_default().push(dependent);
+        }
     }
+    let held = |at: &Location| {
+        let &(target, _) =
+            at.nodes.iter().find(|&&(node, score)| score == Score::INFINITY && cluster[node].online && !cluster[node].standby)?;
+        let top = Some(cluster.top_of(at.resource)).filter(|&top| !cluster[top].is_clone())?;
+        let first = *cluster.leaves(at.resource).first()?;
+        let node = cluster[first].assigned.filter(|node| *node != target && cluster[first].active_on.contains(node))?;
+        let by = reach(&companions, &[top])
+            .into_iter()
+            .flat_map(|top| on_node(cluster, top, node))
+            .find(|&leaf| !cluster[leaf].managed)?;
+        (by != at.resource).then_some((at.resource, node, by))
+    };
+    moves.filter_map(held).collect()
+}
+
+fn is_mandatory(colocation: &Colocation) -> bool {
+    colocation.score == Score::INFINITY && colocation.attribute == "#uname"
+}
+
+/// The nodes where a clone has no primary, each with a primitive of the clone.
+fn rivals(cluster: &Cluster, clone: ResourceId) -> Vec<(String, String)> {
+    let leaves = cluster.leaves(clone);
+    let primaries = leaves.iter().filter(|&&leaf| cluster[leaf].role == Role::Promoted);
+    let taken: BTreeSet<NodeId> = primaries.flat_map(|&leaf| cluster[leaf].active_on.iter().copied()).collect();
+    let others = cluster.node_order.iter().filter(|node| !taken.contains(node));
+    others.filter_map(|&node| Some((cluster[*leaves.first()?].xml_id.clone(), cluster[node].name.clone()))).collect()
 }
 
 /// The primitives of a resource that are active on a node.
@@ -115,16 +146,23 @@ fn reach(links: &Links, from: &[ResourceId]) -> BTreeSet<ResourceId> {
 
 /// Makes the resources of these holds unmanaged. The ids of the new sets begin with `prefix`.
 pub(super) fn leave_alone(cib: &mut Cib, holds: &[Hold], prefix: &str) {
-    let names: BTreeSet<&str> = holds.iter().flat_map(|hold| &hold.left_alone).map(String::as_str).collect();
-    let parts = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-    let parts = parts.filter(|part| is_resource(part.name()) && part.id().is_some_and(|id| names.contains(id)));
-    let parts: Vec<(ElementId, String)> =
-        parts.map(|part| (part.element_id(), format!("{prefix}{}", part.id().unwrap_or_default()))).collect();
+    let mut settings: BTreeMap<&str, (&str, String)> = BTreeMap::new();
+    for hold in holds {
+        for name in &hold.left_alone {
+            if hold.cloned.contains(name) {
+                settings.entry(name).or_insert((HELD_ON, String::new())).1.extend([&hold.node, " "]);
+            } else {
+                settings.insert(name, ("is-managed", "false".to_owned()));
+            }
+        }
+    }
+    let parts = cib.section("resources").into_iter().flat_map(ElementRef::descendants).filter(|part| is_resource(part.name()));
+    let parts: Vec<_> = parts.filter_map(|part| Some((part.element_id(), settings.get_key_value(part.id()?)?))).collect();
     let tree = cib.tree_mut();
-    for (part, id) in parts {
-        let first = tree.get(part).children().next().map(ElementRef::element_id);
+    for (part, (resource, (name, value))) in parts {
+        let (id, first) = (format!("{prefix}{resource}"), tree.get(part).children().next().map(ElementRef::element_id));
         let set = tree.add_child_with(part, "meta_attributes", &[("id", &id), ("score", "INFINITY")]);
-        tree.add_child_with(set, "nvpair", &[("id", &format!("{id}-is-managed")), ("name", "is-managed"), ("value", "false")]);
+        tree.add_child_with(set, "nvpair", &[("id", &format!("{id}-{name}")), ("name", name), ("value", value)]);
         first.into_iter().for_each(|first| tree.move_before(set, first));
     }
 }

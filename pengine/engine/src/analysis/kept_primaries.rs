@@ -2,7 +2,7 @@
 //! never saves it.
 //!
 //! A node whose promotion has failed may have a better score. The scheduler would demote the primary and try that node again, at each
-//! decision. So the node gets a ban, but only if that spares an instance: without a primary every node may try.
+//! decision. So the node gets a ban, but only if that keeps a primary on its node: without a primary every node may try.
 //!
 //! When a clone gets fewer instances, the scheduler stops those on the last nodes, even the primary. So its node comes first.
 //!
@@ -13,15 +13,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::analysis::held_primaries::{Hold, holds, leave_alone};
 use crate::analysis::record::last_failure_entry;
 use crate::cib::edit::{Ids, section};
-use crate::cib::{Cib, EditableCib, ElementId, ElementRef};
+use crate::cib::{Cib, EditableCib, ElementId, ElementRef, ms_to_seconds};
 use crate::model::{Cluster, Role, Settings};
 use crate::read::history::matching::base_name;
-use crate::schedule::schedule;
+use crate::schedule::{Snapshot, schedule};
 use crate::transition::{ElementKind, Transition};
 
-/// How the id of a ban begins.
+/// How the id of a ban for a failed promotion begins.
 const BAN_PREFIX: &str = "failed-promotion-on-";
-/// How the id of a set begins that leaves a resource alone.
+/// How the id of a set or a ban for a [`Hold`] begins.
 const HOLD_PREFIX: &str = "held-for-a-dependent-";
 
 /// The names of nodes, by primitive.
@@ -48,26 +48,45 @@ impl KeptPrimaries {
     /// None if the plan for this document gives up no primary that should stay.
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings) -> Option<Self> {
-        let failed = failed_promotions(cib);
         let is_promotable = |element: ElementRef<'_>| element.name() == "master" || element.attr("name") == Some("promotable");
-        if failed.is_empty() && !cib.section("configuration")?.descendants().any(is_promotable) {
+        if !cib.section("configuration")?.descendants().any(is_promotable) {
             return None;
         }
         let whole = schedule(cib, settings);
         let plan = whole.transition();
         let (promoted, mut demoted) = (planned(&plan, "promote"), planned(&plan, "demote"));
-        let passed_over = nodes_to_pass_over(cib, settings, failed, &promoted, &demoted);
-        demoted.retain(|primitive, _| !passed_over.contains_key(primitive));
-        let mut holds = holds(&whole.run.cluster, &demoted);
-        holds.iter_mut().for_each(|hold| hold.note_waiting(&plan));
+        let failed = failed_promotions(cib, &whole.run.cluster);
+        let (passed_over, still_demoted) = nodes_to_pass_over(cib, settings, failed, &promoted, &demoted);
+        demoted.retain(|primitive, _| !passed_over.contains_key(primitive) || still_demoted.contains_key(primitive));
+        let holds = holds(&whole.run.cluster, &demoted);
         let surplus = surplus_primaries(&whole.run.cluster);
         if passed_over.is_empty() && holds.is_empty() && surplus.is_empty() {
             return None;
         }
-        let mut kept = with_bans(cib, &passed_over)?;
+        let mut rivals = Places::new();
+        for (primitive, node) in holds.iter().flat_map(|hold| &hold.rivals) {
+            rivals.entry(primitive.clone()).or_default().insert(node.clone());
+        }
+        let mut kept = with_bans(&with_bans(cib, &passed_over, BAN_PREFIX)?, &rivals, HOLD_PREFIX)?;
         read_first(&mut kept, &surplus);
         leave_alone(&mut kept, &holds, HOLD_PREFIX);
         Some(Self { cib: Cib::parse(kept.to_xml()).ok()?, passed_over, holds })
+    }
+
+    /// The nodes where promotions have failed, by primitive.
+    #[must_use]
+    pub fn failed_promotions(cib: &Cib, settings: &Settings) -> Places {
+        failed_promotions(cib, &Snapshot::read(cib, settings).run.cluster)
+    }
+
+    /// The attribute with the time of a failed promotion, unless that has expired. It must stay when the scheduler clears the
+    /// failures for other parameters or a restart: neither shows that the node can be promoted now.
+    #[must_use]
+    pub fn lasting_failure(cib: &Cib, settings: &Settings, resource: &str, node: &str) -> Option<(String, String)> {
+        let state = node_states(cib).find(|state| state.attr("uname") == Some(node))?;
+        let (pair, primitive, at) = promotion_failure_times(state).find(|(_, name, _)| *name == base_name(resource))?;
+        let lasts = failure_ends(&Snapshot::read(cib, settings).run.cluster).get(primitive).is_some_and(|&end| at > end);
+        lasts.then(|| (pair.attr("name").unwrap_or_default().to_owned(), at.to_string()))
     }
 
     /// Whether a constraint is such a ban. Users can't see or remove it, so no text may name it.
@@ -76,11 +95,16 @@ impl KeptPrimaries {
         id.starts_with(BAN_PREFIX)
     }
 
+    /// The same for the bans that belong to a [`Hold`].
+    pub(crate) fn is_of_hold(id: &str) -> bool {
+        id.starts_with(HOLD_PREFIX)
+    }
+
     /// Removes what [`Self::of`] has added to a document.
     pub fn remove_from(cib: &mut EditableCib) {
         let is_added = |element: &ElementRef<'_>| match (element.name(), element.id()) {
-            ("rsc_location", Some(id)) => Self::is_ban(id),
-            ("meta_attributes", Some(id)) => id.starts_with(HOLD_PREFIX),
+            ("rsc_location", Some(id)) => Self::is_ban(id) || Self::is_of_hold(id),
+            ("meta_attributes", Some(id)) => Self::is_of_hold(id),
             _ => false,
         };
         let added: Vec<ElementId> = cib.root().descendants().filter(is_added).map(ElementRef::element_id).collect();
@@ -93,21 +117,30 @@ impl KeptPrimaries {
     }
 }
 
-/// The nodes with failed promotions whose ban spares a primary.
-fn nodes_to_pass_over(cib: &Cib, settings: &Settings, mut failed: Places, promoted: &Places, demoted: &Places) -> Places {
+/// The nodes with failed promotions whose ban keeps a primary on its node, and the demotions that remain with these bans.
+fn nodes_to_pass_over(
+    cib: &Cib,
+    settings: &Settings,
+    mut failed: Places,
+    promoted: &Places,
+    demoted: &Places,
+) -> (Places, Places) {
     failed.retain(|primitive, nodes| {
         let (Some(promoted), Some(demoted)) = (promoted.get(primitive), demoted.get(primitive)) else { return false };
         nodes.retain(|node| !demoted.contains(node));
         !nodes.is_disjoint(promoted)
     });
-    if failed.is_empty() {
-        return failed;
-    }
-    let Some(banned) = with_bans(cib, &failed).and_then(|banned| Cib::parse(banned.to_xml()).ok()) else { return Places::new() };
-    let still_demoted = planned(&schedule(&banned, settings).transition(), "demote");
-    let count = |places: &Places, primitive: &str| places.get(primitive).map_or(0, BTreeSet::len);
-    failed.retain(|primitive, _| count(&still_demoted, primitive) < count(demoted, primitive));
-    failed
+    let banned = (!failed.is_empty()).then(|| Cib::parse(with_bans(cib, &failed, BAN_PREFIX)?.to_xml()).ok());
+    let Some(banned) = banned.flatten() else { return Default::default() };
+    let plan = schedule(&banned, settings).transition();
+    let (still_promoted, still_demoted) = (planned(&plan, "promote"), planned(&plan, "demote"));
+    // A primary that restarts is demoted and promoted on the same node.
+    let given_up = |demoted: &Places, promoted: &Places, primitive: &str| {
+        let returns = |node: &&String| promoted.get(primitive).is_some_and(|nodes| nodes.contains(*node));
+        demoted.get(primitive).into_iter().flatten().filter(|node| !returns(node)).count()
+    };
+    failed.retain(|primitive, _| given_up(&still_demoted, &still_promoted, primitive) < given_up(demoted, promoted, primitive));
+    (failed, still_demoted)
 }
 
 /// The nodes of primaries that count as too many, because their anonymous clone runs on more nodes than it has instances.
@@ -139,9 +172,9 @@ fn node_states(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
     cib.root().children_named("status").flat_map(|status| status.children_named("node_state"))
 }
 
-/// Where the promotion of a primitive has failed. A later failure replaces that in the history, but not in the fail counts.
-fn failed_promotions(cib: &Cib) -> Places {
-    let mut found = Places::new();
+/// Where the promotion of a primitive has failed. A later failure replaces that in the history, but not in the attributes.
+fn failed_promotions(cib: &Cib, cluster: &Cluster) -> Places {
+    let (mut found, ends) = (Places::new(), failure_ends(cluster));
     for state in node_states(cib) {
         let promotions = state.descendants().filter(|entry| entry.attr("operation") == Some("promote"));
         for (entry, name) in promotions.filter_map(|entry| Some((entry, entry.parent()?.id()?))) {
@@ -149,13 +182,27 @@ fn failed_promotions(cib: &Cib) -> Places {
                 found.entry(base_name(name).to_owned()).or_default().extend(state.attr("uname").map(str::to_owned));
             }
         }
-        let counts = state.children_named("transient_attributes").flat_map(ElementRef::descendants);
-        let counts = counts.filter(|pair| pair.attr("value").is_some_and(|count| count != "0"));
-        for name in counts.filter_map(|pair| pair.attr("name")?.strip_prefix("fail-count-")?.strip_suffix("#promote_0")) {
-            found.entry(base_name(name).to_owned()).or_default().extend(state.attr("uname").map(str::to_owned));
+        for (_, primitive, _) in promotion_failure_times(state).filter(|(_, name, at)| ends.get(name).is_some_and(|end| at > end))
+        {
+            found.entry(primitive.to_owned()).or_default().extend(state.attr("uname").map(str::to_owned));
         }
     }
     found
+}
+
+/// The attributes of a node that say when a promotion failed, each with the primitive and the time.
+fn promotion_failure_times(state: ElementRef<'_>) -> impl Iterator<Item = (ElementRef<'_>, &str, i64)> {
+    state.children_named("transient_attributes").flat_map(ElementRef::descendants).filter_map(|pair| {
+        let name = pair.attr("name")?.strip_prefix("last-failure-")?.strip_suffix("#promote_0")?;
+        Some((pair, base_name(name), pair.attr("value")?.parse().ok()?))
+    })
+}
+
+/// For each configured primitive, the time up to which its failures have expired.
+fn failure_ends(cluster: &Cluster) -> BTreeMap<&str, i64> {
+    let primitives = cluster.resources.iter().map(|(_, resource)| resource).filter(|at| at.is_primitive() && !at.removed);
+    let end = |timeout_ms| if timeout_ms > 0 { cluster.now.saturating_sub(ms_to_seconds(timeout_ms)) } else { i64::MIN };
+    primitives.map(|primitive| (primitive.xml_id.as_str(), end(primitive.failure_timeout_ms))).collect()
 }
 
 /// Where agents do an operation in a transition.
@@ -173,14 +220,14 @@ fn planned(transition: &Transition, operation: &str) -> Places {
 }
 
 /// A copy in which the clones of these primitives can't be promoted there. It must be parsed again.
-fn with_bans(cib: &Cib, places: &Places) -> Option<Cib> {
+fn with_bans(cib: &Cib, places: &Places, prefix: &str) -> Option<Cib> {
     let mut banned = cib.clone();
     let constraints = section(banned.tree_mut(), cib.root().element_id(), "constraints");
     let mut ids: Ids = cib.section("constraints").into_iter().flat_map(ElementRef::children).filter_map(ElementRef::id).collect();
     for clone in cib.section("resources")?.children() {
         let primitives = clone.descendants().filter(|part| part.name() == "primitive").filter_map(ElementRef::id);
         for node in primitives.filter_map(|primitive| places.get(primitive)).flatten() {
-            let id = ids.take(&crate::cib::xml_id(&format!("{BAN_PREFIX}{node}")));
+            let id = ids.take(&crate::cib::xml_id(&format!("{prefix}{node}")));
             let ban = [("id", id.as_str()), ("rsc", clone.id()?), ("role", "Promoted"), ("node", node), ("score", "-INFINITY")];
             banned.tree_mut().add_child_with(constraints, "rsc_location", &ban);
         }

@@ -167,7 +167,7 @@ fn cause_text(cause: &MainCause) -> String {
         MainCause::Held { resource, primary, node, dependent, is_blocked } => {
             let (state, end) = if *is_blocked { ("blocked", "cleaned up") } else { ("unmanaged", "managed again") };
             format!(
-                "{dependent} is {state}, and needs {primary} promoted on {node}. So the cluster leaves {resource} as it is until \
+                "{dependent} is {state}, and needs {primary} promoted on {node}. So the cluster leaves {resource} there until \
                  {dependent} is {end}."
             )
         }
@@ -291,6 +291,9 @@ fn failure_text(failure: &FailureNote) -> String {
 fn location_text(by: &LocationNote) -> String {
     if KeptPrimaries::is_ban(&by.id) {
         return "it is not tried again before a cleanup, because the primary is healthy".to_owned();
+    }
+    if KeptPrimaries::is_of_hold(&by.id) {
+        return "the present primary can't be demoted".to_owned();
     }
     let mut facts: Vec<String> = by.tests.iter().map(test_text).collect();
     facts.dedup();

@@ -19,6 +19,7 @@ pub use remedy::{Condition, Measure, Remedy};
 use crate::analysis::held_primaries::Hold;
 use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::Cib;
+use crate::model::ResourceId;
 use crate::model::Settings;
 use crate::schedule;
 
@@ -73,20 +74,22 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
     let mut explanation = explain_schedule(cib, &settings, &mut schedule, resource, node)?;
     let context = ExplainContext::of(&schedule);
     let asked = context.resource(resource)?;
-    let answer = context.main_cause(asked).map(|found| {
-        let mut holds = kept.iter().flat_map(|kept| &kept.holds);
-        match (holds.find(|hold| hold.left_alone.contains(&context.run[found.at].xml_id)), found.cause) {
-            // The setting that makes it unmanaged is only in the document for this plan.
-            (Some(hold), MainCause::NotManaged { resource, .. }) => {
-                let Hold { primary, node, dependent, is_blocked, .. } = hold.clone();
-                let cause = MainCause::Held { resource, primary, node, dependent, is_blocked };
-                Answer { cause, path: found.path, remedies: Vec::new() }
-            }
+    // The setting that makes it unmanaged is only in the document for this plan.
+    let held = |at: ResourceId| {
+        let resource = context.run[at].xml_id.clone();
+        let hold = kept.iter().flat_map(|kept| &kept.holds).find(|hold| hold.left_alone.contains(&resource))?;
+        let Hold { primary, node, dependent, is_blocked, .. } = hold.clone();
+        Some(MainCause::Held { resource, primary, node, dependent, is_blocked })
+    };
+    let own_hold = held(asked).map(|cause| Answer { cause, path: Vec::new(), remedies: Vec::new() });
+    let answer = own_hold.or_else(|| {
+        context.main_cause(asked).map(|found| match (held(found.at), found.cause) {
+            (Some(cause), MainCause::NotManaged { .. }) => Answer { cause, path: found.path, remedies: Vec::new() },
             (_, cause) => {
                 let found = Found { cause, ..found };
                 Answer { remedies: context.remedies(cib, &settings, asked, &found), path: found.path, cause: found.cause }
             }
-        }
+        })
     });
     if answer.as_ref().is_some_and(|answer| matches!(answer.cause, MainCause::Held { .. })) {
         explanation.change = None;
