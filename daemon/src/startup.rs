@@ -439,7 +439,8 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
 impl Daemon {
     /// Runs until the end. After a normal end it closes everything.
     async fn run(self) -> Result<ExitCode, StartError> {
-        let (ended, EventLoop { node, effect_handler: machine, receiver, .. }) = self.event_loop.run_to_end(self.signals).await;
+        let (ended, EventLoop { node, effect_handler: machine, receiver, reloader, .. }) =
+            self.event_loop.run_to_end(self.signals).await;
         // Clients that still wait learn from this that the daemon ends.
         drop(receiver);
         let banishment = node.banishment();
@@ -461,6 +462,8 @@ impl Daemon {
         machine.runtime.close().await;
         machine.disk.close().await;
         info!("ended");
+        // This writes the last entries of the log.
+        drop(reloader);
         Ok(status(0))
     }
 }

@@ -1,18 +1,21 @@
 //! Logs to standard error, to a file, or to the journal.
 
-use std::fs::{File, OpenOptions};
-use std::io::{self, Write};
-use std::os::unix::fs::OpenOptionsExt;
-use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::io;
+use std::path::PathBuf;
+use std::time::Duration;
 
 use rustix::fs::fstat;
 use tracing::level_filters::LevelFilter;
 use tracing_subscriber::filter::Targets;
-use tracing_subscriber::fmt::MakeWriter;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{Layer, Registry, fmt};
+
+use super::journal::Journal;
+use super::log_queue::{LogQueue, Sink};
+
+/// How long the last entries may take at the end.
+const END_TIME: Duration = Duration::from_secs(2);
 
 /// The format of logs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, clap::ValueEnum)]
@@ -57,7 +60,7 @@ pub struct LogTarget {
 /// The logs of this process.
 #[derive(Debug)]
 pub struct Logging {
-    output: Output,
+    queue: Option<LogQueue>,
 }
 
 impl Logging {
@@ -67,31 +70,41 @@ impl Logging {
     ///
     /// The system's error: the file can't be written, or there is no journal.
     pub fn start(target: &LogTarget) -> io::Result<Self> {
-        let output = Output::open(target.file.as_deref())?;
-        let plain = || fmt::layer().with_target(false).with_ansi(false).with_writer(output.clone());
+        let queue = LogQueue::start(match (target.format, &target.file) {
+            (LogFormat::Journald, _) => Sink::journal()?,
+            (_, Some(path)) => Sink::file(path)?,
+            (_, None) => Sink::StandardError,
+        })?;
+        let plain = || fmt::layer().with_target(false).with_ansi(false).with_writer(queue.clone());
         let layer: Box<dyn Layer<Registry> + Send + Sync> = match target.format {
             LogFormat::Plain => plain().boxed(),
             LogFormat::Json => plain().json().flatten_event(true).boxed(),
-            LogFormat::Journald => tracing_journald::layer()?.with_field_prefix(Some("PENGINE".to_owned())).boxed(),
+            LogFormat::Journald => Journal(queue.clone()).boxed(),
         };
         let registry = tracing_subscriber::registry().with(layer.with_filter(levels(target.verbosity)));
         registry.try_init().map_err(io::Error::other)?;
-        Ok(Self { output })
+        Ok(Self { queue: Some(queue) })
     }
 
     /// Only the logs that somebody else has started.
     #[cfg(test)]
     pub(crate) fn none() -> Self {
-        Self { output: Output::StandardError }
+        Self { queue: None }
     }
 
     /// Opens the file again, after somebody has renamed the old one.
     ///
     /// # Errors
     ///
-    /// The system's error. Logs still go to the old file.
+    /// The log is stalled. Logs still go to the old file.
     pub fn reopen(&self) -> io::Result<()> {
-        self.output.reopen()
+        self.queue.as_ref().map_or(Ok(()), LogQueue::reopen)
+    }
+}
+
+impl Drop for Logging {
+    fn drop(&mut self) {
+        self.queue.iter().for_each(|queue| queue.flush(END_TIME));
     }
 }
 
@@ -105,64 +118,8 @@ fn levels(verbosity: u8) -> Targets {
     Targets::new().with_default(others).with_target("pengined", ours)
 }
 
-/// Standard error, or a file that can be opened again.
-#[derive(Debug, Clone)]
-enum Output {
-    StandardError,
-    File { path: PathBuf, file: Arc<Mutex<File>> },
-}
-
-impl Output {
-    fn open(path: Option<&Path>) -> io::Result<Self> {
-        let Some(path) = path else { return Ok(Self::StandardError) };
-        Ok(Self::File { path: path.to_owned(), file: Arc::new(Mutex::new(append_to(path)?)) })
-    }
-
-    fn reopen(&self) -> io::Result<()> {
-        if let Self::File { path, file } = self {
-            *lock(file) = append_to(path)?;
-        }
-        Ok(())
-    }
-}
-
-fn append_to(path: &Path) -> io::Result<File> {
-    OpenOptions::new().append(true).create(true).mode(0o640).open(path)
-}
-
-/// A panic can't leave a file half changed.
-fn lock(file: &Mutex<File>) -> MutexGuard<'_, File> {
-    file.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
-impl<'a> MakeWriter<'a> for Output {
-    type Writer = Box<dyn Write + 'a>;
-
-    fn make_writer(&'a self) -> Self::Writer {
-        match self {
-            Self::StandardError => Box::new(io::stderr()),
-            Self::File { file, .. } => Box::new(Locked(lock(file))),
-        }
-    }
-}
-
-struct Locked<'a>(MutexGuard<'a, File>);
-
-impl Write for Locked<'_> {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.0.write(bytes)
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        self.0.flush()
-    }
-}
-
 #[cfg(test)]
-#[allow(clippy::unwrap_used)]
 mod tests {
-    use std::fs;
-
     use super::*;
 
     #[test]
@@ -172,20 +129,6 @@ mod tests {
         assert!(!leads_to(Some("nonsense"), None));
         assert!(!leads_to(None, Some((9, 4711))));
         assert!(!leads_to(None, None));
-    }
-
-    #[test]
-    fn a_file_that_was_renamed_is_begun_anew() {
-        let folder = tempfile::tempdir().unwrap();
-        let (path, old) = (folder.path().join("log"), folder.path().join("log.1"));
-        let output = Output::open(Some(&path)).unwrap();
-        writeln!(output.make_writer(), "one").unwrap();
-        fs::rename(&path, &old).unwrap();
-        writeln!(output.make_writer(), "two").unwrap();
-        output.reopen().unwrap();
-        writeln!(output.make_writer(), "three").unwrap();
-        assert_eq!(fs::read_to_string(&old).unwrap(), "one\ntwo\n");
-        assert_eq!(fs::read_to_string(&path).unwrap(), "three\n");
     }
 
     #[test]

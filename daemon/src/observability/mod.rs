@@ -1,6 +1,8 @@
 //! What administrators and the service manager see of the daemon: logs, state, signals and metrics.
 
 pub mod event_log;
+mod journal;
+mod log_queue;
 mod logging;
 mod metrics;
 mod notify;
