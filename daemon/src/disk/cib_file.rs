@@ -153,7 +153,8 @@ pub fn first_configuration(
     empty: &str,
 ) -> Result<Cib, ConfigurationError> {
     let parse = |text: String, place: &Path| {
-        Cib::parse(text).map_err(|source| ConfigurationError::NoCib { place: place.to_owned(), source })
+        pengine_controller::core::parse_noting_schema(text)
+            .map_err(|source| ConfigurationError::NoCib { place: place.to_owned(), source })
     };
     if let Some(text) = saved {
         // The file is ignored this time, so its text must not count as new at the next SIGHUP.

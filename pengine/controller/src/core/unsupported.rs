@@ -32,14 +32,22 @@ enum Kind {
     Bundle,
 }
 
-impl fmt::Display for Unsupported {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl Unsupported {
+    /// Why the daemon can't run it.
+    #[must_use]
+    pub fn reason(&self) -> String {
         let what = match self.kind {
             Kind::RemoteNode => "remote nodes (ocf:pacemaker:remote)",
             Kind::Guest => "guest nodes (remote-node)",
             Kind::Bundle => "bundles",
         };
-        write!(out, "{} is left alone: pengined doesn't support {what}", self.resource)
+        format!("pengined doesn't support {what}")
+    }
+}
+
+impl fmt::Display for Unsupported {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{} is left alone: {}", self.resource, self.reason())
     }
 }
 

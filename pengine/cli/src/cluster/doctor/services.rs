@@ -35,9 +35,7 @@ pub(super) fn problems(member: Member<'_>, cib: &Cib) -> Result<Vec<String>, Com
 fn of_agent(resource: ElementRef<'_>) -> Tests {
     let Some(agent) = agent_of(resource) else { return Tests::new() };
     if agent.class != AgentClass::Systemd {
-        let show = format!("pengine agent show {}", quote(&agent.to_string()));
-        let test =
-            if agent.provider.as_deref() == Some("pengine") { format!("OCF_ROOT=/var/lib/pengine/ocf {show}") } else { show };
+        let test = format!("pengine agent show {}", quote(&agent.to_string()));
         return [(format!("the agent {agent} is missing or doesn't work, so its resources can't run there"), test)].into();
     }
     let name = unit_name(&agent.type_name);

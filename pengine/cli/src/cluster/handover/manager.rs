@@ -1,6 +1,7 @@
 //! The two cluster managers. Both answer to Pacemaker's tools.
 
 use pengine::Cib;
+use pengine_controller::core::{own_schema, parse_noting_schema, use_old_option_names};
 
 use super::super::super::{CommandError, status};
 use super::super::corosync_check::quote;
@@ -35,7 +36,8 @@ impl Manager {
 
     /// The CIB of the running cluster.
     pub(in crate::cluster) fn cib(self, machine: Machine<'_>) -> Result<Cib, CommandError> {
-        Cib::parse(self.tools(machine, "cibadmin --query")?).map_err(|error| CommandError::new(status::UNREADABLE, error))
+        parse_noting_schema(self.tools(machine, "cibadmin --query")?)
+            .map_err(|error| CommandError::new(status::UNREADABLE, error))
     }
 
     /// The name that a machine has in the running cluster.
@@ -52,7 +54,7 @@ impl Manager {
         if self == Self::Pengined {
             return Ok(cib.to_xml().into_bytes());
         }
-        pengine_controller::core::use_old_option_names(&mut cib);
+        use_old_option_names(&mut cib);
         let section = cib.root().child("configuration").map(pengine::cib::write_xml).unwrap_or_default();
         // Pacemaker's own tool writes the file, so it is valid for that version. The schema that the user had comes first.
         let write = |schema: &str| {
@@ -64,7 +66,7 @@ impl Manager {
         };
         let saved = machine
             .text(&format!(r#"sed -n 's/^<cib .*validate-with="\([^"]*\)".*/\1/p' {PACEMAKER_FOLDER}/cib.xml || true"#))?;
-        match saved.trim() {
+        match own_schema(&cib).unwrap_or(saved.trim()) {
             "" => write(""),
             schema => write(&quote(schema)).or_else(|_| write("")),
         }

@@ -23,7 +23,7 @@ pub(super) fn in_configuration(cib: &Cib, next: Manager) -> Vec<String> {
         }
     });
     let unsupported = if next == Manager::Pengined { unsupported_resources(cib) } else { Vec::new() };
-    unsupported.iter().map(|resource| resource.to_string().replace(" is left alone", "")).chain(of_agent).collect()
+    unsupported.iter().map(|at| format!("{}: {}", at.resource, at.reason())).chain(of_agent).collect()
 }
 
 pub(super) fn on_machine(setup: &Setup, next: Manager) -> Vec<String> {

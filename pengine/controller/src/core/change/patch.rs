@@ -6,6 +6,7 @@ use pengine_control::Refusal;
 
 use super::Editor;
 use super::editor::short_list;
+use crate::core::own_schema::parse_noting_schema;
 
 /// The sections of a configuration.
 pub const SECTIONS: [&str; 10] = [
@@ -25,7 +26,7 @@ const REFERENCES: [&str; 3] = ["role", "resource_ref", "obj_ref"];
 
 /// Parses the document that will replace the present one.
 pub(super) fn replacement(xml: &str) -> Result<Cib, Refusal> {
-    Cib::parse(xml).map_err(|error| invalid(format!("that is no configuration: {error}")))
+    parse_noting_schema(xml).map_err(|error| invalid(format!("that is no configuration: {error}")))
 }
 
 fn invalid(reason: String) -> Refusal {

@@ -25,6 +25,7 @@ pub struct Cib {
     tree: Tree,
     root: ElementId,
     notes: Vec<String>,
+    upgraded_from: Option<String>,
     sections: Sections,
     /// Built on first use, because few documents refer to elements by id.
     ids: OnceLock<IdIndex>,
@@ -66,7 +67,8 @@ pub(super) fn check_root(root: ElementRef<'_>) -> Result<Schema, CibError> {
 impl Cib {
     /// Makes this a copy of another CIB. The memory is used again, which is much faster than new memory.
     pub(crate) fn copy_from(&mut self, source: &Self) {
-        let Self { tree, root, notes, sections, ids } = source;
+        let Self { tree, root, notes, upgraded_from, sections, ids } = source;
+        self.upgraded_from.clone_from(upgraded_from);
         self.tree.clone_from(tree);
         self.root = *root;
         self.notes.clone_from(notes);
@@ -82,19 +84,27 @@ impl Cib {
     pub fn parse(text: impl Into<String>) -> Result<Self, CibError> {
         let (mut tree, root) = parse_tree(text.into())?;
         let schema = check_root(tree.get(root))?;
+        let is_old = matches!(schema, Schema::Before3 | Schema::Before4);
+        let upgraded_from = tree.get(root).attr("validate-with").filter(|_| is_old).map(str::to_owned);
         let mut notes = Vec::new();
         upgrade(&mut tree, root, schema, &mut notes);
         // A document without status section gets an empty one: nothing is known about the state of the cluster (CIB-3).
         if tree.get(root).child("status").is_none() {
             tree.add_child(root, "status");
         }
-        Ok(Self { notes, ..Self::of_tree(tree, root) })
+        Ok(Self { notes, upgraded_from, ..Self::of_tree(tree, root) })
     }
 
     /// Makes a CIB of a tree that has the newest schema.
     pub(crate) fn of_tree(tree: Tree, root: ElementId) -> Self {
         let sections = Sections::of(tree.get(root));
-        Self { tree, root, notes: Vec::new(), sections, ids: OnceLock::new() }
+        Self { tree, root, notes: Vec::new(), upgraded_from: None, sections, ids: OnceLock::new() }
+    }
+
+    /// Returns the schema of the text that was parsed, if that was an older one.
+    #[must_use]
+    pub fn upgraded_from(&self) -> Option<&str> {
+        self.upgraded_from.as_deref()
     }
 
     /// Returns the `cib` element.
