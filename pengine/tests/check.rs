@@ -5,6 +5,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
+use pengine::Severity;
 use pengine::check::{Code, check};
 use pengine_testing::expected;
 use serde_json::Value;
@@ -164,4 +165,28 @@ fn each_code_is_explained() {
     }
     let names: Vec<&str> = Code::ALL.iter().map(|code| code.name()).collect();
     assert_eq!(String::from_utf8(run(&["--explain", "all"], "").stdout).unwrap().lines().collect::<Vec<_>>(), names);
+}
+
+#[test]
+fn slips_that_would_stop_a_service_are_found() {
+    for (text, expected) in [
+        ("primitive c ocf:heartbeat:Dummy op monitor interval=10s", (Severity::Error, "did you mean 'monitor'")),
+        ("primitive c ocf:heartbeat:Dummy op start interval=0", (Severity::Warning, "did you mean 'start'")),
+        ("node n1 attributes stanby=on", (Severity::Warning, "did you mean 'standby'")),
+        ("location l a rule -inf: #unam ne n1", (Severity::Error, "did you mean '#uname'")),
+        ("order o Mandatory: a:promote b:start", (Severity::Error, "no promotable clone, so b can't run")),
+        ("colocation c inf: b a:Promoted", (Severity::Error, "no promotable clone, so b can't run")),
+        ("colocation c 5: b a:Promoted", (Severity::Warning, "no promotable clone")),
+    ] {
+        let text = format!("primitive a ocf:heartbeat:Dummy\nprimitive b ocf:heartbeat:Dummy\n{text}");
+        // The language itself refuses these names.
+        let xml = pengine::crm_language::parse(&text)
+            .unwrap()
+            .0
+            .to_xml()
+            .replace("monitor", "monitr")
+            .replace(r#" name="start"#, r#" name="strat"#);
+        let findings = pengine::check::check(&xml, 0).unwrap().findings;
+        assert!(findings.iter().any(|at| at.severity == expected.0 && at.message.contains(expected.1)), "{text}: {findings:?}");
+    }
 }

@@ -49,7 +49,7 @@ pub(super) fn stopped<'s>(cib: &Cib, services: impl Iterator<Item = &'s str>) ->
         Some(Problem {
             kind: ProblemKind::StoppedResource,
             subject: service.to_owned(),
-            text: format!("{service} does not run: there is no node that it could be on"),
+            text: format!("{service} does not run: there is no node where it can start"),
             cause: cause(cib, service)?,
             remedy: String::new(),
         })

@@ -9,13 +9,13 @@ use super::{Plan, warnings};
 use crate::links::{node_path, service_id, service_path};
 
 /// How many actions are shown at once.
-pub(super) const SHOWN: usize = 60;
+const SHOWN: usize = 60;
 
 /// With more actions, a line sums them up.
 pub(super) const FEW: usize = 10;
 
 /// How many actions of each kind there are, such as "Move: 12, Start: 3".
-pub(super) fn count<'v>(verbs: impl Iterator<Item = &'v str>) -> String {
+fn count<'v>(verbs: impl Iterator<Item = &'v str>) -> String {
     let mut kinds: Vec<(&str, usize)> = Vec::new();
     for kind in verbs {
         match kinds.iter_mut().find(|(known, _)| *known == kind) {
@@ -24,6 +24,22 @@ pub(super) fn count<'v>(verbs: impl Iterator<Item = &'v str>) -> String {
         }
     }
     kinds.iter().map(|(kind, count)| format!("{kind}: {count}")).collect::<Vec<_>>().join(", ")
+}
+
+/// The table of a plan, with a line that sums up a long one.
+pub(super) fn table<'a, A>(actions: &'a [A], verb: impl Fn(&'a A) -> &'a str, row: impl Fn(&A) -> Markup) -> Markup {
+    html! {
+        @if actions.len() > FEW { p { (count(actions.iter().map(verb))) } }
+        div.scroll {
+            table.plan.full {
+                thead { tr { th scope="col" { "What happens" } th scope="col" { "Without the service" } th scope="col" { "Reason" } } }
+                tbody { @for action in actions.iter().take(SHOWN) { (row(action)) } }
+                @if actions.len() > SHOWN {
+                    tbody { tr { td colspan="3" { "And " (actions.len() - SHOWN) " more actions; see the steps." } } }
+                }
+            }
+        }
+    }
 }
 
 /// The whole plan.
@@ -58,16 +74,7 @@ fn step(plan: &Plan) -> Markup {
         @if actions.is_empty() {
             (standstill(plan))
         } @else {
-            @if actions.len() > FEW { p { (count(actions.iter().map(verb))) } }
-            div.scroll {
-                table.plan.full {
-                    thead { tr { th scope="col" { "What happens" } th scope="col" { "Without the service" } th scope="col" { "Reason" } } }
-                    tbody { @for action in actions.iter().take(SHOWN) { (row(plan, action)) } }
-                    @if actions.len() > SHOWN {
-                        tbody { tr { td colspan="3" { "And " (actions.len() - SHOWN) " more actions; see the steps." } } }
-                    }
-                }
-            }
+            (table(actions, verb, |action| row(plan, action)))
             details { summary { "All steps" } (PreEscaped(web::transition_section(plan.transition.as_ref()))) }
         }
     }

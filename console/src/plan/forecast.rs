@@ -5,7 +5,7 @@ use pengine::report::document::PlannedAction;
 use pengine::report::web;
 use pengine_control::{Forecast, Step};
 
-use super::element::{FEW, SHOWN, count, reason, standstill, time_without};
+use super::element::{FEW, reason, standstill, table, time_without};
 use super::{Plan, warnings};
 use crate::links::{node_path, service_id, service_path};
 
@@ -20,16 +20,7 @@ pub(super) fn element(plan: &Plan, forecast: &Forecast) -> Markup {
         @if summary.is_empty() {
             (standstill(plan))
         } @else {
-            @if summary.len() > FEW { p { (count(summary.iter().map(|step| step.action.as_str()))) } }
-            div.scroll {
-                table.plan.full {
-                    thead { tr { th scope="col" { "What happens" } th scope="col" { "Without the service" } th scope="col" { "Reason" } } }
-                    tbody { @for step in summary.iter().take(SHOWN) { (row(plan, step)) } }
-                    @if summary.len() > SHOWN {
-                        tbody { tr { td colspan="3" { "And " (summary.len() - SHOWN) " more actions; see the steps." } } }
-                    }
-                }
-            }
+            (table(summary, |step| step.action.as_str(), |step| row(plan, step)))
             details {
                 summary { "All steps" }
                 ol { @for step in actions { li { (step) } } }

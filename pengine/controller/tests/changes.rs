@@ -247,3 +247,21 @@ fn commands_do_what_their_previews_say() {
     assert_eq!(world.change(Change::replace(three().build().unwrap())).len(), 1);
     assert_eq!(world.run_for(secs(100)), NOTHING);
 }
+
+#[test]
+fn the_status_names_the_unmanaged_resource_that_holds_a_move_back() {
+    let mut world = World::running(three().resources([vm("address"), vm("web")]).colocate("web", "address", Score::MUST));
+    world.change(Change::manage("web", false));
+    assert_eq!(world.change(Change::move_to("address", "c")), NOTHING);
+    let problems: Vec<String> = world.cluster.status().problems.iter().map(ToString::to_string).collect();
+    assert!(problems.iter().any(|problem| problem.contains("web is in the way, and is unmanaged")), "{problems:?}");
+}
+
+#[test]
+fn a_restart_that_could_not_begin_is_refused() {
+    let mut world = World::running(three().resource(Resource::group("site", [vm("address"), vm("web")])));
+    world.change(Change::manage("web", false));
+    let error = world.cluster.apply(world.now, Change::restart("address")).unwrap_err().to_string();
+    assert!(error.contains("web is in the way"), "{error}");
+    assert_eq!(world.change(Change::manage("web", true)), NOTHING);
+}

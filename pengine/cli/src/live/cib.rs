@@ -5,6 +5,7 @@ use std::time::Instant;
 
 use clap::{Args, Subcommand};
 use pengine_control::{Change, CibChange, Reply, Request, Version, exit_status};
+use pengine_controller::core::with_own_schema;
 use serde_json::json;
 
 use super::super::CommandError;
@@ -80,7 +81,10 @@ struct EditArgs {
 impl EditArgs {
     fn make(&self, daemon: &Daemon, change: CibChange, deadline: Option<Instant>) -> Result<(), CommandError> {
         let change = Change::Cib(change);
-        check_change(daemon, &change, Refuses::of(self.strict, self.change.is_forced()))?;
+        let is_forced = self.change.is_forced();
+        if let Some(preview) = check_change(daemon, &change, Refuses::of(self.strict, is_forced))? {
+            preview.check_agents(is_forced)?;
+        }
         self.change.make_until(daemon, change, deadline)
     }
 }
@@ -144,7 +148,10 @@ fn version_of(xml: &str) -> Option<Version> {
 
 fn query(daemon: &Daemon, section: Option<String>) -> Result<(), CommandError> {
     match daemon.ask(&Request::Cib { section })? {
-        Reply::Cib { xml, version } => daemon.show(|_| end_last_line(xml.clone()), &json!({ "version": version, "xml": xml })),
+        Reply::Cib { xml, version } => {
+            let xml = with_own_schema(xml);
+            daemon.show(|_| end_last_line(xml.clone()), &json!({ "version": version, "xml": xml }))
+        }
         other => Err(unexpected_reply(other)),
     }
 }

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use clap::Args;
-use pengine::Cib;
 use pengine::cib::edit::{MoveLimits, moves};
 use pengine::cib::{EditableCib, ElementRef, write_xml};
+use pengine::{Cib, KeptPrimaries, Settings, pengine_command};
 use pengine_control::{Change, CibChange, ClientError, Reply, Request, ResourceChange, Step, exit_status};
 use pengine_controller::core::base_name;
 use pengine_controller::core::change::move_with_limits;
@@ -97,16 +97,25 @@ impl MoveArgs {
         // The constraint must go also if the move has failed. If it was never saved, nothing has to go.
         let is_saved = moved.is_ok() || daemon.status()?.version.epoch != version.epoch;
         let cleared = is_saved.then(|| args.carry_out(daemon, &Submission::from(clear.clone()).by_constraints(clear), deadline));
-        let version = moved?;
+        let gone = if cleared.as_ref().is_some_and(Result::is_ok) { "\nThe constraint of the move is removed again" } else { "" };
+        let version = moved.map_err(|error| CommandError { message: format!("{}{gone}", error.message), ..error })?;
         args.show_saved(daemon, cleared.unwrap_or(Ok(version))?)
     }
 }
 
-/// Fails if the agent gives promotion scores, and none to this node. The constraint would override that, and promote old data.
+/// Fails if a promotion has failed on this node, or if the agent gives promotion scores only to others. The constraint would override
+/// those, and promote old data.
 fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str) -> Result<(), CommandError> {
     let clone =
         cib.section("resources").into_iter().flat_map(ElementRef::descendants).find(|element| element.id() == Some(resource));
     let ids: BTreeSet<&str> = clone.into_iter().flat_map(ElementRef::descendants).filter_map(ElementRef::id).collect();
+    let failed = KeptPrimaries::failed_promotions(cib, &Settings { now: real_now(), ..Settings::default() });
+    if failed.iter().any(|(primitive, nodes)| ids.contains(primitive.as_str()) && nodes.contains(node)) {
+        let cleanup = pengine_command(&["resource", "cleanup", resource, node]);
+        let reason =
+            format_args!("nothing was changed, because the promotion has failed on {node}; repair that, and run '{cleanup}'");
+        return Err(CommandError::new(exit_status::FAILED, reason));
+    }
     let is_score = |pair: &ElementRef<'_>| {
         let primitive = pair.attr("name").and_then(|name| name.strip_prefix("master-"));
         primitive.is_some_and(|name| ids.contains(base_name(name)))

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use pengine::check::{Finding, new_findings};
+use pengine::check::{Finding, new_findings, node_attribute_doubt};
 use pengine::cib::{ElementId, ElementRef};
 use pengine::{Cib, Settings, Severity, Snapshot, schedule};
 use pengine_control::{Change, ClientError, NodeChange, Refusal, Reply, Request, ResourceChange, exit_status};
+use pengine_host::agents::{AgentCatalog, Remark, RemarkKind};
 
-use super::super::output::print_stderr;
+use super::super::output::{print_message, print_stderr};
 use super::super::{CommandError, real_now};
 use super::{Daemon, unexpected_reply};
 
@@ -44,6 +45,11 @@ impl Preview {
         }
         // `Cib` indexes its sections when it parses a text, so the changed document is parsed again.
         Some((before, Cib::parse(after.to_xml()).ok()?))
+    }
+
+    /// Calls [`check_agents`] for the change.
+    pub(super) fn check_agents(&self, is_forced: bool) -> Result<(), CommandError> {
+        self.documents().map_or(Ok(()), |(before, after)| check_agents(before.root(), after.root(), is_forced))
     }
 
     /// The nodes that must be fenced only because of the change.
@@ -100,12 +106,9 @@ impl Refuses {
 }
 
 /// Prints the new findings that a change causes. Fails if one of them keeps the change from being made.
-pub(super) fn check_change(daemon: &Daemon, change: &Change, refuses: Refuses) -> Result<(), CommandError> {
-    let findings = match Preview::of(daemon, change)? {
-        Some(preview) => {
-            fencing_warning(&preview).iter().for_each(|warning| print_stderr(&format!("warning: {warning}")));
-            preview.new_findings()
-        }
+pub(super) fn check_change(daemon: &Daemon, change: &Change, refuses: Refuses) -> Result<Option<Preview>, CommandError> {
+    let preview = match Preview::of(daemon, change)? {
+        Some(preview) => preview,
         None if refuses == Refuses::Everything => {
             match daemon.connect_with_timeout()?.ask(&Request::Preview { change: change.clone() }) {
                 // The daemon understands the request, and says what is wrong with the change.
@@ -115,20 +118,36 @@ pub(super) fn check_change(daemon: &Daemon, change: &Change, refuses: Refuses) -
             let reason = "the daemon can't show the effect of the change; try without --strict to see what is wrong with it";
             return Err(CommandError::new(exit_status::FAILED, reason));
         }
-        None => return Ok(()),
+        None => return Ok(None),
     };
-    judge(&findings, refuses)
+    fencing_warning(&preview).iter().for_each(|warning| print_stderr(&format!("warning: {warning}")));
+    judge(&preview.new_findings(), refuses).map(|()| Some(preview))
 }
 
-/// The same for a configuration in a file, before and after a change.
+/// Prints what the agents of this machine say about changed resources. Fails if a resource would lose its agent. One that is missing
+/// here may be on the machines of the cluster, so a new resource gets at most a warning.
+pub(super) fn check_agents(before: ElementRef<'_>, after: ElementRef<'_>, is_forced: bool) -> Result<(), CommandError> {
+    let remarks = AgentCatalog::new().remarks(before, after);
+    if let Some(Remark { text, .. }) = remarks.iter().find(|remark| remark.kind == RemarkKind::Harmful && !is_forced) {
+        let reason = format_args!("nothing was changed, because of {text} --force changes it anyway");
+        return Err(CommandError::new(exit_status::FAILED, reason));
+    }
+    remarks.iter().filter(|remark| remark.kind != RemarkKind::Absent).for_each(|remark| print_message(&remark.text));
+    Ok(())
+}
+
+/// Like [`check_change`], for a configuration in a file, before and after a change.
 pub(super) fn check_texts(before: String, after: String, refuses: Refuses) -> Result<(), CommandError> {
     judge(&Preview { before, after }.new_findings(), refuses)
 }
 
 fn judge(findings: &[Finding], refuses: Refuses) -> Result<(), CommandError> {
     print_findings(findings);
-    if findings.iter().any(|finding| refuses.refuses(finding)) {
-        let reason = "nothing was changed, because the change would cause the problems above; 'pengine check --explain CODE' explains them";
+    if let Some(first) = findings.iter().find(|finding| refuses.refuses(finding)) {
+        let (message, code) = (&first.message, first.code.name());
+        let reason = format_args!(
+            "nothing was changed, because the change would cause a problem: {message} ('pengine check --explain {code}' says more)"
+        );
         return Err(CommandError::new(exit_status::FAILED, reason));
     }
     Ok(())
@@ -165,6 +184,7 @@ pub(super) fn warning(daemon: &Daemon, change: &Change) -> Result<Option<String>
         Change::Node { change: NodeChange::Attribute { name, .. }, .. } if name == "maintenance" => {
             Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
         }
+        Change::Node { change: NodeChange::Attribute { name, value: Some(_), .. }, .. } => node_attribute_doubt(name),
         Change::Several { changes, .. }
             if changes.iter().any(|part| matches!(part, Change::Resource { change: ResourceChange::Manage, .. })) =>
         {

@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::ElementRef;
+use pengine::{Cib, KeptPrimaries, Settings};
 use pengine_control::Change;
 use pengine_controller::core::base_name;
 
-use super::super::CommandError;
+use super::super::{CommandError, real_now};
 use super::Daemon;
 
 /// The ids of resources, each once. A tag stands for its members.
@@ -41,8 +42,18 @@ pub(super) fn with_members(section: Option<ElementRef<'_>>, ids: &[String]) -> V
 pub(super) fn failed(daemon: &Daemon) -> Result<Vec<String>, CommandError> {
     let status = daemon.status()?;
     let blocked = status.resources.iter().filter(|resource| resource.failed || resource.blocked).map(|resource| &resource.id);
-    let names: BTreeSet<&str> =
-        status.failures.iter().map(|failure| &failure.resource).chain(blocked).map(|name| base_name(name)).collect();
+    // A failed promotion outlasts the other traces of its failure.
+    let cib = daemon.cib_text(None).ok().and_then(|(xml, _)| Cib::parse(xml).ok());
+    let settings = Settings { now: real_now(), ..Settings::default() };
+    let promotions = cib.map(|cib| KeptPrimaries::failed_promotions(&cib, &settings)).unwrap_or_default();
+    let names: BTreeSet<&str> = status
+        .failures
+        .iter()
+        .map(|failure| &failure.resource)
+        .chain(blocked)
+        .chain(promotions.keys())
+        .map(|name| base_name(name))
+        .collect();
     Ok(names.into_iter().map(str::to_owned).collect())
 }
 

@@ -354,7 +354,7 @@ fn stopped_resource(cib: &Cib, name: &str) -> Problem {
         Some(node) => (format!("it is banned from {node}"), format!("pengine resource clear {name}")),
         None => (String::new(), format!("pengine explain {name}")),
     };
-    let text = format!("{name} does not run: there is no node that it could be on");
+    let text = format!("{name} does not run: there is no node where it can start");
     Problem { kind: ProblemKind::StoppedResource, subject: name.to_owned(), text, cause, remedy }
 }
 

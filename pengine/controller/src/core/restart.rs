@@ -84,11 +84,12 @@ impl Core {
         let Some((primitive, _)) = rehearsal.never_started().find(is_meant) else { return Ok(()) };
         let (after, known) = (&rehearsal.core, self.health().problems);
         let holds = KeptPrimaries::of(after.document.cib(), &after.engine_settings()).is_some_and(|kept| !kept.holds.is_empty());
-        if rehearsal.work.is_empty() && !holds {
+        let is_new = |problem: &Problem| problem.kind == ProblemKind::BlockedResource && !known.contains(problem);
+        let blocked = after.health().problems.into_iter().find(is_new);
+        if rehearsal.work.is_empty() && !holds && blocked.is_none() {
             return Ok(());
         }
-        let is_new = |problem: &Problem| problem.kind == ProblemKind::BlockedResource && !known.contains(problem);
-        let why = match (after.health().problems.into_iter().find(is_new), rehearsal.work.first()) {
+        let why = match (blocked, rehearsal.work.first()) {
             (None, Some(work)) => format!("the cluster would {work}, and not restart {primitive}; stop and start it instead"),
             (problem, _) => {
                 let cause = problem.map_or_else(String::new, |Problem { text, cause, .. }| format!(": {text}: {cause}"));

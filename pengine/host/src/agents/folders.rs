@@ -9,6 +9,8 @@ use crate::files::plain_name;
 
 /// The folder that tells where OCF agents are, if it is not one of the usual ones.
 const OCF_ROOT: &str = "OCF_ROOT";
+/// Where the daemon of a machine puts its own agents.
+const DAEMON_ROOT: &str = "/var/lib/pengine/ocf";
 /// The file that OCF agents need below their root.
 const FUNCTIONS: &str = "lib/heartbeat/ocf-shellfuncs";
 /// The ends of the names of systemd units.
@@ -38,13 +40,13 @@ pub struct AgentFolders {
 }
 
 impl AgentFolders {
-    /// The folders of this machine: the usual ones, unless `OCF_ROOT` names another root.
+    /// The folders of this machine: the usual ones and that of the daemon, unless `OCF_ROOT` names another root.
     #[must_use]
     pub fn of_machine() -> Self {
         let usual = Self::usual();
         match std::env::var_os(OCF_ROOT).filter(|root| !root.is_empty()) {
             Some(root) => Self { ocf_roots: vec![root.into()], ..usual },
-            None => usual,
+            None => Self { ocf_roots: [usual.ocf_roots, vec![DAEMON_ROOT.into()]].concat(), ..usual },
         }
     }
 

@@ -8,6 +8,8 @@ mod call;
 #[cfg(feature = "catalog")]
 mod catalog;
 mod folders;
+#[cfg(feature = "catalog")]
+mod remarks;
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests;
@@ -17,3 +19,5 @@ pub use call::{METADATA_TIMEOUT, MetadataError};
 #[cfg(feature = "catalog")]
 pub use catalog::{AgentCatalog, AgentError, agent_of};
 pub use folders::{AgentFolders, DEFAULT_PROVIDER, unit_name};
+#[cfg(feature = "catalog")]
+pub use remarks::{Remark, RemarkKind, is_own_agent, parameters_of};

@@ -15,7 +15,6 @@ use super::super::super::{CommandError, language_errors, status};
 use super::super::preview::{Refuses, check_texts};
 use super::super::{Daemon, selection};
 use super::document::Document;
-use super::new_resource;
 use super::{DeleteArgs, EditArgs, LoadArgs, LoadModeArg, ShowArgs};
 
 /// How often a change is made again if somebody else has changed the configuration at the same time.
@@ -93,7 +92,7 @@ pub(super) fn change(
         let (before, version) = document.read()?;
         let mut cib = before.clone();
         change(&mut cib).map_err(|error| CommandError::new(status::CANNOT_CREATE, error))?;
-        new_resource::check_agents(&before, &cib, &AgentCatalog::new());
+        document.check_agents(&before, &cib, edit)?;
         check_file(document, &before, &cib, edit.refuses())?;
         document.save(&cib, version, edit, named)
     })
@@ -179,7 +178,7 @@ pub(super) fn load_text(
         if std::mem::take(&mut is_first) {
             language_errors::warn(text, name, &warnings);
             if mode != LoadMode::Add {
-                new_resource::check_agents(&before, &cib, &catalog);
+                document.check_agents(&before, &cib, edit)?;
             }
         }
         check_file(

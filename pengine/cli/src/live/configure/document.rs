@@ -13,7 +13,7 @@ use super::super::super::input::Source;
 use super::super::super::output::{NewFile, print_message, print_stdout, write_chunks};
 use super::super::super::{CommandError, language_errors, real_now, status};
 use super::super::change::Submission;
-use super::super::preview::{check_change, print_findings};
+use super::super::preview::{check_agents, check_change, print_findings};
 use super::super::stop_first::stop_removed;
 use super::super::{Daemon, end_last_line};
 use super::EditArgs;
@@ -45,6 +45,11 @@ impl<'d> Document<'d> {
             }
             Self::Cluster(daemon) => daemon.configuration().map(|(cib, version)| (cib, Some(version))),
         }
+    }
+
+    /// Compares changed resources with their agents. A file may be for other machines, so it gets only warnings.
+    pub fn check_agents(&self, before: &EditableCib, after: &EditableCib, edit: &EditArgs) -> Result<(), CommandError> {
+        check_agents(before.root(), after.root(), edit.change.is_forced() || matches!(self, Self::File(_)))
     }
 
     /// Shows what the cluster would do after a change.

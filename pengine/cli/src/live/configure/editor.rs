@@ -15,7 +15,6 @@ use super::super::super::question::ask;
 use super::super::super::{CommandError, language_errors, status};
 use super::EditArgs;
 use super::document::Document;
-use super::new_resource::check_agents;
 
 /// What messages call the edited text.
 const TEXT: &str = "the text";
@@ -54,8 +53,8 @@ pub(super) fn edit(document: &Document<'_>, ids: &[String], args: &EditArgs) -> 
         match load(&mut changed, &text, &options) {
             Ok(warnings) => {
                 language_errors::warn(&text, TEXT, &warnings);
-                check_agents(&cib, &changed, &catalog);
                 let result = remove_missing(&mut changed, ids, &text)
+                    .and_then(|()| document.check_agents(&cib, &changed, args))
                     .and_then(|()| document.show_plan(&changed, version, args))
                     .and_then(|()| {
                         let is_wanted = !args.change.is_dry_run() && ask_or(true, "Save this configuration?")?;

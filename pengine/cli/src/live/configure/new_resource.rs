@@ -1,19 +1,15 @@
 //! Checks a new resource against the meta-data of its agent, and adds the operations that the agent advises.
 
-use std::collections::HashSet;
 use std::rc::Rc;
 
 use pengine::agent::{AgentFinding, AgentMetadata, AgentName, advised_operations, check};
-use pengine::cib::{EditableCib, ElementRef, write_xml};
+use pengine::cib::{EditableCib, ElementRef};
 use pengine::crm_language::draft::Operation;
 use pengine::crm_language::{LoadMode, LoadOptions, load};
-use pengine_host::agents::{AgentCatalog, MetadataError, agent_of};
+use pengine_host::agents::{AgentCatalog, MetadataError, agent_of, is_own_agent, parameters_of};
 
 use super::super::super::output::print_message;
 use super::super::super::{CommandError, status};
-
-/// The agents that `pengined` has itself. They are not in the folder of the others.
-const OWN_AGENTS: [&str; 2] = ["ocf:pengine:Service", "ocf:pengine:Stateful"];
 
 /// What to do with a new resource.
 #[derive(Debug, Clone, Copy)]
@@ -52,7 +48,7 @@ impl NewResource {
                 return Err(CommandError::new(status::USAGE, reason));
             }
         };
-        let findings = check(&metadata, parameters(resource));
+        let findings = check(&metadata, parameters_of(resource));
         let is_fatal = |finding: &AgentFinding| {
             matches!(finding, AgentFinding::Missing { .. }) && !self.force && resource.name() == "primitive"
         };
@@ -71,39 +67,6 @@ impl NewResource {
     }
 }
 
-/// Warns about the agents of resources that a text has added or changed. An agent that isn't installed here may be on the machines of the
-/// cluster, so that is only told if its name looks misspelled.
-pub(super) fn check_agents(before: &EditableCib, after: &EditableCib, catalog: &AgentCatalog) {
-    let primitives = |cib: &EditableCib| -> Vec<(String, String)> {
-        let all = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-        all.filter(|element| element.name() == "primitive")
-            .filter_map(|element| Some((element.id()?.to_owned(), write_xml(element))))
-            .collect()
-    };
-    let known: HashSet<(String, String)> = primitives(before).into_iter().collect();
-    let changed: HashSet<String> =
-        primitives(after).into_iter().filter(|primitive| !known.contains(primitive)).map(|(id, _)| id).collect();
-    let all = after.section("resources").into_iter().flat_map(ElementRef::descendants);
-    for resource in all.filter(|element| element.name() == "primitive" && element.id().is_some_and(|id| changed.contains(id))) {
-        let id = resource.id().unwrap_or_default();
-        match ask(resource, catalog) {
-            Answer::Known(agent, metadata) => {
-                let findings = check(&metadata, parameters(resource));
-                findings.iter().for_each(|finding| print_message(&format!("{id}: {}", finding.message(&agent))));
-            }
-            Answer::Missing { problem, meant: Some(meant) } => {
-                print_message(&format!("{id}: {problem}; did you mean '{meant}'?"))
-            }
-            Answer::Missing { .. } | Answer::Unknown => {}
-        }
-    }
-}
-
-fn parameters(resource: ElementRef<'_>) -> impl Iterator<Item = (&str, &str)> {
-    let pairs = resource.children_named("instance_attributes").flat_map(ElementRef::children);
-    pairs.filter_map(|pair| Some((pair.attr("name")?, pair.attr("value").unwrap_or_default())))
-}
-
 /// What is known about the agent of a resource.
 enum Answer {
     Known(AgentName, Rc<AgentMetadata>),
@@ -118,17 +81,13 @@ enum Answer {
 
 fn ask(resource: ElementRef<'_>, catalog: &AgentCatalog) -> Answer {
     let Some(agent) = agent_of(resource) else { return Answer::Unknown };
-    if OWN_AGENTS.contains(&agent.to_string().as_str()) {
+    if is_own_agent(&agent) && !catalog.is_installed(&agent) {
         return Answer::Known(agent, Rc::new(AgentMetadata::of_service(String::new())));
     }
     match catalog.metadata(&agent) {
         Ok(metadata) => Answer::Known(agent, metadata),
         Err(error) => {
-            // Another class may have an agent of this name, such as 'stonith:fence_ipmilan'.
-            let other = || catalog.find(&agent.type_name).first().map(ToString::to_string);
-            let meant = (error.problem == MetadataError::NotInstalled)
-                .then(|| other().or_else(|| catalog.similar(&agent.to_string())))
-                .flatten();
+            let meant = (error.problem == MetadataError::NotInstalled).then(|| catalog.meant_by(&agent)).flatten();
             Answer::Missing { problem: error.to_string(), meant }
         }
     }

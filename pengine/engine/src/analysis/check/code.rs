@@ -44,7 +44,7 @@ codes! {
      meant keeps its default. Names are case-sensitive and have hyphens where older versions had underscores.";
     /// A meta-attribute that doesn't exist, but is similar to one that does.
     UnknownMetaAttribute, "unknown-meta-attribute", Warning,
-    "A meta-attribute has a name that the cluster doesn't know, but that is similar to a known one. The cluster ignores it, and the \
+    "A meta-attribute or node attribute has a name that the cluster doesn't know, but that is similar to a known one. The cluster ignores it, and the \
      one that was meant keeps its default. You may use names of your own, for example in rules; choose less similar ones.";
     /// An XML attribute that the element doesn't have.
     UnknownAttribute, "unknown-attribute", Error,
@@ -53,7 +53,7 @@ codes! {
     /// A setting in a place where it has no effect.
     MisplacedSetting, "misplaced-setting", Warning,
     "A setting is in a place where it has no effect: a meta-attribute among the parameters of an agent, a clone option on a resource \
-     that isn't cloned, or an option of the cluster or of an operation among the meta-attributes of a resource. Move it to the right \
+     that isn't cloned, the promoted role of a resource that isn't promotable, or an option of the cluster or of an operation among the meta-attributes of a resource. Move it to the right \
      place.";
     /// A value that the option or attribute doesn't accept.
     InvalidValue, "invalid-value", Error,
@@ -97,7 +97,7 @@ codes! {
     /// No node is allowed for a resource.
     RunsNowhere, "runs-nowhere", Error,
     "Location constraints ban the resource from every node, or the cluster is opt-in (symmetric-cluster is false) and no constraint \
-     allows the resource on any node. If you don't want it to run, set target-role=Stopped instead.";
+     allows the resource on any node, or it needs the promotion of a resource that isn't promotable. If you don't want it to run, set target-role=Stopped instead.";
     /// Nodes can't be fenced.
     NoFencing, "no-fencing", Warning,
     "Fencing is disabled, or no device can fence a node. The cluster can't know whether a node that doesn't answer still writes to \

@@ -1,11 +1,26 @@
-//! Finds location constraints that were probably forgotten, or whose rule names no node.
+//! Finds location constraints that were probably forgotten, and rules that name no node or a misspelt attribute.
 
 use roxmltree::Node;
 
 use super::{Code, collector::FindingCollector};
+use crate::base::spelling::{nearest, suggestion};
 use crate::cib::edit::MoveKind;
 
+/// The node attributes that the cluster itself sets.
+const BUILT_IN: [&str; 6] = ["#uname", "#id", "#kind", "#is_dc", "#cluster-name", "#site-name"];
+
 pub(super) fn check(collector: &mut FindingCollector<'_>) {
+    for expression in collector.named("expression") {
+        let name = expression.attribute("attribute").filter(|name| name.starts_with('#') && !BUILT_IN.contains(name));
+        if let Some((name, meant)) = name.and_then(|name| Some((name, nearest(name, BUILT_IN.into_iter())?))) {
+            collector.note(
+                Code::InvalidValue,
+                expression,
+                "attribute",
+                format!("nodes have no attribute '{name}'{}", suggestion(Some(meant))),
+            );
+        }
+    }
     for location in collector.named("rsc_location") {
         check_leftover(collector, location);
         for rule in location.children().filter(|child| child.has_tag_name("rule")) {

@@ -10,6 +10,9 @@ use super::{Code, collector::FindingCollector};
 use crate::base::spelling::{nearest, suggestion};
 use crate::cib::parse_bool;
 
+/// The node attributes that switch something on.
+const NODE_SWITCHES: [&str; 2] = ["standby", "maintenance"];
+
 /// The owner of a set of attributes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Owner {
@@ -110,13 +113,22 @@ fn check_parameter<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>,
 fn check_node_attribute<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>, name: &str) {
     if let Some(message) = node_attribute_problem(name, pair.attribute("value").unwrap_or_default()) {
         collector.note(Code::InvalidValue, pair, "value", message);
+    } else if let Some(message) = node_attribute_doubt(name) {
+        collector.note(Code::UnknownMetaAttribute, pair, "name", message);
     }
+}
+
+/// Says so if the name of a node attribute is similar to one of the cluster's switches.
+#[must_use]
+pub fn node_attribute_doubt(name: &str) -> Option<String> {
+    let meant = nearest(name, NODE_SWITCHES.into_iter())?;
+    Some(format!("the node attribute '{name}' means nothing to the cluster{}", suggestion(Some(meant))))
 }
 
 /// Says what is wrong with the value of a node attribute, if anything is.
 #[must_use]
 pub fn node_attribute_problem(name: &str, value: &str) -> Option<String> {
-    let is_wrong = matches!(name, "standby" | "maintenance") && parse_bool(value).is_none();
+    let is_wrong = NODE_SWITCHES.contains(&name) && parse_bool(value).is_none();
     is_wrong.then(|| format!("'{value}' is not a valid value for {name}, and counts as false; write true or false"))
 }
 

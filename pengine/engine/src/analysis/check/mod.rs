@@ -46,7 +46,7 @@ pub use finding::{Finding, Findings, Place};
 #[cfg(feature = "configure")]
 pub use language::check_language;
 #[doc(hidden)]
-pub use meta::node_attribute_problem;
+pub use meta::{node_attribute_doubt, node_attribute_problem};
 
 use collector::FindingCollector;
 use constraint_view::ConstraintView;

@@ -9,7 +9,26 @@ use rustc_hash::FxHashMap;
 use super::vocabulary::{ON_FAIL, is_one_of};
 use super::{Code, collector::FindingCollector};
 use crate::agent::ActionTime;
+use crate::base::spelling::{nearest, suggestion};
 use crate::cib::{leading_integer, parse_bool, parse_interval_ms};
+
+/// The names of operations that agents commonly have.
+const OPERATIONS: [&str; 14] = [
+    "start",
+    "stop",
+    "monitor",
+    "status",
+    "promote",
+    "demote",
+    "notify",
+    "reload",
+    "reload-agent",
+    "migrate_to",
+    "migrate_from",
+    "meta-data",
+    "validate-all",
+    "restart",
+];
 
 const AN_HOUR: i64 = 3600;
 
@@ -18,6 +37,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
     for operations in collector.named("operations") {
         let ops: Vec<_> = operations.children().filter(|op| op.has_tag_name("op") && is_enabled(*op)).collect();
         for &op in &ops {
+            check_name(collector, op);
             check_timeout(collector, op, has_default);
             check_values(collector, op);
         }
@@ -32,6 +52,19 @@ fn is_enabled(op: Node<'_, '_>) -> bool {
 
 fn has_pair(element: Node<'_, '_>, name: &str) -> bool {
     element.descendants().any(|pair| pair.has_tag_name("nvpair") && pair.attribute("name") == Some(name))
+}
+
+/// Finds misspelt operations. An agent may have operations of its own, so only a similar name counts.
+fn check_name<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>) {
+    let name = op.attribute("name").filter(|name| !OPERATIONS.contains(name)).unwrap_or_default();
+    let Some(meant) = nearest(name, OPERATIONS.into_iter()) else { return };
+    let message = format!("agents have no operation '{name}'{}", suggestion(Some(meant)));
+    // The cluster calls a recurring operation, and stops the resource when the agent doesn't know it.
+    if op.attribute("interval").and_then(parse_interval_ms).is_some_and(|interval| interval > 0) {
+        collector.note(Code::InvalidValue, op, "name", message);
+    } else {
+        collector.warn(Code::InvalidValue, op, "name", message);
+    }
 }
 
 fn check_timeout<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>, has_default: bool) {

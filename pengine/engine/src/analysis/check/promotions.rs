@@ -5,11 +5,50 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::Code;
 use super::collector::FindingCollector;
 use super::constraint_view::ConstraintView;
+use crate::cib::Score;
 use crate::model::{ResourceId, Role, Task};
 
 pub(super) fn check(collector: &mut FindingCollector<'_>, view: &ConstraintView<'_>) {
     check_places(collector, view);
     check_times(collector, view);
+    check_promotable(collector, view);
+}
+
+/// Finds constraints on the promotion of a resource that is never promoted.
+fn check_promotable(collector: &mut FindingCollector<'_>, view: &ConstraintView<'_>) {
+    let cluster = view.cluster;
+    let is_promoted = |role| role == Some(Role::Promoted);
+    // Each with the resource that can't run without the promotion.
+    let mut found: Vec<(&str, ResourceId, Option<ResourceId>)> = Vec::new();
+    for at in view.colocations() {
+        found.extend(
+            is_promoted(at.primary_role)
+                .then(|| (at.id.as_str(), at.primary, (at.score == Score::INFINITY).then_some(at.dependent))),
+        );
+        found.extend(is_promoted(at.dependent_role).then_some((at.id.as_str(), at.dependent, None)));
+    }
+    let locations = cluster.locations.iter().map(|(_, location)| location).filter(|at| is_promoted(at.role));
+    found.extend(locations.map(|at| (at.id.as_str(), at.resource, None)));
+    for at in &view.orders {
+        let waits = at.is_mandatory && at.then.1 == Task::Start;
+        found.extend((at.first.1 == Task::Promote).then(|| (at.id.as_str(), at.first.0, waits.then_some(at.then.0))));
+        found.extend((at.then.1 == Task::Promote).then_some((at.id.as_str(), at.then.0, None)));
+    }
+    let (mut seen, mut promotable) = (FxHashSet::default(), FxHashMap::default());
+    for (id, resource, stranded) in found {
+        let top = cluster.top_of(resource);
+        let can_be_promoted =
+            *promotable.entry(top).or_insert_with(|| cluster.tree_of(top).into_iter().any(|part| cluster[part].promotable));
+        let element = collector.element(id).filter(|element| !can_be_promoted && !element.has_attribute("rsc-pattern"));
+        let Some(element) = element.filter(|_| seen.insert(id)) else { continue };
+        let message = format!("this constraint is about the promotion of {}, which is no promotable clone", cluster[resource].id);
+        match stranded {
+            Some(other) => {
+                collector.note(Code::RunsNowhere, element, "", format!("{message}, so {} can't run", cluster[other].id))
+            }
+            None => collector.note(Code::MisplacedSetting, element, "", message),
+        }
+    }
 }
 
 /// Finds orders on a promotion if nothing is placed by the role of the promoted resource.

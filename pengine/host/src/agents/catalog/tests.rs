@@ -9,6 +9,7 @@ use crate::agents::{AgentFolders, MetadataError};
 use pengine::agent::{AgentClass, AgentName};
 use tempfile::TempDir;
 
+use super::super::RemarkKind;
 use super::AgentCatalog;
 
 /// Writes a file with the given rights.
@@ -104,4 +105,24 @@ fn an_error_says_what_the_agent_did() {
     assert_eq!(error("Broken").to_string(), "ocf:two:Broken prints no meta-data: it ends with exit status: 5: no disk");
     assert!(matches!(error("Talker").problem, MetadataError::NoMetadata(_)));
     assert!(matches!(error("NoInterpreter").problem, MetadataError::CannotRun(_)));
+}
+
+#[test]
+fn a_misspelt_agent_is_harmful_only_for_a_resource_that_exists() {
+    let catalog = AgentCatalog::of(AgentFolders::default(), "en".to_owned());
+    let cib = |id: &str, kind: &str| {
+        let primitive = format!(r#"<primitive id="{id}" class="ocf" provider="shop" type="{kind}"/>"#);
+        pengine::Cib::parse(format!(
+            "<cib validate-with='none'><configuration><resources>{primitive}</resources></configuration></cib>"
+        ))
+    };
+    let before = cib("web", "Server").unwrap();
+    for (id, kind, expected) in [
+        ("web", "Server", None),
+        ("web", "Sever", Some(RemarkKind::Harmful)),
+        ("web", "Container", Some(RemarkKind::Doubtful)),
+        ("mail", "Sever", Some(RemarkKind::Absent)),
+    ] {
+        assert_eq!(catalog.remarks(before.root(), cib(id, kind).unwrap().root()).first().map(|remark| remark.kind), expected);
+    }
 }
