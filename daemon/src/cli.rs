@@ -46,7 +46,7 @@ pub struct Cli {
     #[arg(long, value_name = "PATH")]
     socket: Option<PathBuf>,
 
-    /// The group whose members may read and change, beside root and the daemon's own user
+    /// The group whose members may read and change, beside root and the daemon's own user [default: haclient, if it exists]
     #[arg(long, value_name = "GROUP")]
     group: Option<String>,
 

@@ -42,7 +42,7 @@ impl Node {
         let folder = tempfile::tempdir().unwrap();
         let program = folder.path().join("pengined");
         fs::copy(env!("CARGO_BIN_EXE_pengined"), &program).unwrap();
-        for name in ["attrd_updater", "cibadmin", "crm_attribute", "crm_master", "crm_mon", "crm_node", "pacemakerd"] {
+        for name in pengined::tools::names() {
             symlink(&program, folder.path().join(name)).unwrap();
         }
         // Other users must find the tools, too.
@@ -211,7 +211,9 @@ fn a_shadow_copy_keeps_all_tools_from_the_cluster() {
     };
     assert_eq!(tool("trial", "cibadmin --delete --xpath //node").0, Some(0));
     assert!(!fs::read_to_string(shadow).unwrap().contains("<node "));
-    for line in ["crm_attribute -n maintenance-mode -v true", "attrd_updater -n x -U 1", "crm_master -v 1", "crm_node -n"] {
+    assert_eq!(tool("trial", "crm_attribute -n maintenance-mode -v true").0, Some(0));
+    assert_eq!(tool("trial", "crm_attribute -n maintenance-mode -Gq").1, "true\n");
+    for line in ["stonith_admin --reboot bob", "crmadmin -D", "attrd_updater --refresh", "cibsecret sync"] {
         let (status, _, err) = tool("trial", line);
         assert!(status == Some(64) && err.contains("CIB_shadow"), "{line}: {err}");
     }

@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::Path;
 
+use pengine_host::agents::{Agent, Class, ocf_variables};
+
 use super::agent_log::AgentLog;
-use super::{ExecutorSettings, call_record, folders, reason};
+use super::{ExecutorSettings, call_record, folders};
 use crate::core::AgentCall;
 
 /// Variables and their values.
@@ -86,22 +88,11 @@ pub(super) fn of_call(settings: &ExecutorSettings, call: &AgentCall, root: &Path
     let mut environment = basic(settings);
     let mut set = |name: &str, value: OsString| environment.insert(name.to_owned(), value);
     set("OCF_ROOT", root.into());
-    set("OCF_RA_VERSION_MAJOR", "1".into());
-    set("OCF_RA_VERSION_MINOR", "1".into());
-    set("OCF_EXIT_REASON_PREFIX", reason::MARK.into());
-    set(INSTANCE, call.resource.clone().into());
-    set("OCF_RESOURCE_TYPE", call.agent.name.clone().into());
-    if let Some(provider) = &call.agent.provider {
-        set("OCF_RESOURCE_PROVIDER", provider.into());
-    }
     set("OCF_RESKEY_CRM_meta_interval", call.interval_ms.to_string().into());
     set(TIMEOUT, call.timeout_ms.to_string().into());
-    for (name, value) in &call.parameters {
-        set(&format!("OCF_RESKEY_{}", variable_name(name)), value.into());
-    }
-    if let Some(level) = call.parameters.get("OCF_CHECK_LEVEL") {
-        set("OCF_CHECK_LEVEL", level.into());
-    }
+    let agent = Agent::new(Class::Ocf, call.agent.provider.as_deref(), &call.agent.name);
+    environment
+        .extend(ocf_variables(agent, &call.resource, &call.parameters).into_iter().map(|(name, value)| (name, value.into())));
     environment
 }
 
@@ -112,11 +103,6 @@ pub(super) fn log_to(environment: &mut Environment, log: &AgentLog<'_>) {
         environment.insert(name.to_owned(), log.path().into());
     }
     environment.insert("HA_DATEFMT".to_owned(), " ".into());
-}
-
-/// A name for a variable. Characters that can't be in one are replaced.
-fn variable_name(name: &str) -> String {
-    name.chars().map(|letter| if letter.is_ascii_alphanumeric() { letter } else { '_' }).collect()
 }
 
 #[cfg(test)]

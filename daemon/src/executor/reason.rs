@@ -4,7 +4,7 @@ use super::outcome::ocf_status;
 use super::process::{Output, is_text};
 
 /// The prefix of lines with an agent's reason.
-pub(super) const MARK: &str = "ocf-exit-reason:";
+pub(super) const MARK: &str = pengine_host::agents::EXIT_REASON_MARK;
 /// The mark of errors in the logs of agents.
 pub(super) const ERROR: &str = "ERROR: ";
 /// What fence agents print after an error in their options. It explains nothing.

@@ -2,14 +2,8 @@
 //! Pacemaker's `cibsecret` writes. The daemon gives it to the agent, and to nobody else. It also keeps private parameters out
 //! of its messages.
 
-use std::fs::File;
-use std::io::{self, Read as _};
-use std::os::unix::fs::MetadataExt as _;
-use std::path::{Path, PathBuf};
-
 use pengine::agent::{HIDDEN_VALUE, STORED_SECRET, Secrecy};
-use pengine_host::files::plain_name;
-use rustix::process::geteuid;
+use pengine_host::agents::SecretFiles;
 
 use super::process_tree::Unfinished;
 use super::settings::ExecutorSettings;
@@ -18,19 +12,6 @@ use crate::core::{AgentCall, AgentMetadata, base_name};
 /// The secret and the private values in the parameters of a call.
 #[derive(Debug, Default)]
 pub(super) struct Secrets(Vec<String>);
-
-/// Why a secret can't be used.
-#[derive(Debug, thiserror::Error)]
-pub(super) enum SecretError {
-    #[error("'{0}' can't be the name of a file")]
-    Name(String),
-    #[error("{0} can't be read on this node: {1}; 'cibsecret sync' copies secrets from another one")]
-    Unreadable(PathBuf, io::Error),
-    #[error("{0} can be read by others: it must belong to root or to the daemon's user, and have the mode 600")]
-    Exposed(PathBuf),
-    #[error("{0} does not fit to its hash in {1}: it was changed, or damaged")]
-    Changed(PathBuf, PathBuf),
-}
 
 /// Puts the secrets into the parameters of a call. The error names all that can't be used.
 pub(super) fn reveal(
@@ -46,7 +27,7 @@ pub(super) fn reveal(
             secrets.0.extend(is_private(name, metadata).then(|| value.clone()));
             return true;
         }
-        match read(&settings.secrets, &resource, name) {
+        match SecretFiles::of(&settings.secrets, &resource, name).and_then(|files| files.read()) {
             Ok(secret) => {
                 secrets.0.push(secret.clone());
                 *value = secret;
@@ -84,33 +65,6 @@ pub(super) fn reveal(
 fn is_private(name: &str, metadata: Option<&AgentMetadata>) -> bool {
     let is_marked = metadata.and_then(|metadata| metadata.parameter(name)).is_some_and(|parameter| parameter.private);
     Secrecy::of(name, is_marked) == Secrecy::Secret
-}
-
-fn read(folder: &Path, resource: &str, name: &str) -> Result<String, SecretError> {
-    let plain = |name: &str| plain_name(name).map(str::to_owned).ok_or_else(|| SecretError::Name(name.to_owned()));
-    let path = folder.join(plain(resource)?).join(plain(name)?);
-    let sign = path.with_file_name(format!("{name}.sign"));
-    let (value, hash) = (read_protected(&path)?, read_protected(&sign)?);
-    // The newline at the end isn't part of the value.
-    let value = value.trim_end_matches('\n');
-    if !format!("{:x}", md5::compute(value)).eq_ignore_ascii_case(hash.trim()) {
-        return Err(SecretError::Changed(path, sign));
-    }
-    Ok(value.to_owned())
-}
-
-/// Reads a file that nobody else can read.
-fn read_protected(path: &Path) -> Result<String, SecretError> {
-    let unreadable = |error| SecretError::Unreadable(path.to_owned(), error);
-    let mut file = File::open(path).map_err(unreadable)?;
-    let metadata = file.metadata().map_err(unreadable)?;
-    let is_ours = metadata.uid() == 0 || metadata.uid() == geteuid().as_raw();
-    if !is_ours || metadata.mode() & 0o077 != 0 {
-        return Err(SecretError::Exposed(path.to_owned()));
-    }
-    let mut text = String::new();
-    file.read_to_string(&mut text).map_err(unreadable)?;
-    Ok(text)
 }
 
 impl Secrets {

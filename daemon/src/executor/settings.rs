@@ -65,7 +65,7 @@ impl ExecutorSettings {
             home: home(),
             bus: None,
             unit_additions: PathBuf::from("/run/systemd/system"),
-            secrets: PathBuf::from("/var/lib/pacemaker/lrm/secrets"),
+            secrets: PathBuf::from(pengine_host::agents::SECRETS_FOLDER),
             debug: false,
         }
     }

@@ -109,6 +109,11 @@ pub(super) fn look_up_user(name: &str) -> Requester {
     }
 }
 
+/// The group of Pacemaker's clients, if the machine has it, and it isn't meant to only read. A daemon of an ordinary user can't give it the socket.
+pub(super) fn usual_group(read_group: Option<&str>) -> Option<&'static str> {
+    Some("haclient").filter(|&name| read_group != Some(name) && geteuid().is_root() && users::group_id(name).is_some())
+}
+
 fn group_names(groups: &[u32]) -> Vec<String> {
     groups.iter().copied().filter_map(users::group_name).collect()
 }

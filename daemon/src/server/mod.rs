@@ -69,7 +69,8 @@ impl Server {
     ///
     /// [`ServerError`].
     pub fn bind(settings: &ServerSettings) -> Result<Self, ServerError> {
-        let policy = Policy::new(settings.group.as_deref(), settings.read_group.as_deref())?;
+        let read_group = settings.read_group.as_deref();
+        let policy = Policy::new(settings.group.as_deref().or_else(|| access::usual_group(read_group)), read_group)?;
         let socket = Socket::bind(&settings.path, policy.socket_access())?;
         Ok(Self { socket, policy: Arc::new(policy), store: None })
     }

@@ -1,18 +1,21 @@
 //! `cibadmin`: the CIB as it is, and changes of the configuration.
 
-use std::io::Read;
-use std::path::PathBuf;
-
 use clap::builder::PossibleValuesParser;
 use clap::{ArgGroup, Parser};
 use pengine::Cib;
-use pengine::cib::{ElementId, ElementRef, write_xml};
-
-use super::document::{apply, create, delete, elements_of, fragment, modify, path_of, read, replace, select};
-use super::session::{Session, ToolError};
-use super::{CommonArgs, Tool};
+use pengine::cib::{EditableCib, ElementId, ElementRef, write_xml};
 use pengine_controller::core::change::SECTIONS;
-use pengine_controller::core::section;
+use pengine_controller::core::{own_schema, section, set_own_schema, version_of};
+
+use super::document::{
+    InputArgs, apply, create, delete, elements_of, fragment, modify, modify_element, parse, path_of, replace, replace_element,
+    select,
+};
+use super::session::{Session, ToolError};
+use super::{CommonArgs, Tool, installed, xml};
+
+/// The exit status of a dangerous call without `--force`.
+pub(super) const UNSAFE: u8 = 107;
 
 /// Prints the CIB or a part of it, and changes the configuration
 ///
@@ -20,7 +23,6 @@ use pengine_controller::core::section;
 #[derive(Debug, Parser)]
 #[command(name = "cibadmin", version, disable_version_flag = true, args_override_self = true)]
 #[command(group = ArgGroup::new("task").required(true))]
-#[command(group = ArgGroup::new("input"))]
 pub(super) struct Cibadmin {
     /// Print the CIB
     #[arg(short = 'Q', long, group = "task")]
@@ -44,15 +46,21 @@ pub(super) struct Cibadmin {
     #[arg(short = 'd', long, group = "task", requires = "xpath")]
     delete_all: bool,
 
-    /// The XML for the change
-    #[arg(short = 'X', long, value_name = "XML", group = "input")]
-    xml_text: Option<String>,
-    /// The file with the XML
-    #[arg(short = 'x', long, value_name = "FILE", group = "input")]
-    xml_file: Option<PathBuf>,
-    /// Read the XML from standard input
-    #[arg(short = 'p', long, group = "input")]
-    xml_pipe: bool,
+    /// Print an empty CIB, with this schema or the newest one
+    #[arg(short = 'a', long, value_name = "SCHEMA", group = "task", num_args = 0..=1, default_missing_value = "")]
+    empty: Option<String>,
+    /// Give the configuration the newest schema; needs --force
+    #[arg(short, long, group = "task")]
+    upgrade: bool,
+    /// Raise the version of the configuration
+    #[arg(short = 'B', long, group = "task")]
+    bump: bool,
+    /// Remove everything but the nodes; needs --force
+    #[arg(short = 'E', long, group = "task")]
+    erase: bool,
+
+    #[command(flatten)]
+    input: InputArgs,
 
     /// Only this section
     #[arg(short = 'o', long, value_name = "SECTION", value_parser = scopes(), overrides_with = "xpath")]
@@ -76,8 +84,14 @@ pub(super) struct Cibadmin {
     /// Without effect: the tool always waits for the answer
     #[arg(short = 's', long, hide = true)]
     sync_call: bool,
+    /// Without effect: `score="score+=5"` always adds
+    #[arg(long, hide = true)]
+    score: bool,
+    /// Without effect: all nodes have the same CIB
+    #[arg(short = 'N', long, value_name = "NODE", hide = true)]
+    node: Option<String>,
     /// Make the change although it gives the configuration errors
-    #[arg(short = 'f', long, hide = true)]
+    #[arg(short = 'f', long)]
     force: bool,
     /// Without effect: the tool waits until the daemon answers or the connection breaks
     #[arg(short = 't', long, value_name = "SECONDS", hide = true)]
@@ -94,14 +108,30 @@ impl Tool for Cibadmin {
         if self.query {
             return self.query(session);
         }
-        if let Some(xpath) = &self.xpath {
+        if let Some(schema) = &self.empty {
+            return empty_cib(schema);
+        }
+        if (self.upgrade || self.erase) && !self.force {
+            return Err(ToolError::new(UNSAFE, "this changes the whole configuration; add --force if you mean that"));
+        }
+        if let Some((_, edit)) =
+            [(self.upgrade, upgrade as fn(&mut Cib)), (self.bump, bump), (self.erase, erase)].into_iter().find(|at| at.0)
+        {
+            let edit = |cib: &mut Cib| {
+                edit(cib);
+                Ok(())
+            };
+            return session.change_cib(&edit).map(|()| String::new());
+        }
+        if let Some(xpath) = self.xpath.as_ref().filter(|_| self.delete || self.delete_all) {
             return self.delete_selected(session, xpath);
         }
-        if self.delete && self.scope.is_some() && !self.has_input() {
-            return Err(ToolError::usage("--delete removes elements, not sections; name one by --xml-text or --xpath"));
-        }
-        let text = self.input()?;
+        let needs_input = || ToolError::usage("say what to remove, by --xml-text, --xml-file, --xml-pipe or --xpath");
+        let text = self.input.read()?.ok_or_else(needs_input)?;
         let fragment = fragment(&text)?;
+        if let Some(xpath) = &self.xpath {
+            return self.change_selected(session, xpath, &fragment);
+        }
         if self.replace && self.scope.is_none() && elements_of(&fragment).any(|element| element.name() == "cib") {
             return session.replace_cib(text).map(|()| String::new());
         }
@@ -120,32 +150,16 @@ impl Tool for Cibadmin {
 }
 
 impl Cibadmin {
-    fn has_input(&self) -> bool {
-        self.xml_text.is_some() || self.xml_file.is_some() || self.xml_pipe
-    }
-
-    fn input(&self) -> Result<String, ToolError> {
-        if let Some(text) = &self.xml_text {
-            return Ok(text.clone());
-        }
-        if let Some(path) = &self.xml_file {
-            return read(path);
-        }
-        if !self.xml_pipe {
-            return Err(ToolError::usage("say what to remove, by --xml-text, --xml-file, --xml-pipe or --xpath"));
-        }
-        let mut text = String::new();
-        let read = std::io::stdin().read_to_string(&mut text);
-        read.map_err(|error| ToolError::failed(format_args!("can't read standard input: {error}")))?;
-        Ok(text)
-    }
-
     fn query(&self, session: &mut Session<'_>) -> Result<String, ToolError> {
         let text = session.cib_text()?;
         if self.xpath.is_none() && self.scope.is_none() && !self.no_children {
             return Ok(if text.ends_with('\n') { text } else { text + "\n" });
         }
-        let cib = super::document::parse(text)?;
+        let schema = EditableCib::parse(&text).map_err(ToolError::unusable)?.schema().to_owned();
+        let mut cib = parse(text)?;
+        let root = cib.root().element_id();
+        set_own_schema(&mut cib, None);
+        cib.tree_mut().set(root, "validate-with", &schema);
         let found = match (&self.xpath, &self.scope) {
             (Some(xpath), _) => select(&cib, xpath)?,
             (None, Some(scope)) => section(&cib, scope).map(ElementRef::element_id).into_iter().collect(),
@@ -160,30 +174,40 @@ impl Cibadmin {
         }
         Ok(match &found[..] {
             [only] => self.written(cib.element(*only)),
-            _ => {
-                // Scripts look at single lines, so each element begins on its own line.
-                let texts = elements().map(|element| self.written(element));
-                let lines: String =
-                    texts.flat_map(|text| text.lines().map(|line| format!("  {line}\n")).collect::<Vec<_>>()).collect();
-                format!("<xpath-query>\n{lines}</xpath-query>\n")
-            }
+            // Scripts look at single lines, so each element begins on its own line.
+            _ => xml::element("xpath-query", &[], &elements().map(|element| self.written(element)).collect::<String>()),
         })
     }
 
     fn written(&self, element: ElementRef<'_>) -> String {
-        if !self.no_children {
-            return write_xml(element);
+        if self.no_children {
+            xml::element(element.name(), &element.attributes().collect::<Vec<_>>(), "")
+        } else {
+            write_xml(element)
         }
-        let mut alone = pengine::cib::Tree::default();
-        let copy = alone.add_root(element.name());
-        element.attributes().for_each(|(name, value)| alone.set(copy, name, value));
-        write_xml(alone.get(copy))
+    }
+
+    /// Adds to, changes or replaces each element that an expression selects.
+    fn change_selected(&self, session: &mut Session<'_>, xpath: &str, fragment: &Cib) -> Result<String, ToolError> {
+        let element = super::document::top_of(fragment);
+        session.change_cib(&|cib| {
+            let selected = select(cib, xpath)?;
+            if selected.is_empty() {
+                return Err(ToolError::no_such("nothing of the CIB is selected"));
+            }
+            selected.into_iter().try_for_each(|present| match () {
+                () if self.modify => modify_element(cib, present, element),
+                () if self.replace => replace_element(cib, present, element),
+                () => {
+                    cib.tree_mut().add_copy(Some(present), element);
+                    Ok(())
+                }
+            })
+        })?;
+        Ok(String::new())
     }
 
     fn delete_selected(&self, session: &mut Session<'_>, xpath: &str) -> Result<String, ToolError> {
-        if !self.delete && !self.delete_all {
-            return Err(ToolError::usage("--xpath is for --query, --delete and --delete-all"));
-        }
         session.change_cib(&|cib: &mut Cib| {
             let selected = select(cib, xpath)?;
             let most = if self.delete_all { usize::MAX } else { 1 };
@@ -191,6 +215,33 @@ impl Cibadmin {
         })?;
         Ok(String::new())
     }
+}
+
+/// An empty CIB. Without a name it has the newest schema that the clients know.
+pub(super) fn empty_cib(schema: &str) -> Result<String, ToolError> {
+    let schema = if schema.is_empty() { installed::schema_name(installed::cib_schema()) } else { schema.to_owned() };
+    let text = EditableCib::empty(&schema).to_xml();
+    parse(text.clone()).map(|_| text)
+}
+
+fn upgrade(cib: &mut Cib) {
+    let newest = installed::cib_schema();
+    let own = own_schema(cib).and_then(|name| installed::version(name.strip_prefix("pacemaker-")?));
+    if own.is_some_and(|own| own < newest) {
+        set_own_schema(cib, (newest < installed::NEWEST_CIB).then(|| installed::schema_name(newest)).as_deref());
+    }
+}
+
+fn bump(cib: &mut Cib) {
+    let (root, epoch) = (cib.root().element_id(), version_of(cib).epoch.saturating_add(1));
+    cib.tree_mut().set(root, "epoch", &epoch.to_string());
+}
+
+fn erase(cib: &mut Cib) {
+    let sections =
+        cib.root().children_named("configuration").flat_map(ElementRef::children).filter(|section| section.name() != "nodes");
+    let entries: Vec<ElementId> = sections.flat_map(ElementRef::children).map(ElementRef::element_id).collect();
+    entries.into_iter().for_each(|entry| cib.tree_mut().remove(entry));
 }
 
 /// The sections for --scope.
@@ -201,8 +252,9 @@ fn scopes() -> PossibleValuesParser {
 fn remove(cib: &mut Cib, element: ElementId) -> Result<(), ToolError> {
     let above = std::iter::successors(Some(cib.element(element)), |at| at.parent());
     let names: Vec<&str> = above.map(ElementRef::name).collect();
-    if !names.contains(&"configuration") || names.len() < 4 {
-        return Err(ToolError::usage("only elements within a section of the configuration can be removed"));
+    let is_optional = matches!(names[..], [section, "configuration", _] if !SECTIONS[..4].contains(&section));
+    if names.len() < if names.contains(&"status") { 3 } else { 4 } && !is_optional {
+        return Err(ToolError::usage("a CIB needs this section; remove the elements in it"));
     }
     cib.tree_mut().remove(element);
     Ok(())

@@ -1,14 +1,18 @@
 //! `crm_attribute` and `crm_master`: node attributes, promotion scores and cluster options.
 
 use clap::{Args, Parser, ValueEnum};
-use pengine::cib::is_true;
+use pengine::agent::{nearest, suggestion};
+use pengine::check::node_attribute_doubt;
+use pengine::cib::{ElementRef, KnownOption, is_true};
 use pengine_control::{AgentRequest, Change, CibChange, Lifetime, NodeChange, Reply, Request, UtilizationOwner};
 use pengine_controller::core::change::{Editor, set_option};
+use pengine_controller::core::section;
 
 use super::attribute_update::{WaitArgs, set_matching};
 use super::document::parse;
+use super::option_lists::{cluster_options, listed};
 use super::session::{Session, ToolError};
-use super::{CommonArgs, Tool};
+use super::{CommonArgs, OutputArgs, Tool, xml};
 
 /// Prints, sets or removes a node attribute or a cluster option
 ///
@@ -17,8 +21,14 @@ use super::{CommonArgs, Tool};
 #[command(name = "crm_attribute", version, disable_version_flag = true, args_override_self = true)]
 pub(super) struct CrmAttribute {
     /// The name of the attribute or option
-    #[arg(short, long, value_name = "NAME", required_unless_present_any = ["promotion", "pattern"])]
+    #[arg(short, long, value_name = "NAME", alias = "attr-name")]
     name: Option<String>,
+    /// Describe the cluster options
+    #[arg(long, value_name = "TYPE", value_parser = ["cluster"])]
+    list_options: Option<String>,
+    /// Without effect: all options are listed, and `++` always adds
+    #[arg(long, hide = true, alias = "score")]
+    all: bool,
     /// Set or remove all existing attributes of the node whose names match this regular expression
     #[arg(short = 'P', long, value_name = "PATTERN", conflicts_with_all = ["name", "promotion"])]
     pattern: Option<String>,
@@ -37,6 +47,8 @@ pub(super) struct CrmAttribute {
     /// What to print if there is no value
     #[arg(short, long, value_name = "VALUE", allow_hyphen_values = true)]
     default: Option<String>,
+    #[command(flatten)]
+    output: OutputArgs,
     #[command(flatten)]
     common: AttributeArgs,
 }
@@ -61,13 +73,13 @@ struct AttributeArgs {
     #[arg(short = 'G', long, alias = "get-value")]
     query: bool,
     /// Set it
-    #[arg(short = 'v', long, value_name = "VALUE", allow_hyphen_values = true)]
+    #[arg(short = 'v', long, alias = "attr-value", value_name = "VALUE", allow_hyphen_values = true)]
     update: Option<String>,
     /// Remove it
-    #[arg(short = 'D', long, conflicts_with = "update")]
+    #[arg(short = 'D', long, alias = "delete-attr", conflicts_with = "update")]
     delete: bool,
     /// The node, if it isn't the agent's
-    #[arg(short = 'N', long, value_name = "NODE")]
+    #[arg(short = 'N', long, short_alias = 'U', alias = "node-uname", value_name = "NODE")]
     node: Option<String>,
     /// How long it lasts
     #[arg(short, long, value_name = "LIFETIME")]
@@ -90,10 +102,14 @@ enum Section {
     Nodes,
     /// Transient node attributes
     Status,
+    /// Defaults of resources
+    RscDefaults,
+    /// Defaults of operations
+    OpDefaults,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum LifetimeArg {
+pub(super) enum LifetimeArg {
     /// Until it is removed
     Forever,
     /// Until the node restarts
@@ -102,9 +118,13 @@ enum LifetimeArg {
 
 /// What to print or change.
 enum Target {
-    Option { set: Option<String> },
+    Option {
+        set: Option<String>,
+    },
     Attribute(Lifetime),
     Utilization,
+    /// A default in this section.
+    Default(&'static str),
 }
 
 impl Target {
@@ -112,6 +132,7 @@ impl Target {
     fn scope(&self) -> &'static str {
         match self {
             Self::Option { .. } => "crm_config",
+            Self::Default(section) => section,
             Self::Attribute(Lifetime::Reboot) => "status",
             Self::Attribute(Lifetime::Forever) | Self::Utilization => "nodes",
         }
@@ -120,15 +141,24 @@ impl Target {
 
 impl Tool for CrmAttribute {
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
+        if self.list_options.is_some() {
+            return Ok(listed("cluster-options", "Cluster options", &cluster_options(KnownOption::all()), session.is_xml));
+        }
         let target = self.target();
         if let Some(pattern) = self.pattern {
             return self.common.set_matching(session, pattern, &target);
         }
         let name = match (self.name, self.promotion) {
             (Some(name), _) => name,
-            (None, resource) => promotion_score(&session.resource(resource)?),
+            (None, Some(resource)) => promotion_score(&session.resource(Some(resource))?),
+            (None, None) if self.common.query => return self.common.show_all(session, &target),
+            (None, None) => return Err(ToolError::usage("name the attribute by --name, or ask for all by --query")),
         };
         self.common.run(session, &name, &target, self.default)
+    }
+
+    fn output(&self) -> Option<&OutputArgs> {
+        Some(&self.output)
     }
 }
 
@@ -148,6 +178,8 @@ impl CrmAttribute {
             _ if self.promotion.is_some() => Target::Attribute(lifetime.unwrap_or(Lifetime::Reboot)),
             Some(Section::CrmConfig) => Target::Option { set: self.set_name.clone() },
             Some(Section::Nodes) => Target::Attribute(lifetime.unwrap_or(Lifetime::Forever)),
+            Some(Section::RscDefaults) => Target::Default("rsc_defaults"),
+            Some(Section::OpDefaults) => Target::Default("op_defaults"),
             Some(Section::Status) => Target::Attribute(Lifetime::Reboot),
             None if lifetime.is_none() && self.common.node.is_none() => Target::Option { set: self.set_name.clone() },
             None => Target::Attribute(lifetime.unwrap_or(Lifetime::Forever)),
@@ -169,12 +201,36 @@ impl AttributeArgs {
         if self.delete || self.update.is_some() {
             return self.set(session, name, target);
         }
-        let quiet = self.quiet;
-        let (request, owner) = self.question(session, name, target)?;
-        let Some(value) = session.value(request)?.or(default) else {
-            return Err(ToolError::no_such(format_args!("{owner} '{name}'")));
+        let (value, owner) = self.value(session, name, target)?;
+        let value = value.or(default).ok_or_else(|| ToolError::no_such(format_args!("{owner} '{name}'")))?;
+        Ok(self.line(target, name, &value, session.is_xml))
+    }
+
+    fn line(&self, target: &Target, name: &str, value: &str, is_xml: bool) -> String {
+        if is_xml {
+            return xml::element("attribute", &[("name", name), ("value", value), ("scope", target.scope())], "");
+        }
+        shown(target.scope(), name, value, self.quiet)
+    }
+
+    fn show_all(&self, session: &mut Session<'_>, target: &Target) -> Result<String, ToolError> {
+        let pairs = self.pairs(session, target)?;
+        Ok(pairs.iter().map(|(name, value)| self.line(target, name, value, session.is_xml)).collect())
+    }
+
+    /// The names and values that the CIB has for a target.
+    fn pairs(&self, session: &mut Session<'_>, target: &Target) -> Result<Vec<(String, String)>, ToolError> {
+        let is_of_node = matches!(target, Target::Attribute(_) | Target::Utilization);
+        let node = is_of_node.then(|| session.node(self.node.clone())).transpose()?;
+        let cib = session.cib()?;
+        let is_meant = |owner: &ElementRef<'_>| {
+            node.as_ref().is_none_or(|node| owner.attr("uname").is_some_and(|name| name.eq_ignore_ascii_case(node)))
         };
-        Ok(shown(target.scope(), name, &value, quiet))
+        let owners = section(&cib, target.scope()).into_iter().flat_map(ElementRef::children).filter(is_meant);
+        let is_utilization = |pair: &ElementRef<'_>| pair.parent().is_some_and(|set| set.name() == "utilization");
+        let pairs =
+            owners.flat_map(ElementRef::descendants).filter(|pair| is_utilization(pair) == matches!(target, Target::Utilization));
+        Ok(pairs.filter_map(|pair| Some((pair.attr("name")?.to_owned(), pair.attr("value")?.to_owned()))).collect())
     }
 
     fn set(self, session: &mut Session<'_>, name: &str, target: &Target) -> Result<String, ToolError> {
@@ -182,7 +238,17 @@ impl AttributeArgs {
         if session.file().is_none() && !value.as_deref().is_some_and(is_true) {
             warn_at_end_of_maintenance(session, target, &name, self.node.clone())?;
         }
+        let doubt = match target {
+            Target::Option { set: None } if KnownOption::named(&name).is_none() => {
+                let meant = nearest(&name, KnownOption::all().flat_map(KnownOption::names));
+                meant.map(|meant| format!("there is no cluster option '{name}'{}", suggestion(Some(meant))))
+            }
+            Target::Attribute(_) => node_attribute_doubt(&name),
+            _ => None,
+        };
+        doubt.filter(|_| value.is_some()).iter().for_each(|doubt| session.warn(doubt));
         let request = match target {
+            Target::Default(section) => return set_default(session, section, &name, value.as_deref()),
             Target::Option { set } => AgentRequest::SetOption { name, value, set: set.clone() },
             &Target::Attribute(lifetime) => {
                 let node = session.named_node(self.node);
@@ -204,21 +270,40 @@ impl AttributeArgs {
         self.wait.wait(session)
     }
 
-    /// The request for the daemon, and the beginning of the error if there is no value.
-    fn question(self, session: &mut Session<'_>, name: &str, target: &Target) -> Result<(AgentRequest, String), ToolError> {
+    /// The value, and the beginning of the error if there is none.
+    fn value(&self, session: &mut Session<'_>, name: &str, target: &Target) -> Result<(Option<String>, String), ToolError> {
         let name = name.to_owned();
-        if let Target::Option { set } = target {
-            return Ok((AgentRequest::GetOption { name, set: set.clone() }, "there is no cluster option".to_owned()));
-        }
-        let node = session.node(self.node)?;
-        let owner = format!("node '{node}' has no attribute");
-        Ok(match target {
-            &Target::Attribute(lifetime) => {
-                (AgentRequest::GetAttribute { name, node: Some(node), lifetime: Some(lifetime) }, owner)
+        let (request, owner) = match target {
+            Target::Default(section) => {
+                let found = self.pairs(session, target)?.into_iter().find(|(own, _)| *own == name);
+                return Ok((found.map(|(_, value)| value), format!("{section} has no")));
             }
-            _ => (AgentRequest::GetUtilization { of: UtilizationOwner::Node(node), name }, owner),
-        })
+            Target::Option { set } => {
+                (AgentRequest::GetOption { name, set: set.clone() }, "there is no cluster option".to_owned())
+            }
+            Target::Attribute(_) | Target::Utilization => {
+                let node = session.node(self.node.clone())?;
+                let owner = format!("node '{node}' has no attribute");
+                match target {
+                    &Target::Attribute(lifetime) => {
+                        (AgentRequest::GetAttribute { name, node: Some(node), lifetime: Some(lifetime) }, owner)
+                    }
+                    _ => (AgentRequest::GetUtilization { of: UtilizationOwner::Node(node), name }, owner),
+                }
+            }
+        };
+        Ok((session.value(request)?, owner))
     }
+}
+
+fn set_default(session: &mut Session<'_>, section: &str, name: &str, value: Option<&str>) -> Result<String, ToolError> {
+    session.change_cib(&|cib| {
+        let mut editor = Editor::new(cib);
+        let owner = editor.section(section);
+        editor.sets(owner, "meta_attributes").with_new_id(&format!("{section}-options")).set(name, value);
+        Ok(())
+    })?;
+    Ok(String::new())
 }
 
 /// Managing the services of a node that has left gets it fenced (NODE-36).

@@ -1,6 +1,7 @@
 //! `crm_node`: nodes and quorum.
 
 use clap::Parser;
+use pengine_controller::core::change::Editor;
 
 use super::session::{Session, ToolError};
 use super::{CommonArgs, Tool};
@@ -24,6 +25,15 @@ pub(super) struct CrmNode {
     /// Print 1 if there is quorum, otherwise 0
     #[arg(short, long, overrides_with_all = ["name", "cluster_id", "list", "partition"])]
     quorum: bool,
+    /// Print the name of the node with this id
+    #[arg(short = 'N', long, value_name = "ID")]
+    name_for_id: Option<String>,
+    /// Remove a node that is offline, and that corosync's list no longer has; needs --force
+    #[arg(short = 'R', long, value_name = "NODE", requires = "force")]
+    remove: Option<String>,
+    /// Confirm --remove
+    #[arg(short, long)]
+    force: bool,
     /// Without effect: there is never more than the answer
     #[arg(short = 'Q', long, hide = true)]
     quiet: bool,
@@ -33,6 +43,12 @@ pub(super) struct CrmNode {
 
 impl Tool for CrmNode {
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
+        if let Some(id) = &self.name_for_id {
+            return Ok(super::stonith_admin::name_of_id(session, id)? + "\n");
+        }
+        if let Some(node) = &self.remove {
+            return remove(session, node).map(|()| String::new());
+        }
         if self.name {
             return Ok(format!("{}\n", session.local_node()?.name));
         }
@@ -53,4 +69,15 @@ impl Tool for CrmNode {
         let state = |online| if online { "member" } else { "lost" };
         Ok(nodes.iter().map(|node| format!("{} {} {}\n", node.id, node.name, state(node.online))).collect())
     }
+}
+
+fn remove(session: &mut Session<'_>, name: &str) -> Result<(), ToolError> {
+    if session.nodes()?.0.iter().any(|node| node.online && node.name.eq_ignore_ascii_case(name)) {
+        return Err(ToolError::failed(format_args!("{name} is online; stop pengined there first")));
+    }
+    session.change_cib(&|cib| {
+        let mut editor = Editor::new(cib);
+        editor.node(name).into_iter().for_each(|node| editor.tree().remove(node));
+        Ok(())
+    })
 }

@@ -1,38 +1,47 @@
-//! Pacemaker's tools, as far as resource agents use them, as clients of the daemon.
+//! Pacemaker's tools as clients of the daemon. With `CIB_file` or `CIB_shadow` they work on a file instead.
 //!
 //! The program is each of the tools when it is called by the tool's name. `install` creates a folder of links to it. That
 //! folder comes first in the `PATH` of agents, and is their `HA_SBIN_DIR`, since many agents call `$HA_SBIN_DIR/crm_attribute`
-//! and the like. Each tool has the options that the agents of the `resource-agents` package use, and refuses others.
+//! and the like. A tool refuses each option that it doesn't have.
 #![forbid(unsafe_code)]
 
 mod attrd_updater;
 mod attribute_update;
 mod cibadmin;
+mod cibsecret;
 mod crm_attribute;
 mod crm_diff;
 mod crm_failcount;
 mod crm_mon;
 mod crm_node;
 mod crm_resource;
+mod crm_rule;
+mod crm_shadow;
 mod crm_simulate;
+mod crm_standby;
 mod crm_ticket;
+mod crm_verify;
 mod crmadmin;
+mod daemons;
 mod document;
 mod install;
+mod installed;
 mod link;
-mod operations;
+mod option_lists;
 mod pacemakerd;
 mod session;
-mod shadow;
 mod stonith_admin;
+mod xml;
 
 use std::ffi::OsString;
 use std::io::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use clap::error::ErrorKind;
 use clap::{ArgAction, Args, Parser};
 use pengine_control::exit_status;
+use pengine_host::files::NewFile;
 
 pub use install::install;
 pub use session::Environment;
@@ -43,6 +52,11 @@ use session::{Session, ToolError};
 trait Tool: Parser {
     /// Runs the tool, and returns its output.
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError>;
+
+    /// Its options for the output, if it can print XML.
+    fn output(&self) -> Option<&OutputArgs> {
+        None
+    }
 }
 
 /// The options of every tool.
@@ -54,6 +68,19 @@ struct CommonArgs {
     /// Without effect
     #[arg(short = 'V', long, hide = true, action = ArgAction::Count)]
     verbose: u8,
+    #[arg(long, hide = true, action = ArgAction::Help)]
+    help_all: (),
+}
+
+/// The options of the tools that can print XML.
+#[derive(Debug, Clone, Default, Args)]
+struct OutputArgs {
+    /// The format of the output
+    #[arg(long, value_name = "FORMAT", value_parser = ["text", "xml"])]
+    output_as: Option<String>,
+    /// Write the output to this file
+    #[arg(long, value_name = "FILE")]
+    output_to: Option<PathBuf>,
 }
 
 /// The result of a tool.
@@ -73,6 +100,7 @@ type Runner = fn(&[OsString], &Environment) -> ToolOutput;
 const TOOLS: &[(&str, Runner)] = &[
     ("attrd_updater", outcome::<attrd_updater::AttrdUpdater>),
     ("cibadmin", outcome::<cibadmin::Cibadmin>),
+    ("cibsecret", outcome::<cibsecret::Cibsecret>),
     ("crm_attribute", outcome::<crm_attribute::CrmAttribute>),
     ("crm_diff", outcome::<crm_diff::CrmDiff>),
     ("crm_failcount", outcome::<crm_failcount::CrmFailcount>),
@@ -80,7 +108,11 @@ const TOOLS: &[(&str, Runner)] = &[
     ("crm_mon", crm_mon::run),
     ("crm_node", outcome::<crm_node::CrmNode>),
     ("crm_resource", outcome::<crm_resource::CrmResource>),
-    ("crm_simulate", outcome::<crm_simulate::CrmSimulate>),
+    ("crm_rule", outcome::<crm_rule::CrmRule>),
+    ("crm_shadow", outcome::<crm_shadow::CrmShadow>),
+    ("crm_simulate", crm_simulate::run),
+    ("crm_standby", outcome::<crm_standby::CrmStandby>),
+    ("crm_verify", outcome::<crm_verify::CrmVerify>),
     ("crmadmin", outcome::<crmadmin::Crmadmin>),
     ("crm_ticket", outcome::<crm_ticket::CrmTicket>),
     ("pacemakerd", outcome::<pacemakerd::Pacemakerd>),
@@ -107,6 +139,9 @@ pub fn run(words: &[OsString]) -> Option<ExitCode> {
 #[must_use]
 pub fn answer(words: &[OsString], environment: &Environment) -> Option<ToolOutput> {
     let called = Path::new(words.first()?).file_name()?;
+    if let Some(daemon) = daemons::NAMES.into_iter().find(|name| called == *name) {
+        return Some(daemons::run(daemon, words));
+    }
     let tool = TOOLS.iter().find(|(name, _)| called == *name);
     if tool.is_none() && words.get(1)? == "link-tools" {
         return Some(outcome::<link::LinkTools>(words.get(1..)?, environment));
@@ -114,22 +149,42 @@ pub fn answer(words: &[OsString], environment: &Environment) -> Option<ToolOutpu
     tool.map(|(_, runner)| runner(words, environment))
 }
 
+/// The output for a command line that is wrong, or asks for help or the version.
+fn unparsed(error: &clap::Error) -> ToolOutput {
+    match error.kind() {
+        ErrorKind::DisplayVersion => ToolOutput { out: pacemakerd::version_line(), ..ToolOutput::default() },
+        _ if error.use_stderr() => ToolOutput { status: exit_status::USAGE, err: error.to_string(), ..ToolOutput::default() },
+        _ => ToolOutput { out: error.to_string(), ..ToolOutput::default() },
+    }
+}
+
 fn outcome<T: Tool>(words: &[OsString], environment: &Environment) -> ToolOutput {
     let tool = match T::try_parse_from(words) {
         Ok(tool) => tool,
-        // Help and version are no errors.
-        Err(error) if !error.use_stderr() => return ToolOutput { out: error.to_string(), ..ToolOutput::default() },
-        Err(error) => return ToolOutput { status: exit_status::USAGE, err: error.to_string(), ..ToolOutput::default() },
+        Err(error) => return unparsed(&error),
     };
-    let name = words.first().map(Path::new).and_then(Path::file_name).unwrap_or_default().to_string_lossy();
+    let name = T::command().get_name().to_owned();
+    let OutputArgs { output_as, output_to } = tool.output().cloned().unwrap_or_default();
     let mut session = Session::new(environment, &name);
-    match tool.run(&mut session) {
-        Ok(out) => ToolOutput { out, err: session.warnings, ..ToolOutput::default() },
-        Err(ToolError { status, message, out }) => {
-            let name = T::command().get_name().to_owned();
-            let err = if message.is_empty() { message } else { format!("{name}: {message}\n") };
-            ToolOutput { status, out, err }
-        }
+    session.is_xml = output_as.as_deref() == Some("xml");
+    let (status, message, mut out) = match tool.run(&mut session) {
+        Ok(out) => (0, String::new(), out),
+        Err(ToolError { status, message, out }) => (status, message, out),
+    };
+    let mut err = session.warnings;
+    if session.is_xml {
+        out = xml::result(words, &out, status, &message);
+    } else if !message.is_empty() {
+        err += &format!("{name}: {message}\n");
+    }
+    let Some(path) = output_to.filter(|path| path != Path::new("-")) else { return ToolOutput { status, out, err } };
+    match NewFile::in_place(&path).and_then(|file| file.write(&out)) {
+        Ok(()) => ToolOutput { status, out: String::new(), err },
+        Err(error) => ToolOutput {
+            status: exit_status::FAILED,
+            out,
+            err: format!("{err}{name}: can't write {}: {error}\n", path.display()),
+        },
     }
 }
 

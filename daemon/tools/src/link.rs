@@ -8,7 +8,7 @@ use clap::Parser;
 
 use super::install::link;
 use super::session::{Session, ToolError};
-use super::{Tool, names};
+use super::{Tool, daemons, names};
 
 /// Creates links to this program with the names of Pacemaker's tools, for scripts that call them by their full paths
 ///
@@ -16,7 +16,7 @@ use super::{Tool, names};
 #[derive(Debug, Parser)]
 #[command(name = "link-tools", bin_name = "pengined link-tools")]
 pub(super) struct LinkTools {
-    /// The folder for the links
+    /// The folder for the links; beside a folder `sbin`, `lib/pacemaker` gets those that describe the options
     #[arg(value_name = "FOLDER", default_value = "/usr/sbin")]
     folder: PathBuf,
     /// Remove these links
@@ -50,13 +50,15 @@ fn pacemakers_names() -> Vec<&'static str> {
 
 impl Tool for LinkTools {
     fn run(self, _: &mut Session<'_>) -> Result<String, ToolError> {
-        let paths: Vec<PathBuf> = pacemakers_names().iter().map(|name| self.folder.join(name)).collect();
+        let mut paths: Vec<PathBuf> = pacemakers_names().iter().map(|name| self.folder.join(name)).collect();
+        let of_daemons = self.folder.ends_with("sbin").then(|| self.folder.with_file_name("lib").join("pacemaker"));
+        paths.extend(of_daemons.iter().flat_map(|folder| daemons::NAMES.map(|name| folder.join(name))));
         let with = |state| paths.iter().filter(move |path| Present::at(path) == state);
         let failed = |path: &Path, error| ToolError::failed(format_args!("{}: {error}", path.display()));
         if self.remove {
             let links: Vec<&PathBuf> = with(Present::Link).collect();
             links.iter().try_for_each(|path| fs::remove_file(path).map_err(|error| failed(path, error)))?;
-            return Ok(format!("{} links are removed from {}\n", links.len(), self.folder.display()));
+            return Ok(format!("{} links are removed\n", links.len()));
         }
         let foreign: Vec<String> = with(Present::Other).map(|path| path.display().to_string()).collect();
         if !foreign.is_empty() {
@@ -67,8 +69,9 @@ impl Tool for LinkTools {
         }
         let program =
             std::env::current_exe().map_err(|error| ToolError::failed(format_args!("can't find this program: {error}")))?;
+        of_daemons.iter().try_for_each(|folder| fs::create_dir_all(folder).map_err(|error| failed(folder, error)))?;
         paths.iter().try_for_each(|path| link(&program, path).map_err(|error| failed(path, error)))?;
-        Ok(format!("{} links are made in {}\n", paths.len(), self.folder.display()))
+        Ok(format!("{} links are made for {}\n", paths.len(), self.folder.display()))
     }
 }
 

@@ -2,12 +2,16 @@
 
 use std::fmt::Display;
 use std::path::{Path, PathBuf};
-use std::time::{SystemTime, UNIX_EPOCH};
+use std::thread::sleep;
+use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use pengine_control::{
-    AgentAnswer, AgentRequest, Change, Client, ClientError, DEFAULT_SOCKET, ExtendedRequest, NodeName, NodeValue, Refusal, Reply,
-    ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, StepKind, exit_status,
+    AgentAnswer, AgentRequest, Change, Client, ClientError, DEFAULT_SOCKET, ExtendedRequest, Lifetime, NodeName, NodeValue,
+    Refusal, Reply, ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, StepKind, TransitionState, exit_status,
 };
+
+/// How long to wait before looking again.
+const PAUSE: Duration = Duration::from_millis(200);
 
 /// What a tool knows about the agent that calls it.
 #[derive(Debug, Clone, Default)]
@@ -33,7 +37,7 @@ impl Environment {
             socket: variable(SOCKET_VARIABLE).unwrap_or_else(|| DEFAULT_SOCKET.to_owned()).into(),
             resource: variable("OCF_RESOURCE_INSTANCE"),
             attribute_node: meta("physical_host").filter(|_| is_for_host).or_else(|| meta("on_node")),
-            cib_file: super::shadow::cib_file(),
+            cib_file: pengine_host::pacemaker::cib_file(),
         }
     }
 }
@@ -61,7 +65,7 @@ mod status {
 }
 
 impl ToolError {
-    fn new(status: u8, message: impl Display) -> Self {
+    pub(super) fn new(status: u8, message: impl Display) -> Self {
         Self { status, message: message.to_string(), out: String::new() }
     }
 
@@ -103,6 +107,12 @@ impl ToolError {
     }
 }
 
+impl From<Refusal> for ToolError {
+    fn from(refusal: Refusal) -> Self {
+        ClientError::Refused(refusal).into()
+    }
+}
+
 impl From<ClientError> for ToolError {
     fn from(error: ClientError) -> Self {
         // From these words agents know that it may work later.
@@ -120,6 +130,8 @@ pub(super) struct Session<'e> {
     options: RequestOptions,
     /// Lines for standard error.
     pub(super) warnings: String,
+    /// The tool returns XML elements instead of text.
+    pub(super) is_xml: bool,
 }
 
 impl<'e> Session<'e> {
@@ -127,7 +139,7 @@ impl<'e> Session<'e> {
     pub(super) fn new(environment: &'e Environment, tool: &str) -> Self {
         let mut options = RequestOptions::default();
         (options.without_quorum, options.lenient, options.program) = (true, true, Some(tool.to_owned()));
-        Self { environment, client: None, options, warnings: String::new() }
+        Self { environment, client: None, options, warnings: String::new(), is_xml: false }
     }
 
     /// Lets changes pass that give the configuration errors.
@@ -135,7 +147,37 @@ impl<'e> Session<'e> {
         self.options.force = true;
     }
 
+    /// Whether changes pass that give the configuration errors.
+    pub(super) fn is_forced(&self) -> bool {
+        self.options.force
+    }
+
+    /// Whether an agent calls the tool.
+    pub(super) fn is_for_agent(&self) -> bool {
+        self.environment.resource.is_some()
+    }
+
+    /// What the tool knows about its caller.
+    pub(super) fn environment(&self) -> &'e Environment {
+        self.environment
+    }
+
+    /// Adds a line to standard error, unless an agent calls the tool. Agents would fill their logs with it.
+    pub(super) fn warn(&mut self, text: impl Display) {
+        if !self.is_for_agent() {
+            self.warnings += &format!("warning: {text}\n");
+        }
+    }
+
+    /// Fails if the caller wants XML. It is for the calls that have only text.
+    pub(super) fn refuse_xml(&self) -> Result<(), ToolError> {
+        if self.is_xml { Err(ToolError::usage("this call has no XML output; leave out --output-as")) } else { Ok(()) }
+    }
+
     fn send(&mut self, request: &Request) -> Result<Result<(Reply, ReplyDetails), ClientError>, ToolError> {
+        if let Some(path) = self.file() {
+            return Ok(self.ask_file(path, request)?.map(|reply| (reply, ReplyDetails::default())).map_err(ClientError::Refused));
+        }
         let options = self.options.clone();
         Ok(self.client()?.ask_with(request, &options))
     }
@@ -158,9 +200,7 @@ impl<'e> Session<'e> {
     pub(super) fn connect(&self) -> Result<Client, ToolError> {
         match self.file() {
             // With a file, the user doesn't want to change the cluster.
-            Some(_) => Err(ToolError::usage(
-                "that can't be done with a file, but CIB_shadow or CIB_file is set; unset it to ask the cluster",
-            )),
+            Some(_) => Err(needs_cluster()),
             None => Ok(Client::connect(&self.environment.socket)?),
         }
     }
@@ -173,8 +213,11 @@ impl<'e> Session<'e> {
         Ok(self.client.insert(client))
     }
 
-    /// Sends a request to the daemon.
+    /// Sends a request to the daemon, or answers it from the file.
     pub(super) fn ask(&mut self, request: &Request) -> Result<Reply, ToolError> {
+        if self.file().is_some() {
+            return Ok(self.send(request)??.0);
+        }
         Ok(self.client()?.ask(request)?)
     }
 
@@ -204,6 +247,22 @@ impl<'e> Session<'e> {
         Ok(String::new())
     }
 
+    /// Waits until the cluster has nothing more to do.
+    pub(super) fn wait_until_idle(&mut self, timeout: Option<Duration>) -> Result<(), ToolError> {
+        let begin = Instant::now();
+        loop {
+            match self.ask(&Request::Status)? {
+                Reply::Status(status) if status.transition.state == TransitionState::Idle => return Ok(()),
+                Reply::Status(_) => {}
+                other => return Err(unexpected_reply(other)),
+            }
+            if timeout.is_some_and(|timeout| timeout <= begin.elapsed()) {
+                return Err(ToolError::timed_out("the cluster is still at work"));
+            }
+            sleep(PAUSE);
+        }
+    }
+
     /// Requests values.
     pub(super) fn values(&mut self, request: AgentRequest) -> Result<Vec<NodeValue>, ToolError> {
         match self.ask(&Request::Agent(request))? {
@@ -225,6 +284,20 @@ impl<'e> Session<'e> {
         }
     }
 
+    /// Sets or removes an attribute that lasts until its node restarts.
+    pub(super) fn set_transient(&mut self, node: &str, name: &str, value: Option<&str>) -> Result<(), ToolError> {
+        let (name, value, node) = (name.to_owned(), value.map(str::to_owned), Some(node.to_owned()));
+        self.make_change(AgentRequest::SetAttribute {
+            name,
+            value,
+            node,
+            lifetime: Lifetime::Reboot,
+            private: false,
+            dampening: None,
+        })
+        .map(drop)
+    }
+
     /// All nodes, the local one first, and whether there is quorum.
     pub(super) fn nodes(&mut self) -> Result<(Vec<NodeName>, bool), ToolError> {
         match self.ask(&Request::Agent(AgentRequest::Nodes))? {
@@ -235,6 +308,10 @@ impl<'e> Session<'e> {
 
     /// The local node.
     pub(super) fn local_node(&mut self) -> Result<NodeName, ToolError> {
+        if self.file().is_some() {
+            let known = self.nodes()?.0.into_iter().find(|node| node.name.eq_ignore_ascii_case(&host_name()));
+            return known.ok_or_else(|| ToolError::no_such(format_args!("the file has no node '{}'; name a node", host_name())));
+        }
         self.nodes()?.0.into_iter().next().ok_or_else(|| ToolError::failed("the daemon knows no node, not even its own"))
     }
 
@@ -262,6 +339,16 @@ impl<'e> Session<'e> {
             ToolError::usage("no resource is named, neither by an option nor by OCF_RESOURCE_INSTANCE in the environment")
         })
     }
+}
+
+/// The error for what only a running cluster can do.
+pub(super) fn needs_cluster() -> ToolError {
+    ToolError::usage("that can't be done with a file, but CIB_shadow or CIB_file is set; unset it to ask the cluster")
+}
+
+/// The name of this machine.
+pub(super) fn host_name() -> String {
+    rustix::system::uname().nodename().to_string_lossy().into_owned()
 }
 
 /// The real time in seconds since the epoch.

@@ -260,7 +260,10 @@ fn resources_are_banned_and_found() {
     assert_eq!(talk("crm_resource --locate", exchange(), None), printed(lines));
     assert_eq!(talk("crm_resource --locate -Q", exchange(), None), printed("alice\nbob\n"));
     let exchange = vec![(locate(), Reply::Agent(AgentAnswer::Active { nodes: Vec::new() }))];
-    assert_eq!(talk("crm_resource -W -r db", exchange, None), printed("resource db is NOT running\n"));
+    assert_eq!(
+        talk("crm_resource -W -r db", exchange, None),
+        ToolOutput { err: "resource db is NOT running\n".to_owned(), ..printed("") }
+    );
     let parameter = AgentRequest::GetParameter { resource: "db".to_owned(), name: "target-role".to_owned(), meta: true };
     let exchange = vec![value(parameter, Some("Stopped"))];
     assert_eq!(talk("crm_resource -m -g target-role", exchange, None), printed("Stopped\n"));
@@ -351,7 +354,9 @@ fn the_state_as_xml_has_what_scripts_look_for() {
             " type=\"member\""
         ]));
     }
-    assert_eq!(talk("cibadmin -Q", vec![cib()], None), printed(CIB));
+    let configuration =
+        |text: &str| pengine::Cib::parse(text).unwrap().root().children().map(pengine::cib::write_xml).collect::<String>();
+    assert_eq!(configuration(&talk("cibadmin -Q", vec![cib()], None).out), configuration(CIB));
 }
 
 #[test]
@@ -386,7 +391,7 @@ fn agents_can_tell_that_nobody_listens() {
 fn wrong_words_are_refused_before_anything_is_asked() {
     let nowhere = Environment::default();
     for line in [
-        "crm_attribute -G",
+        "crm_attribute -v 1",
         "crm_attribute -n x -l always",
         "crm_attribute -n x -P y",
         "crm_attribute -p -G",
@@ -399,12 +404,12 @@ fn wrong_words_are_refused_before_anything_is_asked() {
         "crm_resource --fail",
         "crm_resource -r db -z -p cpu",
         "crm_resource -r db -B --lifetime soon",
-        "crm_mon -1 --brief",
+        "crm_mon -1 --simple-status",
         "crm_mon -1 --include=nonsense",
         "crm_mon --daemonize",
-        "crm_simulate -s",
+        "crm_simulate --nonsense",
         "crmadmin",
-        "cibadmin -E",
+        "cibadmin --md5-sum",
         "cibadmin -C -o constraints",
         "cibadmin -Q -o nonsense",
         "stonith_admin --register power",
@@ -494,7 +499,8 @@ fn crm_mon_says_whether_fencing_is_enabled() {
     let (cib, _) = pengine::crm_language::parse("property fencing-enabled=false").unwrap();
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, cib.to_xml()).unwrap();
-    let environment = super::Environment { cib_file: Some(file.path().to_owned()), ..Default::default() };
+    let environment =
+        super::Environment { cib_file: Some(file.path().to_owned()), resource: Some("db".to_owned()), ..Default::default() };
     let shown = super::answer(&["crm_mon".into(), "--output-as=xml".into()], &environment).unwrap();
     assert!(shown.out.contains(r#"<cluster_options fencing-enabled="false""#), "{shown:?}");
 }

@@ -33,6 +33,9 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 use pengine_host::monitor::CrmMon;
 
+#[doc(hidden)]
+pub use simulate::crm_simulate;
+
 /// The name of the command that takes the options of `crm_simulate`.
 const SIMULATE: &str = "simulate";
 

@@ -1,81 +1,111 @@
-//! Compares two configurations. The result is a patch for `cibadmin --patch`.
+//! Compares two documents. The result is a patch for `cibadmin --patch`.
+//!
+//! A patch names only what differs. Clients apply it to a CIB that others may have changed meanwhile.
 
-use std::collections::HashSet;
-use std::fmt::Write;
+use std::collections::{HashMap, HashSet};
 
-use pengine::Cib;
 use pengine::cib::{ElementRef, write_xml};
 
 use super::version_of;
-use super::xpath::path_of;
-use pengine_controller::core::section;
+use super::xpath::step;
+use crate::xml;
 
-/// A patch from one document to another. None if their configurations and versions are the same.
-pub(crate) fn difference(old: &Cib, new: &Cib) -> Option<String> {
-    let mut changes = String::new();
-    let sections = |cib: &Cib| -> Vec<String> {
-        let configuration = cib.root().child("configuration").into_iter();
-        configuration.flat_map(|at| at.children().map(|section| section.name().to_owned()).collect::<Vec<_>>()).collect()
-    };
-    let mut names = sections(old);
-    names.extend(sections(new).into_iter().filter(|name| !names.contains(name)).collect::<Vec<_>>());
-    for name in names {
-        match (section(old, &name), section(new, &name)) {
-            (Some(old), Some(new)) => change_section(&mut changes, old, new),
-            (Some(old), None) => remove(&mut changes, old),
-            (None, Some(new)) => add(&mut changes, new, place_of(new)),
-            (None, None) => {}
+const VERSION: [&str; 3] = ["admin_epoch", "epoch", "num_updates"];
+/// The depth of the elements in the sections of a CIB.
+const ENTRY_DEPTH: usize = 3;
+
+/// The changes of a patch. Removals come first, so that an element can move to another parent.
+#[derive(Default)]
+struct Changes {
+    removals: String,
+    others: String,
+}
+
+/// A patch from one element to another of the same name. None if they are equal.
+pub(crate) fn difference(old: ElementRef<'_>, new: ElementRef<'_>, with_version: bool) -> Option<String> {
+    let (mut changes, path) = (Changes::default(), step(old));
+    changes.compare_attributes(&path, old, new, if with_version { &[] } else { &VERSION });
+    let mut open = vec![(path, old, new, 0)];
+    while let Some((path, old, new, depth)) = open.pop() {
+        for (old, new) in changes.compare_children(&path, old, new, depth + 1) {
+            let path = format!("{path}{}", step(old));
+            changes.compare_attributes(&path, old, new, &[]);
+            open.push((path, old, new, depth + 1));
         }
     }
-    let (source, target) = (version_of(old.root()), version_of(new.root()));
-    if changes.is_empty() && source == target {
-        return None;
-    }
-    let version = |name, version: pengine_control::Version| {
-        let pengine_control::Version { admin_epoch, epoch, num_updates } = version;
-        format!("    <{name} admin_epoch=\"{admin_epoch}\" epoch=\"{epoch}\" num_updates=\"{num_updates}\"/>\n")
+    let version = |name, root| {
+        let version = version_of(root);
+        let numbers = [version.admin_epoch, version.epoch, version.num_updates].map(|number| number.to_string());
+        xml::element(name, &VERSION.into_iter().zip(numbers.iter().map(String::as_str)).collect::<Vec<_>>(), "")
     };
-    let versions = version("source", source) + &version("target", target);
-    Some(format!("<diff format=\"2\">\n  <version>\n{versions}  </version>\n{changes}</diff>\n"))
+    let versions = with_version.then(|| xml::element("version", &[], &(version("source", old) + &version("target", new))));
+    let changes = changes.removals + &changes.others;
+    (!changes.is_empty()).then(|| xml::element("diff", &[("format", "2")], &(versions.unwrap_or_default() + &changes)))
 }
 
-/// Compares a section. Each element in it stays, or is removed and added again.
-fn change_section(changes: &mut String, old: ElementRef<'_>, new: ElementRef<'_>) {
-    let texts = |section: ElementRef<'_>| section.children().map(write_xml).collect::<Vec<_>>();
-    let (before, after) = (texts(old), texts(new));
-    let both: HashSet<&String> = {
-        let new: HashSet<&String> = after.iter().collect();
-        before.iter().filter(|text| new.contains(text)).collect()
+impl Changes {
+    fn compare_attributes(&mut self, path: &str, old: ElementRef<'_>, new: ElementRef<'_>, ignored: &[&str]) {
+        let set = new.attributes().filter(|&(name, value)| old.attr(name) != Some(value) && !ignored.contains(&name));
+        let unset = old.attributes().filter(|(name, _)| new.attr(name).is_none() && !ignored.contains(name));
+        let set =
+            set.map(|(name, value)| xml::element("change-attr", &[("name", name), ("operation", "set"), ("value", value)], ""));
+        let unset = unset.map(|(name, _)| xml::element("change-attr", &[("name", name), ("operation", "unset")], ""));
+        let list: String = set.chain(unset).collect();
+        if !list.is_empty() {
+            let result = xml::element(new.name(), &new.attributes().collect::<Vec<_>>(), "");
+            let content = xml::element("change-list", &[], &list) + &xml::element("change-result", &[], &result);
+            self.others += &xml::element("change", &[("operation", "modify"), ("path", path)], &content);
+        }
+    }
+
+    /// Removes, adds and moves children. Returns the pairs of those that stay.
+    fn compare_children<'t>(
+        &mut self,
+        path: &str,
+        old: ElementRef<'t>,
+        new: ElementRef<'t>,
+        depth: usize,
+    ) -> Vec<(ElementRef<'t>, ElementRef<'t>)> {
+        let wanted: HashMap<String, ElementRef<'t>> = new.children().map(|child| (step(child), child)).collect();
+        let stays =
+            |child: &ElementRef<'t>| wanted.get(&step(*child)).is_some_and(|&new| depth < ENTRY_DEPTH || can_patch(*child, new));
+        let (kept, removed): (Vec<_>, Vec<_>) = old.children().partition(stays);
+        for child in removed {
+            self.removals += &xml::element("change", &[("operation", "delete"), ("path", &format!("{path}{}", step(child)))], "");
+        }
+        let mut unplaced: HashMap<String, ElementRef<'t>> = kept.iter().map(|&child| (step(child), child)).collect();
+        let (mut in_old_order, mut pairs) = (kept.iter().peekable(), Vec::new());
+        for (position, child) in new.children().enumerate() {
+            while in_old_order.next_if(|&&next| !unplaced.contains_key(&step(next))).is_some() {}
+            let (position, own) = (position.to_string(), step(child));
+            let Some(before) = unplaced.remove(&own) else {
+                self.others += &xml::element(
+                    "change",
+                    &[("operation", "create"), ("path", path), ("position", &position)],
+                    &write_xml(child),
+                );
+                continue;
+            };
+            if in_old_order.peek().is_none_or(|next| next.element_id() != before.element_id()) {
+                self.others += &xml::element(
+                    "change",
+                    &[("operation", "move"), ("path", &format!("{path}{own}")), ("position", &position)],
+                    "",
+                );
+            }
+            pairs.push((before, child));
+        }
+        pairs
+    }
+}
+
+/// Whether a patch can name each difference in an element. It can't name comments, or one of several children without ids.
+fn can_patch(old: ElementRef<'_>, new: ElementRef<'_>) -> bool {
+    let has_twins =
+        |element: ElementRef<'_>| element.children().map(step).collect::<HashSet<_>>().len() < element.children().count();
+    let comments = |element: ElementRef<'_>| {
+        let text = write_xml(element);
+        text.split("<!--").skip(1).map(|rest| rest.split("-->").next().unwrap_or_default().to_owned()).collect::<Vec<_>>()
     };
-    let stays = |texts: &'_ [String]| texts.iter().filter(|text| both.contains(text)).cloned().collect::<Vec<_>>();
-    // In another order nothing stays.
-    let keeps_order = stays(&before) == stays(&after);
-    let is_same = |text: &String| keeps_order && both.contains(text);
-    for (element, _) in old.children().zip(&before).filter(|(_, text)| !is_same(text)) {
-        remove(changes, element);
-    }
-    for (position, (element, _)) in new.children().zip(&after).enumerate().filter(|(_, (_, text))| !is_same(text)) {
-        add(changes, element, position);
-    }
-}
-
-// Writing into a string can't fail.
-
-fn remove(changes: &mut String, element: ElementRef<'_>) {
-    let _ = writeln!(changes, "  <change operation=\"delete\" path=\"{}\"/>", path_of(element));
-}
-
-/// The position of a section.
-fn place_of(section: ElementRef<'_>) -> usize {
-    let sections = section.parent().into_iter().flat_map(ElementRef::children);
-    sections.take_while(|at| at.element_id() != section.element_id()).count()
-}
-
-fn add(changes: &mut String, element: ElementRef<'_>, position: usize) {
-    let Some(parent) = element.parent() else { return };
-    let _ = writeln!(changes, "  <change operation=\"create\" path=\"{}\" position=\"{position}\">", path_of(parent));
-    write_xml(element).lines().for_each(|line| {
-        let _ = writeln!(changes, "    {line}");
-    });
-    changes.push_str("  </change>\n");
+    comments(old) == comments(new) && (!has_twins(old) && !has_twins(new) || write_xml(old) == write_xml(new))
 }

@@ -1,80 +1,89 @@
 //! The CIB that tools read and change: that of the cluster, or the file of `CIB_shadow` or `CIB_file`.
 
+mod cluster;
 mod difference;
 mod edit;
+mod file;
 mod patch;
 mod xpath;
 
-use std::path::Path;
+use std::io::stdin;
+use std::path::{Path, PathBuf};
 
+use clap::Args;
 use pengine::Cib;
 use pengine::cib::ElementRef;
-use pengine_control::{Change, CibChange, ClientError, Refusal, Reply, Request, Version};
-use pengine_host::files::NewFile;
+use pengine_control::Version;
+use pengine_controller::core::parse_noting_schema;
 
-use super::session::{Session, ToolError, unexpected_reply};
+use super::session::{Session, ToolError};
 
+pub(super) use cluster::is_slip;
 pub(super) use difference::difference;
-pub(super) use edit::{create, delete, modify, replace};
-pub(super) use patch::apply;
+pub(super) use edit::{create, delete, modify, modify_element, replace, replace_element};
+pub(super) use patch::{apply, apply_changes};
 pub(super) use xpath::{path_of, select};
-
-/// How often a change is repeated because another one came first.
-const ATTEMPTS: usize = 20;
 
 /// A change of a document.
 type Edit<'e> = &'e dyn Fn(&mut Cib) -> Result<(), ToolError>;
 
+/// XML from the command line.
+#[derive(Debug, Args)]
+#[group(id = "input", multiple = false)]
+pub(super) struct InputArgs {
+    /// The XML
+    #[arg(short = 'X', long, value_name = "XML")]
+    xml_text: Option<String>,
+    /// The file with the XML
+    #[arg(short = 'x', long, value_name = "FILE")]
+    xml_file: Option<PathBuf>,
+    /// Read the XML from standard input
+    #[arg(short = 'p', long)]
+    xml_pipe: bool,
+}
+
+impl InputArgs {
+    /// Reads it. None if the command line names none.
+    pub(super) fn read(&self) -> Result<Option<String>, ToolError> {
+        let file = self.xml_file.as_deref().or(self.xml_pipe.then_some(Path::new("-")));
+        Ok(file.map(read).transpose()?.or_else(|| self.xml_text.clone()))
+    }
+}
+
 impl Session<'_> {
-    /// The document as text.
+    /// The document as text for the tool's caller.
     pub(super) fn cib_text(&mut self) -> Result<String, ToolError> {
         match self.file() {
             Some(path) => read(path),
-            None => Ok(self.cluster_cib()?.0),
+            None => cluster::for_clients(self.cluster_cib()?.0),
         }
     }
 
     /// The document.
     pub(super) fn cib(&mut self) -> Result<Cib, ToolError> {
-        parse(self.cib_text()?)
+        parse(match self.file() {
+            Some(path) => read(path)?,
+            None => self.cluster_cib()?.0,
+        })
     }
 
-    fn cluster_cib(&mut self) -> Result<(String, Version), ToolError> {
-        match self.ask(&Request::Cib { section: None })? {
-            Reply::Cib { xml, version } => Ok((xml, version)),
-            other => Err(unexpected_reply(other)),
-        }
-    }
-
-    /// Changes the configuration. If it has changed since it was read, the change is made again.
+    /// Changes the document.
     pub(super) fn change_cib(&mut self, edit: Edit<'_>) -> Result<(), ToolError> {
-        if let Some(path) = self.file() {
-            let mut cib = parse(read(path)?)?;
-            edit(&mut cib)?;
-            return write(path, &mut cib);
+        match self.file() {
+            Some(path) => self.change_file(path, edit),
+            None => self.change_cluster(edit),
         }
-        for _ in 0..ATTEMPTS {
-            let (text, version) = self.cluster_cib()?;
-            let mut cib = parse(text)?;
-            edit(&mut cib)?;
-            let change = Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: Some(version) });
-            match self.try_change(change)? {
-                Err(ClientError::Refused(Refusal::Stale { .. })) => {}
-                result => return Ok(result?),
-            }
-        }
-        Err(ToolError::outdated("others change the configuration all the time; try again"))
     }
 
-    /// Replaces the configuration.
+    /// Replaces the document. A cluster keeps its state, and refuses an older version.
     pub(super) fn replace_cib(&mut self, xml: String) -> Result<(), ToolError> {
-        let mut cib = parse(xml.clone())?;
-        if let Some(path) = self.file() {
-            return write(path, &mut cib);
-        }
-        match self.try_change(Change::Cib(CibChange::Replace { xml, base: Some(version_of(cib.root())) }))? {
-            Err(ClientError::Refused(stale @ Refusal::Stale { .. })) => Err(ToolError::outdated(stale)),
-            result => Ok(result?),
+        let new = parse(xml.clone())?;
+        match self.file() {
+            Some(path) => self.change_file(path, &|cib| {
+                cib.clone_from(&new);
+                Ok(())
+            }),
+            None => self.replace_in_cluster(xml, &new),
         }
     }
 }
@@ -85,22 +94,19 @@ fn version_of(element: ElementRef<'_>) -> Version {
     Version { admin_epoch: number("admin_epoch"), epoch: number("epoch"), num_updates: number("num_updates") }
 }
 
-/// Reads a file from a command line.
+/// The part of a version that counts changes of the configuration.
+fn epochs(version: Version) -> (u32, u32) {
+    (version.admin_epoch, version.epoch)
+}
+
+/// Reads a file from a command line. `-` is standard input.
 pub(super) fn read(path: &Path) -> Result<String, ToolError> {
-    pengine_host::files::read(path).map_err(|error| ToolError::no_such(format_args!("can't read {}: {error}", path.display())))
+    let text = if path == Path::new("-") { pengine_host::files::read_stream(stdin()) } else { pengine_host::files::read(path) };
+    text.map_err(|error| ToolError::no_such(format_args!("can't read {}: {error}", path.display())))
 }
 
 pub(super) fn parse(text: String) -> Result<Cib, ToolError> {
-    Cib::parse(text).map_err(ToolError::unusable)
-}
-
-/// Writes a changed document back to its file.
-fn write(path: &Path, cib: &mut Cib) -> Result<(), ToolError> {
-    let (root, version) = (cib.root().element_id(), version_of(cib.root()));
-    cib.tree_mut().set(root, "epoch", &version.epoch.saturating_add(1).to_string());
-    cib.tree_mut().set(root, "num_updates", "0");
-    let written = NewFile::create(path).and_then(|file| file.write(&cib.to_xml()));
-    written.map_err(|error| ToolError::failed(format_args!("can't write {}: {error}", path.display())))
+    parse_noting_schema(text).map_err(ToolError::unusable)
 }
 
 /// Parses XML elements from a command line, in a `cib` element.
@@ -121,6 +127,11 @@ pub(super) fn fragment(xml: &str) -> Result<Cib, ToolError> {
 pub(super) fn elements_of(fragment: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
     // A parsed document always has a status section, even if the text has none.
     fragment.root().children().filter(|element| element.position().is_some())
+}
+
+/// The first element of a fragment, as it is written.
+pub(super) fn top_of(fragment: &Cib) -> ElementRef<'_> {
+    elements_of(fragment).next().unwrap_or(fragment.root())
 }
 
 #[cfg(test)]

@@ -3,33 +3,48 @@
 use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef};
 
-use super::version_of;
 use super::xpath::step;
+use super::{epochs, version_of};
 use crate::session::ToolError;
 
-/// Applies a patch. The document must have the version that the patch was made from.
+/// Applies a patch to a CIB. That must have the version that the patch was made from, if the patch names one.
 pub(crate) fn apply(cib: &mut Cib, patch: ElementRef<'_>) -> Result<(), ToolError> {
+    let version = |name| patch.child("version").and_then(|version| version.child(name)).map(version_of);
+    let (root, present) = (cib.root().element_id(), version_of(cib.root()));
+    // The state may have changed since.
+    if let Some(source) = version("source").filter(|source| epochs(*source) != epochs(present)) {
+        return Err(ToolError::outdated(format_args!("the patch was made from version {source}, but the CIB is at {present}")));
+    }
+    if let Some(target) = version("target").filter(|target| target.admin_epoch > present.admin_epoch) {
+        cib.tree_mut().set(root, "admin_epoch", &target.admin_epoch.to_string());
+    }
+    // The other attributes of the root belong to the daemon.
+    changes(patch)?.filter(|change| change.attr("path") != Some("/cib")).try_for_each(|change| carry_out(cib, root, change))
+}
+
+/// Applies a patch to any element of a document.
+pub(crate) fn apply_changes(cib: &mut Cib, top: ElementId, patch: ElementRef<'_>) -> Result<(), ToolError> {
+    changes(patch)?.try_for_each(|change| carry_out(cib, top, change))
+}
+
+fn changes(patch: ElementRef<'_>) -> Result<impl Iterator<Item = ElementRef<'_>>, ToolError> {
     if patch.name() != "diff" || patch.attr("format") != Some("2") {
         return Err(ToolError::unusable("that is no patch of crm_diff, a <diff format=\"2\">"));
     }
-    let source = patch.child("version").and_then(|version| version.child("source"));
-    let (present, made_from) = (version_of(cib.root()), source.map(version_of));
-    // The state may have changed since, but patches don't include it.
-    let configuration = |version: pengine_control::Version| (version.admin_epoch, version.epoch);
-    if let Some(source) = made_from.filter(|source| configuration(*source) != configuration(present)) {
-        return Err(ToolError::outdated(format_args!("the patch was made from version {source}, but the CIB is at {present}")));
-    }
-    patch.children_named("change").try_for_each(|change| carry_out(cib, change))
+    Ok(patch.children_named("change"))
 }
 
-fn carry_out(cib: &mut Cib, change: ElementRef<'_>) -> Result<(), ToolError> {
+fn carry_out(cib: &mut Cib, top: ElementId, change: ElementRef<'_>) -> Result<(), ToolError> {
     let path = change.attr("path").unwrap_or_default();
-    // The daemon itself counts versions, and keeps the state.
-    if path == "/cib" || path.starts_with("/cib/status") {
-        return Ok(());
-    }
-    let target =
-        find(cib, path).ok_or_else(|| ToolError::no_such(format_args!("the patch changes {path}, which is not there")))?;
+    let Some(target) = find(cib.element(top), path) else {
+        // Histories come and go, and what is gone needs no removal.
+        let is_needless = change.attr("operation") == Some("delete") || path.contains("/lrm[");
+        return if is_needless {
+            Ok(())
+        } else {
+            Err(ToolError::no_such(format_args!("the patch changes {path}, which is not there")))
+        };
+    };
     match change.attr("operation") {
         Some("create") => {
             for element in change.children() {
@@ -62,15 +77,14 @@ fn carry_out(cib: &mut Cib, change: ElementRef<'_>) -> Result<(), ToolError> {
 fn put(cib: &mut Cib, child: ElementId, parent: ElementId, change: ElementRef<'_>) {
     let position = change.attr("position").and_then(|text| text.parse().ok());
     let next = position.and_then(|position: usize| cib.element(parent).children().nth(position)).map(ElementRef::element_id);
-    if let Some(next) = next {
+    if let Some(next) = next.filter(|&next| next != child) {
         cib.tree_mut().move_before(child, next);
     }
 }
 
 /// The element at a path.
-fn find(cib: &Cib, path: &str) -> Option<ElementId> {
-    let mut rest = path.strip_prefix("/cib")?;
-    let mut at = cib.root();
+fn find(top: ElementRef<'_>, path: &str) -> Option<ElementId> {
+    let (mut at, mut rest) = (top, path.strip_prefix(&step(top))?);
     while !rest.is_empty() {
         // An id may contain a slash, so the path can't be split at slashes.
         let next = at.children().find_map(|child| {

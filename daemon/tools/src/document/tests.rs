@@ -45,9 +45,9 @@ impl Place {
         answer(&words, &Environment { cib_file: Some(self.file("cib.xml")), ..Environment::default() }).unwrap()
     }
 
-    /// The exit status of a change of the constraints.
+    /// The exit status of a change of the constraints, which need not be valid.
     fn change(&self, task: &str, xml: &str) -> u8 {
-        self.run(&["cibadmin", task, "-o", "constraints", "-X", xml]).status
+        self.run(&["cibadmin", task, "-f", "-o", "constraints", "-X", xml]).status
     }
 }
 
@@ -66,7 +66,10 @@ fn elements_are_created_changed_replaced_and_deleted() {
     assert_eq!(place.change("--modify", r#"<rsc_location id="home" score="7"/>"#), 0);
     assert!(place.text().contains(r#"<rsc_location id="home" rsc="ip" node="a/b" score="7"/>"#), "{}", place.text());
     assert_eq!(place.change("--modify", r#"<rsc_location id="new" rsc="ip"/>"#), 105);
-    assert_eq!(place.run(&["cibadmin", "-M", "-c", "-o", "constraints", "-X", r#"<rsc_location id="new" rsc="ip"/>"#]).status, 0);
+    assert_eq!(
+        place.run(&["cibadmin", "-M", "-cf", "-o", "constraints", "-X", r#"<rsc_location id="new" rsc="ip"/>"#]).status,
+        0
+    );
     // Another element of that id is not meant.
     assert_eq!(place.run(&["cibadmin", "-D", "-X", r#"<rsc_location id="new" rsc="other"/>"#]).status, 0);
     assert!(place.text().contains(r#"id="new""#));
@@ -80,13 +83,13 @@ fn elements_are_created_changed_replaced_and_deleted() {
 fn unsupported_commands_are_refused() {
     let place = Place::new();
     for words in [
-        &["cibadmin", "-M", "-X", r#"<rsc_location id="home" score="score+=5"/>"#][..],
-        &["cibadmin", "-C", "-X", r#"<rsc_location id="new" rsc="ip"/>"#],
+        &["cibadmin", "-C", "-X", r#"<rsc_location id="new" rsc="ip"/>"#][..],
+        &["cibadmin", "-D", "-X", "<cib/>"],
         &["cibadmin", "-M", "-X", r#"<status/>"#],
         &["cibadmin", "-D", "--xpath", "//constraints"],
         &["cibadmin", "-D", "-o", "constraints"],
         &["cibadmin", "-Q", "--xpath", "//["],
-        &["crm_attribute", "-n", "x", "-v", "1"],
+        &["stonith_admin", "--reboot", "a"],
     ] {
         assert_eq!(place.run(words).status, 64, "{words:?}");
         assert_eq!(place.text(), CIB, "{words:?}");
@@ -144,7 +147,8 @@ fn patches_of_the_real_tool_are_understood() {
       <change operation="move" path="/cib/configuration/constraints/rsc_location[@id='home']" position="0"/>
       <change operation="create" path="/cib/configuration/constraints" position="1"><rsc_location id="x" rsc="ip"/></change>
     </diff>"#;
-    assert_eq!(place.run(&["cibadmin", "--patch", "-X", patch]), ToolOutput::default());
+    assert_eq!(place.run(&["cibadmin", "--patch", "-X", patch]).status, 78);
+    assert_eq!(place.run(&["cibadmin", "--patch", "--force", "-X", patch]), ToolOutput::default());
     let constraints = "    <constraints>\n      <rsc_location id=\"home\" rsc=\"ip\" node=\"c\"/>\n      <rsc_location id=\"x\" rsc=\"ip\"/>\n      \
                        <rsc_order id=\"db-then-ip\" first=\"db\" then=\"ip\"/>\n";
     assert!(place.text().contains(constraints), "{}", place.text());
@@ -164,4 +168,85 @@ fn a_replacement_changes_nothing_outside_its_scope() {
     assert_eq!(place.text(), replaced);
     assert_eq!(place.run(&["cibadmin", "--replace", "--scope", "configuration", "-X", &other]).status, 0);
     assert!(place.text().contains("Dummy"));
+}
+
+#[test]
+fn a_patch_leads_from_any_document_to_any_other() {
+    fn random(numbers: &mut fastrand::Rng, depth: u32) -> String {
+        let mut ids =
+            ["a", "b", "c", "d", ""].map(|id| if id.is_empty() { String::new() } else { format!(r#" id="{id}""#) }).to_vec();
+        ids.extend((depth > 2).then(String::new));
+        numbers.shuffle(&mut ids);
+        ids.truncate(if depth > 4 { 0 } else { numbers.usize(..=ids.len()) });
+        let comment = if depth > 3 && numbers.u8(..9) == 0 { "<!-- a note -->" } else { "" };
+        let child = |id: &String| {
+            format!(
+                "{comment}<e{id}{}>{}</e>",
+                ["", r#" v="1""#, r#" v="&lt;2""#][numbers.usize(..3)],
+                random(numbers, depth + 1)
+            )
+        };
+        ids.iter().map(child).collect()
+    }
+    let (place, mut numbers) = (Place::new(), fastrand::Rng::with_seed(1));
+    for _ in 0..200 {
+        let [old, new] = [(); 2].map(|()| format!("<top>{}</top>", random(&mut numbers, 0)));
+        let patch = place.run(&["crm_diff", "-u", "-O", &old, "-N", &new]).out;
+        std::fs::write(place.file("patch"), if patch.is_empty() { r#"<diff format="2"/>"# } else { &patch }).unwrap();
+        let patched = place.run(&["crm_diff", "-O", &old, "-p", place.file("patch").to_str().unwrap()]);
+        assert_eq!(
+            patched.out,
+            pengine::cib::write_xml(super::top_of(&super::fragment(&new).unwrap())),
+            "{old}\n{patch}\n{}",
+            patched.err
+        );
+    }
+}
+
+#[test]
+fn a_patch_without_versions_keeps_what_others_have_changed() {
+    let place = Place::new();
+    let patch = place.run(&["crm_diff", "-u", "-O", CIB, "-N", &CIB.replace(r#"score="5""#, r#"score="6""#)]).out;
+    assert_eq!(place.change("--modify", r#"<rsc_location id="home" node="c"/>"#), 0);
+    assert_eq!(place.run(&["cibadmin", "--patch", "-X", &patch]).status, 0);
+    assert_eq!(place.change("--modify", r#"<rsc_location id="home" score="score+=4"/>"#), 0);
+    assert!(place.text().contains(r#"node="c" score="10""#), "{}", place.text());
+}
+
+#[test]
+fn a_caller_that_holds_the_file_open_sees_the_change_and_its_own_schema() {
+    let place = Place::new();
+    let old = CIB.replace("4.0", "3.5").replace("<nodes/>", r#"<nodes><node id="1" uname="a"/></nodes>"#);
+    std::fs::write(place.file("cib.xml"), old).unwrap();
+    let open = std::fs::File::open(place.file("cib.xml")).unwrap();
+    for line in [
+        "crm_resource -B -r ip -N a",
+        "crm_standby -N a -v on",
+        "crm_attribute -N a -l reboot -n room -v 7",
+        "crm_ticket -t north -g -f",
+    ] {
+        assert_eq!(place.run(&line.split(' ').collect::<Vec<_>>()), ToolOutput::default(), "{line}");
+    }
+    let text = std::io::read_to_string(open).unwrap();
+    for part in
+        ["pacemaker-3.5", "cli-ban-ip-on-a", r#"name="standby" value="on""#, r#"name="room" value="7""#, r#"granted="true""#]
+    {
+        assert!(text.contains(part), "{part}: {text}");
+    }
+}
+
+#[test]
+fn only_constraints_whose_time_is_over_are_cleared_as_expired() {
+    let place = Place::new();
+    for (node, end) in [("a", "2001-01-01"), ("b", "2999-01-01")] {
+        let rule =
+            format!(r#"<rule id="r{node}" score="-INFINITY"><date_expression id="d{node}" operation="lt" end="{end}"/></rule>"#);
+        assert_eq!(
+            place.change("--create", &format!(r#"<rsc_location id="cli-ban-ip-on-{node}" rsc="ip">{rule}</rsc_location>"#)),
+            0
+        );
+    }
+    assert_eq!(["ra", "rb", "rc"].map(|rule| place.run(&["crm_rule", "-c", "-r", rule]).status), [110, 0, 105]);
+    assert_eq!(place.run(&["crm_resource", "--clear", "--expired"]).status, 0);
+    assert_eq!(["ip-on-a", "ip-on-b"].map(|id| place.text().contains(id)), [false, true]);
 }

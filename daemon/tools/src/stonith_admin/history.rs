@@ -3,34 +3,35 @@
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use pengine::Cib;
-use pengine::cib::{ElementRef, Escaped};
+use pengine::cib::ElementRef;
 use pengine_control::{ClientError, Refusal, Reply, Request};
 
 use super::super::session::{Session, ToolError, unexpected_reply};
 use super::older_daemons;
+use crate::xml;
 use pengine_controller::core::HISTORY_SECTION;
 
 /// One fencing.
 #[derive(Debug)]
-pub(super) struct Entry {
+pub(crate) struct Entry {
     pub(super) action: String,
     pub(super) target: String,
     pub(super) client: String,
     pub(super) origin: String,
     pub(super) caller: Option<String>,
-    pub(super) progress: Progress,
+    pub(crate) progress: Progress,
 }
 
 /// How far a fencing has come. Times are seconds since the epoch.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Progress {
+pub(crate) enum Progress {
     Pending,
     Succeeded { at: i64 },
     Failed { at: i64, reason: String },
 }
 
 /// The history of one node, or of all with `*`. The newest entry comes first.
-pub(super) fn read(session: &mut Session<'_>, node: &str) -> Result<Vec<Entry>, ToolError> {
+pub(crate) fn read(session: &mut Session<'_>, node: &str) -> Result<Vec<Entry>, ToolError> {
     let mut entries = match session.connect()?.ask(&Request::Cib { section: Some(HISTORY_SECTION.to_owned()) }) {
         Ok(Reply::Cib { xml, .. }) => parse(&xml)?,
         Ok(other) => return Err(unexpected_reply(other)),
@@ -85,7 +86,7 @@ impl Entry {
         if let Progress::Succeeded { at } = self.progress { Some(at) } else { None }
     }
 
-    pub(super) fn line(&self) -> String {
+    pub(crate) fn line(&self) -> String {
         let Self { target, client, origin, .. } = self;
         let action = match self.action.as_str() {
             "off" => "turning off",
@@ -102,7 +103,7 @@ impl Entry {
         format!("{action} of {target} {status}: {caller}client={client}, origin={origin}{end}\n")
     }
 
-    pub(super) fn element(&self) -> String {
+    fn element(&self) -> String {
         let (status, at, reason) = match &self.progress {
             Progress::Pending => ("pending", None, None),
             Progress::Succeeded { at } => ("success", Some(*at), None),
@@ -120,7 +121,15 @@ impl Entry {
             ("delegate", self.caller.as_deref()),
             ("completed", completed.as_deref()),
         ];
-        let attributes = attributes.into_iter().filter_map(|(name, value)| Some(format!(" {name}=\"{}\"", Escaped(value?))));
-        format!("    <fence_event{}/>\n", attributes.collect::<String>())
+        xml::element(
+            "fence_event",
+            &attributes.into_iter().filter_map(|(name, value)| Some((name, value?))).collect::<Vec<_>>(),
+            "",
+        )
     }
+}
+
+/// A history as XML.
+pub(crate) fn element(entries: &[Entry]) -> String {
+    xml::element("fence_history", &[], &entries.iter().map(Entry::element).collect::<String>())
 }

@@ -1,18 +1,19 @@
 //! `stonith_admin`: fences nodes, and shows the history of fencing.
 
+mod devices;
 mod dlm;
-mod history;
+pub(super) mod history;
 mod older_daemons;
 
 use std::time::Duration;
 
-use clap::{ArgGroup, Parser, ValueEnum};
-use pengine::cib::Escaped;
+use clap::{ArgGroup, Parser};
 use pengine_control::{Change, ExtendedRequest, FenceAction, NodeChange};
 use pengine_host::duration::parse_duration;
 
 use super::session::{Session, ToolError, real_now};
-use super::{CommonArgs, Tool};
+use super::{CommonArgs, OutputArgs, Tool, xml};
+use devices::DeviceArgs;
 use history::Entry;
 use pengine_control::TOO_OLD;
 
@@ -53,9 +54,10 @@ pub(super) struct StonithAdmin {
     /// Print only the time of the last success in the history, in seconds since the epoch
     #[arg(short, long)]
     quiet: bool,
-    /// The format of the output
-    #[arg(long, value_name = "FORMAT", default_value = "text")]
-    output_as: Format,
+    #[command(flatten)]
+    devices: DeviceArgs,
+    #[command(flatten)]
+    output: OutputArgs,
     /// The timeout of each device that has none of its own, in seconds or with a unit
     #[arg(short, long, value_name = "TIME", default_value = "120", value_parser = parse_duration)]
     timeout: Duration,
@@ -69,7 +71,7 @@ pub(super) struct StonithAdmin {
     #[arg(short = 'T', long, value_name = "TAG")]
     tag: Option<String>,
     /// Without effect: all nodes know the same
-    #[arg(short, long, hide = true)]
+    #[arg(short, long)]
     broadcast: bool,
     /// Print help
     #[arg(short = '?', long, action = clap::ArgAction::Help)]
@@ -78,32 +80,26 @@ pub(super) struct StonithAdmin {
     common: CommonArgs,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum Format {
-    Text,
-    Xml,
-}
-
 impl Tool for StonithAdmin {
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
+        if let Some(result) = self.devices.run(session, self.timeout) {
+            return result;
+        }
         let actions = [(&self.fence, FenceAction::Off), (&self.reboot, FenceAction::Reboot), (&self.unfence, FenceAction::On)];
         let asked = actions.into_iter().find_map(|(node, action)| Some((node.clone()?, action)));
-        let out = match (asked, &self.confirm, &self.history, self.last.as_deref()) {
+        Ok(match (asked, &self.confirm, &self.history, self.last.as_deref()) {
             (Some((node, action)), ..) => self.request(node, action).send(session).map(|()| String::new())?,
             (_, Some(node), ..) => session.change(Change::Node { node: node.clone(), change: NodeChange::ConfirmOff })?,
             (_, _, Some(node), _) if self.cleanup => self.clean_up(session, node)?,
-            (_, _, Some(node), _) => self.show_history(&history::read(session, node)?),
+            (_, _, Some(node), _) => self.show_history(&history::read(session, node)?, session.is_xml),
             // Alone, -h asks for help.
             (.., None | Some("")) => return Ok(<Self as clap::CommandFactory>::command().render_help().to_string()),
             (.., Some(node)) => self.show_last(session, node)?,
-        };
-        Ok(match self.output_as {
-            Format::Text => out,
-            Format::Xml => format!(
-                "<pacemaker-result api-version=\"2.42\" request=\"stonith_admin\">\n{out}  <status code=\"0\" message=\"OK\"/>\n\
-                 </pacemaker-result>\n"
-            ),
         })
+    }
+
+    fn output(&self) -> Option<&OutputArgs> {
+        Some(&self.output)
     }
 }
 
@@ -122,40 +118,34 @@ impl StonithAdmin {
 
     fn clean_up(&self, session: &mut Session<'_>, node: &str) -> Result<String, ToolError> {
         session.extended(&ExtendedRequest::ClearFencingHistory { node: (node != "*").then(|| node.to_owned()) })?;
-        let is_silent = self.quiet || self.output_as == Format::Xml;
+        let is_silent = self.quiet || session.is_xml;
         Ok(if is_silent { String::new() } else { format!("cleaning up fencing-history for node {node}\n") })
     }
 
-    fn show_history(&self, entries: &[Entry]) -> String {
-        match self.output_as {
-            Format::Xml => {
-                format!("  <fence_history>\n{}  </fence_history>\n", entries.iter().map(Entry::element).collect::<String>())
-            }
-            Format::Text if self.quiet => {
-                entries.iter().find_map(Entry::succeeded_at).map(|at| format!("{at}\n")).unwrap_or_default()
-            }
-            Format::Text => {
-                let events = if entries.len() == 1 { "event" } else { "events" };
-                format!("{}{} {events} found\n", entries.iter().map(Entry::line).collect::<String>(), entries.len())
-            }
+    fn show_history(&self, entries: &[Entry], is_xml: bool) -> String {
+        if is_xml {
+            return history::element(entries);
         }
+        if self.quiet {
+            return entries.iter().find_map(Entry::succeeded_at).map(|at| format!("{at}\n")).unwrap_or_default();
+        }
+        let events = if entries.len() == 1 { "event" } else { "events" };
+        format!("{}{} {events} found\n", entries.iter().map(Entry::line).collect::<String>(), entries.len())
     }
 
     fn show_last(&self, session: &mut Session<'_>, node: &str) -> Result<String, ToolError> {
         let name = if self.as_node_id { name_of_id(session, node)? } else { node.to_owned() };
-        Ok(match (history::last_fenced(&history::read(session, &name)?), self.output_as) {
-            (Some(at), Format::Text) => format!("Node {node} last fenced at: {}\n", history::time_text(at, "%a %b %e %T %Y")),
-            (None, Format::Text) => format!("Node {node} has never been fenced\n"),
-            (Some(at), Format::Xml) => {
-                format!("  <last-fenced target=\"{}\" when=\"{}\"/>\n", Escaped(node), history::exact_time(at))
-            }
-            (None, Format::Xml) => String::new(),
+        Ok(match (history::last_fenced(&history::read(session, &name)?), session.is_xml) {
+            (Some(at), false) => format!("Node {node} last fenced at: {}\n", history::time_text(at, "%a %b %e %T %Y")),
+            (None, false) => format!("Node {node} has never been fenced\n"),
+            (Some(at), true) => xml::element("last-fenced", &[("target", node), ("when", &history::exact_time(at))], ""),
+            (None, true) => String::new(),
         })
     }
 }
 
 /// The name of the node with this number in corosync.
-fn name_of_id(session: &mut Session<'_>, id: &str) -> Result<String, ToolError> {
+pub(super) fn name_of_id(session: &mut Session<'_>, id: &str) -> Result<String, ToolError> {
     let node = session.nodes()?.0.into_iter().find(|node| node.id == id);
     node.map(|node| node.name).ok_or_else(|| ToolError::no_such(format_args!("no node has the number {id}")))
 }

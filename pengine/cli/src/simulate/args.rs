@@ -87,6 +87,10 @@ pub(in super::super) struct SimulateArgs {
     /// No effect: pending actions are always shown
     #[arg(short = 'j', long, hide = true)]
     pending: bool,
+
+    /// For the tool `crm_simulate`: the CIB that counts as the running cluster's.
+    #[arg(skip)]
+    pub(super) tool_source: Option<Source>,
 }
 
 /// Changes to the input.
@@ -176,11 +180,12 @@ pub(super) struct OutputArgs {
 impl SimulateArgs {
     /// Returns the source of the CIB.
     pub(super) fn source(&self, socket: &SocketArg) -> Result<Source, CommandError> {
-        let source = match self.named_file() {
-            _ if self.live_check => Source::running_cluster(socket),
+        let source = match (self.named_file(), &self.tool_source) {
             _ if self.xml_pipe => Source::StandardInput,
-            Some(file) => Source::of(file),
-            None => Source::unnamed(socket),
+            (Some(file), _) => Source::of(file),
+            (None, Some(source)) => source.clone(),
+            (None, None) if self.live_check => Source::running_cluster(socket),
+            (None, None) => Source::unnamed(socket),
         };
         if self.in_place && (self.named_file().is_none() || source == Source::StandardInput) {
             let problem = "--in-place needs a file to write to, as in: pengine simulate --in-place FILE";

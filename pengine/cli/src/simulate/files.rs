@@ -28,9 +28,9 @@ struct OutputFile {
 }
 
 impl OutputFile {
-    fn create(path: Option<&Path>, status: u8) -> Result<Option<Self>, CommandError> {
+    fn create(args: &SimulateArgs, path: Option<&Path>, status: u8) -> Result<Option<Self>, CommandError> {
         let Some(path) = path else { return Ok(None) };
-        let file = NewFile::create(path);
+        let file = if args.tool_source.is_some() { NewFile::in_place(path) } else { NewFile::create(path) };
         let file =
             file.map_err(|error| CommandError::new(status, format_args!("could not create '{}': {error}", path.display())))?;
         Ok(Some(Self { path: path.to_owned(), status, file, written: None }))
@@ -38,8 +38,7 @@ impl OutputFile {
 
     /// Returns a writer if the file can take its text during the run. A pipe can't: it must get nothing if the run fails.
     fn as_writer(&mut self) -> Option<&mut dyn fmt::Write> {
-        let is_draft = self.file.as_file().metadata().is_ok_and(|file| file.is_file());
-        if is_draft { Some(self) } else { None }
+        if self.file.has_draft() { Some(self) } else { None }
     }
 
     /// Completes the file with this text, or with what it has got during the run. Without either, an old file stays.
@@ -66,10 +65,10 @@ impl OutputFiles {
         // --in-place takes precedence over --save-output (SIM-14).
         let cib = if args.in_place { args.named_file() } else { output.save_output.as_deref() };
         Ok(Self {
-            graph: OutputFile::create(output.save_graph.as_deref(), status::CANNOT_WRITE)?,
-            dot: OutputFile::create(output.save_dotfile.as_deref(), status::CANNOT_WRITE)?,
-            input: OutputFile::create(output.save_input.as_deref(), status::CANNOT_CREATE)?,
-            cib: OutputFile::create(cib, status::CANNOT_CREATE)?,
+            graph: OutputFile::create(args, output.save_graph.as_deref(), status::CANNOT_WRITE)?,
+            dot: OutputFile::create(args, output.save_dotfile.as_deref(), status::CANNOT_WRITE)?,
+            input: OutputFile::create(args, output.save_input.as_deref(), status::CANNOT_CREATE)?,
+            cib: OutputFile::create(args, cib, status::CANNOT_CREATE)?,
         })
     }
 

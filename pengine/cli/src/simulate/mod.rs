@@ -6,6 +6,11 @@ mod output;
 mod profile;
 mod structure;
 
+use std::ffi::OsString;
+use std::path::Path;
+
+use clap::error::ErrorKind;
+use clap::{Args as _, FromArgMatches as _};
 use pengine::crm_language::is_language;
 use pengine::report::Chunk;
 use pengine::report::document::SimulationReport;
@@ -13,20 +18,59 @@ use pengine::simulate::{simulate_report, simulate_with};
 
 pub(super) use self::args::SimulateArgs;
 use self::files::OutputFiles;
-use self::output::{OutputWriter, SimulationOutput};
+use self::output::{OutputWriter, SimulationOutput, texts, unwritable};
 use self::profile::profile;
-use super::output::print_message;
+use super::input::Source;
+use super::output::{ignore_closed_pipe, print_message, write_chunks};
 use super::socket::SocketArg;
-use super::{CommandError, Then, real_now, status};
+use super::{CommandError, Then, command_line, real_now, status};
 
 /// Runs a simulation. Returns the exit status. `request` is the command line.
 pub(super) fn run(args: &SimulateArgs, request: &str, socket: &SocketArg, then: Then) -> Result<u8, CommandError> {
-    let output = OutputWriter::create(&args.output.output_as, args.output.output_to.as_deref(), request)?;
-    match execute(args, output.is_document(), socket, then) {
-        Ok(outcome) => output.write(outcome),
-        // A program that reads JSON or XML gets a document even if the run fails.
-        Err(failure) => output.write_failure(failure),
+    let (chunks, result) = output_of(args, request, socket, then)?;
+    ignore_closed_pipe(write_chunks(&chunks)).map_err(unwritable)?;
+    result
+}
+
+/// Runs the command line of the tool `crm_simulate`. Returns the exit status, and the texts for standard output and standard error.
+///
+/// `file` replaces the CIB of the daemon at `socket`. The tool writes into the files that exist, because its caller may hold them open.
+///
+/// # Errors
+///
+/// The command line is wrong, or asks for help.
+pub fn crm_simulate(words: &[OsString], socket: &Path, file: Option<&Path>) -> Result<(u8, String, String), clap::Error> {
+    let matches = SimulateArgs::augment_args(clap::Command::new("crm_simulate")).try_get_matches_from(words)?;
+    let mut args = SimulateArgs::from_arg_matches(&matches)?;
+    if args.version {
+        return Err(clap::Error::new(ErrorKind::DisplayVersion));
     }
+    let socket = Some(socket.to_owned());
+    args.tool_source = Some(file.map_or(Source::RunningCluster { socket }, |file| Source::File(file.to_owned())));
+    let output = output_of(&args, &command_line::quote(words), &SocketArg::of(None), Then::GoOn);
+    let (chunks, result) = output.unwrap_or_else(|error| (Vec::new(), Err(error)));
+    let (out, err) = texts(chunks);
+    Ok(match result {
+        Ok(status) => (status, out, err),
+        Err(error) => (error.status, out, format!("{err}crm_simulate: {}\n", error.message)),
+    })
+}
+
+/// Runs a simulation. Returns the text for the streams, and the exit status or the failure.
+fn output_of(
+    args: &SimulateArgs,
+    request: &str,
+    socket: &SocketArg,
+    then: Then,
+) -> Result<(Vec<Chunk>, Result<u8, CommandError>), CommandError> {
+    let output = OutputWriter::create(&args.output.output_as, args.output.output_to.as_deref(), request)?;
+    Ok(match execute(args, output.is_document(), socket, then) {
+        Ok(outcome) => {
+            let status = outcome.status;
+            (output.finish(outcome)?, Ok(status))
+        }
+        Err(failure) => (output.finish_failure(&failure)?, Err(failure)),
+    })
 }
 
 /// Runs a simulation. Returns its result.

@@ -6,7 +6,7 @@ use std::path::Path;
 use pengine::report::Chunk;
 use pengine::report::document::SimulationReport;
 
-use super::super::output::{self, NewFile, ignore_closed_pipe};
+use super::super::output::NewFile;
 use super::super::{CommandError, status};
 
 /// An output format.
@@ -70,27 +70,30 @@ impl<'a> OutputWriter<'a> {
         matches!(self.format, Format::Json | Format::Xml)
     }
 
-    /// Writes the result of a run. Returns its exit status.
-    pub(super) fn write(self, outcome: SimulationOutput) -> Result<u8, CommandError> {
-        let SimulationOutput { mut chunks, report, status } = outcome;
+    /// Writes the output file, if there is one. Returns the text for the streams.
+    pub(super) fn finish(
+        self,
+        SimulationOutput { mut chunks, report, .. }: SimulationOutput,
+    ) -> Result<Vec<Chunk>, CommandError> {
         if self.format == Format::Nothing {
             chunks.retain(|chunk| matches!(chunk, Chunk::Err(_)));
         }
         if let Some(report) = report {
             chunks.push(Chunk::Out(self.document(&report)?));
         }
-        write_to(self.destination, chunks)?;
-        Ok(status)
+        let Some(destination) = self.destination else { return Ok(chunks) };
+        let (out, err) = texts(chunks);
+        destination.write(&out).map_err(unwritable)?;
+        Ok(vec![Chunk::Err(err)])
     }
 
-    /// Writes a JSON or XML document that reports the failure, if that is the format. Returns the failure.
-    pub(super) fn write_failure(self, failure: CommandError) -> Result<u8, CommandError> {
-        if self.is_document() {
-            let report = SimulationReport::ended(failure.status, failure.message.clone());
-            let document = self.document(&report)?;
-            write_to(self.destination, vec![Chunk::Out(document)])?;
+    /// The same for a run that has failed. A program that reads JSON or XML gets a document even then.
+    pub(super) fn finish_failure(self, failure: &CommandError) -> Result<Vec<Chunk>, CommandError> {
+        if !self.is_document() {
+            return Ok(Vec::new());
         }
-        Err(failure)
+        let report = Some(SimulationReport::ended(failure.status, failure.message.clone()));
+        self.finish(SimulationOutput { chunks: Vec::new(), report, status: failure.status })
     }
 
     fn document(&self, report: &SimulationReport) -> Result<String, CommandError> {
@@ -101,19 +104,18 @@ impl<'a> OutputWriter<'a> {
     }
 }
 
-/// Writes standard output to a file if there is one. Errors always go to standard error.
-fn write_to(destination: Option<NewFile>, chunks: Vec<Chunk>) -> Result<(), CommandError> {
-    let failure = |error: io::Error| CommandError::new(status::CANNOT_WRITE, format_args!("could not write the output: {error}"));
-    let Some(destination) = destination else {
-        return ignore_closed_pipe(output::write_chunks(&chunks)).map_err(failure);
-    };
-    let mut text = String::new();
-    let mut errors = Vec::new();
+/// The texts for standard output and for standard error.
+pub(super) fn texts(chunks: Vec<Chunk>) -> (String, String) {
+    let (mut out, mut err) = (String::new(), String::new());
     for chunk in chunks {
         match chunk {
-            Chunk::Out(part) => text.push_str(&part),
-            error => errors.push(error),
+            Chunk::Out(part) => out.push_str(&part),
+            Chunk::Err(part) => err.push_str(&part),
         }
     }
-    output::write_chunks(&errors).and_then(|()| destination.write(&text)).map_err(failure)
+    (out, err)
+}
+
+pub(super) fn unwritable(error: io::Error) -> CommandError {
+    CommandError::new(status::CANNOT_WRITE, format_args!("could not write the output: {error}"))
 }

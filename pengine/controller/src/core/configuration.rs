@@ -3,14 +3,15 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use pengine::Snapshot;
-use pengine_control::{AgentAnswer, AgentRequest, Change, Happening, Refusal, Reply, Version};
+use pengine::{Cib, Snapshot};
+use pengine_control::{AgentAnswer, AgentRequest, Change, CibChange, Happening, Refusal, Reply, Version};
 use serde::{Deserialize, Serialize};
 
 use super::acl::without_names;
 use super::change::{self, ActiveResources};
-use super::document::Draft;
+use super::document::{Draft, version_of};
 use super::known_nodes::{KnownNodes, Reconciliation};
+use super::option::align_renamed_options;
 use super::thresholds::thresholds;
 use super::{Core, CoreEffect, RequestId, RequestSource};
 
@@ -127,7 +128,16 @@ impl Core {
 
     /// A person's change is acknowledged only when it is on a disk, even if an agent has made the same one.
     fn needs_saving(&self, pending: &PendingChange, draft: &Draft) -> bool {
-        self.document.differs(draft) || (self.configuration.is_unsaved && pending.change.is_by_person())
+        self.document.differs(draft)
+            || (self.configuration.is_unsaved && pending.change.is_by_person())
+            || self.raises_version(pending)
+    }
+
+    /// Whether a new document has a higher version. That makes this configuration win against those of absent nodes.
+    fn raises_version(&self, pending: &PendingChange) -> bool {
+        let ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, .. })) = &pending.change else { return false };
+        let configuration = |version: Version| (version.admin_epoch, version.epoch);
+        Cib::parse(xml.as_str()).is_ok_and(|cib| configuration(version_of(&cib)) > configuration(self.document.version()))
     }
 
     fn save_next(&mut self) {
@@ -177,6 +187,7 @@ impl Core {
                 ConfigurationChange::Agent(request) => self.configure_for_agent(cib, request)?,
                 ConfigurationChange::ReconcileNodes => reconciliation = Reconciliation::Present,
             }
+            align_renamed_options(self.document.cib(), cib);
             corrections = self.known_cluster_nodes().reconcile(cib, reconciliation)?;
             self.check_watchdogs(cib)?;
             self.write_own_options(cib);

@@ -24,7 +24,9 @@ pub enum Checks {
 }
 
 impl Checks {
-    fn refuse(self, finding: &Finding) -> bool {
+    /// Whether a finding keeps a change from being made.
+    #[must_use]
+    pub fn refuse(self, finding: &Finding) -> bool {
         let is_doubtful = matches!(
             finding.code,
             Code::ContradictingLocations

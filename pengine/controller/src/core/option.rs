@@ -2,8 +2,8 @@
 
 use pengine::Cib;
 use pengine::cib::{
-    ElementRef, HealthWords, IdScope, NameValues, NextChange, RuleInput, parse_bool, parse_interval_ms, read_sets,
-    renamed_options,
+    ElementRef, HealthWords, IdScope, KnownOption, NameValues, NextChange, OTHER_OPTIONS, RuleInput, SCHEDULER_OPTIONS,
+    parse_bool, parse_interval_ms, read_sets,
 };
 
 use super::Document;
@@ -61,11 +61,9 @@ impl ClusterOption {
 
 /// Gives the options the names that every Pacemaker knows. Older ones would ignore the new names, and use the defaults.
 pub fn use_old_option_names(cib: &mut Cib) {
-    let ours = ClusterOption::ALL.iter().filter_map(|option| match *option.names() {
-        [new, old] if new.starts_with("fencing-") => Some((new, old)),
-        _ => None,
-    });
-    for (new, old) in renamed_options().chain(ours).chain([FENCING_REACTION.into()]) {
+    // Pacemaker 2 has all names that aren't about fencing or the scheduler.
+    let of_fencing = OTHER_OPTIONS.iter().filter(|option| option.name.starts_with("fencing-"));
+    for (new, old) in SCHEDULER_OPTIONS.iter().chain(of_fencing).filter_map(|option| Some((option.name, option.old_name?))) {
         let named = |name| {
             let pairs = cib.section("crm_config").into_iter().flat_map(ElementRef::descendants);
             pairs.filter(|pair| pair.attr("name") == Some(name)).map(ElementRef::element_id).collect::<Vec<_>>()
@@ -74,6 +72,23 @@ pub fn use_old_option_names(cib: &mut Cib) {
         if !with_new.is_empty() {
             with_old.into_iter().for_each(|pair| cib.tree_mut().remove(pair));
             with_new.into_iter().for_each(|pair| cib.tree_mut().set(pair, "name", old));
+        }
+    }
+}
+
+/// Copies a changed value from the old name of an option to the new one, which would hide it. Otherwise a client that knows only
+/// `stonith-enabled` could not switch fencing on.
+pub(super) fn align_renamed_options(before: &Cib, after: &mut Cib) {
+    fn pair<'c>(cib: &'c Cib, name: &str) -> Option<ElementRef<'c>> {
+        let section = cib.root().child("configuration")?.child("crm_config")?;
+        let mut pairs = section.descendants().filter(|pair| pair.attr("name") == Some(name));
+        pairs.next().filter(|_| pairs.next().is_none())
+    }
+    let value = |cib: &Cib, name| pair(cib, name)?.attr("value").map(str::to_owned);
+    for (new, old) in KnownOption::all().filter_map(|option| Some((option.name, option.old_name?))) {
+        let changed = |name| value(after, name).filter(|now| value(before, name).as_ref() != Some(now));
+        if let (Some(value), None, Some(hiding)) = (changed(old), changed(new), pair(after, new).map(ElementRef::element_id)) {
+            after.tree_mut().set(hiding, "value", &value);
         }
     }
 }

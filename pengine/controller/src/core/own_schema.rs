@@ -16,8 +16,7 @@ const OLDEST: &str = "pacemaker-3.0";
 pub fn parse_noting_schema(text: impl Into<String>) -> Result<Cib, CibError> {
     let mut cib = Cib::parse(text)?;
     if let Some(schema) = cib.upgraded_from().map(|schema| schema.max(OLDEST).to_owned()) {
-        let root = cib.root().element_id();
-        cib.tree_mut().set(root, OWN_SCHEMA, &schema);
+        set_own_schema(&mut cib, Some(&schema));
     }
     Ok(cib)
 }
@@ -28,10 +27,13 @@ pub fn own_schema(cib: &Cib) -> Option<&str> {
     cib.root().attr(OWN_SCHEMA)
 }
 
-/// Gives a configuration the newest schema for good.
-pub fn forget_own_schema(cib: &mut Cib) {
+/// Gives a configuration another schema. None is the newest one.
+pub fn set_own_schema(cib: &mut Cib, schema: Option<&str>) {
     let root = cib.root().element_id();
-    cib.tree_mut().unset(root, OWN_SCHEMA);
+    match schema {
+        Some(schema) => cib.tree_mut().set(root, OWN_SCHEMA, schema),
+        None => cib.tree_mut().unset(root, OWN_SCHEMA),
+    }
 }
 
 /// The text of a document with the user's schema.

@@ -14,4 +14,5 @@ pub mod interruption;
 pub mod kept_primaries;
 pub mod reason;
 pub mod record;
+pub mod resource_settings;
 pub mod simulate;

@@ -14,6 +14,7 @@ mod interval;
 mod merge;
 mod name_values;
 mod names;
+mod option_table;
 mod options;
 mod rules;
 mod scalar;
@@ -50,7 +51,9 @@ pub use interval::{ms_to_seconds, parse_time_ms, parse_timeout_ms};
 #[doc(hidden)]
 pub use names::{compare_names, is_instance};
 #[doc(hidden)]
-pub use options::{HealthStrategy, NoQuorumPolicy, Options, PlacementStrategy, option_names, renamed_options};
+pub use option_table::{Accepts, KnownOption, OTHER_OPTIONS, SCHEDULER_OPTIONS, option_names};
+#[doc(hidden)]
+pub use options::{HealthStrategy, NoQuorumPolicy, Options, PlacementStrategy};
 #[doc(hidden)]
 pub use rules::{expand_submatches, rule_passes};
 #[doc(hidden)]
@@ -69,8 +72,6 @@ pub(crate) use document::parse_document;
 pub(crate) use document::parse_tree;
 pub(crate) use escape::write_escaped;
 pub(crate) use interval::whole_minutes_text;
-#[cfg(feature = "check")]
-pub(crate) use options::option_accepts;
 #[cfg(feature = "configure")]
-pub(crate) use options::other_option_name;
+pub(crate) use option_table::other_option_name;
 pub(crate) use options::{OptionProblem, option_problems};

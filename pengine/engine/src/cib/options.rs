@@ -2,9 +2,9 @@
 
 use smol_str::SmolStr;
 
+use super::option_table::SCHEDULER_OPTIONS;
 use super::{
-    Cib, HealthWords, IdScope, NameValues, NextChange, RuleInput, Score, is_true, leading_integer, parse_bool, parse_integer,
-    parse_interval_ms, read_sets,
+    Cib, HealthWords, IdScope, NameValues, NextChange, RuleInput, Score, is_true, parse_integer, parse_interval_ms, read_sets,
 };
 
 /// What the cluster does without quorum (`no-quorum-policy`).
@@ -91,117 +91,6 @@ impl Options {
     }
 }
 
-/// The valid values of an option.
-#[derive(Clone, Copy)]
-enum Accepts {
-    Boolean,
-    Interval,
-    /// An integer of 64 bits, or one of the forms of infinity (CIB-91).
-    Integer,
-    /// One of these words, in any case.
-    Word(&'static [&'static str]),
-    /// One of these words exactly.
-    ExactWord(&'static [&'static str]),
-}
-
-/// An option that the scheduler uses.
-struct KnownOption {
-    name: &'static str,
-    old_name: Option<&'static str>,
-    default: &'static str,
-    accepts: Accepts,
-}
-
-const fn option(name: &'static str, default: &'static str, accepts: Accepts) -> KnownOption {
-    KnownOption { name, old_name: None, default, accepts }
-}
-
-const fn renamed(name: &'static str, old_name: &'static str, default: &'static str, accepts: Accepts) -> KnownOption {
-    KnownOption { name, old_name: Some(old_name), default, accepts }
-}
-
-use Accepts::{Boolean, ExactWord, Integer, Interval, Word};
-
-const QUORUM_POLICIES: &[&str] = &["stop", "freeze", "ignore", "demote", "fence", "suicide"];
-const FENCING_ACTIONS: &[&str] = &["reboot", "off"];
-const HEALTH_STRATEGIES: &[&str] = &["none", "custom", "only-green", "progressive", "migrate-on-red"];
-const PLACEMENT_STRATEGIES: &[&str] = &["default", "utilization", "minimal", "balanced"];
-
-/// All options (CIB-90) except `cluster-name`, which has no default and accepts any value.
-const KNOWN_OPTIONS: &[KnownOption] = &[
-    option("no-quorum-policy", "stop", Word(QUORUM_POLICIES)),
-    option("shutdown-lock", "false", Boolean),
-    option("shutdown-lock-limit", "0", Interval),
-    option("symmetric-cluster", "true", Boolean),
-    option("maintenance-mode", "false", Boolean),
-    option("start-failure-is-fatal", "true", Boolean),
-    option("enable-startup-probes", "true", Boolean),
-    option("fence-remote-without-quorum", "false", Boolean),
-    renamed("fencing-enabled", "stonith-enabled", "true", Boolean),
-    renamed("fencing-action", "stonith-action", "reboot", ExactWord(FENCING_ACTIONS)),
-    renamed("fencing-timeout", "stonith-timeout", "60s", Interval),
-    option("have-watchdog", "false", Boolean),
-    option("concurrent-fencing", "true", Boolean),
-    option("startup-fencing", "true", Boolean),
-    option("priority-fencing-delay", "0", Interval),
-    option("node-pending-timeout", "0", Interval),
-    option("cluster-delay", "60s", Interval),
-    option("batch-limit", "0", Integer),
-    option("migration-limit", "-1", Integer),
-    option("stop-all-resources", "false", Boolean),
-    renamed("stop-removed-resources", "stop-orphan-resources", "true", Boolean),
-    renamed("cancel-removed-actions", "stop-orphan-actions", "true", Boolean),
-    option("node-health-strategy", "none", Word(HEALTH_STRATEGIES)),
-    option("node-health-base", "0", Integer),
-    option("node-health-green", "0", Integer),
-    option("node-health-yellow", "0", Integer),
-    option("node-health-red", "-INFINITY", Integer),
-    option("placement-strategy", "default", Word(PLACEMENT_STRATEGIES)),
-];
-
-impl Accepts {
-    fn accepts(self, text: &str) -> bool {
-        match self {
-            Boolean => parse_bool(text).is_some(),
-            Interval => parse_interval_ms(text).is_some(),
-            Integer => {
-                let is_infinity = matches!(text, "INFINITY" | "+INFINITY" | "-INFINITY");
-                is_infinity || leading_integer(text).is_some_and(|number| !number.overflow)
-            }
-            Word(words) => words.iter().any(|word| text.eq_ignore_ascii_case(word)),
-            ExactWord(words) => words.contains(&text),
-        }
-    }
-}
-
-/// Returns the names of all options that the scheduler uses, with their old names.
-pub fn option_names() -> impl Iterator<Item = &'static str> {
-    KNOWN_OPTIONS.iter().flat_map(|option| std::iter::once(option.name).chain(option.old_name))
-}
-
-/// The new and the old name of each option of the scheduler that Pacemaker 3.0.2 has renamed.
-#[doc(hidden)]
-pub fn renamed_options() -> impl Iterator<Item = (&'static str, &'static str)> {
-    KNOWN_OPTIONS.iter().filter_map(|option| Some((option.name, option.old_name?)))
-}
-
-/// The old name of an option for its new one, or the new name for the old one.
-#[cfg(feature = "configure")]
-pub(crate) fn other_option_name(name: &str) -> Option<&'static str> {
-    KNOWN_OPTIONS.iter().find_map(|option| match option.old_name {
-        Some(old) if option.name == name => Some(old),
-        Some(old) if old == name => Some(option.name),
-        _ => None,
-    })
-}
-
-/// Whether a value is valid for an option with this name or old name. Returns `None` if there is no such option.
-#[cfg(feature = "check")]
-pub(crate) fn option_accepts(name: &str, text: &str) -> Option<bool> {
-    let known = KNOWN_OPTIONS.iter().find(|option| option.name == name || option.old_name == Some(name))?;
-    Some(known.accepts.accepts(text))
-}
-
 /// An option whose value or name isn't as it should be.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum OptionProblem {
@@ -215,7 +104,7 @@ pub(crate) enum OptionProblem {
 pub(crate) fn option_problems(cib: &Cib, input: &RuleInput<'_>) -> Vec<OptionProblem> {
     let texts = configured_texts(cib, input, &mut NextChange::default());
     let mut problems = Vec::new();
-    for option in KNOWN_OPTIONS {
+    for option in SCHEDULER_OPTIONS {
         let old = option.old_name.filter(|old| !texts.contains_key(option.name) && texts.contains_key(old));
         problems.extend(old.map(|old| OptionProblem::OldName { name: option.name, old }));
         let value = texts.get(old.unwrap_or(option.name)).filter(|text| !option.accepts.accepts(text));
@@ -236,7 +125,7 @@ fn configured_texts(cib: &Cib, input: &RuleInput<'_>, change: &mut NextChange) -
 
 /// Completes the options (CIB-89). A value under an old name moves to the new one, and a missing or invalid value becomes the default.
 fn complete(texts: &mut NameValues) {
-    for option in KNOWN_OPTIONS {
+    for option in SCHEDULER_OPTIONS {
         let old = || option.old_name.and_then(|old| texts.get(old));
         let given = texts.get(option.name).or_else(old).filter(|text| option.accepts.accepts(text));
         let text = given.map_or_else(|| SmolStr::new_static(option.default), SmolStr::new);

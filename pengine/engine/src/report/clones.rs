@@ -25,7 +25,7 @@ impl ResourceList<'_> {
         let content = self.cloned_id(id).unwrap_or_default();
         page.begin(format_args!("Clone Set: {} [{content}]{}", clone.id, in_parentheses(&flags)));
         let (mut promoted, mut started) = (Vec::new(), Vec::new());
-        for &instance in &clone.children {
+        for &instance in clone.children.iter().filter(|&&instance| self.has(instance)) {
             match self.instance(id, instance) {
                 ShownInstance::InFull => {
                     self.resource(page, instance);
@@ -38,7 +38,8 @@ impl ResourceList<'_> {
         let listed = promoted.len() + started.len();
         self.node_names(page, "Promoted", promoted);
         self.node_names(page, self.started_label(id), started);
-        if self.inactive && !clone.unique && clone.clone_config().is_some_and(|config| config.max as usize > listed) {
+        let sums_up = !clone.unique && !self.selection.detail && self.selection.node.is_none();
+        if self.inactive && sums_up && clone.clone_config().is_some_and(|config| config.max as usize > listed) {
             self.stopped_nodes(page, id);
         }
         page.end();
@@ -47,7 +48,7 @@ impl ResourceList<'_> {
     /// How an instance is shown (RSC-139).
     fn instance(&self, clone: ResourceId, instance: ResourceId) -> ShownInstance {
         let cluster = self.cluster;
-        if cluster[clone].unique || self.pending_task(instance).is_some() {
+        if cluster[clone].unique || self.selection.detail || self.pending_task(instance).is_some() {
             return ShownInstance::InFull;
         }
         if !cluster.is_active(instance) {

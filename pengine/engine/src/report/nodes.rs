@@ -4,6 +4,7 @@ use crate::cib::{HealthStrategy, Score};
 use crate::model::{Cluster, Node, NodeId};
 
 use super::Page;
+use super::monitor::Selection;
 
 /// The health that the node list shows. Worse health is greater.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
@@ -21,10 +22,20 @@ pub fn node_list(page: &mut Page, cluster: &Cluster) -> bool {
     if cluster.node_order.is_empty() {
         return false;
     }
+    selected_nodes(page, cluster, &Selection::default());
+    true
+}
+
+/// Writes the node list of `crm_mon`.
+pub(super) fn selected_nodes(page: &mut Page, cluster: &Cluster, selection: &Selection) {
+    let mut nodes = cluster.node_order.iter().filter(|&&node| selection.has_node(&cluster[node].name)).peekable();
+    if nodes.peek().is_none() {
+        return;
+    }
     page.begin("Node List");
-    let (separate, plain): (Vec<NodeId>, Vec<NodeId>) = cluster.node_order.iter().partition(|&&node| has_own_line(cluster, node));
+    let (separate, plain): (Vec<NodeId>, Vec<NodeId>) = nodes.partition(|&&node| selection.detail || has_own_line(cluster, node));
     for node in separate {
-        page.item(marked_line(cluster, node));
+        page.item(marked_line(cluster, node, selection.detail));
     }
     let kinds: [(&str, &dyn Fn(NodeId) -> bool); 5] = [
         ("Online", &|node| cluster[node].online && !cluster[node].is_remote_kind()),
@@ -41,7 +52,6 @@ pub fn node_list(page: &mut Page, cluster: &Cluster) -> bool {
         }
     }
     page.end();
-    true
 }
 
 /// Whether a node has a separate line.
@@ -55,7 +65,7 @@ fn has_own_line(cluster: &Cluster, id: NodeId) -> bool {
         || shown_health(cluster, node) > Health::Green
 }
 
-pub(super) fn marked_line(cluster: &Cluster, id: NodeId) -> String {
+pub(super) fn marked_line(cluster: &Cluster, id: NodeId, with_id: bool) -> String {
     let node = &cluster[id];
     let kind = match () {
         () if cluster.is_guest(id) => "GuestNode",
@@ -67,7 +77,8 @@ pub(super) fn marked_line(cluster: &Cluster, id: NodeId) -> String {
         Health::Yellow => " (health is YELLOW)",
         Health::Red => " (health is RED)",
     };
-    format!("{kind} {}: {}{health}", node.name, state_text(node))
+    let number = if with_id && node.id != node.name { format!(" ({})", node.id) } else { String::new() };
+    format!("{kind} {}{number}: {}{health}", node.name, state_text(node))
 }
 
 /// The text for the state of a node. The first match counts (STATE-100).

@@ -1,10 +1,15 @@
 //! Shows the resource list: primitives, groups and bundles (RSC section 16). [`super::clones`] shows clones.
 
+use std::collections::BTreeMap;
+
+use rustc_hash::FxHashSet;
+
 use crate::cib::is_true;
 use crate::model::{Cluster, Kind, NodeId, Resource, ResourceId, Role, SchedulerState, Task};
 
 use super::Page;
 use super::failed_probes::FailedProbes;
+use super::monitor::Selection;
 use super::nodes::marked_line;
 
 /// The data and options of a resource list.
@@ -15,11 +20,14 @@ pub(super) struct ResourceList<'a> {
     pub(super) pending: bool,
     /// Whether inactive resources are shown.
     pub(super) inactive: bool,
+    pub(super) selection: Selection,
+    /// The resources of the selection, unless that has all.
+    selected: Option<FxHashSet<ResourceId>>,
 }
 
 /// Writes the list of all resources.
 pub fn resource_list(page: &mut Page, run: &SchedulerState<'_>, pending: bool) {
-    let list = ResourceList { cluster: &run.cluster, failed_probes: FailedProbes::collect(run), pending, inactive: true };
+    let list = ResourceList::new(run, pending);
     page.begin("Full List of Resources");
     let mut any = false;
     for top in listed(&run.cluster) {
@@ -33,16 +41,24 @@ pub fn resource_list(page: &mut Page, run: &SchedulerState<'_>, pending: bool) {
 
 /// Writes the resource list of `crm_mon`. With `by_node`, the node list already has the active resources, so only those that
 /// aren't fully active follow here.
-pub(super) fn monitored_resources(page: &mut Page, run: &SchedulerState<'_>, by_node: bool, inactive: bool) {
-    let list = ResourceList { inactive, ..ResourceList::all(run) };
+pub(super) fn monitored_resources(
+    page: &mut Page,
+    run: &SchedulerState<'_>,
+    selection: &Selection,
+    by_node: bool,
+    inactive: bool,
+) {
+    let list = ResourceList { inactive, ..ResourceList::selected(run, selection) };
     let (title, none) = match (by_node, inactive) {
         (true, _) => ("Inactive Resources", "No inactive resources"),
         (false, true) => ("Full List of Resources", "No resources"),
         (false, false) => ("Active Resources", "No active resources"),
     };
     page.begin(title);
-    let mut any = false;
-    for top in listed(&run.cluster).filter(|&top| !by_node || !run.cluster.is_fully_active(top)) {
+    let tops = listed(&run.cluster).filter(|&top| !by_node || !run.cluster.is_fully_active(top));
+    let (counted, others): (Vec<ResourceId>, Vec<ResourceId>) = tops.partition(|&top| selection.brief && run[top].is_primitive());
+    let mut any = list.counts(page, &counted);
+    for top in others {
         any |= list.resource(page, top);
     }
     if !any {
@@ -158,9 +174,15 @@ pub(super) fn in_parentheses(flags: &[impl AsRef<str>]) -> String {
 }
 
 impl<'a> ResourceList<'a> {
-    /// A list with all resources and unfinished actions.
-    pub(super) fn all(run: &'a SchedulerState<'_>) -> Self {
-        Self { cluster: &run.cluster, failed_probes: FailedProbes::collect(run), pending: true, inactive: true }
+    /// A list with all resources.
+    pub(super) fn new(run: &'a SchedulerState<'_>, pending: bool) -> Self {
+        let (cluster, failed_probes) = (&run.cluster, FailedProbes::collect(run));
+        Self { cluster, failed_probes, pending, inactive: true, selection: Selection::default(), selected: None }
+    }
+
+    /// A list with the selected resources and their unfinished actions.
+    pub(super) fn selected(run: &'a SchedulerState<'_>, selection: &Selection) -> Self {
+        Self { selection: selection.clone(), selected: selection.resources(run), ..Self::new(run, true) }
     }
 }
 
@@ -168,10 +190,12 @@ impl ResourceList<'_> {
     /// Writes each node with the resources that it runs.
     pub(super) fn nodes_with_resources(&self, page: &mut Page) {
         page.begin("Node List");
-        for &node in &self.cluster.node_order {
-            page.begin(marked_line(self.cluster, node));
+        for &node in self.cluster.node_order.iter().filter(|&&node| self.selection.has_node(&self.cluster[node].name)) {
+            page.begin(marked_line(self.cluster, node, self.selection.detail));
             page.begin("Resources");
-            for &resource in self.cluster[node].running.iter().filter(|&&resource| !is_hidden(self.cluster, resource)) {
+            for &resource in
+                self.cluster[node].running.iter().filter(|&&resource| !is_hidden(self.cluster, resource) && self.has(resource))
+            {
                 page.item(self.primitive_state(resource, self.cluster[resource].printed_name(), None));
             }
             page.end();
@@ -180,11 +204,34 @@ impl ResourceList<'_> {
         page.end();
     }
 
+    pub(super) fn has(&self, id: ResourceId) -> bool {
+        self.selected.as_ref().is_none_or(|selected| selected.contains(&id))
+    }
+
+    /// Writes how many of these primitives are active, by agent and node. Returns whether it wrote anything.
+    fn counts(&self, page: &mut Page, primitives: &[ResourceId]) -> bool {
+        let mut agents: BTreeMap<String, (usize, BTreeMap<&str, usize>)> = BTreeMap::new();
+        for primitive in primitives.iter().filter(|&&id| self.has(id)).map(|&id| &self.cluster[id]) {
+            let (all, active) = agents.entry(agent_text(primitive)).or_default();
+            *all += 1;
+            primitive.active_on.iter().for_each(|&node| *active.entry(&self.cluster[node].name).or_default() += 1);
+        }
+        agents.retain(|_, (_, active)| self.inactive || !active.is_empty());
+        for (agent, (all, active)) in &agents {
+            let of = if self.inactive { format!("/{all}") } else { String::new() };
+            active.iter().for_each(|(node, count)| page.item(format_args!("{count}{of}\t({agent}):\tActive {node}")));
+            if active.is_empty() {
+                page.item(format_args!("0{of}\t({agent}):\tActive"));
+            }
+        }
+        !agents.is_empty()
+    }
+
     /// Writes a resource with its parts, and returns whether it wrote anything.
     pub(super) fn resource(&self, page: &mut Page, id: ResourceId) -> bool {
         match self.cluster[id].kind {
             Kind::Primitive if is_hidden(self.cluster, id) => return false,
-            _ if !self.inactive && !self.cluster.is_active(id) => return false,
+            _ if !self.has(id) || !self.inactive && !self.cluster.is_active(id) => return false,
             Kind::Primitive => {
                 let name = self.cluster[id].printed_name();
                 page.item(self.primitive_line(id, name, self.shown_node(id)));

@@ -1,5 +1,6 @@
 //! Asks an agent for its meta-data.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -12,6 +13,9 @@ use super::{Agent, AgentFolders, Class};
 
 /// How long an agent may take to print its meta-data.
 pub const METADATA_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// How the line begins in which an agent says why it has failed.
+pub const EXIT_REASON_MARK: &str = "ocf-exit-reason:";
 
 /// Why the meta-data of an agent are unknown. The texts go on after the name of the agent.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
@@ -76,12 +80,27 @@ fn command(agent: Agent<'_>, program: &Path, ocf_root: Option<&Path>) -> Command
     if agent.class == Class::Stonith {
         command.args(["-o", "metadata"]);
     } else {
-        command.arg("meta-data").env("OCF_RA_VERSION_MAJOR", "1").env("OCF_RA_VERSION_MINOR", "1");
-        command.env("OCF_RESOURCE_TYPE", agent.type_name).env("OCF_RESOURCE_INSTANCE", agent.type_name);
-        command.envs(agent.provider.map(|provider| ("OCF_RESOURCE_PROVIDER", provider)));
+        command.arg("meta-data").envs(ocf_variables(agent, agent.type_name, &BTreeMap::new()));
         command.envs(ocf_root.map(|root| ("OCF_ROOT", root)));
         // This must be empty, not missing. Without it some agents use the system's log.
         command.env("HA_LOGFACILITY", "");
     }
     command
+}
+
+/// The variables that tell an OCF agent about its resource and the parameters. `OCF_ROOT` is not among them.
+#[must_use]
+pub fn ocf_variables(agent: Agent<'_>, resource: &str, parameters: &BTreeMap<String, String>) -> Vec<(String, String)> {
+    let fixed = [
+        ("OCF_RA_VERSION_MAJOR", Some("1")),
+        ("OCF_RA_VERSION_MINOR", Some("1")),
+        ("OCF_EXIT_REASON_PREFIX", Some(EXIT_REASON_MARK)),
+        ("OCF_RESOURCE_INSTANCE", Some(resource)),
+        ("OCF_RESOURCE_TYPE", Some(agent.type_name)),
+        ("OCF_RESOURCE_PROVIDER", agent.provider),
+        ("OCF_CHECK_LEVEL", parameters.get("OCF_CHECK_LEVEL").map(String::as_str)),
+    ];
+    let fixed = fixed.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?.to_owned())));
+    let variable = |name: &str| format!("OCF_RESKEY_{}", name.replace(|letter: char| !letter.is_ascii_alphanumeric(), "_"));
+    fixed.chain(parameters.iter().map(|(name, value)| (variable(name), value.clone()))).collect()
 }

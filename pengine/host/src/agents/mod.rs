@@ -10,14 +10,16 @@ mod catalog;
 mod folders;
 #[cfg(feature = "catalog")]
 mod remarks;
+mod secrets;
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests;
 
 pub use agent::{Agent, Class};
-pub use call::{METADATA_TIMEOUT, MetadataError};
+pub use call::{EXIT_REASON_MARK, METADATA_TIMEOUT, MetadataError, ocf_variables};
 #[cfg(feature = "catalog")]
 pub use catalog::{AgentCatalog, AgentError, agent_of};
 pub use folders::{AgentFolders, DEFAULT_PROVIDER, unit_name};
 #[cfg(feature = "catalog")]
 pub use remarks::{Remark, RemarkKind, is_own_agent, parameters_of};
+pub use secrets::{SECRETS_FOLDER, SecretError, SecretFiles};

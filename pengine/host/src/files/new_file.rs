@@ -6,6 +6,9 @@ use std::io::{self, BufWriter, ErrorKind, Write};
 use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _, PermissionsExt as _, fchown};
 use std::path::{Path, PathBuf};
 
+use rustix::fs::{FallocateFlags, fallocate};
+use rustix::io::Errno;
+
 /// The suffix of a file that is not complete.
 const DRAFT: &str = ".draft";
 /// How many bytes are written at once. A text may come in hundreds of small parts.
@@ -48,6 +51,22 @@ impl NewFile {
     /// If the file can't be created.
     pub fn create_private(path: &Path) -> io::Result<Self> {
         Self::named_by_user(path, Some(0o600))
+    }
+
+    /// Opens the file itself, for a caller that holds it open and would not see a new one. It keeps its text until it gets the new one.
+    ///
+    /// # Errors
+    ///
+    /// If the file can't be opened or created.
+    pub fn in_place(path: &Path) -> io::Result<Self> {
+        let file = OpenOptions::new().write(true).create(true).truncate(false).open(path)?;
+        Ok(Self { target: path.to_owned(), draft: None, file })
+    }
+
+    /// Whether the text goes to a temporary file first.
+    #[must_use]
+    pub fn has_draft(&self) -> bool {
+        self.draft.is_some()
     }
 
     /// Creates the temporary file for a file that a program keeps for itself. It gets exactly this mode. It replaces whatever has its
@@ -118,10 +137,16 @@ impl NewFile {
     ///
     /// If they can't be written. Then no new name appears, and an old file stays, unless only the sync of the folder failed.
     pub fn write_parts(mut self, parts: &[&[u8]], durability: Durability) -> io::Result<()> {
+        let length = parts.iter().map(|part| part.len() as u64).sum();
+        let is_in_place = self.draft.is_none() && self.file.metadata()?.is_file();
+        // A full disk must show before the old text is overwritten. Not each file system can reserve space.
+        if is_in_place && fallocate(&self.file, FallocateFlags::KEEP_SIZE, 0, length) == Err(Errno::NOSPC) {
+            return Err(Errno::NOSPC.into());
+        }
         let mut buffer = BufWriter::with_capacity(BUFFER, &self.file);
         parts.iter().try_for_each(|part| buffer.write_all(part))?;
         buffer.into_inner()?;
-        let Some(draft) = &self.draft else { return Ok(()) };
+        let Some(draft) = &self.draft else { return if is_in_place { self.file.set_len(length) } else { Ok(()) } };
         let is_durable = durability == Durability::Durable;
         if is_durable {
             self.file.sync_all()?;

@@ -114,6 +114,13 @@ fn time(text: &str) -> Result<Duration, String> {
 }
 
 impl CrmMon {
+    /// How much of the history of fencing `--include` and `--exclude` ask for: none (0), failed and pending fencing (1), or all (2).
+    #[doc(hidden)]
+    #[must_use]
+    pub fn fencing_level(&self) -> Option<i64> {
+        self.choices.fencing_level()
+    }
+
     fn format(&self) -> Format {
         match self.output_as {
             Some(format) => format,

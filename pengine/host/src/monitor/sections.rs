@@ -16,7 +16,7 @@ const NAMES: [(&str, &[Section]); 20] = [
     ("dc", &[Section::Dc]),
     ("failcounts", &[Section::Failcounts]),
     ("failures", &[Section::Failures]),
-    // The CIB has no history of fencing; `pengine status` shows it.
+    // The CIB has no history of fencing. The tool `crm_mon` asks the daemon for it.
     ("fencing", &[]),
     ("fencing-failed", &[]),
     ("fencing-pending", &[]),
@@ -33,6 +33,17 @@ const NAMES: [(&str, &[Section]); 20] = [
 ];
 
 impl Choices {
+    pub(super) fn fencing_level(&self) -> Option<i64> {
+        let names = self.0.iter().flat_map(|(is_included, list)| list.split(',').map(move |name| (name, *is_included)));
+        let mut levels = names.filter_map(|choice| match choice {
+            ("all" | "fencing" | "fencing-succeeded", true) => Some(2),
+            ("fencing-failed" | "fencing-pending", true) => Some(1),
+            ("all" | "fencing", false) | ("none", true) => Some(0),
+            _ => None,
+        });
+        levels.next_back()
+    }
+
     fn arguments() -> [Arg; 2] {
         let argument = |name: &'static str, letter, help: &'static str| {
             Arg::new(name).short(letter).long(name).value_name("SECTIONS").action(ArgAction::Append).help(help)

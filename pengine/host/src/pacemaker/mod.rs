@@ -4,8 +4,12 @@ mod cibadmin;
 mod crm_simulate;
 mod process;
 mod saved_inputs;
+#[cfg(feature = "users")]
+mod shadow;
 
 pub use cibadmin::{LiveCibError, live_cib};
 pub use crm_simulate::{CrmSimulate, CrmSimulateError};
-pub use process::{find_program, output};
+pub use process::{find_program, output, output_for};
 pub use saved_inputs::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, UnreadableFolder, newest_inputs, saved_inputs};
+#[cfg(feature = "users")]
+pub use shadow::{cib_file, shadow_file, shadow_names, write_shadow};

@@ -1,8 +1,9 @@
 //! Runs programs that must not hang.
 
+use std::io::{Read as _, Seek as _, Write as _};
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output, Stdio};
+use std::process::{Child, Command, Output, Stdio};
 use std::sync::mpsc::{RecvTimeoutError, channel};
 use std::time::Duration;
 use std::{env, io, thread};
@@ -27,7 +28,10 @@ pub fn find_program(name: &str) -> Option<PathBuf> {
 /// The command can't be started, or takes longer than `time_limit` ([`io::ErrorKind::TimedOut`]).
 pub fn output(command: &mut Command, time_limit: Duration) -> io::Result<Output> {
     let command = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).process_group(0);
-    let child = command.spawn()?;
+    wait(command.spawn()?, time_limit)
+}
+
+fn wait(child: Child, time_limit: Duration) -> io::Result<Output> {
     let group = Pid::from_child(&child);
     let (sender, receiver) = channel();
     thread::spawn(move || {
@@ -42,6 +46,23 @@ pub fn output(command: &mut Command, time_limit: Duration) -> io::Result<Output>
             Err(io::Error::new(io::ErrorKind::TimedOut, format!("it doesn't end within {} seconds", time_limit.as_secs())))
         }
     }
+}
+
+/// Runs a command with this input. Unlike [`output`], it doesn't wait for processes that the command leaves behind, such as a service
+/// that an agent has started.
+///
+/// # Errors
+///
+/// Those of [`output`].
+pub fn output_for(command: &mut Command, input: &[u8], time_limit: Duration) -> io::Result<Output> {
+    let (mut stdin, mut stdout, mut stderr) = (tempfile::tempfile()?, tempfile::tempfile()?, tempfile::tempfile()?);
+    stdin.write_all(input).and_then(|()| stdin.rewind())?;
+    let child = command.stdin(stdin).stdout(stdout.try_clone()?).stderr(stderr.try_clone()?).process_group(0).spawn()?;
+    let mut output = wait(child, time_limit)?;
+    for (file, text) in [(&mut stdout, &mut output.stdout), (&mut stderr, &mut output.stderr)] {
+        file.rewind().and_then(|()| file.read_to_end(text))?;
+    }
+    Ok(output)
 }
 
 /// Returns the first line that a failed program wrote to standard error, or else its exit status.

@@ -7,14 +7,12 @@ use pengine::cib::ElementRef;
 use pengine::fencing::FenceSetup;
 use pengine::{Cib, FenceDevice, Settings};
 use pengine_controller::core::base_name;
-use pengine_host::agents::{agent_of, unit_name};
+use pengine_host::agents::{SECRETS_FOLDER, agent_of, unit_name};
 
 use super::super::super::{CommandError, real_now};
 use super::super::corosync_check::quote;
 use super::super::machine::Member;
 
-/// Where `cibsecret` saves secrets.
-const SECRETS: &str = "/var/lib/pacemaker/lrm/secrets";
 /// How long a fence device may take to answer, in seconds.
 const DEVICE_TIME_S: u32 = 60;
 
@@ -57,7 +55,7 @@ fn of_agent(resource: ElementRef<'_>) -> Tests {
 }
 
 fn secret_file(resource: &str, name: &str) -> String {
-    quote(&format!("{SECRETS}/{}/{name}", base_name(resource)))
+    quote(&format!("{SECRETS_FOLDER}/{}/{name}", base_name(resource)))
 }
 
 fn of_secrets(resource: ElementRef<'_>) -> Tests {

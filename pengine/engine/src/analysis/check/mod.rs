@@ -132,7 +132,18 @@ pub fn check_structure(text: &str) -> Result<Findings, CibError> {
 /// The findings that a changed text has, and the text before the change has not. A text that is no CIB has none.
 #[must_use]
 pub fn new_findings(before: &str, after: &str, now: i64) -> Vec<Finding> {
-    let findings = |text: &str| check(text, now).map(|found| found.findings).unwrap_or_default();
+    only_in_second(before, after, |text| check(text, now))
+}
+
+/// The same for what [`check_structure`] finds.
+#[doc(hidden)]
+#[must_use]
+pub fn new_structure_findings(before: &str, after: &str) -> Vec<Finding> {
+    only_in_second(before, after, check_structure)
+}
+
+fn only_in_second(before: &str, after: &str, check: impl Fn(&str) -> Result<Findings, CibError>) -> Vec<Finding> {
+    let findings = |text: &str| check(text).map(|found| found.findings).unwrap_or_default();
     let mut found = findings(after);
     if found.is_empty() {
         return found;

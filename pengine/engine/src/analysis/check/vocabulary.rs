@@ -1,52 +1,12 @@
 //! The known names of options, meta-attributes and XML attributes.
 
-use crate::cib::{
-    HealthWords, Score, leading_integer, option_accepts, option_names, parse_bool, parse_integer, parse_interval_ms,
-};
+use crate::cib::{HealthWords, KnownOption, Score, leading_integer, parse_bool, parse_integer, parse_interval_ms};
 
-/// The type of an option's value.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Value {
-    Any,
-    Switch,
-    Time,
-}
-
-/// Options that the scheduler doesn't use, but other parts of a cluster do (CIB-93).
-const OTHER_OPTIONS: &[(&str, Value)] = &[
-    ("cluster-name", Value::Any),
-    ("dc-version", Value::Any),
-    ("cluster-infrastructure", Value::Any),
-    ("dc-deadtime", Value::Time),
-    ("cluster-recheck-interval", Value::Time),
-    ("election-timeout", Value::Time),
-    ("shutdown-escalation", Value::Time),
-    ("join-integration-timeout", Value::Time),
-    ("join-finalization-timeout", Value::Time),
-    ("crmd-integration-timeout", Value::Time),
-    ("crmd-finalization-timeout", Value::Time),
-    ("transition-delay", Value::Time),
-    ("crmd-transition-delay", Value::Time),
-    ("enable-acl", Value::Switch),
-    ("fencing-reaction", Value::Any),
-    ("fence-reaction", Value::Any),
-    ("fencing-watchdog-timeout", Value::Any),
-    ("stonith-watchdog-timeout", Value::Any),
-    ("fencing-max-attempts", Value::Any),
-    ("stonith-max-attempts", Value::Any),
-    ("load-threshold", Value::Any),
-    ("node-action-limit", Value::Any),
-    ("cluster-ipc-limit", Value::Any),
-    ("pe-error-series-max", Value::Any),
-    ("pe-warn-series-max", Value::Any),
-    ("pe-input-series-max", Value::Any),
-    ("last-lrm-refresh", Value::Any),
-    ("probe_complete", Value::Any),
-    ("remove-after-stop", Value::Any),
-];
-
-/// Options of schemas before 3.0, which an upgrade renames or moves.
+/// Options of old schemas, which an upgrade renames, moves or drops, and marks that programs leave.
 const OLD_OPTIONS: &[&str] = &[
+    "last-lrm-refresh",
+    "probe_complete",
+    "remove-after-stop",
     "default-resource-stickiness",
     "default-resource-failure-stickiness",
     "default-migration-threshold",
@@ -192,17 +152,12 @@ pub(super) fn meta_names() -> impl Iterator<Item = &'static str> {
 
 /// All names of cluster options, except those of old schemas.
 pub(super) fn all_options() -> impl Iterator<Item = &'static str> {
-    option_names().chain(OTHER_OPTIONS.iter().map(|(name, _)| *name))
+    KnownOption::all().flat_map(KnownOption::names)
 }
 
-/// Whether a cluster option accepts a value; `None` if it accepts any.
+/// Whether a cluster option accepts a value; `None` if it is unknown.
 pub(super) fn accepts(name: &str, text: &str) -> Option<bool> {
-    match OTHER_OPTIONS.iter().find(|(other, _)| *other == name) {
-        Some((_, Value::Any)) => None,
-        Some((_, Value::Switch)) => Some(parse_bool(text).is_some()),
-        Some((_, Value::Time)) => Some(parse_interval_ms(text).is_some()),
-        None => option_accepts(name, text),
-    }
+    KnownOption::named(name).map(|option| option.accepts.accepts(text))
 }
 
 /// Whether this is a cluster option, of the current or an old schema.

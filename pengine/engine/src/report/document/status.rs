@@ -5,7 +5,6 @@ use crate::model::{Cluster, Kind, NodeId, PrintedKey, Replica, Resource, Resourc
 use crate::report::attributes::shown_attributes;
 use crate::report::exit_text;
 use crate::report::exit_text::execution_text;
-use crate::report::failed_probes::FailedProbes;
 use crate::report::failures::{node_failures, shown_failures};
 use crate::report::nodes::{Health, shown_health};
 use crate::report::resources::{
@@ -301,7 +300,7 @@ impl ClusterStatus {
         let fail_counts = options.failures.then(|| fail_counts(run));
         let run = &*run;
         let cluster = &run.cluster;
-        let list = ResourceList { cluster, failed_probes: FailedProbes::collect(run), pending: options.pending, inactive: true };
+        let list = ResourceList::new(run, options.pending);
         let (mut resources, mut connections) = (Vec::new(), Vec::new());
         for top in listed(cluster) {
             match is_hidden(cluster, top) {

@@ -2,6 +2,7 @@
 
 pub(crate) mod facts;
 mod html;
+mod selection;
 mod text;
 
 use std::collections::BTreeSet;
@@ -11,6 +12,9 @@ use crate::report::document::status::ClusterStatus;
 use crate::report::status::StatusOptions;
 use crate::report::xml;
 use crate::schedule::Snapshot;
+
+#[doc(hidden)]
+pub use selection::Selection;
 
 /// A section of the output.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -109,17 +113,24 @@ impl View {
 impl Snapshot<'_> {
     /// The state as `crm_mon` shows it. `now` is the current time in seconds since the epoch.
     #[must_use]
-    pub fn monitor(mut self, view: &View, now: i64) -> String {
+    pub fn monitor(self, view: &View, now: i64) -> String {
+        self.monitor_selected(view, &Selection::default(), now)
+    }
+
+    /// The same for a part of the state. XML is only limited to whole nodes and outermost resources.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn monitor_selected(mut self, view: &View, selection: &Selection, now: i64) -> String {
         let run = &mut self.run;
         // Bans are constraints, and ticket constraints change the state of resources.
         constraints::read(run);
         match &view.form {
-            Form::Text => text::write(run, view, now),
-            Form::Html(refresh) => html::page(&text::write(run, view, now), *refresh),
+            Form::Text => text::write(run, view, selection, now),
+            Form::Html(refresh) => html::page(&text::write(run, view, selection, now), *refresh),
             Form::Xml(_) | Form::OldXml => {
                 let status = ClusterStatus::of(run, StatusOptions { pending: true, attributes: true, failures: true });
                 let history = facts::histories(run);
-                xml::monitor(run, view, &status, &history, now)
+                xml::monitor(run, view, selection, &status, &history, now)
             }
         }
     }

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::facts::{NodeHistory, OperationEntry, ResourceHistory, Summary, bans, histories, last_granted};
-use super::{Section, View};
+use super::{Section, Selection, View};
 use crate::cib::{ElementRef, NoQuorumPolicy, Score, parse_integer, whole_minutes_text};
 use crate::model::{Cluster, PrintedKey, SchedulerState};
 use crate::report::exit_text::execution_text;
@@ -12,7 +12,7 @@ use crate::report::page::{Chunk, Page};
 use crate::report::resources::{InstanceCounts, ResourceList, count_instances};
 use crate::report::{attributes, exit_text, nodes, resources};
 
-pub(super) fn write(run: &mut SchedulerState<'_>, view: &View, now: i64) -> String {
+pub(super) fn write(run: &mut SchedulerState<'_>, view: &View, selection: &Selection, now: i64) -> String {
     let mut sections = vec![section(|page| summary(page, run, view, now))];
     if view.has(Section::MaintMode) && run.cluster.options.maintenance_mode {
         sections.push(section(|page| {
@@ -22,14 +22,12 @@ pub(super) fn write(run: &mut SchedulerState<'_>, view: &View, now: i64) -> Stri
     }
     if view.has(Section::Nodes) {
         sections.push(section(|page| match view.by_node {
-            true => ResourceList::all(run).nodes_with_resources(page),
-            false => {
-                nodes::node_list(page, &run.cluster);
-            }
+            true => ResourceList::selected(run, selection).nodes_with_resources(page),
+            false => nodes::selected_nodes(page, &run.cluster, selection),
         }));
     }
     if view.has(Section::Resources) && (!view.by_node || view.inactive) {
-        sections.push(section(|page| resources::monitored_resources(page, run, view.by_node, view.inactive)));
+        sections.push(section(|page| resources::monitored_resources(page, run, selection, view.by_node, view.inactive)));
     }
     if view.has(Section::Attributes) {
         // This section already starts with an empty line.
@@ -37,7 +35,8 @@ pub(super) fn write(run: &mut SchedulerState<'_>, view: &View, now: i64) -> Stri
         sections.push(attributes.trim_start_matches('\n').to_owned());
     }
     if view.has(Section::Operations) || view.has(Section::Failcounts) {
-        let histories = histories(run);
+        let mut histories = histories(run);
+        histories.retain(|history| selection.has_node(&history.node));
         sections.push(section(|page| operations(page, &histories, view)));
     }
     if view.has(Section::Failures) {

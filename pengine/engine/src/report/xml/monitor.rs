@@ -10,7 +10,7 @@ use crate::report::document::ExitStatus;
 use crate::report::document::status::{ClusterStatus, PrimitiveStatus};
 use crate::report::failures::date_text;
 use crate::report::monitor::facts::{Ban, NodeHistory, OperationEntry, ResourceHistory, Summary, bans, last_granted};
-use crate::report::monitor::{Form, Section, View};
+use crate::report::monitor::{Form, Section, Selection, View};
 use crate::report::resources::{count_instances, listed};
 
 /// The version of Pacemaker whose format this is.
@@ -29,6 +29,7 @@ pub(in crate::report) fn notice(text: &str) -> String {
 pub(in crate::report) fn monitor(
     run: &SchedulerState<'_>,
     view: &View,
+    selection: &Selection,
     status: &ClusterStatus,
     histories: &[NodeHistory],
     now: i64,
@@ -40,7 +41,7 @@ pub(in crate::report) fn monitor(
         _ => Element::new("crm_mon").with("version", VERSION),
     };
     document.nest(root, |document| {
-        sections(document, run, view, status, histories, now);
+        sections(document, run, view, selection, status, histories, now);
         if !is_old {
             document.empty(Element::new("status").with("code", 0).with("message", "OK"));
         }
@@ -52,6 +53,7 @@ fn sections(
     document: &mut Document,
     run: &SchedulerState<'_>,
     view: &View,
+    selection: &Selection,
     status: &ClusterStatus,
     histories: &[NodeHistory],
     now: i64,
@@ -61,12 +63,16 @@ fn sections(
         document.nest(Element::new("summary"), |document| summary(document, run, view, now));
     }
     if has(Section::Nodes) {
-        nodes(document, status, view.by_node);
+        nodes(document, status, selection, view.by_node);
     }
     if has(Section::Resources) && (!view.by_node || view.inactive) {
         let shown =
             listed(cluster).zip(status.with_connections()).filter(|&(top, _)| !view.by_node || !cluster.is_fully_active(top));
-        let mut shown = shown.map(|(_, resource)| resource).peekable();
+        let selected = selection.resources(run);
+        let mut shown = shown
+            .filter(|(top, _)| selected.as_ref().is_none_or(|all| all.contains(top)))
+            .map(|(_, resource)| resource)
+            .peekable();
         if shown.peek().is_some() {
             document.nest(Element::new("resources"), |document| shown.for_each(|resource| status::resource(document, resource)));
         }
@@ -136,6 +142,7 @@ fn options(document: &mut Document, cluster: &Cluster) {
         NoQuorumPolicy::Demote => "demote",
         NoQuorumPolicy::Fence => "suicide",
     };
+    let timeout_ms = parse_interval_ms(options.text("fencing-timeout")).unwrap_or(60_000);
     let element = Element::new("cluster_options")
         // Agents read one name or the other (STON-44).
         .with("fencing-enabled", options.fencing_enabled)
@@ -144,12 +151,13 @@ fn options(document: &mut Document, cluster: &Cluster) {
         .with("no-quorum-policy", policy)
         .with("maintenance-mode", options.maintenance_mode)
         .with("stop-all-resources", options.stop_all_resources)
-        .with("stonith-timeout-ms", parse_interval_ms(options.text("fencing-timeout")).unwrap_or(60_000))
+        .with("fencing-timeout-ms", timeout_ms)
+        .with("stonith-timeout-ms", timeout_ms)
         .with("priority-fencing-delay-ms", options.priority_fencing_delay_ms);
     document.empty(element);
 }
 
-fn nodes(document: &mut Document, status: &ClusterStatus, by_node: bool) {
+fn nodes(document: &mut Document, status: &ClusterStatus, selection: &Selection, by_node: bool) {
     let mut running: FxHashMap<&str, Vec<&PrimitiveStatus>> = FxHashMap::default();
     if by_node {
         for primitive in status.primitives() {
@@ -157,7 +165,7 @@ fn nodes(document: &mut Document, status: &ClusterStatus, by_node: bool) {
         }
     }
     document.nest(Element::new("nodes"), |document| {
-        for node in &status.nodes {
+        for node in status.nodes.iter().filter(|node| selection.has_node(&node.name)) {
             document.nest(status::node(node), |document| {
                 let there = running.get(node.name.as_str()).into_iter().flatten();
                 there.for_each(|primitive| status::primitive(document, primitive));

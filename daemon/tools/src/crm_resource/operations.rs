@@ -2,7 +2,7 @@
 
 use pengine::cib::ElementRef;
 
-use super::session::{Session, ToolError};
+use crate::session::{Session, ToolError};
 
 /// The operations in the history, one on each line. Agents read the last word.
 pub(super) fn operations(session: &mut Session<'_>, resource: Option<&str>, node: Option<&str>) -> Result<String, ToolError> {

@@ -1,0 +1,133 @@
+//! Moves, restarts, cleans up and removes resources.
+
+use std::collections::BTreeSet;
+
+use pengine::cib::ElementRef;
+use pengine::cib::edit::{MoveLimits, moves};
+use pengine::record::remembers_failures;
+use pengine_control::{Change, ExtendedRequest, ResourceChange};
+use pengine_controller::core::change::{move_with_limits, primitives_below};
+
+use super::CrmResource;
+use super::parameters::element;
+use super::queries::{active_primitives, top_resources};
+use crate::crm_rule::has_expired;
+use crate::session::{Session, ToolError, real_now};
+
+impl CrmResource {
+    pub(super) fn move_or_ban(&self, session: &mut Session<'_>, resource: String) -> Result<(), ToolError> {
+        let node = self.node.clone();
+        let change = if self.move_it { ResourceChange::Move { node } } else { ResourceChange::Ban { node } };
+        let until = self.lifetime.map(|ms| real_now() + i64::from(ms / 1000));
+        let limits = MoveLimits { is_of_primary: self.promoted, until };
+        if limits == MoveLimits::default() {
+            return session.change(Change::Resource { resource, change }).map(drop);
+        }
+        session.change_cib(&|cib| Ok(move_with_limits(cib, &resource, &change, limits, real_now())?))
+    }
+
+    pub(super) fn clear(&self, session: &mut Session<'_>) -> Result<(), ToolError> {
+        if !self.expired && !self.promoted {
+            let (resource, node) = (session.resource(self.resource.clone())?, self.node.clone());
+            return session.change(Change::Resource { resource, change: ResourceChange::Clear { node } }).map(drop);
+        }
+        let resource = if self.expired { self.resource.clone() } else { Some(session.resource(self.resource.clone())?) };
+        session.change_cib(&|cib| {
+            let named = resource.as_ref().map(|resource| element(cib, resource)).transpose()?.map(|named| cib.element(named));
+            let family = named.map(|named| named.descendants().chain(std::iter::successors(named.parent(), |at| at.parent())));
+            let ids: Option<BTreeSet<&str>> = family.map(|family| family.filter_map(ElementRef::id).collect());
+            let found = moves(cib.root()).filter(|found| {
+                ids.as_ref().is_none_or(|ids| ids.contains(found.resource))
+                    && self.node.as_ref().is_none_or(|node| found.is_on(node))
+                    && (!self.promoted || matches!(found.element.attr("role"), Some("Promoted" | "Master")))
+                    && (!self.expired || found.element.child("rule").is_some_and(|rule| has_expired(cib, rule, real_now())))
+            });
+            let found: Vec<_> = found.map(|found| found.element.element_id()).collect();
+            found.into_iter().for_each(|constraint| cib.tree_mut().remove(constraint));
+            Ok(())
+        })
+    }
+
+    /// Restarts a resource, and waits until it runs again.
+    pub(super) fn restart(&self, session: &mut Session<'_>, resource: String) -> Result<(), ToolError> {
+        let mut cib = session.cib()?;
+        let primitives = element(&mut cib, &resource).map(|element| primitives_below(cib.element(element)))?;
+        let before = active_primitives(&cib, self.node.as_deref());
+        let running: Vec<String> = primitives.into_iter().filter(|primitive| before.contains(primitive)).collect();
+        if running.is_empty() {
+            return Err(ToolError::no_such(format_args!("{resource} is not running, so it can't be restarted")));
+        }
+        match self.node.clone() {
+            Some(node) => session.extended(&ExtendedRequest::RestartOn { resource: resource.clone(), node, dry_run: false })?,
+            None => drop(session.change(Change::Resource { resource: resource.clone(), change: ResourceChange::Restart })?),
+        }
+        session.wait_until_idle(self.timeout)?;
+        let after = active_primitives(&session.cib()?, self.node.as_deref());
+        match running.iter().find(|primitive| !after.contains(*primitive)) {
+            Some(lost) => Err(ToolError::failed(format_args!(
+                "{lost} does not run after the restart; 'crm_resource --why -r {lost}' says why"
+            ))),
+            None => Ok(()),
+        }
+    }
+
+    /// Makes a cleanup or a refresh.
+    pub(super) fn forget(&self, session: &mut Session<'_>) -> Result<(), ToolError> {
+        if let Some(operation) = &self.operation {
+            return self.forget_operation(session, operation);
+        }
+        let resources = match session.named_resource(self.resource.clone()) {
+            Some(resource) => vec![resource],
+            None => top_resources(&session.cib()?).filter_map(ElementRef::id).map(str::to_owned).collect(),
+        };
+        for resource in resources {
+            let refresh = ExtendedRequest::Refresh { resource: resource.clone(), node: self.node.clone() };
+            // The cleanup of an older daemon is a refresh, and so is that of a file.
+            if !(self.refresh && session.file().is_none() && session.try_extended(&refresh)?) {
+                session.change(Change::Resource { resource, change: ResourceChange::Cleanup { node: self.node.clone() } })?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Cleans up where only this operation has failed. Elsewhere it removes only the operation's count, so that the others stay.
+    fn forget_operation(&self, session: &mut Session<'_>, operation: &str) -> Result<(), ToolError> {
+        let (mut cib, end) = (session.cib()?, format!("#{operation}_{}", self.interval.unwrap_or(0)));
+        let named = self.resource.as_ref().map(|resource| element(&mut cib, resource)).transpose()?;
+        let primitives = primitives_below(named.map_or(cib.root(), |named| cib.element(named)));
+        let states = cib
+            .section("status")
+            .into_iter()
+            .flat_map(ElementRef::children)
+            .filter_map(|state| Some((state.attr("uname")?, state)));
+        for (node, state) in states.filter(|(node, _)| self.node.as_ref().is_none_or(|meant| meant.eq_ignore_ascii_case(node))) {
+            let pairs = state.children_named("transient_attributes").flat_map(ElementRef::descendants);
+            let names: Vec<&str> = pairs.filter_map(|pair| pair.attr("name")).filter(|name| name.contains('#')).collect();
+            for resource in primitives.iter().filter(|_| !names.is_empty()) {
+                let (meant, others): (Vec<&str>, Vec<&str>) =
+                    names.iter().filter(|name| remembers_failures(name, resource)).partition(|name| name.ends_with(&end));
+                if others.is_empty() && !meant.is_empty() {
+                    let change = ResourceChange::Cleanup { node: Some(node.to_owned()) };
+                    session.change(Change::Resource { resource: resource.clone(), change })?;
+                } else {
+                    meant.into_iter().try_for_each(|name| session.set_transient(node, name, None))?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn delete(&self, session: &mut Session<'_>, resource: &str) -> Result<(), ToolError> {
+        session.change_cib(&|cib| {
+            let found = element(cib, resource)?;
+            if self.resource_type.as_deref() != Some(cib.element(found).name()) {
+                return Err(ToolError::no_such(format_args!(
+                    "{resource} is a {}; say so by --resource-type",
+                    cib.element(found).name()
+                )));
+            }
+            cib.tree_mut().remove(found);
+            Ok(())
+        })
+    }
+}

@@ -1,0 +1,141 @@
+//! Turns an edit of the cluster's CIB into requests to the daemon.
+
+use std::collections::BTreeMap;
+
+use pengine::check::{Code, Finding, new_findings};
+use pengine::cib::{EditableCib, ElementRef, FEATURE_SET, write_xml};
+use pengine::{Cib, Severity};
+use pengine_control::{Change, CibChange, ClientError, Refusal, Reply, Request, Version};
+use pengine_controller::core::with_own_schema;
+use pengine_host::agents::{AgentCatalog, RemarkKind};
+
+use super::{Edit, epochs, parse, version_of};
+use crate::installed;
+use crate::session::{Session, ToolError, real_now, unexpected_reply};
+
+/// How often a change is repeated because another one came first.
+const ATTEMPTS: usize = 20;
+
+const OF_THE_DAEMON: &str = "of the state, only node attributes can be changed in that way; use crm_resource --refresh, crm_ticket or \
+                             stonith_admin --confirm for the rest";
+
+/// Values by node and name.
+type Attributes<'c> = BTreeMap<(&'c str, &'c str), &'c str>;
+
+impl Session<'_> {
+    pub(super) fn cluster_cib(&mut self) -> Result<(String, Version), ToolError> {
+        match self.ask(&Request::Cib { section: None })? {
+            Reply::Cib { xml, version } => Ok((xml, version)),
+            other => Err(unexpected_reply(other)),
+        }
+    }
+
+    /// If the configuration has changed since it was read, the edit is made again.
+    pub(super) fn change_cluster(&mut self, edit: Edit<'_>) -> Result<(), ToolError> {
+        for _ in 0..ATTEMPTS {
+            let (text, version) = self.cluster_cib()?;
+            let before = parse(text)?;
+            let mut after = before.clone();
+            edit(&mut after)?;
+            let (old, new) = (transient_attributes(&before), transient_attributes(&after));
+            let is_of_state = configuration_of(&before) == configuration_of(&after);
+            if other_state(&before) != other_state(&after) {
+                if is_of_state {
+                    return Err(ToolError::usage(OF_THE_DAEMON));
+                }
+                self.warn(OF_THE_DAEMON);
+            }
+            if (is_of_state && old != new) || self.try_replacement(&before, &after, after.to_xml(), version)? {
+                return self.change_attributes(&old, &new);
+            }
+        }
+        Err(ToolError::outdated("others change the configuration all the time; try again"))
+    }
+
+    pub(super) fn replace_in_cluster(&mut self, xml: String, new: &Cib) -> Result<(), ToolError> {
+        let ((text, present), base) = (self.cluster_cib()?, version_of(new.root()));
+        if epochs(base) >= epochs(present) && self.try_replacement(&parse(text)?, new, xml, present)? {
+            return Ok(());
+        }
+        Err(ToolError::outdated(Refusal::Stale { base, present: self.cluster_cib()?.1 }))
+    }
+
+    /// Returns false if somebody else has changed the configuration first.
+    fn try_replacement(&mut self, before: &Cib, after: &Cib, xml: String, base: Version) -> Result<bool, ToolError> {
+        let doubts = if self.is_for_agent() { Vec::new() } else { self.doubts(before, after)? };
+        match self.try_change(Change::Cib(CibChange::Replace { xml, base: Some(base) }))? {
+            Err(ClientError::Refused(Refusal::Stale { .. })) => return Ok(false),
+            Err(ClientError::Refused(invalid @ Refusal::Invalid { .. })) => return Err(ToolError::unusable(invalid)),
+            result => result?,
+        }
+        doubts.iter().for_each(|doubt| self.warn(doubt));
+        Ok(true)
+    }
+
+    /// What looks misspelt in a change. Fails if a resource would lose its agent.
+    fn doubts(&self, before: &Cib, after: &Cib) -> Result<Vec<String>, ToolError> {
+        let remarks = AgentCatalog::new().remarks(before.root(), after.root());
+        if let Some(remark) = remarks.iter().find(|remark| remark.kind == RemarkKind::Harmful && !self.is_forced()) {
+            return Err(ToolError::unusable(format_args!(
+                "nothing was changed, because of {} --force changes it anyway",
+                remark.text
+            )));
+        }
+        let remarks = remarks.into_iter().filter(|remark| remark.kind != RemarkKind::Absent).map(|remark| remark.text);
+        let findings = new_findings(&before.to_xml(), &after.to_xml(), real_now()).into_iter().filter(is_slip);
+        Ok(remarks.chain(findings.map(|finding| finding.message)).collect())
+    }
+
+    fn change_attributes(&mut self, old: &Attributes<'_>, new: &Attributes<'_>) -> Result<(), ToolError> {
+        let removed = old.keys().filter(|place| !new.contains_key(place));
+        for place @ &(node, name) in removed.chain(new.keys().filter(|place| old.get(place) != new.get(place))) {
+            self.set_transient(node, name, new.get(place).copied())?;
+        }
+        Ok(())
+    }
+}
+
+/// Whether a finding is about something that its author hardly meant. Other findings are advice.
+pub(crate) fn is_slip(finding: &Finding) -> bool {
+    let of_names = [Code::UnknownOption, Code::UnknownMetaAttribute, Code::UnknownNode, Code::MisplacedSetting];
+    finding.severity == Severity::Error
+        || of_names.contains(&finding.code)
+        || [Code::InvalidValue, Code::SuspiciousUnit].contains(&finding.code)
+}
+
+/// The daemon's document with a schema that the clients of this machine have, and with the feature set that they ask for.
+pub(super) fn for_clients(xml: String) -> Result<String, ToolError> {
+    let mut cib = EditableCib::parse(&with_own_schema(xml)).map_err(ToolError::unusable)?;
+    let (root, newest) = (cib.root().element_id(), installed::cib_schema());
+    if cib.schema().strip_prefix("pacemaker-").and_then(installed::version).is_some_and(|own| own > newest) {
+        cib.tree_mut().set(root, "validate-with", &installed::schema_name(newest));
+    }
+    if cib.root().attr("crm_feature_set").is_none() {
+        cib.tree_mut().set(root, "crm_feature_set", FEATURE_SET);
+    }
+    Ok(cib.to_xml())
+}
+
+fn configuration_of(cib: &Cib) -> (Vec<(&str, &str)>, Option<String>) {
+    (cib.root().attributes().collect(), cib.root().child("configuration").map(write_xml))
+}
+
+fn states(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
+    cib.root().children_named("status").flat_map(ElementRef::children)
+}
+
+fn transient_attributes(cib: &Cib) -> Attributes<'_> {
+    let pairs = states(cib).flat_map(|state| {
+        let pairs = state.children_named("transient_attributes").flat_map(ElementRef::descendants);
+        pairs.filter_map(move |pair| Some(((state.attr("uname")?, pair.attr("name")?), pair.attr("value")?)))
+    });
+    pairs.collect()
+}
+
+/// The attributes of all other elements of the state.
+fn other_state(cib: &Cib) -> Vec<(&str, &str)> {
+    let parts = |state| {
+        ElementRef::children(state).filter(|part| part.name() != "transient_attributes").flat_map(ElementRef::descendants)
+    };
+    states(cib).flat_map(|state| parts(state).chain([state])).flat_map(ElementRef::attributes).collect()
+}
