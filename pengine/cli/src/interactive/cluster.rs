@@ -16,6 +16,11 @@ fn ask(socket: &Path, request: &Request, patience: Duration) -> Result<Reply, Co
     Ok(client.ask(request)?)
 }
 
+/// The daemon's answer to a request.
+pub(super) fn answer(socket: &Path, request: &Request) -> Result<Reply, CommandError> {
+    ask(socket, request, PATIENCE)
+}
+
 /// The CIB of the cluster.
 pub(super) fn cib(socket: &Path, patience: Option<Duration>) -> Result<String, CommandError> {
     match ask(socket, &Request::Cib { section: None }, patience.unwrap_or(PATIENCE))? {

@@ -3,10 +3,12 @@
 pub(super) mod candidates;
 mod cluster;
 mod completion;
+mod crmsh;
 mod help;
 mod level;
 mod own;
 mod session;
+mod shadow;
 mod step;
 mod terminal;
 mod vocabulary;
@@ -58,6 +60,9 @@ pub struct ShellArgs {
     /// Work on the CIB in this file, and not on the running cluster
     #[arg(short, long, value_name = "FILE")]
     xml_file: Option<PathBuf>,
+    /// Work on this shadow copy [default: $CIB_shadow]
+    #[arg(short, long, value_name = "NAME", conflicts_with = "xml_file")]
+    cib: Option<String>,
     /// Wait until the cluster has carried out each change
     #[arg(short, long)]
     wait: bool,
@@ -113,10 +118,12 @@ pub(super) fn run(args: &ShellArgs, socket: &SocketArg) -> Result<u8, CommandErr
     let socket = if args.socket.named().is_some() { &args.socket } else { socket };
     let is_interactive = args.file.is_none() && std::io::stdin().is_terminal();
     let options = [(args.wait, "--wait"), (args.force, "--force")];
+    let in_environment = || shadow::existing(&std::env::var("CIB_shadow").ok()?).ok()?;
+    let file = args.cib.as_deref().map_or_else(|| Ok(args.xml_file.clone().or_else(in_environment)), shadow::existing)?;
     let mut session = Session::new(Settings {
         socket: socket.path(),
         named_socket: socket.named().map(Path::to_owned),
-        file: args.xml_file.clone(),
+        file,
         added_options: options.into_iter().filter_map(|(is_set, option)| is_set.then_some(option)).collect(),
         is_interactive: false,
     });

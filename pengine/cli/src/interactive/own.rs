@@ -36,6 +36,15 @@ impl Session {
                 let file = self.working_copy()?.path().display().to_string();
                 Ok(self.execute(&words(["simulate", "--simulate", "--xml-file", &file])))
             }
+            Own::Status => self.show_status(arguments),
+            Own::Property => self.show_property(arguments),
+            Own::Scores => self.show_scores(),
+            Own::Constraints => self.show_constraints(arguments),
+            Own::FailCount => self.fail_count(arguments),
+            Own::Reprobe => self.reprobe(arguments),
+            Own::Utilization => self.utilization(arguments),
+            Own::Maintenance => self.maintenance(arguments),
+            Own::Shadow => self.shadow(arguments),
             Own::Commit => self.commit(arguments),
             Own::Refresh => {
                 self.copy = None;
@@ -116,7 +125,7 @@ impl Session {
     }
 }
 
-fn words<const N: usize>(words: [&str; N]) -> Vec<String> {
+pub(super) fn words<const N: usize>(words: [&str; N]) -> Vec<String> {
     words.map(str::to_owned).to_vec()
 }
 

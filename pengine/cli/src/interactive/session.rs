@@ -82,7 +82,7 @@ impl Session {
         Ok(0)
     }
 
-    fn run_all(&mut self, commands: &[Vec<String>]) -> Result<u8, CommandError> {
+    pub(super) fn run_all(&mut self, commands: &[Vec<String>]) -> Result<u8, CommandError> {
         for command in commands {
             let status = self.run(command)?;
             if status != 0 {

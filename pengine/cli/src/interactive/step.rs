@@ -47,6 +47,9 @@ pub(super) fn translate(program: &Command, level: Level, command: &[String]) -> 
         ("shell", _) => return Err("this is the shell".to_owned()),
         _ => {}
     }
+    if let Some(whole) = completed(program, level, word) {
+        return translate(program, level, &[&[whole], rest].concat());
+    }
     if level == Level::Top
         && let Some(below) = Level::of_word(word)
     {
@@ -57,6 +60,15 @@ pub(super) fn translate(program: &Command, level: Level, command: &[String]) -> 
         Err(_) if level != Level::Top && is_known(program, Level::Top, word) => translate(program, Level::Top, command),
         step => step,
     }
+}
+
+/// The only command of a level that begins with an unknown word.
+fn completed(program: &Command, level: Level, word: &str) -> Option<String> {
+    if word.is_empty() || is_known(program, level, word) || is_known(program, Level::Top, word) {
+        return None;
+    }
+    let mut candidates = command_words(program, level).into_iter().filter(|name| name.starts_with(word) && name != word);
+    candidates.next().filter(|_| candidates.next().is_none())
 }
 
 /// The level that `cd PLACE` leads to.
@@ -84,6 +96,7 @@ fn subcommand<'c>(program: &'c Command, level: Level, word: &str) -> Option<&'c 
 /// Translates a command of one level.
 fn translate_in(program: &Command, level: Level, command: &[String]) -> Result<Step, String> {
     let Some((word, rest)) = command.split_first() else { return Ok(Step::Enter(level)) };
+    let word = &completed(program, level, word).unwrap_or_else(|| word.clone());
     // The language has its commands in any case of letters.
     let word = if level == Level::Configure { word.to_lowercase() } else { word.clone() };
     let run = |words: &[&str], rest: &[String]| {
@@ -163,12 +176,17 @@ mod tests {
             ("ra info IPaddr2", "agent show IPaddr2"),
             ("configure Property a=b", "configure property a=b"),
             ("site ticket list", "ticket list"),
+            ("reso mov web bob PT10M", "resource move web bob --lifetime=PT10M"),
+            ("resource move web P1", "resource move web P1"),
+            ("confi prim web nginx", "configure primitive web nginx"),
+            ("node standby alice reboot", "node attribute set alice standby on --lifetime=reboot"),
+            ("resource demote db", "resource meta db target-role Unpromoted"),
         ] {
             assert_eq!(runs(Level::Top, line), [expected]);
         }
         assert_eq!(runs(Level::Resource, "stop a b"), ["resource stop a", "resource stop b"]);
         assert_eq!(runs(Level::Configure, "node alice"), ["configure node alice"]);
-        assert_eq!(runs(Level::Configure, "status"), ["status"]);
+        assert_eq!(step(Level::Configure, "status"), Ok(Step::Own(Own::Status, Vec::new())));
     }
 
     #[test]
@@ -183,6 +201,7 @@ mod tests {
     #[test]
     fn missing_commands_say_what_to_use() {
         assert!(step(Level::Top, "history").unwrap_err().contains("events"));
+        assert!(step(Level::Resource, "un web").unwrap_err().contains("no command 'un'"));
         assert!(step(Level::Resource, "strat web").unwrap_err().contains("did you mean 'start'"));
     }
 }

@@ -1,5 +1,7 @@
 //! The words of crmsh that `pengine` has other names for.
 
+use pengine::cib::parse_interval_ms;
+
 use super::level::Level;
 
 /// What a word of crmsh means here.
@@ -36,6 +38,24 @@ pub(super) enum Own {
     Commit,
     /// Drops the working copy.
     Refresh,
+    /// The state of the cluster, in more or less detail.
+    Status,
+    /// The value of a cluster option, or its default.
+    Property,
+    /// The scores of all resources.
+    Scores,
+    /// The constraints of a resource.
+    Constraints,
+    /// Shows or forgets the failures of a resource on a node.
+    FailCount,
+    /// Probes resources again.
+    Reprobe,
+    /// Shows, sets or removes what a resource needs or a node has.
+    Utilization,
+    /// Switches maintenance of the cluster or of a resource.
+    Maintenance,
+    /// Makes, uses or commits a shadow copy.
+    Shadow,
 }
 
 use Meaning::{Arranged, Instead, Words};
@@ -44,35 +64,55 @@ use Meaning::{Arranged, Instead, Words};
 type Entry = (Level, &'static [&'static str], Meaning, &'static str);
 
 const ENTRIES: &[Entry] = &[
-    (Level::Top, &["st", "stat"], Words(&["status"]), ""),
+    (Level::Top, &["status", "st", "stat"], Meaning::Own(Own::Status), "Show the state of the cluster; 'status full' shows more"),
+    (
+        Level::Top,
+        &["cib"],
+        Meaning::Own(Own::Shadow),
+        "Shadow copies: new, use, diff, commit, delete, list; also query, replace, patch",
+    ),
     (Level::Top, &["site"], Words(&[]), ""),
     (Level::Top, &["history"], Instead("'events --follow' shows what happens from now on"), ""),
     (Level::Top, &["corosync"], Instead("'cluster' writes corosync's configuration; 'corosync-cfgtool -s' shows its state"), ""),
-    (Level::Top, &["maintenance"], Instead("use 'node maintenance NODE' or 'resource unmanage RESOURCE'"), ""),
+    (Level::Top, &["maintenance"], Meaning::Own(Own::Maintenance), "Leave the cluster or a resource alone: 'on|off [RESOURCE]'"),
     (Level::Top, &["options"], Instead("the shell has no options of its own; set EDITOR and NO_COLOR in the environment"), ""),
     (Level::Top, &["script", "template", "assist"], Instead("use 'configure load update FILE' with a text of your own"), ""),
     (Level::Resource, &["status", "show", "locate"], Meaning::Own(Own::ResourceStatus), "Show where resources run"),
-    (Level::Resource, &["migrate"], Words(&["move"]), ""),
+    (Level::Resource, &["move", "migrate"], Arranged(|words| with_lifetime("move", words)), ""),
+    (Level::Resource, &["ban"], Arranged(|words| with_lifetime("ban", words)), ""),
     (Level::Resource, &["unmove", "unmigrate", "unban"], Words(&["clear"]), ""),
-    (Level::Resource, &["reprobe"], Words(&["refresh"]), ""),
-    (Level::Resource, &["failcount"], Instead("'status' shows failures, and 'resource cleanup RESOURCE' forgets them"), ""),
-    (Level::Resource, &["scores", "constraints"], Instead("use 'pengine cib query | pengine explain RESOURCE'"), ""),
+    (Level::Resource, &["refresh", "reprobe"], Meaning::Own(Own::Reprobe), "Check the state of a resource again, or of all"),
+    (Level::Resource, &["failcount"], Meaning::Own(Own::FailCount), "Show or forget failures: 'RESOURCE show|delete NODE'"),
+    (Level::Resource, &["scores"], Meaning::Own(Own::Scores), "Show the score of each resource on each node"),
+    (Level::Resource, &["constraints"], Meaning::Own(Own::Constraints), "Show the constraints that name a resource"),
     (
         Level::Resource,
-        &["promote", "demote"],
-        Instead("the cluster chooses where to promote; a 'location' with the role Promoted says where"),
-        "",
+        &["promote"],
+        Arranged(|words| target_role(words, "Promoted")),
+        "Let a clone be promoted again after 'demote'",
+    ),
+    (
+        Level::Resource,
+        &["demote"],
+        Arranged(|words| target_role(words, "Unpromoted")),
+        "Keep all instances of a clone unpromoted",
     ),
     (Level::Resource, &["param"], Arranged(parameter), ""),
     (Level::Resource, &["meta"], Arranged(meta_attribute), ""),
-    (Level::Resource, &["utilization"], Instead("use 'configure edit RESOURCE'"), ""),
+    (
+        Level::Resource,
+        &["utilization"],
+        Meaning::Own(Own::Utilization),
+        "What a resource needs: 'RESOURCE set|show|delete NAME [VALUE]'",
+    ),
     (Level::Node, &["status", "show", "server"], Words(&["list"]), ""),
     (Level::Node, &["ready"], Meaning::Own(Own::Ready), "Manage resources on a node again after 'maintenance'"),
     (Level::Node, &["attribute"], Arranged(attribute), "Show, set or delete an attribute"),
     (Level::Node, &["status-attr"], Arranged(short_attribute), "The same for attributes that last until a reboot"),
     (Level::Node, &["clearstate"], Words(&["confirm-off"]), ""),
     (Level::Node, &["delete"], Instead("stop pengined on the node, then use 'configure delete NODE'"), ""),
-    (Level::Node, &["utilization"], Instead("use 'configure edit NODE'"), ""),
+    (Level::Node, &["utilization"], Meaning::Own(Own::Utilization), "What a node has: 'NODE set|show|delete NAME [VALUE]'"),
+    (Level::Node, &["standby"], Arranged(standby), ""),
     (Level::Agent, &["classes"], Meaning::Own(Own::Classes), "List the classes and providers of agents"),
     (Level::Agent, &["list"], Arranged(agents), "List agents: all, or those of CLASS [PROVIDER]"),
     (Level::Agent, &["providers"], Meaning::Own(Own::Providers), "List who provides an agent"),
@@ -87,9 +127,9 @@ const ENTRIES: &[Entry] = &[
         "Save the changes as one; 'commit force' overwrites changes of others",
     ),
     (Level::Configure, &["refresh"], Meaning::Own(Own::Refresh), "Drop the changes"),
-    (Level::Configure, &["modgroup", "filter", "assist", "template"], Instead("use 'edit'"), ""),
+    (Level::Configure, &["get_property", "get-property"], Meaning::Own(Own::Property), "Show a cluster option, or its default"),
+    (Level::Configure, &["filter", "assist", "template"], Instead("use 'edit'"), ""),
     (Level::Configure, &["erase"], Instead("use 'delete' or 'load replace FILE'"), ""),
-    (Level::Configure, &["cib"], Instead("changes are collected until 'commit', so there are no shadow copies"), ""),
     (Level::Configure, &["upgrade", "schema"], Instead("configurations of all schemas are used as they are"), ""),
     (Level::Configure, &["rsctest"], Instead("use 'verify' and 'simulate'"), ""),
     (Level::Configure, &["graph"], Instead("use 'pengine simulate --save-dotfile FILE'"), ""),
@@ -110,6 +150,34 @@ pub(super) fn own_commands(level: Level) -> impl Iterator<Item = (&'static str, 
 pub(super) fn words(level: Level) -> impl Iterator<Item = &'static str> {
     let known = ENTRIES.iter().filter(move |(of, _, meaning, _)| *of == level && !matches!(meaning, Instead(_)));
     known.flat_map(|(_, names, ..)| names.iter().copied())
+}
+
+/// `web bob PT10M force` becomes `move web bob --lifetime=PT10M --force`. crmsh has a lifetime also without a node.
+fn with_lifetime(command: &str, words: &[String]) -> Vec<String> {
+    let is_lifetime =
+        |word: &str| word.starts_with('P') && word.ends_with(char::is_uppercase) && parse_interval_ms(word).is_some();
+    let arranged = words.iter().enumerate().map(|(at, word)| match word.as_str() {
+        _ if at == 0 || words[at - 1] == "--lifetime" => word.clone(),
+        "force" => "--force".to_owned(),
+        word if is_lifetime(word) => format!("--lifetime={word}"),
+        _ => word.clone(),
+    });
+    std::iter::once(command.to_owned()).chain(arranged).collect()
+}
+
+fn target_role(words: &[String], role: &str) -> Vec<String> {
+    [&["meta".to_owned()], words, &["target-role".to_owned(), role.to_owned()]].concat()
+}
+
+/// `alice reboot` sets an attribute that lasts until the node restarts.
+fn standby(words: &[String]) -> Vec<String> {
+    let words: Vec<&str> = words.iter().map(String::as_str).collect();
+    let arranged = match words[..] {
+        [node, "reboot"] => vec!["attribute", "set", node, "standby", "on", "--lifetime=reboot"],
+        [ref nodes @ .., "forever"] => [&["standby"], nodes].concat(),
+        _ => [&["standby"], &words[..]].concat(),
+    };
+    arranged.into_iter().map(str::to_owned).collect()
 }
 
 /// `alice set site north` becomes `attribute set alice site north`.

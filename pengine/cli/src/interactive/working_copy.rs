@@ -44,6 +44,11 @@ impl WorkingCopy {
         fs::read_to_string(self.path()).map_err(failed)
     }
 
+    /// Gives the copy another content.
+    pub fn replace(&self, cib: &EditableCib) -> Result<(), CommandError> {
+        write_file(&self.path(), &cib.to_xml())
+    }
+
     /// Whether the copy differs from its source.
     pub fn is_changed(&self) -> Result<bool, CommandError> {
         Ok(self.text()? != self.before.to_xml())

@@ -5,7 +5,7 @@ use std::path::Path;
 use pengine::agent::{HIDDEN_VALUE, Secrecy};
 use pengine::cib::edit::is_resource;
 use pengine::cib::{EditableCib, ElementId, ElementRef, write_xml};
-use pengine::crm_language::{EditError, LoadMode, LoadOptions, WriteOptions, element, load, remove, write};
+use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, element, load, remove, write};
 use pengine_host::agents::AgentCatalog;
 use serde_json::json;
 
@@ -82,11 +82,11 @@ pub(super) fn save(document: &Document<'_>, file: &Path, force: bool) -> Result<
 }
 
 /// Makes a small change, and saves the configuration. `named` are the resources that the command names.
-pub(super) fn change(
+pub(super) fn change<E: std::fmt::Display>(
     document: &Document<'_>,
     edit: &EditArgs,
     named: &[String],
-    mut change: impl FnMut(&mut EditableCib) -> Result<(), EditError>,
+    mut change: impl FnMut(&mut EditableCib) -> Result<(), E>,
 ) -> Result<(), CommandError> {
     repeat_if_stale(|| {
         let (before, version) = document.read()?;

@@ -3,6 +3,7 @@
 mod changes;
 mod document;
 mod editor;
+mod groups;
 mod log;
 mod new_resource;
 mod short_forms;
@@ -105,6 +106,8 @@ enum ConfigureCommand {
     Template(ResourceArgs),
     /// Add resources that stay together and start in order
     Group(WordArgs),
+    /// Change the members of a group: 'modgroup site add web after address', 'modgroup site remove web'
+    Modgroup(groups::ModgroupArgs),
     /// Add a resource that runs on several nodes
     Clone(WordArgs),
     /// Add a resource that is promoted on some nodes, as in old guides
@@ -261,6 +264,7 @@ impl ConfigureArgs {
                 let named: Vec<String> = path.match_indices('.').map(|(end, _)| path[..end].to_owned()).collect();
                 return change(&document, edit, &named, |cib| set_value(cib, path, Some(value)));
             }
+            ConfigureCommand::Modgroup(args) => return args.run(&document),
             ConfigureCommand::Primitive(args) => return args.run("primitive", &document),
             ConfigureCommand::Template(args) => return args.run("rsc_template", &document),
             ConfigureCommand::Group(args) => ("group", args),
