@@ -25,11 +25,25 @@ Suggests: resource-agents
 pengined runs the services of a machine or of a cluster through resource
 agents. It starts them in the right order, notices failures and recovers.
 
+%package pacemaker-compat
+Summary: Pacemaker's tools for clusters of pengined
+Requires: pengined >= %{version}
+Requires: pacemaker-schemas
+Provides: pacemaker = 3.0.2, pacemaker-cli = 3.0.2
+Conflicts: pacemaker, pacemaker-cli
+
+%description pacemaker-compat
+With these links to pengined, pcs, crmsh and scripts that call cibadmin,
+crm_mon or crm_resource work on a cluster that pengined manages.
+
 %install
-for package in pengine pengined; do
+for package in pengine-pacemaker-compat pengine pengined; do
   "%{checkout}/packaging/stage" $package "%{programs}" "%{buildroot}"
   install -D -m 644 -t "%{buildroot}/usr/share/licenses/$package" "%{checkout}"/LICENSE-*
 done
+# Clients on these systems look for the daemons there.
+mkdir -p "%{buildroot}/usr/libexec/pacemaker"
+cp --no-dereference "%{buildroot}"/usr/lib/pacemaker/* "%{buildroot}/usr/libexec/pacemaker"
 mkdir -p "%{buildroot}/etc/pam.d"
 %if 0%{?suse_version}
 printf 'auth include common-auth\naccount include common-account\n' >"%{buildroot}/etc/pam.d/pengine-console"
@@ -61,7 +75,7 @@ fi
 %postun -n pengined
 if [ "$1" = 0 ]; then
   rm -rf /var/lib/pengine/tools /etc/systemd/system/pengined.service.wants
-  find /usr/sbin -maxdepth 1 -type l -lname '*/pengined' -delete
+  find /usr/sbin /usr/lib/pacemaker -maxdepth 1 -type l -lname '*/pengined' -delete 2>/dev/null || :
 fi
 
 %files
@@ -86,5 +100,21 @@ fi
 /usr/sbin/pengine_dlm_fence
 /usr/lib/systemd/system/pengined.service
 /usr/lib/systemd/system/pengined-units.target
+/usr/lib/systemd/system/pacemaker.service.d
 /usr/share/man/man8/pengined.8.gz
 /usr/share/man/man8/pengine_dlm_fence.8.gz
+
+%files pacemaker-compat
+%license /usr/share/licenses/pengine-pacemaker-compat
+/usr/lib/pacemaker
+/usr/libexec/pacemaker
+/usr/sbin/attrd_updater
+/usr/sbin/cib*
+/usr/sbin/crm*
+/usr/sbin/pacemakerd
+/usr/sbin/stonith_admin
+/usr/share/man/man8/attrd_updater.8.gz
+/usr/share/man/man8/cib*
+/usr/share/man/man8/crm*
+/usr/share/man/man8/pacemakerd.8.gz
+/usr/share/man/man8/stonith_admin.8.gz
