@@ -7,6 +7,10 @@ PAGE = "curl --silent --max-time 1 http://192.0.2.8/ | grep hello"
 FOLDERS = """mkdir -p /srv/web/exported /srv/web/htdocs; echo hello >/srv/web/exported/index.html
 sed s/192.168.1.8/192.0.2.8/ /shared/nginx.conf >/srv/web/nginx.conf"""
 
+LOG_IN = """jar=$(mktemp); get() {{ curl --silent --location --cookie $jar --cookie-jar $jar "$@"; }}
+token=$(get http://127.0.0.1:7630/ | grep --only-matching --perl-regexp 'name="token" value="\\K[^"]*')
+get --data "token=$token&to=/&name={}&password={}" http://127.0.0.1:7630/login | grep --quiet bob"""
+
 
 def server(site):
     """The machine and the process of the web server."""
@@ -79,6 +83,15 @@ def failures(site):
 def console(site):
     site.run("alice", "systemctl enable --now pengine-console")
     site.wait_for("alice", "curl --silent --location http://127.0.0.1:7630/ | grep -i 'log in'")
+    if site.attempt("alice", "ldd /usr/bin/pengine-console | grep libpam").returncode:
+        print("skipped: this console was built without PAM")
+        return
+    site.run("alice", "useradd --groups haclient ann; useradd joe; printf 'ann:secret\\njoe:secret\\n' | chpasswd")
+    site.run("alice", "echo 'PENGINE_CONSOLE_OPTIONS=--group haclient' >/etc/default/pengine-console")
+    site.run("alice", "systemctl restart pengine-console")
+    site.wait_for("alice", LOG_IN.format("ann", "secret"))
+    for name, password in [("ann", "wrong"), ("joe", "secret")]:
+        site.expect(site.attempt("alice", LOG_IN.format(name, password)).returncode, f"{name} gets in by '{password}'")
 
 
 def purge(site):

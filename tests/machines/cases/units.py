@@ -79,7 +79,9 @@ def protection(site):
 def stalled_journal(site):
     # Each change writes some entries, and the journal's socket takes at most 512.
     changes = "for n in $(seq 400); do timeout 10 pengine node attribute set alice round $n >/dev/null || exit; done"
-    result = site.attempt(M, f"pkill -STOP systemd-journal; ({changes}); set -- $?; pkill -CONT systemd-journal; exit $1")
+    result = site.attempt(
+        M, f"pkill -STOP systemd-journal; ({changes}); set -- $?; pkill -CONT systemd-journal; exit $1"
+    )
     site.expect(result.returncode == 0, f"a stalled journal stops the daemon: {result}")
     site.wait_for(M, "journalctl PENGINE_OPERATION=plain_start_0 PENGINE_NODE=alice | grep succeeded")
 
@@ -106,5 +108,15 @@ def steps(site):
     site.run(M, "cp -r /shared/units/* /etc/systemd/system; systemctl daemon-reload")
     site.run(M, "systemctl add-wants resource-agents-deps.target storage.service")
     site.run(M, "echo PENGINED_OPTIONS=--standalone >/etc/default/pengined; systemctl enable --now pengined")
-    for part in [starts, stops, reexecution, restart_of_the_daemon, many_units, protection, stalled_journal, shutdown, sbd]:
+    for part in [
+        starts,
+        stops,
+        reexecution,
+        restart_of_the_daemon,
+        many_units,
+        protection,
+        stalled_journal,
+        shutdown,
+        sbd,
+    ]:
         part(site)
