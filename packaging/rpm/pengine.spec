@@ -78,6 +78,18 @@ if [ "$1" = 0 ]; then
   find /usr/sbin /usr/lib/pacemaker -maxdepth 1 -type l -lname '*/pengined' -delete 2>/dev/null || :
 fi
 
+%post pacemaker-compat
+if [ -d /run/systemd/system ]; then
+  systemctl daemon-reload
+  ! systemctl --quiet is-active pengined.service || systemctl start pacemaker.service
+fi
+
+%postun pacemaker-compat
+if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
+  systemctl daemon-reload
+  ! systemctl --quiet is-active pacemaker.service || systemctl stop pacemaker.service
+fi
+
 %files
 %license /usr/share/licenses/pengine
 %config(noreplace) /etc/default/pengine-console
@@ -107,6 +119,8 @@ fi
 %files pacemaker-compat
 %license /usr/share/licenses/pengine-pacemaker-compat
 /usr/lib/pacemaker
+/usr/lib/systemd/system/pacemaker.service
+/usr/lib/systemd/system/pengined.service.wants
 /usr/libexec/pacemaker
 /usr/sbin/attrd_updater
 /usr/sbin/cib*

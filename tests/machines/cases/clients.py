@@ -8,7 +8,7 @@ SERVER = "ocf:heartbeat:nginx {}configfile=/srv/web/nginx.conf op monitor interv
 COMMANDS = {
     "pcs": [
         f"pcs resource create ip {ADDRESS.format('')}; pcs resource create nginx {SERVER.format('')}",
-        "pcs resource group add site ip nginx",
+        "pcs resource group add site ip nginx; pcs resource defaults update resource-stickiness=100",
         "pcs resource move site {}",
         "pcs status; pcs resource delete site",
     ],
@@ -25,7 +25,7 @@ COMMANDS = {
 def start_cluster(site):
     site.boot(*BOTH)
     for name in BOTH:
-        site.run(name, "apt-get purge --yes pacemaker pacemaker-cli-utils >/dev/null")
+        site.run(name, "dpkg --purge pacemaker pacemaker-cli-utils resource-agents-paf sbd >/dev/null")
         site.run(name, FOLDERS)
     site.follow_guide("Make a cluster", "alice")
     site.follow_guide("Start it", *BOTH)
@@ -48,6 +48,8 @@ def install_clients(site):
         site.expect(site.run(name, "readlink /usr/sbin/cibadmin") == "pengined", "Pacemaker's tools are there")
     site.expect(processes() == before and not site.fenced(), "installing the clients disturbs the cluster")
     site.run("alice", "pengine resource delete web --wait")
+    for name in BOTH:
+        site.run(name, "cp /srv/web/exported/index.html /srv/web/htdocs")
 
 
 def run_service(site, client):
@@ -63,10 +65,20 @@ def run_service(site, client):
     site.expect(all(site.attempt(name, "pidof nginx").returncode for name in BOTH), "the web server still runs")
 
 
+def stand_in(site):
+    site.expect(site.attempt("alice", "systemctl stop pacemaker").returncode, "stopping the stand-in seems to work")
+    site.expect("not installed" in site.attempt("alice", "pengine cluster hand-back").stdout, "it passes for Pacemaker")
+    site.run("alice", "pengine cluster restart-daemon; systemctl is-active pacemaker; pengine cluster doctor")
+    before = site.run("alice", "pidof pengined")
+    site.run("alice", f"{INSTALL} pacemaker >/dev/null; ! systemctl is-active pacemaker && ! pidof pacemakerd")
+    site.expect(site.run("alice", "pidof pengined") == before, "installing Pacemaker again ends the daemon")
+
+
 def steps(site):
     start_cluster(site)
     install_clients(site)
     site.run("alice", "pcs --version; crm --version")
     for client in COMMANDS:
         run_service(site, client)
+    stand_in(site)
     site.expect(not site.fenced(), "a node was fenced")

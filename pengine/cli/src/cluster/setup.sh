@@ -3,6 +3,8 @@
 exec 2>/dev/null
 
 for unit in pengined pacemaker corosync sbd; do
+  # Beside our tools, the unit of Pacemaker is only a stand-in.
+  case $unit:$(readlink /usr/sbin/pacemakerd) in pacemaker:*pengined) continue ;; esac
   echo "$unit-loaded=$(systemctl show --property=LoadState --value "$unit.service")"
   echo "$unit-active=$(systemctl is-active "$unit.service")"
   echo "$unit-enabled=$(systemctl is-enabled "$unit.service")"
