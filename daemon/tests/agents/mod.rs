@@ -2,6 +2,7 @@
 //! network, mounts and processes of their own.
 
 mod cases;
+mod dlm;
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;

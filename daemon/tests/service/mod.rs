@@ -5,4 +5,5 @@ mod full_disk;
 mod hanging;
 mod modes;
 mod released_folder;
+mod stalled_disk;
 mod surroundings;

@@ -1,0 +1,38 @@
+//! Our agent for the lock manager, with stand-ins for DLM's programs and for the kernel.
+
+use std::fs;
+use std::os::unix::fs::symlink;
+
+use pengine_testing::namespace::Namespace;
+use pengine_testing::needs;
+
+const AGENT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/agents/resource.d/pengine/Dlm");
+
+#[test]
+fn the_lock_manager_needs_our_fence_program_and_never_leaves_lockspaces_behind() {
+    needs::programs(&["pidof", "pkill"]);
+    let namespace = Namespace::with_processes();
+    let folder = tempfile::tempdir().unwrap();
+    let programs = folder.path().display();
+    for program in ["modprobe", "mountpoint", "dlm_tool"] {
+        symlink("/bin/true", folder.path().join(program)).unwrap();
+    }
+    fs::create_dir(folder.path().join("real")).unwrap();
+    fs::copy("/bin/sleep", folder.path().join("real/dlm_controld")).unwrap();
+    let daemon = format!("#!/bin/sh\n{programs}/real/dlm_controld 600 >/dev/null 2>&1 &\nsleep 0.2\n");
+    fs::write(folder.path().join("dlm_controld"), daemon).unwrap();
+    let machine = "mount -t tmpfs none /sys/kernel && mount -t tmpfs none /etc && mkdir /etc/dlm /sys/kernel/dlm";
+    namespace.run(&format!("chmod +x {programs}/dlm_controld && {machine}")).unwrap();
+    let agent = |action: &str| namespace.run(&format!("PATH={programs}:$PATH {AGENT} {action} 2>&1; echo $?")).unwrap();
+
+    assert_eq!(agent("start"), "ocf-exit-reason:/etc/dlm/dlm.conf lacks the line 'fence_all /usr/sbin/pengine_dlm_fence'\n5\n");
+    namespace.run("echo 'fence_all /usr/sbin/pengine_dlm_fence' >/etc/dlm/dlm.conf").unwrap();
+    let life = ["monitor", "start", "monitor", "stop", "monitor"].map(agent);
+    assert_eq!(life, ["7\n", "0\n", "0\n", "0\n", "7\n"]);
+
+    // The failed stop gets the node fenced.
+    namespace.run("mkdir /sys/kernel/dlm/shared").unwrap();
+    for action in ["monitor", "stop", "start"] {
+        assert!(agent(action).ends_with("the kernel still has lockspaces; reboot this node\n1\n"), "{action}");
+    }
+}
