@@ -35,7 +35,7 @@ struct Tool {
     #[arg(long, hide = true, action = ArgAction::Help)]
     help_all: (),
     /// Without effect
-    #[arg(short = 'N', long, hide = true, aliases = ["text-fancy", "pending"], short_alias = 'j')]
+    #[arg(short = 'N', long, hide = true, aliases = ["text-fancy", "pending", "quiet"], short_aliases = ['j', 'Q'])]
     disable_ncurses: bool,
     #[arg(skip)]
     environment: Environment,

@@ -31,7 +31,7 @@ pub(super) struct CrmShadow {
     /// The same with an empty CIB
     #[arg(short = 'e', long, value_name = "NAME", group = "task")]
     create_empty: Option<String>,
-    /// Make an existing copy anew; needs --force
+    /// Make an existing copy anew
     #[arg(short, long, value_name = "NAME", group = "task")]
     reset: Option<String>,
     /// Begin a shell that uses a copy
@@ -79,7 +79,7 @@ impl Tool for CrmShadow {
         let name = named.or_else(|| env::var("CIB_shadow").ok().filter(|name| !name.is_empty()));
         let name = name.ok_or_else(|| ToolError::no_such("no copy is in use; CIB_shadow names one"))?;
         let path = shadow_file(&name).ok_or_else(|| ToolError::usage(format_args!("'{name}' can't be the name of a file")))?;
-        if self.reset.as_ref().or(self.commit.as_ref()).or(self.delete.as_ref()).is_some() && !self.force {
+        if (self.commit.is_some() || self.delete.is_some()) && !self.force {
             return Err(ToolError::new(UNSAFE, "this overwrites or removes a configuration; add --force if you mean that"));
         }
         // With CIB_file alone, that file is the original.
@@ -96,7 +96,7 @@ impl CrmShadow {
     fn carry_out(&self, name: &str, path: &Path, cluster: &mut Session<'_>) -> Result<String, ToolError> {
         let failed = |error| ToolError::failed(format_args!("{}: {error}", path.display()));
         if self.create.is_some() || self.create_empty.is_some() || self.reset.is_some() {
-            if path.exists() && !self.force {
+            if path.exists() && !self.force && self.reset.is_none() {
                 return Err(ToolError::new(CANNOT_CREATE, format_args!("there is a copy '{name}' already; --force replaces it")));
             }
             let schema = self.validate_with.as_deref().unwrap_or_default();

@@ -40,14 +40,17 @@ impl Tool for CrmStandby {
         let (node, given) = (Some(session.node(self.node)?), self.lifetime.map(Lifetime::from));
         if self.delete || self.update.is_some() {
             let (name, value, lifetime) = (NAME.to_owned(), self.update, given.unwrap_or(Lifetime::Forever));
-            return session.make_change(AgentRequest::SetAttribute {
+            session.make_change(AgentRequest::SetAttribute {
                 name,
                 value,
-                node,
+                node: node.clone(),
                 lifetime,
                 private: false,
                 dampening: None,
-            });
+            })?;
+            // An attribute until the reboot would hide the new one.
+            node.iter().filter(|_| given.is_none()).try_for_each(|node| session.set_transient(node, NAME, None))?;
+            return Ok(String::new());
         }
         for (lifetime, scope) in [(Lifetime::Reboot, "status"), (Lifetime::Forever, "nodes")] {
             let question = AgentRequest::GetAttribute { name: NAME.to_owned(), node: node.clone(), lifetime: Some(lifetime) };

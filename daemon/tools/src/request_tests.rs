@@ -97,7 +97,7 @@ fn changes_of_the_configuration_need_no_quorum_and_are_checked() {
         "crm_master -r db -v 1",
         "crm_resource -r db -m -p target-role -v Stopped",
         "crm_resource -r db -z -p cpu -v 1",
-        "crm_resource -r db --ban -N alice",
+        "crm_resource -r db --move -N alice",
         "cibadmin --delete --xpath //group",
     ] {
         let request = requests(line).pop().unwrap();

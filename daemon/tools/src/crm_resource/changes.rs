@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use pengine::Cib;
 use pengine::cib::ElementRef;
-use pengine::cib::edit::{MoveLimits, moves};
+use pengine::cib::edit::{Move, MoveKind, MoveLimits, moves};
 use pengine::record::remembers_failures;
 use pengine_control::{Change, ExtendedRequest, ResourceChange};
-use pengine_controller::core::change::{move_with_limits, primitives_below};
+use pengine_controller::core::change::{ban_origin, move_with_limits, present_nodes, primitives_below};
 
 use super::CrmResource;
 use super::parameters::element;
@@ -20,25 +21,47 @@ impl CrmResource {
         let change = if self.move_it { ResourceChange::Move { node } } else { ResourceChange::Ban { node } };
         let until = self.lifetime.map(|ms| real_now() + i64::from(ms / 1000));
         let limits = MoveLimits { is_of_primary: self.promoted, until };
-        if limits == MoveLimits::default() {
+        if limits == MoveLimits::default() && session.is_for_agent() {
             return session.change(Change::Resource { resource, change }).map(drop);
         }
-        session.change_cib(&|cib| Ok(move_with_limits(cib, &resource, &change, limits, real_now())?))
+        session.change_cib(&|cib| {
+            let present = |cib: &mut Cib, only_primaries| present_nodes(cib, &resource, only_primaries, real_now());
+            let (nodes, primaries) = (present(cib, self.promoted)?, present(cib, true)?);
+            let change = match (&change, &nodes[..], &primaries[..]) {
+                (ResourceChange::Move { node: Some(target) }, [node], _) if node.eq_ignore_ascii_case(target) && !self.force => {
+                    return Err(ToolError::exists(format_args!("{resource} is on {node} already; --force ties it to that node")));
+                }
+                // Without a node, a promotable clone leaves the node of its primary.
+                (_, [_, _, ..], [primary]) if self.node.is_none() => ResourceChange::Ban { node: Some(primary.clone()) },
+                _ => change.clone(),
+            };
+            move_with_limits(cib, &resource, &change, limits, real_now())?;
+            match &change {
+                ResourceChange::Move { node: Some(target) } if self.force => {
+                    Ok(ban_origin(cib, &resource, target, limits, real_now())?)
+                }
+                _ => Ok(()),
+            }
+        })
     }
 
     pub(super) fn clear(&self, session: &mut Session<'_>) -> Result<(), ToolError> {
-        if !self.expired && !self.promoted {
+        if !self.expired && !self.promoted && session.is_for_agent() {
             let (resource, node) = (session.resource(self.resource.clone())?, self.node.clone());
             return session.change(Change::Resource { resource, change: ResourceChange::Clear { node } }).map(drop);
         }
         let resource = if self.expired { self.resource.clone() } else { Some(session.resource(self.resource.clone())?) };
         session.change_cib(&|cib| {
             let named = resource.as_ref().map(|resource| element(cib, resource)).transpose()?.map(|named| cib.element(named));
-            let family = named.map(|named| named.descendants().chain(std::iter::successors(named.parent(), |at| at.parent())));
+            // The constraints of an instance name its clone. Those of the members of a group stay.
+            let family = named.map(|named| {
+                std::iter::successors(named.parent(), |at| at.parent()).filter(|at| at.name() != "group").chain([named])
+            });
             let ids: Option<BTreeSet<&str>> = family.map(|family| family.filter_map(ElementRef::id).collect());
+            let is_meant = |found: &Move<'_>, node: &String| found.is_on(node) || self.force && found.kind == MoveKind::Prefer;
             let found = moves(cib.root()).filter(|found| {
                 ids.as_ref().is_none_or(|ids| ids.contains(found.resource))
-                    && self.node.as_ref().is_none_or(|node| found.is_on(node))
+                    && self.node.as_ref().is_none_or(|node| is_meant(found, node))
                     && (!self.promoted || matches!(found.element.attr("role"), Some("Promoted" | "Master")))
                     && (!self.expired || found.element.child("rule").is_some_and(|rule| has_expired(cib, rule, real_now())))
             });

@@ -42,7 +42,7 @@ pub(super) struct ForcedArgs {
     #[arg(long, group = "task")]
     force_demote: bool,
     /// The class of the agent for --validate without a resource
-    #[arg(long, value_name = "CLASS", requires_all = ["agent", "validate"])]
+    #[arg(long, value_name = "CLASS", requires = "agent")]
     class: Option<String>,
     /// Its provider
     #[arg(long, value_name = "PROVIDER", requires = "class")]
@@ -82,6 +82,7 @@ impl CrmResource {
     pub(super) fn call_agent(&self, session: &mut Session<'_>, (task, action): (&str, &str)) -> Result<String, ToolError> {
         let args = &self.forced;
         let mut call = match &args.class {
+            Some(_) if args.validate.is_none() => return Err(ToolError::usage("--class is for --validate")),
             Some(_) => {
                 let agent = agent_name([&args.class, &args.provider, &args.agent].map(Option::as_ref))?;
                 AgentCall { agent, resource: "validation".to_owned(), parameters: BTreeMap::new(), timeout: TIMEOUT }

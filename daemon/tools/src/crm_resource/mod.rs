@@ -122,10 +122,10 @@ pub(super) struct CrmResource {
     #[arg(short, long, value_name = "ID", conflicts_with_all = ["utilization", "element", "get_parameter"])]
     set_name: Option<String>,
     /// Let --clear remove only the constraints whose lifetime is over
-    #[arg(short, long, requires = "clear")]
+    #[arg(short, long)]
     expired: bool,
     /// Let --cleanup forget only the failures of this operation
-    #[arg(short = 'n', long, value_name = "NAME", requires = "cleanup")]
+    #[arg(short = 'n', long, value_name = "NAME")]
     operation: Option<String>,
     /// The interval of that operation [default: 0]
     #[arg(short = 'I', long, value_name = "TIME", value_parser = duration_ms, requires = "operation")]
@@ -134,9 +134,9 @@ pub(super) struct CrmResource {
     #[arg(short = 't', long, value_name = "ELEMENT")]
     resource_type: Option<String>,
     /// The same as --stack, with --constraints
-    #[arg(long, requires = "constraints")]
+    #[arg(long)]
     recursive: bool,
-    /// Make a change although it gives the configuration errors, or call an agent although that is unsafe
+    /// Let --move also ban the present node; make a change although it has errors, or call an agent although that is unsafe
     #[arg(short, long)]
     force: bool,
     /// How long to wait, in seconds or with a unit
@@ -155,6 +155,17 @@ impl Tool for CrmResource {
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
         if self.force {
             session.force();
+        }
+        let misplaced = [
+            (self.expired && !self.clear, "--expired is for --clear"),
+            (self.operation.is_some() && !self.cleanup, "--operation is for --cleanup"),
+            (
+                self.recursive && !self.constraints,
+                "--recursive is only for --constraints; change each resource by a call of its own",
+            ),
+        ];
+        if let Some((_, problem)) = misplaced.into_iter().find(|(is_misplaced, _)| *is_misplaced) {
+            return Err(ToolError::usage(problem));
         }
         if let Some(task) = self.forced.task() {
             return self.call_agent(session, task);

@@ -9,7 +9,7 @@ use pengine::cib::{EditableCib, ElementRef, write_xml};
 use pengine::{Cib, KeptPrimaries, Settings, pengine_command};
 use pengine_control::{Change, CibChange, ClientError, Reply, Request, ResourceChange, Step, exit_status};
 use pengine_controller::core::base_name;
-use pengine_controller::core::change::move_with_limits;
+use pengine_controller::core::change::{ban_origin, move_with_limits};
 use pengine_host::duration::parse_duration;
 
 use super::super::{CommandError, real_now, status};
@@ -33,6 +33,9 @@ pub(super) struct BanArgs {
     yes: bool,
     #[command(flatten)]
     change: ChangeArgs,
+    /// For a move to a node: also ban the present node, so that no stickiness or constraint holds the resource there
+    #[arg(long, requires = "node")]
+    away: bool,
 }
 
 #[derive(Debug, Args)]
@@ -54,7 +57,7 @@ impl BanArgs {
         if !self.promoted {
             self.change.warn(daemon, &goal, self.yes)?;
         }
-        if !self.promoted && self.lifetime.is_none() {
+        if !self.promoted && self.lifetime.is_none() && !self.away {
             return self.change.make(daemon, goal);
         }
         let (moved, version) = self.moved(daemon, &change)?;
@@ -72,6 +75,9 @@ impl BanArgs {
         let until = self.lifetime.map(|time| real_now().saturating_add(i64::try_from(time.as_secs()).unwrap_or(i64::MAX)));
         let limits = MoveLimits { is_of_primary: self.promoted, until };
         move_with_limits(&mut cib, &self.resource, change, limits, real_now()).map_err(ClientError::Refused)?;
+        if let (ResourceChange::Move { node: Some(target) }, true) = (change, self.away) {
+            ban_origin(&mut cib, &self.resource, target, limits, real_now()).map_err(ClientError::Refused)?;
+        }
         Ok((cib, version))
     }
 }

@@ -59,6 +59,7 @@ enum ResourceCommand {
     /// Move a resource to a node, or away from its current node, until 'clear'
     Move(MoveArgs),
     /// Keep a resource off a node, by default its current one, until 'clear'
+    #[command(mut_arg("away", |away| away.hide(true)))]
     Ban(BanArgs),
     /// Remove the constraints of 'move' and 'ban': 'clear web', or 'clear web NODE' for one node
     Clear(ResourcesArgs),

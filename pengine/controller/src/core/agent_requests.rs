@@ -135,7 +135,8 @@ impl Core {
         let element = editor.resource(base_name(resource))?;
         let kind = if meta { "meta_attributes" } else { "instance_attributes" };
         let above = std::iter::successors(Some(editor.tree().get(element)), |at| at.parent());
-        let mut values = above.filter_map(|at| named_value(at, kind, name));
+        let defaults = self.document.cib().section("rsc_defaults").filter(|_| meta);
+        let mut values = above.chain(defaults).filter_map(|at| named_value(at, kind, name));
         Ok(single_value(values.next()))
     }
 

@@ -102,11 +102,39 @@ pub fn move_with_limits(
     limits: MoveLimits,
     now: i64,
 ) -> Result<(), Refusal> {
+    let active = active_instances(cib, limits.is_of_primary, now);
+    resource::configure(&mut Editor::new(cib), resource, change, &active, limits)
+}
+
+/// The nodes where a resource is active, or only those where it is promoted.
+///
+/// # Errors
+///
+/// There is no such resource.
+pub fn present_nodes(cib: &mut Cib, resource: &str, only_primaries: bool, now: i64) -> Result<Vec<String>, Refusal> {
+    let element = Editor::new(cib).resource(resource)?;
+    Ok(active_instances(cib, only_primaries, now).nodes_of(&primitives_below(cib.element(element))))
+}
+
+/// Bans a resource from the one node where it is, unless that is the target of its move. Then nothing can hold it there.
+///
+/// # Errors
+///
+/// Those of [`move_with_limits`].
+pub fn ban_origin(cib: &mut Cib, resource: &str, target: &str, limits: MoveLimits, now: i64) -> Result<(), Refusal> {
+    match &present_nodes(cib, resource, limits.is_of_primary, now)?[..] {
+        [origin] if !origin.eq_ignore_ascii_case(target) => {
+            move_with_limits(cib, resource, &ResourceChange::Ban { node: Some(origin.clone()) }, limits, now)
+        }
+        _ => Ok(()),
+    }
+}
+
+fn active_instances(cib: &Cib, only_primaries: bool, now: i64) -> ActiveResources {
     let status = Snapshot::read(cib, &Settings { now, ..Settings::default() }).status();
-    let instances = status.primitives().into_iter().filter(|instance| !limits.is_of_primary || instance.role == Role::Promoted);
-    let active =
-        instances.flat_map(|instance| instance.nodes.iter().map(|node| (instance.name.clone(), node.name.clone()))).collect();
-    resource::configure(&mut Editor::new(cib), resource, change, &ActiveResources { active }, limits)
+    let instances = status.primitives().into_iter().filter(|instance| !only_primaries || instance.role == Role::Promoted);
+    let active = instances.flat_map(|instance| instance.nodes.iter().map(|node| (instance.name.clone(), node.name.clone())));
+    ActiveResources { active: active.collect() }
 }
 
 /// Refuses changes that can't be made as one.
