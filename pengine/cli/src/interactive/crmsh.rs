@@ -13,7 +13,7 @@ use super::own::words;
 use super::session::Session;
 
 /// The words of `crm status`, with the options of `crm_mon` for them.
-const STATUS_WORDS: [(&str, &str); 10] = [
+const STATUS_WORDS: [(&str, &str); 11] = [
     ("full", "-ncrft"),
     ("bynode", "-n"),
     ("inactive", "-r"),
@@ -21,6 +21,7 @@ const STATUS_WORDS: [(&str, &str); 10] = [
     ("timing", "-t"),
     ("failcounts", "-f"),
     ("tickets", "-c"),
+    ("verbose", "-V"),
     ("noheaders", "-D"),
     ("xml", "--output-as=xml"),
     ("html", "--output-as=html"),

@@ -66,7 +66,7 @@ pub struct ShellArgs {
     /// Wait until the cluster has carried out each change
     #[arg(short, long)]
     wait: bool,
-    /// Add `--force` to all commands that have it
+    /// Add `--force` and `--yes` to all commands that have them
     #[arg(short = 'F', long)]
     force: bool,
     /// Carry out only this command
@@ -117,7 +117,7 @@ pub(super) fn run_if_called_as_crm(arguments: &[OsString]) -> Option<ExitCode> {
 pub(super) fn run(args: &ShellArgs, socket: &SocketArg) -> Result<u8, CommandError> {
     let socket = if args.socket.named().is_some() { &args.socket } else { socket };
     let is_interactive = args.file.is_none() && std::io::stdin().is_terminal();
-    let options = [(args.wait, "--wait"), (args.force, "--force")];
+    let options = [(args.wait, "--wait"), (args.force, "--force"), (args.force, "--yes")];
     let in_environment = || shadow::existing(&std::env::var("CIB_shadow").ok()?).ok()?;
     let file = args.cib.as_deref().map_or_else(|| Ok(args.xml_file.clone().or_else(in_environment)), shadow::existing)?;
     let mut session = Session::new(Settings {

@@ -38,6 +38,11 @@ impl Session {
             }
             Own::Status => self.show_status(arguments),
             Own::Property => self.show_property(arguments),
+            Own::Operations => self.run(&words(["crm_mon", "-1", "--include=none,operations"])),
+            Own::Nodes if arguments.first().is_none_or(|word| word.starts_with('-')) => {
+                self.run(&[&words(["node", "list"]), arguments].concat())
+            }
+            Own::Nodes => self.run(&[&words(["configure", "show"]), arguments].concat()),
             Own::Scores => self.show_scores(),
             Own::Constraints => self.show_constraints(arguments),
             Own::FailCount => self.fail_count(arguments),

@@ -32,7 +32,7 @@ pub(super) fn general_commands() -> &'static [(&'static str, &'static str)] {
 }
 
 /// Commands that can be given several resources. `pengine` takes one.
-const FOR_EACH: &[&str] = &["start", "stop", "restart", "manage", "unmanage"];
+const FOR_EACH: &[&str] = &["start", "stop", "manage", "unmanage"];
 
 /// Translates a command. The error says what is wrong with it, and what to use.
 pub(super) fn translate(program: &Command, level: Level, command: &[String]) -> Result<Step, String> {

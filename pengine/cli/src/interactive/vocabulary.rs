@@ -42,6 +42,10 @@ pub(super) enum Own {
     Status,
     /// The value of a cluster option, or its default.
     Property,
+    /// The operations in the history.
+    Operations,
+    /// All nodes, or the configuration of some.
+    Nodes,
     /// The scores of all resources.
     Scores,
     /// The constraints of a resource.
@@ -97,6 +101,9 @@ const ENTRIES: &[Entry] = &[
         Arranged(|words| target_role(words, "Unpromoted")),
         "Keep all instances of a clone unpromoted",
     ),
+    (Level::Resource, &["restart"], Arranged(restart), ""),
+    (Level::Resource, &["operations"], Meaning::Own(Own::Operations), "Show the operations that have run"),
+    (Level::Resource, &["secret"], Instead("use 'cibsecret'"), ""),
     (Level::Resource, &["param"], Arranged(parameter), ""),
     (Level::Resource, &["meta"], Arranged(meta_attribute), ""),
     (
@@ -105,7 +112,8 @@ const ENTRIES: &[Entry] = &[
         Meaning::Own(Own::Utilization),
         "What a resource needs: 'RESOURCE set|show|delete NAME [VALUE]'",
     ),
-    (Level::Node, &["status", "show", "server"], Words(&["list"]), ""),
+    (Level::Node, &["show", "status"], Meaning::Own(Own::Nodes), "List the nodes, or show the attributes of one"),
+    (Level::Node, &["server"], Words(&["list"]), ""),
     (Level::Node, &["ready"], Meaning::Own(Own::Ready), "Manage resources on a node again after 'maintenance'"),
     (Level::Node, &["attribute"], Arranged(attribute), "Show, set or delete an attribute"),
     (Level::Node, &["status-attr"], Arranged(short_attribute), "The same for attributes that last until a reboot"),
@@ -152,17 +160,24 @@ pub(super) fn words(level: Level) -> impl Iterator<Item = &'static str> {
     known.flat_map(|(_, names, ..)| names.iter().copied())
 }
 
-/// `web bob PT10M force` becomes `move web bob --lifetime=PT10M --force`. crmsh has a lifetime also without a node.
+/// `web bob PT10M force` becomes `move web bob --lifetime=PT10M --away`. crmsh has a lifetime also without a node.
 fn with_lifetime(command: &str, words: &[String]) -> Vec<String> {
     let is_lifetime =
         |word: &str| word.starts_with('P') && word.ends_with(char::is_uppercase) && parse_interval_ms(word).is_some();
     let arranged = words.iter().enumerate().map(|(at, word)| match word.as_str() {
         _ if at == 0 || words[at - 1] == "--lifetime" => word.clone(),
+        "force" if at > 1 && !is_lifetime(&words[1]) => "--away".to_owned(),
         "force" => "--force".to_owned(),
         word if is_lifetime(word) => format!("--lifetime={word}"),
         _ => word.clone(),
     });
     std::iter::once(command.to_owned()).chain(arranged).collect()
+}
+
+/// crmsh returns when the resources run again.
+fn restart(words: &[String]) -> Vec<String> {
+    let waits = !words.iter().any(|word| matches!(word.as_str(), "--wait" | "--dry-run"));
+    std::iter::once("restart").chain(waits.then_some("--wait")).map(str::to_owned).chain(words.iter().cloned()).collect()
 }
 
 fn target_role(words: &[String], role: &str) -> Vec<String> {

@@ -105,6 +105,7 @@ impl ShowArgs {
             Some((first, ids)) if first == "xml" => (true, ids),
             _ => (false, self.ids.as_slice()),
         };
+        let ids = &super::selectors::expand(&cib, ids)[..];
         let options = |ids| WriteOptions { ids, hides_passwords: true, dialect: None };
         let unknown: Vec<&str> = ids
             .iter()

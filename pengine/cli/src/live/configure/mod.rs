@@ -6,6 +6,7 @@ mod editor;
 mod groups;
 mod log;
 mod new_resource;
+mod selectors;
 mod short_forms;
 
 use std::path::PathBuf;
