@@ -16,6 +16,7 @@ mod agents;
 mod cluster_conf;
 mod corosync;
 mod draft;
+mod drbd;
 mod format;
 mod heartbeat;
 mod input;

@@ -71,15 +71,23 @@ impl Domain {
             draft.prefer(&format!("{service}-on-{}", short(node)), service, *score, node);
         }
         if self.is_restricted && !self.members.is_empty() {
-            let test = |(node, _): &(String, Score)| Test::Comparison("#uname".to_owned(), "ne".to_owned(), node.clone());
-            let rule = Rule { score: Score::MINUS_INFINITY, is_any: false, tests: self.members.iter().map(test).collect() };
-            let id = draft.ids.take(&format!("{service}-only-in-domain"));
-            draft.commands.push(Command::Location {
-                id,
-                resource: service.to_owned(),
-                role: None,
-                place: Place::Rules(vec![rule]),
-            });
+            restrict(service, self.members.iter().map(|(node, _)| node.as_str()), draft);
         }
     }
+
+    /// Returns the node of a domain that allows no other.
+    pub(super) fn only_node(&self) -> Option<&str> {
+        match self.members.as_slice() {
+            [(node, _)] if self.is_restricted => Some(node),
+            _ => None,
+        }
+    }
+}
+
+/// Bans a service from all other nodes.
+pub(super) fn restrict<'n>(service: &str, nodes: impl Iterator<Item = &'n str>, draft: &mut Draft<'_>) {
+    let test = |node: &str| Test::Comparison("#uname".to_owned(), "ne".to_owned(), node.to_owned());
+    let rule = Rule { score: Score::MINUS_INFINITY, is_any: false, tests: nodes.map(test).collect() };
+    let id = draft.ids.take(&format!("{service}-only-in-domain"));
+    draft.commands.push(Command::Location { id, resource: service.to_owned(), role: None, place: Place::Rules(vec![rule]) });
 }

@@ -11,7 +11,13 @@ pub(super) struct Kind {
     pub(super) missing: &'static [&'static str],
 }
 
-const MOUNT: &[(&str, &str)] = &[("device", "device"), ("mountpoint", "directory"), ("fstype", "fstype"), ("options", "options")];
+const MOUNT: &[(&str, &str)] = &[
+    ("device", "device"),
+    ("mountpoint", "directory"),
+    ("fstype", "fstype"),
+    ("options", "options"),
+    ("force_unmount", "force_unmount"),
+];
 
 const fn kind(name: &'static str, agent: &'static str, parameters: &'static [(&'static str, &'static str)]) -> Kind {
     Kind { name, agent, parameters, missing: &[] }

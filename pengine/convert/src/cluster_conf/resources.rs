@@ -96,7 +96,8 @@ pub(super) fn convert(kind: &str, attributes: &Attributes<'_>, mount: Option<&st
             converted = &["config_file", "server_root"];
         }
         "vm" if get("xmlfile").is_empty() => {
-            let folder = attributes.get("path").unwrap_or("/etc/libvirt/qemu").trim_end_matches('/');
+            let first = get("path").split(':').find(|folder| !folder.is_empty());
+            let folder = first.unwrap_or("/etc/libvirt/qemu").trim_end_matches('/');
             let file = format!("{folder}/{}.xml", get("name"));
             advice.push(Advice::MachineFile { file: file.clone() });
             parameters.push(("config".to_owned(), file));
@@ -122,8 +123,10 @@ pub(super) fn convert(kind: &str, attributes: &Attributes<'_>, mount: Option<&st
         _ => {}
     }
     advice.extend(ignored(known, attributes, converted));
-    if !known.missing.is_empty() {
-        let parameters = known.missing.iter().map(|name| (*name).to_owned()).collect();
+    let lacks_type = matches!(kind, "fs" | "clusterfs") && attributes.get("fstype").is_none();
+    let missing = if lacks_type { &["fstype"] } else { known.missing };
+    if !missing.is_empty() {
+        let parameters = missing.iter().map(|name| (*name).to_owned()).collect();
         advice.push(Advice::MissingParameters { agent: known.agent.to_owned(), parameters });
     }
     Agent { name: known.agent.to_owned(), parameters, advice }

@@ -4,8 +4,9 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::super::corosync::CorosyncNode;
 use super::super::draft::Draft;
+use super::super::drbd::{add_device, relate_to_device};
 use super::super::notes::Advice;
-use super::domains::{Domain, read_domains};
+use super::domains::{Domain, read_domains, restrict};
 use super::kinds::start_order;
 use super::resources::{Attributes, convert};
 use super::{Source, is_on, text};
@@ -25,9 +26,20 @@ struct Services<'f> {
     used: FxHashSet<(&'f str, &'f str)>,
     /// The clones of file systems that several services use.
     clones: FxHashMap<&'f str, String>,
+    /// The clones of DRBD devices, by the names of the devices.
+    devices: FxHashMap<&'f str, String>,
     exports: u32,
     /// The new id of each service, by its kind and old name.
     ids: FxHashMap<String, String>,
+}
+
+/// The resources of a service.
+#[derive(Default)]
+struct Members {
+    primitives: Vec<Primitive>,
+    /// The clones of the file systems and of the DRBD devices that it needs.
+    mounts: Vec<String>,
+    devices: Vec<String>,
 }
 
 pub(super) fn convert_services(source: Source<'_>, nodes: &[CorosyncNode], draft: &mut Draft<'_>) {
@@ -39,19 +51,33 @@ pub(super) fn convert_services(source: Source<'_>, nodes: &[CorosyncNode], draft
         shared: shared.filter_map(|element| Some(((element.name(), element.attr(name(element))?), element))).collect(),
         used: FxHashSet::default(),
         clones: FxHashMap::default(),
+        devices: FxHashMap::default(),
         exports: 0,
         ids: FxHashMap::default(),
     };
     services.clone_shared_mounts(draft);
     let all: Vec<ElementRef<'_>> = source.file.root().children_named("rm").flat_map(ElementRef::children).collect();
+    let mut alike: FxHashMap<_, Vec<ElementRef<'_>>> = FxHashMap::default();
+    for element in &all {
+        if let Some(script) = services.script_of_one_node(*element) {
+            alike.entry(script).or_default().push(*element);
+        }
+    }
     for element in &all {
         match element.name() {
-            "service" | "vm" => services.convert_service(*element, draft),
+            "service" | "vm" => match services.script_of_one_node(*element).and_then(|script| alike.get_mut(&script)) {
+                Some(instances) if instances.len() != 1 => services.convert_instances(&std::mem::take(instances), draft),
+                _ => services.convert_service(*element, draft),
+            },
             "failoverdomains" | "resources" => {}
             name => source.note(draft, *element, Advice::UnknownElement { name: name.to_owned(), similar: None }),
         }
     }
     services.relate(&all, draft);
+    // Rgmanager leaves a service on its node unless a domain prefers another (OLD-30).
+    if !services.ids.is_empty() {
+        draft.rsc_defaults.extend(pairs(&[("resource-stickiness", "1")]));
+    }
     for element in source.at(["rm", "resources"]).flat_map(ElementRef::children) {
         let name = element.attr(name(element)).unwrap_or_default();
         if !services.used.contains(&(element.name(), name)) && !services.clones.contains_key(name) {
@@ -85,37 +111,42 @@ impl<'f> Services<'f> {
         }
     }
 
+    /// Returns the script and the settings of a service that has nothing else, and may run on one node only.
+    fn script_of_one_node(&self, service: ElementRef<'f>) -> Option<(&'f str, Vec<(&'f str, &'f str)>)> {
+        self.domains.get(service.attr("domain")?)?.only_node()?;
+        let mut children = service.children();
+        let used = children.next().filter(|only| only.name() == "script" && only.children().chain(children).next().is_none())?;
+        let definition = used.attr("ref").and_then(|name| self.shared.get(&("script", name)).copied());
+        let mut settings: Vec<_> = service.attributes().filter(|(name, _)| !matches!(*name, "name" | "domain")).collect();
+        settings.sort_unstable();
+        Some((Attributes { definition, used }.get("file")?, settings))
+    }
+
+    /// Makes one clone of services that run the same script, each on its own node (OLD-32).
+    fn convert_instances(&mut self, services: &[ElementRef<'f>], draft: &mut Draft<'_>) {
+        let Some(&first) = services.first() else { return };
+        let mut members = self.members(first, &text(first, "name"), draft).primitives;
+        let meta = settings(first, &mut members);
+        let Some(script) = members.pop() else { return };
+        let id = draft.ids.take(&format!("{}-clone", script.id));
+        draft.commands.push(Command::Clone { id: id.clone(), resource: script.id.clone(), meta });
+        draft.commands.push(Command::Primitive(script));
+        let nodes = services.iter().filter_map(|service| self.domains.get(service.attr("domain")?)?.only_node());
+        restrict(&id, nodes, draft);
+        self.ids.extend(services.iter().map(|service| (format!("service:{}", text(*service, "name")), id.clone())));
+    }
+
     fn convert_service(&mut self, service: ElementRef<'f>, draft: &mut Draft<'_>) {
         let name = text(service, "name");
         let id = draft.ids.take(&name);
-        let (mut members, clones) = self.members(service, &id, draft);
+        let Members { primitives: mut members, mounts, devices } = self.members(service, &id, draft);
         if members.is_empty() {
             return self.source.note(draft, service, Advice::EmptyService { name });
         }
-        let mut meta = Pairs::new();
-        if service.attr("autostart").is_some() && !is_on(service, "autostart") {
-            meta.extend(pairs(&[("target-role", "Stopped")]));
-        }
+        let mut meta = settings(service, &mut members);
         let domain = text(service, "domain");
         if let Some(stickiness) = self.domains.get(&domain).and_then(Domain::stickiness) {
             meta.push(("resource-stickiness".to_owned(), stickiness.to_string()));
-        }
-        match text(service, "recovery").as_str() {
-            "relocate" => meta.extend(pairs(&[("migration-threshold", "1")])),
-            "disable" => {
-                let monitors = members.iter_mut().flat_map(|member| &mut member.operations);
-                monitors.for_each(|monitor| monitor.attributes.extend(pairs(&[("on-fail", "stop")])));
-            }
-            _ => {
-                if let Some(restarts) =
-                    service.attr("max_restarts").and_then(|text| text.parse::<u32>().ok()).filter(|&most| most > 0)
-                {
-                    meta.push(("migration-threshold".to_owned(), restarts.saturating_add(1).to_string()));
-                }
-                if let Some(time) = service.attr("restart_expire_time").filter(|time| *time != "0") {
-                    meta.push(("failure-timeout".to_owned(), time.to_owned()));
-                }
-            }
         }
         if let [single] = members.as_mut_slice() {
             single.id.clone_from(&id);
@@ -126,8 +157,11 @@ impl<'f> Services<'f> {
             draft.commands.extend(members.into_iter().map(Command::Primitive));
             draft.commands.push(Command::Group { id: id.clone(), members: ids, meta });
         }
-        for clone in clones {
+        for clone in mounts {
             relate_to_clone(&id, &clone, draft);
+        }
+        for device in devices {
+            relate_to_device(&id, &device, draft);
         }
         match self.domains.get(&domain) {
             Some(domain) => domain.apply(&id, draft),
@@ -137,10 +171,9 @@ impl<'f> Services<'f> {
         self.ids.insert(format!("{}:{name}", service.name()), id);
     }
 
-    /// Converts the resources of a service: each before what is inside it, and neighbours in the order of their kinds (OLD-31). Returns
-    /// also the clones that the service needs.
-    fn members(&mut self, service: ElementRef<'f>, id: &str, draft: &mut Draft<'_>) -> (Vec<Primitive>, Vec<String>) {
-        let (mut members, mut clones) = (Vec::new(), Vec::new());
+    /// Converts the resources of a service: each before what is inside it, and neighbours in the order of their kinds (OLD-31).
+    fn members(&mut self, service: ElementRef<'f>, id: &str, draft: &mut Draft<'_>) -> Members {
+        let mut members = Members::default();
         // Each entry has the folder of the file system around it.
         let mut open: Vec<(ElementRef<'f>, Option<&'f str>)> = Vec::new();
         let add_children = |open: &mut Vec<_>, parent: ElementRef<'f>, mount: Option<&'f str>| {
@@ -170,7 +203,11 @@ impl<'f> Services<'f> {
                 continue;
             }
             if let Some(clone) = element.attr("ref").and_then(|name| self.clones.get(name)).filter(|_| kind == "clusterfs") {
-                clones.push(clone.clone());
+                members.mounts.push(clone.clone());
+                continue;
+            }
+            if let Some(name) = attributes.get("resource").filter(|_| kind == "drbd") {
+                members.devices.push(self.devices.entry(name).or_insert_with(|| add_device(name, draft)).clone());
                 continue;
             }
             self.exports += u32::from(kind == "nfsclient");
@@ -190,9 +227,9 @@ impl<'f> Services<'f> {
             if kind == "vm" {
                 primitive.meta.extend(pairs(&[("allow-migrate", "true")]));
             }
-            members.push(primitive);
+            members.primitives.push(primitive);
         }
-        (members, clones)
+        members
     }
 
     /// Adds what services mean for each other: dependencies, and services that want a node for themselves.
@@ -240,4 +277,30 @@ fn relate_to_clone(service: &str, clone: &str, draft: &mut Draft<'_>) {
     draft.commands.push(Command::Colocation { id, score: Score::INFINITY, resource: resource.clone(), with: with.clone() });
     let id = draft.ids.take(&format!("{clone}-before-{service}"));
     draft.commands.push(Command::Order { id, score: Some(Score::INFINITY), first: with, then: resource, is_symmetrical: true });
+}
+
+/// Converts `autostart` and `recovery`. Returns the meta-attributes of the service.
+fn settings(service: ElementRef<'_>, members: &mut [Primitive]) -> Pairs {
+    let mut meta = Pairs::new();
+    if service.attr("autostart").is_some() && !is_on(service, "autostart") {
+        meta.extend(pairs(&[("target-role", "Stopped")]));
+    }
+    match text(service, "recovery").as_str() {
+        "relocate" => meta.extend(pairs(&[("migration-threshold", "1")])),
+        "disable" => {
+            let monitors = members.iter_mut().flat_map(|member| &mut member.operations);
+            monitors.for_each(|monitor| monitor.attributes.extend(pairs(&[("on-fail", "stop")])));
+        }
+        _ => {
+            if let Some(restarts) =
+                service.attr("max_restarts").and_then(|text| text.parse::<u32>().ok()).filter(|&most| most > 0)
+            {
+                meta.push(("migration-threshold".to_owned(), restarts.saturating_add(1).to_string()));
+            }
+            if let Some(time) = service.attr("restart_expire_time").filter(|time| *time != "0") {
+                meta.push(("failure-timeout".to_owned(), time.to_owned()));
+            }
+        }
+    }
+    meta
 }

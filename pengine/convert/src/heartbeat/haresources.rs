@@ -1,12 +1,13 @@
 //! `haresources`: a group for each line (OLD-1 to OLD-6).
 
 use super::super::draft::Draft;
+use super::super::drbd::{add_device, relate_to_device};
 use super::super::input::{InputFile, Word, lines};
 use super::super::notes::Advice;
 use super::ha_cf::HaCf;
 use super::scripts::{Naming, Service, is_address};
 use pengine::cib::Score;
-use pengine::crm_language::draft::{Command, Member, Operation, Pairs, Place, pairs};
+use pengine::crm_language::draft::{Command, Pairs, Place};
 
 /// The score of the preferred node (OLD-6).
 const HOME: i64 = 100;
@@ -62,7 +63,7 @@ impl Line<'_, '_> {
     fn convert(mut self, resources: &[Word<'_>], home: &str) {
         for word in resources {
             match Service::of(word.text) {
-                Service::Drbd(name) => self.add_device(&name),
+                Service::Drbd(name) => self.devices.push(add_device(&name, self.draft)),
                 Service::Agent(agent) => {
                     let id = match &agent.naming {
                         Naming::Own(name) => self.draft.ids.take(name),
@@ -87,40 +88,9 @@ impl Line<'_, '_> {
             }
         };
         for device in self.devices {
-            let id = self.draft.ids.take(&format!("{top}-with-{device}"));
-            self.draft.commands.push(Command::Colocation {
-                id,
-                score: Score::INFINITY,
-                resource: Member::new(&top),
-                with: Member::with_state(&device, "Promoted"),
-            });
-            let id = self.draft.ids.take(&format!("{device}-before-{top}"));
-            self.draft.commands.push(Command::Order {
-                id,
-                score: Some(Score::INFINITY),
-                first: Member::with_state(&device, "promote"),
-                then: Member::with_state(&top, "start"),
-                is_symmetrical: true,
-            });
+            relate_to_device(&top, &device, self.draft);
         }
         self.draft.prefer(&format!("{top}-home"), &top, Score::new(HOME), home);
-    }
-
-    /// Adds a DRBD device. The rest of the line runs where it is promoted.
-    fn add_device(&mut self, name: &str) {
-        let id = self.draft.ids.take(&format!("drbd-{name}"));
-        let mut primitive = self.draft.primitive(&id, "ocf:linbit:drbd", pairs(&[("drbd_resource", name)]));
-        // Two monitors of a resource need different intervals.
-        primitive.operations.clear();
-        for (role, interval) in [("Promoted", "10s"), ("Unpromoted", "20s")] {
-            let attributes = pairs(&[("role", role), ("interval", interval), ("timeout", "20s")]);
-            primitive.operations.push(Operation { name: "monitor".to_owned(), attributes });
-        }
-        self.draft.commands.push(Command::Primitive(primitive));
-        let clone = self.draft.ids.take(&format!("{id}-clone"));
-        let meta = pairs(&[("promotable", "true"), ("notify", "true")]);
-        self.draft.commands.push(Command::Clone { id: clone.clone(), resource: id, meta });
-        self.devices.push(clone);
     }
 
     /// In a line without other resources, the devices themselves prefer the node.
