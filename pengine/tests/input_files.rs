@@ -134,3 +134,42 @@ fn old_access_control_lists_are_saved_in_the_new_form() {
 "#;
     assert!(saved.contains(lists), "{saved}");
 }
+
+#[test]
+fn pasted_configurations_are_planned() {
+    let folder = tempfile::tempdir().unwrap();
+    let plain = "node oak\nprimitive web Dummy\nproperty stonith-enabled=false\n";
+    let (start, end) = (CIB.find("<configuration>").unwrap(), CIB.find("<acls>").unwrap());
+    for text in [
+        format!("root@oak:~# crm configure show\n{plain}root@oak:~# \n"),
+        plain.lines().map(|line| format!("sudo crm configure {line}\n")).collect(),
+        plain.replace(' ', "\u{a0}"),
+        plain.replace("node", "\u{1b}[33mnode\u{1b}(B\u{1b}[m").replace("web", "\u{1b}[1;37mweb\u{1b}[0m"),
+        format!("{plain}op_defaults op-options timeout=60s"),
+        format!("{}</configuration>\n", CIB[start..end].replace("köln", "oak")),
+    ] {
+        fs::write(folder.path().join("pasted"), &text).unwrap();
+        let (status, output, errors) = pengine(folder.path(), "simulate -S pasted");
+        assert!(status == 0 && output.contains("Started oak"), "{text}{output}{errors}");
+        let (status, _, errors) = pengine(folder.path(), "check pasted");
+        assert!(status < 2, "{text}{errors}");
+        assert_eq!(pengine(folder.path(), "simulate -S --in-place pasted").0, 64, "{text}");
+    }
+}
+
+#[test]
+fn texts_of_other_tools_get_advice() {
+    let folder = tempfile::tempdir().unwrap();
+    for (text, advice) in [
+        ("[root@oak ~]# pcs resource create web Dummy\n", "these are commands of pcs; run 'pcs cluster cib"),
+        ("Resources:\n  Resource: web (class=ocf provider=heartbeat type=Dummy)\n", "the output of 'pcs config'"),
+        ("Cluster Summary:\n  * Current DC: elm\n", "run 'cibadmin --query"),
+        ("Node List:\n  * Online: [ elm oak ]\n", "run 'cibadmin --query"),
+    ] {
+        fs::write(folder.path().join("pasted"), text).unwrap();
+        for command in ["check pasted", "simulate pasted"] {
+            let (status, _, errors) = pengine(folder.path(), command);
+            assert!(status != 0 && errors.contains(advice), "{command}: {errors}");
+        }
+    }
+}

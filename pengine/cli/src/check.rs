@@ -13,8 +13,9 @@ use super::answer::{Format, write};
 use super::input::InputArgs;
 use super::language_errors::lines_around;
 use super::output::wants_colour;
+use super::pasted::{is_lone_configuration, whole_cib};
 use super::socket::SocketArg;
-use super::{CommandError, language_errors, real_now, status};
+use super::{CommandError, real_now, status};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -63,8 +64,9 @@ pub(super) fn run(args: &CheckArgs, socket: &SocketArg) -> Result<u8, CommandErr
     let source = args.input.source(socket);
     let unreadable = |failure: CommandError| CommandError { status: UNREADABLE, ..failure };
     let text = source.read_text().map_err(unreadable)?;
+    let text = if is_lone_configuration(&text) { whole_cib(&text) } else { text };
     let found = if is_language(&text) {
-        let refused = |errors: Vec<_>| unreadable(language_errors::report(&text, &source.name(), &errors));
+        let refused = |errors: Vec<_>| unreadable(source.language_failure(&text, &errors));
         check_language(&text, real_now()).map_err(refused)?
     } else {
         let cib = source.parse(text.as_str()).map_err(unreadable)?;

@@ -6,11 +6,13 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use pengine::crm_language::{is_language, parse, put_nodes_online};
+use pengine::cib::EditableCib;
+use pengine::crm_language::{LanguageError, is_language, parse, put_nodes_online};
 use pengine::{Cib, CibError};
 use pengine_host::files::ReadError;
 
 use super::output::print_message;
+use super::pasted::{ForeignText, is_lone_configuration, whole_cib};
 use super::socket::SocketArg;
 use super::{CommandError, language_errors, running_cluster, status};
 
@@ -66,13 +68,16 @@ enum InputError {
     /// The text is not a CIB.
     #[error(transparent)]
     Cib(#[from] CibError),
+    /// The text comes from another tool.
+    #[error(transparent)]
+    Foreign(#[from] ForeignText),
 }
 
 impl InputError {
     /// Returns the exit status (SIM-9).
     fn status(&self) -> u8 {
         match self {
-            Self::Read(_) | Self::Cib(CibError::NotXml { .. } | CibError::CutOff { .. }) => status::UNREADABLE,
+            Self::Read(_) | Self::Foreign(_) | Self::Cib(CibError::NotXml { .. } | CibError::CutOff { .. }) => status::UNREADABLE,
             Self::Cib(_) => status::UNUSABLE,
         }
     }
@@ -135,14 +140,21 @@ impl Source {
         self.parse(self.read_text()?)
     }
 
-    /// Parses a CIB that came from this source. A text in the configuration language has no state, so all its nodes count as online.
+    /// Parses a CIB that came from this source. A text in the configuration language and a lone `configuration` have no state, so all
+    /// their nodes count as online.
     pub(super) fn parse(&self, text: impl Into<String>) -> Result<Cib, CommandError> {
         let text = text.into();
-        if !is_language(&text) {
+        let mut cib = if is_language(&text) {
+            let (cib, warnings) = parse(&text).map_err(|errors| self.language_failure(&text, &errors))?;
+            language_errors::warn(&text, &self.name(), &warnings);
+            cib
+        } else if is_lone_configuration(&text) {
+            EditableCib::parse(&whole_cib(&text)).map_err(|error| self.failure(error))?
+        } else if let Some(foreign) = ForeignText::of(&text) {
+            return Err(self.failure(foreign));
+        } else {
             return Cib::parse(text).map_err(|error| self.failure(error));
-        }
-        let (mut cib, warnings) = parse(&text).map_err(|errors| language_errors::report(&text, &self.name(), &errors))?;
-        language_errors::warn(&text, &self.name(), &warnings);
+        };
         put_nodes_online(&mut cib);
         if cib.section("nodes").is_none_or(|nodes| nodes.children().next().is_none()) {
             print_message(&format!("{} names no nodes, so nothing can run; add lines such as 'node alice'", self.name()));
@@ -163,6 +175,14 @@ impl Source {
             Self::RunningCluster { socket } => return running_cluster::read_text(socket.as_deref()),
         };
         text.map_err(|error| self.failure(error))
+    }
+
+    /// Reports the errors of a text in the configuration language. A status that begins with `Node List:` only looks like one.
+    pub(super) fn language_failure(&self, text: &str, errors: &[LanguageError]) -> CommandError {
+        match ForeignText::of(text) {
+            Some(foreign @ ForeignText::Status) => self.failure(foreign),
+            _ => language_errors::report(text, &self.name(), errors),
+        }
     }
 
     fn failure(&self, error: impl Into<InputError>) -> CommandError {

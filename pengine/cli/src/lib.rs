@@ -18,6 +18,7 @@ mod language_errors;
 mod live;
 mod output;
 mod parallel;
+mod pasted;
 mod question;
 mod report;
 mod running_cluster;

@@ -17,6 +17,7 @@ use pengine::{Cib, Settings, schedule};
 use super::answer;
 use super::input::{InputArgs, Source};
 use super::output::NewFile;
+use super::pasted::{is_lone_configuration, whole_cib};
 use super::socket::SocketArg;
 use super::{CommandError, language_errors, real_now, status};
 
@@ -51,6 +52,7 @@ pub(super) fn run(args: &ReportArgs, socket: &SocketArg) -> Result<u8, CommandEr
     let source = args.input.source(socket);
     let text = source.read_text()?;
     let cib = source.parse(&text)?;
+    let text = if is_lone_configuration(&text) { whole_cib(&text) } else { text };
     let page = page(&source, &text, cib, args.set_datetime.as_deref())?;
     let path = &args.output;
     if path == Path::new("-") {

@@ -22,6 +22,7 @@ use self::output::{OutputWriter, SimulationOutput, texts, unwritable};
 use self::profile::profile;
 use super::input::Source;
 use super::output::{ignore_closed_pipe, print_message, write_chunks};
+use super::pasted::is_lone_configuration;
 use super::socket::SocketArg;
 use super::{CommandError, Then, command_line, real_now, status};
 
@@ -98,11 +99,11 @@ fn execute(args: &SimulateArgs, as_document: bool, socket: &SocketArg, then: The
     }
     let source = args.source(socket)?;
     let text = source.read_text()?;
-    if args.in_place && is_language(&text) {
+    let is_xml = !is_language(&text) && !is_lone_configuration(&text);
+    if args.in_place && !is_xml {
         let reason = format_args!("--in-place would replace the text in {} by XML; use --save-output FILE", source.name());
         return Err(CommandError::new(status::USAGE, reason));
     }
-    let is_xml = !is_language(&text);
     // The checks of the structure need the text again. Large documents aren't copied without need.
     let checked_text = if args.strict || args.output.verbose > 0 { text.clone() } else { String::new() };
     let cib = source.parse(text)?;

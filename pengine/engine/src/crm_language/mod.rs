@@ -25,6 +25,7 @@ mod edit;
 mod error;
 mod load;
 mod passwords;
+mod prompts;
 mod read;
 mod scores;
 mod shortcuts;

@@ -3,6 +3,10 @@
 use std::ops::Range;
 
 use super::error::{Failure, Problem};
+use super::prompts::bare_command;
+
+/// What separates words. Text from web pages has non-breaking spaces.
+pub(super) const BLANKS: [char; 3] = [' ', '\t', '\u{a0}'];
 
 /// A word of a command, without its quotation marks.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -24,8 +28,8 @@ pub(super) struct CommandText {
 pub(super) fn commands(text: &str) -> Vec<CommandText> {
     let (mut commands, mut open, mut start) = (Vec::new(), None, 0);
     for line in text.split('\n') {
-        let content = line.trim();
-        let offset = start + line.len() - line.trim_start().len();
+        let content = if open.is_some() { line.trim() } else { bare_command(line.trim()) };
+        let offset = start + line.trim_end().len() - content.len();
         start += line.len() + 1;
         let joined = content.trim_end_matches('\\');
         if !content.is_empty() {
@@ -66,7 +70,7 @@ impl CommandText {
         let mut quote: Option<(char, usize)> = None;
         let mut letters = self.text.char_indices().peekable();
         while let Some((at, letter)) = letters.next() {
-            if quote.is_none() && matches!(letter, ' ' | '\t') {
+            if quote.is_none() && BLANKS.contains(&letter) {
                 words.extend(open.take().map(|(start, text)| Word { text, span: self.place(start..at) }));
                 continue;
             }

@@ -14,11 +14,31 @@ pub(super) fn refuse_packed(bytes: &[u8]) -> Result<(), ReadError> {
 /// Refuses texts that hold no CIB in any language. Other XML is left to the parser.
 pub(super) fn refuse_foreign(text: &str) -> Result<(), ReadError> {
     let start = text.trim_start();
+    // A pasted text may begin with `[root@oak ~]#`.
+    let is_no_prompt = |rest: &str| !rest.starts_with(char::is_alphabetic);
     if start.is_empty() {
         Err(ReadError::Empty)
-    } else if start.starts_with(['{', '[']) {
+    } else if start.starts_with('{') || start.strip_prefix('[').is_some_and(is_no_prompt) {
         Err(ReadError::Json)
     } else {
         Ok(())
     }
+}
+
+/// Removes the colour codes of a terminal. Neither XML nor the configuration language has a use for their first character.
+pub(super) fn without_colours(text: String) -> String {
+    const START: &str = "\u{1b}[";
+    if memchr::memchr(0x1b, text.as_bytes()).is_none() {
+        return text;
+    }
+    let mut parts = text.split(START);
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match part.trim_start_matches(|sign: char| sign.is_ascii_digit() || sign == ';').strip_prefix('m') {
+            Some(rest) => plain.push_str(rest),
+            None => plain.extend([START, part]),
+        }
+    }
+    // `tput sgr0` also resets the character set.
+    plain.replace("\u{1b}(B", "")
 }

@@ -15,6 +15,9 @@ pub enum Packing {
     Xz,
 }
 
+/// The limit for the unpacked size. Without one, a small file could use up all memory.
+const LARGEST_MIB: usize = 500;
+
 /// Archives that people take for a CIB: how they begin, and their names. A tar archive has its mark further inside.
 const ARCHIVES: [(&[u8], &str); 2] = [(b"PK\x03\x04", "ZIP"), (b"7z\xbc\xaf\x27\x1c", "7z")];
 const TAR_MARK: (usize, &[u8]) = (257, b"ustar");
@@ -55,13 +58,22 @@ impl Packing {
 
     /// Unpacks a file.
     pub(super) fn unpack(self, packed: &[u8]) -> Result<Vec<u8>, ReadError> {
-        let mut bytes = Vec::new();
-        let read = match self {
-            Self::Bzip2 => bzip2::read::MultiBzDecoder::new(packed).read_to_end(&mut bytes),
-            Self::Gzip => flate2::read::MultiGzDecoder::new(packed).read_to_end(&mut bytes),
-            Self::Xz => lzma_rust2::XzReader::new(packed, true).read_to_end(&mut bytes),
+        self.unpack_at_most(packed, LARGEST_MIB)
+    }
+
+    pub(super) fn unpack_at_most(self, packed: &[u8], mib: usize) -> Result<Vec<u8>, ReadError> {
+        let unpacked: Box<dyn Read> = match self {
+            Self::Bzip2 => Box::new(bzip2::read::MultiBzDecoder::new(packed)),
+            Self::Gzip => Box::new(flate2::read::MultiGzDecoder::new(packed)),
+            Self::Xz => Box::new(lzma_rust2::XzReader::new(packed, true)),
         };
-        read.map_err(|error| ReadError::Damaged { packing: self, error })?;
+        let (mut bytes, limit) = (Vec::new(), mib << 20);
+        unpacked.take(limit as u64 + 1).read_to_end(&mut bytes).map_err(|error| ReadError::Damaged { packing: self, error })?;
+        if bytes.len() > limit {
+            let reason =
+                format!("this has more than {mib} MiB when it is unpacked; if it really is a CIB, unpack it with '{self} -d'");
+            return Err(io::Error::new(io::ErrorKind::FileTooLarge, reason).into());
+        }
         Ok(bytes)
     }
 }

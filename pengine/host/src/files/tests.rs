@@ -126,3 +126,11 @@ fn plain_names_lead_nowhere_else() {
         assert_eq!(super::plain_name(wrong), None, "{wrong}");
     }
 }
+
+#[test]
+fn unpacking_ends_at_its_limit() {
+    let packed = |size| pack_bzip2(&" ".repeat(size)).unwrap();
+    assert_eq!(Packing::Bzip2.unpack_at_most(&packed(1 << 20), 1).unwrap().len(), 1 << 20);
+    let refusal = Packing::Bzip2.unpack_at_most(&packed((1 << 20) + 1), 1).unwrap_err().to_string();
+    assert!(refusal.starts_with("this has more than 1 MiB when it is unpacked"), "{refusal}");
+}

@@ -11,6 +11,10 @@ impl CommandReader<'_> {
     /// Reads a set of options. Without an id it gets the usual one when it is loaded.
     pub fn defaults(&mut self, element: ElementId) -> Parsed<()> {
         let id = self.next_after("$id=").or_else(|| self.next_if(is_score).and_then(|word| word.text.strip_suffix(':')));
+        // Guides often leave out the colon behind a usual id. crmsh 4 reads a name without a value then.
+        let is_usual_id = |word: &str| is_id(word) && (word.ends_with("-options") || word.ends_with("-defaults"));
+        let may_lack_colon = id.is_none() && self.language.dialect == Dialect::Crmsh5;
+        let id = id.or_else(|| self.next_if(|word| may_lack_colon && is_usual_id(word)).map(|word| word.text.as_str()));
         if let Some(id) = id {
             self.tree.set(element, "id", id);
         } else if self.peek().is_none() {
