@@ -70,6 +70,22 @@ impl Domain {
         for (node, score) in &self.members {
             draft.prefer(&format!("{service}-on-{}", short(node)), service, *score, node);
         }
+        self.ban_others(service, draft);
+    }
+
+    /// Keeps a DRBD device within a restricted domain. If it is the whole service, its primary has the preferences.
+    pub(super) fn apply_to_device(&self, device: &str, is_alone: bool, draft: &mut Draft<'_>) {
+        for (node, score) in self.members.iter().filter(|_| is_alone) {
+            let (id, place) = (draft.ids.take(&format!("{device}-on-{}", short(node))), Place::Node(*score, node.clone()));
+            draft.commands.push(Command::Location { id, resource: device.to_owned(), role: Some("Promoted"), place });
+        }
+        // The peer of a single node must go on replicating.
+        if self.only_node().is_none() {
+            self.ban_others(device, draft);
+        }
+    }
+
+    fn ban_others(&self, service: &str, draft: &mut Draft<'_>) {
         if self.is_restricted && !self.members.is_empty() {
             restrict(service, self.members.iter().map(|(node, _)| node.as_str()), draft);
         }

@@ -22,7 +22,7 @@ struct Services<'f> {
     domains: FxHashMap<String, Domain>,
     /// The resources that services refer to, by kind and name.
     shared: FxHashMap<(&'f str, &'f str), ElementRef<'f>>,
-    /// The shared resources that a service has used.
+    /// The shared resources and the files of scripts that a service has used.
     used: FxHashSet<(&'f str, &'f str)>,
     /// The clones of file systems that several services use.
     clones: FxHashMap<&'f str, String>,
@@ -111,13 +111,18 @@ impl<'f> Services<'f> {
         }
     }
 
-    /// Returns the script and the settings of a service that has nothing else, and may run on one node only.
+    /// Returns the script and the settings of a service that may run on one node only, and has nothing else but shared mounts.
     fn script_of_one_node(&self, service: ElementRef<'f>) -> Option<(&'f str, Vec<(&'f str, &'f str)>)> {
         self.domains.get(service.attr("domain")?)?.only_node()?;
-        let mut children = service.children();
-        let used = children.next().filter(|only| only.name() == "script" && only.children().chain(children).next().is_none())?;
+        let mount = |element: ElementRef<'f>| {
+            element.attr("ref").filter(|name| element.name() == "clusterfs" && self.clones.contains_key(name))
+        };
+        let resources = || service.children().flat_map(ElementRef::descendants);
+        let mut others = resources().filter(|element| mount(*element).is_none());
+        let used = others.next().filter(|only| only.name() == "script" && others.next().is_none())?;
         let definition = used.attr("ref").and_then(|name| self.shared.get(&("script", name)).copied());
         let mut settings: Vec<_> = service.attributes().filter(|(name, _)| !matches!(*name, "name" | "domain")).collect();
+        settings.extend(resources().filter_map(mount).map(|name| ("clusterfs", name)));
         settings.sort_unstable();
         Some((Attributes { definition, used }.get("file")?, settings))
     }
@@ -125,14 +130,18 @@ impl<'f> Services<'f> {
     /// Makes one clone of services that run the same script, each on its own node (OLD-32).
     fn convert_instances(&mut self, services: &[ElementRef<'f>], draft: &mut Draft<'_>) {
         let Some(&first) = services.first() else { return };
-        let mut members = self.members(first, &text(first, "name"), draft).primitives;
-        let meta = settings(first, &mut members);
+        let Members { primitives: mut members, mounts, .. } = self.members(first, &text(first, "name"), draft);
+        let mut meta = settings(first, &mut members);
+        meta.extend(pairs(&[("interleave", "true")]));
         let Some(script) = members.pop() else { return };
         let id = draft.ids.take(&format!("{}-clone", script.id));
         draft.commands.push(Command::Clone { id: id.clone(), resource: script.id.clone(), meta });
         draft.commands.push(Command::Primitive(script));
         let nodes = services.iter().filter_map(|service| self.domains.get(service.attr("domain")?)?.only_node());
         restrict(&id, nodes, draft);
+        for clone in mounts {
+            relate_to_clone(&id, &clone, draft);
+        }
         self.ids.extend(services.iter().map(|service| (format!("service:{}", text(*service, "name")), id.clone())));
     }
 
@@ -140,11 +149,18 @@ impl<'f> Services<'f> {
         let name = text(service, "name");
         let id = draft.ids.take(&name);
         let Members { primitives: mut members, mounts, devices } = self.members(service, &id, draft);
+        let domain = text(service, "domain");
+        if let Some(domain) = self.domains.get(&domain) {
+            devices.iter().for_each(|device| domain.apply_to_device(device, members.is_empty(), draft));
+        }
         if members.is_empty() {
-            return self.source.note(draft, service, Advice::EmptyService { name });
+            match devices.into_iter().next() {
+                Some(device) => drop(self.ids.insert(format!("service:{name}"), device)),
+                None => self.source.note(draft, service, Advice::EmptyService { name }),
+            }
+            return;
         }
         let mut meta = settings(service, &mut members);
-        let domain = text(service, "domain");
         if let Some(stickiness) = self.domains.get(&domain).and_then(Domain::stickiness) {
             meta.push(("resource-stickiness".to_owned(), stickiness.to_string()));
         }
@@ -192,7 +208,7 @@ impl<'f> Services<'f> {
                 let definition = self.shared.get(&(kind, name)).copied();
                 if definition.is_none() {
                     self.source.note(draft, element, Advice::UnknownReference { kind: kind.to_owned(), name: name.to_owned() });
-                } else if !self.clones.contains_key(name) && !self.used.insert((kind, name)) {
+                } else if !self.clones.contains_key(name) && !self.used.insert((kind, name)) && kind != "script" {
                     self.source.note(draft, element, Advice::Copy { name: name.to_owned() });
                 }
                 definition
@@ -217,6 +233,9 @@ impl<'f> Services<'f> {
             if agent.name.is_empty() {
                 continue;
             }
+            if let Some(file) = attributes.get("file").filter(|file| kind == "script" && !self.used.insert(("file", file))) {
+                self.source.note(draft, element, Advice::Copy { name: file.to_owned() });
+            }
             let fallback = format!("{id}-{kind}");
             let member = if kind == "vm" {
                 id.to_owned()
@@ -235,6 +254,9 @@ impl<'f> Services<'f> {
     /// Adds what services mean for each other: dependencies, and services that want a node for themselves.
     fn relate(&self, all: &[ElementRef<'f>], draft: &mut Draft<'_>) {
         let id = |element: &ElementRef<'_>| self.ids.get(&format!("{}:{}", element.name(), text(*element, "name")));
+        // A service that has only a DRBD device runs where that is promoted.
+        let devices: FxHashSet<&String> = self.devices.values().collect();
+        let member = |id: &String, state| if devices.contains(id) { Member::with_state(id, state) } else { Member::new(id) };
         for element in all {
             let Some((dependent, needed)) = id(element).zip(element.attr("depend")) else { continue };
             let Some(first) = self.ids.get(needed) else {
@@ -249,8 +271,13 @@ impl<'f> Services<'f> {
             draft.commands.push(Command::Order {
                 id: order,
                 score: Some(if text(*element, "depend_mode") == "soft" { Score::ZERO } else { Score::INFINITY }),
-                first: Member::new(first),
-                then: Member::new(dependent),
+                first: member(first, "promote"),
+                // Without an action of its own, it would get that of the first.
+                then: if devices.contains(first) && !devices.contains(dependent) {
+                    Member::with_state(dependent, "start")
+                } else {
+                    member(dependent, "promote")
+                },
                 is_symmetrical: true,
             });
         }
@@ -262,8 +289,8 @@ impl<'f> Services<'f> {
                 draft.commands.push(Command::Colocation {
                     id: colocation,
                     score: Score::MINUS_INFINITY,
-                    resource: Member::new(exclusive),
-                    with: Member::new(other),
+                    resource: member(exclusive, "Promoted"),
+                    with: member(other, "Promoted"),
                 });
             }
         }
