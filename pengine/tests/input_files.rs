@@ -146,7 +146,7 @@ fn pasted_configurations_are_planned() {
         plain.replace(' ', "\u{a0}"),
         plain.replace("node", "\u{1b}[33mnode\u{1b}(B\u{1b}[m").replace("web", "\u{1b}[1;37mweb\u{1b}[0m"),
         format!("{plain}op_defaults op-options timeout=60s"),
-        format!("{}</configuration>\n", CIB[start..end].replace("köln", "oak")),
+        format!("<?xml version='1.0'?>\n<!-- ours -->\n{}</configuration>\n", CIB[start..end].replace("köln", "oak")),
     ] {
         fs::write(folder.path().join("pasted"), &text).unwrap();
         let (status, output, errors) = pengine(folder.path(), "simulate -S pasted");
@@ -172,4 +172,19 @@ fn texts_of_other_tools_get_advice() {
             assert!(status != 0 && errors.contains(advice), "{command}: {errors}");
         }
     }
+}
+
+#[test]
+fn comments_neither_replace_a_configuration_nor_get_lost() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("site.crm");
+    fs::write(&file, "node oak\nprimitive web Dummy\n# later\n# primitive db Dummy\n").unwrap();
+    fs::write(folder.path().join("pasted"), "# crm configure primitive mail Dummy\n").unwrap();
+    for (mode, expected) in [("replace", 1), ("push", 1), ("update", 0)] {
+        let (status, _, errors) = pengine(folder.path(), &format!("configure -x site.crm load {mode} pasted"));
+        assert!(status.min(1) == expected && errors.contains("only comments and prompts"), "{mode}: {errors}");
+    }
+    assert_eq!(pengine(folder.path(), "configure -x site.crm set web.fake 1").0, 0);
+    let text = fs::read_to_string(file).unwrap();
+    assert!(text.ends_with("fake=1\n# later\n# primitive db Dummy\n"), "{text}");
 }

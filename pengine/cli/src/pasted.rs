@@ -1,6 +1,8 @@
 //! Texts that people paste instead of a whole CIB.
 
-/// The output of other tools, and their commands. None of them says enough for a plan.
+use pengine::crm_language::{is_language, parse};
+
+/// Texts that don't say enough for a plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub(super) enum ForeignText {
     #[error(
@@ -14,6 +16,8 @@ pub(super) enum ForeignText {
          name that file"
     )]
     PcsCommands,
+    #[error("this has only comments and prompts; if a '#' is a prompt, remove it")]
+    NoCommands,
 }
 
 impl ForeignText {
@@ -36,18 +40,38 @@ impl ForeignText {
             Some(Self::Status)
         } else if has(&[" (class=", "Corosync Nodes:", "Location Constraints:"]) {
             Some(Self::PcsConfig)
+        } else if text.lines().any(calls_pcs) {
+            Some(Self::PcsCommands)
         } else {
-            text.lines().any(calls_pcs).then_some(Self::PcsCommands)
+            has_no_commands(text).then_some(Self::NoCommands)
         }
     }
 }
 
+/// Whether a text has nothing but comments and prompts.
+pub(super) fn has_no_commands(text: &str) -> bool {
+    !is_language(text) && parse(text).is_ok()
+}
+
 /// Whether a text is a `configuration` element without its CIB.
 pub(super) fn is_lone_configuration(text: &str) -> bool {
-    text.trim_start().starts_with("<configuration>")
+    behind_prolog(text).starts_with("<configuration>")
 }
 
 /// Puts a CIB around a lone `configuration`. Its lines keep their numbers.
-pub(super) fn whole_cib(configuration: &str) -> String {
-    format!(r#"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="0" num_updates="0">{configuration}<status/></cib>"#)
+pub(super) fn whole_cib(text: &str) -> String {
+    let (prolog, configuration) = text.split_at(text.len() - behind_prolog(text).len());
+    format!(
+        r#"{prolog}<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="0" num_updates="0">{configuration}<status/></cib>"#
+    )
+}
+
+/// Returns an XML text without the declaration and the comments at its beginning.
+fn behind_prolog(text: &str) -> &str {
+    let mut rest = text.trim_start();
+    let marks = [("<?", "?>"), ("<!--", "-->")];
+    while let Some((_, behind)) = marks.iter().find_map(|(start, end)| rest.strip_prefix(start)?.split_once(end)) {
+        rest = behind.trim_start();
+    }
+    rest
 }

@@ -174,6 +174,8 @@ pub enum Problem {
     MissingColon { word: String },
     #[error("'{word}' is no command; if it belongs to the command before, that line needs a backslash at its end")]
     MissingBackslash { word: String },
+    #[error("a shell gives '{letter}' a meaning here; write one command on each line, with plain values or between apostrophes")]
+    ShellSyntax { letter: char },
     #[error("'{name}' has no value; write {name}=VALUE")]
     NoOptionValue { name: String },
     #[error("there is no operation '{name}'{}", suggestion(nearest.as_deref()))]

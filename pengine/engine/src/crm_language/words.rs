@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::error::{Failure, Problem};
-use super::prompts::bare_command;
+use super::prompts::{Origin, bare_command};
 
 /// What separates words. Text from web pages has non-breaking spaces.
 pub(super) const BLANKS: [char; 3] = [' ', '\t', '\u{a0}'];
@@ -22,18 +22,22 @@ pub(super) struct CommandText {
     pub text: String,
     /// Where each line begins: in `text`, and in the whole text.
     lines: Vec<(usize, usize)>,
+    origin: Origin,
 }
 
 /// Finds the commands of a text, also comments.
 pub(super) fn commands(text: &str) -> Vec<CommandText> {
     let (mut commands, mut open, mut start) = (Vec::new(), None, 0);
     for line in text.split('\n') {
-        let content = if open.is_some() { line.trim() } else { bare_command(line.trim()) };
+        let (content, origin) = match &open {
+            Some(CommandText { origin, .. }) => (origin.bare_continuation(line.trim()), *origin),
+            None => bare_command(line.trim()),
+        };
         let offset = start + line.trim_end().len() - content.len();
         start += line.len() + 1;
         let joined = content.trim_end_matches('\\');
         if !content.is_empty() {
-            let command: &mut CommandText = open.get_or_insert_default();
+            let command = open.get_or_insert_with(|| CommandText { origin, ..CommandText::default() });
             command.lines.push((command.text.len(), offset));
             command.text.push_str(joined);
         }
@@ -73,6 +77,9 @@ impl CommandText {
             if quote.is_none() && BLANKS.contains(&letter) {
                 words.extend(open.take().map(|(start, text)| Word { text, span: self.place(start..at) }));
                 continue;
+            }
+            if self.origin.interprets(letter, quote.map(|(mark, _)| mark), open.is_none()) {
+                return Err(Failure::new(Problem::ShellSyntax { letter }, self.place(at..at + 1)));
             }
             let (_, word) = open.get_or_insert_with(|| (at, String::new()));
             match (quote, letter) {
@@ -134,6 +141,15 @@ mod tests {
         assert_eq!(words(r#"a="x y" 'b "c' d\ e "f\"\\\g" """#), [["a=x y", "b \"c", "d e", "f\"\\\\g", ""]]);
         for word in ["", "a b", "it's", "say \"hi\"", "one\\two", "ends\\", "two\\\\", "a\\\\b", "\\\"", "plain"] {
             assert_eq!(words(&format!("x {} y", quote_word(word))), [["x", word, "y"]]);
+        }
+    }
+
+    #[test]
+    fn commands_of_a_shell_are_read_as_crmsh_would_get_them() {
+        assert_eq!(words("$ crm configure a \\\n> b='$x;' \\#c\nd \\\n> e;"), [["a", "b=$x;", "#c"], ["d", ">", "e;"]]);
+        for rest in ["a; crm configure b", "a=$IP", "a=\"$IP\"", "a && b", "a # note"] {
+            let problem = commands(&format!("crm configure {rest}"))[0].words().unwrap_err().problem;
+            assert!(matches!(problem, Problem::ShellSyntax { .. }), "{rest}");
         }
     }
 

@@ -16,6 +16,7 @@ use super::super::preview::{Refuses, check_texts};
 use super::super::{Daemon, selection};
 use super::document::Document;
 use super::{DeleteArgs, EditArgs, LoadArgs, LoadModeArg, ShowArgs};
+use crate::pasted::{ForeignText, has_no_commands};
 
 /// How often a change is made again if somebody else has changed the configuration at the same time.
 const MAX_TRIES: u32 = 20;
@@ -152,6 +153,14 @@ impl LoadArgs {
                 source.name()
             );
             return Err(CommandError::new(status::UNREADABLE, reason));
+        }
+        if has_no_commands(&text) {
+            let reason = format!("{}: {}", source.name(), ForeignText::NoCommands);
+            // The other modes would remove the whole configuration.
+            if mode != LoadMode::Update {
+                return Err(CommandError::new(status::UNREADABLE, reason));
+            }
+            print_message(&reason);
         }
         load_text(document, &text, &source.name(), mode, &self.edit)
     }

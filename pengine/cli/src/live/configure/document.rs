@@ -99,9 +99,13 @@ impl<'d> Document<'d> {
                     CommandError::new(status::CANNOT_CREATE, format_args!("could not write '{}': {error}", path.display()))
                 };
                 // The file stays in its form.
-                let is_text = pengine_host::files::read(path)
-                    .map_or_else(|_| path.extension().is_some_and(|end| end == "crm"), |text| is_language(&text));
-                let text = if is_text { write(cib, &WriteOptions::default()) } else { cib.to_xml() };
+                let old = pengine_host::files::read(path).ok();
+                let is_text = old.as_deref().map_or_else(|| path.extension().is_some_and(|end| end == "crm"), is_language);
+                let text = if is_text {
+                    write(cib, &WriteOptions::default()) + &last_comments(&old.unwrap_or_default())
+                } else {
+                    cib.to_xml()
+                };
                 NewFile::create(path).and_then(|file| file.write(&text)).map_err(failed)
             }
             Self::Cluster(daemon) => {
@@ -121,6 +125,13 @@ impl<'d> Document<'d> {
             }
         }
     }
+}
+
+/// Returns the comments at the end of a text. No element of the CIB holds them (LANG-2).
+fn last_comments(text: &str) -> String {
+    let lines = text.lines().rev().filter(|line| !line.trim().is_empty());
+    let comments: Vec<&str> = lines.take_while(|line| line.trim_start().starts_with('#')).collect();
+    comments.iter().rev().flat_map(|line| [line, "\n"]).collect()
 }
 
 /// The change that replaces the configuration of this version.
