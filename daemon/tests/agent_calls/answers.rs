@@ -99,7 +99,7 @@ const CALLS: &[(&str, &str, &str)] = &[
         DONE,
     ),
     ("crm-fence-peer.sh", "cibadmin -D -X '<rsc_location rsc=\"dbs\" id=\"drbd-fence-by-handler-r0-dbs\"/>'", DONE),
-    ("crm-fence-peer.sh", "crmadmin -t 100ms --version", "crmadmin"),
+    ("crm-fence-peer.sh", "crmadmin -t 100ms --version", "Pacemaker 3."),
     ("crm-fence-peer.sh", "crmadmin -t 600ms -S bob", ": ok\n"),
     ("crm-fence-peer.sh", "crm_attribute -Q -t nodes -n site", "7\n"),
     ("crm-fence-peer.sh", "crm_attribute -t status -N alice -n terminate -v 1", DONE),
