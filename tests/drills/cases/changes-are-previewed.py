@@ -59,6 +59,9 @@ def refused(c, words, reason):
 def blocked_changes(c):
     change(c, "resource unmanage httpd")
     refused(c, "resource restart ip --wait", "httpd is in the way")
+    c.expect(change(c, "resource manage httpd") == [], "a refused restart runs later")
+    change(c, "resource unmanage httpd")
+    refused(c, "resource param ip password new --wait", "httpd")
     c.expect("ip should restart on n1" in c.run("n3", "pengine status"), "the status hides the blocked restart")
     c.expect(len(change(c, "resource manage httpd")) == 6, "the restart is forgotten")
     change(c, "resource unmanage fs")
@@ -96,7 +99,7 @@ def held_primary(c):
     refused(c, "resource restart dbc", "would get stuck")
     c.attempt("n2", "pengine node standby n1 --wait")
     c.expect("try: pengine resource maintenance app off" in c.run("n2", "pengine status"), "the remedy is wrong")
-    refused(c, "resource ban dbc n3 --wait", "stop db")
+    c.expect(change(c, "resource ban dbc n3") == ["n3 db stop"], "the hold of the primary holds a replica, too")
     c.run("n2", "pengine resource clear dbc && pengine node online n1 && pengine resource maintenance app off --wait")
 
 
