@@ -112,7 +112,21 @@ impl Trial {
         let stickiness = chance.choice([0, 10, 100]).unwrap();
         let mut world = site.running(&Self::configuration(&services, stickiness));
         world.title = format!("PENGINE_SEED={seed}: {}", Self::configuration(&services, stickiness));
-        Self { world, chance, services, stickiness }
+        let mut trial = Self { world, chance, services, stickiness };
+        if trial.chance.u8(..3) == 0 {
+            trial.lose_an_agent();
+        }
+        trial
+    }
+
+    /// An older problem, which `--wait` must not blame on a change: a probe finds no agent on a node.
+    fn lose_an_agent(&mut self) {
+        let primitive = self.services[0].primitives().remove(0);
+        let Some(node) = self.world.nodes().find(|node| !self.world.active(&primitive).contains(node)) else { return };
+        self.world.fault(node, &primitive, "monitor", Fault::Exits(5));
+        self.world.change(1, resource_change(&primitive, ResourceChange::Cleanup { node: Some(name(node)) }));
+        self.settle();
+        self.world.mend();
     }
 
     /// A change, and the services after it.

@@ -136,7 +136,7 @@ fn is_on(resource: &ResourceStatus, node: &str) -> bool {
 }
 
 /// Whether the target role `Stopped` is set for a resource, for a member, for what it belongs to, or as the default.
-fn is_told_to_stop<E>(sections: Sections<'_, E>, resource: &str) -> Result<bool, E> {
+pub(super) fn is_told_to_stop<E>(sections: Sections<'_, E>, resource: &str) -> Result<bool, E> {
     let configuration = sections("configuration")?;
     let Ok(configuration) = roxmltree::Document::parse(&configuration) else { return Ok(false) };
     let named = |name: &'static str| configuration.descendants().filter(move |element| element.has_tag_name(name));

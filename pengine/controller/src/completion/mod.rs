@@ -5,10 +5,10 @@ mod goal;
 use std::collections::BTreeSet;
 
 use pengine::record::is_instance;
-use pengine_control::{Change, ClusterStatus, Failure, Forecast, Problem, ProblemKind, ResourceChange};
+use pengine_control::{Change, ClusterStatus, Failure, Forecast, Problem, ProblemKind, ResourceChange, StepKind};
 
 use crate::core::base_name;
-use goal::{missed_goal, primitives_of};
+use goal::{is_told_to_stop, missed_goal, primitives_of};
 
 /// Reads a section of the present CIB.
 pub type Sections<'s, E> = &'s mut dyn FnMut(&str) -> Result<String, E>;
@@ -23,6 +23,8 @@ pub struct Expectation {
     old_failures: Vec<Failure>,
     /// The resources and nodes in the forecast. Without a forecast, all may be concerned.
     concerned: Option<BTreeSet<String>>,
+    /// The primitives that the forecast stops on some node.
+    stopped: Option<BTreeSet<String>>,
 }
 
 /// Why a change is not carried out.
@@ -51,7 +53,11 @@ impl Expectation {
             let steps = forecast.actions.iter().flat_map(|step| step.resource.iter().chain([&step.node]).chain(&step.target));
             steps.chain(forecast.problems.iter().map(|problem| &problem.subject)).map(|name| base_name(name).to_owned()).collect()
         });
-        Self { change, old_failures: before.failures.clone(), before, problems, concerned }
+        let stopped = forecast.map(|forecast| {
+            let stops = forecast.actions.iter().filter(|step| step.action == StepKind::Stop);
+            stops.filter_map(|step| Some(base_name(step.resource.as_ref()?).to_owned())).collect()
+        });
+        Self { change, old_failures: before.failures.clone(), before, problems, concerned, stopped }
     }
 
     /// Notes a state while the cluster is at work. A failure that is cleaned up and occurs again is new.
@@ -69,7 +75,6 @@ impl Expectation {
             Change::Several { changes, .. } => changes.as_slice(),
             change => std::slice::from_ref(change),
         };
-        // A restart or a cleanup has failed if its resource has a problem afterwards, even an old one.
         let (mut restarted, mut cleaned) = (BTreeSet::new(), Vec::new());
         for change in changes {
             match change {
@@ -91,16 +96,23 @@ impl Expectation {
         if !failures.is_empty() {
             return Ok(Judgement { miss: Some(Miss::Failures(failures)), warnings: Vec::new() });
         }
+        // A restart has failed if an old problem keeps each instance where it is.
+        restarted.retain(|primitive| self.stopped.as_ref().is_none_or(|stopped| !stopped.contains(primitive)));
         let is_due = |problem: &&Problem| match cleaned.iter().find(|(resource, _)| is_instance(&problem.subject, resource)) {
             _ if problem.kind == ProblemKind::BlockedResource && restarted.contains(base_name(&problem.subject)) => true,
             Some(_) if problem.kind == ProblemKind::Other => false,
-            Some((resource, node)) => {
-                !(has_failed_only_elsewhere(status, resource, node.as_deref()) && self.problems.contains(problem))
-            }
+            Some((resource, node)) => !self.is_old(problem) || outlasts_cleanup(status, problem, resource, node.as_deref()),
             None => self.is_due_to_change(problem) && (is_concerned(&problem.subject) || self.is_warning(problem, status)),
         };
-        let (warnings, faults): (Vec<Problem>, Vec<Problem>) =
+        let (warnings, mut faults): (Vec<Problem>, Vec<Problem>) =
             problems.iter().filter(is_due).cloned().partition(|problem| self.is_warning(problem, status));
+        // The status shows an old probe that found no agent only once the resource is stopped.
+        while let Some(Problem { kind: ProblemKind::NotInstalled, subject, .. }) = faults.first()
+            && self.ran(subject)
+            && is_told_to_stop(sections, subject)?
+        {
+            faults.remove(0);
+        }
         let mut miss = faults
             .first()
             .map(|Problem { text, cause, .. }| if cause.is_empty() { text.clone() } else { format!("{text}: {cause}") });
@@ -120,7 +132,21 @@ impl Expectation {
             ProblemKind::StoppedResource => matches!(self.change, Change::Cib(_)),
             _ => true,
         };
-        is_relevant && !self.problems.contains(problem)
+        is_relevant && !self.is_old(problem)
+    }
+
+    /// Whether a problem was there before the change. Its cause and its remedy may read otherwise by now.
+    fn is_old(&self, problem: &Problem) -> bool {
+        self.problems.iter().any(|old| match (old.kind, problem.kind) {
+            _ if old.subject != problem.subject => false,
+            // One takes the place of the other when a failure repeats.
+            (ProblemKind::FailedResource | ProblemKind::RepeatedActions, ProblemKind::RepeatedActions) => true,
+            (before, now) => before == now && old.text == problem.text,
+        })
+    }
+
+    fn ran(&self, primitive: &str) -> bool {
+        self.before.resources.iter().any(|at| at.role != "Stopped" && is_instance(&at.id, primitive))
     }
 
     /// Whether a problem doesn't keep the cluster from carrying a change out. An unknown one of a newer daemon may.
@@ -139,8 +165,20 @@ impl Expectation {
     }
 }
 
-/// A cleanup on one node leaves the failures on other nodes.
-fn has_failed_only_elsewhere(status: &ClusterStatus, resource: &str, node: Option<&str>) -> bool {
+/// Whether a cleanup should have ended an old problem. It ends no ban or maintenance, and leaves the failures on other nodes.
+fn outlasts_cleanup(status: &ClusterStatus, problem: &Problem, resource: &str, node: Option<&str>) -> bool {
+    let is_meant = |at: &str| node.is_none_or(|node| at.eq_ignore_ascii_case(node));
     let mut failures = status.failures.iter().filter(|failure| is_instance(&failure.resource, resource)).peekable();
-    node.is_some_and(|node| failures.peek().is_some() && failures.all(|at| !at.node.eq_ignore_ascii_case(node)))
+    let has_failed_only_elsewhere = failures.peek().is_some() && !failures.any(|failure| is_meant(&failure.node));
+    match problem.kind {
+        ProblemKind::StoppedResource => false,
+        ProblemKind::BlockedResource => status
+            .resources
+            .iter()
+            .any(|at| at.blocked && is_instance(&at.id, resource) && at.node.as_deref().is_none_or(is_meant)),
+        _ => !has_failed_only_elsewhere,
+    }
 }
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,76 @@
+use std::convert::Infallible;
+
+use pengine_control::{ResourceStatus, Step};
+
+use super::*;
+
+fn problem(kind: ProblemKind, text: &str, remedy: &str) -> Problem {
+    Problem { kind, subject: "web".to_owned(), text: text.to_owned(), cause: String::new(), remedy: remedy.to_owned() }
+}
+
+/// Instances of `web`: the role, the node, and whether a failure blocks it.
+fn status(instances: &[(&str, &str, bool)]) -> ClusterStatus {
+    let instance = |&(role, node, blocked): &(&str, &str, bool)| ResourceStatus {
+        id: "web".to_owned(),
+        agent: "ocf:heartbeat:apache".to_owned(),
+        role: role.to_owned(),
+        node: (role != "Stopped").then(|| node.to_owned()),
+        managed: !blocked,
+        failed: blocked,
+        blocked,
+        pending: None,
+    };
+    ClusterStatus { resources: instances.iter().map(instance).collect(), ..ClusterStatus::default() }
+}
+
+type State = (ClusterStatus, Vec<Problem>);
+
+fn is_carried_out(change: ResourceChange, steps: Vec<Step>, before: State, after: State) -> bool {
+    let role = if change == ResourceChange::Stop { "Stopped" } else { "Started" };
+    let meta = format!(r#"<meta_attributes><nvpair name="target-role" value="{role}"/></meta_attributes>"#);
+    let mut sections = |_: &str| Ok::<_, Infallible>(format!(r#"<resources><primitive id="web">{meta}</primitive></resources>"#));
+    let forecast = Forecast::new(steps, after.1.clone(), Vec::new());
+    let change = Change::Resource { resource: "web".to_owned(), change };
+    let Ok(judgement) = Expectation::new(change, before.0, before.1, Some(&forecast)).judge(&after.0, &after.1, &mut sections);
+    judgement.miss.is_none()
+}
+
+#[test]
+fn a_stop_succeeds_although_an_old_probe_found_no_agent() {
+    let missing = || vec![problem(ProblemKind::NotInstalled, "web can't run on bob", "")];
+    let (runs, stopped) = (status(&[("Started", "alice", false)]), status(&[("Stopped", "", false)]));
+    assert!(is_carried_out(ResourceChange::Stop, vec![], (runs, vec![]), (stopped.clone(), missing())));
+    assert!(!is_carried_out(ResourceChange::Clear { node: None }, vec![], (stopped.clone(), vec![]), (stopped, missing())));
+}
+
+#[test]
+fn an_old_problem_stays_old_when_its_words_change() {
+    let state = |kind, text, remedy| (status(&[("Started", "alice", false)]), vec![problem(kind, text, remedy)]);
+    let clear = |before, after| is_carried_out(ResourceChange::Clear { node: None }, vec![], before, after);
+    let blocked = |text, remedy| state(ProblemKind::BlockedResource, text, remedy);
+    assert!(clear(blocked("web should restart", "manage db"), blocked("web should restart", "manage log")));
+    assert!(!clear(blocked("web should restart", "manage db"), blocked("web should move", "manage db")));
+    assert!(clear(state(ProblemKind::FailedResource, "web failed", ""), state(ProblemKind::RepeatedActions, "again", "")));
+}
+
+#[test]
+fn a_cleanup_has_to_end_only_what_failures_cause() {
+    let cleanup = |node: Option<&str>, instance, kind| {
+        let state = || (status(&[instance]), vec![problem(kind, "as before", "")]);
+        is_carried_out(ResourceChange::Cleanup { node: node.map(str::to_owned) }, vec![], state(), state())
+    };
+    assert!(cleanup(None, ("Stopped", "", false), ProblemKind::StoppedResource));
+    assert!(cleanup(None, ("Started", "alice", false), ProblemKind::BlockedResource));
+    assert!(cleanup(Some("bob"), ("Started", "alice", true), ProblemKind::BlockedResource));
+    assert!(!cleanup(None, ("Started", "alice", true), ProblemKind::BlockedResource));
+    assert!(!cleanup(None, ("Stopped", "", false), ProblemKind::NotInstalled));
+}
+
+#[test]
+fn a_restart_of_one_instance_succeeds_beside_a_blocked_one() {
+    let blocked = problem(ProblemKind::BlockedResource, "web is left alone", "");
+    let state = || (status(&[("Started", "alice", false), ("Started", "bob", true)]), vec![blocked.clone()]);
+    let stop = Step::new(StepKind::Stop, Some("web"), "alice");
+    assert!(is_carried_out(ResourceChange::Restart, vec![stop], state(), state()));
+    assert!(!is_carried_out(ResourceChange::Restart, vec![], state(), state()));
+}
