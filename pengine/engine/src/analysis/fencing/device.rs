@@ -70,10 +70,4 @@ impl Device {
     pub(super) fn called_by(&self, caller: usize) -> Option<&Targets> {
         self.variants.iter().find(|variant| variant.callers.binary_search(&caller).is_ok()).map(|variant| &variant.targets)
     }
-
-    /// Whether another node can fence a target with it. A lost target calls nothing itself.
-    pub(super) fn can_fence(&self, target: &str, position: usize) -> bool {
-        let has_other_caller = |variant: &&Variant| variant.callers.iter().any(|&caller| caller != position);
-        self.variants.iter().filter(has_other_caller).any(|variant| variant.targets.may_serve(target))
-    }
 }

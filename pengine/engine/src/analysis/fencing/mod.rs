@@ -145,20 +145,29 @@ impl FenceSetup {
     /// The cluster nodes that the others can't fence, even if all of them are there and each agent succeeds.
     pub fn unfenceable_nodes(&self) -> impl Iterator<Item = &str> {
         let needs_fencing = self.is_enabled && self.members.len() > 1;
-        let members = self.members.iter().map(String::as_str).enumerate();
-        members.filter(move |&(position, name)| needs_fencing && !self.can_fence(name, position)).map(|(_, name)| name)
+        let members = || self.members.iter().map(String::as_str);
+        // A lost target calls nothing itself.
+        let others = move |target: &str| members().filter(|&node| node != target).collect::<Vec<_>>();
+        members().filter(move |target| needs_fencing && !self.can_be_fenced_by(target, &others(target)))
     }
 
-    fn can_fence(&self, target: &str, position: usize) -> bool {
+    /// Whether some nodes can fence a target, if each agent succeeds.
+    pub(crate) fn can_be_fenced_by(&self, target: &str, callers: &[&str]) -> bool {
         // A node that ignores quorum goes on feeding its watchdog (STON-12).
         let resets = self.has_watchdog_timeout && !self.ignores_quorum && self.watchdog_covers(target);
-        let works = |id: &String| {
-            if self.is_watchdog(id) {
-                resets
-            } else {
-                self.devices.get(id).is_some_and(|device| device.can_fence(target, position))
-            }
-        };
+        let works = |id: &String| if self.is_watchdog(id) { resets } else { self.can_be_called_by(id, target, callers) };
         self.ways(target).iter().any(|way| way.iter().all(works)) || resets && self.falls_back_on_watchdog(target)
+    }
+
+    /// Whether one of some nodes can call a device for a target.
+    pub(crate) fn can_be_called_by(&self, id: &str, target: &str, callers: &[&str]) -> bool {
+        let Some(device) = self.devices.get(id) else { return false };
+        let mut positions = callers.iter().filter_map(|caller| self.positions.get(&caller.to_ascii_lowercase()));
+        positions.any(|&caller| device.called_by(caller).is_some_and(|targets| targets.may_serve(target)))
+    }
+
+    /// Whether the cluster relies on a node's watchdog, because no device serves the node.
+    pub(crate) fn has_only_watchdog(&self, target: &str) -> bool {
+        self.has_watchdog_timeout && self.candidates(target).next().is_none()
     }
 }
