@@ -1,12 +1,12 @@
 //! Compares the answers to common questions with their files.
 //!
-//! `answers/NAME.xml` is a cluster in which somebody wonders about something. Its first comment has the question and the resource, as in
+//! `answers/NAME.xml` is a cluster in which somebody wonders about something. Its first comment has the question and the resource or node, as in
 //! `<!-- web: Why does nothing start? -->`. `answers/NAME.txt` has the output of `pengine explain` for that resource.
 
 use std::fs;
 use std::path::Path;
 
-use pengine::explain::diagnose;
+use pengine::explain::{diagnose, diagnose_node};
 use pengine::simulate::EffectiveTime;
 use pengine::{Cib, Settings};
 use pengine_testing::expected::compare_with_file;
@@ -32,5 +32,7 @@ fn compare(path: &Path) -> Result<(), Failed> {
     let question = text.split_once("<!-- ").and_then(|(_, rest)| rest.split_once(':')).ok_or("the file has no question")?;
     let cib = Cib::parse(text.as_str())?;
     let settings = Settings { now: EffectiveTime::of(&cib, None, REAL_NOW).now, ..Settings::default() };
-    Ok(compare_with_file(&path.with_extension("txt"), &diagnose(&cib, &settings, question.0, None)?.to_text())?)
+    let text = diagnose(&cib, &settings, question.0, None).map(|answer| answer.to_text());
+    let text = text.or_else(|_| diagnose_node(&cib, &settings, question.0).map(|answer| answer.to_text()))?;
+    Ok(compare_with_file(&path.with_extension("txt"), &text)?)
 }

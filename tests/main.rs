@@ -6,6 +6,7 @@ extern crate pengine_testing;
 
 mod answers;
 mod audits;
+mod causes;
 mod conformance;
 mod crm_language;
 mod explanations;

@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::Args;
-use pengine::explain::{Unknown, diagnose, explain_action, explain_difference};
+use clap::{Args, ValueEnum};
+use pengine::explain::{Tool, Unknown, diagnose, diagnose_node, explain_action, explain_difference};
 
 use super::answer::{self, Format, answer_text};
 use super::input::{InputArgs, Source};
@@ -16,7 +16,9 @@ Examples:
     pengine explain web
   The same for a file:
     pengine explain web cib.xml
-  Why is it not on n2?
+  Why is the node n1 fenced?
+    pengine explain n1 cib.xml
+  Why is web not on n2?
     pengine explain web cib.xml --node n2
   Why is a start of web planned, or why not?
     pengine explain --action web_start_0 cib.xml
@@ -26,11 +28,11 @@ Examples:
 Exit status: 0 if there is an answer, 64 for wrong usage, 65 if a file can't be read, 74 if the output can't be written,
 78 if a file is not a usable CIB, 105 if there is no such resource, node or action.";
 
-/// Explain where a resource runs, how its scores add up, and what would move it
+/// Explain what happens to a resource or a node, why, and what helps
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub struct ExplainArgs {
-    /// The resource to explain; leave it out with --action, and with --diff to explain all differences
+    /// The resource or node to explain; leave it out with --action, and with --diff to explain all differences
     #[arg(required_unless_present_any = ["action", "diff"])]
     resource: Option<String>,
     #[command(flatten)]
@@ -47,9 +49,29 @@ pub struct ExplainArgs {
     /// Use this time instead of the CIB's time or the clock
     #[arg(short = 't', long, value_name = "DATETIME", allow_hyphen_values = true)]
     set_datetime: Option<String>,
+    /// The program to suggest commands for [default: the one that fits the cluster]
+    #[arg(long, value_name = "PROGRAM")]
+    commands_for: Option<Program>,
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     output_as: Format,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum Program {
+    Pengine,
+    Pcs,
+    Crm,
+}
+
+impl From<Program> for Tool {
+    fn from(program: Program) -> Self {
+        match program {
+            Program::Pengine => Self::Pengine,
+            Program::Pcs => Self::Pcs,
+            Program::Crm => Self::Crm,
+        }
+    }
 }
 
 /// Prints an explanation. Returns the exit status.
@@ -66,7 +88,22 @@ pub(super) fn run(args: &ExplainArgs, socket: &SocketArg) -> Result<u8, CommandE
         }
         (None, Some(action), _) => answer_text!(format, explain_action(&cib, &settings, action, node).map_err(not_found)?),
         (None, None, resource) => {
-            answer_text!(format, diagnose(&cib, &settings, resource.unwrap_or_default(), node).map_err(not_found)?)
+            let (name, tool) = (resource.unwrap_or_default(), args.commands_for.map_or_else(|| Tool::of(&cib), Tool::from));
+            match diagnose(&cib, &settings, name, node) {
+                Err(Unknown::Resource(_)) if node.is_none() => {
+                    let unknown = |_| {
+                        CommandError::new(status::CANNOT_CREATE, format_args!("there is no resource '{name}', and no such node"))
+                    };
+                    let mut diagnosis = diagnose_node(&cib, &settings, name).map_err(unknown)?;
+                    diagnosis.tool = tool;
+                    answer_text!(format, diagnosis)
+                }
+                diagnosis => {
+                    let mut diagnosis = diagnosis.map_err(not_found)?;
+                    diagnosis.tool = tool;
+                    answer_text!(format, diagnosis)
+                }
+            }
         }
     };
     answer::write(text)?;

@@ -10,9 +10,7 @@ use crate::model::{
 
 /// Returns the settings of a resource's operation. `task` is the task of the first request for the action (ACT-16).
 pub fn operation_settings(run: &mut SchedulerState<'_>, resource: ResourceId, key: ActionKey, task: Task) -> OperationId {
-    // The failure response of these resources depends on more than their definition.
-    let is_individual = run[resource].is_connection || run[resource].launcher.is_some();
-    let place = OperationKey { definition: run[resource].xml, resource: is_individual.then_some(resource), key, task };
+    let place = operation_key(run, resource, key, task);
     if let Some(known) = run.plan.operations.find(&place) {
         return known;
     }
@@ -23,6 +21,23 @@ pub fn operation_settings(run: &mut SchedulerState<'_>, resource: ResourceId, ke
         run.cluster.recheck_at(time);
     }
     run.plan.operations.add(place, operation)
+}
+
+/// Returns the same settings if the run has needed them.
+#[must_use]
+pub fn known_operation_settings(
+    run: &SchedulerState<'_>,
+    resource: ResourceId,
+    key: ActionKey,
+    task: Task,
+) -> Option<OperationId> {
+    run.plan.operations.find(&operation_key(run, resource, key, task))
+}
+
+fn operation_key(run: &SchedulerState<'_>, resource: ResourceId, key: ActionKey, task: Task) -> OperationKey {
+    // The failure response of these resources depends on more than their definition.
+    let is_individual = run[resource].is_connection || run[resource].launcher.is_some();
+    OperationKey { definition: run[resource].xml, resource: is_individual.then_some(resource), key, task }
 }
 
 /// Applies the parameter `pcmk_monitor_timeout` of a fencing device to its start and probe (CIB-128).

@@ -13,10 +13,14 @@ use crate::model::{DigestCache, NodeId, ResourceId};
 pub struct HistoryNotes<'c> {
     /// Failed operations in the order they were found (HIST-76).
     pub failed: Vec<FailedOperation>,
+    /// The same on nodes that are offline, if the run keeps causes. Outputs don't list these.
+    pub failed_offline: Vec<FailedOperation>,
     /// Resources whose history will mean something else when their failure timeout is over.
     pub expiring: Vec<ResourceId>,
     /// Expired failed monitors. They are rescheduled as if their parameters had changed (HIST-36).
     pub forced_restart_digest: FxHashSet<ElementId>,
+    /// The active resources whose parameters differ from those of an entry, if the run keeps causes.
+    pub changed_parameters: FxHashMap<ResourceId, ElementId>,
     /// Parameter checks that must wait until containers have nodes (HIST-90).
     pub deferred_checks: Vec<DeferredCheck>,
     /// Bundle containers that have to stop, in the order they were found (HIST-56).

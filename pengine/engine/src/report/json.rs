@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use crate::analysis::audit::AuditReport;
-use crate::analysis::explain::{ActionReport, ClusterDifference, Diagnosis, Explanation};
+use crate::analysis::explain::{ActionReport, ClusterDifference, Diagnosis, Explanation, NodeDiagnosis};
 
 use super::agent::AgentPage;
 use super::document::SimulationReport;
@@ -34,6 +34,7 @@ to_json! {
     SimulationReport, "simulate";
     Explanation, "explain";
     Diagnosis, "explain";
+    NodeDiagnosis, "explain";
     ActionReport, "explain";
     ClusterDifference, "explain";
     AuditReport, "audit";

@@ -284,7 +284,7 @@ impl ExplainContext<'_, '_> {
     }
 
     /// The reason for what happens to an action, and the action that caused it.
-    fn why(&self, id: ActionId) -> ActionStep {
+    pub(super) fn why(&self, id: ActionId) -> ActionStep {
         let action = &self.run[id];
         if let Some(reason) = action.reason.as_ref().filter(|reason| is_current(reason, action.runnable, action.optional)) {
             return self.reason_of_plan(reason, action.task);

@@ -1,13 +1,19 @@
 //! A finished run, with the lookups that explanations need.
 
+use std::cell::OnceCell;
+
 use rustc_hash::FxHashMap;
 
-use crate::cib::Score;
-use crate::model::{AssignStep, Contribution, Kind, NodeId, ResourceId, SchedulerState, Settings, ShownSheet};
+use crate::analysis::held_primaries::Hold;
+use crate::cib::{ElementRef, Score};
+use crate::model::{
+    ActionId, AssignStep, Cause, Contribution, FailedOperation, Kind, NodeId, ResourceId, SchedulerState, Settings, ShownSheet,
+};
 use crate::plan::selection::inputs::Selection;
 use crate::schedule::Schedule;
 
 use super::ContributionNote;
+use super::index::Index;
 
 /// The name that an explanation was asked for doesn't exist.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -43,7 +49,10 @@ pub(super) fn with_causes(settings: &Settings) -> Settings {
 pub(super) struct ExplainContext<'s, 'c> {
     pub run: &'s SchedulerState<'c>,
     pub selection: &'s Selection,
-    sheets: FxHashMap<ResourceId, &'s ShownSheet>,
+    /// The primaries that the controller holds, with a change that is only in the document for this plan.
+    pub holds: &'s [Hold],
+    pub sheets: FxHashMap<ResourceId, &'s ShownSheet>,
+    pub index: OnceCell<Index<'s>>,
 }
 
 impl<'s, 'c> ExplainContext<'s, 'c> {
@@ -56,7 +65,43 @@ impl<'s, 'c> ExplainContext<'s, 'c> {
                 sheets.insert(shown.resource, shown);
             }
         }
-        Self { run, selection: &schedule.selection, sheets }
+        Self { run, selection: &schedule.selection, holds: &[], sheets, index: OnceCell::new() }
+    }
+
+    fn index(&self) -> &Index<'s> {
+        self.index.get_or_init(|| Index::of(self.run))
+    }
+
+    /// The element of a resource or template.
+    pub fn definition(&self, id: &str) -> Option<ElementRef<'s>> {
+        self.index().resources.get(id).copied()
+    }
+
+    /// A constraint, by its id or that of its rule or set.
+    pub fn constraint(&self, id: &str) -> Option<ElementRef<'s>> {
+        self.index().constraints.get(id).copied()
+    }
+
+    /// The id that the author gave to a constraint. Those of its rules and sets are mostly generated.
+    pub fn constraint_id(&self, id: &str) -> String {
+        self.constraint(id).and_then(ElementRef::id).unwrap_or(id).to_owned()
+    }
+
+    /// The order constraints that name a resource.
+    pub fn orders_of(&self, name: &str) -> &[ElementRef<'s>] {
+        self.index().orders.get(name).map_or(&[], Vec::as_slice)
+    }
+
+    /// The failed operations of a primitive. Instances of an anonymous clone share theirs.
+    pub fn failed_operations(&self, leaf: ResourceId) -> impl Iterator<Item = &'s FailedOperation> {
+        let all = self.index().failures.get(self.run[leaf].xml_id.as_str()).into_iter().flatten().copied();
+        all.filter(move |failed| failed.resource == leaf || !self.run[leaf].unique)
+    }
+
+    /// The action that fences a node, if there is one.
+    pub fn fencing_of(&self, node: NodeId) -> Option<ActionId> {
+        let action = if self.run.cluster.is_guest(node) { "off" } else { &self.run.cluster.options.fencing_action };
+        self.run.plan.by_name.get(&format!("stonith-{}-{action}", self.run[node].name)).copied()
     }
 
     /// Finds a resource by its id. The configured id of a cloned resource finds the clone.
@@ -114,7 +159,12 @@ impl<'s, 'c> ExplainContext<'s, 'c> {
 
     /// Describes a contribution with names in place of internal ids.
     pub fn note(&self, contribution: Contribution) -> ContributionNote {
-        ContributionNote::of(&self.run.cluster, contribution)
+        let note = ContributionNote::of(&self.run.cluster, contribution);
+        let is_of_set = matches!(contribution.cause, Cause::Colocation { .. });
+        ContributionNote {
+            id: note.id.as_deref().map(|id| if is_of_set { self.constraint_id(id) } else { id.to_owned() }),
+            ..note
+        }
     }
 
     /// The node that a resource is active on.

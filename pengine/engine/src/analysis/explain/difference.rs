@@ -107,8 +107,8 @@ struct ContextPair<'s, 'c> {
     second: ExplainContext<'s, 'c>,
 }
 
-impl ContextPair<'_, '_> {
-    fn both(&self) -> [&ExplainContext<'_, '_>; 2] {
+impl<'s, 'c> ContextPair<'s, 'c> {
+    fn both(&self) -> [&ExplainContext<'s, 'c>; 2] {
         [&self.first, &self.second]
     }
 

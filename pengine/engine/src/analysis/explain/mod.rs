@@ -11,6 +11,7 @@ mod change_search;
 mod context;
 mod diagnosis;
 mod difference;
+mod index;
 mod placement;
 mod resource;
 mod sheet;
@@ -22,6 +23,9 @@ pub use context::{NodeCondition, Unknown};
 pub use diagnosis::{
     Answer, AttributeTest, Bond, Companion, Condition, Dependency, Diagnosis, FailureNote, Hint, LaterAction, LocationNote,
     MainCause, Measure, NodeObstacle, Obstacle, PromotionNote, Remedy, SettingNote, SettingPlace, diagnose,
+};
+pub use diagnosis::{
+    Chain, DeviceObstacle, Effect, Fact, NodeDiagnosis, NodeEvent, Reach, Rule, Subject, Tool, Wait, chains, diagnose_node,
 };
 pub(crate) use diagnosis::{Doubt, Doubts};
 pub use difference::{ActionNote, ClusterDifference, NodeDifference, ResourceDifference, ScoreDifference, explain_difference};

@@ -137,7 +137,7 @@ impl ContributionNote {
 }
 
 impl Relation {
-    fn between(cluster: &Cluster, via: ColocationId, other: ResourceId) -> Self {
+    pub(super) fn between(cluster: &Cluster, via: ColocationId, other: ResourceId) -> Self {
         let colocation = &cluster[via];
         match cluster.ancestry(other).any(|at| at == colocation.primary) {
             true if colocation.score.is_negative() => Self::Apart,

@@ -18,7 +18,6 @@ pub(crate) use last_entry::LAST_ENTRY;
 #[doc(hidden)]
 pub use last_entry::{has_failed_stop, last_entry};
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
-#[cfg(feature = "configure")]
 pub(crate) use section::OUTDATED;
 pub use section::{AgentName, StateError, StatusSection};
 pub use tickets::{TicketStates, known_tickets, ticket_states};

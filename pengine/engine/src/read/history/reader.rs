@@ -150,9 +150,12 @@ impl<'c> HistoryReader<'_, 'c> {
 
     /// Adds an entry to the list of failed operations (HIST-76).
     pub fn record_failure(&mut self, entry: &HistoryEntry<'c>) {
-        let Some(key) = entry.key().filter(|_| self.run[self.node].online) else { return };
+        let is_online = self.run[self.node].online;
+        let Some(key) = entry.key().filter(|_| is_online || self.run.settings.keep_causes) else { return };
         let history = &mut self.run.history;
-        if history.caches.failed_keys.insert((self.node, key)) {
+        if !is_online {
+            history.failed_offline.push(FailedOperation { entry: entry.element, node: self.node, resource: self.id });
+        } else if history.caches.failed_keys.insert((self.node, key)) {
             history.failed.push(FailedOperation { entry: entry.element, node: self.node, resource: self.id });
         }
     }

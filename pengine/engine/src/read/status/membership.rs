@@ -138,7 +138,7 @@ fn status_without_fencing(run: &SchedulerState<'_>, node: NodeId, membership: &M
 }
 
 /// Whether the node attribute `terminate` requests fencing (STATE-39).
-fn is_termination_requested(run: &SchedulerState<'_>, node: NodeId) -> bool {
+pub fn is_termination_requested(run: &SchedulerState<'_>, node: NodeId) -> bool {
     run[node]
         .attribute("terminate")
         .is_some_and(|text| parse_bool(text).unwrap_or_else(|| leading_integer(text).is_some_and(|number| number.value > 0)))

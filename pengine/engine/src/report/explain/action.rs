@@ -33,9 +33,12 @@ impl ActionReport {
     }
 }
 
-/// An action, with its causes below it.
-pub(super) fn action_item(action: &ActionExplanation) -> Item {
+/// An action, with or without its causes.
+pub(super) fn action_item(action: &ActionExplanation, with_causes: bool) -> Item {
     let verdict = verdict_text(&action.action, action.node.as_deref(), action.verdict);
+    if !with_causes {
+        return verdict.into();
+    }
     let (first, others) = action.causes.split_first().map_or((None, &[][..]), |(first, others)| (Some(first), others));
     let text = match first {
         Some(first) => format!("{verdict}: {}", reason_text(&first.reason)),

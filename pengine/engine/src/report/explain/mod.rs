@@ -1,8 +1,14 @@
 //! Shows explanations as text.
 
 mod action;
+mod advice;
+mod cause;
+mod chain;
+mod commands;
 mod diagnosis;
 mod difference;
+mod facts;
+mod node;
 mod placement;
 mod remedy;
 mod resource;

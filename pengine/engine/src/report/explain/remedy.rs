@@ -2,19 +2,17 @@
 
 use crate::analysis::explain::{
     Answer, Bond, Change, Condition, LocationNote, MainCause, Measure, NodeCondition, NodeObstacle, Obstacle, Part,
-    PromotionNote, Remedy,
+    PromotionNote, Remedy, Tool,
 };
-use crate::base::shell::pengine_command;
 use crate::cib::Score;
 use crate::report::passage::Item;
 
+use super::commands::{command, list_devices, refresh, set_attribute};
+use super::facts::DRBD_CONSTRAINT;
 use super::words::{change_text, place_text};
 
-/// How the ids of constraints begin that DRBD's handler makes when it loses the other node.
-pub(super) const DRBD_CONSTRAINT: &str = "drbd-fence-by-handler";
-
 /// Advice that can't be tried.
-pub(super) fn general_advice(answer: &Answer) -> Option<String> {
+pub(super) fn general_advice(answer: &Answer, tool: Tool) -> Option<String> {
     match &answer.cause {
         MainCause::TargetRole { .. } => answer.path.iter().find_map(|at| match &at.by {
             Bond::Group { id } => Some(format!(
@@ -24,12 +22,12 @@ pub(super) fn general_advice(answer: &Answer) -> Option<String> {
             _ => None,
         }),
         MainCause::ActiveOnSeveral { resource, nodes } => Some(format!(
-            "stop {resource} by hand on all but one of {}, then: pengine resource refresh {resource}",
-            nodes.join(", ")
+            "stop {resource} by hand on all but one of {}, then: {}",
+            nodes.join(", "), refresh(tool, resource)
         )),
-        MainCause::NoFenceDevice => Some("add a fence device; 'pengine agent list' shows the agents".to_owned()),
+        MainCause::NoFenceDevice => Some(format!("add a fence device; '{}' shows the agents", list_devices(tool))),
         MainCause::NotPromoted { nodes, .. } => promotion_advice(nodes),
-        MainCause::KeptOff { nodes, .. } => nodes.iter().find_map(obstacle_advice),
+        MainCause::KeptOff { nodes, .. } => nodes.iter().find_map(|at| obstacle_advice(at, tool)),
         _ => None,
     }
 }
@@ -50,7 +48,7 @@ fn promotion_advice(nodes: &[PromotionNote]) -> Option<String> {
     })
 }
 
-fn obstacle_advice(at: &NodeObstacle) -> Option<String> {
+fn obstacle_advice(at: &NodeObstacle, tool: Tool) -> Option<String> {
     match &at.obstacle {
         Obstacle::Failed { failure: Some(failure), .. } if failure.is_fatal => Some(
             "for the next time: with the meta-attribute failure-timeout the cluster forgets failures by itself, and with \
@@ -65,7 +63,7 @@ fn obstacle_advice(at: &NodeObstacle) -> Option<String> {
                     "find out why nothing sets the node attribute {missing}: a resource such as ocf:pacemaker:ping has to do that, or \
                      {id} has the wrong name"
                 ),
-                false => format!("set the node attribute where it is right: pengine node attribute set {node} {missing} VALUE"),
+                false => format!("set the node attribute where it is right: {}", set_attribute(tool, node, missing)),
             })
         }
         _ => None,
@@ -76,9 +74,9 @@ fn obstacle_advice(at: &NodeObstacle) -> Option<String> {
 const KEEPS_PLACE: &str = "the cluster looks after it again";
 
 /// Describes a remedy: its condition, the command, and what it does.
-pub(super) fn remedy_item(remedy: &Remedy) -> Item {
+pub(super) fn remedy_item(remedy: &Remedy, tool: Tool) -> Item {
     let condition = remedy.condition.map_or("", condition_text);
-    let instruction = command(&remedy.measure).unwrap_or_else(|| measure_text(&remedy.measure));
+    let instruction = command(tool, &remedy.measure).unwrap_or_else(|| measure_text(&remedy.measure));
     let also = match &remedy.also[..] {
         [] => String::new(),
         [only] => format!("; also {}", next_text(only)),
@@ -121,42 +119,4 @@ fn measure_text(measure: &Measure) -> String {
             format!("setting the promotion score of {resource} on {node} to {score}")
         }
     }
-}
-
-/// The command that does it, if there is one.
-fn command(measure: &Measure) -> Option<String> {
-    Some(match measure {
-        Measure::SetOption { name, value } => pengine_command(&["property", &format!("{name}={value}")]),
-        Measure::SetDefault { name, value } => pengine_command(&["configure", "rsc_defaults", &format!("{name}={value}")]),
-        Measure::SetMeta { resource, name, value } => pengine_command(&["resource", "meta", resource, name, value]),
-        Measure::ActivateTicket { ticket } => pengine_command(&["ticket", "activate", ticket]),
-        Measure::SetPriorities { .. } => return None,
-        Measure::StopChecks { constraint, cleanup: Change::Cleanup { resource, node } } => {
-            let first = pengine_command(&["configure", "set", &format!("{constraint}.resource-discovery"), "never"]);
-            format!("{first}, then {}", pengine_command(&["resource", "cleanup", resource, node]))
-        }
-        Measure::StopChecks { .. } => return None,
-        Measure::SetPromotionScore { resource, node, score } => {
-            let (name, score) = (format!("master-{resource}"), score.to_string());
-            pengine_command(&["node", "attribute", "set", node, &name, &score, "--lifetime", "reboot"])
-        }
-        Measure::Change { change } => match change {
-            Change::Cleanup { resource, node } => pengine_command(&["resource", "cleanup", resource, node]),
-            Change::LeaveStandby { node } => pengine_command(&["node", "online", node]),
-            Change::LeaveMaintenance { node } => pengine_command(&["node", "maintenance", node, "off"]),
-            Change::Manage { resource } => pengine_command(&["resource", "manage", resource]),
-            Change::Start { resource } => pengine_command(&["resource", "start", resource]),
-            Change::Grant { ticket } => pengine_command(&["ticket", "grant", ticket]),
-            Change::Remove { constraint } => pengine_command(&["configure", "delete", constraint]),
-            Change::Prefer { resource, node, score } => pengine_command(&[
-                "configure",
-                "location",
-                &format!("{resource}-on-{node}"),
-                resource,
-                &format!("{score}:"),
-                node,
-            ]),
-            Change::Online { .. } | Change::Quorum | Change::Recover { .. } | Change::Enlarge { .. } => return None,
-        },
-    })
 }

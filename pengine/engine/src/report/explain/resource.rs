@@ -13,22 +13,29 @@ use super::placement::link_text;
 use super::text_of;
 use super::words::{change_text, condition_text, contribution_text, place_text};
 
+/// The parts that can be left out if there is a better answer.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Detail {
+    pub with_causes: bool,
+    pub with_change: bool,
+}
+
 impl Explanation {
     /// The explanation as readable text.
     #[must_use]
     pub fn to_text(&self) -> String {
         let mut passages = vec![Passage::new(PassageKind::Sentence, self.headline(true, &Doubts::new()))];
-        passages.extend(self.details(true, true, &Doubts::new()));
+        passages.extend(self.details(Detail { with_causes: true, with_change: true }, &Doubts::new()));
         text_of(page_of(&passages))
     }
 
-    /// All but the first line. The causes and the smallest change can be left out if there is a better answer.
-    pub(super) fn details(&self, with_causes: bool, with_change: bool, doubts: &Doubts) -> Vec<Passage> {
+    /// All but the first line.
+    pub(super) fn details(&self, Detail { with_causes, with_change }: Detail, doubts: &Doubts) -> Vec<Passage> {
         let lists = [
             Passage::list("It consists of", self.parts.iter().map(|part| self.part_line(part, doubts.get(&part.resource)))),
             Passage::list("Why", self.causes.iter().filter(|_| with_causes).map(link_text)),
             Passage::list("Nodes, best first", self.nodes.iter().map(|node| self.node_item(node))),
-            Passage::list("Actions", self.actions.iter().map(action_item)),
+            Passage::list("Actions", self.actions.iter().map(|action| action_item(action, with_causes))),
             self.smallest_change().filter(|_| with_change),
         ];
         lists.into_iter().flatten().collect()
@@ -47,7 +54,7 @@ impl Explanation {
         };
         let now = match (self.kind, &self.active_on[..]) {
             (ResourceKind::Primitive, nodes) => present_text(self.role, nodes, doubts.get(&self.resource)),
-            (_, []) => "stopped".to_owned(),
+            (_, []) => present_text(Role::Stopped, &[], doubts.values().find(|&doubt| *doubt == Doubt::NotProbed)),
             (_, nodes) => format!("active on {}", nodes.join(", ")),
         };
         let next = if self.kind == ResourceKind::Primitive { format!(", and {}", self.future()) } else { self.future_nodes() };
@@ -79,8 +86,31 @@ impl Explanation {
     fn future_nodes(&self) -> String {
         let stays_up = |part: &&Part| part.next_role != Role::Stopped;
         let nodes: BTreeSet<&String> = self.parts.iter().filter(stays_up).filter_map(|part| part.assigned_to.as_ref()).collect();
-        if !self.can_start() || nodes == self.active_on.iter().collect() {
-            return String::new();
+        if !self.can_start() {
+            let stops =
+                |part: &Part| part.active_on.iter().all(|node| self.has_action(&part.resource, "stop", node, Verdict::Planned));
+            let starts = |part: &Part| {
+                part.assigned_to.iter().any(|node| self.has_action(&part.resource, "start", node, Verdict::Planned))
+            };
+            let ends = !self.active_on.is_empty() && self.parts.iter().all(|part| stops(part) && !starts(part));
+            return if ends { ", and will be stopped".to_owned() } else { String::new() };
+        }
+        if nodes == self.active_on.iter().collect() {
+            let has = |part: &Part, task| {
+                part.assigned_to.iter().any(|node| self.has_action(&part.resource, task, node, Verdict::Planned))
+            };
+            let is_new = |part: &&Part| part.next_role == Role::Promoted && part.role != Role::Promoted;
+            if let Some(node) = self.parts.iter().filter(is_new).find_map(|part| part.assigned_to.as_ref()) {
+                return format!(", and will be promoted on {node}");
+            }
+            if let Some(part) = self.parts.iter().find(|part| part.role == Role::Promoted && part.next_role != Role::Promoted) {
+                return format!(", and will be demoted on {}", part.active_on.join(", "));
+            }
+            return match self.parts.iter().filter(|part| has(part, "stop") && has(part, "start")).count() {
+                0 => String::new(),
+                count if count == self.parts.len() => ", and restarts".to_owned(),
+                _ => ", and restarts in part".to_owned(),
+            };
         }
         let nodes: Vec<&str> = nodes.into_iter().map(String::as_str).collect();
         if nodes.is_empty() {
@@ -146,7 +176,10 @@ impl Explanation {
         let scores = node.contributions.iter().map(|note| format!("{}: {}", note.score, contribution_text(note)));
         let bans = node.bans.iter().filter(|ban| !node.contributions.contains(ban));
         let bans = bans.map(|ban| format!("afterwards {}: {}", ban.score, contribution_text(ban)));
-        Item::Text { text: format!("{}: {}", node.node, facts.join(", ")), below: scores.chain(bans).collect() }
+        let mut below: Vec<String> = scores.chain(bans).collect();
+        // A ban is no stronger for being there twice.
+        below.dedup_by(|one, other| one == other && one.contains("-INFINITY:"));
+        Item::Text { text: format!("{}: {}", node.node, facts.join(", ")), below }
     }
 
     fn smallest_change(&self) -> Option<Passage> {

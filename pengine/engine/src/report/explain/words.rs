@@ -95,3 +95,14 @@ pub(super) fn change_text(change: &Change) -> String {
         Change::Remove { constraint } => format!("deleting the constraint {constraint}"),
     }
 }
+
+/// Joins names as a sentence does. A long list ends in a number.
+pub(super) fn names_text(names: &[impl AsRef<str>]) -> String {
+    const SHOWN: usize = 8;
+    let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
+    match names.split_last() {
+        _ if names.len() > SHOWN + 1 => format!("{} and {} more", names[..SHOWN].join(", "), names.len() - SHOWN),
+        Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
+        _ => names.concat(),
+    }
+}

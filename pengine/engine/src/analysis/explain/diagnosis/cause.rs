@@ -1,5 +1,6 @@
 //! The causes that a diagnosis can name, as values. The module `report` turns them into sentences.
 
+use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::Score;
 use crate::model::Role;
 
@@ -152,6 +153,45 @@ pub enum Bond {
     },
     /// One can start only after the other.
     Order,
+    /// An order constraint.
+    Ordered {
+        /// The constraint.
+        id: String,
+    },
+    /// Both are in one set of a colocation, where each resource depends on the one before it.
+    Set {
+        /// The constraint.
+        id: String,
+        /// The members of the set.
+        members: Vec<String>,
+    },
+    /// A colocation with a positive score below `INFINITY`.
+    Preferred {
+        /// The constraint.
+        id: String,
+    },
+    /// A colocation with a negative score.
+    Apart {
+        /// The constraint.
+        id: String,
+    },
+    /// The other resource is placed by this one, so its preferences count here.
+    Followed {
+        /// The constraint.
+        id: String,
+    },
+    /// The other resource decides about a node that this one uses.
+    Node {
+        /// The node.
+        node: String,
+    },
+    /// Both are parts of a clone or bundle.
+    Parts {
+        /// The clone or bundle.
+        id: String,
+    },
+    /// The other resource changes the load of the nodes.
+    Load,
 }
 
 /// Another resource that changes its place, too, because of a colocation.
@@ -282,6 +322,13 @@ pub struct LocationNote {
     pub depends_on_time: bool,
 }
 
+impl LocationNote {
+    /// Whether the controller has made it for one plan, to keep a primary.
+    pub(crate) fn is_of_controller(&self) -> bool {
+        KeptPrimaries::is_ban(&self.id) || KeptPrimaries::is_of_hold(&self.id)
+    }
+}
+
 /// A node attribute that a rule compares.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
@@ -289,7 +336,7 @@ pub struct LocationNote {
 pub struct AttributeTest {
     /// The attribute.
     pub attribute: String,
-    /// The comparison, such as `lt` or `not_defined`.
+    /// The comparison, such as `lt` or `not_defined`; `score` if the attribute is the score of the rule.
     pub operation: String,
     /// The value in the rule.
     pub value: Option<String>,
@@ -304,8 +351,14 @@ pub struct AttributeTest {
 pub struct FailureNote {
     /// The operation.
     pub operation: String,
-    /// The exit status of the agent.
+    /// Its interval in milliseconds; 0 if it doesn't recur.
+    pub interval_ms: u32,
+    /// The exit status of the agent. It means nothing unless `execution` is 0 or 4.
     pub status: i64,
+    /// The execution status: 0 done, 2 timed out, 4 error, 7 not installed, and so on (HIST-6).
+    pub execution: i64,
+    /// Its configured time limit in milliseconds, if it timed out.
+    pub timeout_ms: Option<u32>,
     /// What the agent gave as its reason.
     pub reason: Option<String>,
     /// When it failed, in seconds since the epoch.
@@ -314,6 +367,26 @@ pub struct FailureNote {
     pub is_fatal: bool,
     /// When the cluster forgets it, in seconds since the epoch.
     pub expires: Option<i64>,
+}
+
+impl FailureNote {
+    pub(crate) fn is_probe(&self) -> bool {
+        self.operation == "monitor" && self.interval_ms == 0
+    }
+
+    /// Whether the agent has ended by itself, so that `status` is its answer.
+    pub(crate) fn has_exit_status(&self) -> bool {
+        matches!(self.execution, 0 | 4)
+    }
+
+    /// Whether the service runs, and only warns.
+    pub(crate) fn is_degraded(&self) -> bool {
+        self.has_exit_status() && matches!(self.status, 190 | 191)
+    }
+
+    pub(super) fn forbids_all_nodes(&self) -> bool {
+        (self.has_exit_status() && self.status == 6) || self.execution == 6
+    }
 }
 
 /// A setting, and where it comes from.
@@ -346,6 +419,22 @@ pub enum SettingPlace {
     },
     /// In the defaults of all resources (`rsc_defaults`).
     Defaults,
+    /// In an operation of the resource.
+    Operation {
+        /// The name of the operation.
+        name: String,
+    },
+    /// In the defaults of all operations (`op_defaults`).
+    OperationDefaults,
+    /// In a constraint.
+    Constraint {
+        /// The constraint.
+        id: String,
+    },
+    /// In the options of the cluster.
+    Options,
+    /// Nowhere: the value is the built-in default.
+    Default,
 }
 
 /// How an instance of a promotable clone does in the choice of those to promote.
@@ -370,6 +459,8 @@ pub struct PromotionNote {
     pub failure: Option<FailureNote>,
     /// A ticket that this site lacks.
     pub ticket: Option<String>,
+    /// What else counts in the sum: the preferences of the clone, and of the resources that follow its primary.
+    pub preferences: Vec<ContributionNote>,
     /// The sum that decides. A negative one can't win.
     pub total: Option<Score>,
 }

@@ -21,12 +21,15 @@ pub(crate) enum Doubt {
 pub(crate) type Doubts = BTreeMap<String, Doubt>;
 
 impl ExplainContext<'_, '_> {
+    /// Whether the input has any history. Without one it is only a configuration, in which nothing runs.
+    pub(super) fn has_state(&self) -> bool {
+        self.run.cib.section("status").is_some_and(|status| status.descendants().any(|entry| entry.name() == "lrm_rsc_op"))
+    }
+
     /// The doubts about the primitives of a resource.
     pub(super) fn doubts(&self, resource: ResourceId) -> Doubts {
         let run = self.run;
-        // Without any history the input is only a configuration, in which nothing runs.
-        let has_state =
-            run.cib.section("status").is_some_and(|status| status.descendants().any(|entry| entry.name() == "lrm_rsc_op"));
+        let has_state = self.has_state();
         let is_probed_later =
             |leaf: ResourceId| run[leaf].actions.iter().any(|&action| run[action].key == ActionKey::once(Task::Monitor));
         let doubt = |leaf: ResourceId| match (&run[leaf].active_on[..], &run[leaf].pending) {

@@ -1,35 +1,44 @@
 //! Facts behind a cause: failed operations, where settings come from, who uses a node's capacity, promotion scores.
 
+use crate::analysis::held_primaries::Hold;
 use crate::analysis::record::remembers_failures;
-use crate::cib::{ElementRef, Score, parse_integer};
-use crate::model::{NodeId, ResourceId, Role, Task, amount};
+use crate::cib::{ElementRef, Score, other_option_name, parse_integer};
+use crate::model::{Cause, FailedOperation, NodeId, ResourceId, Role, Task, amount};
 use crate::place::promotion_score::agent_score;
+use crate::read::history::entry::HistoryEntry;
 
 use super::super::NodeCondition;
 use super::super::context::ExplainContext;
-use super::{AttributeTest, FailureNote, LocationNote, Obstacle, PromotionNote, SettingNote, SettingPlace};
+use super::{AttributeTest, FailureNote, LocationNote, MainCause, Obstacle, PromotionNote, SettingNote, SettingPlace};
+
+/// The execution status of an operation that took too long.
+const TIMED_OUT: i64 = 2;
 
 impl ExplainContext<'_, '_> {
     /// The last failed operation of a resource on a node.
     pub(super) fn last_failure(&self, resource: ResourceId, node: NodeId) -> Option<FailureNote> {
-        let run = self.run;
-        let names: Vec<&str> = run.cluster.leaves(resource).into_iter().map(|leaf| run[leaf].xml_id.as_str()).collect();
-        let same = |id: ResourceId| names.contains(&run[id].xml_id.as_str());
-        let failed = run.history.failed.iter().filter(|at| at.node == node && same(at.resource));
-        let entries = failed.map(|at| run.cib.element(at.entry));
-        let time = |entry: &ElementRef<'_>| entry.attr("last-rc-change").and_then(parse_integer);
-        let entry = entries.max_by_key(time)?;
+        let leaves = self.run.cluster.leaves(resource).into_iter();
+        let failed = leaves.flat_map(|leaf| self.failed_operations(leaf)).filter(|failed| failed.node == node);
+        failed.map(|failed| self.failure_note(failed)).max_by_key(|note| note.at)
+    }
+
+    pub(super) fn failure_note(&self, failed: &FailedOperation) -> FailureNote {
+        let (run, entry) = (self.run, self.run.cib.element(failed.entry));
+        let number = |name: &str| entry.attr(name).and_then(parse_integer);
         let operation = entry.attr("operation").unwrap_or_default().to_owned();
-        let at = time(&entry);
-        let timeout = i64::from(run[resource].failure_timeout_ms / 1000);
-        Some(FailureNote {
+        let (at, execution) = (number("last-rc-change"), number("op-status").unwrap_or_default());
+        let timeout = i64::from(run[failed.resource].failure_timeout_ms / 1000);
+        FailureNote {
             is_fatal: operation == "start" && run.cluster.options.start_failure_is_fatal,
-            status: entry.attr("rc-code").and_then(parse_integer).unwrap_or_default(),
+            interval_ms: HistoryEntry::read(entry).interval_ms(),
+            status: number("rc-code").unwrap_or_default(),
+            timeout_ms: self.failed_settings(failed).filter(|_| execution == TIMED_OUT).map(|settings| settings.timeout_ms),
             reason: entry.attr("exit-reason").filter(|text| !text.is_empty()).map(str::to_owned),
             expires: at.filter(|_| timeout > 0).map(|at| at.saturating_add(timeout)),
+            execution,
             operation,
             at,
-        })
+        }
     }
 
     /// How often a resource failed on a node.
@@ -53,9 +62,33 @@ impl ExplainContext<'_, '_> {
         place.map(|place| SettingNote { name: name.to_owned(), value, place })
     }
 
+    /// The same for a meta-attribute with a default.
+    pub(super) fn setting_or(&self, resource: ResourceId, name: &str, default: &str) -> SettingNote {
+        let value = self.run[resource].meta(name).unwrap_or(default).to_owned();
+        self.setting(resource, name).unwrap_or_else(|| SettingNote { name: name.to_owned(), value, place: SettingPlace::Default })
+    }
+
+    /// A cluster option, under the name that the configuration uses.
+    pub(super) fn option(&self, name: &str) -> SettingNote {
+        let value = self.run.cluster.options.texts.get(name).unwrap_or_default().to_owned();
+        let pairs = self.run.cib.section("crm_config").into_iter().flat_map(ElementRef::descendants);
+        let mut names = pairs.filter(|pair| pair.attr("value") == Some(&value)).filter_map(|pair| pair.attr("name"));
+        match names.find(|&set| set == name || Some(set) == other_option_name(name)) {
+            Some(name) => SettingNote { name: name.to_owned(), value, place: SettingPlace::Options },
+            None => SettingNote { name: name.to_owned(), value, place: SettingPlace::Default },
+        }
+    }
+
+    /// Why the controller leaves a resource alone, if it does.
+    pub(super) fn held(&self, at: ResourceId) -> Option<MainCause> {
+        let resource = self.run[at].xml_id.clone();
+        let Hold { primary, node, dependent, is_blocked, .. } =
+            self.holds.iter().find(|hold| hold.left_alone.contains(&resource))?.clone();
+        Some(MainCause::Held { resource, primary, node, dependent, is_blocked })
+    }
+
     fn place_in(&self, resource: ResourceId, name: &str, value: &str) -> Option<SettingPlace> {
-        let resources = self.run.cib.resources()?;
-        let with_id = |id: &str| resources.descendants().find(|at| at.id() == Some(id) && at.name() != "nvpair");
+        let with_id = |id: &str| self.definition(id);
         let element = with_id(&self.run[resource].xml_id)?;
         if has_setting(element, name, value) {
             return Some(SettingPlace::Resource { id: self.run[resource].xml_id.clone() });
@@ -99,7 +132,7 @@ impl ExplainContext<'_, '_> {
         notes
     }
 
-    fn promotion(&self, clone: ResourceId, instance: ResourceId, node: NodeId) -> PromotionNote {
+    pub(super) fn promotion(&self, clone: ResourceId, instance: ResourceId, node: NodeId) -> PromotionNote {
         let run = self.run;
         let leaves = run.cluster.leaves(instance).into_iter();
         let locations = run[instance].locations.iter().chain(run[clone].locations.iter().filter(|_| instance != clone));
@@ -116,6 +149,12 @@ impl ExplainContext<'_, '_> {
             let is_promoting = run[leaf].pending.as_ref().is_some_and(|pending| pending.task == Task::Promote);
             run[leaf].role == Role::Promoted && run[leaf].active_on.contains(&node) && !is_promoting
         };
+        let sheet = run
+            .score_trace
+            .iter()
+            .filter(|_| run[instance].promotion_priority >= 0)
+            .flat_map(|trace| trace.sheet(clone).on(node));
+        let preferences = sheet.filter(|part| part.cause != Cause::Promotion);
         PromotionNote {
             is_promoted: run.cluster.leaves(instance).into_iter().any(is_promoted),
             node: self.node_name(node),
@@ -125,22 +164,22 @@ impl ExplainContext<'_, '_> {
             locations: scored.collect(),
             failure: self.last_failure(instance, node),
             ticket: run[clone].tickets.iter().find_map(|&id| lacks(&run.cluster[id])),
+            preferences: preferences.map(|&part| self.note(part)).collect(),
             total: Some(Score::new(run[instance].promotion_priority.into())),
         }
     }
 
     /// A location constraint, by its id or that of its rule.
     pub(super) fn location(&self, id: &str, score: Score, node: NodeId) -> LocationNote {
-        let constraints = self.run.cib.section("constraints").into_iter().flat_map(ElementRef::children);
-        let is_it = |at: &ElementRef<'_>| at.id() == Some(id) || at.descendants().any(|inner| inner.id() == Some(id));
-        let Some(constraint) = constraints.into_iter().find(is_it) else {
+        let Some(constraint) = self.constraint(id) else {
             return LocationNote { id: id.to_owned(), score, tests: Vec::new(), depends_on_time: false };
         };
-        let expressions = constraint.descendants().filter(|at| at.name() == "expression");
-        let tests = expressions.filter_map(|at| {
-            let attribute = at.attr("attribute").filter(|name| !name.starts_with('#'))?.to_owned();
+        let tests = constraint.descendants().filter_map(|at| {
+            let attribute = at.attr(if at.name() == "rule" { "score-attribute" } else { "attribute" });
+            // The other names with a `#` are fixed, such as the node's own.
+            let attribute = attribute.filter(|name| !name.starts_with('#') || name.starts_with("#health"))?.to_owned();
             Some(AttributeTest {
-                operation: at.attr("operation")?.to_owned(),
+                operation: if at.name() == "rule" { "score" } else { at.attr("operation")? }.to_owned(),
                 value: at.attr("value").map(str::to_owned),
                 actual: self.run[node].attribute(&attribute).map(str::to_owned),
                 attribute,

@@ -1,25 +1,31 @@
 //! The short answer to "why?": the main cause, the way to it, and what helps.
 
 mod cause;
+mod chain;
 mod doubts;
 mod facts;
 #[cfg(feature = "check")]
 mod hints;
 mod neighbours;
+mod node;
 mod remedy;
 mod search;
+mod tool;
+mod waits;
 
 pub use cause::{
     AttributeTest, Bond, Companion, Dependency, FailureNote, Hint, LaterAction, LocationNote, MainCause, NodeObstacle, Obstacle,
     PromotionNote, SettingNote, SettingPlace,
 };
+pub use chain::{Chain, Effect, Fact, NodeEvent, Reach, Rule, Subject, chains};
 pub(crate) use doubts::{Doubt, Doubts};
+pub use node::{NodeDiagnosis, diagnose_node};
 pub use remedy::{Condition, Measure, Remedy};
+pub use tool::Tool;
+pub use waits::{DeviceObstacle, Wait};
 
-use crate::analysis::held_primaries::Hold;
 use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::Cib;
-use crate::model::ResourceId;
 use crate::model::Settings;
 use crate::schedule;
 
@@ -36,6 +42,13 @@ pub struct Diagnosis {
     /// The details.
     #[cfg_attr(feature = "serde", serde(flatten))]
     pub explanation: Explanation,
+    /// The facts behind what happens to the resource, the nearest first.
+    pub chains: Vec<Chain>,
+    /// What its actions wait for.
+    pub waits: Vec<Wait>,
+    /// The program that commands in the text are for.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub tool: Tool,
     /// The short answer; `None` if nothing special decides.
     pub answer: Option<Answer>,
     /// Other primitives that change their places, too, because colocations connect them with the resource.
@@ -72,18 +85,11 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
     let settings = with_causes(settings);
     let mut schedule = schedule(cib, &settings);
     let mut explanation = explain_schedule(cib, &settings, &mut schedule, resource, node)?;
-    let context = ExplainContext::of(&schedule);
+    let context = ExplainContext { holds: kept.as_ref().map_or(&[], |kept| &kept.holds), ..ExplainContext::of(&schedule) };
     let asked = context.resource(resource)?;
-    // The setting that makes it unmanaged is only in the document for this plan.
-    let held = |at: ResourceId| {
-        let resource = context.run[at].xml_id.clone();
-        let hold = kept.iter().flat_map(|kept| &kept.holds).find(|hold| hold.left_alone.contains(&resource))?;
-        let Hold { primary, node, dependent, is_blocked, .. } = hold.clone();
-        Some(MainCause::Held { resource, primary, node, dependent, is_blocked })
-    };
-    let own_hold = held(asked).map(|cause| Answer { cause, path: Vec::new(), remedies: Vec::new() });
+    let own_hold = context.held(asked).map(|cause| Answer { cause, path: Vec::new(), remedies: Vec::new() });
     let answer = own_hold.or_else(|| {
-        context.main_cause(asked).map(|found| match (held(found.at), found.cause) {
+        context.main_cause(asked).map(|found| match (context.held(found.at), found.cause) {
             (Some(cause), MainCause::NotManaged { .. }) => Answer { cause, path: found.path, remedies: Vec::new() },
             (_, cause) => {
                 let found = Found { cause, ..found };
@@ -99,5 +105,16 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
     let hints = hints::about(cib, settings.now, &context, asked);
     #[cfg(not(feature = "check"))]
     let hints = Vec::new();
-    Ok(Diagnosis { explanation, answer, companions, later, hints, doubts: context.doubts(asked) })
+    let (chains, waits) = (context.chains_of_resource(asked), context.waits(asked));
+    Ok(Diagnosis {
+        explanation,
+        chains,
+        waits,
+        tool: Tool::of(cib),
+        answer,
+        companions,
+        later,
+        hints,
+        doubts: context.doubts(asked),
+    })
 }

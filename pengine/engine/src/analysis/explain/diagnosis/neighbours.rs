@@ -2,7 +2,6 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::cib::ElementRef;
 use crate::model::{ActionId, ResourceId, Task, this_with, with_this};
 
 use super::super::context::ExplainContext;
@@ -29,7 +28,9 @@ impl ExplainContext<'_, '_> {
                     }
                     let parts = cluster.tree_of(other);
                     let leaves = parts.iter().filter(|&&part| cluster[part].is_primitive() && self.changes_place(part));
-                    companions.extend(leaves.map(|&leaf| Companion { part: self.part(leaf), constraint: colocation.id.clone() }));
+                    companions.extend(
+                        leaves.map(|&leaf| Companion { part: self.part(leaf), constraint: self.constraint_id(&colocation.id) }),
+                    );
                     seen.extend(&parts);
                     next.extend(parts);
                 }
@@ -38,7 +39,7 @@ impl ExplainContext<'_, '_> {
         companions
     }
 
-    fn changes_place(&self, leaf: ResourceId) -> bool {
+    pub(super) fn changes_place(&self, leaf: ResourceId) -> bool {
         let part = self.part(leaf);
         part.active_on.iter().ne(part.assigned_to.iter()) || self.run[leaf].role != self.run[leaf].next_role
     }
@@ -63,7 +64,10 @@ impl ExplainContext<'_, '_> {
                             found.push(LaterAction {
                                 first: self.action_note(first),
                                 then: self.action_note(then),
-                                constraint: self.order_between(first, then),
+                                constraint: self.run[first]
+                                    .resource
+                                    .zip(self.run[then].resource)
+                                    .and_then(|(first, then)| self.order_between(first, then)),
                             });
                         }
                         true => {}
@@ -75,24 +79,20 @@ impl ExplainContext<'_, '_> {
         found
     }
 
-    /// The id of an order constraint that names the resources of two actions, or what contains them.
-    fn order_between(&self, first: ActionId, then: ActionId) -> Option<String> {
-        let names = |id: ActionId| -> Vec<&str> {
-            let resource = self.run[id].resource.into_iter();
-            resource.flat_map(|at| self.run.cluster.ancestry(at)).map(|at| self.run[at].xml_id.as_str()).collect()
+    /// The id of an order constraint between two resources, or between what contains them.
+    pub(super) fn order_between(&self, first: ResourceId, then: ResourceId) -> Option<String> {
+        let cluster = &self.run.cluster;
+        // What contains both is no end of a constraint between them.
+        let orders = |own: ResourceId, other: ResourceId| {
+            let ends = cluster.ancestry(own).filter(move |&at| cluster.ancestry(other).all(|shared| shared != at));
+            ends.flat_map(|at| self.orders_of(&cluster[at].xml_id)).filter_map(|order| order.id())
         };
-        let (first, then) = (names(first), names(then));
-        let orders = self.run.cib.section("constraints")?.children_named("rsc_order");
-        let mut found = orders.filter(|order| {
-            let members = order.descendants().filter(|at| at.name() == "resource_ref").filter_map(ElementRef::id);
-            let named: Vec<&str> = [order.attr("first"), order.attr("then")].into_iter().flatten().chain(members).collect();
-            named.iter().any(|name| first.contains(name)) && named.iter().any(|name| then.contains(name))
-        });
-        found.next().and_then(|order| order.id().map(str::to_owned))
+        let of_first: FxHashSet<&str> = orders(first, then).collect();
+        orders(then, first).find(|id| of_first.contains(id)).map(str::to_owned)
     }
 
     /// Whether an action starts, stops, promotes, demotes or migrates a primitive.
-    fn is_step(&self, id: ActionId) -> bool {
+    pub(super) fn is_step(&self, id: ActionId) -> bool {
         let action = &self.run[id];
         let is_change =
             matches!(action.task, Task::Start | Task::Stop | Task::Promote | Task::Demote | Task::MigrateTo | Task::MigrateFrom);

@@ -2,7 +2,7 @@
 
 use crate::cib::edit::{MoveKind, Sets};
 use crate::cib::{Cib, ElementId, ElementRef, Score};
-use crate::model::{Cluster, ResourceId, Role, Settings, amount};
+use crate::model::{Cluster, Resource, ResourceId, Role, Settings, amount};
 use crate::schedule;
 
 use super::super::change::{section, set_meta_attribute};
@@ -371,6 +371,11 @@ impl ExplainContext<'_, '_> {
         if let Some(ticket) = &note.ticket {
             found.push((Measure::Change { change: Change::Grant { ticket: ticket.clone() } }, Some(Condition::TicketIsFree)));
         }
+        // A second primary destroys data, and an instance that can't be stopped or reached may still be one.
+        let is_unknown = |at: &Resource| at.blocked || at.active_on.iter().any(|&node| self.run[node].unclean);
+        if self.run.cluster.leaves(clone).into_iter().any(|leaf| is_unknown(&self.run[leaf])) {
+            return Vec::new();
+        }
         for by in note.locations.iter().filter(|by| by.score.is_minus_infinite()) {
             let condition = if MoveKind::of_id(&by.id).is_some() { Condition::NotNeeded } else { Condition::GoodData };
             found.push((Measure::Change { change: Change::Remove { constraint: by.id.clone() } }, Some(condition)));
@@ -415,5 +420,7 @@ fn risk(measure: &Measure, condition: Option<Condition>) -> u8 {
 
 /// The change that lets a node run resources again.
 fn back_in_service(condition: NodeCondition, node: String) -> Option<(Measure, Option<Condition>)> {
-    super::super::change_search::remedy(condition, node).map(|change| (Measure::Change { change }, None))
+    // An unclean node has to be fenced first.
+    let change = super::super::change_search::remedy(condition, node).filter(|_| condition != NodeCondition::Unclean);
+    change.map(|change| (Measure::Change { change }, None))
 }

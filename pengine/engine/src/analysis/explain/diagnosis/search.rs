@@ -1,12 +1,10 @@
 //! Finds the main cause: follows dependencies from the resource to the one that decides.
 
-use crate::cib::Score;
-use crate::model::{
-    Cause, ColocationId, Contribution, Kind, LossPolicy, NodeId, Reason, ResourceId, Role, ShutdownLock, TicketUse,
-};
+use crate::cib::{ElementRef, Score};
+use crate::model::{Cause, ColocationId, Contribution, Kind, LossPolicy, NodeId, ResourceId, Role, ShutdownLock, TicketUse};
 
 use super::super::context::ExplainContext;
-use super::super::{CauseKind, PlacementReason};
+use super::super::{CauseKind, PlacementReason, Relation};
 use super::{Bond, Dependency, FailureNote, MainCause, NodeObstacle, Obstacle};
 
 /// The exit status of an agent that is not installed, or lacks what it needs.
@@ -72,6 +70,11 @@ impl ExplainContext<'_, '_> {
         if let Some(cause) = self.cause_for_all(at).or_else(forbidden).or_else(|| self.cause_in_settings(at)) {
             return Step::Cause(cause);
         }
+        // Nothing may be promoted while nobody knows what a blocked instance does.
+        let blocked = self.run.cluster.leaves(at).into_iter().find(|&leaf| leaf != at && self.run[leaf].blocked);
+        if let Some(leaf) = blocked.filter(|_| self.is_collective(at)) {
+            return Step::Enter(leaf);
+        }
         if self.lacks_promotion(at) {
             return Step::Cause(MainCause::NotPromoted { resource: self.resource_name(at), nodes: self.promotions(at) });
         }
@@ -100,7 +103,7 @@ impl ExplainContext<'_, '_> {
     }
 
     /// A cause that affects all resources.
-    fn cause_for_all(&self, at: ResourceId) -> Option<MainCause> {
+    pub(super) fn cause_for_all(&self, at: ResourceId) -> Option<MainCause> {
         let options = &self.run.cluster.options;
         if options.maintenance_mode {
             return Some(MainCause::MaintenanceMode);
@@ -111,18 +114,15 @@ impl ExplainContext<'_, '_> {
         if options.stop_all_resources {
             return Some(MainCause::StopAllResources);
         }
-        let policy = || options.texts.get("no-quorum-policy").unwrap_or("stop").to_owned();
-        (!self.run.cluster.has_quorum && self.waits_for_quorum(at)).then(|| MainCause::NoQuorum { policy: policy() })
+        (!self.run.cluster.has_quorum && self.waits_for_quorum(at)).then(|| self.no_quorum())
     }
 
-    fn waits_for_quorum(&self, at: ResourceId) -> bool {
-        let leaves = self.run.cluster.leaves(at).into_iter();
-        let mut actions = leaves.flat_map(|leaf| self.run[leaf].actions.iter());
-        actions.any(|&id| matches!(self.run[id].reason, Some(Reason::NoQuorum | Reason::QuorumFreeze)) && self.is_relevant(id))
+    pub(super) fn no_quorum(&self) -> MainCause {
+        MainCause::NoQuorum { policy: self.option("no-quorum-policy").value }
     }
 
     /// A cause in the settings or the state of the resource itself.
-    fn cause_in_settings(&self, at: ResourceId) -> Option<MainCause> {
+    pub(super) fn cause_in_settings(&self, at: ResourceId) -> Option<MainCause> {
         let resource = &self.run[at];
         let name = self.resource_name(at);
         if resource.removed {
@@ -251,17 +251,40 @@ impl ExplainContext<'_, '_> {
             return None;
         }
         bans.iter().find_map(|ban| match ban.cause {
-            Cause::Colocation { via, with } => Some(Step::Follow(with, self.bond(via, with), Some(node))),
+            Cause::Colocation { via, with } => {
+                // The path of an answer has one kind of bond for all colocations. Programs rely on that.
+                let bond = match self.colocation_bond(via, with) {
+                    Bond::Set { id, .. } | Bond::Preferred { id } | Bond::Apart { id } | Bond::Followed { id } => {
+                        Bond::Colocation { id, role: None }
+                    }
+                    bond => bond,
+                };
+                Some(Step::Follow(with, bond, Some(node)))
+            }
             _ => None,
         })
     }
 
-    fn bond(&self, via: ColocationId, with: ResourceId) -> Bond {
-        let colocation = &self.run.cluster[via];
-        let role = if colocation.primary == with { colocation.primary_role } else { colocation.dependent_role };
-        match self.run[with].parent.filter(|_| !colocation.explicit) {
-            Some(group) => Bond::Group { id: self.resource_name(group) },
-            None => Bond::Colocation { id: colocation.id.clone(), role },
+    /// What a colocation means for the resource that is not `with`.
+    pub(super) fn colocation_bond(&self, via: ColocationId, with: ResourceId) -> Bond {
+        let (cluster, colocation) = (&self.run.cluster, &self.run.cluster[via]);
+        let id = self.constraint_id(&colocation.id);
+        let has = |set: ElementRef<'_>, resource: ResourceId| {
+            set.children().any(|member| member.id() == Some(&cluster[resource].xml_id))
+        };
+        let mut sets =
+            self.constraint(&colocation.id).into_iter().flat_map(|constraint| constraint.children_named("resource_set"));
+        match (cluster.ancestry(with).find(|&at| cluster[at].is_group()), Relation::between(cluster, via, with)) {
+            (Some(group), _) if colocation.id == "#group-members" => Bond::Group { id: cluster[group].xml_id.clone() },
+            _ if colocation.score.is_negative() => Bond::Apart { id },
+            (_, Relation::For) => Bond::Followed { id },
+            _ if !colocation.score.is_infinite() => Bond::Preferred { id },
+            _ => match sets
+                .find(|&set| colocation.primary_role.is_none() && has(set, colocation.primary) && has(set, colocation.dependent))
+            {
+                Some(set) => Bond::Set { id, members: set.children().filter_map(ElementRef::id).map(str::to_owned).collect() },
+                None => Bond::Colocation { id, role: colocation.primary_role },
+            },
         }
     }
 
@@ -291,7 +314,7 @@ impl ExplainContext<'_, '_> {
         Some(NodeObstacle { node: self.node_name(node), obstacle })
     }
 
-    fn obstacle_of(&self, at: ResourceId, node: NodeId, part: Contribution) -> Obstacle {
+    pub(super) fn obstacle_of(&self, at: ResourceId, node: NodeId, part: Contribution) -> Obstacle {
         let cluster = &self.run.cluster;
         match part.cause {
             Cause::MigrationThreshold | Cause::Failure | Cause::HardError | Cause::FatalError | Cause::FailedStop => {
@@ -323,7 +346,7 @@ impl ExplainContext<'_, '_> {
             Cause::Colocation { via, with } if cluster[via].explicit && !cluster[via].score.is_negative() => {
                 let colocation = &cluster[via];
                 let role = if colocation.primary == with { colocation.primary_role } else { None };
-                Obstacle::Colocation { id: colocation.id.clone(), with: self.resource_name(with), role }
+                Obstacle::Colocation { id: self.constraint_id(&colocation.id), with: self.resource_name(with), role }
             }
             _ => Obstacle::Other { by: self.note(part) },
         }

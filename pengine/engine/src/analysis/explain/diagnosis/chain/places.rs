@@ -1,0 +1,289 @@
+//! Why a resource is not on a node: the parts of its scores that count against the node.
+
+use crate::cib::Score;
+use crate::model::{Cause, ColocationId, Contribution, LocationId, NodeId, ResourceId, Role, this_with, with_this};
+
+use super::super::super::context::ExplainContext;
+use super::super::super::{ContributionNote, PlacementReason, Relation};
+use super::super::{MainCause, NodeObstacle};
+use super::Fact;
+use super::search::{Contest, Leads, Question, Tie};
+
+impl ExplainContext<'_, '_> {
+    pub(super) fn why_off(&self, contest: Contest, leads: &mut Leads) {
+        let (cluster, Contest { resource, node, rather }) = (&self.run.cluster, contest);
+        if self.is_unusable(node) {
+            return leads.ask(Question::Node(node));
+        }
+        if !cluster[resource].is_primitive() {
+            let leaves = self.leaves_for(resource, node).into_iter();
+            return leaves
+                .for_each(|leaf| leads.ask(Question::Off(Contest { resource: leaf, node, rather: cluster[leaf].assigned })));
+        }
+        if cluster[resource].assigned == Some(node) {
+            return;
+        }
+        leads.ask(Question::State(resource));
+        if !cluster[resource].managed {
+            return;
+        }
+        if let Some(missing) = self.run.score_trace.as_ref().and_then(|trace| trace.missing_partner(resource)) {
+            let via = this_with(self.run, resource).into_iter().find(|&via| cluster[via].primary == missing.others);
+            let question = Question::Off(Contest { resource: missing.others, node: missing.node.unwrap_or(node), rather: None });
+            leads.follow(question, via.map_or(Tie::Order, Tie::Colocation));
+        }
+        if self.score(resource, node).is_none() && !cluster.options.symmetric_cluster {
+            return leads.fact(Fact::NotAllowed {
+                resource: cluster[cluster.top_of(resource)].xml_id.clone(),
+                node: self.node_name(node),
+            });
+        }
+        let bans = self.bans(resource, node);
+        if !bans.is_empty() {
+            bans.iter().for_each(|&ban| self.blame(contest, ban, leads));
+            // Others avoid a node for the sake of a resource that is banned there. That is no second cause.
+            if bans.iter().any(|ban| !matches!(ban.cause, Cause::Colocation { .. })) {
+                leads.facts.retain(|chain| !matches!(chain.fact, Fact::Colocation { .. }));
+            }
+            return;
+        }
+        let theirs = rather.map_or(&[][..], |rather| self.contributions(resource, rather));
+        differences(self.contributions(resource, node), theirs).for_each(|part| self.blame(contest, part, leads));
+        // Only its own state is asked for so far.
+        let is_alone = leads.next.len() == 1;
+        self.changed_partners(resource, leads);
+        if let Some(link) = self.placement_chain(resource).into_iter().next().filter(|_| rather.is_some()) {
+            match link.reason {
+                PlacementReason::Tie { .. } if leads.facts.is_empty() && is_alone => {
+                    leads.fact(Fact::Decision { cause: MainCause::Scores { link } });
+                    leads.follow(Question::Load, Tie::Load);
+                }
+                _ => leads.fallbacks.push(Fact::Decision { cause: MainCause::Scores { link } }),
+            }
+        }
+    }
+
+    /// The resources that colocations connect with one, and that change. Scores show where they will be, not what has ended.
+    pub(super) fn changed_partners(&self, resource: ResourceId, leads: &mut Leads) {
+        let cluster = &self.run.cluster;
+        let primaries = this_with(self.run, resource).into_iter().map(|via| (via, cluster[via].primary));
+        let dependents = with_this(self.run, resource).into_iter().map(|via| (via, cluster[via].dependent));
+        for (via, partner) in primaries.chain(dependents) {
+            let changed = cluster
+                .leaves(partner)
+                .into_iter()
+                .filter(|&leaf| cluster.is_active(leaf) && (self.changes_place(leaf) || cluster[leaf].failed));
+            changed.for_each(|leaf| leads.follow(Question::Change(leaf), Tie::Colocation(via)));
+        }
+    }
+
+    /// The primitives that explain why a group, clone or bundle is not on a node.
+    fn leaves_for(&self, resource: ResourceId, node: NodeId) -> Vec<ResourceId> {
+        let cluster = &self.run.cluster;
+        if !self.is_collective(resource) {
+            return cluster.leaves(resource);
+        }
+        let instances = || cluster[resource].children.iter().copied();
+        let there = instances().find(|&instance| cluster.active_nodes(instance).contains(&node));
+        let idle = || instances().find(|&instance| cluster.assigned_nodes(instance).is_empty());
+        there.or_else(idle).or_else(|| instances().next()).map(|instance| cluster.leaves(instance)).unwrap_or_default()
+    }
+
+    pub(super) fn wishes(&self, contest: Contest, leads: &mut Leads) {
+        let Contest { resource, node, rather } = contest;
+        if !self.run[resource].is_primitive() {
+            let leaves = self.leaves_for(resource, node).into_iter();
+            return leaves.for_each(|leaf| leads.ask(Question::Wish(Contest { resource: leaf, ..contest })));
+        }
+        // What it takes over from those that it follows is not its own wish.
+        let is_own = |part: &Contribution| !matches!(self.note(*part).relation, Some(Relation::With | Relation::Apart));
+        let mut parts: Vec<Contribution> = self.bans(resource, node).into_iter().filter(is_own).collect();
+        if parts.is_empty() {
+            let theirs = rather.map_or(&[][..], |rather| self.contributions(resource, rather));
+            parts.extend(differences(self.contributions(resource, node), theirs).filter(is_own));
+        }
+        parts.into_iter().for_each(|part| self.blame(contest, part, leads));
+    }
+
+    /// Finds what is behind a part of a score that counts against the node, or for the other one.
+    pub(super) fn blame(&self, contest: Contest, part: Contribution, leads: &mut Leads) {
+        let (cluster, Contest { resource, node, rather }) = (&self.run.cluster, contest);
+        let obstacle = || {
+            let at = NodeObstacle { node: self.node_name(node), obstacle: self.obstacle_of(resource, node, part) };
+            Fact::Obstacle { resource: cluster[resource].xml_id.clone(), at }
+        };
+        match part.cause {
+            Cause::MigrationThreshold
+            | Cause::FailedStop
+            | Cause::MaskedProbe
+            | Cause::HardError
+            | Cause::Failure
+            | Cause::FatalError => {
+                let is_local = !matches!(part.cause, Cause::Failure | Cause::FatalError);
+                let before = leads.facts.len();
+                // A failure of one primitive may ban the whole clone.
+                for owner in [resource, cluster.top_of(resource)] {
+                    let leaves = if leads.facts.len() == before { cluster.leaves(owner) } else { Vec::new() };
+                    let failures = self.recorded_failures(&leaves).into_iter().filter(|chain| {
+                        matches!(&chain.fact, Fact::Failure { node: at, is_over: false, .. } if !is_local || *at == self.run[node].name)
+                    });
+                    leads.facts.extend(failures);
+                }
+                if leads.facts.len() == before {
+                    leads.fact(obstacle());
+                }
+            }
+            Cause::Location(id) if cluster[id].is_health => {
+                leads.facts.extend(self.health(if part.score.is_negative() { node } else { rather.unwrap_or(node) }))
+            }
+            Cause::Location(id) => leads.fact(self.location_fact(id, node, rather.filter(|_| !part.score.is_minus_infinite()))),
+            Cause::Ticket(id) => leads.facts.extend(self.missing_ticket(id)),
+            Cause::Colocation { via, with } => self.blame_colocation(contest, via, with, leads),
+            Cause::Utilization => {
+                leads.fact(obstacle());
+                if cluster.is_active(resource) {
+                    leads.follow(Question::Load, Tie::Load);
+                }
+            }
+            Cause::ShutdownLock | Cause::ExclusiveDiscovery | Cause::NestedRemote => leads.fact(obstacle()),
+            Cause::TargetRole | Cause::RemovedResource | Cause::Unmanaged | Cause::MultiplyActive => {
+                leads.ask(Question::State(resource))
+            }
+            Cause::Instances if cluster[resource].active_on.contains(&node) => leads.fallbacks.push(obstacle()),
+            Cause::Instances | Cause::Node | Cause::BundleNode | Cause::Stickiness | Cause::Promotion => {}
+        }
+    }
+
+    pub(super) fn location_fact(&self, id: LocationId, node: NodeId, rather: Option<NodeId>) -> Fact {
+        let location = &self.run[id];
+        let score =
+            |node: NodeId| location.nodes.iter().filter(|(at, _)| *at == node).fold(Score::ZERO, |sum, &(_, score)| sum + score);
+        let note = |node: NodeId| self.location(&location.id, score(node), node);
+        Fact::Location {
+            resource: self.run[location.resource].xml_id.clone(),
+            node: self.node_name(node),
+            by: note(node),
+            for_promotion: location.role == Some(Role::Promoted),
+            rather: rather.filter(|&other| score(other) != Score::ZERO).map(|other| (self.node_name(other), note(other))),
+        }
+    }
+
+    /// Goes on with the other resource of a colocation. If that one has not changed, the colocation itself is the fact.
+    pub(super) fn blame_colocation(&self, contest: Contest, via: ColocationId, with: ResourceId, leads: &mut Leads) {
+        let (cluster, Contest { resource, node, rather }) = (&self.run.cluster, contest);
+        let (colocation, top, tie) = (&cluster[via], cluster.top_of(with), Tie::Colocation(via));
+        let fact = || {
+            let (resource, by) = (cluster[resource].xml_id.clone(), self.colocation_bond(via, with));
+            let named = if cluster.ancestry(with).any(|at| at == colocation.primary) && colocation.explicit {
+                colocation.primary
+            } else {
+                with
+            };
+            Fact::Colocation { resource, node: self.node_name(node), with: cluster[named].xml_id.clone(), by }
+        };
+        let needs_primary = colocation.primary_role == Some(Role::Promoted) && cluster.is_promotable(top);
+        let parts = cluster.leaves(if self.is_collective(top) { top } else { with });
+        let any = |holds: &dyn Fn(&crate::model::Resource) -> bool| parts.iter().any(|&leaf| holds(&cluster[leaf]));
+        match Relation::between(cluster, via, with) {
+            Relation::For => {
+                // It avoids the nodes that the other one wants, if they have to be apart.
+                let others = if colocation.score.is_negative() {
+                    rather.map_or_else(|| self.ranked(with), |rather| vec![rather])
+                } else {
+                    vec![node]
+                };
+                let rather = if colocation.score.is_negative() { Some(node) } else { rather };
+                for node in others.into_iter().filter(|&other| Some(other) != rather) {
+                    leads.follow(
+                        if self.is_unusable(node) {
+                            Question::Node(node)
+                        } else {
+                            Question::Wish(Contest { resource: with, node, rather })
+                        },
+                        tie,
+                    );
+                }
+                leads.fallbacks.extend(colocation.explicit.then(fact));
+            }
+            Relation::Apart if needs_primary && any(&|at| at.assigned == Some(node) && at.next_role > at.role) => {
+                parts
+                    .iter()
+                    .filter(|&&leaf| cluster[leaf].assigned == Some(node))
+                    .for_each(|&leaf| leads.follow(Question::Change(leaf), tie));
+            }
+            Relation::Apart if any(&|at| at.assigned == Some(node) && !at.active_on.contains(&node)) => {
+                parts
+                    .iter()
+                    .filter(|&&leaf| cluster[leaf].assigned == Some(node))
+                    .for_each(|&leaf| leads.follow(Question::Change(leaf), tie));
+                leads.fallbacks.push(fact());
+            }
+            Relation::With
+                if needs_primary
+                    && !any(&|at| at.role == Role::Promoted && at.next_role == Role::Promoted && at.assigned != Some(node)) =>
+            {
+                let was_there = any(&|at| at.active_on.contains(&node) && (at.role == Role::Promoted || at.failed));
+                if was_there || cluster[resource].active_on.contains(&node) || !any(&|at| at.next_role == Role::Promoted) {
+                    leads.follow(Question::Primary(top, node), tie);
+                    leads.fallbacks.push(fact());
+                } else {
+                    leads.fact(fact());
+                }
+            }
+            Relation::With
+                if !needs_primary
+                    && (any(&|at| at.active_on.contains(&node))
+                        || (!colocation.explicit
+                            && (!self.bans(with, node).is_empty() || any(&|at| at.active_on != at.assigned.as_slice())))
+                        || !any(&|at| at.assigned.is_some())
+                        || self.is_collective(top)) =>
+            {
+                leads.follow(Question::Off(Contest { resource: with, node, rather: self.assigned(with) }), tie);
+                leads.fallbacks.push(fact());
+            }
+            Relation::With | Relation::Apart => {
+                leads.fact(fact());
+                if colocation.score.is_infinite() {
+                    parts.iter().for_each(|&leaf| leads.follow(Question::State(leaf), tie));
+                }
+                if colocation.score.is_infinite() && !needs_primary && any(&|at| at.active_on != at.assigned.as_slice()) {
+                    leads.follow(Question::Wish(Contest { resource: with, node, rather: None }), tie);
+                }
+                // It could have followed the other one, if that had not moved, too.
+                let moving = parts
+                    .iter()
+                    .filter(|&&leaf| cluster.is_active(leaf) && cluster[leaf].active_on != cluster[leaf].assigned.as_slice());
+                moving
+                    .filter(|_| cluster[resource].active_on.contains(&node))
+                    .for_each(|&leaf| leads.follow(Question::Change(leaf), tie));
+            }
+        }
+    }
+
+    /// The constraint that would send a resource elsewhere if it had no stickiness.
+    pub(super) fn stickiness_wins(&self, resource: ResourceId) -> Option<Fact> {
+        let cluster = &self.run.cluster;
+        let whole = Some(cluster.top_of(resource)).filter(|&top| !self.is_collective(top))?;
+        let (leaves, node) = (cluster.leaves(whole), self.assigned(whole)?);
+        let rival = self.ranked(whole).into_iter().find(|&other| other != node && !self.is_unusable(other))?;
+        let lead = i64::from(self.score(whole, node)?.value()) - i64::from(self.score(whole, rival)?.value());
+        let sum = leaves.iter().fold(Score::ZERO, |sum, &leaf| sum + cluster[leaf].stickiness);
+        let needed = Some(i64::from(sum.value()) - lead).filter(|&needed| needed > 0 && !sum.is_infinite())?;
+        let against = differences(self.contributions(whole, node), self.contributions(whole, rival));
+        let against = against.filter(|part| matches!(part.cause, Cause::Location(_) | Cause::Colocation { .. }));
+        let against = self.note(against.max_by_key(|part| part.score.value().abs())?);
+        let against = ContributionNote { id: against.id.as_deref().map(|id| self.constraint_id(id)), ..against };
+        let members = i64::try_from(leaves.len()).ok()?;
+        let (resource, node, limit) = (cluster[whole].xml_id.clone(), self.node_name(node), (needed + members - 1) / members);
+        Some(Fact::Stickiness { resource, node, members: leaves.len(), sum, against, limit })
+    }
+}
+
+/// The parts of two scores that make the first one lower: its negative ones, and the positive ones of the other.
+pub(super) fn differences<'p>(own: &'p [Contribution], theirs: &'p [Contribution]) -> impl Iterator<Item = Contribution> + 'p {
+    let sum = |parts: &[Contribution], cause: Cause| {
+        parts.iter().filter(|part| part.cause == cause).fold(Score::ZERO, |sum, part| sum + part.score)
+    };
+    let parts = own.iter().filter(|part| part.score.is_negative()).chain(theirs.iter().filter(|part| !part.score.is_negative()));
+    parts.copied().filter(move |part| sum(own, part.cause) < sum(theirs, part.cause))
+}

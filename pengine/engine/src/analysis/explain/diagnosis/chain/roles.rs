@@ -1,0 +1,112 @@
+//! Why an instance is promoted or demoted, or none is promoted.
+
+use crate::cib::Score;
+use crate::model::{Cause, NodeId, ResourceId, Role, this_with};
+
+use super::super::super::context::ExplainContext;
+use super::Fact;
+use super::places::differences;
+use super::search::{Contest, Leads, Question, Tie};
+
+impl ExplainContext<'_, '_> {
+    /// The questions for a clone that runs, and will have no primary.
+    pub(super) fn missing_primary(&self, clone: ResourceId) -> Vec<Question> {
+        let nodes = if self.lacks_promotion(clone) { self.run.cluster.assigned_nodes(clone) } else { Vec::new() };
+        nodes.into_iter().map(|node| Question::Primary(clone, node)).collect()
+    }
+
+    pub(super) fn role_leads(&self, leaf: ResourceId, leads: &mut Leads) {
+        let (cluster, resource) = (&self.run.cluster, &self.run[leaf]);
+        let clone = cluster.top_of(leaf);
+        match (resource.role == Role::Promoted, resource.next_role == Role::Promoted, resource.assigned) {
+            (true, false, Some(node)) => leads.ask(Question::Primary(clone, node)),
+            (false, true, _) => {
+                let leaves = cluster.leaves(clone);
+                let loses =
+                    |&other: &ResourceId| cluster[other].role == Role::Promoted && cluster[other].next_role != Role::Promoted;
+                let mut former: Vec<ResourceId> = leaves.iter().copied().filter(loses).collect();
+                if former.is_empty() {
+                    // After a failure, the history may not show that an instance was the primary.
+                    let is_hurt =
+                        |at: &crate::model::Resource| at.failed || at.active_on.iter().any(|&node| Some(node) != at.assigned);
+                    former.extend(leaves.into_iter().filter(|&other| is_hurt(&cluster[other])));
+                    self.abandoned_nodes(leaf).into_iter().for_each(|node| leads.ask(Question::Node(node)));
+                    leads.fallbacks.push(Fact::NoPrimary { resource: cluster[clone].xml_id.clone() });
+                }
+                former.into_iter().for_each(|other| leads.follow(Question::Change(other), Tie::Family));
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn why_not_promoted(&self, clone: ResourceId, node: NodeId, leads: &mut Leads) {
+        let cluster = &self.run.cluster;
+        let instances = || cluster[clone].children.iter().copied();
+        let place = |instance: ResourceId| cluster.single_assigned_node(instance);
+        let Some(instance) = instances().find(|&at| place(at) == Some(node)).filter(|_| !self.is_unusable(node)) else {
+            return leads.ask(Question::Off(Contest { resource: clone, node, rather: None }));
+        };
+        if cluster.next_role_of(instance) == Role::Promoted {
+            return;
+        }
+        let leaves = cluster.leaves(instance);
+        leaves.iter().for_each(|&leaf| leads.ask(Question::State(leaf)));
+        // A failed promotion keeps the instance unpromoted, also after its recovery.
+        let failures = self.recorded_failures(&leaves).into_iter();
+        leads.facts.extend(failures.filter(|chain| matches!(&chain.fact, Fact::Failure { node: at, failure, .. } if *at == cluster[node].name && failure.operation == "promote")));
+        let tickets = self.missing_tickets(clone);
+        if !tickets.is_empty()
+            || leaves.iter().any(|&leaf| self.cause_for_all(leaf).or_else(|| self.cause_in_settings(leaf)).is_some())
+        {
+            return leads.facts.extend(tickets);
+        }
+        let winners = instances().filter(|&at| cluster.next_role_of(at) == Role::Promoted);
+        let winner = winners.min_by_key(|&at| cluster.role_of(at)).and_then(|at| Some((at, place(at)?)));
+        let contest = Contest { resource: instance, node, rather: winner.map(|(_, node)| node) };
+        self.blame_promotion_bans(clone, contest, leads);
+        let score = self.promotion(clone, instance, node).agent_score;
+        let rival = winner.and_then(|(at, node)| Some((self.node_name(node), self.promotion(clone, at, node).agent_score?)));
+        let is_unoffered = score.is_none_or(Score::is_negative);
+        let is_ruled_out =
+            leads.facts.iter().any(|chain| matches!(&chain.fact, Fact::Location { by, .. } if by.score.is_minus_infinite()));
+        if is_unoffered || (!is_ruled_out && rival.as_ref().is_some_and(|(_, rival)| Some(*rival) > score)) {
+            let resource = leaves.first().map(|&leaf| cluster[leaf].xml_id.clone()).unwrap_or_default();
+            leads.fact(Fact::PromotionScore {
+                resource,
+                node: self.node_name(node),
+                score,
+                rival: rival.filter(|_| !is_unoffered),
+            });
+        }
+        if let (Some(trace), Some(rather), false) = (&self.run.score_trace, contest.rather, is_ruled_out) {
+            self.changed_partners(clone, leads);
+            let parts = differences(trace.sheet(clone).on(node), trace.sheet(clone).on(rather));
+            let is_preference = |cause: Cause| matches!(cause, Cause::Location(_) | Cause::Colocation { .. });
+            parts
+                .filter(|part| is_preference(part.cause))
+                .for_each(|part| self.blame(Contest { resource: clone, ..contest }, part, leads));
+        }
+    }
+
+    /// The constraints about the promoted role that count against a node.
+    fn blame_promotion_bans(&self, clone: ResourceId, contest: Contest, leads: &mut Leads) {
+        let (cluster, Contest { resource: instance, node, rather }) = (&self.run.cluster, contest);
+        let locations = cluster[instance].locations.iter().chain(&cluster[clone].locations);
+        for &id in locations.filter(|&&id| cluster[id].role == Some(Role::Promoted)) {
+            let score = |node: NodeId| {
+                cluster[id].nodes.iter().filter(|(at, _)| *at == node).fold(Score::ZERO, |sum, &(_, score)| sum + score)
+            };
+            if score(node) < rather.map_or(Score::ZERO, score) {
+                leads.fact(self.location_fact(id, node, rather.filter(|_| !score(node).is_minus_infinite())));
+            }
+        }
+        for via in this_with(self.run, instance).into_iter().filter(|&via| cluster[via].dependent_role == Some(Role::Promoted)) {
+            let (colocation, primary) = (&cluster[via], cluster[via].primary);
+            let has_role = |leaf: ResourceId| colocation.primary_role.is_none_or(|role| cluster[leaf].next_role == role);
+            let is_there = cluster.leaves(primary).into_iter().any(|leaf| cluster[leaf].assigned == Some(node) && has_role(leaf));
+            if is_there == colocation.score.is_negative() {
+                self.blame_colocation(contest, via, primary, leads);
+            }
+        }
+    }
+}

@@ -1,0 +1,154 @@
+//! What the planned actions of a resource wait for.
+
+use std::collections::BTreeSet;
+
+use rustc_hash::FxHashSet;
+
+use crate::analysis::fencing::FenceSetup;
+use crate::cib::ElementRef;
+use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Task};
+
+use super::super::Verdict;
+use super::super::context::ExplainContext;
+
+/// The parameters that say which nodes a device can fence.
+const HOST_PARAMETERS: [&str; 2] = ["pcmk_host_map", "pcmk_host_list"];
+
+/// Something that has to be done before a resource or a node changes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "kind", rename_all = "snake_case"))]
+#[non_exhaustive]
+pub enum Wait {
+    /// The fencing of a node.
+    #[non_exhaustive]
+    Fencing {
+        /// The node.
+        node: String,
+        /// Why the devices can't fence it; `None` if one can, as far as the configuration tells.
+        obstacles: Option<Vec<DeviceObstacle>>,
+    },
+    /// The probes on these nodes. A start is dropped if they find the resource running.
+    Probes {
+        /// The nodes.
+        nodes: Vec<String>,
+    },
+    /// The stop waits for no other resource, although an order constraint makes the start wait.
+    UnorderedStop {
+        /// The constraint.
+        constraint: String,
+        /// The resource that it names as the earlier one.
+        first: String,
+        /// The resource that it names as the later one.
+        then: String,
+    },
+}
+
+/// Why a device can't fence a node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct DeviceObstacle {
+    /// The device.
+    pub device: String,
+    /// The reason in words.
+    pub reason: String,
+    /// The parameters that name its nodes, with their values.
+    pub hosts: Vec<(String, String)>,
+}
+
+impl ExplainContext<'_, '_> {
+    pub(super) fn waits(&self, resource: ResourceId) -> Vec<Wait> {
+        let run = self.run;
+        let leaves = run.cluster.leaves(resource);
+        let steps: Vec<ActionId> =
+            leaves.iter().flat_map(|&leaf| &run[leaf].actions).copied().filter(|&id| self.is_step(id)).collect();
+        let earlier = self.earlier_actions(&steps);
+        let fences = |node: &NodeId| {
+            let is_there = leaves.iter().any(|&leaf| run[leaf].active_on.contains(node) && run[leaf].needs_fencing());
+            run[*node].unclean && self.fencing_of(*node).is_some_and(|action| is_there || earlier.contains(&action))
+        };
+        let mut waits = self.fencing_waits(run.cluster.node_order.iter().copied().filter(fences).collect());
+        let stopped = leaves.iter().filter(|&&leaf| !run.cluster.is_active(leaf) && run[leaf].assigned.is_some());
+        let probes = stopped.flat_map(|&leaf| run.plan.with_key(leaf, ActionKey::once(Task::Monitor)));
+        let probed: FxHashSet<NodeId> =
+            probes.filter(|probe| earlier.contains(probe)).filter_map(|&probe| run[probe].node).collect();
+        if !probed.is_empty() && self.has_state() {
+            let nodes = run.cluster.node_order.iter().filter(|node| probed.contains(node));
+            waits.push(Wait::Probes { nodes: nodes.map(|&node| self.node_name(node)).collect() });
+        }
+        waits.extend(self.unordered_stops(resource, &steps));
+        waits
+    }
+
+    /// All actions that some actions wait for, directly or through others.
+    fn earlier_actions(&self, actions: &[ActionId]) -> FxHashSet<ActionId> {
+        let (mut found, mut open) = (FxHashSet::default(), actions.to_vec());
+        while let Some(action) = open.pop() {
+            open.extend(self.selection.triggers(action).filter(|&first| found.insert(first)));
+        }
+        found
+    }
+
+    /// The order constraints that hold back the start of a resource, but not its stop on the node where the other one starts.
+    fn unordered_stops(&self, resource: ResourceId, steps: &[ActionId]) -> Vec<Wait> {
+        let run = self.run;
+        let stops: Vec<ActionId> = steps.iter().copied().filter(|&id| run[id].task == Task::Stop).collect();
+        let earlier = self.earlier_actions(&stops);
+        let names: Vec<&str> = run.cluster.ancestry(resource).map(|at| run[at].xml_id.as_str()).collect();
+        let orders = names
+            .iter()
+            .flat_map(|name| self.orders_of(name))
+            .filter(|order| order.attr("then-action").is_none_or(|action| action == "start"));
+        let waits = orders.filter_map(|order| {
+            let then = order.attr("then").filter(|then| names.contains(then))?;
+            let first = run.cluster.leaves(run.cluster.find_for_constraint(order.attr("first")?)?);
+            let starts = first.into_iter().flat_map(|leaf| run.plan.with_key(leaf, ActionKey::once(Task::Start)));
+            let takes_over = |&start: &ActionId| {
+                let is_new =
+                    run[start].resource.zip(run[start].node).is_some_and(|(leaf, node)| !run[leaf].active_on.contains(&node));
+                let leaves = |&stop: &ActionId| {
+                    run[stop].node == run[start].node
+                        && run[stop].resource.is_some_and(|leaf| run[leaf].assigned != run[stop].node)
+                };
+                is_new && self.verdict_of(start) == Verdict::Planned && !earlier.contains(&start) && stops.iter().any(leaves)
+            };
+            starts.into_iter().any(takes_over).then(|| Wait::UnorderedStop {
+                constraint: order.id().unwrap_or_default().to_owned(),
+                first: order.attr("first").unwrap_or_default().to_owned(),
+                then: then.to_owned(),
+            })
+        });
+        waits.collect()
+    }
+
+    /// Says for nodes that have to be fenced whether a device can do that.
+    pub(super) fn fencing_waits(&self, nodes: Vec<NodeId>) -> Vec<Wait> {
+        let (run, cluster) = (self.run, &self.run.cluster);
+        let nodes: Vec<NodeId> =
+            nodes.into_iter().filter(|&node| cluster.options.fencing_enabled && !cluster.is_guest(node)).collect();
+        if nodes.is_empty() {
+            return Vec::new();
+        }
+        let setup = FenceSetup::read(run.cib, run.settings);
+        // A node that is still a member may have to fence itself.
+        let callers: Vec<&str> =
+            cluster.node_order.iter().filter(|&&node| run[node].online).map(|&node| run[node].name.as_str()).collect();
+        let devices = cluster.resources.iter().filter(|(_, at)| at.is_primitive() && at.fencing_device && !at.removed);
+        let devices: BTreeSet<&str> = devices.map(|(_, device)| device.xml_id.as_str()).collect();
+        let wait = |node: NodeId| {
+            let target = run[node].name.as_str();
+            let obstacle = |device: &str| {
+                let pairs = self.definition(device).into_iter().flat_map(ElementRef::descendants);
+                let pairs = pairs.filter_map(|pair| pair.attr("name").zip(pair.attr("value")));
+                let hosts = pairs
+                    .filter(|(name, _)| HOST_PARAMETERS.contains(name))
+                    .map(|(name, value)| (name.to_owned(), value.to_owned()));
+                DeviceObstacle { device: device.to_owned(), reason: setup.obstacle(device, target), hosts: hosts.collect() }
+            };
+            let useless = devices.iter().copied().filter(|device| !setup.can_be_called_by(device, target, &callers));
+            let obstacles = (!setup.can_be_fenced_by(target, &callers)).then(|| useless.map(obstacle).collect());
+            Wait::Fencing { node: target.to_owned(), obstacles }
+        };
+        nodes.into_iter().map(wait).collect()
+    }
+}

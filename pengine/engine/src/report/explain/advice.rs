@@ -1,0 +1,85 @@
+//! Advice that follows from the facts, and can't be tried on a copy.
+
+use crate::analysis::explain::{Bond, Chain, Fact, Tool, Wait};
+
+use super::commands::{cleanup, confirm_off, refresh};
+use super::words::names_text;
+
+/// The advice for some chains and waits, each once.
+pub(super) fn advice(chains: &[Chain], waits: &[Wait], tool: Tool) -> Vec<String> {
+    let of_waits = waits.iter().flat_map(|wait| match wait {
+        Wait::Fencing { node, obstacles: Some(_) } => vec![
+            format!("add or correct a fence device, so that another node can fence {node}"),
+            format!("only after you have seen that {node} is off: {}", confirm_off(tool, node)),
+        ],
+        _ => Vec::new(),
+    });
+    let of_sets = chains.iter().flat_map(|chain| &chain.path).filter_map(|link| match &link.by {
+        Bond::Set { id, members } if members.len() > 2 => {
+            let reversed: Vec<&str> = members.iter().rev().map(String::as_str).collect();
+            Some(format!(
+                "{id} is a set, where each resource depends on the one before it. That is the opposite of the form with two resources. If you \
+                 meant it the other way round, write: {}",
+                reversed.join(" ")
+            ))
+        }
+        _ => None,
+    });
+    let mut all: Vec<String> = Vec::new();
+    for text in
+        of_waits.chain(chains.iter().flat_map(|chain| for_fact(&chain.fact, tool))).chain(keep_together(chains)).chain(of_sets)
+    {
+        if !all.contains(&text) {
+            all.push(text);
+        }
+    }
+    all
+}
+
+fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
+    match fact {
+        Fact::Failure { resource, node, is_over: true, .. } => {
+            vec![format!("to remove the old failure: {}", cleanup(tool, resource, node))]
+        }
+        Fact::Failure { resource, failure, .. } if failure.timeout_ms.is_some() => {
+            vec![format!("find out why the {} of {resource} takes so long, or give it a longer timeout", failure.operation)]
+        }
+        Fact::Failure { resource, failure, .. } if failure.operation == "stop" => {
+            vec![format!("mend what keeps the stop of {resource} from succeeding")]
+        }
+        Fact::ParametersChanged { resource, is_reloaded: false } => {
+            vec![format!("to avoid the restart, give {resource} its old parameters back")]
+        }
+        Fact::Unmonitored { resource } => {
+            vec![format!(
+                "give {resource} a monitor, such as 'op monitor interval=30s'; to check it once: {}",
+                refresh(tool, resource)
+            )]
+        }
+        Fact::Stickiness { resource, members, limit, .. } => {
+            let whose = if *members > 1 { format!("each member of {resource}") } else { resource.clone() };
+            vec![format!("to let the constraint win: give {whose} a resource-stickiness below {limit}")]
+        }
+        Fact::Health { attributes, watchers, .. } => {
+            let names: Vec<&String> = attributes.iter().map(|(name, _)| name).collect();
+            let watchers = watchers.iter().map(|watcher| {
+                format!("{watcher} is kept off unhealthy nodes, too. If it is what resets their health, give it allow-unhealthy-nodes=true")
+            });
+            [format!("on a node that is well again, set {} to 0", names_text(&names))].into_iter().chain(watchers).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// A resource that must be with two others has no node while they are apart.
+fn keep_together(chains: &[Chain]) -> Option<String> {
+    let mut needs = chains.iter().filter_map(|chain| match &chain.fact {
+        Fact::Colocation { resource, with, by: Bond::Colocation { .. } | Bond::Set { .. }, .. } => Some((resource, with)),
+        _ => None,
+    });
+    let (resource, first) = needs.next()?;
+    let (_, second) = needs.find(|&(same, other)| same == resource && other != first)?;
+    Some(format!(
+        "nothing keeps {first} and {second} together: colocate them, or make them a group. A score for one node helps only until one of them moves"
+    ))
+}

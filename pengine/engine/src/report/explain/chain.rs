@@ -1,0 +1,293 @@
+//! Shows chains of causes, and what the cluster waits for.
+
+use indexmap::IndexMap;
+use rustc_hash::FxBuildHasher;
+
+use crate::analysis::explain::{Bond, Chain, Dependency, DeviceObstacle, Effect, Fact, NodeEvent, Reach, Rule, Wait};
+use crate::cib::Score;
+use crate::model::Role;
+use crate::report::failures::date_text;
+use crate::report::passage::{Item, Passage, PassageKind};
+
+use super::cause::cause_text;
+use super::facts::{failure_clause, location_facts, location_origin, location_text, obstacle_text, setting_text};
+use super::words::names_text;
+
+/// How many causes the text names. JSON has all of them.
+const SHOWN_CAUSES: usize = 8;
+/// How many links of a long way the text names at each end.
+const SHOWN_LINKS: usize = 3;
+
+impl Chain {
+    /// The facts of some chains in words, each without a full stop. Facts that differ only in their node are said once.
+    #[must_use]
+    pub fn summaries(chains: &[Self]) -> Vec<String> {
+        merged(chains).into_iter().map(|(_, text)| text).collect()
+    }
+
+    /// What follows from the fact, and by which setting.
+    #[must_use]
+    pub fn consequences(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        if let Fact::Failure { resource, node, failure, forbids, is_over, .. } = &self.fact {
+            let is_harmless = failure.is_degraded() || self.rules.iter().any(|rule| rule.effect == Effect::Ignore);
+            lines.extend((*is_over && !is_harmless).then(|| "that is over: the cluster has dealt with it".to_owned()));
+            lines.extend(forbids.map(|reach| match reach {
+                Reach::Node => format!("a retry can't fix that, so {resource} may not run on {node}"),
+                Reach::Cluster => format!("no other node can fix that, so {resource} may run nowhere"),
+            }));
+        }
+        lines.extend(self.rules.iter().map(|rule| rule_text(rule, &self.fact)));
+        if let Fact::Failure { failure, .. } = &self.fact {
+            lines.extend(
+                failure.expires.map(|time| format!("the cluster forgets the failure at {} (failure-timeout)", date_text(time))),
+            );
+        }
+        lines
+    }
+}
+
+/// The chains as sentences that go on with a paragraph.
+pub(super) fn chain_passages(chains: &[Chain]) -> Vec<Passage> {
+    let (causes, mut ways) = (merged(chains), Vec::new());
+    let more = causes.len().checked_sub(SHOWN_CAUSES).filter(|&more| more > 0);
+    let mut passages = Vec::new();
+    for (chain, text) in causes.into_iter().take(SHOWN_CAUSES) {
+        let way = connection(&chain.path).filter(|way| !ways.contains(way));
+        ways.extend(way.clone());
+        let items = chain.consequences().into_iter().chain(way).map(Item::from).collect();
+        passages.push(Passage { kind: PassageKind::Sequel, text: sentence(&text), items });
+    }
+    let more = more.map(|more| format!("There are {more} more causes; --output-as=json has all."));
+    passages.extend(more.map(|text| Passage::new(PassageKind::Sequel, text)));
+    passages
+}
+
+/// Begins a sentence with a capital letter, unless it begins with a name.
+fn sentence(clause: &str) -> String {
+    let capital = [("the ", "The "), ("no ", "No "), ("somebody ", "Somebody ")].into_iter();
+    let text = capital.into_iter().find_map(|(small, capital)| Some(format!("{capital}{}", clause.strip_prefix(small)?)));
+    format!("{}.", text.as_deref().unwrap_or(clause))
+}
+
+/// The first chain of each text, with that text for all nodes that it holds for.
+fn merged(chains: &[Chain]) -> Vec<(&Chain, String)> {
+    let mut groups: IndexMap<String, (&Chain, Vec<&str>), FxBuildHasher> = IndexMap::default();
+    for chain in chains {
+        let nodes = &mut groups.entry(fact_text(&chain.fact, &[])).or_insert((chain, Vec::new())).1;
+        nodes.extend(shared_node(&chain.fact));
+    }
+    groups.into_values().map(|(chain, nodes)| (chain, fact_text(&chain.fact, &nodes))).collect()
+}
+
+/// The node of a fact that may be the same on several.
+fn shared_node(fact: &Fact) -> Option<&str> {
+    match fact {
+        Fact::Node { node, .. }
+        | Fact::Health { node, .. }
+        | Fact::Location { node, .. }
+        | Fact::NotAllowed { node, .. }
+        | Fact::Colocation { node, .. }
+        | Fact::PromotionScore { node, .. } => Some(node),
+        Fact::NotRunning { node, .. } => node.as_deref(),
+        Fact::Obstacle { at, .. } => Some(&at.node),
+        _ => None,
+    }
+}
+
+fn fact_text(fact: &Fact, shared: &[&str]) -> String {
+    let nodes = names_text(shared);
+    match fact {
+        Fact::Failure { resource, node, failure, .. } => failure_clause(failure, Some((resource, node))),
+        Fact::ActiveOnSeveral { resource, nodes, is_assumed: true } => {
+            format!("the cluster has to assume that {resource} runs on {}, because a failure proves no stop", names_text(nodes))
+        }
+        Fact::ParametersUnknown { resource } => format!("the history doesn't say which parameters {resource} was started with"),
+        Fact::RestartRequested { resource } => format!("somebody has asked for a restart of {resource}"),
+        Fact::ActiveOnSeveral { resource, nodes, .. } => {
+            format!("{resource} is active on {} at the same time", names_text(nodes))
+        }
+        Fact::ParametersChanged { resource, is_reloaded } => {
+            let result = if *is_reloaded { "its agent reloads them" } else { "they need a restart" };
+            format!("the parameters of {resource} have changed since it was started, and {result}")
+        }
+        Fact::AgentChanged { resource } => format!("the agent of {resource} has changed since it was started"),
+        Fact::Unfinished { resource, node, operation } => format!("the {operation} of {resource} on {node} has no result yet"),
+        Fact::NoRecord { resource, nodes } => {
+            format!("the cluster has no record of {resource} on {}, so its state there is unknown", names_text(nodes))
+        }
+        Fact::NotRunning { resource, node: None } => format!("{resource} should run, and doesn't yet"),
+        Fact::NotRunning { resource, .. } => format!("{resource} should run on {nodes}, and doesn't yet"),
+        Fact::Unmonitored { resource } => format!(
+            "{resource} has no recurring monitor, so its state is only the result of its last operation, and the cluster would not notice a failure"
+        ),
+        Fact::Node { event, .. } => event_text(*event, &nodes, shared.len() > 1),
+        Fact::Health { attributes, .. } => {
+            let values: Vec<String> = attributes.iter().map(|(name, value)| format!("{name} is {value}")).collect();
+            format!("the node attribute {} on {nodes}", values.join(" and "))
+        }
+        Fact::Ticket { ticket, standby: false } => format!("the ticket {ticket} is not granted to this site"),
+        Fact::Ticket { ticket, standby: true } => format!("the ticket {ticket} is in standby"),
+        Fact::Location { resource, by, for_promotion, rather, .. } => {
+            let what = if *for_promotion { format!("the promotion of {resource}") } else { resource.clone() };
+            if by.is_of_controller() {
+                return format!("{resource} is not promoted on {nodes}: {}", location_text(by));
+            }
+            let here = format!("{} on {nodes}{}", by.score, location_facts(by));
+            let scores = match rather {
+                Some((other, there)) if by.score == Score::ZERO && by.tests.is_empty() => {
+                    format!("{} on {other}{}", there.score, location_facts(there))
+                }
+                Some((other, there)) => format!("{} on {other}{}, and {here}", there.score, location_facts(there)),
+                None => here,
+            };
+            format!("the constraint {} gives {what} {scores}{}", by.id, location_origin(by))
+        }
+        Fact::NotAllowed { resource, .. } => {
+            format!("no location constraint allows {resource} on {nodes}, and this cluster is opt-in (symmetric-cluster=false)")
+        }
+        Fact::Colocation { resource, with, by, .. } => {
+            let link = dependency_text(resource, by, with);
+            match by {
+                Bond::Followed { .. } => format!("{link}, and doesn't want {nodes}"),
+                Bond::Apart { .. } => format!("{link}, and that counts against {nodes}"),
+                Bond::Colocation { role: Some(_), .. } => format!("{link}, and that is not on {nodes}"),
+                _ => format!("{link}, and {with} is not on {nodes}"),
+            }
+        }
+        Fact::PromotionScore { resource, score: None, .. } => {
+            format!("the agent of {resource} has set no promotion score on {nodes}")
+        }
+        Fact::PromotionScore { resource, score: Some(score), rival, .. } => {
+            let rival = rival.as_ref().map_or_else(String::new, |(node, score)| format!(", and {score} on {node}"));
+            format!("the promotion score of {resource} is {score} on {nodes}{rival}")
+        }
+        Fact::TooManyInstances { resource, most } => {
+            format!("{resource} has more instances than it may have (clone-max is {most})")
+        }
+        Fact::NoPrimary { resource } => format!("no instance of {resource} is promoted yet"),
+        Fact::Stickiness { resource, node, members, sum, against, .. } => {
+            let members = if *members > 1 { format!(", which counts for each of its {members} members,") } else { String::new() };
+            format!(
+                "{resource} stays on {node}, because its stickiness{members} is {sum} and outweighs the {} of the constraint {}",
+                against.score,
+                against.id.as_deref().unwrap_or_default()
+            )
+        }
+        Fact::Obstacle { resource, at } => format!("{resource} can't be on {nodes}: {}", obstacle_text(&at.obstacle)),
+        Fact::Decision { cause } => cause_text(cause).trim_end_matches(['.', ':']).to_owned(),
+        Fact::Planned { action, reason } => format!("the plan has {action}, because {}", reason.text),
+    }
+}
+
+fn event_text(event: NodeEvent, nodes: &str, are_several: bool) -> String {
+    let (is, has, it) = if are_several { ("are", "have", "they") } else { ("is", "has", "it") };
+    match event {
+        NodeEvent::Lost => format!("{nodes} {is} lost: {it} {has} left the cluster without a shutdown"),
+        NodeEvent::ManagerGone => format!("the cluster manager on {nodes} has ended without a shutdown"),
+        NodeEvent::NeverSeen => format!("the cluster has not seen {nodes} yet, so anything may run there"),
+        NodeEvent::LeftWithResources => format!("{nodes} {is} offline, and resources were left running there"),
+        NodeEvent::JoinTimedOut => format!("{nodes} {has} not joined the cluster in time (node-pending-timeout)"),
+        NodeEvent::Refused => format!("the cluster has not let {nodes} join"),
+        NodeEvent::FencingRequested => format!("somebody has asked to fence {nodes} (the node attribute terminate)"),
+        NodeEvent::Offline => format!("{nodes} {is} offline"),
+        NodeEvent::Joining => format!("{nodes} {is} still joining the cluster"),
+        NodeEvent::ShuttingDown => format!("{nodes} {is} shutting down"),
+        NodeEvent::Standby => format!("{nodes} {is} in standby (the node attribute standby)"),
+        NodeEvent::Maintenance => format!("{nodes} {is} in maintenance, so the cluster leaves everything there as it is"),
+    }
+}
+
+fn rule_text(Rule { setting, effect }: &Rule, fact: &Fact) -> String {
+    let (it, node) = match fact {
+        Fact::Failure { resource, node, .. } => (resource.as_str(), node.as_str()),
+        Fact::ActiveOnSeveral { resource, .. } => (resource.as_str(), ""),
+        Fact::Ticket { .. } => ("what needs it", "the nodes of what needs it"),
+        _ => ("", "the node"),
+    };
+    let text = match (effect, fact) {
+        (Effect::Ignore, _) => "the cluster ignores that".to_owned(),
+        (Effect::Demote, _) => format!("the cluster demotes {it}"),
+        (Effect::Restart, Fact::ActiveOnSeveral { .. }) => format!("the cluster stops {it} everywhere, and starts it once"),
+        (Effect::Restart, Fact::Failure { forbids: Some(Reach::Cluster), .. }) => format!("the cluster stops {it}"),
+        (Effect::Restart, _) => format!("the cluster stops {it}, and starts it where it may run"),
+        (Effect::Reconnect, _) => "the cluster recovers the remote node and its connection".to_owned(),
+        (Effect::RestartContainer, _) => format!("the cluster restarts what {it} runs in"),
+        (Effect::Ban, Fact::Failure { failure, .. }) if failure.is_fatal => format!("one failed start keeps {it} off {node}"),
+        (Effect::Ban, Fact::Failure { count, .. }) if setting.name != "on-fail" => {
+            format!("a fail count of {count} keeps {it} off {node}")
+        }
+        (Effect::Ban, _) => format!("that keeps {it} off {node}"),
+        (Effect::Block, Fact::Failure { .. }) => format!("the cluster leaves {it} alone until somebody cleans up the failure"),
+        (Effect::Block, _) => format!("the cluster leaves {it} alone"),
+        (Effect::Stop, _) => format!("the cluster stops {it}"),
+        (Effect::StopOthers, _) => format!("the cluster stops {it} on all nodes but one"),
+        (Effect::Standby, _) => format!("the cluster puts {node} into standby"),
+        (Effect::Fence, Fact::Failure { .. }) => format!("the cluster fences {node} for that, although it is in contact with it"),
+        (Effect::Fence, _) => format!("the cluster fences {node}"),
+        (Effect::NoFencing, Fact::Failure { .. }) => "after a failed stop only fencing could help, and that is off".to_owned(),
+        (Effect::NoFencing, _) => "fencing is off, so nothing makes sure that it is down".to_owned(),
+        (Effect::CountHealth, _) => "that counts as the health of the node".to_owned(),
+        (Effect::Remember, _) => "the failure stays listed until somebody cleans it up".to_owned(),
+    };
+    format!("{text}{}", setting_text(Some(setting)))
+}
+
+/// Why a fact matters for the explained resource, if it is about another one.
+fn connection(path: &[Dependency]) -> Option<String> {
+    let steps = path.chunk_by(|one, next| matches!(one.by, Bond::Group { .. }) && one.by == next.by);
+    let steps = steps.filter_map(|steps| Some((steps.first()?, steps.last()?))).filter(|(first, last)| first.resource != last.on);
+    let mut links: Vec<String> = steps.map(|(first, last)| dependency_text(&first.resource, &first.by, &last.on)).collect();
+    if let Some(hidden) = links.len().checked_sub(2 * SHOWN_LINKS).filter(|&hidden| hidden > 1) {
+        links.splice(SHOWN_LINKS..SHOWN_LINKS + hidden, [format!("so on for {hidden} more")]);
+    }
+    let resource = &path.first().filter(|_| !links.is_empty())?.resource;
+    Some(format!("this concerns {resource}, because {}", links.join(", and ")))
+}
+
+fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
+    match by {
+        Bond::Group { id } => format!("{resource} and {on} are in the group {id}, where each member needs those before it"),
+        Bond::Colocation { id, role: Some(role) } if *role > Role::Started => {
+            format!("{resource} has to be where {on} is {} ({id})", role.as_str().to_lowercase())
+        }
+        Bond::Colocation { id, .. } | Bond::Set { id, .. } => format!("{resource} has to be with {on} ({id})"),
+        Bond::Preferred { id } => format!("{resource} should be with {on} ({id})"),
+        Bond::Apart { id } => format!("{resource} and {on} keep apart ({id})"),
+        Bond::Followed { id } => format!("{on} follows {resource} ({id})"),
+        Bond::Order => format!("{resource} depends on {on}"),
+        Bond::Ordered { id } => format!("{resource} and {on} start and stop in order ({id})"),
+        Bond::Node { node } => format!("what happens to {resource} on {node} depends on {on}"),
+        Bond::Parts { id } => format!("{resource} and {on} are parts of {id}"),
+        Bond::Load => format!("{on} changes the load of the nodes"),
+    }
+}
+
+/// Says what a resource waits for. A node waits for nothing, so only its obstacles are said.
+pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
+    let sequel = |text: String| Passage::new(PassageKind::Sequel, text);
+    Some(match wait {
+        Wait::Fencing { node, obstacles: Some(obstacles) } => {
+            let text = if is_for_node {
+                format!("No device can fence {node}")
+            } else {
+                format!("It waits until {node} is fenced, and no device can do that")
+            };
+            let items = obstacles.iter().take(SHOWN_CAUSES).map(|at| device_text(at).into()).collect();
+            Passage { items, ..sequel(text + if obstacles.is_empty() { "." } else { ":" }) }
+        }
+        Wait::Fencing { .. } if is_for_node => return None,
+        Wait::Fencing { node, .. } => sequel(format!("It waits until {node} is fenced.")),
+        Wait::Probes { nodes } => {
+            sequel(format!("Its start waits for the probes on {}, and is dropped if they find it running.", names_text(nodes)))
+        }
+        Wait::UnorderedStop { constraint, first, then } => sequel(format!(
+            "Its stop does not wait for the start of {first}: {constraint} orders only the start of {then}. For the stop, it has to say {then}:stop."
+        )),
+    })
+}
+
+fn device_text(DeviceObstacle { device, reason, hosts }: &DeviceObstacle) -> String {
+    let hosts: Vec<String> = hosts.iter().map(|(name, value)| format!(" ({name}={value})")).collect();
+    format!("{device}: {reason}{}", hosts.concat())
+}

@@ -1,0 +1,116 @@
+//! The commands for remedies: those of `pengine`, or those of Pacemaker's tools.
+
+use crate::analysis::explain::{Change, Measure, Tool};
+use crate::base::shell::shell_word;
+
+/// One of three commands, for `pengine`, `pcs` and `crm`. Each `{N}` stands for an argument.
+fn choose(tool: Tool, [pengine, pcs, crm]: [&str; 3], arguments: &[&str]) -> String {
+    let pattern = match tool {
+        Tool::Pengine => pengine,
+        Tool::Pcs => pcs,
+        Tool::Crm => crm,
+    };
+    let word = |word: &str| {
+        let filled = word.split(['{', '}']).enumerate().map(|(at, piece)| match at % 2 {
+            1 => piece.parse().ok().and_then(|position: usize| arguments.get(position).copied()).unwrap_or_default(),
+            _ => piece,
+        });
+        shell_word(&filled.collect::<String>()).into_owned()
+    };
+    pattern.split(' ').map(word).collect::<Vec<_>>().join(" ")
+}
+
+pub(super) fn cleanup(tool: Tool, resource: &str, node: &str) -> String {
+    choose(
+        tool,
+        ["pengine resource cleanup {0} {1}", "pcs resource cleanup {0} node={1}", "crm resource cleanup {0} {1}"],
+        &[resource, node],
+    )
+}
+
+pub(super) fn refresh(tool: Tool, resource: &str) -> String {
+    choose(tool, ["pengine resource refresh {0}", "pcs resource refresh {0}", "crm resource refresh {0}"], &[resource])
+}
+
+pub(super) fn confirm_off(tool: Tool, node: &str) -> String {
+    choose(tool, ["pengine node confirm-off {0}", "pcs stonith confirm {0}", "stonith_admin --confirm {0}"], &[node])
+}
+
+pub(super) fn set_attribute(tool: Tool, node: &str, name: &str) -> String {
+    let patterns =
+        ["pengine node attribute set {0} {1} VALUE", "pcs node attribute {0} {1}=VALUE", "crm node attribute {0} set {1} VALUE"];
+    choose(tool, patterns, &[node, name])
+}
+
+pub(super) fn list_devices(tool: Tool) -> String {
+    choose(tool, ["pengine agent list", "pcs stonith list", "crm ra list stonith"], &[])
+}
+
+/// The command for a remedy, if there is one.
+pub(super) fn command(tool: Tool, measure: &Measure) -> Option<String> {
+    let choose = |patterns: [&str; 3], arguments: &[&str]| Some(choose(tool, patterns, arguments));
+    match measure {
+        Measure::SetOption { name, value } => {
+            // Only the newest Pacemaker knows the new name.
+            let name = if tool != Tool::Pengine && name == "fencing-enabled" { "stonith-enabled" } else { name };
+            choose(["pengine property {0}={1}", "pcs property set {0}={1}", "crm configure property {0}={1}"], &[name, value])
+        }
+        Measure::SetDefault { name, value } => choose(
+            [
+                "pengine configure rsc_defaults {0}={1}",
+                "pcs resource defaults update {0}={1}",
+                "crm configure rsc_defaults {0}={1}",
+            ],
+            &[name, value],
+        ),
+        Measure::SetMeta { resource, name, value } => choose(
+            ["pengine resource meta {0} {1} {2}", "pcs resource meta {0} {1}={2}", "crm resource meta {0} set {1} {2}"],
+            &[resource, name, value],
+        ),
+        Measure::ActivateTicket { ticket } => {
+            let pacemaker = "crm_ticket --ticket {0} --activate";
+            choose(["pengine ticket activate {0}", pacemaker, pacemaker], &[ticket])
+        }
+        Measure::StopChecks { constraint, cleanup: Change::Cleanup { resource, node } } if tool == Tool::Pengine => {
+            let first = choose(["pengine configure set {0}.resource-discovery never"; 3], &[constraint])?;
+            Some(format!("{first}, then {}", cleanup(tool, resource, node)))
+        }
+        Measure::StopChecks { .. } | Measure::SetPriorities { .. } => None,
+        Measure::SetPromotionScore { resource, node, score } => {
+            let pacemaker = "crm_attribute --node {0} --name master-{1} --update {2} --lifetime reboot";
+            let patterns = ["pengine node attribute set {0} master-{1} {2} --lifetime reboot", pacemaker, pacemaker];
+            choose(patterns, &[node, resource, &score.to_string()])
+        }
+        Measure::Change { change } => match change {
+            Change::Cleanup { resource, node } => Some(cleanup(tool, resource, node)),
+            Change::LeaveStandby { node } => {
+                choose(["pengine node online {0}", "pcs node unstandby {0}", "crm node online {0}"], &[node])
+            }
+            Change::LeaveMaintenance { node } => {
+                choose(["pengine node maintenance {0} off", "pcs node unmaintenance {0}", "crm node ready {0}"], &[node])
+            }
+            Change::Manage { resource } => {
+                choose(["pengine resource manage {0}", "pcs resource manage {0}", "crm resource manage {0}"], &[resource])
+            }
+            Change::Start { resource } => {
+                choose(["pengine resource start {0}", "pcs resource enable {0}", "crm resource start {0}"], &[resource])
+            }
+            Change::Grant { ticket } => {
+                let pacemaker = "crm_ticket --ticket {0} --grant --force";
+                choose(["pengine ticket grant {0}", pacemaker, pacemaker], &[ticket])
+            }
+            Change::Remove { constraint } => {
+                choose(["pengine configure delete {0}", "pcs constraint delete {0}", "crm configure delete {0}"], &[constraint])
+            }
+            Change::Prefer { resource, node, score } => choose(
+                [
+                    "pengine configure location {0}-on-{1} {0} {2}: {1}",
+                    "pcs constraint location {0} prefers {1}={2}",
+                    "crm configure location {0}-on-{1} {0} {2}: {1}",
+                ],
+                &[resource, node, &score.to_string()],
+            ),
+            Change::Online { .. } | Change::Quorum | Change::Recover { .. } | Change::Enlarge { .. } => None,
+        },
+    }
+}

@@ -1,0 +1,124 @@
+//! The texts for failures, settings, constraints and other obstacles.
+
+use crate::analysis::explain::{AttributeTest, FailureNote, LocationNote, Obstacle, SettingNote, SettingPlace};
+use crate::analysis::kept_primaries::KeptPrimaries;
+use crate::cib::Score;
+use crate::cib::edit::MoveKind;
+use crate::report::exit_text::{execution_text, exit_text};
+use crate::report::failures::date_text;
+
+use super::words::{condition_text, contribution_text};
+
+/// How the ids of constraints begin that DRBD's handler makes when it loses the other node.
+pub(super) const DRBD_CONSTRAINT: &str = "drbd-fence-by-handler";
+/// How many resources the text names that use the capacity of a node.
+const SHOWN_USERS: usize = 3;
+
+pub(super) fn setting_text(setting: Option<&SettingNote>) -> String {
+    let Some(SettingNote { name, value, place }) = setting else { return String::new() };
+    let place = match place {
+        SettingPlace::Resource { id } | SettingPlace::Constraint { id } => format!(" of {id}"),
+        SettingPlace::Template { id } => format!(" in the template {id}"),
+        SettingPlace::Defaults => " in rsc_defaults, which holds for all resources".to_owned(),
+        SettingPlace::Operation { name } => format!(" of its operation {name}"),
+        SettingPlace::OperationDefaults => " in op_defaults".to_owned(),
+        SettingPlace::Options => ", a cluster option".to_owned(),
+        SettingPlace::Default => ", the default".to_owned(),
+    };
+    format!(" ({name}={value}{place})")
+}
+
+/// Says how an operation ended. Without its resource and node, it is "its" operation.
+pub(super) fn failure_clause(failure: &FailureNote, place: Option<(&str, &str)>) -> String {
+    let operation = if failure.is_probe() { "probe" } else { &failure.operation };
+    let (what, node) = place.map_or_else(
+        || (format!("its {operation}"), String::new()),
+        |(resource, node)| (format!("the {operation} of {resource}"), format!(" on {node}")),
+    );
+    let status = failure.status;
+    let exit = format!("exit status {status}: {}", exit_text(status).to_lowercase());
+    let (verb, result) = match failure.timeout_ms {
+        _ if failure.is_degraded() => ("gave a warning", Some(exit)),
+        _ if failure.has_exit_status() => ("failed", Some(exit)),
+        Some(limit) => ("timed out", Some(format!("its timeout is {} s", f64::from(limit) / 1000.0))),
+        None => ("failed", Some(execution_text(failure.execution).to_lowercase())),
+    };
+    let reason = failure.reason.as_ref().map(|reason| format!("\"{reason}\""));
+    let details: Vec<String> = [failure.at.map(date_text), result, reason].into_iter().flatten().collect();
+    format!("{what} {verb}{node} ({})", details.join(", "))
+}
+
+pub(super) fn obstacle_text(obstacle: &Obstacle) -> String {
+    match obstacle {
+        Obstacle::Condition { condition } => format!("the node is {}", condition_text(*condition)),
+        Obstacle::Failed { count, threshold, failure } => failed_text(*count, *threshold, failure.as_ref()),
+        Obstacle::Location { by } => location_text(by),
+        Obstacle::Health => "the node's health is bad".to_owned(),
+        Obstacle::Ticket { ticket, standby: false } => format!("this site doesn't have the ticket {ticket}"),
+        Obstacle::Ticket { ticket, standby: true } => format!("the ticket {ticket} is in standby"),
+        Obstacle::ShutdownLock { locked_to } => {
+            format!("it is locked to {locked_to}, which was shut down (shutdown-lock=true), and waits for that node")
+        }
+        Obstacle::Capacity { attribute, needed, free, users } => {
+            let named = users.iter().take(SHOWN_USERS).map(|(resource, amount)| format!("{resource} uses {amount}"));
+            let others = users.len().saturating_sub(SHOWN_USERS);
+            let used: Vec<String> = named.chain((others > 0).then(|| format!("and {others} more use the rest"))).collect();
+            let used = if used.is_empty() { String::new() } else { format!("; {}", used.join(", ")) };
+            format!("it needs {needed} of {attribute}, and {free} is free{used}")
+        }
+        Obstacle::Colocation { id, with, role: Some(role) } => {
+            format!("{with} would have to be {} there, and isn't ({id})", role.as_str().to_lowercase())
+        }
+        Obstacle::Colocation { id, with, role: None } => format!("{with} would have to be there, and isn't ({id})"),
+        Obstacle::Other { by } => contribution_text(by),
+    }
+}
+
+fn failed_text(count: Score, threshold: Score, failure: Option<&FailureNote>) -> String {
+    let what = failure.map_or_else(|| "it failed there".to_owned(), |failure| failure_clause(failure, None));
+    let is_fatal = failure.is_some_and(|failure| failure.is_fatal);
+    let limit = match () {
+        () if is_fatal => "; one failed start is enough (start-failure-is-fatal=true)".to_owned(),
+        () if threshold.is_infinite() || count == Score::ZERO => String::new(),
+        () => format!("; fail count {count}, and migration-threshold allows fewer than {threshold}"),
+    };
+    let expiry = failure.and_then(|failure| failure.expires).map(|time| format!("; forgotten at {}", date_text(time)));
+    format!("{what}{limit}{}", expiry.unwrap_or_default())
+}
+
+pub(super) fn location_text(by: &LocationNote) -> String {
+    if KeptPrimaries::is_ban(&by.id) {
+        return "it is not tried again before a cleanup, because the primary is healthy".to_owned();
+    }
+    if KeptPrimaries::is_of_hold(&by.id) {
+        return "the present primary can't be demoted".to_owned();
+    }
+    format!("the constraint {} gives it {}{}{}", by.id, by.score, location_facts(by), location_origin(by))
+}
+
+/// What the rule of a constraint looks at.
+pub(super) fn location_facts(by: &LocationNote) -> String {
+    let mut facts: Vec<String> = by.tests.iter().map(test_text).collect();
+    facts.dedup();
+    if by.depends_on_time {
+        facts.push("the time counts".to_owned());
+    }
+    if facts.is_empty() { String::new() } else { format!(" ({})", facts.join("; ")) }
+}
+
+/// Who has made a constraint, if its id says so.
+pub(super) fn location_origin(by: &LocationNote) -> &'static str {
+    match &by.id {
+        id if id.starts_with(DRBD_CONSTRAINT) => {
+            ". DRBD made this constraint when it lost the other node, because the data here may be old. DRBD removes it when both nodes \
+             have the same data"
+        }
+        id if MoveKind::of_id(id).is_some() => ". A command to move or ban a resource left this constraint",
+        _ => "",
+    }
+}
+
+fn test_text(test: &AttributeTest) -> String {
+    let actual = test.actual.as_ref().map_or_else(|| "is not set".to_owned(), |value| format!("is {value}"));
+    format!("the node attribute {} {actual}", test.attribute)
+}

@@ -1,0 +1,39 @@
+//! Shows the explanation of a node.
+
+use crate::analysis::explain::{NodeCondition, NodeDiagnosis};
+use crate::report::passage::{Passage, PassageKind, page_of};
+
+use super::advice::advice;
+use super::chain::{chain_passages, wait_passage};
+use super::resource::part_text;
+use super::text_of;
+use super::words::condition_text;
+
+impl NodeDiagnosis {
+    /// The diagnosis as readable text.
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        text_of(page_of(&self.passages()))
+    }
+
+    /// The parts of [`NodeDiagnosis::to_text`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn passages(&self) -> Vec<Passage> {
+        let state = match self.condition {
+            NodeCondition::Unclean if self.is_fenced && self.is_member => "still a member, and will be fenced",
+            NodeCondition::Unclean if self.is_fenced => "unclean, and will be fenced",
+            NodeCondition::Unclean => "unclean, and the cluster can't fence it now",
+            condition => condition_text(condition),
+        };
+        let mut passages = vec![Passage::new(PassageKind::Sentence, format!("{} is {state}.", self.node))];
+        let mut chains = self.chains.clone();
+        // The first line has said that already.
+        chains.retain(|chain| !chain.is_plain_state());
+        passages.extend(chain_passages(&chains));
+        passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, true)));
+        passages.extend(Passage::list("What helps", advice(&self.chains, &self.waits, self.tool)));
+        passages.extend(Passage::list("Its resources", self.parts.iter().map(part_text)));
+        passages
+    }
+}
