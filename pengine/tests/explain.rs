@@ -71,6 +71,26 @@ fn answers_to_common_questions_follow_the_schema() {
 }
 
 #[test]
+fn commands_are_for_the_program_of_the_cluster() {
+    let text = |words: &[&str]| String::from_utf8(explain("failure-threshold", words).stdout).unwrap();
+    assert!(text(&["web"]).contains("pengine resource cleanup web n1"));
+    assert!(text(&["web", "--commands-for=crm"]).contains("crm resource cleanup web n1"));
+    let folder = tempfile::tempdir().unwrap();
+    for (version, command) in
+        [("2.1.5-a3f44794f94", "pcs resource cleanup web node=n1"), ("2.1.7+20231219", "crm resource cleanup web n1")]
+    {
+        let set = format!(
+            r#"<cluster_property_set id="v"><nvpair id="w" name="dc-version" value="{version}"/></cluster_property_set></crm_config>"#
+        );
+        let file = folder.path().join("cib.xml");
+        std::fs::write(&file, std::fs::read_to_string(fixture("failure-threshold")).unwrap().replace("</crm_config>", &set))
+            .unwrap();
+        let output = Command::new(env!("CARGO_BIN_EXE_pengine")).args(["explain", "web"]).arg(file).output().unwrap();
+        assert!(String::from_utf8_lossy(&output.stdout).contains(command), "{output:?}");
+    }
+}
+
+#[test]
 fn a_score_is_shown_with_its_contributions() {
     let told = answer("web-location-n", &["webip"]);
     assert_eq!((&told["active_on"], &told["assigned_to"]), (&json!(["snn.abc.com"]), &json!("snn.abc.com")));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use pengine::explain::{MainCause, diagnose};
+use pengine::explain::{Chain, MainCause, diagnose};
 use pengine::{Cib, Settings};
 use pengine_control::{Health, Problem, ProblemKind};
 
@@ -10,10 +10,8 @@ use crate::clock::now;
 
 /// How many services are explained. Each explanation takes several plans.
 const MOST: usize = 5;
-/// How many nodes a cause names. The page of the service has all.
-const NAMED: usize = 3;
 
-/// Whether a cause is missing that this part can find.
+/// Whether a cause is missing that this part can find. An older daemon names none, and none does to a user with limited rights.
 pub(super) fn is_missing(problem: &Problem) -> bool {
     problem.kind == ProblemKind::StoppedResource && problem.cause.is_empty()
 }
@@ -60,14 +58,6 @@ pub(super) fn stopped<'s>(cib: &Cib, services: impl Iterator<Item = &'s str>) ->
 /// What keeps a service off all nodes. `None` if it will start, or if somebody has stopped it or what it needs.
 fn cause(cib: &Cib, service: &str) -> Option<String> {
     let diagnosis = diagnose(cib, &Settings { now: now(), ..Settings::default() }, service, None).ok()?;
-    let answer =
-        diagnosis.answer.filter(|answer| matches!(answer.cause, MainCause::KeptOff { .. } | MainCause::NotAllowed { .. }))?;
-    let mut nodes = answer.details();
-    let others = nodes.len().saturating_sub(NAMED);
-    nodes.truncate(NAMED);
-    nodes.extend((others > 0).then(|| format!("{others} more nodes can't run it either")));
-    let nodes = nodes.join(". ");
-    // The problem itself says already that the service runs nowhere.
-    let is_own = matches!(&answer.cause, MainCause::KeptOff { resource, .. } if resource == service);
-    Some(if is_own { nodes } else { format!("{} {nodes}", answer.sentence()) })
+    let is_kept_off = matches!(diagnosis.answer?.cause, MainCause::KeptOff { .. } | MainCause::NotAllowed { .. });
+    is_kept_off.then(|| Chain::brief(&diagnosis.chains))
 }

@@ -3,7 +3,8 @@
 use pengine::cib::{UnheededOption, unheeded_options};
 use pengine_control::{Health, Problem, ProblemKind, Reply, ReplyDetails};
 
-use super::{Core, RequestSource, unsupported};
+use super::problems::has_chain;
+use super::{Core, RequestSource, acls_are_enabled, unsupported};
 
 /// How the name of a private node attribute begins that says why an alert has failed there. The alert's id follows.
 pub const FAILED_ALERT: &str = "failed-alert-";
@@ -14,7 +15,12 @@ impl Core {
         if source.details.takes_details {
             details.notes = self.notes();
         }
-        source.details.reply_with(Reply::Health(Box::new(self.health())), &details)
+        let mut health = self.health();
+        // These causes may name constraints and attributes that access control lists hide.
+        if source.limited.is_some() && acls_are_enabled(self.document.cib()) {
+            health.problems.iter_mut().filter(|problem| has_chain(problem)).for_each(|problem| problem.cause.clear());
+        }
+        source.details.reply_with(Reply::Health(Box::new(health)), &details)
     }
 
     pub(crate) fn health(&self) -> Health {

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::edit::{MoveKind, moves};
 use pengine::cib::{ElementRef, is_true};
+use pengine::explain::{Chain, Subject, chains};
 use pengine::record::ticket_states;
 use pengine::report::document::{self, NodeType, PrimitiveStatus, Role};
 use pengine::{Blocker, Cib, Hold, KeptPrimaries, Snapshot, pengine_command};
@@ -21,6 +22,8 @@ use super::{Core, Document, Operation};
 
 /// The exit status of an agent that lacks something it needs.
 const NOT_INSTALLED: i32 = 5;
+/// For how many problems causes are searched. Each search may visit the whole cluster.
+const MOST_CAUSES: usize = 20;
 
 impl Core {
     /// Problems that the document shows, and failed fencing.
@@ -53,7 +56,22 @@ impl Core {
             problems.extend(without_failover(self.document.cib(), &status));
             problems.extend(self.kept_primaries());
         }
+        self.find_causes(&mut problems);
         problems
+    }
+
+    /// Gives stopped resources and unclean nodes the causes that `explain` names. That takes one plan.
+    fn find_causes(&self, problems: &mut [Problem]) {
+        let open: Vec<&mut Problem> = problems.iter_mut().filter(|problem| has_chain(problem)).take(MOST_CAUSES).collect();
+        if open.is_empty() {
+            return;
+        }
+        let subjects = open.iter().map(|problem| match problem.kind {
+            ProblemKind::UncleanNode => Subject::Node(&problem.subject),
+            _ => Subject::Resource(&problem.subject),
+        });
+        let found = chains(self.document.cib(), &self.engine_settings(), &subjects.collect::<Vec<_>>()).unwrap_or_default();
+        open.into_iter().zip(found).for_each(|(problem, chains)| problem.cause = Chain::brief(&chains));
     }
 
     /// Primaries that stay although the scheduler would demote them.
@@ -77,6 +95,11 @@ impl Core {
             .chain(kept.holds.into_iter().map(|hold| held_primary(self.document.cib(), hold)))
             .collect()
     }
+}
+
+/// Whether the cause of a problem comes from the chains of causes.
+pub(super) fn has_chain(problem: &Problem) -> bool {
+    matches!(problem.kind, ProblemKind::StoppedResource | ProblemKind::UncleanNode)
 }
 
 fn held_primary(cib: &Cib, Hold { primary, node, dependent, is_blocked, .. }: Hold) -> Problem {
@@ -349,13 +372,10 @@ pub(super) fn without_ticket(cib: &Cib) -> impl Iterator<Item = &str> {
 }
 
 fn stopped_resource(cib: &Cib, name: &str) -> Problem {
-    let ban = moves(cib.root()).find(|found| (found.kind, found.resource) == (MoveKind::Ban, name));
-    let (cause, remedy) = match ban.and_then(|ban| ban.node) {
-        Some(node) => (format!("it is banned from {node}"), format!("pengine resource clear {name}")),
-        None => (String::new(), format!("pengine explain {name}")),
-    };
+    let is_banned = moves(cib.root()).any(|found| (found.kind, found.resource) == (MoveKind::Ban, name));
+    let remedy = if is_banned { pengine_command(&["resource", "clear", name]) } else { pengine_command(&["explain", name]) };
     let text = format!("{name} does not run: there is no node where it can start");
-    Problem { kind: ProblemKind::StoppedResource, subject: name.to_owned(), text, cause, remedy }
+    Problem { kind: ProblemKind::StoppedResource, subject: name.to_owned(), text, cause: String::new(), remedy }
 }
 
 /// The problem of a resource that can't run on a node, however often it is tried.

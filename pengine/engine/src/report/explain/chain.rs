@@ -15,6 +15,8 @@ use super::words::names_text;
 
 /// How many causes the text names. JSON has all of them.
 const SHOWN_CAUSES: usize = 8;
+/// How many causes one line names.
+const BRIEF_CAUSES: usize = 3;
 /// How many links of a long way the text names at each end.
 const SHOWN_LINKS: usize = 3;
 
@@ -23,6 +25,17 @@ impl Chain {
     #[must_use]
     pub fn summaries(chains: &[Self]) -> Vec<String> {
         merged(chains).into_iter().map(|(_, text)| text).collect()
+    }
+
+    /// The first facts of some chains in one line, for lists of problems. Remarks are left out.
+    #[must_use]
+    pub fn brief(chains: &[Self]) -> String {
+        let causes: Vec<Self> = chains.iter().filter(|chain| !chain.is_remark()).cloned().collect();
+        let mut facts = Self::summaries(&causes);
+        let more = facts.len().saturating_sub(BRIEF_CAUSES);
+        facts.truncate(BRIEF_CAUSES);
+        facts.extend((more > 0).then(|| format!("and {more} more")));
+        facts.join("; ")
     }
 
     /// What follows from the fact, and by which setting.

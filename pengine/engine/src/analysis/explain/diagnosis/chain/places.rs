@@ -218,6 +218,18 @@ impl ExplainContext<'_, '_> {
                     .for_each(|&leaf| leads.follow(Question::Change(leaf), tie));
                 leads.fallbacks.push(fact());
             }
+            // An instance will be there, but in the other role.
+            Relation::With
+                if !needs_primary
+                    && colocation.primary_role.is_some()
+                    && any(&|at| at.assigned == Some(node) && at.next_role == Role::Promoted) =>
+            {
+                leads.fact(fact());
+                parts
+                    .iter()
+                    .filter(|&&leaf| cluster[leaf].assigned == Some(node))
+                    .for_each(|&leaf| leads.follow(Question::Change(leaf), tie));
+            }
             Relation::With
                 if needs_primary
                     && !any(&|at| at.role == Role::Promoted && at.next_role == Role::Promoted && at.assigned != Some(node)) =>
