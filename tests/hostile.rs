@@ -7,6 +7,7 @@ use std::fs;
 use std::path::Path;
 
 use pengine::{Cib, Settings, schedule};
+use pengine_host::pacemaker::Report;
 use pengine_tests::entry::{self, ENTRIES, Entry};
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -119,6 +120,44 @@ fn damaged() -> impl Strategy<Value = Vec<u8>> {
     })
 }
 
+/// The archives in `fuzz/archives`.
+fn archives() -> Vec<Vec<u8>> {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fuzz/archives");
+    let mut files: Vec<_> = fs::read_dir(folder).expect("they are part of the project").flatten().map(|at| at.path()).collect();
+    files.sort();
+    files.iter().map(|file| fs::read(file).unwrap()).collect()
+}
+
+/// Corrects the checksums of a plain tar archive. Otherwise its reader would refuse each damaged header at once.
+fn correct_checksums(archive: &mut [u8]) {
+    for header in archive.chunks_exact_mut(512).filter(|block| block[257..].starts_with(b"ustar")) {
+        header[148..156].fill(b' ');
+        let sum: u32 = header.iter().copied().map(u32::from).sum();
+        header[148..155].copy_from_slice(format!("{sum:06o}\0").as_bytes());
+    }
+}
+
+fn damaged_archives() -> impl Strategy<Value = Vec<u8>> {
+    // Where a header has its size, its time and its type, and bytes that mean something there.
+    let field = (0..16_usize, 124..157_usize, select(&b"07\0\x80\xff125LKSxg"[..]));
+    (select(archives()), vec(changes(), 0..3), vec(field, 0..8)).prop_map(|(mut bytes, changes, fields)| {
+        for (block, at, byte) in fields {
+            bytes.get_mut(block * 512 + at).into_iter().for_each(|old| *old = byte);
+        }
+        changes.iter().for_each(|change| change.apply(&mut bytes));
+        correct_checksums(&mut bytes);
+        bytes
+    })
+}
+
+#[test]
+fn each_whole_archive_has_a_saved_input() {
+    for bytes in archives() {
+        let report = Report::of_archive(&bytes[..], Path::new("report")).unwrap();
+        assert!(report.unreadable.is_empty() && report.inputs[0].text().unwrap().starts_with("<cib"), "{report:?}");
+    }
+}
+
 fn entries() -> impl Strategy<Value = (&'static str, Entry)> {
     select(&ENTRIES[..])
 }
@@ -152,6 +191,11 @@ proptest! {
     #[test]
     fn random_text_does_not_panic((_, entry) in entries(), text in "\\PC{0,200}") {
         entry(text.as_bytes());
+    }
+
+    #[test]
+    fn damaged_archives_do_not_panic(bytes in damaged_archives()) {
+        entry::archive(&bytes);
     }
 
     #[test]

@@ -7,12 +7,10 @@ use axum::Router;
 use axum::extract::{Path, State};
 use axum::routing::get;
 use maud::{Markup, html};
-use pengine::cib::EditableCib;
-use pengine::crm_language::difference;
-use pengine::history::{HistoryEntry, Moment, causes};
+use pengine::history::{Decision, Moment, Selection, Timeline};
 use pengine::simulate::{EffectiveTime, Injections};
-use pengine::{Cib, KeptPrimaries, Settings};
-use pengine_host::pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, UnreadableFolder, newest_inputs};
+use pengine::{Cib, Settings};
+use pengine_host::pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, UnreadableFolder, newest_inputs};
 
 use crate::access::Visitor;
 use crate::app::{App, Shared};
@@ -36,15 +34,6 @@ pub(crate) fn routes() -> Router<Shared> {
 struct Recorded {
     input: SavedInput,
     moment: Moment,
-}
-
-/// The name of an input in paths and lists: its number, behind the series unless that is the usual one.
-fn name(input: &SavedInput) -> String {
-    match input.series {
-        Series::Input => input.number.to_string(),
-        Series::Warning => format!("warn-{}", input.number),
-        Series::Error => format!("error-{}", input.number),
-    }
 }
 
 /// Fails if access control lists hide something from the user. Saved inputs have everything.
@@ -72,7 +61,7 @@ async fn list(Visitor(session): Visitor, State(app): State<Shared>) -> Result<Ma
             _ => {},
         }
         ol.history {
-            @for entry in entries.iter().rev() { li { a href={ "/history/" (entry.input) } { (time_text(entry.time)) } " " (entry.line) } }
+            @for entry in entries.iter().rev() { li { a href={ "/history/" (entry.input) } { (time_text(entry.time)) } " " (entry.to_line()) } }
         }
     };
     Ok(page(&session, PATH, "History", &content))
@@ -104,20 +93,13 @@ struct Past {
     /// The names of those that can't be read.
     damaged: Vec<String>,
     /// What happened between them.
-    entries: Vec<Entry>,
-}
-
-/// A decision in one line.
-struct Entry {
-    input: String,
-    time: i64,
-    line: String,
+    entries: Vec<Decision>,
 }
 
 fn past(folder: Option<PathBuf>) -> Result<Past, Problem> {
     let (mut recorded, mut damaged) = (Vec::new(), Vec::new());
     for input in newest(folder)? {
-        let (name, path) = (name(&input), input.path.clone());
+        let (name, path) = (input.short_name(), input.path.clone());
         match record(input) {
             Ok(input) => recorded.push(input),
             // The scheduler removes old inputs at any time.
@@ -126,9 +108,11 @@ fn past(folder: Option<PathBuf>) -> Result<Past, Problem> {
         }
     }
     recorded.sort_by_key(|at| (at.moment.time, at.moment.version));
-    let pairs = recorded.iter().zip(recorded.iter().skip(1)).zip(2..);
-    let entries = pairs.filter_map(|((before, now), next)| entry(before, now, recorded.get(next..)?)).collect();
-    Ok(Past { saved: recorded.len(), damaged, entries })
+    let (inputs, moments): (Vec<_>, Vec<_>) = recorded.into_iter().map(|at| (at.input, at.moment)).unzip();
+    let timeline = Timeline::of(inputs.iter().map(SavedInput::short_name).zip(moments));
+    // The first one only shows what has changed afterwards.
+    let entries = (1..inputs.len()).filter_map(|at| timeline.news(at, Selection::default(), |at| read(inputs.get(at)?).ok()));
+    Ok(Past { saved: inputs.len(), damaged, entries: entries.collect() })
 }
 
 fn parse(text: String) -> Result<Cib, Problem> {
@@ -152,33 +136,13 @@ fn read(input: &SavedInput) -> Result<String, Problem> {
     pengine_host::files::read(&input.path).map_err(|error| Problem::Internal(format!("{}: {error}", input.path.display())))
 }
 
-/// The changes since the input before, with their causes. `None` if there are none.
-fn entry(before: &Recorded, now: &Recorded, later: &[Recorded]) -> Option<Entry> {
-    let mut changes = now.moment.new_changes(Some(&before.moment));
-    changes.retain(|change| !now.moment.has_called_off(change, later.iter().map(|later| &later.moment)));
-    let configuration = if before.moment.has_configuration_of(&now.moment) {
-        Vec::new()
-    } else {
-        let parse = |at: &Recorded| {
-            let mut cib = EditableCib::parse(&read(&at.input).ok()?).ok()?;
-            KeptPrimaries::remove_from(&mut cib);
-            Some(cib)
-        };
-        parse(before).zip(parse(now)).map(|(before, now)| difference(&before, &now)).unwrap_or_default()
-    };
-    let causes = causes(Some(&before.moment), &now.moment, configuration);
-    let is_empty = changes.is_empty() && causes.is_empty();
-    let entry = HistoryEntry { input: name(&now.input), time: now.moment.time, changes, causes };
-    (!is_empty).then(|| Entry { line: entry.to_line_with(now.moment.request()), input: entry.input, time: entry.time })
-}
-
 async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(wanted): Path<String>) -> Result<Markup, Problem> {
     may_see_everything(&app, &session).await?;
     let folder = app.inputs.clone();
     let content = in_background(move || {
         let inputs = saved(folder.clone())?;
         let missing = || Problem::Missing(format!("The decision {wanted} is no longer saved."));
-        let input = inputs.iter().find(|input| name(input) == wanted).ok_or_else(missing)?;
+        let input = inputs.iter().find(|input| input.short_name() == wanted).ok_or_else(missing)?;
         let text = read(input)?;
         let plan = Plan::of(&text, Injections::default(), PlannedFor::SavedTime)?;
         let time = time_of(input, &parse(text)?);
@@ -186,7 +150,7 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(wanted)
         Ok::<_, Problem>(html! {
             p { a href=(PATH) { "Back to the history" } }
             h1 { "What the cluster planned at " (time_text(time)) }
-            @if let Some(entry) = entry { p { (entry.line) } }
+            @if let Some(entry) = entry { p { (entry.to_line()) } }
             (plan::element(&plan))
             p.soft { "The input of this decision is in " code { (input.path.display()) } "." }
         })

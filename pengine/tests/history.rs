@@ -17,7 +17,12 @@ struct State {
     /// The monitor of `web` has failed there.
     has_failed: bool,
     bob_is_online: bool,
+    /// When `web` was started.
+    started: u32,
 }
+
+const RUNNING: State =
+    State { epoch: 1, configuration: NOWHERE, web_on: "alice", has_failed: false, bob_is_online: true, started: 1_700_000_010 };
 
 const CONFIGURATION: &str = r#"
     <crm_config><cluster_property_set id="options">
@@ -42,15 +47,16 @@ impl State {
             )
         };
         let history = |node: &str| match (self.web_on == node, self.has_failed) {
+            (false, _) if self.web_on == "bob" => entry(node, "stop", 0, 4, 0, self.started, ""),
             (false, _) => entry(node, "monitor", 0, 1, 7, 1_700_000_000, "")
                 .replace(";1:1:0:1", ";1:1:7:1")
                 .replace("1:1:0:1\"", "1:1:7:1\""),
             (true, false) => {
-                entry(node, "start", 0, 2, 0, 1_700_000_010, "") + &entry(node, "monitor", 10_000, 3, 0, 1_700_000_011, "")
+                entry(node, "start", 0, 2, 0, self.started, "") + &entry(node, "monitor", 10_000, 3, 0, 1_700_000_011, "")
             }
             (true, true) => {
                 let failed = entry(node, "monitor", 10_000, 3, 7, time, r#"exit-reason="the process is gone""#);
-                entry(node, "start", 0, 2, 0, 1_700_000_010, "")
+                entry(node, "start", 0, 2, 0, self.started, "")
                     + &failed.replace("web_monitor_10000\" operation_key", "web_last_failure_0\" operation_key")
             }
         };
@@ -78,10 +84,10 @@ impl State {
 /// Saves the inputs of a short life.
 fn life() -> tempfile::TempDir {
     let folder = tempfile::tempdir().unwrap();
-    let first = State { epoch: 1, configuration: NOWHERE, web_on: "", has_failed: false, bob_is_online: true };
+    let first = State { web_on: "", ..RUNNING };
     let running = State { web_on: "alice", ..first.clone() };
-    let preferring_bob = State { epoch: 2, configuration: ON_BOB, ..running.clone() };
-    let on_bob = State { web_on: "bob", ..preferring_bob.clone() };
+    let preferring_bob = State { epoch: 2, configuration: ON_BOB, started: 1_700_000_130, ..running.clone() };
+    let on_bob = State { web_on: "bob", started: 1_700_000_190, ..preferring_bob.clone() };
     let states = [
         first,
         running.clone(),
@@ -97,7 +103,7 @@ fn life() -> tempfile::TempDir {
     folder
 }
 
-fn history(folder: &Path, words: &[&str]) -> String {
+pub fn history(folder: &Path, words: &[&str]) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_pengine"));
     let path = format!("{}:{}", folder.display(), std::env::var("PATH").unwrap());
     let output = command.arg("history").args(words).arg("--dir").arg(folder).env("PATH", path).env("TZ", "UTC").output().unwrap();
@@ -105,7 +111,7 @@ fn history(folder: &Path, words: &[&str]) -> String {
     format!("{}-- stderr\n{}-- status {}\n", text(&output.stdout), text(&output.stderr), output.status.code().unwrap())
 }
 
-fn expect(name: &str, actual: &str) {
+pub fn expect(name: &str, actual: &str) {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/history").join(name);
     expected::compare_with_file(&path, actual).unwrap();
 }
@@ -132,7 +138,7 @@ fn last_line(inputs: [String; 2]) -> String {
 
 #[test]
 fn an_old_failure_is_no_cause_after_maintenance() {
-    let state = State { epoch: 2, configuration: ON_BOB, web_on: "alice", has_failed: true, bob_is_online: true };
+    let state = State { epoch: 2, configuration: ON_BOB, has_failed: true, ..RUNNING };
     let managed = state.text(1_700_000_060).replace(r#" id="web_monitor_10000""#, r#" id="web_last_failure_0""#);
     let maintained = managed.replace(r#""no-quorum-policy" value="ignore""#, r#""maintenance-mode" value="true""#);
     let line = last_line([maintained.replace(r#"epoch="2""#, r#"epoch="1""#), managed]);
@@ -146,18 +152,17 @@ fn a_blocked_start_does_not_continue_a_transition() {
         <rsc_location id="nowhere" rsc="disk"><rule id="always" score="-INFINITY"/></rsc_location>
         <rsc_location id="late" rsc="web"><rule id="r" score="-INFINITY">
           <date_expression id="d" operation="gt" start="2024-01-01"/></rule></rsc_location></constraints>"#;
-    let state = State { epoch: 1, configuration, web_on: "alice", has_failed: false, bob_is_online: true };
+    let state = State { configuration, ..RUNNING };
     let more = r#"<primitive id="disk" class="lsb" type="disk"/><primitive id="db" class="lsb" type="db"/></resources>"#;
     let line = last_line([1_700_000_060, 1_800_000_000].map(|time| state.text(time).replace("</resources>", more)));
-    assert!(line.ends_with("stop web on alice: node availability"), "{line}");
+    assert!(line.ends_with("stop web on alice [outcome unknown]: node availability"), "{line}");
 }
 
 /// An input in which `web` runs on alice, with the ids of entries that clusters use.
 fn running_on_alice(time: u32) -> String {
-    let state = State { epoch: 1, configuration: NOWHERE, web_on: "alice", has_failed: false, bob_is_online: true };
     let other = r#"<lrm_resource id="db" class="lsb" type="db"><lrm_rsc_op id="db_last_0" operation="monitor" interval="0" call-id="1"
         rc-code="7" op-status="0" transition-key="1:1:7:1" transition-magic="0:7;1:1:7:1"/></lrm_resource></lrm_resources>"#;
-    let text = state.text(time).replace(r#" id="web_start_0""#, r#" id="web_last_0""#);
+    let text = RUNNING.text(time).replace(r#" id="web_start_0""#, r#" id="web_last_0""#);
     text.replace(r#" id="web_monitor_0""#, r#" id="web_last_0""#).replace("</lrm_resources>", other)
 }
 
@@ -167,7 +172,10 @@ fn a_refresh_is_named_and_its_start_is_left_out_if_a_probe_finds_the_service() {
     let (start, end) = (running.find("<lrm_resource ").unwrap(), running.find("</lrm_resource>").unwrap());
     let refreshed = [&running[..start], &running[end + "</lrm_resource>".len()..]].concat();
     let line = last_line([running.clone(), refreshed.clone()]);
-    assert!(line.ends_with("start web on alice: the history of web on alice was dropped, as by a refresh"), "{line}");
+    assert!(
+        line.ends_with("start web on alice [outcome unknown]: the records of web on alice were erased, as by a refresh"),
+        "{line}"
+    );
 
     let found = running.replace(r#"operation="start""#, r#"operation="monitor""#).replace("web_start_0", "web_monitor_0");
     let started = running.replace("1:1:0:1", "1:2:0:1");
@@ -181,18 +189,29 @@ fn a_refresh_is_named_and_its_start_is_left_out_if_a_probe_finds_the_service() {
 }
 
 #[test]
-fn a_stop_that_was_called_off_is_left_out() {
+fn a_stop_that_was_called_off_is_told_as_not_done() {
     let running = running_on_alice(1_700_000_060);
     let disabled = r#"<rsc_defaults><meta_attributes id="d"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>
         </rsc_defaults></configuration>"#;
     let stopping = running.replace("</configuration>", disabled);
     let restarted = running.replace("1:1:0:1", "1:2:0:1");
-    for (last, is_listed) in [(&running, false), (&restarted, true)] {
+    let stopped = restarted.replace(r#"operation="start""#, r#"operation="stop""#);
+    let failed = stopped.replace(r#"rc-code="0""#, r#"rc-code="1""#);
+    let pending = stopped.replace(r#"op-status="0""#, r#"op-status="-1""#);
+    let outcomes = [
+        (&running, "not done"),
+        (&stopped, "done"),
+        (&failed, "failed"),
+        (&pending, "outcome unknown"),
+        (&restarted, "outcome unknown"),
+    ];
+    for (last, outcome) in outcomes {
         let folder = tempfile::tempdir().unwrap();
         for (number, text) in [&running, &stopping, last].into_iter().enumerate() {
             fs::write(folder.path().join(format!("pe-input-{number}.xml")), text).unwrap();
         }
-        assert_eq!(history(folder.path(), &[]).contains("stop web"), is_listed);
+        let text = history(folder.path(), &[]);
+        assert!(text.contains(&format!("stop web on alice [{outcome}]")), "{outcome}: {text}");
     }
 }
 
@@ -210,7 +229,10 @@ fn a_move_whose_start_was_called_off_is_a_stop() {
         fs::write(folder.path().join(format!("pe-input-{number}.xml")), text).unwrap();
     }
     let text = history(folder.path(), &[]);
-    assert!(text.contains("stop web on alice") && text.contains("added location l"), "{text}");
+    assert!(
+        text.contains("stop web on alice [done]; start web on bob [not done]") && text.contains("added location l"),
+        "{text}"
+    );
     assert!(!text.contains("move web") && !text.contains("failed-promotion"), "{text}");
 }
 
@@ -233,7 +255,7 @@ fn one_transition_is_explained() {
 }
 
 /// Writes a program that answers each input with an empty graph.
-fn stand_in_for_crm_simulate(folder: &Path) {
+pub fn stand_in_for_crm_simulate(folder: &Path) {
     let script = "#!/bin/sh\n[ \"$1\" = --version ] && echo 'Pacemaker 2.1.5' && exit\n\
                   while [ \"$1\" != --save-graph ]; do shift; done; echo '<transition_graph batch-limit=\"0\" cluster-delay=\"60s\" \
                   failed-start-offset=\"INFINITY\" failed-stop-offset=\"INFINITY\" stonith-timeout=\"60s\"/>' > \"$2\"\n";

@@ -16,6 +16,8 @@ mod crm_mon;
 mod explain;
 mod fence;
 mod history;
+mod history_causes;
+mod history_reports;
 mod input_files;
 mod installed_agents;
 mod interactive;

@@ -1,5 +1,6 @@
 //! The functions that fuzzers and random tests call with any bytes. None may panic, hang or need unlimited memory.
 
+use std::path::Path;
 use std::str;
 
 use pengine::cib::{EditableCib, Escaped};
@@ -7,6 +8,7 @@ use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, load, write};
 use pengine::simulate::{SessionOptions, simulate};
 use pengine::transition::DotOptions;
 use pengine::{Cib, Settings, Severity, schedule};
+use pengine_host::pacemaker::Report;
 
 use crate::REAL_NOW;
 
@@ -14,8 +16,8 @@ use crate::REAL_NOW;
 pub type Entry = fn(&[u8]);
 
 /// All functions, with their names.
-pub const ENTRIES: [(&str, Entry); 5] =
-    [("parse", parse), ("rules", rules), ("dates", dates), ("run", run), ("language", language)];
+pub const ENTRIES: [(&str, Entry); 6] =
+    [("parse", parse), ("rules", rules), ("dates", dates), ("run", run), ("language", language), ("archive", archive)];
 
 /// Reads the bytes as a CIB with both readers of XML, writes the CIB, and reads it again.
 ///
@@ -81,6 +83,13 @@ pub fn language(data: &[u8]) {
     let result = load(&mut again, &written, &LoadOptions::new(LoadMode::Replace));
     assert!(result.is_ok(), "a written configuration can't be read again: {result:?}\n{written}");
     assert_eq!(write(&again, &WriteOptions::default()), written, "a configuration changes when it is written and read again");
+}
+
+/// Reads the bytes as a packed report, and unpacks the saved inputs in it.
+pub fn archive(data: &[u8]) {
+    for input in Report::of_archive(data, Path::new("report")).unwrap_or_default().inputs {
+        let _ = input.text();
+    }
 }
 
 /// Simulates the bytes as a CIB, with all outputs.

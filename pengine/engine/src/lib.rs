@@ -58,6 +58,7 @@ pub mod simulate {
 #[cfg(feature = "configure")]
 pub mod history {
     pub use crate::report::history::{
-        Author, Cause, History, HistoryEntry, Moment, NodeChange, PlannedChange, Requested, TransitionDetails, causes,
+        Author, Cause, Decision, DecisionDetails, Decisions, History, HistoryEntry, Moment, NodeChange, PlannedChange, Requested,
+        Selection, Timeline, TransitionDetails, causes,
     };
 }

@@ -2,103 +2,123 @@
 
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::UNIX_EPOCH;
 
-use pengine::history::Moment;
-use pengine::simulate::EffectiveTime;
+use pengine::simulate::{EffectiveTime, TimeSource};
 use pengine::{Cib, Settings};
-use pengine_host::pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, newest_inputs, saved_inputs};
+use pengine_host::files::ReadError;
+use pengine_host::pacemaker::{DAEMON_INPUTS, FoundInput, Report, SAVED_INPUTS, newest_inputs};
 
 use super::super::input::Source;
+use super::super::output::print_message;
 use super::super::socket::user_state_folder;
-use super::super::{CommandError, parallel, real_now, status};
+use super::super::{CommandError, real_now, status};
 
-/// A saved input with what it says.
-pub(super) struct Recorded {
-    pub input: SavedInput,
-    pub moment: Moment,
+/// How many inputs before and after the wanted ones are read. They may show a change during maintenance, and what became of a plan.
+const CONTEXT: usize = 100;
+
+/// By how many seconds the time of a file may differ from that of its decision.
+const WRITING_TIME: u64 = 60;
+
+/// What `crm_report` and `hb_report` put in the place of a password.
+const MASKED_VALUE: &str = "value=\"****";
+
+/// Lists the inputs of a folder or report, or else of the scheduler that saved the newest one on this machine.
+pub(super) fn find(path: Option<&Path>) -> Result<Vec<FoundInput>, CommandError> {
+    let Some(path) = path else { return of_this_machine() };
+    let report = Report::read(path).map_err(|error| unreadable(path, &error))?;
+    let mut problems: Vec<CommandError> = report.unreadable.iter().map(|(path, error)| unreadable(path, error)).collect();
+    let fatal = if report.inputs.is_empty() { Some(problems.pop().unwrap_or_else(|| has_no_inputs(path))) } else { None };
+    problems.iter().for_each(|problem| print_message(&problem.message));
+    fatal.map_or(Ok(report.inputs), Err)
 }
 
-/// The short name of an input: its number, behind the series unless that is the usual one.
-pub(super) fn short_name(input: &SavedInput) -> String {
-    match input.series {
-        Series::Input => input.number.to_string(),
-        Series::Warning => format!("warn-{}", input.number),
-        Series::Error => format!("error-{}", input.number),
-    }
+fn has_no_inputs(path: &Path) -> CommandError {
+    let advice = "only the node that decides for the cluster saves them, and a report has only those of the time that it covers";
+    CommandError::new(
+        status::CANNOT_CREATE,
+        format_args!("{} has no saved inputs (pe-*.gz or pe-*.bz2); {advice}", path.display()),
+    )
 }
 
-/// Lists the inputs of a folder, or else of the scheduler that saved the newest one on this machine.
-pub(super) fn find(folder: Option<&Path>) -> Result<Vec<SavedInput>, CommandError> {
-    if let Some(folder) = folder {
-        let found = saved_inputs(folder).map_err(|error| unreadable(folder, &error))?;
-        if found.is_empty() {
-            return Err(CommandError::new(
-                status::CANNOT_CREATE,
-                format_args!("{} has no saved inputs (pe-*.gz or pe-*.bz2)", folder.display()),
-            ));
-        }
-        return Ok(found);
-    }
+fn of_this_machine() -> Result<Vec<FoundInput>, CommandError> {
     let own = user_state_folder().map(|state| state.join("pengine/inputs"));
     let folders: Vec<PathBuf> = [SAVED_INPUTS, DAEMON_INPUTS].map(PathBuf::from).into_iter().chain(own).collect();
     let found = newest_inputs(&folders).map_err(|refused| unreadable(&refused.folder, &refused.error))?;
     if found.is_empty() {
-        let reason = "no cluster has saved inputs on this machine; name a folder that has some with --dir";
+        let reason = "no cluster has saved inputs on this machine; name a folder or a report that has some with --dir";
         return Err(CommandError::new(status::CANNOT_CREATE, reason));
     }
-    Ok(found)
+    Ok(Report::from(found).inputs)
 }
 
-fn unreadable(folder: &Path, error: &io::Error) -> CommandError {
-    let advice = if error.kind() == ErrorKind::PermissionDenied { "; root and the group 'haclient' may read it" } else { "" };
-    CommandError::new(status::UNREADABLE, format_args!("{}: {error}{advice}", folder.display()))
+fn unreadable(path: &Path, error: &io::Error) -> CommandError {
+    let is_refused = error.kind() == ErrorKind::PermissionDenied && path.is_dir();
+    let advice = if is_refused { "; root and the group 'haclient' may read it" } else { "" };
+    CommandError::new(status::UNREADABLE, format_args!("{}: {error}{advice}", path.display()))
 }
 
-/// Leaves out the inputs that were saved before a time. A file may be newer than its content, but not older.
-pub(super) fn saved_since(inputs: Vec<SavedInput>, since: i64) -> Vec<SavedInput> {
-    let limit = UNIX_EPOCH + Duration::from_secs(u64::try_from(since).unwrap_or(0));
-    // The last one before that time shows what changed afterwards.
-    let is_old = |input: &SavedInput| input.modified().is_some_and(|time| time < limit);
-    let before = inputs.iter().filter(|input| is_old(input)).max_by_key(|input| input.modified()).cloned();
-    inputs.into_iter().filter(|input| !is_old(input) || Some(input) == before.as_ref()).collect()
+/// Leaves out the inputs that are far from a span of time, so that they needn't be read.
+pub(super) fn near(mut inputs: Vec<FoundInput>, since: Option<i64>, until: Option<i64>) -> Vec<FoundInput> {
+    if since.or(until).is_none() || inputs.len() <= CONTEXT || !have_true_times(&inputs) {
+        return inputs;
+    }
+    let mut times: Vec<Option<i64>> = inputs.iter().map(file_time).collect();
+    times.sort_unstable();
+    let first = times.partition_point(|time| *time < since).saturating_sub(CONTEXT);
+    let last = until.map(|until| times.partition_point(|time| *time <= Some(until)) + CONTEXT).and_then(|last| times.get(last));
+    inputs.retain(|input| Some(&file_time(input)) >= times.get(first) && last.is_none_or(|last| file_time(input) <= *last));
+    inputs
 }
 
-/// The inputs that can be the one before an input, and that input.
-pub(super) fn around(inputs: &[SavedInput], wanted: &SavedInput) -> Vec<SavedInput> {
-    let limit = wanted.modified();
-    // The newest file of each series that isn't newer than the wanted one.
-    let before = Series::ALL.into_iter().filter_map(|series| {
-        let earlier = inputs.iter().filter(|input| input.series == series && *input != wanted && input.modified() <= limit);
-        earlier
-            .max_by_key(|input| (input.modified(), input.number < wanted.number || input.series != wanted.series, input.number))
-    });
-    before.chain([wanted]).cloned().collect()
+/// Whether the files have the times of their decisions. Copies often don't. The oldest and the newest file of one folder tell.
+fn have_true_times(inputs: &[FoundInput]) -> bool {
+    let is_true = |input: &FoundInput| {
+        read(input).is_ok_and(|read| file_time(input).is_some_and(|time| time.abs_diff(read.settings.now) <= WRITING_TIME))
+    };
+    let ends = [inputs.iter().min_by_key(|input| input.modified), inputs.iter().max_by_key(|input| input.modified)];
+    is_one_folder(inputs.iter()) && ends.into_iter().flatten().all(is_true)
+}
+
+pub(super) fn is_one_folder<'i>(inputs: impl Iterator<Item = &'i FoundInput>) -> bool {
+    let mut folders = inputs.map(|found| found.input.path.parent());
+    folders.next().is_none_or(|first| folders.all(|folder| folder == first))
+}
+
+/// When the file of an input was written, in seconds since the epoch.
+pub(super) fn file_time(input: &FoundInput) -> Option<i64> {
+    i64::try_from(input.modified?.duration_since(UNIX_EPOCH).ok()?.as_secs()).ok()
+}
+
+/// What a saved input has.
+pub(super) struct Content {
+    pub cib: Cib,
+    pub settings: Settings,
+    /// Pacemaker notes the time in the input. Older versions didn't, and the time of the file has to do.
+    pub has_time: bool,
+}
+
+/// Why an input can't be used.
+pub(super) struct Unusable {
+    pub error: CommandError,
+    pub is_too_large: bool,
 }
 
 /// Reads a saved input.
-pub(super) fn read(input: &SavedInput) -> Result<(Cib, Settings), CommandError> {
-    let cib = Source::File(input.path.clone()).read()?;
-    // Pacemaker notes the time in the input. Older versions didn't, but the file has it.
-    let saved = || input.modified().and_then(|time| time.duration_since(UNIX_EPOCH).ok());
-    let fallback = saved().and_then(|time| i64::try_from(time.as_secs()).ok()).unwrap_or_else(real_now);
-    let now = EffectiveTime::of(&cib, None, fallback).now;
-    Ok((cib, Settings { now, ..Settings::default() }))
+pub(super) fn read(found: &FoundInput) -> Result<Content, Unusable> {
+    let text = text(found)?;
+    // With masked passwords, each resource that has one would seem to need a restart.
+    let sanitized = text.contains(MASKED_VALUE);
+    let cib = Source::File(found.input.path.clone()).parse(text).map_err(|error| Unusable { error, is_too_large: false })?;
+    let time = EffectiveTime::of(&cib, None, file_time(found).unwrap_or_else(real_now));
+    let settings = Settings { now: time.now, sanitized, ..Settings::default() };
+    Ok(Content { cib, settings, has_time: time.source == TimeSource::Recorded })
 }
 
-/// Reads all inputs and plans for them. Returns them in the order of their times, and the errors of those that can't be used.
-pub(super) fn record(inputs: &[SavedInput], jobs: Option<u16>) -> Result<(Vec<Recorded>, Vec<String>), CommandError> {
-    let results = parallel::map(inputs, jobs, "inputs", |input| {
-        let (cib, settings) = read(input)?;
-        Ok::<_, CommandError>(Recorded { input: input.clone(), moment: Moment::of(&cib, &settings) })
-    })?;
-    let (mut recorded, mut errors) = (Vec::new(), Vec::new());
-    for result in results {
-        match result {
-            Ok(found) => recorded.push(found),
-            Err(error) => errors.push(error.message),
-        }
-    }
-    recorded.sort_by_key(|at| (at.moment.time, at.moment.version, at.input.modified(), at.input.number));
-    Ok((recorded, errors))
+/// Reads the text of a saved input.
+pub(super) fn text(found: &FoundInput) -> Result<String, Unusable> {
+    found.text().map_err(|error| Unusable {
+        is_too_large: matches!(&error, ReadError::Io(error) if error.kind() == ErrorKind::FileTooLarge),
+        error: CommandError::new(status::UNREADABLE, format_args!("{}: {error}", found.input.path.display())),
+    })
 }

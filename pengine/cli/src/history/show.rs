@@ -4,19 +4,19 @@ use std::path::Path;
 
 use clap::Args;
 use pengine::explain::explain;
-use pengine::history::{HistoryEntry, TransitionDetails};
+use pengine::history::{Decision, DecisionDetails};
 use pengine::report::document::PlannedAction;
-use pengine_host::pacemaker::SavedInput;
+use pengine_host::pacemaker::{FoundInput, SavedInput};
 
-use super::super::answer::{Format, answer_text, write};
+use super::super::answer::{Format, write};
 use super::super::{CommandError, status};
-use super::inputs::{self, short_name};
-use super::{CommonArgs, entry};
+use super::sequence::Sequence;
+use super::{CommonArgs, inputs, time};
 
 /// Show one transition: what was planned, why, and what decided about each place
 #[derive(Debug, Args)]
 pub(super) struct ShowArgs {
-    /// The input that 'pengine history' names: 142, warn-3 or error-0
+    /// The input that 'pengine history' names: 142, warn-3, error-0, or alice/142 in a report
     #[arg(value_name = "INPUT")]
     input: String,
     /// Explain this resource, not all that change
@@ -32,39 +32,66 @@ const EXPLAINED: usize = 3;
 /// Shows one transition. Returns the exit status.
 pub(super) fn run(args: &ShowArgs) -> Result<u8, CommandError> {
     let found = inputs::find(args.common.dir.as_deref())?;
-    let wanted = found.iter().find(|input| is_named(input, &args.input));
-    let wanted = wanted.ok_or_else(|| {
-        let reason = format_args!("there is no saved input '{}'; 'pengine history' names them", args.input);
-        CommandError::new(status::CANNOT_CREATE, reason)
-    })?;
-    let (recorded, _) = inputs::record(&inputs::around(&found, wanted), args.common.jobs)?;
-    let at = recorded.iter().position(|at| at.input == *wanted);
-    let Some(at) = at else { return inputs::read(wanted).map(|_| 0) };
-    let entry =
-        entry(at.checked_sub(1).and_then(|before| recorded.get(before)), &recorded[at], recorded[at].moment.changes.clone());
-    let (cib, settings) = inputs::read(wanted)?;
+    let saved = found.iter().find(|input| is_named(input, &args.input)).and_then(inputs::file_time);
+    let found = inputs::near(found, saved, saved);
+    let sequence = Sequence::read(&found, args.common.jobs)?;
+    let (at, wanted) = position(&sequence, &args.input)?;
+    let decision = sequence.timeline.decision(at, |at| sequence.text(at)).ok_or_else(|| unknown(&args.input))?;
+    let inputs::Content { cib, settings, .. } = inputs::read(wanted).map_err(|unusable| unusable.error)?;
     let names: Vec<&str> = match &args.resource {
         Some(resource) => vec![resource],
-        None => changed_resources(&entry),
+        None => changed_resources(&decision),
     };
     let explanations = names.iter().map(|name| explain(&cib, &settings, name, None)).collect::<Result<Vec<_>, _>>();
     let explanations = explanations.map_err(|unknown| CommandError::new(status::CANNOT_CREATE, unknown))?;
-    let details = TransitionDetails::of(wanted.path.display().to_string(), entry, explanations);
-    write(answer_text!(args.common.output_as, details))?;
+    let details = DecisionDetails::of(wanted.input.path.display().to_string(), decision, explanations);
+    write(match args.common.output_as {
+        Format::Text => details.to_text(time::text),
+        Format::Json => details.to_json().map_err(|error| CommandError::new(status::SOFTWARE, error))?,
+    })?;
     Ok(0)
 }
 
-/// Whether a user means this input: by its short name, its file name or its path.
-fn is_named(input: &SavedInput, name: &str) -> bool {
-    let file = Path::new(name).file_name().and_then(|name| SavedInput::of(Path::new(name)));
-    short_name(input) == name || file.is_some_and(|file| (file.series, file.number) == (input.series, input.number))
+/// Finds the input that a user means. Its number is enough if only one node has used it.
+fn position<'i>(sequence: &Sequence<'i>, name: &str) -> Result<(usize, &'i FoundInput), CommandError> {
+    let all = || sequence.inputs.iter().enumerate();
+    let mut meant: Vec<_> = all().filter(|(_, input)| input.name == name).collect();
+    if meant.is_empty() {
+        meant = all().filter(|(_, input)| input.found.input.path.ends_with(name)).collect();
+    }
+    if meant.is_empty() {
+        meant = all().filter(|(_, input)| is_named(input.found, name)).collect();
+    }
+    match meant[..] {
+        [(at, input)] => Ok((at, input.found)),
+        [] => match sequence.unusable.iter().find(|(input, _)| is_named(input, name)) {
+            Some((_, error)) => Err(CommandError::new(status::UNREADABLE, &error.message)),
+            None => Err(unknown(name)),
+        },
+        _ => {
+            let names: Vec<&str> = meant.iter().map(|(_, input)| input.name.as_str()).collect();
+            Err(CommandError::new(
+                status::USAGE,
+                format_args!("'{name}' may mean several inputs; name one of {}", names.join(", ")),
+            ))
+        }
+    }
+}
+
+fn unknown(name: &str) -> CommandError {
+    CommandError::new(status::CANNOT_CREATE, format_args!("there is no saved input '{name}'; 'pengine history' names them"))
+}
+
+/// Whether a user may mean this input: by its short name, its file name or its path.
+fn is_named(FoundInput { input, .. }: &FoundInput, name: &str) -> bool {
+    let file = SavedInput::of(Path::new(name));
+    input.short_name() == name || file.is_some_and(|file| (file.series, file.number) == (input.series, input.number))
 }
 
 /// The changed resources, if there are only a few.
-fn changed_resources(entry: &HistoryEntry) -> Vec<&str> {
-    let mut names: Vec<&str> = entry
-        .changes
-        .iter()
+fn changed_resources(decision: &Decision) -> Vec<&str> {
+    let mut names: Vec<&str> = decision
+        .changes()
         .filter_map(|change| match &change.action {
             PlannedAction::Resource(planned) => Some(planned.resource.as_str()),
             PlannedAction::Node(_) => None,

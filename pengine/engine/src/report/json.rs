@@ -44,6 +44,8 @@ to_json! {
 
 #[cfg(feature = "configure")]
 to_json! {
+    super::history::Decisions, "history";
+    super::history::DecisionDetails, "history";
     super::history::History, "history";
     super::history::TransitionDetails, "history";
 }

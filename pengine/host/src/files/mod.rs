@@ -2,6 +2,8 @@
 //!
 //! A file becomes text in steps: read, unpack, decode, and refuse what is no CIB. [`ReadError`] has all messages.
 
+#[cfg(feature = "reports")]
+pub(crate) mod archive;
 mod content;
 mod encoding;
 mod error;
@@ -47,7 +49,12 @@ pub fn read(path: &Path) -> Result<String, ReadError> {
     let size = usize::try_from(metadata.len()).unwrap_or(0);
     let mut bytes = Vec::with_capacity(size + size / 8);
     file.read_to_end(&mut bytes)?;
-    match (Packing::of_name(path), Packing::of_content(&bytes)) {
+    text_of_file(path, bytes)
+}
+
+/// Converts the content of a file with this name to text.
+pub(crate) fn text_of_file(name: &Path, bytes: Vec<u8>) -> Result<String, ReadError> {
+    match (Packing::of_name(name), Packing::of_content(&bytes)) {
         (None, None) => text(bytes),
         (Some(named), Some(packing)) if named == packing => text(packing.unpack(&bytes)?),
         (_, Some(packing)) => Err(ReadError::NamedWrongly(packing)),

@@ -18,8 +18,12 @@ pub enum Packing {
 /// The limit for the unpacked size. Without one, a small file could use up all memory.
 const LARGEST_MIB: usize = 500;
 
+/// An xz file says how much memory it needs, up to 4 GiB. `xz -9` needs 65 MiB.
+const XZ_MEMORY_KIB: u32 = 130 << 10;
+
 /// Archives that people take for a CIB: how they begin, and their names. A tar archive has its mark further inside.
 const ARCHIVES: [(&[u8], &str); 2] = [(b"PK\x03\x04", "ZIP"), (b"7z\xbc\xaf\x27\x1c", "7z")];
+pub(super) const TAR: &str = "tar";
 const TAR_MARK: (usize, &[u8]) = (257, b"ustar");
 
 impl Packing {
@@ -56,17 +60,22 @@ impl Packing {
         }
     }
 
+    /// Unpacks a stream while it is read.
+    pub(super) fn unpacker<'r>(self, packed: impl Read + 'r) -> Box<dyn Read + 'r> {
+        match self {
+            Self::Bzip2 => Box::new(bzip2::read::MultiBzDecoder::new(packed)),
+            Self::Gzip => Box::new(flate2::read::MultiGzDecoder::new(packed)),
+            Self::Xz => Box::new(lzma_rust2::XzReader::new_mem_limit(packed, true, XZ_MEMORY_KIB)),
+        }
+    }
+
     /// Unpacks a file.
     pub(super) fn unpack(self, packed: &[u8]) -> Result<Vec<u8>, ReadError> {
         self.unpack_at_most(packed, LARGEST_MIB)
     }
 
     pub(super) fn unpack_at_most(self, packed: &[u8], mib: usize) -> Result<Vec<u8>, ReadError> {
-        let unpacked: Box<dyn Read> = match self {
-            Self::Bzip2 => Box::new(bzip2::read::MultiBzDecoder::new(packed)),
-            Self::Gzip => Box::new(flate2::read::MultiGzDecoder::new(packed)),
-            Self::Xz => Box::new(lzma_rust2::XzReader::new(packed, true)),
-        };
+        let unpacked = self.unpacker(packed);
         let (mut bytes, limit) = (Vec::new(), mib << 20);
         unpacked.take(limit as u64 + 1).read_to_end(&mut bytes).map_err(|error| ReadError::Damaged { packing: self, error })?;
         if bytes.len() > limit {
@@ -94,7 +103,7 @@ pub(super) fn archive(bytes: &[u8]) -> Option<&'static str> {
     let (at, mark) = TAR_MARK;
     let is_tar = bytes.get(at..).is_some_and(|rest| rest.starts_with(mark));
     let known = ARCHIVES.iter().find(|(mark, _)| bytes.starts_with(mark));
-    known.map(|&(_, name)| name).or_else(|| is_tar.then_some("tar"))
+    known.map(|&(_, name)| name).or_else(|| is_tar.then_some(TAR))
 }
 
 /// Compresses a text for a file whose name ends in `.bz2`.

@@ -1,11 +1,11 @@
 //! The decisions of Pacemaker's own scheduler, as its program `crm_simulate` shows them.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Output};
 use std::time::Duration;
 use std::{fs, io};
 
-use crate::pacemaker::process::{complaint, find_program, output};
+use crate::pacemaker::process::{complaint, find_program, output, output_with_pipe};
 
 /// An installed `crm_simulate`.
 #[derive(Debug, Clone)]
@@ -57,7 +57,18 @@ impl CrmSimulate {
     pub fn graph(&self, cib: &Path, time_limit: Duration) -> Result<String, CrmSimulateError> {
         let mut command = Command::new(&self.program);
         command.arg("--xml-file").arg(cib).env_remove("CIB_file");
-        run(&mut command, time_limit)
+        run(&mut command, |command| output(command, time_limit))
+    }
+
+    /// Does the same for a CIB that is in no file.
+    ///
+    /// # Errors
+    ///
+    /// [`CrmSimulateError`].
+    pub fn graph_of_text(&self, cib: String, time_limit: Duration) -> Result<String, CrmSimulateError> {
+        let mut command = Command::new(&self.program);
+        command.arg("--xml-pipe").env_remove("CIB_file");
+        run(&mut command, |command| output_with_pipe(command, cib, time_limit))
     }
 
     /// Schedules a CIB as a running cluster does: it has all parameters.
@@ -68,16 +79,16 @@ impl CrmSimulate {
     pub fn graph_of_complete_cib(&self, cib: &Path, time_limit: Duration) -> Result<String, CrmSimulateError> {
         let mut command = Command::new(&self.program);
         command.arg("--live-check").env("CIB_file", cib);
-        run(&mut command, time_limit)
+        run(&mut command, |command| output(command, time_limit))
     }
 }
 
-fn run(command: &mut Command, time_limit: Duration) -> Result<String, CrmSimulateError> {
+fn run(command: &mut Command, output_of: impl FnOnce(&mut Command) -> io::Result<Output>) -> Result<String, CrmSimulateError> {
     let folder = tempfile::tempdir()?;
     let graph = folder.path().join("graph.xml");
     // This variable would send it to another CIB.
     command.arg("--run").arg("--quiet").arg("--save-graph").arg(&graph).env_remove("CIB_shadow");
-    let answer = output(command, time_limit)?;
+    let answer = output_of(command)?;
     match fs::read_to_string(&graph) {
         Ok(text) if answer.status.success() => Ok(text),
         _ => Err(CrmSimulateError::Failed(complaint(&answer))),

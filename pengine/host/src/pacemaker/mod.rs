@@ -3,6 +3,8 @@
 mod cibadmin;
 mod crm_simulate;
 mod process;
+#[cfg(feature = "reports")]
+mod report;
 mod saved_inputs;
 #[cfg(feature = "users")]
 mod shadow;
@@ -10,6 +12,8 @@ mod shadow;
 pub use cibadmin::{LiveCibError, live_cib};
 pub use crm_simulate::{CrmSimulate, CrmSimulateError};
 pub use process::{find_program, output, output_for};
+#[cfg(feature = "reports")]
+pub use report::{FoundInput, Report};
 pub use saved_inputs::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, UnreadableFolder, newest_inputs, saved_inputs};
 #[cfg(feature = "users")]
 pub use shadow::{cib_file, shadow_file, shadow_names, write_shadow};

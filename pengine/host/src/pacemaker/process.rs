@@ -31,6 +31,16 @@ pub fn output(command: &mut Command, time_limit: Duration) -> io::Result<Output>
     wait(command.spawn()?, time_limit)
 }
 
+/// Does the same for a command that reads this input. The input goes through a pipe, so it never reaches the disk.
+pub(super) fn output_with_pipe(command: &mut Command, input: String, time_limit: Duration) -> io::Result<Output> {
+    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).process_group(0).spawn()?;
+    if let Some(mut pipe) = child.stdin.take() {
+        // A program that doesn't read all of it says why in its own output.
+        thread::spawn(move || pipe.write_all(input.as_bytes()));
+    }
+    wait(child, time_limit)
+}
+
 fn wait(child: Child, time_limit: Duration) -> io::Result<Output> {
     let group = Pid::from_child(&child);
     let (sender, receiver) = channel();

@@ -72,6 +72,16 @@ impl SavedInput {
         Some(Self { path: path.to_owned(), series, number })
     }
 
+    /// Returns its name for people: its number, behind the series unless that is the usual one.
+    #[must_use]
+    pub fn short_name(&self) -> String {
+        match self.series {
+            Series::Input => self.number.to_string(),
+            Series::Warning => format!("warn-{}", self.number),
+            Series::Error => format!("error-{}", self.number),
+        }
+    }
+
     /// Returns when it was saved, if its file tells that.
     #[must_use]
     pub fn modified(&self) -> Option<SystemTime> {

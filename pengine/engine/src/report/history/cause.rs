@@ -1,12 +1,13 @@
 //! Why the cluster made a new plan: what changed since the moment before.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::moment::{FailureId, Moment};
+use super::trial::AttributeChange;
 use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::CommandChange;
-use crate::read::history::matching::base_name;
-use crate::report::document::{FailedAction, NodeStatus, PlannedAction};
+use crate::model::PrintedKey;
+use crate::report::document::{FailedAction, NodeStatus, NodeType};
 
 /// A cause of a transition.
 #[derive(Debug, Clone, PartialEq)]
@@ -103,6 +104,14 @@ pub struct Author {
     pub node: Option<String>,
 }
 
+impl Author {
+    /// Who changed the configuration between two moments. The CIB only says who made the last change.
+    pub(super) fn of_change(before: &Moment, now: &Moment) -> Self {
+        let is_one_change = now.version[0] == before.version[0] && before.version[1].checked_add(1) == Some(now.version[1]);
+        if is_one_change { now.author.clone() } else { Self::default() }
+    }
+}
+
 /// Finds the causes of a transition, the most important first. `configuration` has the changes of the configuration since the moment
 /// before.
 #[must_use]
@@ -110,9 +119,10 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
     let Some(before) = before else { return vec![Cause::Beginning] };
     let mut found: Vec<Cause> =
         new_failures(before, now).map(|operation| Cause::Failure { operation: operation.clone() }).collect();
-    for node in &now.nodes {
-        let old = before.nodes.iter().find(|old| old.name == node.name);
-        found.extend(node_change(old, node).map(|change| Cause::Node { node: node.name.clone(), change }));
+    for node in now.nodes.values() {
+        let change = node_change(before.node(&node.name), node)
+            .or_else(|| has_rejoined(before, now, &node.name).then_some(NodeChange::Joined));
+        found.extend(change.map(|change| Cause::Node { node: node.name.clone(), change }));
     }
     if before.has_quorum != now.has_quorum {
         found.push(Cause::Quorum { has_quorum: now.has_quorum });
@@ -123,48 +133,60 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
         }
     }
     if !configuration.is_empty() {
-        // The CIB only says who made the last change.
-        let is_one_change = now.version[0] == before.version[0] && now.version[1] == before.version[1] + 1;
-        let author = if is_one_change { now.author.clone() } else { Author::default() };
-        found.push(Cause::Configuration { author, changes: configuration });
+        found.push(Cause::Configuration { author: Author::of_change(before, now), changes: configuration });
     }
-    let gone = before.failures.iter().filter(|old| !now.failures.iter().any(|new| is_same_operation(old, new)));
-    found.extend(gone.map(|old| Cause::Forgotten { operation: old.key.clone(), node: old.node.clone() }));
-    found.extend(dropped_histories(before, now, &found));
-    found.extend(changed_attributes(before, now));
+    found.extend(
+        forgotten_failures(before, now).map(|old| Cause::Forgotten { operation: old.key.clone(), node: old.node.clone() }),
+    );
+    for (node, resources) in erased_records(before, now) {
+        let cause = |resource| Cause::Forgotten { operation: format!("{resource}{LAST_ENTRY}"), node: node.clone() };
+        found.extend(resources.into_iter().map(cause));
+    }
+    found.extend(changed_attributes(before, now).iter().map(AttributeChange::to_cause));
     if found.is_empty() {
-        // A blocked change stays in each plan.
-        let mut possible = now.changes.iter().filter(|change| !change.is_blocked());
-        let goes_on = possible.any(|change| before.changes.iter().any(|old| old.action == change.action));
-        found.push(if goes_on { Cause::Continuation } else { Cause::Unknown });
+        found.push(if now.continues(before) { Cause::Continuation } else { Cause::Unknown });
     }
     found
 }
 
-/// The dropped histories of the planned resources. A cleanup or a join in `found` already explains those of its node.
-fn dropped_histories(before: &Moment, now: &Moment, found: &[Cause]) -> Vec<Cause> {
-    let explained: BTreeSet<&String> = found
-        .iter()
-        .filter_map(|cause| match cause {
-            Cause::Forgotten { node, .. } | Cause::Node { node, change: NodeChange::Joined } => Some(node),
-            _ => None,
-        })
-        .collect();
-    let planned = now.changes.iter().filter_map(|change| match &change.action {
-        PlannedAction::Resource(planned) => Some(base_name(&planned.resource)),
-        PlannedAction::Node(_) => None,
-    });
-    let mut causes = Vec::new();
-    for resource in planned.collect::<BTreeSet<_>>() {
-        let nodes = now.last_operations.dropped_since(&before.last_operations, resource).into_iter();
-        let cause = |node: &String| Cause::Forgotten { operation: format!("{resource}{LAST_ENTRY}"), node: node.clone() };
-        causes.extend(nodes.filter(|node| !explained.contains(node)).map(cause));
-    }
-    causes
+/// Whether a node has left and come back between two inputs. It has then lost all its records.
+fn has_rejoined(before: &Moment, now: &Moment, node: &str) -> bool {
+    let since = before.member_since.get(node).zip(now.member_since.get(node));
+    since.is_some_and(|(old, new)| *old > 0 && new > old) && !now.records.places().any(|(_, other)| other == node)
 }
 
-fn is_same_operation(one: &FailedAction, other: &FailedAction) -> bool {
-    one.key == other.key && one.node == other.node
+/// The nodes that were members all the time. Others lose their records without a cleanup.
+fn steady_nodes<'m>(before: &Moment, now: &'m Moment) -> BTreeSet<&'m String> {
+    let is_member = |moment: &Moment, name: &str| moment.node(name).is_some_and(|node| node.online && !node.pending);
+    now.nodes.keys().filter(|name| is_member(before, name) && is_member(now, name) && !has_rejoined(before, now, name)).collect()
+}
+
+fn place_of(failed: &FailedAction) -> Option<(&str, &str)> {
+    Some((PrintedKey::parse(&failed.key)?.resource, &failed.node))
+}
+
+/// The failures that were cleaned up or have expired. A newer failure replaces an older one, and maintenance hides some.
+fn forgotten_failures<'m>(before: &'m Moment, now: &'m Moment) -> impl Iterator<Item = &'m FailedAction> {
+    let (steady, failed): (_, BTreeSet<_>) = (steady_nodes(before, now), now.failures.iter().filter_map(place_of).collect());
+    before.failures.iter().filter(move |old| {
+        let is_gone = |place: (&str, &str)| !failed.contains(&place) && now.is_configured(now.record_name(place.0));
+        let is_hidden = |place: (&str, &str)| now.is_unmanaged(place.0) && now.recorded_failures.contains(&FailureId::of(old));
+        steady.contains(&old.node) && place_of(old).is_some_and(|place| is_gone(place) && !is_hidden(place))
+    })
+}
+
+/// The resources whose records each node has lost, as by a refresh. The cleanup of a failure does that too, but is a cause of its own.
+pub(super) fn erased_records<'m>(before: &'m Moment, now: &'m Moment) -> BTreeMap<&'m String, Vec<&'m String>> {
+    let (steady, cleaned): (_, BTreeSet<_>) =
+        (steady_nodes(before, now), forgotten_failures(before, now).filter_map(place_of).collect());
+    let mut erased: BTreeMap<&String, Vec<&String>> = BTreeMap::new();
+    for (resource, node) in before.records.places() {
+        let is_gone = now.records.get(resource, node).is_none() && now.is_configured(resource);
+        if is_gone && steady.contains(node) && !cleaned.contains(&(resource.as_str(), node.as_str())) {
+            erased.entry(node).or_default().push(resource);
+        }
+    }
+    erased
 }
 
 pub(super) fn new_failures<'m>(before: &'m Moment, now: &'m Moment) -> impl Iterator<Item = &'m FailedAction> {
@@ -175,9 +197,11 @@ pub(super) fn new_failures<'m>(before: &'m Moment, now: &'m Moment) -> impl Iter
 
 fn node_change(old: Option<&NodeStatus>, new: &NodeStatus) -> Option<NodeChange> {
     let was = |state: fn(&NodeStatus) -> bool| old.is_some_and(state);
+    // Without fencing, no node is unclean. A lost one is then known by not having said that it leaves.
+    let is_member = new.kind == NodeType::Member && !was(|old| old.shutting_down);
     let changes = [
         // A node that is online, or has left before, is fenced because of a failure, a request or a change.
-        (new.unclean && !new.online && !was(|old| old.unclean || !old.online), NodeChange::Lost),
+        (!new.online && (new.unclean || new.expected_up && is_member) && was(|old| old.online && !old.unclean), NodeChange::Lost),
         (!new.online && was(|old| old.online), NodeChange::Left),
         (new.online && !was(|old| old.online), NodeChange::Joined),
         (new.shutting_down && !was(|old| old.shutting_down), NodeChange::ShuttingDown),
@@ -189,16 +213,18 @@ fn node_change(old: Option<&NodeStatus>, new: &NodeStatus) -> Option<NodeChange>
     changes.into_iter().find_map(|(applies, change)| applies.then_some(change))
 }
 
-fn changed_attributes(before: &Moment, now: &Moment) -> Vec<Cause> {
-    let mut names: Vec<&(String, String)> = before.attributes.keys().chain(now.attributes.keys()).collect();
-    names.sort_unstable();
-    names.dedup();
-    let changed = names.into_iter().filter(|key| before.attributes.get(key) != now.attributes.get(key));
-    let cause = |key: &(String, String)| Cause::Attribute {
-        node: key.0.clone(),
-        name: key.1.clone(),
-        before: before.attributes.get(key).cloned(),
-        now: now.attributes.get(key).cloned(),
+pub(super) fn changed_attributes<'m>(before: &'m Moment, now: &'m Moment) -> Vec<AttributeChange<'m>> {
+    let names: BTreeSet<&(String, String)> = before.attributes.keys().chain(now.attributes.keys()).collect();
+    let change = |key: &'m (String, String)| {
+        let [old, new] = [before, now].map(|moment| moment.attributes.get(key).map(String::as_str));
+        (old != new).then_some(AttributeChange { node: &key.0, name: &key.1, old, new })
     };
-    changed.map(cause).collect()
+    names.into_iter().filter_map(change).collect()
+}
+
+impl AttributeChange<'_> {
+    pub(super) fn to_cause(&self) -> Cause {
+        let [before, now] = [self.old, self.new].map(|value| value.map(str::to_owned));
+        Cause::Attribute { node: self.node.to_owned(), name: self.name.to_owned(), before, now }
+    }
 }

@@ -1,15 +1,20 @@
 //! One transition in detail.
 
+use std::collections::BTreeSet;
+
 use super::cause::Cause;
+use super::decision::Decision;
 use super::entry::HistoryEntry;
+use super::reason::Reason;
 use super::text::{cause_text, single_change_text, time_text};
 use crate::analysis::explain::Explanation;
+use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::CommandChange;
 use crate::report::document::FORMAT;
 use crate::report::explain::{section, text_of};
 use crate::report::page::Page;
 
-/// A transition with all its causes, and explanations of what it changes.
+/// A transition with all its causes, and explanations of what it changes. [`DecisionDetails`] also tells what became of the plan.
 #[derive(Debug, Clone, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct TransitionDetails {
@@ -34,14 +39,51 @@ impl TransitionDetails {
     /// The details as readable text.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let mut page = Page::new(false);
-        page.line(format_args!("{}, saved in {}", time_text(self.entry.time), self.file));
-        section(&mut page, "What changed before", &self.entry.causes, write_cause);
-        section(&mut page, "What the cluster planned", &self.entry.changes, |page, change| page.item(single_change_text(change)));
-        if self.entry.changes.is_empty() {
+        DecisionDetails::of(self.file.clone(), Decision::of_entry(&self.entry), self.explanations.clone()).to_text(time_text)
+    }
+}
+
+/// A decision with all that changed before it, and explanations of what it changes.
+#[derive(Debug, Clone, PartialEq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct DecisionDetails {
+    format: u32,
+    file: String,
+    #[cfg_attr(feature = "serde", serde(flatten))]
+    decision: Decision,
+    explanations: Vec<Explanation>,
+}
+
+impl DecisionDetails {
+    /// The details of the decision whose input is in this file.
+    #[must_use]
+    pub fn of(file: String, decision: Decision, explanations: Vec<Explanation>) -> Self {
+        Self { format: FORMAT, file, decision, explanations }
+    }
+
+    /// The details as readable text.
+    #[must_use]
+    pub fn to_text(&self, time_text: impl Fn(i64) -> String) -> String {
+        let (mut page, decision) = (Page::new(false), &self.decision);
+        page.line(format_args!("{}, saved in {}", time_text(decision.time), self.file));
+        let planned: Vec<_> = decision.changes.iter().chain(&decision.called_off).collect();
+        section(&mut page, "What the cluster planned", &planned, |page, change| page.item(single_change_text(change)));
+        if planned.is_empty() {
             page.blank();
             page.line("The cluster planned no change of nodes or resources.");
         }
+        section(&mut page, "What led to it", &decision.reasons, |page, reason| {
+            page.open(reason.text());
+            if let Reason::Change(cause) | Reason::ChangeWhileUnmanaged { cause, .. } = reason {
+                write_commands(page, cause);
+            }
+            page.end();
+        });
+        section(&mut page, "What else changed since the input before", &other_causes(decision), |page, cause| {
+            page.open(cause_text(cause));
+            write_commands(page, cause);
+            page.end();
+        });
         for explanation in &self.explanations {
             page.blank();
             page.line(explanation.to_text().trim_end());
@@ -50,12 +92,21 @@ impl TransitionDetails {
     }
 }
 
-fn write_cause(page: &mut Page, cause: &Cause) {
-    page.open(cause_text(cause));
+/// The changes since the input before that the reasons don't tell of.
+fn other_causes(decision: &Decision) -> Vec<&Cause> {
+    let told: BTreeSet<String> = decision.reasons.iter().map(Reason::text).collect();
+    let is_other = |cause: &&Cause| match cause {
+        Cause::Continuation | Cause::Unknown | Cause::Beginning => false,
+        Cause::Forgotten { operation, .. } if operation.ends_with(LAST_ENTRY) => false,
+        other => !told.contains(&cause_text(other)),
+    };
+    decision.causes.iter().filter(is_other).collect()
+}
+
+fn write_commands(page: &mut Page, cause: &Cause) {
     if let Cause::Configuration { changes, .. } = cause {
         changes.iter().for_each(|change| write_lines(page, change));
     }
-    page.end();
 }
 
 fn write_lines(page: &mut Page, change: &CommandChange) {

@@ -4,7 +4,7 @@ use super::cause::Cause;
 use super::moment::PlannedChange;
 use crate::report::document::FORMAT;
 
-/// What a cluster did, oldest first.
+/// What a cluster planned, oldest first. [`Decisions`](super::Decisions) also tells what became of the plans.
 #[derive(Debug, Clone, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct History {

@@ -1,17 +1,26 @@
 //! What a cluster did and why, from the inputs that its scheduler saved.
 //!
-//! A [`Moment`] holds what one input says. The causes of a transition are the differences from the moment before it.
+//! A [`Moment`] holds what one input says. A [`Timeline`] links the moments, and tells of each [`Decision`] what was planned, what became
+//! of that, and why.
 
 mod cause;
+mod decision;
 mod details;
 mod entry;
-mod last_operations;
 mod moment;
+mod outcome;
+mod reason;
+mod records;
 mod request;
+mod steps;
 mod text;
+mod timeline;
+mod trial;
 
 pub use cause::{Author, Cause, NodeChange, causes};
-pub use details::TransitionDetails;
+pub use decision::{Decision, Decisions, Selection};
+pub use details::{DecisionDetails, TransitionDetails};
 pub use entry::{History, HistoryEntry};
 pub use moment::{Moment, PlannedChange};
 pub use request::Requested;
+pub use timeline::Timeline;

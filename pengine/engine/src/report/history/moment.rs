@@ -6,12 +6,15 @@ use rustc_hash::FxHashMap;
 
 use crate::cib::{Cib, ElementRef, parse_integer};
 use crate::model::{Cluster, PrintedKey, ResourceId, Settings};
-use crate::report::document::{FailedAction, NodeStatus, PlannedAction, Role, Verb};
+use crate::read::history::matching::base_name;
+use crate::report::document::{FailedAction, NodeStatus, NodeVerb, PlannedAction, ReasonNote, Verb};
 use crate::schedule::Snapshot;
 
 use super::Requested;
 use super::cause::{Author, new_failures};
-use super::last_operations::LastOperations;
+use super::outcome::{Outcome, Progress, progress};
+use super::records::Records;
+use super::steps::{Operation, Step, steps_of};
 
 /// The state of a cluster at the time of a decision, and the decision.
 #[derive(Debug, Clone)]
@@ -21,7 +24,9 @@ pub struct Moment {
     /// The planned changes of nodes and resources.
     pub changes: Vec<PlannedChange>,
     pub(super) has_quorum: bool,
-    pub(super) nodes: Vec<NodeStatus>,
+    pub(super) nodes: BTreeMap<String, NodeStatus>,
+    /// When each node became a member, if the input says it.
+    pub(super) member_since: BTreeMap<String, i64>,
     pub(super) failures: Vec<FailedAction>,
     /// The last failure in each history. During maintenance, the status leaves some of them out.
     pub(super) recorded_failures: BTreeSet<FailureId>,
@@ -31,8 +36,30 @@ pub struct Moment {
     /// The version of the CIB: `admin_epoch`, `epoch` and `num_updates`. It grows with each change.
     pub version: [i64; 3],
     pub(super) author: Author,
-    request: Option<Requested>,
-    pub(super) last_operations: LastOperations,
+    /// What a user had just asked for. Only `pengined` records that.
+    pub(super) request: Option<Requested>,
+    pub(super) records: Records,
+    pub(super) settings: Settings,
+    /// The configured primitives, by their names in records.
+    primitives: BTreeMap<String, Primitive>,
+    /// What is planned for each primitive on each node.
+    operations: BTreeMap<String, BTreeMap<String, PlannedOperations>>,
+    /// The nodes that are fenced or shut down.
+    leaving: BTreeMap<String, NodeVerb>,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct Primitive {
+    is_managed: bool,
+    is_anonymous_instance: bool,
+    waits_for_fencing: bool,
+}
+
+#[derive(Debug, Clone, Default)]
+struct PlannedOperations {
+    /// In their order.
+    possible: Vec<Operation>,
+    blocked: Vec<Operation>,
 }
 
 /// Tells one failure of an operation from another.
@@ -77,17 +104,32 @@ impl Moment {
         let cluster = &schedule.run.cluster;
         let ids: FxHashMap<&str, ResourceId> =
             cluster.all_resources().into_iter().map(|id| (cluster[id].id.as_str(), id)).collect();
-        let last_operations = LastOperations::of(cib);
-        let actions = actions.into_iter().map(|action| with_requested_restart(action, &last_operations));
+        let configured = ids.values().map(|&id| &cluster[id]).filter(|resource| resource.is_primitive() && !resource.removed);
+        let primitives: BTreeMap<String, Primitive> = configured
+            .map(|resource| {
+                let name = resource.printed_name();
+                (
+                    name.to_owned(),
+                    Primitive {
+                        is_managed: resource.managed,
+                        is_anonymous_instance: name != resource.id,
+                        waits_for_fencing: resource.needs_fencing(),
+                    },
+                )
+            })
+            .collect();
+        let records = Records::of(cib, |name| record_name(&primitives, name));
+        let actions = actions.into_iter().map(|action| with_requested_restart(action, &records, &primitives));
         let changes = actions.map(|action| PlannedChange::of(cluster, &ids, action)).collect();
         let root = |name: &str| cib.root().attr(name);
         let number = |name| root(name).and_then(|text| text.parse().ok()).unwrap_or(0);
         let text = |name| root(name).filter(|text| !text.is_empty()).map(str::to_owned);
-        Self {
+        let mut moment = Self {
             time: settings.now,
             changes,
             has_quorum: cluster.has_quorum,
-            nodes: status.nodes,
+            nodes: status.nodes.into_iter().map(|node| (node.name.clone(), node)).collect(),
+            member_since: member_since(cib),
             failures: status.failed_actions.unwrap_or_default(),
             recorded_failures: recorded_failures(cib),
             attributes: transient_attributes(cib),
@@ -95,14 +137,42 @@ impl Moment {
             version: ["admin_epoch", "epoch", "num_updates"].map(number),
             author: Author { user: text("update-user"), client: text("update-client"), node: text("update-origin") },
             request: Requested::of(cib),
-            last_operations,
+            records,
+            settings: settings.clone(),
+            primitives,
+            operations: BTreeMap::new(),
+            leaving: BTreeMap::new(),
+        };
+        moment.index_changes();
+        moment
+    }
+
+    fn index_changes(&mut self) {
+        for change in &self.changes {
+            match &change.action {
+                PlannedAction::Node(planned) => {
+                    self.leaving.insert(planned.node.clone(), planned.action);
+                }
+                PlannedAction::Resource(planned) => {
+                    let nodes = self.operations.entry(record_name(&self.primitives, &planned.resource).to_owned()).or_default();
+                    for (operation, node) in steps_of(planned) {
+                        let there = nodes.entry(node.to_owned()).or_default();
+                        if planned.blocked { &mut there.blocked } else { &mut there.possible }.push(operation);
+                    }
+                }
+            }
         }
     }
 
-    /// What a user had just asked for. Only `pengined` records that.
+    /// The node that decided, if the input names it.
     #[must_use]
-    pub fn request(&self) -> Option<&Requested> {
-        self.request.as_ref()
+    pub fn coordinator(&self) -> Option<&str> {
+        self.nodes.values().find(|node| node.is_dc).map(|node| node.name.as_str())
+    }
+
+    /// The names of all nodes.
+    pub fn node_names(&self) -> impl Iterator<Item = &str> {
+        self.nodes.keys().map(String::as_str)
     }
 
     /// Whether both inputs have the same configuration, as far as its version says.
@@ -110,67 +180,100 @@ impl Moment {
     pub fn has_configuration_of(&self, other: &Self) -> bool {
         self.version[..2] == other.version[..2]
     }
-}
 
-impl Moment {
-    /// The changes that the moment before didn't plan yet. What failed since then counts as new.
+    /// The changes that the moment before didn't plan yet. What has failed or was carried out since then counts as new.
     #[must_use]
     pub fn new_changes(&self, before: Option<&Self>) -> Vec<PlannedChange> {
         let Some(before) = before else { return self.changes.clone() };
-        let failed: Vec<&str> = new_failures(before, self).filter_map(|at| Some(PrintedKey::parse(&at.key)?.resource)).collect();
-        let is_new = |change: &&PlannedChange| {
-            let has_failed = failed.iter().any(|resource| change.is_about_resource(resource));
-            // The plan before may have been carried out, and a user asks for the same again.
-            let is_repeated = matches!(&change.action, PlannedAction::Resource(planned)
-                if self.request.is_some() && self.last_operations.has_activated_since(&before.last_operations, &planned.resource));
-            has_failed || is_repeated || !before.changes.iter().any(|old| old.action == change.action)
-        };
+        let failed: BTreeSet<&str> =
+            new_failures(before, self).filter_map(|at| Some(base_name(PrintedKey::parse(&at.key)?.resource))).collect();
+        let is_new = |change: &&PlannedChange| failed.contains(change.subject()) || !self.has_inherited(change, before);
         self.changes.iter().filter(is_new).cloned().collect()
     }
 
-    /// Whether the later moments, oldest first, prove that a change of this plan never ran. That happens when a probe finds a service
-    /// running, or when a newer plan replaces this one.
-    #[must_use]
-    pub fn has_called_off<'m>(&self, change: &PlannedChange, later: impl IntoIterator<Item = &'m Self>) -> bool {
-        let PlannedAction::Resource(planned) = &change.action else { return false };
-        let end = later.into_iter().find(|moment| moment.changes.iter().all(|other| other.action != change.action));
-        let Some(end) = end.filter(|_| !planned.blocked) else { return false };
-        let (before, after) = (&self.last_operations, &end.last_operations);
-        if matches!(planned.action, Verb::Start | Verb::Restart) {
-            let node = planned.destination.as_ref().or(planned.origin.as_ref());
-            return node.is_some_and(|node| before.needed_no_start(after, &planned.resource, node));
-        }
-        if planned.action == Verb::Promote
-            && planned.destination.iter().chain(&planned.origin).any(|node| after.is_only_probed(&planned.resource, node))
-        {
-            return true;
-        }
-        // Without fencing, a service leaves a lost node with no trace there.
-        let is_online = |name: &String| end.nodes.iter().any(|node| node.name == *name && node.online);
-        let mut nodes = planned.origin.iter().chain(&planned.destination).peekable();
-        nodes.peek().is_some() && nodes.all(|node| before.is_untouched(after, &planned.resource, node) && is_online(node))
+    /// Whether this plan goes on with what the one before began. A blocked change stays in each plan, so it doesn't count.
+    pub(super) fn continues(&self, before: &Self) -> bool {
+        self.changes.iter().any(|change| !change.is_blocked() && self.has_inherited(change, before))
     }
 
-    /// Makes a move of this plan a stop, if the later moments prove that its start was called off.
-    #[doc(hidden)]
-    pub fn shorten_move<'m>(&self, change: &mut PlannedChange, later: impl IntoIterator<Item = &'m Self>) {
-        let PlannedAction::Resource(planned) = &mut change.action else { return };
-        let Some(destination) = planned.destination.as_ref().filter(|_| planned.action == Verb::Move && !planned.blocked) else {
-            return;
-        };
-        let goes_there = |other: &PlannedChange| {
-            matches!(&other.action, PlannedAction::Resource(other)
-                if other.resource == planned.resource && other.destination == planned.destination)
-        };
-        let end = later.into_iter().find(|moment| !moment.changes.iter().any(goes_there));
-        let is_proven = |end: &Self| {
-            self.last_operations.is_untouched(&end.last_operations, &planned.resource, destination)
-                && end.nodes.iter().any(|node| node.name == *destination && node.online)
-        };
-        if end.is_some_and(is_proven) {
-            (planned.action, planned.destination, planned.next_role) = (Verb::Stop, None, Role::Stopped);
+    /// Whether a change is what is left of one in the plan before.
+    fn has_inherited(&self, change: &PlannedChange, before: &Self) -> bool {
+        let PlannedAction::Resource(planned) = &change.action else { return before.has_planned(change) };
+        let name = self.record_name(&planned.resource);
+        let steps = steps_of(planned);
+        let has_ended =
+            |step: &Step<'_>| matches!(progress(before, self, name, *step), Progress::Ended(Outcome::Done | Outcome::Failed));
+        // A move or restart that has become a stop is news.
+        let was_to_start =
+            || before.operations.get(name).into_iter().flatten().any(|(_, there)| there.possible.contains(&Operation::Start));
+        let has_lost_its_goal = planned.action == Verb::Stop && !self.is_anonymous_instance(name) && was_to_start();
+        before.has_planned(change) && !steps.last().is_some_and(has_ended) && !has_lost_its_goal
+    }
+
+    /// Whether this plan has all steps of a change, which may come from another plan.
+    pub(super) fn has_planned(&self, change: &PlannedChange) -> bool {
+        match &change.action {
+            PlannedAction::Node(planned) => self.plans_for_node(&planned.node, planned.action),
+            PlannedAction::Resource(planned) => steps_of(planned).into_iter().all(|(operation, node)| {
+                let there = self.operations.get(self.record_name(&planned.resource)).and_then(|nodes| nodes.get(node));
+                there.is_some_and(|there| if planned.blocked { &there.blocked } else { &there.possible }.contains(&operation))
+            }),
         }
     }
+
+    /// The planned operations of a primitive on a node that are not blocked, in their order.
+    pub(super) fn operations(&self, name: &str, node: &str) -> &[Operation] {
+        self.operations.get(name).and_then(|nodes| nodes.get(node)).map_or(&[], |there| &there.possible)
+    }
+
+    pub(super) fn plans(&self, name: &str, (operation, node): Step<'_>) -> bool {
+        self.operations(name, node).contains(&operation)
+    }
+
+    pub(super) fn plans_for_node(&self, node: &str, verb: NodeVerb) -> bool {
+        self.leaving.get(node) == Some(&verb)
+    }
+
+    pub(super) fn node(&self, name: &str) -> Option<&NodeStatus> {
+        self.nodes.get(name)
+    }
+
+    pub(super) fn attribute(&self, node: &str, name: &str) -> Option<&str> {
+        self.attributes.get(&(node.to_owned(), name.to_owned())).map(String::as_str)
+    }
+
+    pub(super) fn record_name<'n>(&self, resource: &'n str) -> &'n str {
+        record_name(&self.primitives, resource)
+    }
+
+    pub(super) fn is_configured(&self, name: &str) -> bool {
+        self.primitives.contains_key(name)
+    }
+
+    pub(super) fn is_anonymous_instance(&self, name: &str) -> bool {
+        self.primitives.get(name).is_some_and(|primitive| primitive.is_anonymous_instance)
+    }
+
+    pub(super) fn waits_for_fencing(&self, name: &str) -> bool {
+        self.primitives.get(name).is_some_and(|primitive| primitive.waits_for_fencing)
+    }
+
+    /// Whether the cluster doesn't manage this resource, as during maintenance.
+    pub(super) fn is_unmanaged(&self, resource: &str) -> bool {
+        self.primitives.get(self.record_name(resource)).is_some_and(|primitive| !primitive.is_managed)
+    }
+
+    /// Whether two coordinators have decided, each without the other.
+    pub(super) fn is_apart_from(&self, other: &Self) -> bool {
+        let misses =
+            |one: &Self, other: &Self| other.coordinator().and_then(|name| one.node(name)).is_some_and(|node| !node.online);
+        self.coordinator() != other.coordinator() && misses(self, other) && misses(other, self)
+    }
+}
+
+/// The name of a resource in records. The instances of an anonymous clone have no numbers there.
+fn record_name<'n>(primitives: &BTreeMap<String, Primitive>, resource: &'n str) -> &'n str {
+    if primitives.contains_key(resource) { resource } else { base_name(resource) }
 }
 
 impl PlannedChange {
@@ -186,7 +289,23 @@ impl PlannedChange {
         Self { action, parts_of }
     }
 
-    pub(super) fn is_blocked(&self) -> bool {
+    /// The node, or the resource without the number of its instance.
+    pub(super) fn subject(&self) -> &str {
+        match &self.action {
+            PlannedAction::Resource(planned) => base_name(&planned.resource),
+            PlannedAction::Node(planned) => &planned.node,
+        }
+    }
+
+    /// The reason that the plan gives.
+    pub(super) fn reason(&self) -> Option<&ReasonNote> {
+        match &self.action {
+            PlannedAction::Node(planned) => Some(&planned.reason),
+            PlannedAction::Resource(planned) => planned.reason.as_ref(),
+        }
+    }
+
+    fn is_blocked(&self) -> bool {
         matches!(&self.action, PlannedAction::Resource(planned) if planned.blocked)
     }
 
@@ -214,15 +333,25 @@ impl PlannedChange {
 }
 
 /// `pengined` restarts a resource by marking its parameters as outdated, although they have not changed.
-fn with_requested_restart(mut action: PlannedAction, last_operations: &LastOperations) -> PlannedAction {
+fn with_requested_restart(
+    mut action: PlannedAction,
+    records: &Records,
+    primitives: &BTreeMap<String, Primitive>,
+) -> PlannedAction {
     if let PlannedAction::Resource(planned) = &mut action
         && planned.action == Verb::Restart
-        && last_operations.is_restart_requested(&planned.resource)
+        && records.is_restart_requested(record_name(primitives, &planned.resource))
         && let Some(reason) = &mut planned.reason
     {
         reason.text = "a request for a restart".to_owned();
     }
     action
+}
+
+fn member_since(cib: &Cib) -> BTreeMap<String, i64> {
+    let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+    let since = |state: ElementRef<'_>| Some((state.attr("uname")?.to_owned(), parse_integer(state.attr("in_ccm")?)?));
+    states.filter_map(since).collect()
 }
 
 fn recorded_failures(cib: &Cib) -> BTreeSet<FailureId> {

@@ -2,16 +2,17 @@
 
 use std::fmt::Write as _;
 
-use super::Requested;
+use indexmap::IndexMap;
+use rustc_hash::FxBuildHasher;
+
 use super::cause::{Author, Cause, NodeChange};
+use super::decision::{Decision, Decisions, FollowedChange};
 use super::entry::{History, HistoryEntry};
-use super::moment::PlannedChange;
+use super::outcome::Outcome;
+use super::reason::{Reason, counted_resource};
 use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::{ChangeKind, CommandChange};
-use crate::report::document::{FailedAction, NodeVerb, PlannedAction, ReasonNote, ResourceAction, Verb};
-
-/// How the names of attributes begin that count failures.
-const FAIL_COUNT: &str = "fail-count-";
+use crate::report::document::{FailedAction, NodeVerb, PlannedAction, ResourceAction, Verb};
 
 /// How many names a line shows before it only counts them.
 const SHOWN_NAMES: usize = 4;
@@ -26,29 +27,7 @@ impl History {
     /// Does the same, with another format of times.
     #[must_use]
     pub fn to_text_with(&self, time_text: impl Fn(i64) -> String) -> String {
-        self.to_text_with_requests(time_text, |_| None)
-    }
-
-    /// The same, with what users had asked for. `request_of` gets the name of an input.
-    #[must_use]
-    pub fn to_text_with_requests<'r>(
-        &self,
-        time_text: impl Fn(i64) -> String,
-        request_of: impl Fn(&str) -> Option<&'r Requested>,
-    ) -> String {
-        let width = self.transitions.iter().map(|entry| entry.input.len()).max().unwrap_or_default();
-        let mut text = String::new();
-        for entry in &self.transitions {
-            // Writing into a string can't fail.
-            let _ = writeln!(
-                text,
-                "{:>width$}  {}  {}",
-                entry.input,
-                time_text(entry.time),
-                entry.to_line_with(request_of(&entry.input))
-            );
-        }
-        text
+        Decisions::of(self.transitions.iter().map(Decision::of_entry).collect()).to_text(time_text)
     }
 }
 
@@ -56,37 +35,79 @@ impl HistoryEntry {
     /// What changed and why, in one line.
     #[must_use]
     pub fn to_line(&self) -> String {
-        self.to_line_with(None)
-    }
-
-    /// The same, with what a user had just asked for.
-    #[must_use]
-    pub fn to_line_with(&self, request: Option<&Requested>) -> String {
-        let request = request.filter(|_| !self.causes.iter().any(|cause| matches!(cause, Cause::Configuration { .. })));
-        let is_vague =
-            |cause: &Cause| request.is_some() && matches!(cause, Cause::Unknown | Cause::Beginning | Cause::Continuation);
-        let important = self.causes.iter().filter(|cause| !is_minor(cause) && !is_vague(cause));
-        let request_text = request.map(|request| format!("{} requested {}", author_text(&request.author), request.what));
-        let mut reasons: Vec<String> = request_text.into_iter().chain(important.map(cause_text)).collect();
-        if request.is_none() && matches!(self.causes[..], [Cause::Unknown]) {
-            // The plan itself may say more.
-            reasons = self.changes.iter().filter_map(plan_reason).map(|reason| reason.text.clone()).collect();
-            reasons.dedup();
-        }
-        if reasons.is_empty() {
-            reasons = self.causes.iter().map(cause_text).collect();
-        }
-        let changes = if self.changes.is_empty() { "no action".to_owned() } else { changes_text(&self.changes) };
-        format!("{changes}: {}", listed(&reasons, "; "))
+        Decision::of_entry(self).to_line()
     }
 }
 
-/// A cause that matters only if there is no other.
-fn is_minor(cause: &Cause) -> bool {
-    match cause {
-        Cause::Forgotten { operation, .. } => !operation.ends_with(LAST_ENTRY),
-        other => matches!(other, Cause::Attribute { .. }),
+impl Decisions {
+    /// A line for each decision, behind its input and its time.
+    #[must_use]
+    pub fn to_text(&self, time_text: impl Fn(i64) -> String) -> String {
+        let width = self.transitions.iter().map(|decision| decision.input.len()).max().unwrap_or_default();
+        let mut text = String::new();
+        for decision in &self.transitions {
+            // Writing into a string can't fail.
+            let _ = writeln!(text, "{:>width$}  {}  {}", decision.input, time_text(decision.time), decision.to_line());
+        }
+        text
     }
+}
+
+impl Decision {
+    /// What was planned, what became of it, and why, in one line.
+    #[must_use]
+    pub fn to_line(&self) -> String {
+        // A reason tells of the resources that were found running.
+        let called_off = self.called_off.iter().filter(|followed| followed.outcome != Some(Outcome::FoundRunning));
+        let shown: Vec<&FollowedChange> = self.changes.iter().chain(called_off).collect();
+        let changes = if shown.is_empty() { "no action".to_owned() } else { changes_text(&shown) };
+        format!("{changes}: {}", listed(&self.reasons.iter().map(Reason::text).collect::<Vec<_>>(), "; "))
+    }
+}
+
+impl Reason {
+    pub(super) fn text(&self) -> String {
+        match self {
+            Self::Request(request) => format!("{} requested {}", author_text(&request.author), request.what),
+            Self::Change(cause) => cause_text(cause),
+            Self::ChangeWhileUnmanaged { input, cause } => format!("{} in input {input}, during maintenance", cause_text(cause)),
+            Self::Fenced(node) => format!("{node} was fenced"),
+            Self::Erased { resources, nodes } => erased_text(
+                &resources.as_ref().map_or_else(|| "all resources".to_owned(), |some| listed(some, ", ")),
+                &listed(nodes, ", "),
+            ),
+            Self::FoundRunning(resources) => {
+                format!("the probes found {} running, so no start was needed", listed(resources, ", "))
+            }
+            Self::OfPlan(text) => text.clone(),
+        }
+    }
+
+    #[cfg(feature = "serde")]
+    fn kind(&self) -> &'static str {
+        match self {
+            Self::Request(_) => "request",
+            Self::Change(Cause::Continuation) => "continuation",
+            Self::Change(Cause::Unknown | Cause::Beginning) => "unknown",
+            Self::Change(_) => "change",
+            Self::ChangeWhileUnmanaged { .. } => "change_while_unmanaged",
+            Self::Fenced(_) => "fenced",
+            Self::Erased { .. } => "erased",
+            Self::FoundRunning(_) => "found_running",
+            Self::OfPlan(_) => "plan",
+        }
+    }
+}
+
+#[cfg(feature = "serde")]
+impl serde::Serialize for Reason {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        crate::report::document::ReasonNote { kind: self.kind(), text: self.text() }.serialize(serializer)
+    }
+}
+
+fn erased_text(resources: &str, nodes: &str) -> String {
+    format!("the records of {resources} on {nodes} were erased, as by a refresh")
 }
 
 /// Formats a time in UTC.
@@ -107,10 +128,12 @@ fn listed(texts: &[String], separator: &str) -> String {
     text
 }
 
-/// Changes of the same kind and place are named together.
-fn changes_text(changes: &[PlannedChange]) -> String {
-    let mut groups: Vec<(String, String, Vec<String>)> = Vec::new();
-    for change in changes {
+/// Changes of the same kind, place and outcome are named together.
+fn changes_text(changes: &[&FollowedChange]) -> String {
+    let mut outcomes = changes.iter().map(|followed| outcome_text(followed.outcome));
+    let common = outcomes.next().filter(|first| outcomes.all(|other| other == *first));
+    let mut groups: IndexMap<(&str, String, &str), Vec<String>, FxBuildHasher> = IndexMap::default();
+    for FollowedChange { change, outcome } in changes {
         let (verb, name, place) = match &change.action {
             PlannedAction::Node(planned) => {
                 let verb = match planned.action {
@@ -122,27 +145,28 @@ fn changes_text(changes: &[PlannedChange]) -> String {
             }
             PlannedAction::Resource(planned) => (verb_text(planned.action), planned.resource.clone(), place_text(planned)),
         };
-        match groups.iter_mut().find(|(known, at, _)| known == verb && *at == place) {
-            Some((.., names)) => names.push(name),
-            None => groups.push((verb.to_owned(), place, vec![name])),
-        }
+        groups.entry((verb, place, if common.is_some() { "" } else { outcome_text(*outcome) })).or_default().push(name);
     }
-    let texts: Vec<String> = groups.iter().map(|(verb, place, names)| format!("{verb} {}{place}", listed(names, ", "))).collect();
-    listed(&texts, "; ")
+    let texts = groups.iter().map(|((verb, place, outcome), names)| format!("{verb} {}{place}{outcome}", listed(names, ", ")));
+    format!("{}{}", listed(&texts.collect::<Vec<_>>(), "; "), common.unwrap_or_default())
 }
 
-/// The reason that the plan gives for a change.
-fn plan_reason(change: &PlannedChange) -> Option<&ReasonNote> {
-    match &change.action {
-        PlannedAction::Node(planned) => Some(&planned.reason),
-        PlannedAction::Resource(planned) => planned.reason.as_ref(),
+fn outcome_text(outcome: Option<Outcome>) -> &'static str {
+    match outcome {
+        None | Some(Outcome::Blocked) => "",
+        Some(Outcome::Done) => " [done]",
+        Some(Outcome::PartlyDone) => " [partly done]",
+        Some(Outcome::Failed) => " [failed]",
+        Some(Outcome::NotDone) => " [not done]",
+        Some(Outcome::FoundRunning) => " [not done: found running]",
+        Some(Outcome::Unknown) => " [outcome unknown]",
     }
 }
 
 /// One change with the reason that the plan gives.
-pub(super) fn single_change_text(change: &PlannedChange) -> String {
-    let reason = plan_reason(change).map_or_else(String::new, |reason| format!(", due to {}", reason.text));
-    format!("{}{reason}", changes_text(std::slice::from_ref(change)))
+pub(super) fn single_change_text(followed: &FollowedChange) -> String {
+    let reason = followed.change.reason().map_or_else(String::new, |reason| format!(", due to {}", reason.text));
+    format!("{}{reason}", changes_text(&[followed]))
 }
 
 fn verb_text(verb: Verb) -> &'static str {
@@ -183,16 +207,19 @@ pub(super) fn cause_text(cause: &Cause) -> String {
             format!("{} {}", author_text(author), listed(&texts, ", "))
         }
         Cause::Forgotten { operation, node } => match operation.strip_suffix(LAST_ENTRY) {
-            Some(resource) => format!("the history of {resource} on {node} was dropped, as by a refresh"),
+            Some(resource) => erased_text(resource, node),
             None => format!("the failure of {operation} on {node} was cleaned up or expired"),
         },
-        Cause::Attribute { node, name, now, .. } if name.starts_with(FAIL_COUNT) => {
-            let failed = name[FAIL_COUNT.len()..].split('#').next().unwrap_or_default();
+        Cause::Attribute { node, name, now, .. } if counted_resource(name).is_some() => {
+            let failed = counted_resource(name).unwrap_or_default();
             match now {
                 Some(count) if count == "1" => format!("{failed} has failed on {node}"),
                 Some(count) => format!("{failed} has failed {count} times on {node}"),
                 None => format!("the failures of {failed} on {node} were cleaned up or expired"),
             }
+        }
+        Cause::Attribute { node, name, before: None, now: Some(value) } if name == "terminate" => {
+            format!("somebody asked to fence {node} (terminate={value})")
         }
         Cause::Attribute { node, name, before, now } => match (before, now) {
             (None, Some(now)) => format!("{node} got the attribute {name}={now}"),
@@ -200,7 +227,7 @@ pub(super) fn cause_text(cause: &Cause) -> String {
             (_, None) => format!("{node} lost the attribute {name}"),
         },
         Cause::Continuation => "continues the transition before".to_owned(),
-        Cause::Unknown => "the inputs don't show the cause".to_owned(),
+        Cause::Unknown => "the cause is unknown; the inputs don't show it".to_owned(),
         Cause::Beginning => "the input before it is not saved, so the cause is unknown".to_owned(),
     }
 }

@@ -1,0 +1,88 @@
+//! A decision of a cluster: what it planned, what became of that, and why.
+
+use super::cause::Cause;
+use super::entry::HistoryEntry;
+use super::moment::PlannedChange;
+use super::outcome::Outcome;
+use super::reason::Reason;
+use super::request::Requested;
+use crate::report::document::FORMAT;
+
+/// The decisions of a cluster, oldest first.
+#[derive(Debug, Clone, PartialEq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Decisions {
+    format: u32,
+    pub(super) transitions: Vec<Decision>,
+}
+
+impl Decisions {
+    /// A list of these decisions.
+    #[must_use]
+    pub fn of(transitions: Vec<Decision>) -> Self {
+        Self { format: FORMAT, transitions }
+    }
+}
+
+/// A decision with its outcome and its reasons.
+#[derive(Debug, Clone, PartialEq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Decision {
+    /// The name of the saved input, such as `142`, `warn-3` or `alice/7`.
+    pub input: String,
+    /// When the cluster decided, in seconds since the epoch.
+    pub time: i64,
+    pub(super) changes: Vec<FollowedChange>,
+    /// The planned changes that never ran.
+    pub(super) called_off: Vec<FollowedChange>,
+    /// All that has changed since the input before.
+    pub(super) causes: Vec<Cause>,
+    /// What led to the changes.
+    pub(super) reasons: Vec<Reason>,
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Option::is_none"))]
+    pub(super) request: Option<Requested>,
+}
+
+/// A planned change with its outcome. A [`HistoryEntry`] has no outcomes.
+#[derive(Debug, Clone, PartialEq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub(super) struct FollowedChange {
+    #[cfg_attr(feature = "serde", serde(flatten))]
+    pub change: PlannedChange,
+    pub outcome: Option<Outcome>,
+}
+
+impl Decision {
+    /// The planned changes, without those that never ran.
+    pub fn changes(&self) -> impl Iterator<Item = &PlannedChange> {
+        self.changes.iter().map(|followed| &followed.change)
+    }
+
+    pub(super) fn of_entry(entry: &HistoryEntry) -> Self {
+        Self {
+            input: entry.input.clone(),
+            time: entry.time,
+            changes: entry.changes.iter().map(|change| FollowedChange { change: change.clone(), outcome: None }).collect(),
+            called_off: Vec::new(),
+            causes: entry.causes.clone(),
+            reasons: entry.causes.iter().cloned().map(Reason::Change).collect(),
+            request: None,
+        }
+    }
+}
+
+/// Which changes and events are wanted. The default is all of them.
+#[derive(Debug, Clone, Copy, Default)]
+#[non_exhaustive]
+pub struct Selection<'s> {
+    /// Only those of this resource, its instances and its members.
+    pub resource: Option<&'s str>,
+    /// Only those on this node.
+    pub node: Option<&'s str>,
+}
+
+impl Selection<'_> {
+    pub(super) fn has_change(&self, change: &PlannedChange) -> bool {
+        self.resource.is_none_or(|name| change.is_about_resource(name)) && self.node.is_none_or(|name| change.is_about_node(name))
+    }
+}

@@ -1,0 +1,171 @@
+//! What became of a planned change. Only the records of later inputs count as proof.
+
+use std::iter::once;
+
+use super::moment::{Moment, PlannedChange};
+use super::records::State;
+use super::steps::{Operation, Step, steps_of};
+use crate::report::document::{NodeVerb, PlannedAction, ResourceAction, Role, Verb};
+
+/// By how many seconds the clocks of two nodes may differ. An older record was not made for the plan.
+const CLOCK_DIFFERENCE: i64 = 60;
+
+/// What became of a planned change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "snake_case"))]
+pub(super) enum Outcome {
+    Done,
+    PartlyDone,
+    Failed,
+    NotDone,
+    /// A probe found the resource running, so it needed no start.
+    FoundRunning,
+    Blocked,
+    Unknown,
+}
+
+/// What two successive inputs say about a step.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Progress {
+    Untouched,
+    Pending,
+    Ended(Outcome),
+}
+
+/// A moment with its neighbours.
+pub(super) struct Course<'m, Later> {
+    pub before: Option<&'m Moment>,
+    pub now: &'m Moment,
+    /// The later moments, oldest first.
+    pub later: Later,
+}
+
+impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
+    /// The change with its outcome. A resource that was stopped and then not started gives two changes.
+    pub(super) fn follow(&self, change: &PlannedChange) -> Vec<(PlannedChange, Outcome)> {
+        let planned = match &change.action {
+            PlannedAction::Node(planned) if planned.action == NodeVerb::Fence && self.is_taken_over(&planned.node) => {
+                return vec![(change.clone(), Outcome::Done)];
+            }
+            PlannedAction::Node(planned) => return vec![(change.clone(), self.of_node(&planned.node, planned.action))],
+            PlannedAction::Resource(planned) if planned.blocked => return vec![(change.clone(), Outcome::Blocked)],
+            PlannedAction::Resource(planned) => planned,
+        };
+        let name = self.now.record_name(&planned.resource);
+        let steps: Vec<(Operation, Outcome)> =
+            steps_of(planned).into_iter().map(|step| (step.0, self.of_step(name, step))).collect();
+        let is = |operation, outcome| steps.contains(&(operation, outcome));
+        let any = |wanted| steps.iter().any(|(_, outcome)| *outcome == wanted);
+        let outcome = match steps.last().map_or(Outcome::Unknown, |(_, goal)| *goal) {
+            _ if any(Outcome::Failed) => Outcome::Failed,
+            _ if is(Operation::Start, Outcome::FoundRunning) => Outcome::FoundRunning,
+            Outcome::NotDone if is(Operation::Stop, Outcome::Done) && is(Operation::Start, Outcome::NotDone) => {
+                return halves(change, planned);
+            }
+            Outcome::NotDone if any(Outcome::Done) => Outcome::PartlyDone,
+            goal => goal,
+        };
+        vec![(change.clone(), outcome)]
+    }
+
+    /// A node that is online again may have been fenced, or may have come back by itself.
+    fn of_node(&self, name: &str, verb: NodeVerb) -> Outcome {
+        let end = self.later.clone().find(|moment| !moment.plans_for_node(name, verb));
+        let is_down = end.and_then(|end| end.node(name)).is_some_and(|node| !node.online && !node.unclean);
+        if is_down { Outcome::Done } else { Outcome::Unknown }
+    }
+
+    /// Whether a service of a node was started elsewhere by a plan that fences the node first.
+    fn is_taken_over(&self, node: &str) -> bool {
+        let planners = once(self.now).chain(self.later.clone()).take_while(|moment| moment.plans_for_node(node, NodeVerb::Fence));
+        let Some((planner, next)) = planners.zip(self.later.clone()).last() else { return false };
+        planner.changes.iter().any(|change| {
+            let PlannedAction::Resource(planned) = &change.action else { return false };
+            let name = planner.record_name(&planned.resource);
+            let is_started =
+                |other: &str| progress(planner, next, name, (Operation::Start, other)) == Progress::Ended(Outcome::Done);
+            planned.action == Verb::Move
+                && planned.origin.as_deref() == Some(node)
+                && planner.waits_for_fencing(name)
+                && planned.destination.as_deref().is_some_and(is_started)
+        })
+    }
+
+    fn of_step(&self, name: &str, step: Step<'_>) -> Outcome {
+        let (operation, node) = step;
+        // Fencing stops what ran on a node, and leaves no record.
+        if matches!(operation, Operation::Demote | Operation::Stop) && self.now.plans_for_node(node, NodeVerb::Fence) {
+            return self.of_node(node, NodeVerb::Fence);
+        }
+        let mut planner = self.now;
+        for next in self.later.clone() {
+            if operation == Operation::Start && self.is_found(name, node, next) {
+                return Outcome::FoundRunning;
+            }
+            match progress(planner, next, name, step) {
+                Progress::Ended(outcome) => return outcome,
+                Progress::Untouched if !next.plans(name, step) => return Outcome::NotDone,
+                Progress::Untouched => planner = next,
+                Progress::Pending => {}
+            }
+        }
+        Outcome::Unknown
+    }
+
+    /// Whether a later input shows that a resource without a record has been running all the time.
+    fn is_found(&self, name: &str, destination: &str, later: &Moment) -> bool {
+        let is_one_of_many = self.now.is_anonymous_instance(name);
+        let mut places = later.records.on_nodes(name).filter(|(node, _)| *node == destination || !is_one_of_many);
+        places.any(|(node, record)| {
+            let is_back = || self.before.and_then(|before| before.records.get(name, node)).is_some_and(|old| old.is_same(record));
+            self.now.records.get(name, node).is_none()
+                && record.is_active()
+                && (record.operation.is_none() || is_back())
+                && (node == destination || !later.plans(name, (Operation::Start, destination)))
+        })
+    }
+}
+
+/// What a later input says about a step of a plan.
+pub(super) fn progress(planner: &Moment, later: &Moment, name: &str, (operation, node): Step<'_>) -> Progress {
+    let unknown = Progress::Ended(Outcome::Unknown);
+    // A node that is gone may have done more than its records say.
+    let untouched = if later.node(node).is_some_and(|node| node.online) { Progress::Untouched } else { unknown };
+    let old = planner.records.get(name, node);
+    let Some(new) = later.records.get(name, node) else { return if old.is_none() { untouched } else { unknown } };
+    if new.state == State::Pending {
+        return Progress::Pending;
+    }
+    if old.is_some_and(|old| old.is_same(new)) {
+        return untouched;
+    }
+    if new.time.is_some_and(|time| time < planner.time.saturating_sub(CLOCK_DIFFERENCE))
+        && old.is_none_or(|old| old.state != State::Pending)
+    {
+        return unknown;
+    }
+    let ended = Progress::Ended(if new.state == State::Succeeded { Outcome::Done } else { Outcome::Failed });
+    let place = |wanted| planner.operations(name, node).iter().position(|planned| *planned == wanted);
+    match new.operation {
+        // A reload is recorded as a start.
+        Some(Operation::Start) if operation == Operation::Reload => ended,
+        Some(last) if last == operation => ended,
+        // Only the last operation has a record. It came after those that the plan has before it.
+        Some(last) => match place(last).zip(place(operation)) {
+            Some((last, wanted)) if last > wanted => Progress::Ended(Outcome::Done),
+            Some(_) => untouched,
+            None => unknown,
+        },
+        None if old.is_none_or(|old| old.operation.is_none() && old.state == State::Pending) => untouched,
+        None => unknown,
+    }
+}
+
+/// Splits a change into a stop that was done and a start that was not.
+fn halves(change: &PlannedChange, planned: &ResourceAction) -> Vec<(PlannedChange, Outcome)> {
+    let half = |action| PlannedChange { action: PlannedAction::Resource(action), parts_of: change.parts_of.clone() };
+    let stop = ResourceAction { action: Verb::Stop, destination: None, next_role: Role::Stopped, ..planned.clone() };
+    let destination = planned.destination.clone().or_else(|| planned.origin.clone());
+    let start = ResourceAction { action: Verb::Start, origin: None, destination, role: Role::Stopped, ..planned.clone() };
+    vec![(half(stop), Outcome::Done), (half(start), Outcome::NotDone)]
+}

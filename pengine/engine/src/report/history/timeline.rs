@@ -1,0 +1,105 @@
+//! The saved inputs of a cluster in their order, also those of several coordinators.
+
+use std::iter::successors;
+
+use super::cause::causes;
+use super::decision::{Decision, FollowedChange, Selection};
+use super::moment::{Moment, PlannedChange};
+use super::outcome::{Course, Outcome};
+use super::reason::{Inquiry, is_event};
+use super::trial::Document;
+use crate::crm_language::difference;
+
+/// Moments, each with the one that came before it and after it in the same partition of the cluster.
+#[derive(Debug, Clone)]
+pub struct Timeline {
+    places: Vec<Place>,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct Place {
+    pub name: String,
+    pub moment: Moment,
+    before: Option<usize>,
+    after: Option<usize>,
+}
+
+/// Returns the text of the input at a position of the timeline, if it can still be read.
+type Reader<'r> = &'r dyn Fn(usize) -> Option<String>;
+
+impl Timeline {
+    /// Links the moments of named inputs. The oldest comes first.
+    #[must_use]
+    pub fn of(moments: impl IntoIterator<Item = (String, Moment)>) -> Self {
+        let mut places: Vec<Place> = Vec::new();
+        for (name, moment) in moments {
+            // In a split cluster, each half has a coordinator. Their inputs differ, although nothing has happened between them.
+            let before = places.iter().rposition(|earlier| !earlier.moment.is_apart_from(&moment));
+            let at = places.len();
+            if let Some(before) = before.and_then(|before| places.get_mut(before))
+                && (before.after.is_none() || before.moment.coordinator() == moment.coordinator())
+            {
+                before.after = Some(at);
+            }
+            places.push(Place { name, moment, before, after: None });
+        }
+        Self { places }
+    }
+
+    /// What is new in the decision at a position. `None` if it has no selected change or event.
+    ///
+    /// `read` returns the text of the input at a position. A timeline keeps no texts, because thousands of them would fill the memory.
+    #[must_use]
+    pub fn news(&self, at: usize, selection: Selection<'_>, read: impl Fn(usize) -> Option<String>) -> Option<Decision> {
+        let now = &self.places.get(at)?.moment;
+        let before = self.earlier(at).next().map(|(_, place)| &place.moment);
+        let mut changes = now.new_changes(before);
+        changes.retain(|change| selection.has_change(change));
+        let is_requested = now.request.is_some() && selection.resource.is_none() && selection.node.is_none();
+        // A service that can't be recovered has no changes, but its failure matters most.
+        let is_worth_telling =
+            !changes.is_empty() || is_requested || before.is_some_and(|before| is_event(before, now, selection));
+        is_worth_telling.then(|| self.decide(at, &changes, &read)).flatten()
+    }
+
+    /// The whole decision at a position, also what the decision before it has planned already. `read` is as for [`Self::news`].
+    #[must_use]
+    pub fn decision(&self, at: usize, read: impl Fn(usize) -> Option<String>) -> Option<Decision> {
+        self.decide(at, &self.places.get(at)?.moment.changes, &read)
+    }
+
+    fn decide(&self, at: usize, planned: &[PlannedChange], read: Reader<'_>) -> Option<Decision> {
+        let place = self.places.get(at)?;
+        let now = &place.moment;
+        let earlier = self.earlier(at).next();
+        let before = earlier.map(|(_, place)| &place.moment);
+        let after = |place: &&Place| self.places.get(place.after?);
+        let course = Course { before, now, later: successors(after(&place), after).map(|place| &place.moment) };
+        let followed = planned.iter().flat_map(|change| course.follow(change));
+        let (called_off, changes): (Vec<_>, Vec<_>) = followed
+            .map(|(change, outcome)| FollowedChange { change, outcome: Some(outcome) })
+            .partition(|followed| matches!(followed.outcome, Some(Outcome::NotDone | Outcome::FoundRunning)));
+
+        let (new, old) = (Document::at(at, read), earlier.map(|(at, _)| Document::at(at, read)));
+        let changed = old.as_ref().filter(|_| before.is_some_and(|before| !before.has_configuration_of(now)));
+        let configuration = changed.and_then(|old| Some(difference(old.configuration()?, new.configuration()?)));
+        let causes = causes(before, now, configuration.unwrap_or_default());
+        let inquiry = Inquiry { timeline: self, at, now, new: &new, before: before.zip(old.as_ref()), planned, read };
+        let reasons = inquiry.reasons(&causes, &called_off);
+        Some(Decision {
+            input: place.name.clone(),
+            time: now.time,
+            changes,
+            called_off,
+            causes,
+            reasons,
+            request: now.request.clone(),
+        })
+    }
+
+    /// The places before a position with their positions, the latest first.
+    pub(super) fn earlier(&self, at: usize) -> impl Iterator<Item = (usize, &Place)> {
+        let before = |at: usize| self.places.get(at)?.before.and_then(|before| Some((before, self.places.get(before)?)));
+        successors(before(at), move |(at, _)| before(*at))
+    }
+}

@@ -1,0 +1,139 @@
+//! Finds the saved inputs in a report of `crm_report`, `hb_report` or sos.
+//!
+//! Their layouts differ between versions, so a saved input is known by its file name alone, wherever it is.
+
+use std::fs::{self, File};
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+use std::time::SystemTime;
+
+use crate::files::archive::{self, Limits};
+use crate::files::{self, ReadError};
+use crate::pacemaker::{SavedInput, saved_inputs};
+
+const LIMITS: Limits = Limits { unpacked_mib: 4096, kept_mib: 500 };
+
+/// A saved input on the disk or in an archive.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct FoundInput {
+    /// Its name. In an archive, the path goes on as if the archive were a folder.
+    pub input: SavedInput,
+    /// When its file was written.
+    pub modified: Option<SystemTime>,
+    /// The file, if it comes from an archive.
+    content: Option<Vec<u8>>,
+}
+
+impl From<SavedInput> for FoundInput {
+    fn from(input: SavedInput) -> Self {
+        Self { modified: input.modified(), input, content: None }
+    }
+}
+
+impl FoundInput {
+    /// Reads its text.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn text(&self) -> Result<String, ReadError> {
+        match &self.content {
+            Some(content) => files::text_of_file(&self.input.path, content.clone()),
+            None => files::read(&self.input.path),
+        }
+    }
+
+    /// Whether it comes from an archive.
+    #[must_use]
+    pub fn is_archived(&self) -> bool {
+        self.content.is_some()
+    }
+}
+
+/// The saved inputs of a report. It may have the same input several times.
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct Report {
+    /// The inputs, in the order of their folders, series and numbers.
+    pub inputs: Vec<FoundInput>,
+    /// The folders and archives that could not be read to their end, each with the reason.
+    pub unreadable: Vec<(PathBuf, io::Error)>,
+}
+
+impl Report {
+    /// Reads an archive or a folder. If the folder itself has no inputs, the folders and archives in it are searched.
+    ///
+    /// # Errors
+    ///
+    /// The path can't be opened, or an archive is too large ([`io::ErrorKind::FileTooLarge`]).
+    pub fn read(path: &Path) -> io::Result<Self> {
+        if !path.is_dir() {
+            return match SavedInput::of(path).filter(|_| path.is_file()) {
+                Some(input) => Ok(Self::from(vec![input])),
+                None => Self::of_archive(File::open(path)?, path),
+            };
+        }
+        let own = saved_inputs(path)?;
+        if !own.is_empty() {
+            return Ok(Self::from(own));
+        }
+        let (mut report, mut folders) = (Self::default(), vec![path.to_owned()]);
+        while let Some(folder) = folders.pop() {
+            if let Err(error) = report.search(&folder, &mut folders) {
+                report.unreadable.push((folder, error));
+            }
+        }
+        Ok(report.sorted())
+    }
+
+    /// Reads a tar archive with this name. It may be packed with gzip, bzip2 or xz, and may have further archives in it.
+    ///
+    /// # Errors
+    ///
+    /// It has more than 4 GiB when it is unpacked, or its inputs have more than 500 MiB ([`io::ErrorKind::FileTooLarge`]).
+    pub fn of_archive(mut stream: impl Read, name: &Path) -> io::Result<Self> {
+        let members = archive::read(&mut stream, name, LIMITS, |path| SavedInput::of(path).is_some())?;
+        let inputs = members.wanted.into_iter().filter_map(|member| {
+            Some(FoundInput { input: SavedInput::of(&member.path)?, modified: member.modified, content: Some(member.content) })
+        });
+        Ok(Self { inputs: inputs.collect(), unreadable: members.damaged }.sorted())
+    }
+
+    /// Adds what a folder has, and notes the folders in it.
+    fn search(&mut self, folder: &Path, folders: &mut Vec<PathBuf>) -> io::Result<()> {
+        for entry in fs::read_dir(folder)? {
+            let entry = entry?;
+            // Links are not followed. Reports have many, and they may lead to this machine's own files.
+            let (path, kind) = (entry.path(), entry.file_type()?);
+            if kind.is_dir() {
+                folders.push(path);
+            } else if kind.is_file() && archive::is_archive(&path) {
+                match File::open(&path).and_then(|file| Self::of_archive(file, &path)) {
+                    Ok(inner) => {
+                        self.inputs.extend(inner.inputs);
+                        self.unreadable.extend(inner.unreadable);
+                    }
+                    Err(error) => self.unreadable.push((path, error)),
+                }
+            } else if kind.is_file() {
+                self.inputs.extend(SavedInput::of(&path).map(FoundInput::from));
+            }
+        }
+        Ok(())
+    }
+
+    fn sorted(mut self) -> Self {
+        self.inputs.sort_by_cached_key(|FoundInput { input, .. }| {
+            (input.path.parent().map(Path::to_owned), input.series, input.number, input.path.clone())
+        });
+        self.unreadable.sort_by(|one, other| one.0.cmp(&other.0));
+        self
+    }
+}
+
+impl From<Vec<SavedInput>> for Report {
+    fn from(inputs: Vec<SavedInput>) -> Self {
+        Self { inputs: inputs.into_iter().map(FoundInput::from).collect(), unreadable: Vec::new() }
+    }
+}

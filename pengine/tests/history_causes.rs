@@ -1,0 +1,204 @@
+//! `pengine history` names what led to a plan, and nothing else. The folders in `tests/history/` have the saved inputs of a small shop.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::history::{expect, history};
+
+pub fn case(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/history").join(name)
+}
+
+/// An input of the shop, which can be changed step by step. At first all is well: `vip` and `shop` run on oak, and elm decides.
+#[derive(Clone)]
+pub struct Input(pub String);
+
+impl Input {
+    pub fn healthy() -> Self {
+        Self(fs::read_to_string(case("refresh/pe-input-0.xml")).unwrap())
+    }
+
+    pub fn with(&self, old: &str, new: &str) -> Self {
+        assert!(self.0.contains(old), "{old}");
+        Self(self.0.replacen(old, new, 1))
+    }
+
+    /// Sets an attribute of the first element whose start tag has this text.
+    pub fn set(&self, element: &str, name: &str, value: impl ToString) -> Self {
+        let tag = self.0[..=self.0.find(element).unwrap()].rfind('<').unwrap();
+        let start = tag + self.0[tag..].find(&format!(" {name}=\"")).unwrap() + name.len() + 3;
+        let end = start + self.0[start..].find('"').unwrap();
+        Self([&self.0[..start], &value.to_string(), &self.0[end..]].concat())
+    }
+
+    pub fn at_minute(&self, minute: i64) -> Self {
+        self.set("<cib", "execution-date", 1_767_225_600 + 60 * minute)
+    }
+
+    pub fn epoch(&self, epoch: u32) -> Self {
+        self.set("<cib", "epoch", epoch)
+    }
+
+    pub fn with_attributes_of_oak(&self, pairs: &[(&str, &str)]) -> Self {
+        let pairs: String =
+            pairs.iter().map(|(name, value)| format!("<nvpair id='s-{name}' name='{name}' value='{value}'/>")).collect();
+        self.with("<lrm ", &format!("<transient_attributes id='1'><instance_attributes id='s'>{pairs}</instance_attributes></transient_attributes><lrm "))
+    }
+
+    pub fn without_member(&self, node: &str) -> Self {
+        let state = format!("uname=\"{node}\" in_ccm");
+        self.set(&state, "crmd", 0).set(&state, "join", "down").set(&state, "in_ccm", 0)
+    }
+
+    /// oak is down, and its records are gone.
+    pub fn without_oak(&self) -> Self {
+        self.without_member("oak").set("uname=\"oak\" in_ccm", "expected", "down").without_records_of_oak()
+    }
+
+    fn without_records_of_oak(&self) -> Self {
+        self.with(&self.0[self.0.find("<lrm ").unwrap()..self.0.find("</node_state>").unwrap()], "")
+    }
+
+    pub fn with_ban(&self) -> Self {
+        self.with("</constraints>", "<rsc_location id='away' rsc='web' node='oak' score='-INFINITY'/></constraints>")
+    }
+
+    fn with_option(&self, name: &str, value: &str) -> Self {
+        let set =
+            format!("<cluster_property_set id='o'><nvpair id='o-{name}' name='{name}' value='{value}'/></cluster_property_set>");
+        self.with("<crm_config/>", &format!("<crm_config>{set}</crm_config>"))
+    }
+
+    pub fn save(&self, path: impl AsRef<Path>) {
+        fs::create_dir_all(path.as_ref().parent().unwrap()).unwrap();
+        fs::write(path, &self.0).unwrap();
+    }
+}
+
+/// The lines for inputs that follow each other, without their times.
+fn lines(inputs: &[&Input]) -> Vec<String> {
+    let folder = tempfile::tempdir().unwrap();
+    for (number, input) in (0..).zip(inputs) {
+        input.at_minute(number + 1).save(folder.path().join(format!("pe-input-{number}.xml")));
+    }
+    without_times(&history(folder.path(), &[]))
+}
+
+pub fn without_times(output: &str) -> Vec<String> {
+    let lines = output.lines().filter_map(|line| line.trim_start().split_once("  2026-"));
+    lines.map(|(name, rest)| format!("{name} {}", rest.split_once("  ").unwrap().1)).collect()
+}
+
+const MOVE: &str = "move vip, shop from oak to elm [outcome unknown]";
+
+#[test]
+fn requested_fencing_is_no_loss() {
+    expect("fencing-requested.txt", &history(&case("fencing-requested"), &[]));
+}
+
+#[test]
+fn a_refresh_starts_nothing() {
+    expect("refresh.txt", &history(&case("refresh"), &[]));
+}
+
+#[test]
+fn a_change_during_maintenance_causes_the_restart_after_it() {
+    expect("change-in-maintenance.txt", &history(&case("change-in-maintenance"), &[]));
+}
+
+#[test]
+fn a_node_is_lost_or_leaves() {
+    let healthy = Input::healthy();
+    let [lost, fenced] = &lines(&[&healthy, &healthy.without_member("oak"), &healthy.without_oak()])[..] else { panic!() };
+    assert!(lost.starts_with("1 fence oak (reboot) [done]; move") && lost.contains("oak was lost"), "{lost}");
+    assert!(fenced.ends_with(": oak was fenced"), "{fenced}");
+
+    let unfenced = healthy.with_option("stonith-enabled", "false");
+    let told = lines(&[&unfenced, &unfenced.without_member("oak")]).concat();
+    assert!(told.contains("oak was lost") && !told.contains("fenced"), "{told}");
+
+    let told =
+        lines(&[&healthy, &healthy.with_attributes_of_oak(&[("shutdown", "1767225700")]), &healthy.without_oak()]).concat();
+    assert!(told.contains("oak is shutting down") && told.contains("oak went offline"), "{told}");
+    assert!(!told.contains("lost") && !told.contains("fenced"), "{told}");
+}
+
+#[test]
+fn a_takeover_proves_the_fencing_of_a_node_that_is_back() {
+    let healthy = Input::healthy();
+    let back = healthy.without_records_of_oak();
+    let start = |input: Input, entry| {
+        input.set(entry, "operation", "start").set(entry, "rc-code", 0).set(entry, "last-rc-change", 1_767_225_730)
+    };
+    let taken_over = ["id=\"vip_last_0", "id=\"shop_last_0"].into_iter().fold(back.clone(), start);
+    for (last, outcome) in [(taken_over, "; move vip, shop from oak to elm [done]"), (back, " [outcome unknown]")] {
+        let told = lines(&[&healthy, &healthy.without_member("oak"), &last]);
+        assert!(told[0].starts_with(&format!("1 fence oak (reboot){outcome}")), "{told:?}");
+    }
+}
+
+#[test]
+fn records_that_a_new_start_of_the_cluster_has_dropped_are_no_refresh() {
+    let empty = Input(fs::read_to_string(case("refresh/pe-input-1.xml")).unwrap().replace("1767222000", "1767225700"));
+    let told = lines(&[&Input::healthy(), &empty]).concat();
+    assert!(told.contains("oak came online") && !told.contains("refresh"), "{told}");
+}
+
+#[test]
+fn only_the_change_that_moves_a_service_is_named() {
+    let healthy = Input::healthy();
+    let noted = healthy.with_option("last-lrm-refresh", "1767225700").with_attributes_of_oak(&[("replication", "ok")]).epoch(22);
+    let told = lines(&[&healthy, &noted.with_ban()]).concat();
+    assert!(told.starts_with(&format!("1 {MOVE}: somebody added location away")), "{told}");
+    assert!(!told.contains("last-lrm-refresh") && !told.contains("replication"), "{told}");
+    let told = lines(&[&healthy, &noted.without_member("oak")]).concat();
+    assert!(told.contains("oak was lost") && !told.contains("somebody"), "{told}");
+}
+
+fn with_ping_rule() -> Input {
+    let rule = "<rule id='r' score='-INFINITY'><expression id='e' attribute='ping' operation='lt' value='1' type='integer'/>\
+                <expression id='f' attribute='ping' operation='defined'/></rule>";
+    Input::healthy()
+        .with("</constraints>", &format!("<rsc_location id='connected' rsc='web'>{rule}</rsc_location></constraints>"))
+}
+
+#[test]
+fn two_events_that_would_each_be_enough_are_both_named() {
+    let ping = |value| with_ping_rule().with_attributes_of_oak(&[("ping", value)]);
+    let told = lines(&[&ping("2"), &ping("0").with_ban().epoch(21)]).concat();
+    assert!(told.contains("added location away") && told.contains("ping of oak changed from 2 to 0"), "{told}");
+    let told = lines(&[&ping("2"), &ping("1").with_ban().epoch(21)]).concat();
+    assert!(!told.contains("ping"), "{told}");
+}
+
+#[test]
+fn a_ban_or_an_attribute_from_the_time_of_maintenance_is_named_with_its_input() {
+    let held = |input: &Input, epoch| input.with_option("maintenance-mode", "true").epoch(epoch);
+    let healthy = with_ping_rule();
+    for (changed, cause) in
+        [(healthy.with_ban(), "added location away"), (healthy.with_attributes_of_oak(&[("ping", "0")]), "ping=0")]
+    {
+        let inputs =
+            [&healthy, &held(&healthy, 21), &held(&healthy, 21), &held(&changed, 22), &held(&changed, 22), &changed.epoch(23)];
+        let told = lines(&inputs).concat();
+        assert!(
+            told.starts_with(&format!("5 {MOVE}")) && told.contains(&format!("{cause} in input 3, during maintenance")),
+            "{told}"
+        );
+    }
+}
+
+#[test]
+fn the_rest_of_a_move_gets_no_line_of_its_own() {
+    let banned = Input::healthy().with_ban().epoch(21);
+    let stop = |input: Input, name| {
+        input.set(&format!("id=\"{name}_last_0\""), "operation", "stop").set(&format!("id=\"{name}_last_0\""), "call-id", 9).set(
+            &format!("id=\"{name}_last_0\""),
+            "last-rc-change",
+            1_767_225_730,
+        )
+    };
+    let stopped = ["vip", "shop"].into_iter().fold(banned.clone(), stop);
+    let told = lines(&[&Input::healthy(), &banned, &stopped]);
+    assert!(told.len() == 1 && told[0].starts_with(&format!("1 {MOVE}")), "{told:?}");
+}
