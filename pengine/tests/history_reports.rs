@@ -85,6 +85,7 @@ fn bad_archives_get_a_clear_answer() {
     let folder = prepared(
         "tar -cf whole.tar report/oak report/elm; head -c $(($(grep -abo -m1 report/elm whole.tar | cut -d: -f1 | head -1) + 100)) whole.tar >cut.tar
          echo text | gzip >text.gz; printf 'PK\\003\\004' >report.zip; echo log >log; tar -czf logs.tgz log
+         head -c 1M /dev/zero | gzip >part; cat $(yes part | head -101) >pe-input-0.gz; tar -cf inner.tar pe-input-0.gz report
          truncate -s 5G huge; tar -cf - huge | head -c 9999 | gzip >huge.tgz",
     );
     for (name, words, status) in [
@@ -92,6 +93,7 @@ fn bad_archives_get_a_clear_answer() {
         ("text.gz", "this is no tar archive", 65),
         ("report.zip", "this is a ZIP archive; unpack it", 65),
         ("logs.tgz", "has no saved inputs", 105),
+        ("inner.tar", "pe-input-0.gz: this has more than 100 MiB", 65),
         ("huge.tgz", "more than 4096 MiB when unpacked", 65),
     ] {
         let text = history(&folder.path().join(name), &[]);

@@ -59,7 +59,7 @@ mod tests {
     use crate::files::Packing;
 
     fn unpacked(packed: &[u8]) -> String {
-        String::from_utf8(Packing::Gzip.unpack(packed).unwrap()).unwrap()
+        String::from_utf8(Packing::Gzip.unpack_at_most(packed, 100).unwrap()).unwrap()
     }
 
     fn lines(numbers: std::ops::Range<u32>) -> String {

@@ -49,14 +49,14 @@ pub fn read(path: &Path) -> Result<String, ReadError> {
     let size = usize::try_from(metadata.len()).unwrap_or(0);
     let mut bytes = Vec::with_capacity(size + size / 8);
     file.read_to_end(&mut bytes)?;
-    text_of_file(path, bytes)
+    text_of_file(path, bytes, packing::LARGEST_MIB)
 }
 
-/// Converts the content of a file with this name to text.
-pub(crate) fn text_of_file(name: &Path, bytes: Vec<u8>) -> Result<String, ReadError> {
+/// Converts the content of a file with this name to text. Unpacked, it may have `largest_mib`.
+pub(crate) fn text_of_file(name: &Path, bytes: Vec<u8>, largest_mib: usize) -> Result<String, ReadError> {
     match (Packing::of_name(name), Packing::of_content(&bytes)) {
         (None, None) => text(bytes),
-        (Some(named), Some(packing)) if named == packing => text(packing.unpack(&bytes)?),
+        (Some(named), Some(packing)) if named == packing => text(packing.unpack_at_most(&bytes, largest_mib)?),
         (_, Some(packing)) => Err(ReadError::NamedWrongly(packing)),
         // Another cause, such as an empty file, says more than the name.
         (Some(named), None) => text(bytes).and(Err(ReadError::NotPacked(named))),

@@ -16,7 +16,7 @@ pub enum Packing {
 }
 
 /// The limit for the unpacked size. Without one, a small file could use up all memory.
-const LARGEST_MIB: usize = 500;
+pub(super) const LARGEST_MIB: usize = 500;
 
 /// An xz file says how much memory it needs, up to 4 GiB. `xz -9` needs 65 MiB.
 const XZ_MEMORY_KIB: u32 = 130 << 10;
@@ -70,10 +70,6 @@ impl Packing {
     }
 
     /// Unpacks a file.
-    pub(super) fn unpack(self, packed: &[u8]) -> Result<Vec<u8>, ReadError> {
-        self.unpack_at_most(packed, LARGEST_MIB)
-    }
-
     pub(super) fn unpack_at_most(self, packed: &[u8], mib: usize) -> Result<Vec<u8>, ReadError> {
         let unpacked = self.unpacker(packed);
         let (mut bytes, limit) = (Vec::new(), mib << 20);

@@ -13,6 +13,9 @@ use crate::pacemaker::{SavedInput, saved_inputs};
 
 const LIMITS: Limits = Limits { unpacked_mib: 4096, kept_mib: 500 };
 
+/// The limit for one unpacked input. It is lower than for a single file, because each processor core may unpack one.
+const LARGEST_INPUT_MIB: usize = 100;
+
 /// A saved input on the disk or in an archive.
 #[derive(Debug)]
 #[non_exhaustive]
@@ -39,7 +42,7 @@ impl FoundInput {
     /// [`ReadError`].
     pub fn text(&self) -> Result<String, ReadError> {
         match &self.content {
-            Some(content) => files::text_of_file(&self.input.path, content.clone()),
+            Some(content) => files::text_of_file(&self.input.path, content.clone(), LARGEST_INPUT_MIB),
             None => files::read(&self.input.path),
         }
     }
