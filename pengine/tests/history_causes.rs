@@ -110,12 +110,12 @@ fn a_change_during_maintenance_causes_the_restart_after_it() {
 fn a_node_is_lost_or_leaves() {
     let healthy = Input::healthy();
     let [lost, fenced] = &lines(&[&healthy, &healthy.without_member("oak"), &healthy.without_oak()])[..] else { panic!() };
-    assert!(lost.starts_with("1 fence oak (reboot) [done]; move") && lost.contains("oak was lost"), "{lost}");
+    assert!(lost.starts_with("1 fence oak (reboot) [done]; move") && lost.contains("oak is lost"), "{lost}");
     assert!(fenced.ends_with(": oak was fenced"), "{fenced}");
 
     let unfenced = healthy.with_option("stonith-enabled", "false");
     let told = lines(&[&unfenced, &unfenced.without_member("oak")]).concat();
-    assert!(told.contains("oak was lost") && !told.contains("fenced"), "{told}");
+    assert!(told.contains("oak is lost") && !told.contains("fenced"), "{told}");
 
     let told =
         lines(&[&healthy, &healthy.with_attributes_of_oak(&[("shutdown", "1767225700")]), &healthy.without_oak()]).concat();
@@ -152,7 +152,7 @@ fn only_the_change_that_moves_a_service_is_named() {
     assert!(told.starts_with(&format!("1 {MOVE}: somebody added location away")), "{told}");
     assert!(!told.contains("last-lrm-refresh") && !told.contains("replication"), "{told}");
     let told = lines(&[&healthy, &noted.without_member("oak")]).concat();
-    assert!(told.contains("oak was lost") && !told.contains("somebody"), "{told}");
+    assert!(told.contains("oak is lost") && !told.contains("somebody"), "{told}");
 }
 
 fn with_ping_rule() -> Input {
@@ -166,7 +166,7 @@ fn with_ping_rule() -> Input {
 fn two_events_that_would_each_be_enough_are_both_named() {
     let ping = |value| with_ping_rule().with_attributes_of_oak(&[("ping", value)]);
     let told = lines(&[&ping("2"), &ping("0").with_ban().epoch(21)]).concat();
-    assert!(told.contains("added location away") && told.contains("ping of oak changed from 2 to 0"), "{told}");
+    assert!(told.contains("added location away") && told.contains("ping is 0"), "{told}");
     let told = lines(&[&ping("2"), &ping("1").with_ban().epoch(21)]).concat();
     assert!(!told.contains("ping"), "{told}");
 }
@@ -176,13 +176,14 @@ fn a_ban_or_an_attribute_from_the_time_of_maintenance_is_named_with_its_input() 
     let held = |input: &Input, epoch| input.with_option("maintenance-mode", "true").epoch(epoch);
     let healthy = with_ping_rule();
     for (changed, cause) in
-        [(healthy.with_ban(), "added location away"), (healthy.with_attributes_of_oak(&[("ping", "0")]), "ping=0")]
+        [(healthy.with_ban(), "added location away"), (healthy.with_attributes_of_oak(&[("ping", "0")]), "ping is 0")]
     {
         let inputs =
             [&healthy, &held(&healthy, 21), &held(&healthy, 21), &held(&changed, 22), &held(&changed, 22), &changed.epoch(23)];
         let told = lines(&inputs).concat();
         assert!(
-            told.starts_with(&format!("5 {MOVE}")) && told.contains(&format!("{cause} in input 3, during maintenance")),
+            told.starts_with(&format!("5 {MOVE}"))
+                && told.split("; ").any(|reason| reason.contains("in input 3, during maintenance, ") && reason.contains(cause)),
             "{told}"
         );
     }

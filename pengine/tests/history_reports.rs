@@ -130,9 +130,9 @@ fn the_halves_of_a_split_cluster_are_not_compared_with_each_other() {
     ]);
     let told = lines(folder.path());
     let [elm, oak, end] = &told[..] else { panic!("{told:?}") };
-    assert!(elm.starts_with("elm/1 fence oak (reboot) [done]") && elm.contains("oak was lost"), "{elm}");
+    assert!(elm.starts_with("elm/1 fence oak (reboot) [done]") && elm.contains("oak is lost"), "{elm}");
     assert!(
-        oak.starts_with("oak/0 fence elm") && oak.contains("[outcome unknown]: elm was lost") && !oak.contains("online"),
+        oak.starts_with("oak/0 fence elm") && oak.contains("[outcome unknown]: elm is lost") && !oak.contains("online"),
         "{oak}"
     );
     assert!(end.ends_with(": oak was fenced"), "{end}");

@@ -3,6 +3,7 @@
 
 mod cluster;
 mod event;
+mod history;
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -112,7 +112,8 @@ impl Author {
     }
 }
 
-/// Finds the causes of a transition, the most important first. `configuration` has the changes of the configuration since the moment
+/// Finds all that may have caused a transition, the most important first. [`Timeline`](super::Timeline) tells what did.
+/// `configuration` has the changes of the configuration since the moment
 /// before.
 #[must_use]
 pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandChange>) -> Vec<Cause> {
@@ -205,12 +206,18 @@ fn node_change(old: Option<&NodeStatus>, new: &NodeStatus) -> Option<NodeChange>
         (!new.online && was(|old| old.online), NodeChange::Left),
         (new.online && !was(|old| old.online), NodeChange::Joined),
         (new.shutting_down && !was(|old| old.shutting_down), NodeChange::ShuttingDown),
-        (new.standby && !was(|old| old.standby), NodeChange::Standby),
+        // A standby after a failure is no event of its own.
+        (new.standby && !new.standby_on_fail && !was(|old| old.standby), NodeChange::Standby),
         (!new.standby && was(|old| old.standby), NodeChange::Active),
         (new.maintenance && !was(|old| old.maintenance), NodeChange::Maintenance),
         (!new.maintenance && was(|old| old.maintenance), NodeChange::Managed),
     ];
     changes.into_iter().find_map(|(applies, change)| applies.then_some(change))
+}
+
+/// The resource whose failures an attribute counts.
+pub(super) fn counted_resource(attribute: &str) -> Option<&str> {
+    attribute.strip_prefix("fail-count-")?.split('#').next()
 }
 
 pub(super) fn changed_attributes<'m>(before: &'m Moment, now: &'m Moment) -> Vec<AttributeChange<'m>> {

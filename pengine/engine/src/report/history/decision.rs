@@ -6,6 +6,7 @@ use super::moment::PlannedChange;
 use super::outcome::Outcome;
 use super::reason::Reason;
 use super::request::Requested;
+use crate::analysis::explain::Chain;
 use crate::report::document::FORMAT;
 
 /// The decisions of a cluster, oldest first.
@@ -39,6 +40,8 @@ pub struct Decision {
     pub(super) causes: Vec<Cause>,
     /// What led to the changes.
     pub(super) reasons: Vec<Reason>,
+    /// All chains that lead to the changes, also those whose facts are old.
+    pub(super) chains: Vec<Chain>,
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Option::is_none"))]
     pub(super) request: Option<Requested>,
 }
@@ -65,7 +68,8 @@ impl Decision {
             changes: entry.changes.iter().map(|change| FollowedChange { change: change.clone(), outcome: None }).collect(),
             called_off: Vec::new(),
             causes: entry.causes.clone(),
-            reasons: entry.causes.iter().cloned().map(Reason::Change).collect(),
+            reasons: entry.causes.iter().cloned().map(Reason::from).collect(),
+            chains: Vec::new(),
             request: None,
         }
     }
@@ -82,6 +86,10 @@ pub struct Selection<'s> {
 }
 
 impl Selection<'_> {
+    pub(super) fn is_all(&self) -> bool {
+        self.resource.is_none() && self.node.is_none()
+    }
+
     pub(super) fn has_change(&self, change: &PlannedChange) -> bool {
         self.resource.is_none_or(|name| change.is_about_resource(name)) && self.node.is_none_or(|name| change.is_about_node(name))
     }

@@ -2,12 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use indexmap::IndexSet;
+use rustc_hash::FxBuildHasher;
+
 use super::cause::Cause;
 use super::decision::Decision;
 use super::entry::HistoryEntry;
 use super::reason::Reason;
 use super::text::{cause_text, single_change_text, time_text};
-use crate::analysis::explain::Explanation;
+use crate::analysis::explain::{Chain, Explanation};
 use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::CommandChange;
 use crate::report::document::FORMAT;
@@ -74,9 +77,9 @@ impl DecisionDetails {
         }
         section(&mut page, "What led to it", &decision.reasons, |page, reason| {
             page.open(reason.text());
-            if let Reason::Change(cause) | Reason::ChangeWhileUnmanaged { cause, .. } = reason {
-                write_commands(page, cause);
-            }
+            reason.cause().into_iter().for_each(|cause| write_commands(page, cause));
+            let consequences: IndexSet<String, FxBuildHasher> = reason.chains().iter().flat_map(Chain::consequences).collect();
+            consequences.iter().for_each(|line| page.item(line));
             page.end();
         });
         section(&mut page, "What else changed since the input before", &other_causes(decision), |page, cause| {
@@ -94,7 +97,7 @@ impl DecisionDetails {
 
 /// The changes since the input before that the reasons don't tell of.
 fn other_causes(decision: &Decision) -> Vec<&Cause> {
-    let told: BTreeSet<String> = decision.reasons.iter().map(Reason::text).collect();
+    let told: BTreeSet<String> = decision.reasons.iter().filter_map(Reason::cause).map(cause_text).collect();
     let is_other = |cause: &&Cause| match cause {
         Cause::Continuation | Cause::Unknown | Cause::Beginning => false,
         Cause::Forgotten { operation, .. } if operation.ends_with(LAST_ENTRY) => false,

@@ -7,6 +7,8 @@ mod cause;
 mod decision;
 mod details;
 mod entry;
+mod facts;
+mod inquiry;
 mod moment;
 mod outcome;
 mod reason;

@@ -33,6 +33,7 @@ pub struct Moment {
     /// The values of transient node attributes by node and name.
     pub(super) attributes: BTreeMap<(String, String), String>,
     pub(super) tickets: BTreeMap<String, bool>,
+    pub(super) tickets_in_standby: BTreeSet<String>,
     /// The version of the CIB: `admin_epoch`, `epoch` and `num_updates`. It grows with each change.
     pub version: [i64; 3],
     pub(super) author: Author,
@@ -74,6 +75,11 @@ pub(super) struct FailureId {
 impl FailureId {
     pub(super) fn of(failed: &FailedAction) -> Self {
         Self { node: failed.node.clone(), key: failed.key.clone(), call: failed.call, last_change: failed.last_change }
+    }
+
+    /// The resource, the node and the time.
+    pub(super) fn occasion(&self) -> Option<(&str, &str, Option<i64>)> {
+        Some((base_name(PrintedKey::parse(&self.key)?.resource), &self.node, self.last_change))
     }
 
     fn read(state: ElementRef<'_>, entry: ElementRef<'_>) -> Option<Self> {
@@ -134,6 +140,7 @@ impl Moment {
             recorded_failures: recorded_failures(cib),
             attributes: transient_attributes(cib),
             tickets: cluster.tickets.iter().map(|ticket| (ticket.id.clone(), ticket.granted)).collect(),
+            tickets_in_standby: cluster.tickets.iter().filter(|ticket| ticket.standby).map(|ticket| ticket.id.clone()).collect(),
             version: ["admin_epoch", "epoch", "num_updates"].map(number),
             author: Author { user: text("update-user"), client: text("update-client"), node: text("update-origin") },
             request: Requested::of(cib),

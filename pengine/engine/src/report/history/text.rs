@@ -2,14 +2,15 @@
 
 use std::fmt::Write as _;
 
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 use rustc_hash::FxBuildHasher;
 
-use super::cause::{Author, Cause, NodeChange};
+use super::cause::{Author, Cause, NodeChange, counted_resource};
 use super::decision::{Decision, Decisions, FollowedChange};
 use super::entry::{History, HistoryEntry};
 use super::outcome::Outcome;
-use super::reason::{Reason, counted_resource};
+use super::reason::{Bearing, Reason};
+use crate::analysis::explain::{Chain, Fact};
 use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::{ChangeKind, CommandChange};
 use crate::report::document::{FailedAction, NodeVerb, PlannedAction, ResourceAction, Verb};
@@ -61,7 +62,8 @@ impl Decision {
         let called_off = self.called_off.iter().filter(|followed| followed.outcome != Some(Outcome::FoundRunning));
         let shown: Vec<&FollowedChange> = self.changes.iter().chain(called_off).collect();
         let changes = if shown.is_empty() { "no action".to_owned() } else { changes_text(&shown) };
-        format!("{changes}: {}", listed(&self.reasons.iter().map(Reason::text).collect::<Vec<_>>(), "; "))
+        let reasons: IndexSet<String, FxBuildHasher> = self.reasons.iter().map(Reason::text).collect();
+        format!("{changes}: {}", listed(&Vec::from_iter(reasons), "; "))
     }
 }
 
@@ -69,8 +71,21 @@ impl Reason {
     pub(super) fn text(&self) -> String {
         match self {
             Self::Request(request) => format!("{} requested {}", author_text(&request.author), request.what),
-            Self::Change(cause) => cause_text(cause),
-            Self::ChangeWhileUnmanaged { input, cause } => format!("{} in input {input}, during maintenance", cause_text(cause)),
+            Self::Change { cause, chains, bearing } => {
+                let text = if chains.is_empty() {
+                    cause_text(cause)
+                } else {
+                    summary(chains, matches!(bearing, Bearing::Delayed { .. }))
+                };
+                match bearing {
+                    Bearing::Recent => text,
+                    Bearing::Aside => format!("meanwhile, {text}"),
+                    Bearing::Delayed { input: Some(input) } => format!("in input {input}, during maintenance, {text}"),
+                    Bearing::Delayed { input: None } => format!("during maintenance, {text}"),
+                }
+            }
+            Self::Facts(chains) => summary(chains, true),
+            Self::TicketActive(ticket) => format!("ticket {ticket} left standby"),
             Self::Fenced(node) => format!("{node} was fenced"),
             Self::Erased { resources, nodes } => erased_text(
                 &resources.as_ref().map_or_else(|| "all resources".to_owned(), |some| listed(some, ", ")),
@@ -79,7 +94,6 @@ impl Reason {
             Self::FoundRunning(resources) => {
                 format!("the probes found {} running, so no start was needed", listed(resources, ", "))
             }
-            Self::OfPlan(text) => text.clone(),
         }
     }
 
@@ -87,14 +101,16 @@ impl Reason {
     fn kind(&self) -> &'static str {
         match self {
             Self::Request(_) => "request",
-            Self::Change(Cause::Continuation) => "continuation",
-            Self::Change(Cause::Unknown | Cause::Beginning) => "unknown",
-            Self::Change(_) => "change",
-            Self::ChangeWhileUnmanaged { .. } => "change_while_unmanaged",
+            Self::Change { cause: Cause::Continuation, .. } => "continuation",
+            Self::Change { cause: Cause::Unknown | Cause::Beginning, .. } => "unknown",
+            Self::Change { bearing: Bearing::Recent, .. } => "change",
+            Self::Change { bearing: Bearing::Aside, .. } => "meanwhile",
+            Self::Change { bearing: Bearing::Delayed { .. }, .. } => "change_in_maintenance",
+            Self::Facts(_) => "facts",
+            Self::TicketActive(_) => "change",
             Self::Fenced(_) => "fenced",
             Self::Erased { .. } => "erased",
             Self::FoundRunning(_) => "found_running",
-            Self::OfPlan(_) => "plan",
         }
     }
 }
@@ -104,6 +120,17 @@ impl serde::Serialize for Reason {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         crate::report::document::ReasonNote { kind: self.kind(), text: self.text() }.serialize(serializer)
     }
+}
+
+/// The facts of some chains. A recent failure needs no date, because its line has one.
+fn summary(chains: &[Chain], has_dates: bool) -> String {
+    let mut chains = chains.to_vec();
+    for chain in chains.iter_mut().filter(|_| !has_dates) {
+        if let Fact::Failure { failure, .. } = &mut chain.fact {
+            failure.at = None;
+        }
+    }
+    listed(&Chain::summaries(&chains), "; ")
 }
 
 fn erased_text(resources: &str, nodes: &str) -> String {
@@ -217,9 +244,6 @@ pub(super) fn cause_text(cause: &Cause) -> String {
                 Some(count) => format!("{failed} has failed {count} times on {node}"),
                 None => format!("the failures of {failed} on {node} were cleaned up or expired"),
             }
-        }
-        Cause::Attribute { node, name, before: None, now: Some(value) } if name == "terminate" => {
-            format!("somebody asked to fence {node} (terminate={value})")
         }
         Cause::Attribute { node, name, before, now } => match (before, now) {
             (None, Some(now)) => format!("{node} got the attribute {name}={now}"),

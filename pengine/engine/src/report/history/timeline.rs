@@ -4,9 +4,10 @@ use std::iter::successors;
 
 use super::cause::causes;
 use super::decision::{Decision, FollowedChange, Selection};
+use super::facts::Facts;
+use super::inquiry::{Inquiry, is_event};
 use super::moment::{Moment, PlannedChange};
 use super::outcome::{Course, Outcome};
-use super::reason::{Inquiry, is_event};
 use super::trial::Document;
 use crate::crm_language::difference;
 
@@ -55,20 +56,20 @@ impl Timeline {
         let before = self.earlier(at).next().map(|(_, place)| &place.moment);
         let mut changes = now.new_changes(before);
         changes.retain(|change| selection.has_change(change));
-        let is_requested = now.request.is_some() && selection.resource.is_none() && selection.node.is_none();
+        let is_requested = now.request.is_some() && selection.is_all();
         // A service that can't be recovered has no changes, but its failure matters most.
         let is_worth_telling =
             !changes.is_empty() || is_requested || before.is_some_and(|before| is_event(before, now, selection));
-        is_worth_telling.then(|| self.decide(at, &changes, &read)).flatten()
+        is_worth_telling.then(|| self.decide(at, &changes, selection, &read)).flatten()
     }
 
     /// The whole decision at a position, also what the decision before it has planned already. `read` is as for [`Self::news`].
     #[must_use]
     pub fn decision(&self, at: usize, read: impl Fn(usize) -> Option<String>) -> Option<Decision> {
-        self.decide(at, &self.places.get(at)?.moment.changes, &read)
+        self.decide(at, &self.places.get(at)?.moment.changes, Selection::default(), &read)
     }
 
-    fn decide(&self, at: usize, planned: &[PlannedChange], read: Reader<'_>) -> Option<Decision> {
+    fn decide(&self, at: usize, planned: &[PlannedChange], selection: Selection<'_>, read: Reader<'_>) -> Option<Decision> {
         let place = self.places.get(at)?;
         let now = &place.moment;
         let earlier = self.earlier(at).next();
@@ -84,7 +85,18 @@ impl Timeline {
         let changed = old.as_ref().filter(|_| before.is_some_and(|before| !before.has_configuration_of(now)));
         let configuration = changed.and_then(|old| Some(difference(old.configuration()?, new.configuration()?)));
         let causes = causes(before, now, configuration.unwrap_or_default());
-        let inquiry = Inquiry { timeline: self, at, now, new: &new, before: before.zip(old.as_ref()), planned, read };
+        let facts = new.for_planning().map(|cib| Facts::of(&cib, now, planned, &causes)).unwrap_or_default();
+        let inquiry = Inquiry {
+            timeline: self,
+            at,
+            now,
+            new: &new,
+            before: before.zip(old.as_ref()),
+            planned,
+            selection,
+            facts: &facts,
+            read,
+        };
         let reasons = inquiry.reasons(&causes, &called_off);
         Some(Decision {
             input: place.name.clone(),
@@ -93,6 +105,7 @@ impl Timeline {
             called_off,
             causes,
             reasons,
+            chains: facts.leading,
             request: now.request.clone(),
         })
     }

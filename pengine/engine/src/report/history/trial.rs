@@ -31,6 +31,10 @@ impl<'r> Document<'r> {
         self.whole.get_or_init(|| EditableCib::parse(&(self.read)(self.at)?).ok()).as_ref()
     }
 
+    pub(super) fn for_planning(&self) -> Option<Cib> {
+        Cib::parse((self.read)(self.at)?).ok()
+    }
+
     /// The input without what `pengined` has added only for planning.
     pub(super) fn configuration(&self) -> Option<&EditableCib> {
         let cleaned = || {
