@@ -167,6 +167,7 @@ fn two_events_that_would_each_be_enough_are_both_named() {
     let ping = |value| with_ping_rule().with_attributes_of_oak(&[("ping", value)]);
     let told = lines(&[&ping("2"), &ping("0").with_ban().epoch(21)]).concat();
     assert!(told.contains("added location away") && told.contains("ping is 0"), "{told}");
+    assert!(!told.contains("oak and oak"), "{told}");
     let told = lines(&[&ping("2"), &ping("1").with_ban().epoch(21)]).concat();
     assert!(!told.contains("ping"), "{told}");
 }

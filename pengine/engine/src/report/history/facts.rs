@@ -62,7 +62,10 @@ impl Facts {
         let found = if subjects.is_empty() { Vec::new() } else { chains(cib, &now.settings, &subjects).unwrap_or_default() };
         for (at, chains) in found.into_iter().enumerate() {
             for chain in chains {
-                let topics = topics_of_fact(&chain.fact);
+                // A rule may test one attribute twice.
+                let mut topics = topics_of_fact(&chain.fact);
+                topics.sort();
+                topics.dedup();
                 let is_leading = at < count && !chain.is_remark();
                 if is_leading && seen.insert(Chain::summaries(from_ref(&chain))) {
                     topics.into_iter().for_each(|topic| facts.by_topic.entry(topic).or_default().push(facts.leading.len()));

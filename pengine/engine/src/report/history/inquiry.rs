@@ -10,7 +10,7 @@ use super::moment::{Moment, PlannedChange};
 use super::outcome::Outcome;
 use super::reason::{Bearing, Reason};
 use super::timeline::{Place, Timeline};
-use super::trial::{AttributeChange, Document, Trial, commands, has_change, with_parts};
+use super::trial::{AttributeChange, Document, MOST_TRIALS, Trial, commands, has_change, with_parts};
 use crate::analysis::explain::{Chain, Fact, NodeEvent};
 use crate::analysis::record::LAST_ENTRY;
 use crate::cib::is_instance;
@@ -139,7 +139,7 @@ impl Inquiry<'_> {
     }
 
     /// Tells a change by its chains. `None` if it is neither a reason nor a selected event.
-    fn tell(&self, cause: Cause) -> Option<Reason> {
+    fn tell(&self, cause: Cause, is_needed: impl FnOnce(&Cause) -> bool) -> Option<Reason> {
         let mut chains = self.facts.leading_from(&cause);
         // Each of these would have a chain if it led to the plan. No fact is left of other changes, such as the end of a standby.
         let needs_chain = matches!(
@@ -148,7 +148,7 @@ impl Inquiry<'_> {
                 | Cause::Node { change: NodeChange::Standby | NodeChange::Maintenance, .. }
                 | Cause::Ticket { granted: false, .. }
         );
-        let is_aside = needs_chain && chains.is_empty();
+        let is_aside = needs_chain && chains.is_empty() && !is_needed(&cause);
         if is_aside && !self.selection.is_all() && !is_selected_event(&cause, self.selection) {
             return None;
         }
@@ -164,6 +164,14 @@ impl Inquiry<'_> {
         let trial = Trial { planned: self.planned, now: (self.now, self.new), before: Some((before, old)) };
         let fenced: BTreeSet<&str> = fenced(before, self.now).collect();
         let mut reasons: Vec<Reason> = fenced.iter().map(|node| Reason::Fenced((*node).to_owned())).collect();
+        // The search for chains doesn't see each way by which a failure changes scores, so a trial decides about the others.
+        let are_few = causes.iter().filter(|cause| matches!(cause, Cause::Failure { .. })).count() <= MOST_TRIALS;
+        let is_needed = |cause: &Cause| match cause {
+            Cause::Failure { operation } if are_few && !self.planned.is_empty() => {
+                resource_of(&operation.key).is_some_and(|resource| trial.needs_failure(resource, &operation.node))
+            }
+            _ => false,
+        };
         for cause in causes {
             let cause = match cause {
                 Cause::Node { node, change: NodeChange::Left } if fenced.contains(node.as_str()) => continue,
@@ -180,7 +188,7 @@ impl Inquiry<'_> {
                 }
                 other => other.clone(),
             };
-            reasons.extend(self.tell(cause));
+            reasons.extend(self.tell(cause, is_needed));
         }
         reasons.extend(before.tickets_in_standby.difference(&self.now.tickets_in_standby).cloned().map(Reason::TicketActive));
         reasons.extend(erasures(before, self.now));
@@ -188,7 +196,7 @@ impl Inquiry<'_> {
             let mut attributes = changed_attributes(before, self.now);
             let told = Told::of(causes);
             attributes.retain(|change| !fenced.contains(change.node) && !told.explains(change));
-            reasons.extend(trial.attributes(attributes).iter().filter_map(|change| self.tell(change.to_cause())));
+            reasons.extend(trial.attributes(attributes).iter().filter_map(|change| self.tell(change.to_cause(), |_| true)));
         }
         reasons
     }

@@ -6,13 +6,14 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::slice::from_ref;
 
+use super::cause::{changed_attributes, counted_resource};
 use super::moment::{Moment, PlannedChange};
 use crate::analysis::kept_primaries::KeptPrimaries;
-use crate::cib::{Cib, EditableCib, ElementId, ElementRef, write_xml};
+use crate::cib::{Cib, EditableCib, ElementId, ElementRef, is_instance, write_xml};
 use crate::crm_language::{CommandChange, difference};
 
 /// How many differences are tried one by one. Each needs a plan of its own.
-const MOST_TRIALS: usize = 16;
+pub(super) const MOST_TRIALS: usize = 16;
 
 /// The text of an input. It is read when it is needed.
 pub(super) struct Document<'r> {
@@ -72,6 +73,23 @@ impl Trial<'_> {
         })
     }
 
+    /// Whether the plan would differ if a resource still had its earlier records and fail counts on a node.
+    pub(super) fn needs_failure(&self, resource: &str, node: &str) -> bool {
+        let Some((before, old)) = self.before else { return false };
+        let mut counts = changed_attributes(before, self.now.0);
+        counts.retain(|change| change.node == node && counted_resource(change.name) == Some(resource));
+        let undo = |cib: &mut EditableCib| {
+            counts.iter().for_each(|change| set_attribute(cib, change, change.old));
+            let Some(failed) = history_of(cib, resource, node) else { return };
+            let (failed, list) = (failed.element_id(), failed.parent().map(ElementRef::element_id));
+            cib.tree_mut().remove(failed);
+            if let Some(earlier) = old.whole().and_then(|old| history_of(old, resource, node)) {
+                cib.tree_mut().add_copy(list, earlier);
+            }
+        };
+        plan_after(self.now, undo).is_some_and(|without| !self.planned.iter().all(|change| without.has_planned(change)))
+    }
+
     /// The parts of the configuration that differ from an older one and have led to the plan.
     pub(super) fn parts(&self, old: &EditableCib, new: &EditableCib) -> Vec<Part> {
         let (old_parts, new_parts) = (parts(old), parts(new));
@@ -113,6 +131,11 @@ fn culprits<T: Clone>(candidates: Vec<T>, matter: impl Fn(&[T]) -> bool) -> Vec<
     let tried = candidates.iter().filter(|one| (2..=MOST_TRIALS).contains(&candidates.len()) && matter(from_ref(one)));
     let single: Vec<T> = tried.cloned().collect();
     if single.is_empty() { candidates } else { single }
+}
+
+fn history_of<'c>(cib: &'c EditableCib, resource: &str, node: &str) -> Option<ElementRef<'c>> {
+    let state = cib.root().child("status")?.children().find(|state| state.attr("uname") == Some(node))?;
+    state.descendants().find(|at| at.name() == "lrm_resource" && at.id().is_some_and(|id| is_instance(id, resource)))
 }
 
 fn set_attribute(cib: &mut EditableCib, change: &AttributeChange<'_>, value: Option<&str>) {
