@@ -15,9 +15,9 @@ use rustc_hash::FxBuildHasher;
 use super::fence_devices::enabled_fence_devices;
 use crate::actions::unfencing_devices;
 use crate::cib::{Cib, NoQuorumPolicy};
-use crate::model::{NodeId, ResourceId, SchedulerState, Settings};
+use crate::model::{NodeId, NodeTable, ResourceId, SchedulerState, Settings};
 use crate::place;
-use crate::read::constraints;
+use crate::read::{constraints, resources};
 use crate::schedule::Snapshot;
 
 use device::Device;
@@ -54,6 +54,7 @@ impl FenceSetup {
 
     /// The same for a run that has read its constraints. This applies the location constraints.
     pub(crate) fn of(run: &mut SchedulerState<'_>) -> Self {
+        forget_failures(run);
         place::location::apply_all(run);
         let nodes: Vec<NodeId> = run.cluster.node_order.iter().copied().filter(|&node| !run[node].is_remote_kind()).collect();
         let mut instances: IndexMap<String, Vec<ResourceId>, FxBuildHasher> = IndexMap::default();
@@ -169,5 +170,15 @@ impl FenceSetup {
     /// Whether the cluster relies on a node's watchdog, because no device serves the node.
     pub(crate) fn has_only_watchdog(&self, target: &str) -> bool {
         self.has_watchdog_timeout && self.candidates(target).next().is_none()
+    }
+}
+
+/// Takes back the bans that failures have put on devices. A device that failed as a resource may still fence (STON-15).
+fn forget_failures(run: &mut SchedulerState<'_>) {
+    let devices = enabled_fence_devices(&run.cluster);
+    let with_parents: BTreeSet<ResourceId> = devices.into_iter().flat_map(|device| run.cluster.ancestry(device)).collect();
+    for resource in with_parents {
+        *run.cluster.allowed.table_mut(resource) = NodeTable::default();
+        resources::add_default_nodes(run, resource);
     }
 }

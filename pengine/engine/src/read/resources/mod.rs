@@ -170,7 +170,7 @@ fn build_group<'c>(
 
 /// Allows a resource on all nodes that exist so far, if the cluster is symmetric. Otherwise only the connections of guests are
 /// allowed (RSC-22).
-fn add_default_nodes(run: &mut SchedulerState<'_>, resource: ResourceId) {
+pub fn add_default_nodes(run: &mut SchedulerState<'_>, resource: ResourceId) {
     let is_guest_connection = run[resource].is_connection && run[resource].meta("container").is_some();
     let symmetric = run.cluster.options.symmetric_cluster;
     if !symmetric && !is_guest_connection || symmetric && run[resource].exclusive_discovery {
