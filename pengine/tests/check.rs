@@ -190,3 +190,39 @@ fn slips_that_would_stop_a_service_are_found() {
         assert!(findings.iter().any(|at| at.severity == expected.0 && at.message.contains(expected.1)), "{text}: {findings:?}");
     }
 }
+
+/// The messages about two nodes with the services `a` to `d` and this configuration.
+fn messages_about(configuration: &str) -> String {
+    let services = ["a", "b", "c", "d"].map(|name| format!("primitive {name} Dummy\n")).concat();
+    let fence = "primitive f stonith:fence_x pcmk_delay_max=5";
+    let output = run(&["--output-as=json"], &format!("node n1\nnode n2\n{fence}\n{services}{configuration}\n"));
+    let answer: Value = serde_json::from_slice(&output.stdout).unwrap();
+    let findings = answer["findings"].as_array().unwrap().iter();
+    findings
+        .map(|finding| format!("{}: {}", finding["severity"].as_str().unwrap(), finding["message"].as_str().unwrap()))
+        .collect()
+}
+
+#[test]
+fn two_primaries_need_something_that_keeps_them_together() {
+    let both = "colocation one inf: c a\ncolocation two inf: c b";
+    let found = messages_about(both);
+    assert!(found.starts_with("warning: c has to be with a and with b, but nothing keeps these two together"), "{found}");
+    for remedy in [
+        "group g a b",
+        "colocation three inf: b a",
+        "colocation three inf: a d\ncolocation four inf: b d",
+        "location only-a a -inf: n2\nlocation only-b b -inf: n2",
+    ] {
+        assert_eq!(messages_about(&format!("{remedy}\n{both}")), "", "{remedy}");
+    }
+}
+
+#[test]
+fn the_stickiness_of_a_group_adds_up_against_a_colocation() {
+    let with =
+        |stickiness| messages_about(&format!("group g a b meta resource-stickiness={stickiness}\ncolocation apart -5000: g c"));
+    let found = with(3000);
+    assert!(found.starts_with("warning: g never leaves the node of c") && found.ends_with("below 2500"), "{found}");
+    assert_eq!([with(2499), with(5000)], ["", ""]);
+}

@@ -22,6 +22,7 @@ mod meta;
 mod operations;
 mod options;
 mod orders;
+mod partners;
 mod promotions;
 mod references;
 mod schema;
@@ -91,6 +92,7 @@ pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibErro
     let view = ConstraintView::of(&mut run, &collector);
     locations::check(&mut collector, &view);
     colocations::check(&mut collector, &view);
+    partners::check(&mut collector, &view);
     orders::check(&mut collector, &view);
     promotions::check(&mut collector, &view);
     clones::check(&mut collector, &view);
