@@ -1,10 +1,10 @@
 //! Compares audits of fixtures with their files, and audits every fixture.
 //!
-//! The file `audit.txt` of a fixture has the output of `pengine audit --depth 2`. Each file is a test with the name `audits::FIXTURE/audit.txt`.
+//! The file `audit.txt` of a fixture has the output of `pengine audit --depth 2 --all`. Each file is a test with the name `audits::FIXTURE/audit.txt`.
 
 use std::fs;
 
-use pengine::audit::{Audit, AuditReport, End, Scenario};
+use pengine::audit::{Audit, AuditReport, End, Scenario, Verdict};
 use pengine::simulate::EffectiveTime;
 use pengine::{Cib, Settings};
 use pengine_testing::expected::compare_with_file;
@@ -21,7 +21,7 @@ fn fixtures() -> Vec<Trial> {
         if fixture.folder.join("audit.txt").exists() {
             let fixture = fixture.clone();
             trials.push(Trial::test(format!("audits::{name}/audit.txt"), move || {
-                Ok(compare_with_file(&fixture.folder.join("audit.txt"), &audit(&fixture, 2).to_text())?)
+                Ok(compare_with_file(&fixture.folder.join("audit.txt"), &verdict(&fixture, 2).to_full_text())?)
             }));
         }
         trials
@@ -30,19 +30,26 @@ fn fixtures() -> Vec<Trial> {
     trials
 }
 
-fn audit(fixture: &Fixture, depth: usize) -> AuditReport {
+fn verdict(fixture: &Fixture, depth: usize) -> Verdict {
     let (cib, settings) = fixture.cib();
     let audit = Audit::begin(&cib, &settings);
-    audit.report(audit.scenarios(depth).iter().map(|scenario| audit.carry_out(scenario)).collect())
+    audit.verdict(audit.report(audit.scenarios(depth).iter().map(|scenario| audit.carry_out(scenario)).collect()))
 }
 
-/// In each scenario, each service either survives or is lost. Only a fence device that the last node doesn't need is neither.
+fn audit(fixture: &Fixture, depth: usize) -> AuditReport {
+    verdict(fixture, depth).report
+}
+
+/// In each scenario, each service survives, is lost, or has no primary. Only a fence device that the last node doesn't need is none of
+/// these, and the connection to a failed node. Each single point of failure has a cause.
 fn audit_lists_every_service(fixture: &Fixture) -> Result<(), Failed> {
-    let report = audit(fixture, 1);
+    let Verdict { report, weak_points, .. } = verdict(fixture, 1);
+    assert!(weak_points.iter().take(10).all(|point| !point.causes.is_empty()), "{weak_points:?}");
     for at in &report.scenarios {
-        let mut listed: Vec<&String> = at.survives.iter().chain(&at.lost).collect();
+        let mut listed: Vec<&String> = at.survives.iter().chain(&at.lost).chain(&at.demoted).collect();
         listed.sort();
-        let needless = |service: &&String| !listed.contains(service);
+        let needless =
+            |service: &&String| !listed.contains(service) && at.scenario != Scenario::NodeFailure { node: (*service).clone() };
         let is_device = |service: &String| service.contains("fence") || service.contains("power");
         assert!(report.services.iter().filter(needless).all(is_device), "{at:?}");
         assert!(listed.iter().all(|service| report.services.contains(service)), "{at:?}");

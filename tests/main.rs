@@ -5,6 +5,7 @@
 extern crate pengine_testing;
 
 mod answers;
+mod audit_judge;
 mod audits;
 mod causes;
 mod conformance;
@@ -30,5 +31,5 @@ use std::process::ExitCode;
 use pengine_testing::{Harness, run};
 
 fn main() -> ExitCode {
-    run(Harness { tests_per_processor: 1, slow: &["limits::", "properties::"], in_threads: &[] })
+    run(Harness { tests_per_processor: 1, slow: &["audit_judge::", "limits::", "properties::"], in_threads: &[] })
 }

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::thread::available_parallelism;
 
-use pengine::audit::{Audit, AuditReport, Caveat, Scenario, ScenarioReport};
+use pengine::audit::{Audit, Caveat, Scenario, ScenarioReport, Verdict};
 use pengine::cib::ElementRef;
 use pengine::{Cib, Settings};
 
@@ -33,7 +33,7 @@ pub(crate) struct Job {
 /// What an audit has found.
 #[derive(Debug)]
 pub(crate) struct Results {
-    pub(crate) report: AuditReport,
+    pub(crate) verdict: Verdict,
     /// The services that don't run even without a failure: blocked, failed or stopped ones.
     pub(crate) idle: Vec<String>,
     pub(crate) caveats: Vec<Caveat>,
@@ -80,7 +80,8 @@ impl Job {
         let primitives = cib.resources().into_iter().flat_map(ElementRef::descendants).filter(|at| at.name() == "primitive");
         let is_idle = |id: &&str| !report.services.iter().any(|service| service == id);
         let idle = primitives.filter_map(ElementRef::id).filter(is_idle).map(str::to_owned).collect();
-        self.results.get_or_init(|| Results { report, idle, caveats: audit.caveats().to_vec() });
+        let verdict = audit.verdict(report);
+        self.results.get_or_init(|| Results { verdict, idle, caveats: audit.caveats().to_vec() });
     }
 
     /// Tries the scenarios on half of the processor cores, because the others may have services to run.

@@ -60,7 +60,7 @@ fi
 %preun
 if [ "$1" = 0 ]; then
   [ ! -x /usr/sbin/pacemakerd ] || /usr/sbin/pengine-schedulerd uninstall || :
-  [ ! -d /run/systemd/system ] || systemctl disable --now pengine-console.service
+  [ ! -d /run/systemd/system ] || systemctl disable --now pengine-console.service pengine-audit.timer
 fi
 
 # After an upgrade the old daemon goes on, so that no service is interrupted.
@@ -92,10 +92,13 @@ fi
 
 %files
 %license /usr/share/licenses/pengine
+%config(noreplace) /etc/default/pengine-audit
 %config(noreplace) /etc/default/pengine-console
 %config(noreplace) /etc/pam.d/pengine-console
 /usr/bin/pengine*
 /usr/sbin/pengine-schedulerd
+/usr/lib/systemd/system/pengine-audit.service
+/usr/lib/systemd/system/pengine-audit.timer
 /usr/lib/systemd/system/pengine-console.service
 /usr/share/bash-completion/completions/pengine
 /usr/share/fish/vendor_completions.d/pengine.fish

@@ -1,9 +1,9 @@
-//! Tests of `pengine audit`: its JSON follows the schema and doesn't depend on the number of threads.
+//! Tests of `pengine audit`: its verdicts, causes, assumptions and metrics. The configurations are in the folder `audit`.
 
 use std::path::Path;
 use std::process::{Command, Output};
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::schema_check::assert_valid;
 
@@ -12,12 +12,219 @@ fn audit(name: &str, words: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_pengine")).arg("audit").arg("-x").arg(file).args(words).output().unwrap()
 }
 
+/// What a command has printed.
+#[derive(Debug)]
+struct Told {
+    status: i32,
+    text: String,
+    messages: String,
+}
+
+impl Told {
+    /// Runs `pengine` with a file and further words.
+    fn by(words: &str, file: &Path) -> Self {
+        let output = Command::new(env!("CARGO_BIN_EXE_pengine")).args(words.split(' ')).arg(file).output().unwrap();
+        let [text, messages] = [output.stdout, output.stderr].map(|text| String::from_utf8(text).unwrap());
+        Self { status: output.status.code().unwrap(), text, messages }
+    }
+
+    fn about_case(words: &str, name: &str) -> Self {
+        Self::by(words, &Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/audit").join(name))
+    }
+
+    fn about_text(words: &str, text: &str) -> Self {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&file, text).unwrap();
+        Self::by(words, file.path())
+    }
+
+    /// For three nodes with a device that can fence all of them.
+    fn about_three(words: &str, configuration: &str) -> Self {
+        Self::about_text(words, &format!("node a\nnode b\nnode c\nprimitive f stonith:fence_x\n{configuration}\n"))
+    }
+
+    #[track_caller]
+    fn has(&self, status: i32, parts: &[&str]) {
+        assert!(self.status == status && parts.iter().all(|part| self.text.contains(part)), "{}{}", self.text, self.messages);
+    }
+}
+
 /// Runs a command for three nodes with this configuration. Returns its output and its messages.
-fn run_with(command: &str, configuration: &str) -> [String; 2] {
-    let file = tempfile::NamedTempFile::new().unwrap();
-    std::fs::write(&file, format!("node a\nnode b\nnode c\n{configuration}\n")).unwrap();
-    let output = Command::new(env!("CARGO_BIN_EXE_pengine")).arg(command).arg(file.path()).output().unwrap();
-    [output.stdout, output.stderr].map(|text| String::from_utf8(text).unwrap())
+fn run_with(words: &str, configuration: &str) -> [String; 2] {
+    let told = Told::about_text(words, &format!("node a\nnode b\nnode c\n{configuration}\n"));
+    [told.text, told.messages]
+}
+
+const WEB: &str = "primitive web Dummy op monitor interval=10s";
+
+#[test]
+fn promotion_scores_are_assumed_without_live_state() {
+    let assumed = "Agents set a promotion score on each node where they run: db.";
+    Told::about_case("audit", "primary-with-address.crm").has(0, &["PASSED", assumed]);
+    let told = Told::about_case("audit", "primary-on-one-node.crm");
+    told.has(1, &["FAILED: 1 single point of failure", "* oak fails: db has no primary\n", "primary-only-on-oak", assumed]);
+}
+
+#[test]
+fn a_hana_cluster_has_a_primary_and_needs_its_secondary() {
+    Told::about_case("audit --all", "hana.crm").has(0, &["hana_ha1_sync_state=SOK", "hana (hana", "vip (hana"]);
+    let told = Told::about_case("audit --attribute hana2:master-hana=-INFINITY", "hana.crm");
+    told.has(1, &["* hana1 fails: hana has no primary\n"]);
+}
+
+#[test]
+fn a_replica_that_its_agent_does_not_offer_is_no_takeover() {
+    let told = Told::about_case("audit", "replica-behind.xml");
+    told.has(1, &["* oak fails: db has no primary\n", "elm: the agent gives it a promotion score of -INFINITY"]);
+    assert!(!told.text.contains("Agents set"), "{}", told.text);
+
+    let report: Value = serde_json::from_str(&Told::about_case("audit --output-as=json", "replica-behind.xml").text).unwrap();
+    assert_valid("audit", &report, "replica-behind");
+    assert_eq!(report["single_points"], json!([{"scenario": {"kind": "node_failure", "node": "oak"}, "lost": ["db"]}]));
+    assert_eq!(report["scenarios"][1]["survives"], json!(["fence", "vip"]));
+}
+
+#[test]
+fn a_clone_without_a_primary_does_not_pass() {
+    let told = Told::about_case("audit --attribute master-db=-INFINITY", "primary-on-one-node.crm");
+    told.has(1, &["1 service without a primary", "* db has no primary\n"]);
+    let standby_site = "primitive db Stateful op monitor interval=10s\nclone dbs db meta promotable=true target-role=Unpromoted";
+    Told::about_three("audit", standby_site).has(0, &[]);
+}
+
+#[test]
+fn attributes_of_agents_are_assumed_and_can_be_given() {
+    Told::about_case("audit --all", "ping.crm").has(0, &["pingd=1", "the start of gateway fails everywhere: vip"]);
+    Told::about_case("audit --attribute elm:pingd=0", "ping.crm").has(1, &["* oak fails: vip is lost", "pingd is 0"]);
+    let own = format!("{WEB}\nlocation l web rule -inf: not_defined ready");
+    Told::about_three("audit", &own).has(1, &["web is not running", "which rules read: ready."]);
+    Told::about_three("audit --attribute ready=1", &own).has(0, &[]);
+}
+
+#[test]
+fn an_attribute_follows_its_resource() {
+    let mark =
+        "primitive mark ocf:pacemaker:attribute params name=here op monitor interval=10s\nrsc_defaults resource-stickiness=1";
+    let told = Told::about_three("audit --all", &format!("{WEB}\n{mark}\nlocation l web rule -inf: here ne 1"));
+    told.has(0, &["fails: mark (b -> c), web (b -> c)"]);
+}
+
+#[test]
+fn nothing_is_taken_over_from_a_node_that_nobody_can_fence() {
+    let lost = ["* elm fails: vip is lost\n", "until elm is fenced", "no enabled device serves it"];
+    Told::about_case("audit", "device-stopped.crm").has(1, &lost);
+    Told::about_case("audit", "devices-on-their-targets.crm")
+        .has(1, &["vip is lost", "fence-elm: no node that is there may use it"]);
+    Told::about_case("audit --assume-fencing", "device-stopped.crm").has(0, &["Each node can be fenced."]);
+    let found = Told::about_case("check", "devices-on-their-targets.crm");
+    assert!(found.text.contains("no device can fence elm, oak"), "{found:?}");
+}
+
+#[test]
+fn watchdogs_fence_unless_quorum_is_ignored() {
+    let watchdog = format!("node a\nnode b\n{WEB}\nproperty have-watchdog=true fencing-watchdog-timeout=10s");
+    Told::about_text("audit", &watchdog).has(0, &["The two nodes have a quorum device."]);
+    Told::about_text("audit", &format!("{watchdog} no-quorum-policy=ignore")).has(1, &["a fails: web is lost"]);
+}
+
+#[test]
+fn the_loss_of_a_node_may_cost_the_quorum() {
+    Told::about_three("audit --quorum 3", WEB).has(1, &["c fails: f, web are lost", "that takes 3 nodes, and it has 2"]);
+    Told::about_three("audit --depth 2 --all", WEB).has(0, &["Quorum takes 2 of the 3 nodes.", "a and c fail: web"]);
+}
+
+#[test]
+fn a_failure_counts_only_if_the_cluster_reacts() {
+    for (configuration, cause) in [
+        ("primitive web Dummy", "No monitor checks web"),
+        ("primitive web Dummy op monitor interval=10s enabled=false", "No monitor checks web"),
+        ("primitive web Dummy op monitor interval=10s on-fail=ignore", "on-fail=ignore"),
+        (
+            "primitive db Stateful op monitor interval=10s\nclone dbs db meta promotable=true",
+            "db has no monitor with role=Promoted",
+        ),
+    ] {
+        Told::about_three("audit", configuration).has(1, &["1 single point of failure", cause]);
+    }
+}
+
+#[test]
+fn the_restart_of_a_dependent_counts() {
+    let told = Told::about_three("audit --all", &format!("{WEB}\nprimitive ip Dummy op monitor interval=10s\ngroup site ip web"));
+    told.has(0, &["ip fails on b: web (restarted on b)"]);
+}
+
+#[test]
+fn a_remote_node_can_fail() {
+    let far = format!("{WEB}\nprimitive far ocf:pacemaker:remote op monitor interval=30s");
+    Told::about_three("audit --all", &format!("{far}\nlocation l web 100: far")).has(0, &["far fails: web (far -> "]);
+    let pinned = format!("{far}\nlocation l web rule -inf: #uname ne far");
+    Told::about_three("audit", &pinned).has(1, &["* far fails: web is lost\n"]);
+}
+
+#[test]
+fn a_site_without_state_has_its_tickets() {
+    Told::about_three("audit", &format!("{WEB}\nrsc_ticket needs west: web")).has(0, &["This site has its tickets: west."]);
+}
+
+#[test]
+fn an_excerpt_gets_nodes_and_fencing_by_options() {
+    let told = Told::about_case("audit", "excerpt.crm");
+    told.has(1, &["FAILED: no service runs", "--nodes", "--assume-fencing"]);
+    let told = Told::about_case("audit --nodes a,b --assume-fencing", "excerpt.crm");
+    told.has(0, &["PASSED", "2 services"]);
+    assert_eq!(told.messages, "");
+    Told::about_three("audit", "").has(1, &["FAILED: no service runs"]);
+}
+
+#[test]
+fn wrong_premises_are_refused() {
+    for (words, message) in [
+        ("--attribute pingd", "NAME=VALUE"),
+        ("--attribute =1", "needs a name"),
+        ("--attribute ash:pingd=1", "node 'ash' is unknown"),
+        ("--nodes a,,b", "one word"),
+    ] {
+        let told = Told::about_case(&format!("audit {words}"), "ping.crm");
+        assert!(told.status == 64 && told.messages.contains(message), "{words}: {told:?}");
+    }
+}
+
+#[test]
+fn a_healthy_cluster_fits_one_screen() {
+    let service = |number| {
+        format!(
+            "primitive db{number} Stateful op monitor interval=9s op monitor interval=8s role=Promoted\nms m{number} db{number}\n"
+        )
+    };
+    let told = Told::about_three("audit", &(0..14).map(service).collect::<String>());
+    assert!(told.text.starts_with("PASSED") && told.text.lines().count() <= 20, "{}", told.text);
+}
+
+#[test]
+fn metrics_say_which_service_survives_the_loss_of_which_node() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("audit.prom");
+    let told = Told::about_case(&format!("audit --output-as=prometheus --output {}", file.display()), "replica-behind.xml");
+    assert_eq!((told.status, told.text.as_str()), (0, ""));
+    let text = std::fs::read_to_string(file).unwrap();
+    let values: Vec<&str> = text.lines().filter_map(|line| line.strip_prefix("pengine_audit_")).collect();
+    let (time, values) = values.split_last().unwrap();
+    let expected = [
+        r#"service_up{service="db"} 1"#,
+        r#"service_up{service="vip"} 1"#,
+        r#"survives_node_loss{service="db",lost_node="elm"} 1"#,
+        r#"survives_node_loss{service="vip",lost_node="elm"} 1"#,
+        r#"survives_node_loss{service="db",lost_node="oak"} 0"#,
+        r#"survives_node_loss{service="vip",lost_node="oak"} 1"#,
+    ];
+    assert!(values == expected && time.starts_with("timestamp_seconds "), "{text}");
+
+    let rules = include_str!("../../packaging/audit/pengine-audit.rules.yml");
+    let mut names = rules.split_whitespace().filter(|word| word.starts_with("pengine_audit_"));
+    assert!(names.all(|name| text.contains(&format!("# TYPE {name} gauge"))), "the alerts need other metrics");
+    let nowhere = format!("audit --output-as=prometheus --output {}/no/audit.prom", folder.path().display());
+    assert_eq!(Told::about_case(&nowhere, "replica-behind.xml").status, 74);
 }
 
 #[test]
@@ -67,8 +274,10 @@ fn an_instance_fails_in_the_monitor_of_its_role() {
         ("op monitor interval=10s role=Promoted on-fail=stop", "op monitor interval=11s role=Unpromoted");
     for monitors in [[promoted, unpromoted], [unpromoted, promoted]] {
         let rest = "clone all db meta promotable=true\nlocation l all rule role=Promoted 100: #uname eq b";
-        let [text, _] =
-            run_with("audit", &format!("primitive f stonith:fence_x\nprimitive db Stateful {}\n{rest}", monitors.join(" ")));
+        let [text, _] = run_with(
+            "audit --all",
+            &format!("primitive f stonith:fence_x\nprimitive db Stateful {}\n{rest}", monitors.join(" ")),
+        );
         assert!(text.contains("fails on b: db\n") && !text.contains("fails on a: db\n"), "{text}");
     }
 }
@@ -79,7 +288,7 @@ fn a_paired_instance_moves_when_another_resource_stops() {
     let configuration = "property fencing-enabled=false\nprimitive web Dummy\nprimitive disk Dummy\nprimitive db Dummy\n\
                          clone disks disk\n\
                          clone dbs db meta interleave=true clone-max=2 resource-stickiness=0\ncolocation with 100: dbs disks";
-    let [text, _] = run_with("audit", configuration);
+    let [text, _] = run_with("audit --all", configuration);
     assert!(text.contains("the start of web fails everywhere: db (c -> a)"), "{text}");
 }
 
@@ -106,7 +315,7 @@ fn the_exit_status_shows_whether_every_service_survives() {
 
 #[test]
 fn the_order_does_not_depend_on_the_number_of_threads() {
-    let alone = audit("active-active", &["--depth=2", "--jobs=1"]);
+    let alone = audit("active-active", &["--depth=2", "--all", "--jobs=1"]);
     assert!(!alone.stdout.is_empty());
-    assert_eq!(alone.stdout, audit("active-active", &["--depth=2", "--jobs=7"]).stdout);
+    assert_eq!(alone.stdout, audit("active-active", &["--depth=2", "--all", "--jobs=7"]).stdout);
 }

@@ -25,7 +25,7 @@ fn pacemaker_gives_its_cib() {
     let commands = [
         (&["simulate", "--run"][..], "Move       webserver"),
         (&["explain", "webserver"], "webserver"),
-        (&["audit"], "webserver"),
+        (&["audit", "--all"], "webserver"),
         (&["check"], "running cluster: 0 errors, 1 warning"),
         (&["report"], "webserver"),
     ];

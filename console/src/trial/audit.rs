@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use axum::extract::State;
 use axum::response::Redirect;
 use maud::{Markup, html};
-use pengine::audit::{Scenario, ScenarioReport};
+use pengine::audit::{End, Scenario, ScenarioReport};
 use pengine::report::scenario_text;
 
 use crate::access::{Posted, Visitor};
@@ -53,12 +53,12 @@ fn start_button(session: &Session, text: &str) -> Markup {
     html! { form method="post" action=(PATH) { (token_field(session)) div.buttons { button.main { (text) } } } }
 }
 
-/// The results: services are rows, failures of nodes are columns. Other single failures are listed if a service doesn't survive them.
-fn results(Results { report, idle, caveats }: &Results) -> Markup {
+/// The results: services are rows, failures of nodes are columns. The single points of failure come first, with their causes.
+fn results(Results { verdict, idle, caveats }: &Results) -> Markup {
+    let report = &verdict.report;
     let without_quorum = report.scenarios.iter().find(|at| at.scenario == Scenario::QuorumLoss);
     let columns: Vec<Column<'_>> = report.scenarios.iter().filter_map(Column::of).collect();
-    let is_of_node = |at: &&ScenarioReport| Column::of(at).is_some();
-    let others: Vec<&ScenarioReport> = report.scenarios.iter().filter(|at| !is_of_node(at) && !at.is_sound()).collect();
+    let restless: Vec<&ScenarioReport> = report.scenarios.iter().filter(|at| at.end != End::Settled).collect();
     let sound = report.scenarios.iter().filter(|at| at.is_sound()).count();
     let is_dense = columns.len() > 8;
     let mut rows: Vec<(&String, Vec<Fate>)> =
@@ -66,6 +66,8 @@ fn results(Results { report, idle, caveats }: &Results) -> Markup {
     rows.sort_by_key(|(_, fates)| !fates.contains(&Fate::Lost));
     html! {
         @match report.scenarios.len() - sound {
+            _ if !verdict.anything_runs => p.verdict.bad { "No service runs, so no failure was tried on one." },
+            0 if !verdict.unpromoted.is_empty() => p.verdict.bad { "These services have no primary even without a failure: " (verdict.unpromoted.join(", ")) },
             0 => p.verdict.good {
                 (if idle.is_empty() { "Every service" } else { "Every service that runs" })
                 " survives each single failure. " (report.scenarios.len()) " failures were tried."
@@ -73,12 +75,17 @@ fn results(Results { report, idle, caveats }: &Results) -> Markup {
             1 => p.verdict.bad { "One of " (report.scenarios.len()) " failures does lasting harm." },
             harmful => p.verdict.bad { (harmful) " of " (report.scenarios.len()) " failures do lasting harm." },
         }
+        @if !verdict.weak_points.is_empty() {
+            h2 { "Single points of failure" }
+            ul { @for point in &verdict.weak_points { li { (point.to_text()) "." @for cause in &point.causes { " " (cause) } } } }
+        }
         @if !idle.is_empty() {
             p.verdict.notable {
                 "These services don't run even without a failure, so nothing was tried with them: "
                 @for (at, service) in idle.iter().enumerate() { @if at > 0 { ", " } a href=(service_path(service)) { (service) } }
             }
         }
+        @for cause in &verdict.idle_causes { p { (cause) } }
         @for caveat in caveats { p.verdict.notable { "Warning: " (caveat) "." } }
         p { "What happens to each service if one of these nodes fails: " @if !is_dense { "● it stays, " } "→ it moves, ✖ it is lost." @if is_dense { " An empty place means that it stays." } }
         div.scroll {
@@ -97,9 +104,13 @@ fn results(Results { report, idle, caveats }: &Results) -> Markup {
         @if let Some(at) = without_quorum.filter(|at| !at.lost.is_empty()) {
             p { "If the quorum is lost, " (at.lost.len()) " of " (report.services.len()) " services stop until it is back." }
         }
-        @if !others.is_empty() {
-            h2 { "Other failures that do harm" }
-            ul { @for at in others { li { (scenario_text(&at.scenario)) ": " (at.lost.iter().chain(&at.demoted).cloned().collect::<Vec<_>>().join(", ")) } } }
+        @if !restless.is_empty() {
+            h2 { "Failures after which the cluster never comes to rest" }
+            ul { @for at in restless { li { (scenario_text(&at.scenario)) } } }
+        }
+        @if !verdict.assumptions.is_empty() {
+            h2 { "What the audit assumes" }
+            ul { @for assumption in &verdict.assumptions { li { (assumption) } } }
         }
     }
 }

@@ -32,8 +32,14 @@ pub(super) use answer_text;
 /// Reads a CIB, and makes settings with the effective time.
 pub(super) fn read(source: &Source, datetime: Option<&str>) -> Result<(Cib, Settings), CommandError> {
     let cib = source.read()?;
-    let now = EffectiveTime::of(&cib, datetime, real_now()).now;
-    Ok((cib, Settings { now, sanitized: source.may_be_sanitized(), ..Settings::default() }))
+    let settings = settings(source, &cib, datetime);
+    Ok((cib, settings))
+}
+
+/// The settings for a CIB from this source, with the effective time.
+pub(super) fn settings(source: &Source, cib: &Cib, datetime: Option<&str>) -> Settings {
+    let now = EffectiveTime::of(cib, datetime, real_now()).now;
+    Settings { now, sanitized: source.may_be_sanitized(), ..Settings::default() }
 }
 
 /// Writes an answer to standard output.

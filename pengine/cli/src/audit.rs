@@ -1,36 +1,43 @@
 //! `pengine audit`: simulates failures, and shows which services survive.
 
-use clap::{Args, ValueEnum};
-use pengine::Cib;
-use pengine::audit::Audit;
-use pengine::cib::EditableCib;
-use pengine::crm_language::put_nodes_online;
+use std::path::PathBuf;
 
-use super::answer::{self, Format, answer_text};
+use clap::{Args, ValueEnum};
+use pengine::audit::{Audit, Premises, Scenario};
+use pengine_host::files::NewFile;
+
+use super::answer;
 use super::input::InputArgs;
 use super::output::print_message;
 use super::socket::SocketArg;
-use super::{CommandError, parallel, status};
+use super::{CommandError, parallel, real_now, status};
 
 const EXAMPLES: &str = "\
 Examples:
   Does every service of the running cluster survive the failure of any single node or resource?
     pengine audit
   What if two nodes fail at the same time?
-    pengine audit cib.xml --depth 2
+    pengine audit cib.xml --depth 2 --all
   Does a large cluster survive the failure of any single node?
     pengine audit cib.xml --only nodes
+  Try an excerpt that has neither nodes nor a fence device:
+    pengine audit web.crm --nodes a,b --assume-fencing
+  What if the replica on elm is behind?
+    pengine audit db.crm --attribute elm:master-db=-INFINITY
+  Tell Prometheus which services would survive the loss of which node:
+    pengine audit --live --output-as=prometheus --output /var/lib/prometheus/node-exporter/pengine-audit.prom
   Fail a pipeline if the configuration has a single point of failure:
     pengine audit cib.xml --output-as=json > audit.json || exit 1
 
-Exit status: 0 if the cluster settles in every scenario and each service survives each single failure and standby, 1 if not,
-64 for wrong usage, 65 if the file can't be read, 74 if the output can't be written, 78 if the file is not a usable CIB.";
+Exit status: 0 if the cluster settles in every scenario and each service survives each single failure and standby, 1 if not
+(but 0 with --output-as=prometheus), 64 for wrong usage, 65 if the file can't be read, 74 if the output can't be written,
+78 if the file is not a usable CIB.";
 
 /// Simulate failures of nodes and resources, and show which services survive
 ///
 /// The scenarios are: a node fails, a node goes into standby, a resource fails, its stop fails, its start fails on all nodes, the cluster
-/// loses quorum. The audit first carries out
-/// the current plan on a copy of the cluster. Each scenario starts from the result, and runs until nothing is left to do.
+/// loses quorum. The audit first carries out the current plan on a copy of the cluster. Each scenario starts from the result, and runs
+/// until nothing is left to do. Without live state, the audit assumes what agents would set, and says so.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub struct AuditArgs {
@@ -48,9 +55,63 @@ pub struct AuditArgs {
     /// Use this time instead of the CIB's time or the clock
     #[arg(short = 't', long, value_name = "DATETIME", allow_hyphen_values = true)]
     set_datetime: Option<String>,
+    /// Take these nodes for online, and add them if the configuration doesn't have them
+    #[arg(long, value_name = "NAME,...", value_delimiter = ',', value_parser = node_name)]
+    nodes: Vec<String>,
+    /// Give all nodes an attribute, or one node; repeat it for several
+    #[arg(long, value_name = "[NODE:]NAME=VALUE", value_parser = Attribute::parse)]
+    attribute: Vec<Attribute>,
+    /// Assume that each node can be fenced, even without a fence device
+    #[arg(long)]
+    assume_fencing: bool,
+    /// Number of nodes that have quorum [default: more than half of them, or one of two]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
+    quorum: Option<u16>,
+    /// Show each scenario, not only the verdict
+    #[arg(short, long)]
+    all: bool,
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     output_as: Format,
+    /// Replace this file with the output in one step, so that no reader sees a part of it
+    #[arg(short, long, value_name = "FILE")]
+    output: Option<PathBuf>,
+}
+
+/// An output format.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum Format {
+    /// Text for people
+    Text,
+    /// JSON for programs
+    Json,
+    /// Metrics that say whether each service would survive the loss of each node
+    Prometheus,
+}
+
+/// A node attribute on the command line.
+#[derive(Debug, Clone)]
+struct Attribute {
+    node: Option<String>,
+    name: String,
+    value: String,
+}
+
+impl Attribute {
+    fn parse(text: &str) -> Result<Self, &'static str> {
+        let (key, value) = text.split_once('=').ok_or("write NAME=VALUE or NODE:NAME=VALUE")?;
+        let (node, name) = key.split_once(':').map_or((None, key), |(node, name)| (Some(node), name));
+        if name.is_empty() || text.contains(char::is_control) {
+            return Err("an attribute needs a name, and can't have control characters");
+        }
+        let node = node.map(node_name).transpose()?;
+        Ok(Self { node, name: name.to_owned(), value: value.to_owned() })
+    }
+}
+
+fn node_name(text: &str) -> Result<String, &'static str> {
+    let is_name = !text.is_empty() && !text.contains(|letter: char| letter.is_whitespace() || letter.is_control());
+    is_name.then(|| text.to_owned()).ok_or("the name of a node is one word")
 }
 
 /// A part of the scenarios.
@@ -62,30 +123,57 @@ enum Part {
     Services,
 }
 
+impl AuditArgs {
+    fn premises(&self) -> Premises {
+        let mut premises = self.nodes.iter().fold(Premises::default(), |premises, node| premises.node(node));
+        for Attribute { node, name, value } in &self.attribute {
+            premises = premises.attribute(node.as_deref(), name, value);
+        }
+        if self.assume_fencing {
+            premises = premises.working_fencing();
+        }
+        self.quorum.into_iter().fold(premises, |premises, nodes| premises.quorum(nodes.into()))
+    }
+
+    fn includes(&self, scenario: &Scenario) -> bool {
+        if self.output_as == Format::Prometheus {
+            return matches!(scenario, Scenario::NodeFailure { .. });
+        }
+        self.only.is_none_or(|part| scenario.concerns_nodes() == (part == Part::Nodes))
+    }
+
+    fn write(&self, text: String) -> Result<(), CommandError> {
+        let Some(path) = &self.output else { return answer::write(text) };
+        NewFile::create(path).and_then(|file| file.write(&text)).map_err(|error| {
+            CommandError::new(status::CANNOT_WRITE, format_args!("could not write '{}': {error}", path.display()))
+        })
+    }
+}
+
 /// Audits a cluster. Returns the exit status.
 pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandError> {
     let source = args.input.source(socket);
-    let (mut cib, settings) = answer::read(&source, args.set_datetime.as_deref())?;
-    if let Some(online) = with_nodes_online(&cib) {
-        print_message(&format!("{} has no live state, so the audit takes all nodes for online", source.name()));
-        cib = online;
-    }
-    let audit = Audit::begin(&cib, &settings);
+    args.output.iter().try_for_each(|output| source.refuse_as_output(output))?;
+    let cib = source.parse_excerpt(source.read_text()?)?;
+    let settings = answer::settings(&source, &cib, args.set_datetime.as_deref());
+    let audit = Audit::begin_with(&cib, &settings, &args.premises()).map_err(|error| {
+        let status = if args.premises() == Premises::default() { status::UNUSABLE } else { status::USAGE };
+        CommandError::new(status, format_args!("{}: {error}", source.name()))
+    })?;
     let mut scenarios = audit.scenarios(args.depth.into());
-    scenarios.retain(|scenario| args.only.is_none_or(|part| scenario.concerns_nodes() == (part == Part::Nodes)));
+    scenarios.retain(|scenario| args.includes(scenario));
     let reports = parallel::map(&scenarios, args.jobs, "scenarios", |scenario| audit.carry_out(scenario))?;
     let report = audit.report(reports);
-    answer::write(answer_text!(args.output_as, report))?;
-    audit.caveats().iter().for_each(|caveat| print_message(&format!("warning: {caveat}")));
-    Ok(if report.is_sound() { 0 } else { status::INCOMPLETE })
-}
-
-/// Puts the nodes of a configuration online if it comes without any state, as from a repository.
-fn with_nodes_online(cib: &Cib) -> Option<Cib> {
-    if cib.section("status").is_some_and(|status| status.children().next().is_some()) {
-        return None;
+    if args.output_as == Format::Prometheus {
+        // The metrics have the verdict, so a timer fails only if it gets none.
+        return args.write(audit.metrics(&report, real_now())).map(|()| 0);
     }
-    let mut cib = EditableCib::parse(&cib.to_xml()).ok()?;
-    put_nodes_online(&mut cib);
-    Cib::parse(cib.to_xml()).ok()
+    let verdict = audit.verdict(report);
+    args.write(match args.output_as {
+        Format::Json => verdict.to_json().map_err(|error| CommandError::new(status::SOFTWARE, error))?,
+        _ if args.all => verdict.to_full_text(),
+        _ => verdict.to_text(),
+    })?;
+    audit.caveats().iter().for_each(|caveat| print_message(&format!("warning: {caveat}")));
+    Ok(if verdict.sound { 0 } else { status::INCOMPLETE })
 }

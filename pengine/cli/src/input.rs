@@ -143,7 +143,17 @@ impl Source {
     /// Parses a CIB that came from this source. A text in the configuration language and a lone `configuration` have no state, so all
     /// their nodes count as online.
     pub(super) fn parse(&self, text: impl Into<String>) -> Result<Cib, CommandError> {
-        let text = text.into();
+        let hint =
+            || print_message(&format!("{} names no nodes, so nothing can run; add lines such as 'node alice'", self.name()));
+        self.parse_or_hint(text.into(), hint)
+    }
+
+    /// The same for a command that can do without nodes.
+    pub(super) fn parse_excerpt(&self, text: String) -> Result<Cib, CommandError> {
+        self.parse_or_hint(text, || ())
+    }
+
+    fn parse_or_hint(&self, text: String, without_nodes: impl FnOnce()) -> Result<Cib, CommandError> {
         let mut cib = if is_language(&text) {
             let (cib, warnings) = parse(&text).map_err(|errors| self.language_failure(&text, &errors))?;
             language_errors::warn(&text, &self.name(), &warnings);
@@ -157,7 +167,7 @@ impl Source {
         };
         put_nodes_online(&mut cib);
         if cib.section("nodes").is_none_or(|nodes| nodes.children().next().is_none()) {
-            print_message(&format!("{} names no nodes, so nothing can run; add lines such as 'node alice'", self.name()));
+            without_nodes();
         }
         Cib::parse(cib.to_xml()).map_err(|error| self.failure(error))
     }

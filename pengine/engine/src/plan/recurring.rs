@@ -32,14 +32,19 @@ pub fn recurs(op: &Op) -> bool {
     op.interval_ms > 0 && op.enabled && !op.duplicate && !op.id.is_empty() && op.task.may_recur() && known_role
 }
 
+/// Returns whether a recurring operation runs for an active resource with this role (ACT-63).
+#[must_use]
+pub fn is_for_role(op: &Op, role: Role) -> bool {
+    role_of(op).map_or(role != Role::Promoted, |own| own == role)
+}
+
 /// Plans the monitor of an active resource on its node (ACT-63).
 fn create_active(run: &mut SchedulerState<'_>, id: ResourceId, op: &Op, node: NodeId, start: ActionId) {
     let key = ActionKey::recurring(op.task, op.interval_ms);
     let markers = actions_on_node(run, id, key, node);
     let optional = run[start].optional && !markers.is_empty() && !markers.iter().any(|&marker| run[marker].reschedule);
     let next = run[id].next_role;
-    let matches = role_of(op).map_or(next != Role::Promoted, |role| role == next);
-    if !matches {
+    if !is_for_role(op, next) {
         // The monitor is for another role. If it runs, it is cancelled.
         if optional {
             cancel_for_role(run, id, key, node);

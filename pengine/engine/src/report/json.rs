@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::analysis::audit::AuditReport;
+use crate::analysis::audit::{AuditReport, Verdict};
 use crate::analysis::explain::{ActionReport, ClusterDifference, Diagnosis, Explanation, NodeDiagnosis};
 
 use super::agent::AgentPage;
@@ -38,6 +38,7 @@ to_json! {
     ActionReport, "explain";
     ClusterDifference, "explain";
     AuditReport, "audit";
+    Verdict, "audit";
     super::ComparisonReport, "history";
     AgentPage<'_>, "agent";
 }

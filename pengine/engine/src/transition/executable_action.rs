@@ -53,6 +53,11 @@ pub(crate) struct AgentCall {
 }
 
 impl ExecutableAction {
+    /// The node that it fences. Unfencing doesn't count.
+    pub fn fence_target(&self) -> Option<NodeId> {
+        self.node.filter(|_| matches!(&self.work, ActionWork::Fence(word) if !word.eq_ignore_ascii_case("on")))
+    }
+
     /// Returns all actions of the selection, in the order of the synapses.
     pub fn all(run: &SchedulerState<'_>, selection: &Selection) -> Vec<Self> {
         selection.chosen.iter().map(|&id| Self::of(run, id)).collect()

@@ -1,13 +1,14 @@
 //! Failed stops that have the same effect.
 //!
-//! If a stop fails, the cluster usually fences the node. What follows doesn't depend on the resource, so one simulation is enough for
-//! all resources on a node.
+//! If a stop fails, the cluster usually fences the node. Which services are lost then doesn't depend on the resource. So in a large cluster
+//! one simulation stands for all resources on a node.
 
 use std::sync::OnceLock;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::Scenario;
+use super::environment::Environment;
 use super::scenario::agent_places;
 use super::services::{Services, service_of};
 use super::stability::StableState;
@@ -34,11 +35,14 @@ struct SharedAftermath {
 
 impl FailedStops {
     /// Finds the resources whose failed stop leads to fencing.
-    pub fn of(run: &mut SchedulerState<'_>) -> Self {
+    pub fn of(run: &mut SchedulerState<'_>, environment: &Environment) -> Self {
+        let nodes = run.cluster.node_order.iter().copied();
+        let fenceable: FxHashSet<_> =
+            nodes.filter(|&node| run.cluster.is_guest(node) || environment.can_fence(&run.cluster, node)).collect();
         let mut by_node: FxHashMap<String, SharedAftermath> = FxHashMap::default();
         for (leaf, at) in agent_places(&run.cluster).collect::<Vec<_>>() {
             let settings = operation_settings(run, leaf, ActionKey::once(Task::Stop), Task::Stop);
-            if run.plan.operations[settings].on_fail != OnFail::FenceNode || !can_fence(run, at) {
+            if run.plan.operations[settings].on_fail != OnFail::FenceNode || !can_fence(run, at) || !fenceable.contains(&at) {
                 continue;
             }
             let (resource, node) = (run[leaf].id.clone(), run[at].name.clone());

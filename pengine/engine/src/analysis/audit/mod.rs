@@ -2,17 +2,24 @@
 //!
 //! An [`Audit`] first brings the cluster to a stable state. Its scenarios are independent, so the caller may run them in parallel.
 
+mod agent_table;
+mod agents;
 mod caveats;
+mod environment;
 mod failed_stops;
+mod faults;
+mod monitors;
 mod outcome;
+mod premises;
 mod scenario;
 mod scope;
 mod services;
 mod stability;
+mod verdict;
 
 use std::sync::{Mutex, PoisonError};
 
-use crate::analysis::fencing::FenceSetup;
+use crate::analysis::simulate::SimulateError;
 use crate::cib::Cib;
 use crate::model::{Cluster, Settings};
 use crate::plan::known_histories::has_rules;
@@ -20,10 +27,15 @@ use crate::schedule::{Baseline, Configuration, Excerpt, Missing, Snapshot, TRIES
 
 pub use caveats::Caveat;
 pub use outcome::{AuditReport, Disturbance, Move, Reduction, ScenarioReport, SingleNode, SinglePoint};
+pub use premises::{Assumption, Premises};
 pub use scenario::Scenario;
 pub use stability::End;
+pub use verdict::{Cause, Verdict, WeakPoint};
 
+use environment::Environment;
 use failed_stops::{Aftermath, FailedStops};
+use faults::Faults;
+use monitors::Unnoticed;
 use scope::{ExcerptScope, Scope};
 use services::Services;
 use stability::{StableState, forget_restart_digests, run_until_stable};
@@ -42,8 +54,12 @@ pub struct Audit {
     /// The model of the CIB.
     cluster: Cluster,
     services: Services,
+    faults: Faults,
     failed_stops: FailedStops,
+    unnoticed: Unnoticed,
+    environment: Environment,
     caveats: Vec<Caveat>,
+    assumptions: Vec<Assumption>,
     /// How it became stable.
     stable: StableState,
     /// Copies of the CIB that earlier scenarios have changed. Their memory is used again.
@@ -51,20 +67,41 @@ pub struct Audit {
 }
 
 impl Audit {
-    /// Carries out the pending transitions until nothing is left to do.
+    /// Carries out the pending transitions until nothing is left to do. If the CIB has no live state, the audit assumes one.
     #[must_use]
     pub fn begin(cib: &Cib, settings: &Settings) -> Self {
-        let (mut cib, settings) = (cib.clone(), settings.clone());
+        let premises = Premises::default();
+        // If no state can be added, the audit finds that nothing runs.
+        Self::begin_with(cib, settings, &premises)
+            .unwrap_or_else(|_| Self::of(cib.clone(), settings.clone(), &premises, Vec::new()))
+    }
+
+    /// The same with what the caller knows beyond the CIB.
+    ///
+    /// # Errors
+    ///
+    /// If the premises name an unknown node, or if it is ambiguous what to change for them.
+    pub fn begin_with(cib: &Cib, settings: &Settings, premises: &Premises) -> Result<Self, SimulateError> {
+        let mut cib = cib.clone();
+        let tickets = premises.apply(&mut cib, settings)?;
+        Ok(Self::of(cib, settings.clone(), premises, tickets))
+    }
+
+    fn of(mut cib: Cib, settings: Settings, premises: &Premises, tickets: Vec<String>) -> Self {
         treat_heartbeat_scripts_as_lsb(&mut cib);
+        let (environment, mut assumptions) = Environment::of(&cib, &settings, premises);
+        assumptions.extend((!tickets.is_empty()).then_some(Assumption::Tickets(tickets)));
         let mut configuration = Configuration::read(&cib, &settings);
-        let Ok((stable, services)) = run_until_stable(&mut cib, &settings, &configuration, &[]);
+        let Ok((stable, services)) = run_until_stable(&mut cib, &settings, &configuration, &environment, &[]);
         forget_restart_digests(&mut cib);
         let mut run = Snapshot::read(&cib, &settings).run;
         configuration.remember_histories(&mut run);
         let baseline = if has_rules(&cib) { None } else { configuration.remember_plan(&cib, &settings) };
-        let failed_stops = FailedStops::of(&mut run);
+        let faults = Faults::of(&mut run);
+        let failed_stops = if faults.is_large { FailedStops::of(&mut run, &environment) } else { FailedStops::default() };
         let cluster = run.cluster;
-        let caveats = caveats::all(&cluster, &FenceSetup::read(&cib, &settings));
+        let unnoticed = Unnoticed::of(&cluster);
+        let caveats = caveats::all(environment.fencing.as_ref(), &unnoticed);
         cib.tree_mut().watch();
         Self {
             cib,
@@ -73,14 +110,18 @@ impl Audit {
             baseline,
             cluster,
             services,
+            faults,
             failed_stops,
+            unnoticed,
+            environment,
             caveats,
+            assumptions,
             stable,
             used_copies: Mutex::default(),
         }
     }
 
-    /// The reasons why the real cluster does worse than the scenarios say.
+    /// Gaps in the configuration that may do harm even if no scenario shows it.
     #[must_use]
     pub fn caveats(&self) -> &[Caveat] {
         &self.caveats
@@ -95,6 +136,9 @@ impl Audit {
     /// Tries a scenario on a copy of the cluster, and carries out the transitions that follow.
     #[must_use]
     pub fn carry_out(&self, scenario: &Scenario) -> ScenarioReport {
+        if self.unnoticed.cause_for(scenario).is_some() {
+            return ScenarioReport::of(scenario, &StableState::new(self.stable.end.clone()), &self.services, &self.services);
+        }
         let report = |(stable, after): &Aftermath| ScenarioReport::of(scenario, stable, &self.services, after);
         let shared = self.failed_stops.aftermath(scenario, |example| self.simulate(example));
         shared.map(report).or_else(|| self.carry_out_on_excerpt(scenario)).unwrap_or_else(|| report(&self.simulate(scenario)))
@@ -110,8 +154,8 @@ impl Audit {
             let scope = ExcerptScope { configuration, baseline, surroundings };
             let cluster = scope.read(&cib, settings).run.cluster;
             cib.tree_mut().watch();
-            scenario.apply(&mut cib, &cluster, settings.now).ok()?;
-            match run_until_stable(&mut cib, settings, &scope, &scenario.failing_operations(&cluster)) {
+            let failures = self.faults.apply(scenario, &mut cib, &cluster, settings.now).ok()?;
+            match run_until_stable(&mut cib, settings, &scope, &self.environment, &failures) {
                 Ok((stable, after)) => {
                     let before = Services::in_cluster(&cluster);
                     return Some(ScenarioReport::of(scenario, &stable, &before, &after).with_others(&self.services, &before));
@@ -124,6 +168,11 @@ impl Audit {
     }
 
     fn simulate(&self, scenario: &Scenario) -> Aftermath {
+        self.simulate_and(scenario, |_, aftermath| aftermath)
+    }
+
+    /// Tries a scenario with all resources, and looks at the CIB at its end.
+    fn simulate_and<T>(&self, scenario: &Scenario, look: impl FnOnce(&Cib, Aftermath) -> T) -> T {
         let copies = || self.used_copies.lock().unwrap_or_else(PoisonError::into_inner);
         let used = copies().pop();
         let mut cib = match used {
@@ -133,16 +182,26 @@ impl Audit {
             }
             None => self.cib.clone(),
         };
-        let aftermath = match scenario.apply(&mut cib, &self.cluster, self.settings.now) {
-            Ok(()) => {
-                let failures = scenario.failing_operations(&self.cluster);
-                let Ok(aftermath) = run_until_stable(&mut cib, &self.settings, &self.configuration, &failures);
+        let aftermath = match self.faults.apply(scenario, &mut cib, &self.cluster, self.settings.now) {
+            Ok(failures) => {
+                let Ok(aftermath) = run_until_stable(&mut cib, &self.settings, &self.configuration, &self.environment, &failures);
                 aftermath
             }
             Err(error) => (StableState::broken(&error), Services::of(&cib, &self.settings)),
         };
+        let found = look(&cib, aftermath);
         copies().push(cib);
-        aftermath
+        found
+    }
+
+    /// The services that should run, without fence devices and connections. Each says whether it runs, with a primary if it should have one.
+    pub(crate) fn wanted_services(&self) -> Vec<(&str, bool)> {
+        let services = &self.services;
+        let unpromoted: Vec<&String> = services.unpromoted().collect();
+        let wanted = services.names().filter(|service| !services.is_fence_device(service) && !services.is_connection(service));
+        wanted
+            .map(|service| (service.as_str(), !services.nodes(service).is_empty() && unpromoted.binary_search(&service).is_err()))
+            .collect()
     }
 
     /// Sums up the reports, which have to be in the order of the scenarios.
@@ -178,11 +237,8 @@ mod tests {
             let start = Cib::parse(audit.cib.to_xml()).unwrap();
             for scenario in audit.scenarios(1) {
                 let (mut cib, all) = (start.clone(), Configuration::read(&start, &settings));
-                if scenario.apply(&mut cib, &audit.cluster, settings.now).is_err() {
-                    continue;
-                }
-                let Ok((stable, after)) =
-                    run_until_stable(&mut cib, &settings, &all, &scenario.failing_operations(&audit.cluster));
+                let Ok(failures) = audit.faults.apply(&scenario, &mut cib, &audit.cluster, settings.now) else { continue };
+                let Ok((stable, after)) = run_until_stable(&mut cib, &settings, &all, &audit.environment, &failures);
                 if let Some(report) = audit.carry_out_on_excerpt(&scenario) {
                     assert_eq!(report, ScenarioReport::of(&scenario, &stable, &audit.services, &after), "{file:?}");
                     excerpts += 1;

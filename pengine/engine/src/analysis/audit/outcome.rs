@@ -20,7 +20,7 @@ pub struct AuditReport {
     pub start: End,
     /// The results of the scenarios.
     pub scenarios: Vec<ScenarioReport>,
-    /// Single failures that stop a service for good.
+    /// Single failures that cost a service or its primary for good.
     pub single_points: Vec<SinglePoint>,
     /// Services that can only run on one node.
     pub single_node_services: Vec<SingleNode>,
@@ -36,7 +36,7 @@ pub struct ScenarioReport {
     pub end: End,
     /// The number of transitions until then.
     pub rounds: usize,
-    /// Services that still run afterwards.
+    /// Services that still run afterwards, and still have a primary if they had one.
     pub survives: Vec<String>,
     /// Services that run nowhere afterwards.
     pub lost: Vec<String>,
@@ -44,9 +44,9 @@ pub struct ScenarioReport {
     pub demoted: Vec<String>,
     /// Services that run on fewer nodes.
     pub reduced: Vec<Reduction>,
-    /// Services that move because their node is affected.
+    /// Services that move because their node is affected. If no instance moves, the move of the primary counts.
     pub moved: Vec<Move>,
-    /// Services that move or restart though their node isn't affected.
+    /// Services that move though their node isn't affected, or that restart though they haven't failed.
     pub disturbed: Vec<Disturbance>,
 }
 
@@ -74,7 +74,7 @@ pub struct Move {
     pub to: Vec<String>,
 }
 
-/// A service that moves or restarts though its node isn't affected.
+/// A service that moves though its node isn't affected, or that restarts though it hasn't failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "kind", rename_all = "snake_case"))]
 pub enum Disturbance {
@@ -89,13 +89,13 @@ pub enum Disturbance {
     },
 }
 
-/// A single failure that stops a service for good.
+/// A single failure that costs a service or its primary for good.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct SinglePoint {
     /// The failure.
     pub scenario: Scenario,
-    /// The services that it stops.
+    /// The services that it stops, or leaves without a primary.
     pub lost: Vec<String>,
 }
 
@@ -135,24 +135,38 @@ impl ScenarioReport {
     }
 
     fn add(&mut self, service: &str, stable: &StableState, before: &Services, after: &Services) {
-        let (before_nodes, after_nodes) = (before.nodes(service), after.nodes(service));
-        if before_nodes.is_empty() {
+        let (before_nodes, mut after_nodes) = (before.nodes(service), after.nodes(service));
+        // The connection to a remote node has the name of the node, and is no use without it.
+        let is_lost_node =
+            matches!(&self.scenario, Scenario::NodeFailure { node } if node == service) && before.is_connection(service);
+        if before_nodes.is_empty() || is_lost_node {
             return;
         }
-        if after_nodes.is_empty() {
+        let (before_primaries, mut after_primaries) = (before.primaries(service), after.primaries(service));
+        // The cluster may take a service for healthy that has failed.
+        if let Some((_, node)) =
+            self.scenario.failed_place().filter(|&(failed, node)| failed == service && !stable.has_recovered(service, node))
+        {
+            after_nodes.remove(node);
+            after_primaries.remove(node);
+        }
+        let cannot_start = matches!(&self.scenario, Scenario::StartFailure { service: failed } if failed == service);
+        if after_nodes.is_empty() || cannot_start {
             if !after.is_needless(service) {
                 self.lost.push(service.to_owned());
             }
             return;
         }
-        self.survives.push(service.to_owned());
-        if before.has_promoted(service) && !after.has_promoted(service) {
-            self.demoted.push(service.to_owned());
-        }
+        let is_demoted = !before_primaries.is_empty() && after_primaries.is_empty();
+        if is_demoted { &mut self.demoted } else { &mut self.survives }.push(service.to_owned());
         if after_nodes.len() < before_nodes.len() {
             self.reduced.push(Reduction { service: service.to_owned(), from: before_nodes.len(), to: after_nodes.len() });
         }
-        self.add_moves(service, &before_nodes, &after_nodes);
+        if after_nodes.is_subset(&before_nodes) {
+            self.add_moves(service, &before_primaries, &after_primaries);
+        } else {
+            self.add_moves(service, &before_nodes, &after_nodes);
+        }
         self.add_restarts(service, stable, &before_nodes, &after_nodes);
     }
 
@@ -170,9 +184,11 @@ impl ScenarioReport {
     }
 
     fn add_restarts(&mut self, service: &str, stable: &StableState, before_nodes: &BTreeSet<&str>, after_nodes: &BTreeSet<&str>) {
-        for &node in before_nodes.intersection(after_nodes).filter(|&&node| !self.scenario.concerns(node)) {
+        for &node in before_nodes.intersection(after_nodes).filter(|&&node| self.scenario.failed_place() != Some((service, node)))
+        {
             let place = (service.to_owned(), node.to_owned());
-            if !stable.disconnected.contains(node) && stable.stopped.contains(&place) && stable.started.contains(&place) {
+            // What ran on a guest that was lost needs no stop.
+            if stable.started.contains(&place) && (stable.stopped.contains(&place) || stable.connected.contains(node)) {
                 self.disturbed.push(Disturbance::Restarted { service: place.0, node: place.1 });
             }
         }
@@ -181,15 +197,21 @@ impl ScenarioReport {
     /// Whether the cluster is stable again. After a single failure, all services also have to run, and to be promoted as before.
     #[must_use]
     pub fn is_sound(&self) -> bool {
-        self.end == End::Settled && (!self.scenario.is_single() || self.lost.is_empty() && self.demoted.is_empty())
+        self.end == End::Settled && (!self.scenario.is_single() || !self.has_losses())
+    }
+
+    /// Whether it costs a service or a primary.
+    pub(super) fn has_losses(&self) -> bool {
+        !self.lost.is_empty() || !self.demoted.is_empty()
     }
 }
 
 impl AuditReport {
     pub(super) fn of(services: &Services, start: &StableState, scenarios: Vec<ScenarioReport>) -> Self {
         let is_failure = |at: &Scenario| at.is_single() && !matches!(at, Scenario::Standby { .. });
-        let losing = scenarios.iter().filter(|at| is_failure(&at.scenario) && !at.lost.is_empty());
-        let single_points = losing.map(|at| SinglePoint { scenario: at.scenario.clone(), lost: at.lost.clone() }).collect();
+        let losing = scenarios.iter().filter(|at| is_failure(&at.scenario) && at.has_losses());
+        let losses = |at: &ScenarioReport| at.lost.iter().chain(&at.demoted).cloned().collect();
+        let single_points = losing.map(|at| SinglePoint { scenario: at.scenario.clone(), lost: losses(at) }).collect();
         let (running, stopped): (Vec<String>, Vec<String>) =
             services.names().cloned().partition(|service| !services.nodes(service).is_empty());
         let mut single_node_services = Vec::new();
@@ -209,9 +231,11 @@ impl AuditReport {
         }
     }
 
-    /// Whether the cluster is stable at the start with all its services, and passes every scenario.
+    /// Whether the cluster is stable at the start with all its services, and passes every scenario. [`Verdict::sound`](super::Verdict::sound)
+    /// also asks whether the services have their primaries.
     #[must_use]
     pub fn is_sound(&self) -> bool {
-        self.start == End::Settled && self.stopped.is_empty() && self.scenarios.iter().all(ScenarioReport::is_sound)
+        let all_run = !self.services.is_empty() && self.stopped.is_empty();
+        self.start == End::Settled && all_run && self.scenarios.iter().all(ScenarioReport::is_sound)
     }
 }

@@ -1,15 +1,10 @@
 //! The scenarios that an audit tries.
 
-use std::collections::BTreeSet;
-
 use rustc_hash::FxHashSet;
 
-use crate::analysis::record::{StateError, StatusSection};
-use crate::analysis::simulate::{Injections, SimulateError, inject};
-use crate::cib::Cib;
-use crate::model::{Cluster, NodeId, Op, ResourceId, Role, Task};
-use crate::read::history::matching::base_name;
+use crate::model::{Cluster, NodeId, ResourceId};
 
+use super::monitors::is_noticed;
 use super::services::{leaves, service_of};
 
 /// Something that may happen to a cluster.
@@ -63,11 +58,14 @@ pub(super) fn all(cluster: &Cluster, depth: usize) -> Vec<Scenario> {
     let is_up = |&node: &NodeId| cluster[node].is_online_clean() && !cluster[node].is_remote_kind();
     let up: Vec<NodeId> = cluster.node_order.iter().copied().filter(is_up).collect();
     let name = |node: NodeId| cluster[node].name.clone();
-    let mut scenarios: Vec<Scenario> = up.iter().map(|&node| Scenario::NodeFailure { node: name(node) }).collect();
+    let remote = cluster.node_order.iter().filter(|&&node| cluster.is_remote(node) && cluster[node].is_online_clean());
+    let mut scenarios: Vec<Scenario> = up.iter().chain(remote).map(|&node| Scenario::NodeFailure { node: name(node) }).collect();
     let in_use = up.iter().filter(|&&node| !cluster[node].standby);
     scenarios.extend(in_use.map(|&node| Scenario::Standby { node: name(node) }));
     let words = |leaf: ResourceId, node| (cluster[leaf].id.clone(), service_of(cluster, leaf).to_owned(), name(node));
-    scenarios.extend(managed_places(cluster).map(|(leaf, node)| {
+    // A fence device is no process. Without a monitor, there is nothing about it that could fail here.
+    let can_fail = |&(leaf, _): &(ResourceId, NodeId)| !cluster[leaf].fencing_device || is_noticed(cluster, leaf);
+    scenarios.extend(managed_places(cluster).filter(can_fail).map(|(leaf, node)| {
         let (resource, service, node) = words(leaf, node);
         Scenario::ResourceFailure { resource, service, node }
     }));
@@ -89,7 +87,7 @@ pub(super) fn all(cluster: &Cluster, depth: usize) -> Vec<Scenario> {
 }
 
 /// The managed primitives that run, each with the nodes where it does.
-fn managed_places(cluster: &Cluster) -> impl Iterator<Item = (ResourceId, NodeId)> {
+pub(super) fn managed_places(cluster: &Cluster) -> impl Iterator<Item = (ResourceId, NodeId)> {
     let managed = leaves(cluster).filter(|&leaf| cluster[leaf].managed);
     let places = managed.flat_map(|leaf| cluster[leaf].active_on.iter().map(move |&node| (leaf, node)));
     places.filter(|&(_, node)| cluster[node].is_online_clean())
@@ -117,45 +115,12 @@ impl Scenario {
         }
     }
 
-    /// Changes a CIB as if the scenario had happened. `cluster` is the model of the same CIB.
-    pub(super) fn apply(&self, cib: &mut Cib, cluster: &Cluster, now: i64) -> Result<(), SimulateError> {
-        let injections = match self {
-            Scenario::NodeFailure { node } => Injections { node_fail: vec![node.clone()], ..Injections::default() },
-            Scenario::PairFailure { nodes } => Injections { node_fail: nodes.to_vec(), ..Injections::default() },
-            Scenario::QuorumLoss => Injections { quorum: Some("false".to_owned()), ..Injections::default() },
-            Scenario::Standby { node } => return set_standby(cib, node).map_err(SimulateError::from),
-            Scenario::ResourceFailure { resource, node, .. } => {
-                let found = leaves(cluster).find(|&leaf| cluster[leaf].id == *resource);
-                let operations = found.map(|leaf| failed_monitor(cluster, leaf, node)).into_iter().collect();
-                Injections { operations, ..Injections::default() }
-            }
-            Scenario::StopFailure { resource, node, .. } => {
-                let found = leaves(cluster).find(|&leaf| cluster[leaf].id == *resource);
-                let operations =
-                    found.map(|leaf| format!("{}_stop_0@{node}=1", history_name(cluster, leaf))).into_iter().collect();
-                Injections { operations, ..Injections::default() }
-            }
-            Scenario::StartFailure { service } => {
-                let is_meant = |&(leaf, _): &(ResourceId, NodeId)| service_of(cluster, leaf) == service;
-                let places: Vec<_> = agent_places(cluster).filter(is_meant).collect();
-                let failed = |&(leaf, node): &(ResourceId, NodeId)| {
-                    format!("{}_start_0@{}=1", history_name(cluster, leaf), cluster[node].name)
-                };
-                let injections = Injections { operations: places.iter().map(failed).collect(), ..Injections::default() };
-                inject(cib, cluster, &injections, now)?;
-                return forbid_starts(cib, cluster, places.iter().map(|&(leaf, _)| leaf)).map_err(SimulateError::from);
-            }
-        };
-        inject(cib, cluster, &injections, now).map(drop)
-    }
-
-    /// The operations that fail from now on, as the execution of transitions expects them. The cluster may clear the recorded failures of
-    /// a service that can't start, and try again.
-    pub(super) fn failing_operations(&self, cluster: &Cluster) -> Vec<String> {
-        let Scenario::StartFailure { service } = self else { return Vec::new() };
-        let leaves = agent_places(cluster).map(|(leaf, _)| leaf).filter(|&leaf| service_of(cluster, leaf) == service);
-        let names = start_names(cluster, leaves);
-        online_nodes(cluster).flat_map(|node| names.iter().map(move |name| format!("{name}_start_0@{node}=1"))).collect()
+    /// The service that is out of order on a node until the cluster recovers it.
+    pub(super) fn failed_place(&self) -> Option<(&str, &str)> {
+        match self {
+            Self::ResourceFailure { service, node, .. } | Self::StopFailure { service, node, .. } => Some((service, node)),
+            _ => None,
+        }
     }
 
     /// Whether it affects one node or resource only, so that the services should survive it. They needn't survive agents that fail
@@ -176,62 +141,4 @@ impl Scenario {
             Scenario::QuorumLoss => true,
         }
     }
-}
-
-fn set_standby(cib: &mut Cib, node: &str) -> Result<(), StateError> {
-    let mut section = StatusSection::new(cib, false);
-    let state = section.node_state(node, None)?;
-    section.set_transient_attribute(state, "standby", "on");
-    section.finish();
-    Ok(())
-}
-
-/// Records on all nodes that starts of these resources failed, so often that the cluster doesn't try again.
-fn forbid_starts(cib: &mut Cib, cluster: &Cluster, leaves: impl Iterator<Item = ResourceId>) -> Result<(), StateError> {
-    let names = start_names(cluster, leaves);
-    let mut section = StatusSection::new(cib, false);
-    for node in online_nodes(cluster) {
-        let state = section.node_state(node, None)?;
-        for name in &names {
-            section.set_transient_attribute(state, &format!("fail-count-{name}#start_0"), "INFINITY");
-        }
-    }
-    section.finish();
-    Ok(())
-}
-
-/// The names that starts of these resources are recorded with. The instances of an anonymous clone share one.
-fn start_names(cluster: &Cluster, leaves: impl Iterator<Item = ResourceId>) -> BTreeSet<&str> {
-    let name = |leaf: ResourceId| {
-        let name = history_name(cluster, leaf);
-        if cluster[leaf].unique { name } else { base_name(name) }
-    };
-    leaves.map(name).collect()
-}
-
-fn online_nodes(cluster: &Cluster) -> impl Iterator<Item = &str> {
-    cluster.node_order.iter().map(|&node| &cluster[node]).filter(|node| node.is_online_clean()).map(|node| node.name.as_str())
-}
-
-/// The name of a resource in the histories.
-fn history_name(cluster: &Cluster, resource: ResourceId) -> &str {
-    cluster[resource].history_name.as_ref().unwrap_or(&cluster[resource].id)
-}
-
-/// The recurring monitors of a primitive.
-pub(super) fn monitors(cluster: &Cluster, resource: ResourceId) -> impl Iterator<Item = &Op> {
-    cluster[resource].ops.iter().filter(|op| op.task == Task::Monitor && op.interval_ms > 0)
-}
-
-/// The specification of a failed monitor of a resource, for an injection.
-fn failed_monitor(cluster: &Cluster, resource: ResourceId, node: &str) -> String {
-    const DEFAULT_INTERVAL: u32 = 10_000;
-    let role = cluster[resource].role;
-    let misfit = |op: &&Op| {
-        let wanted = op.role.as_deref().and_then(Role::parse);
-        // An instance that isn't promoted can have the role Started.
-        (!op.enabled, (wanted == Some(Role::Promoted)) != (role == Role::Promoted), wanted == Some(Role::Stopped))
-    };
-    let interval = monitors(cluster, resource).min_by_key(misfit).map_or(DEFAULT_INTERVAL, |op| op.interval_ms);
-    format!("{}_monitor_{interval}@{node}=1", history_name(cluster, resource))
 }

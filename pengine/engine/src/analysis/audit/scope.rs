@@ -15,6 +15,8 @@ pub(super) trait Scope {
     fn configuration(&self) -> &Configuration;
     fn read<'c>(&'c self, cib: &'c Cib, settings: &'c Settings) -> Snapshot<'c>;
     fn check(&self, schedule: &mut Schedule<'_>) -> Result<(), Self::Exceeded>;
+    /// Succeeds if it has all resources.
+    fn require_all(&self) -> Result<(), Self::Exceeded>;
 }
 
 impl Scope for Configuration {
@@ -29,6 +31,10 @@ impl Scope for Configuration {
     }
 
     fn check(&self, _: &mut Schedule<'_>) -> Result<(), Infallible> {
+        Ok(())
+    }
+
+    fn require_all(&self) -> Result<(), Infallible> {
         Ok(())
     }
 }
@@ -53,5 +59,9 @@ impl Scope for ExcerptScope<'_> {
 
     fn check(&self, schedule: &mut Schedule<'_>) -> Result<(), Missing> {
         self.baseline.check(&self.surroundings, schedule).map(drop)
+    }
+
+    fn require_all(&self) -> Result<(), Missing> {
+        Err(Missing::All)
     }
 }

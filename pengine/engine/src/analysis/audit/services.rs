@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cib::Cib;
-use crate::model::{Cluster, NodeId, ResourceId, Role, Settings};
+use crate::model::{CloneConfig, Cluster, NodeId, ResourceId, Role, Settings};
 use crate::schedule::Snapshot;
 
 /// The services of a cluster with the nodes that they are active on.
@@ -12,6 +12,9 @@ use crate::schedule::Snapshot;
 pub(super) struct Services {
     places: BTreeMap<String, Places>,
     fence_devices: BTreeSet<String>,
+    connections: BTreeSet<String>,
+    /// The services that should have a promoted instance.
+    promotable: BTreeSet<String>,
     /// How many cluster nodes can run services.
     usable_nodes: usize,
 }
@@ -27,8 +30,8 @@ impl Services {
 
     /// The services of a cluster, without resources that were removed from the configuration.
     pub fn in_cluster(cluster: &Cluster) -> Self {
-        let is_up = |node: NodeId| cluster[node].is_online_clean();
-        let is_usable = |&&node: &&NodeId| is_up(node) && !cluster[node].standby && !cluster[node].is_remote_kind();
+        let is_usable =
+            |&&node: &&NodeId| cluster[node].is_online_clean() && !cluster[node].standby && !cluster[node].is_remote_kind();
         let usable_nodes = cluster.node_order.iter().filter(is_usable).count();
         let mut services = Self { usable_nodes, ..Self::default() };
         for leaf in leaves(cluster).filter(|&leaf| !is_switched_off(cluster, leaf)) {
@@ -36,12 +39,19 @@ impl Services {
             if cluster[leaf].fencing_device {
                 services.fence_devices.insert(service.to_owned());
             }
+            if cluster[leaf].is_connection {
+                services.connections.insert(cluster[leaf].id.clone());
+            }
+            let stays_unpromoted = || cluster[leaf].meta("target-role").and_then(Role::parse) == Some(Role::Unpromoted);
+            if promotable_clone(cluster, leaf).is_some_and(|clone| clone.promoted_max > 0) && !stays_unpromoted() {
+                services.promotable.insert(service.to_owned());
+            }
             let places = services.places.entry(service.to_owned()).or_default();
             // What has failed and waits for an administrator serves nobody.
             if cluster[leaf].failed && cluster[leaf].blocked {
                 continue;
             }
-            for &node in cluster[leaf].active_on.iter().filter(|&&node| is_up(node)) {
+            for &node in cluster[leaf].active_on.iter().filter(|&&node| serves(cluster, leaf, node)) {
                 let role = places.entry(cluster[node].name.clone()).or_default();
                 *role = (*role).max(cluster[leaf].role);
             }
@@ -61,7 +71,16 @@ impl Services {
 
     /// Whether nobody needs a service. If only one node can run services, fencing it would bring none of them back.
     pub fn is_needless(&self, service: &str) -> bool {
-        self.usable_nodes < 2 && self.fence_devices.contains(service)
+        self.usable_nodes < 2 && self.is_fence_device(service)
+    }
+
+    /// Whether a service is the connection to the node of the same name.
+    pub fn is_connection(&self, service: &str) -> bool {
+        self.connections.contains(service)
+    }
+
+    pub fn is_fence_device(&self, service: &str) -> bool {
+        self.fence_devices.contains(service)
     }
 
     /// The nodes that a service is active on.
@@ -69,10 +88,30 @@ impl Services {
         self.places.get(service).into_iter().flat_map(|places| places.keys()).map(String::as_str).collect()
     }
 
-    /// Whether a service is promoted anywhere.
-    pub fn has_promoted(&self, service: &str) -> bool {
-        self.places.get(service).is_some_and(|places| places.values().any(|&role| role == Role::Promoted))
+    /// The nodes that a service is promoted on.
+    pub fn primaries(&self, service: &str) -> BTreeSet<&str> {
+        let promoted = self.places.get(service).into_iter().flatten().filter(|&(_, &role)| role == Role::Promoted);
+        promoted.map(|(node, _)| node.as_str()).collect()
     }
+
+    /// The services that run and should have a promoted instance, but have none.
+    pub fn unpromoted(&self) -> impl Iterator<Item = &String> {
+        self.promotable.iter().filter(|service| !self.nodes(service).is_empty() && self.primaries(service).is_empty())
+    }
+}
+
+/// Whether an active primitive does its work on a node. It goes on with that while an online node waits for its fencing.
+fn serves(cluster: &Cluster, leaf: ResourceId, node: NodeId) -> bool {
+    if !cluster[node].is_remote_kind() {
+        return cluster[node].online && !(cluster[node].unclean && cluster[leaf].failed);
+    }
+    let has_host = |launcher: ResourceId| cluster[launcher].active_on.iter().any(|&host| cluster[host].online);
+    cluster[node].is_online_clean() && cluster.launcher_of(node).is_none_or(has_host)
+}
+
+/// The promotable clone that a primitive is in.
+pub(super) fn promotable_clone(cluster: &Cluster, leaf: ResourceId) -> Option<&CloneConfig> {
+    cluster[cluster.top_of(leaf)].clone_config().filter(|_| cluster.is_promotable(leaf))
 }
 
 /// Whether somebody has stopped a primitive on purpose.

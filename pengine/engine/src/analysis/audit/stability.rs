@@ -4,17 +4,19 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 
-use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, PlannedTransition, SimulateError, execute};
+use crate::analysis::kept_primaries::KeptPrimaries;
+use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, PlannedTransition, SimulateError, execute_in_waves};
 use crate::cib::{Cib, ElementId, ElementRef, parse_integer};
-use crate::model::{Cluster, ResourceId, Settings, Task};
-use crate::schedule::Schedule;
+use crate::model::{Cluster, NodeId, ResourceId, Settings, Task};
+use crate::schedule::{Schedule, schedule};
 use crate::transition::{ActionWork, ExecutableAction};
 
+use super::environment::Environment;
 use super::scope::Scope;
 use super::services::{Services, leaves, service_of};
 
-/// The maximum number of transitions.
-const MAX_ROUNDS: usize = 12;
+/// The maximum number of transitions. A start that fails on one node after the other takes a few for each.
+const MAX_ROUNDS: usize = 32;
 
 /// How a series of transitions ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -46,14 +48,25 @@ pub(super) struct StableState {
     pub stopped: BTreeSet<(String, String)>,
     /// Services that were started, with their nodes.
     pub started: BTreeSet<(String, String)>,
-    /// Nodes whose connections were stopped.
-    pub disconnected: BTreeSet<String>,
+    /// Services that were demoted, with their nodes.
+    demoted: BTreeSet<(String, String)>,
+    /// Nodes whose connections were started.
+    pub connected: BTreeSet<String>,
+    /// Nodes that wait for a fencing that nobody can carry out.
+    pub unfenced: BTreeSet<String>,
 }
 
 impl StableState {
-    fn new() -> Self {
-        let (stopped, started, disconnected) = Default::default();
-        Self { end: End::Unsettled, rounds: 0, stopped, started, disconnected }
+    /// The state before any transition.
+    pub fn new(end: End) -> Self {
+        let (stopped, started, demoted, connected, unfenced) = Default::default();
+        Self { end, rounds: 0, stopped, started, demoted, connected, unfenced }
+    }
+
+    /// Whether the cluster has done what repairs a failed service on its node.
+    pub fn has_recovered(&self, service: &str, node: &str) -> bool {
+        let place = (service.to_owned(), node.to_owned());
+        self.started.contains(&place) || self.demoted.contains(&place) && !self.stopped.contains(&place)
     }
 
     /// Records which services were stopped and started.
@@ -62,13 +75,14 @@ impl StableState {
         for event in events {
             let Event::Resource { name, operation, node, .. } = event else { continue };
             let leaf = named.get(name.as_str()).copied();
-            if operation == "stop" && leaf.is_some_and(|leaf| cluster[leaf].is_connection) {
-                self.disconnected.insert(name.to_string());
+            if operation == "start" && leaf.is_some_and(|leaf| cluster[leaf].is_connection) {
+                self.connected.insert(name.to_string());
             }
             let service = leaf.map_or(name.as_str(), |leaf| service_of(cluster, leaf)).to_owned();
             match operation.as_str() {
                 "stop" => self.stopped.insert((service, node.into())),
                 "start" => self.started.insert((service, node.into())),
+                "demote" => self.demoted.insert((service, node.into())),
                 _ => continue,
             };
         }
@@ -76,7 +90,7 @@ impl StableState {
 
     /// The result if the scenario itself could not be applied.
     pub fn broken(error: &SimulateError) -> Self {
-        Self { end: End::Broken { problem: error.to_string() }, ..Self::new() }
+        Self::new(End::Broken { problem: error.to_string() })
     }
 }
 
@@ -92,12 +106,21 @@ impl Round {
     fn plan<S: Scope>(cib: &Cib, settings: &Settings, scope: &S) -> Result<Self, S::Exceeded> {
         let snapshot = scope.read(cib, settings);
         let services = Services::in_cluster(&snapshot.run.cluster);
-        let mut schedule = snapshot.schedule();
-        scope.check(&mut schedule)?;
-        let Schedule { run, selection, .. } = schedule;
+        let mut planned = snapshot.schedule();
+        scope.check(&mut planned)?;
+        let round = Self::of(planned, services);
+        // A controller of ours keeps some primaries that the scheduler would demote.
+        let demotes = |action: &ExecutableAction| action.task == Task::Demote && matches!(action.work, ActionWork::Agent(_));
+        let kept = round.transition.actions().iter().any(demotes).then(|| KeptPrimaries::of_own_cluster(cib, settings));
+        let Some(kept) = kept.flatten() else { return Ok(round) };
+        scope.require_all()?;
+        Ok(Self::of(schedule(&kept.cib, settings), round.services))
+    }
+
+    fn of(Schedule { run, selection, .. }: Schedule<'_>, services: Services) -> Self {
         let transition = PlannedTransition::of(&run, &selection);
         let actions = transition.actions().iter().filter_map(|action| progress_key(&run.cluster, action)).collect();
-        Ok(Self { cluster: run.cluster, services, transition, actions })
+        Self { cluster: run.cluster, services, transition, actions }
     }
 }
 
@@ -106,35 +129,50 @@ pub(super) fn run_until_stable<S: Scope>(
     cib: &mut Cib,
     settings: &Settings,
     scope: &S,
+    environment: &Environment,
     failures: &[String],
 ) -> Result<(StableState, Services), S::Exceeded> {
-    let mut stable = StableState::new();
+    let mut stable = StableState::new(End::Unsettled);
     let mut done: Vec<(Services, Vec<String>)> = Vec::new();
     let latest = scope.configuration().latest_result().max(latest_result(cib));
     let real_now = settings.now.max(latest.map_or(i64::MIN, |latest| latest.saturating_add(1)));
     for round in 0..=MAX_ROUNDS {
         stable.rounds = round;
+        environment.count_votes(cib);
         let Round { cluster, services, transition, actions } = Round::plan(cib, settings, scope)?;
+        let targets = transition.actions().iter().filter_map(ExecutableAction::fence_target);
+        let unfenceable: Vec<NodeId> = targets.filter(|&node| !environment.can_fence(&cluster, node)).collect();
+        stable.unfenced = unfenceable.iter().map(|&node| cluster[node].name.clone()).collect();
         if actions.is_empty() {
             stable.end = End::Settled;
             return Ok((stable, services));
         }
         let now = (services, actions);
         if let Some(first) = done.iter().position(|before| *before == now) {
+            // The last transition has only started monitors, and the rest waits for the fencing.
+            if !unfenceable.is_empty() && first + 1 == done.len() {
+                (stable.end, stable.rounds) = (End::Settled, first);
+                return Ok((stable, now.0));
+            }
             stable.end = End::Cycle { rounds: done.split_off(first).into_iter().map(|(_, actions)| actions).collect() };
             return Ok((stable, now.0));
         }
         done.push(now);
         let options = ExecutionOptions { failures, real_now, forgets: true, ..ExecutionOptions::default() };
-        match execute(cib, &cluster, transition, options) {
-            // A failed stop may block all that is planned. Then nothing more happens.
-            Ok(execution) if !execution.events.iter().any(is_done_by_nodes) => {
+        match execute_in_waves(cib, &cluster, transition, options, &unfenceable) {
+            // A failed stop or fencing may block all that is planned. Then nothing more happens.
+            Ok(events) if !events.iter().any(is_done_by_nodes) => {
                 stable.end = End::Settled;
                 return Ok((stable, done.pop().map(|(services, _)| services).unwrap_or_default()));
             }
-            Ok(execution) => {
+            Ok(events) => {
                 forget_restart_digests(cib);
-                stable.record(&cluster, execution.events);
+                let updates = environment.agents.updates(&cluster, &events);
+                if updates.are_shared() {
+                    scope.require_all()?;
+                }
+                updates.write(cib, &cluster);
+                stable.record(&cluster, events);
             }
             Err(error) => {
                 stable.end = End::Broken { problem: error.to_string() };
@@ -198,7 +236,7 @@ mod tests {
     fn stable_state(text: &str) -> StableState {
         let (mut cib, settings) = (Cib::parse(text).unwrap(), Settings { now: 1_700_000_000, ..Settings::default() });
         let configuration = Configuration::read(&cib, &settings);
-        run_until_stable(&mut cib, &settings, &configuration, &[]).unwrap().0
+        run_until_stable(&mut cib, &settings, &configuration, &Environment::default(), &[]).unwrap().0
     }
 
     #[test]

@@ -4,7 +4,7 @@ use smol_str::SmolStr;
 
 use crate::analysis::record::{Failure, Outcome, StatusSection, TransitionKey, remembers_failures};
 use crate::cib::Cib;
-use crate::model::{Cluster, SchedulerState, Task};
+use crate::model::{Cluster, NodeId, SchedulerState, Task};
 use crate::plan::selection::inputs::Selection;
 use crate::transition::{ActionWork, AgentCall, ExecutableAction, resource_element};
 
@@ -94,6 +94,54 @@ pub fn execute(
     executor.section.finish();
     let complete = executed == actions.len() || abort_priority > 0;
     Ok(Execution { events: executor.events, complete })
+}
+
+/// Carries a transition out as a cluster does if all actions take the same time: those that are ready run together, and a failure
+/// ends the transition only after them. So does the fencing of a member, because the members change. `crm_simulate` runs one action
+/// after the other instead.
+///
+/// The fencing of an `unfenceable` node never ends. What waits for it doesn't run; all else does.
+///
+/// # Errors
+///
+/// Those of [`execute`].
+pub fn execute_in_waves(
+    cib: &mut Cib,
+    cluster: &Cluster,
+    transition: PlannedTransition,
+    options: ExecutionOptions<'_>,
+    unfenceable: &[NodeId],
+) -> Result<Vec<Event>, SimulateError> {
+    let PlannedTransition { actions, mut worklist } = transition;
+    let section = StatusSection::new(cib, options.invents_nodes);
+    let mut executor = Executor { section, cluster, options, events: Vec::with_capacity(actions.len()) };
+    let (mut wave, mut is_aborted) = (Vec::new(), false);
+    loop {
+        while let Some(action) = worklist.next().and_then(|index| actions.get(index)) {
+            if matches!(action.work, ActionWork::Nothing) {
+                executor.carry_out(action)?;
+                worklist.confirm(action.action, |_| true);
+            } else if (!is_aborted || action.priority >= INFINITE_PRIORITY)
+                && action.fence_target().is_none_or(|node| !unfenceable.contains(&node))
+            {
+                wave.push(action);
+            }
+        }
+        if wave.is_empty() {
+            executor.section.finish();
+            return Ok(executor.events);
+        }
+        // Nothing is recorded for a node after its fencing.
+        wave.sort_by_key(|action| action.fence_target().is_some());
+        for action in wave.drain(..) {
+            let is_done = executor.carry_out(action)? == ActionResult::Done;
+            if is_done {
+                worklist.confirm(action.action, |_| true);
+            }
+            let is_member = |node: NodeId| cluster[node].online && !cluster[node].is_remote_kind();
+            is_aborted |= !is_done || action.fence_target().is_some_and(is_member);
+        }
+    }
 }
 
 /// The result of carrying out one action.

@@ -10,7 +10,7 @@ mod worklist;
 
 pub(crate) use event::*;
 pub use event::{Refusal, SimulateError, TicketChange};
-pub(crate) use execute::{Execution, ExecutionOptions, PlannedTransition, execute};
+pub(crate) use execute::{Execution, ExecutionOptions, PlannedTransition, execute, execute_in_waves};
 pub use inject::Injections;
 pub(crate) use inject::{ORIGIN, inject};
 pub use time::{EffectiveTime, TimeSource};

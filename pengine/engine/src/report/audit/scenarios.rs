@@ -1,39 +1,16 @@
-//! Shows an audit as text: a table of scenarios, then the details.
+//! Shows each scenario of an audit: a table, then the details.
 
-use std::fmt::{self, Display};
+use crate::analysis::audit::{AuditReport, Disturbance, End, Move, Scenario, ScenarioReport};
+use crate::report::Page;
+use crate::report::explain::{section, text_of};
 
-use crate::analysis::audit::{AuditReport, Caveat, Disturbance, End, Move, Scenario, ScenarioReport, SinglePoint};
-
-use super::Page;
-use super::explain::{section, text_of};
+use super::words::{counted, cycle_of, scenario_text, shortened};
 
 /// An audit with more scenarios or services is shortened.
 const LARGE: usize = 100;
-/// How many entries a shortened list has.
-const SHOWN: usize = 10;
-
-impl Display for Caveat {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (assumption, names, what) = match self {
-            Self::Unfenceable(nodes) => ("fencing succeeds, but no device can fence", nodes, "nodes"),
-            Self::Unmonitored(services) => ("the cluster notices each failure, but no monitor checks", services, "services"),
-        };
-        write!(f, "the audit assumes that {assumption} {}", shortened(names.clone(), what).join(", "))
-    }
-}
-
-/// Keeps the first entries of a long list, and counts the others.
-fn shortened(mut list: Vec<String>, what: &str) -> Vec<String> {
-    let others = list.len().saturating_sub(SHOWN);
-    if others > 1 {
-        list.truncate(SHOWN);
-        list.push(format!("and {others} other {what}"));
-    }
-    list
-}
 
 impl AuditReport {
-    /// The audit as readable text. That of a large cluster leaves out scenarios that change nothing, and shortens long lists.
+    /// The scenarios as readable text. [`Verdict`](crate::analysis::audit::Verdict) also has the causes and the assumptions.
     #[must_use]
     pub fn to_text(&self) -> String {
         let mut page = Page::new(false);
@@ -43,13 +20,28 @@ impl AuditReport {
             section(&mut page, "What is done", &cycle_of(&self.start), |page, round| page.item(round));
         }
         section(&mut page, "Not running even if nothing happens", &self.stopped, |page, service| page.item(service));
-        self.write_table(&mut page);
-        self.write_details(&mut page);
+        let lines = |at: &ScenarioReport| format!("{}: {}", scenario_text(&at.scenario), cycle_of(&at.end).join(", "));
+        let restless = self.scenarios.iter().filter(|at| at.end != End::Settled).map(lines);
+        section(&mut page, "Never at rest", &self.shortened(restless.collect(), "scenarios"), |page, line| page.item(line));
+        let points = self
+            .single_points
+            .iter()
+            .map(|at| format!("{}: {}", scenario_text(&at.scenario), self.shortened(at.lost.clone(), "services").join(", ")));
+        section(&mut page, "Single points of failure", &self.shortened(points.collect(), "scenarios"), |page, line| {
+            page.item(line)
+        });
+        self.write_scenarios(&mut page);
+        text_of(page)
+    }
+
+    /// For a large cluster, this leaves out scenarios that change nothing, and shortens long lists.
+    pub(super) fn write_scenarios(&self, page: &mut Page) {
+        self.write_table(page);
+        self.write_details(page);
         if self.is_large() {
             page.blank();
             page.line("Long lists are shortened. --output-as=json has all of them.");
         }
-        text_of(page)
     }
 
     fn is_large(&self) -> bool {
@@ -62,6 +54,9 @@ impl AuditReport {
     }
 
     fn headline(&self) -> String {
+        if self.services.is_empty() {
+            return "No service runs, so no failure was tried on one.".to_owned();
+        }
         let sound = self.scenarios.iter().filter(|at| at.is_sound()).count();
         let (services, all) = (counted(self.services.len(), "service"), counted(self.scenarios.len(), "scenario"));
         format!("{services}, {all}: {sound} as they should be, {} not.", self.scenarios.len() - sound)
@@ -100,23 +95,15 @@ impl AuditReport {
         section(page, "No longer promoted anywhere", &lines(&|at| at.demoted.clone()), write);
         section(page, "On fewer nodes", &lines(&reductions), write);
         section(page, "Moves", &lines(&|at| at.moved.iter().map(move_text).collect()), write);
-        section(page, "Disturbed though nothing happened where they are", &lines(&disturbances), write);
+        section(page, "Disturbed though nothing happened to them", &lines(&disturbances), write);
         let is_moved = |at: &Disturbance| matches!(at, Disturbance::Moved(_));
         if self.scenarios.iter().any(|at| at.disturbed.iter().any(is_moved)) {
             page.blank();
             page.line("A higher resource-stickiness may prevent moves of services that nothing happened to.");
         }
-        section(page, "Never at rest", &lines(&|at| cycle_of(&at.end)), write);
-        let lost = |at: &SinglePoint| self.shortened(at.lost.clone(), "services").join(", ");
-        let points = self.single_points.iter().map(|at| format!("{}: {}", scenario_text(&at.scenario), lost(at)));
-        section(page, "Single points of failure", &self.shortened(points.collect(), "scenarios"), write);
         let single_node = self.single_node_services.iter().map(|at| format!("{}: {}", at.service, at.node));
         section(page, "Services that only one node can run", &self.shortened(single_node.collect(), "services"), write);
     }
-}
-
-fn counted(count: usize, what: impl Display) -> String {
-    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
 }
 
 /// Whether a scenario concerns no other service than the one that fails.
@@ -125,22 +112,8 @@ fn is_quiet(at: &ScenarioReport) -> bool {
     at.end == End::Settled && changed == 0 && lost_services(at).is_empty()
 }
 
-/// Describes a scenario.
-#[must_use]
-pub fn scenario_text(scenario: &Scenario) -> String {
-    match scenario {
-        Scenario::NodeFailure { node } => format!("{node} fails"),
-        Scenario::Standby { node } => format!("{node} goes into standby"),
-        Scenario::ResourceFailure { resource, node, .. } => format!("{resource} fails on {node}"),
-        Scenario::StopFailure { resource, node, .. } => format!("the stop of {resource} fails on {node}"),
-        Scenario::StartFailure { service } => format!("the start of {service} fails everywhere"),
-        Scenario::QuorumLoss => "quorum is lost".to_owned(),
-        Scenario::PairFailure { nodes: [one, other] } => format!("{one} and {other} fail"),
-    }
-}
-
 /// The services that are lost, without one that is itself the cause.
-fn lost_services(at: &ScenarioReport) -> Vec<String> {
+pub(super) fn lost_services(at: &ScenarioReport) -> Vec<String> {
     let is_cause = |lost: &String| matches!(&at.scenario, Scenario::StartFailure { service } if service == lost);
     at.lost.iter().filter(|lost| !is_cause(lost)).cloned().collect()
 }
@@ -160,14 +133,4 @@ fn disturbances(at: &ScenarioReport) -> Vec<String> {
         Disturbance::Restarted { service, node } => format!("{service} (restarted on {node})"),
     };
     at.disturbed.iter().map(text).collect()
-}
-
-/// Describes why the cluster doesn't become stable, with one text for each transition of a cycle.
-fn cycle_of(end: &End) -> Vec<String> {
-    match end {
-        End::Settled => Vec::new(),
-        End::Cycle { rounds } => rounds.iter().map(|actions| format!("again and again {}", actions.join(" and "))).collect(),
-        End::Unsettled => vec!["always something else to do".to_owned()],
-        End::Broken { problem } => vec![problem.clone()],
-    }
 }

@@ -1,0 +1,74 @@
+//! The node attributes that well-known agents set while all is well.
+
+use crate::cib::{NameValues, parse_integer};
+
+/// A node attribute that follows a resource.
+#[derive(Debug, Clone)]
+pub(super) struct AgentAttribute {
+    pub name: String,
+    /// Its value after a start or a demotion.
+    pub started: String,
+    /// The agent finds this value out. So a value that a node has had is a better guess.
+    pub is_measured: bool,
+    /// Its value after a promotion, if that changes it.
+    pub promoted: Option<&'static str>,
+    pub stopped: AfterStop,
+}
+
+/// What a stop does to an attribute.
+#[derive(Debug, Clone)]
+pub(super) enum AfterStop {
+    Stays,
+    Removed,
+    Becomes(String),
+}
+
+impl AgentAttribute {
+    fn measured(name: impl Into<String>, started: impl ToString, stopped: AfterStop) -> Self {
+        Self { name: name.into(), started: started.to_string(), is_measured: true, promoted: None, stopped }
+    }
+
+    fn by_role(name: String, started: &str, promoted: &'static str, stopped: AfterStop) -> Self {
+        Self { promoted: Some(promoted), ..Self::measured(name, started, stopped) }
+    }
+
+    /// The score that any agent of a promotable clone sets. It is the same on all nodes, so the constraints decide.
+    pub fn promotion_score(resource: &str) -> Self {
+        Self::measured(format!("master-{resource}"), 1000, AfterStop::Stays)
+    }
+
+    /// What an OCF agent sets for a resource with these parameters, apart from a promotion score.
+    pub fn of_agent(agent: &str, resource: &str, parameters: &NameValues) -> Vec<Self> {
+        let given = |name: &str| parameters.get(name).filter(|value| !value.is_empty());
+        let or = |name: &str, default: &str| given(name).unwrap_or(default).to_owned();
+        let becomes = |value: &str| AfterStop::Becomes(value.to_owned());
+        let multiplier = given("multiplier").and_then(parse_integer).unwrap_or(1);
+        match agent {
+            "ping" | "pingd" => {
+                let hosts = or("host_list", "").split_whitespace().map(|_| multiplier).reduce(i64::saturating_add);
+                vec![Self::measured(or("name", "pingd"), hosts.unwrap_or(multiplier), AfterStop::Removed)]
+            }
+            "ethmonitor" => {
+                let name = or("name", &format!("ethmonitor-{}", or("interface", "")));
+                vec![Self::measured(name, multiplier, AfterStop::Removed)]
+            }
+            "attribute" => {
+                let (name, stopped) = (or("name", &format!("opa-{resource}")), becomes(&or("inactive_value", "0")));
+                vec![Self { is_measured: false, ..Self::measured(name, or("active_value", "1"), stopped) }]
+            }
+            "mysql" | "mariadb" => vec![Self::by_role(or("reader_attribute", "readable"), "1", "1", becomes("0"))],
+            "pgsql" => vec![Self::by_role(format!("{resource}-status"), "HS:sync", "PRI", becomes("STOP"))],
+            "SAPHana" | "SAPHanaController" => {
+                let name = |what: &str| format!("hana_{}_{what}", or("SID", "").to_ascii_lowercase());
+                let state = Self::by_role(name("clone_state"), "DEMOTED", "PROMOTED", becomes("UNDEFINED"));
+                let (secondary, primary) = ("4:S:master1:master:worker:master", "4:P:master1:master:worker:master");
+                vec![
+                    Self { is_measured: false, ..state },
+                    Self::by_role(name("sync_state"), "SOK", "PRIM", AfterStop::Stays),
+                    Self::by_role(name("roles"), secondary, primary, AfterStop::Stays),
+                ]
+            }
+            _ => Vec::new(),
+        }
+    }
+}

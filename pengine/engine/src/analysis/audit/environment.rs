@@ -1,0 +1,83 @@
+//! What the scheduler doesn't decide: whether fencing succeeds, whether the nodes have quorum, and what agents set.
+
+use super::agents::Agents;
+use super::premises::{Assumption, Premises, has_live_state};
+use crate::analysis::fencing::FenceSetup;
+use crate::analysis::record::StatusSection;
+use crate::cib::{Cib, NoQuorumPolicy, is_true, parse_integer};
+use crate::model::{Cluster, NodeId, Settings};
+use crate::schedule::Snapshot;
+
+/// What surrounds the scheduler in all scenarios.
+#[derive(Debug, Default)]
+pub(super) struct Environment {
+    /// Nothing if fencing always succeeds.
+    pub fencing: Option<FenceSetup>,
+    /// How many members have quorum.
+    pub quorum: usize,
+    pub agents: Agents,
+}
+
+impl Environment {
+    /// Also returns what it has assumed.
+    pub fn of(cib: &Cib, settings: &Settings, premises: &Premises) -> (Self, Vec<Assumption>) {
+        let mut run = Snapshot::read(cib, settings).run;
+        let (agents, of_agents) = Agents::of(&mut run, premises);
+        let cluster = &run.cluster;
+        let fencing = (!premises.fencing_works).then(|| FenceSetup::read(cib, settings));
+        let members: Vec<&str> = cluster_nodes(cluster).map(|node| cluster[node].name.as_str()).collect();
+        let (nodes, present) = (members.len(), count_members(cib));
+        let usual = if nodes == 2 { 1 } else { nodes / 2 + 1 };
+        // Fewer nodes may have quorum now, by a quorum device. Nothing says that even fewer would.
+        let quorum = premises.quorum.unwrap_or(if cluster.has_quorum { usual.min(present) } else { usual });
+
+        let is_all_new = nodes > 0 && present == nodes && !has_live_state(cib);
+        let mut assumptions: Vec<Assumption> =
+            is_all_new.then_some(Assumption::NoLiveState).into_iter().chain(of_agents).collect();
+        assumptions.extend((premises.fencing_works && cluster.options.fencing_enabled).then_some(Assumption::FencingWorks));
+        if nodes > 1 && cluster.options.no_quorum_policy != NoQuorumPolicy::Ignore {
+            let needs_watchdog = |setup: &FenceSetup| members.iter().any(|node| setup.has_only_watchdog(node));
+            let needs_device =
+                nodes == 2 && quorum == 1 && cluster.options.fencing_enabled && fencing.as_ref().is_some_and(needs_watchdog);
+            assumptions.push(if needs_device { Assumption::QuorumDevice } else { Assumption::Quorum { needed: quorum, nodes } });
+        }
+        (Self { fencing, quorum, agents }, assumptions)
+    }
+
+    /// Takes the quorum away if too few members are left.
+    pub fn count_votes(&self, cib: &mut Cib) {
+        if count_members(cib) < self.quorum && cib.root().attr("have-quorum").is_some_and(is_true) {
+            let mut section = StatusSection::new(cib, false);
+            section.set_quorum("false");
+            section.finish();
+        }
+    }
+
+    /// Whether the nodes that are there can fence a target.
+    pub fn can_fence(&self, cluster: &Cluster, target: NodeId) -> bool {
+        let Some(setup) = &self.fencing else { return true };
+        // A node without quorum that is to be fenced resets itself.
+        cluster[target].online && !cluster.has_quorum || setup.can_be_fenced_by(&cluster[target].name, &callers(cluster, target))
+    }
+}
+
+/// The nodes that would call the devices for a target. It calls them itself only if it is alone (STON-21).
+pub(super) fn callers(cluster: &Cluster, target: NodeId) -> Vec<&str> {
+    let mut online: Vec<NodeId> = cluster_nodes(cluster).filter(|&node| cluster[node].online).collect();
+    if online.len() > 1 {
+        online.retain(|&node| node != target);
+    }
+    online.into_iter().map(|node| cluster[node].name.as_str()).collect()
+}
+
+/// The nodes that run the whole cluster software.
+pub(super) fn cluster_nodes(cluster: &Cluster) -> impl Iterator<Item = NodeId> {
+    cluster.node_order.iter().copied().filter(|&node| !cluster[node].is_remote_kind())
+}
+
+/// How many nodes vote. A node needs no running daemon for that.
+pub(super) fn count_members(cib: &Cib) -> usize {
+    let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+    let since = states.filter(|state| !state.attr("remote_node").is_some_and(is_true)).filter_map(|state| state.attr("in_ccm"));
+    since.filter(|since| is_true(since) || parse_integer(since).is_some_and(|time| time > 0)).count()
+}

@@ -1,0 +1,188 @@
+//! Makes a scenario happen in a CIB.
+
+use std::collections::BTreeSet;
+
+use rustc_hash::FxHashMap;
+
+use super::environment::cluster_nodes;
+use super::monitors::monitor;
+use super::scenario::{Scenario, agent_places, managed_places};
+use super::services::{leaves, service_of};
+use crate::actions::digest::{digest_of, parameter_set};
+use crate::analysis::record::{StateError, StatusSection, last_failure_entry};
+use crate::analysis::simulate::{Injections, SimulateError, inject};
+use crate::cib::Cib;
+use crate::model::{ActionKey, Cluster, NodeId, ResourceId, SchedulerState, Task};
+use crate::read::history::matching::base_name;
+
+/// A cluster with more nodes is large. One failed start after the other would take a plan for each node and each service.
+const MOST_NODES: usize = 8;
+/// So is one with more running primitives.
+const MOST_PRIMITIVES: usize = 200;
+
+/// What it takes to record failures as the cluster would.
+#[derive(Debug)]
+pub(super) struct Faults {
+    /// The digests of a start and of a monitor, by primitive and node. The scheduler forgets a failure that has none (ACT-41).
+    digests: FxHashMap<(String, String), [String; 2]>,
+    /// Failed starts and stops take shortcuts. These lose the same services, but the others may end on other nodes.
+    pub is_large: bool,
+}
+
+/// How a running primitive fails.
+#[derive(Debug, Clone, Copy)]
+enum Fault {
+    /// Its monitor sees a failure.
+    Monitor,
+    /// Somebody reports a failure, so the cluster recovers it whatever monitors it has.
+    Reported,
+    /// It has stopped, and its next start has failed.
+    Start,
+    /// Its stop has failed.
+    Stop,
+}
+
+impl Faults {
+    pub fn of(run: &mut SchedulerState<'_>) -> Self {
+        let places: Vec<_> = managed_places(&run.cluster).collect();
+        let is_large = places.len() > MOST_PRIMITIVES || cluster_nodes(&run.cluster).count() > MOST_NODES;
+        let digests = |(leaf, node): (ResourceId, NodeId)| {
+            let keys = [ActionKey::once(Task::Start), ActionKey::recurring(Task::Monitor, monitor_interval(&run.cluster, leaf))];
+            let digests = keys.map(|key| digest_of(&parameter_set(run, leaf, node, key).parameters));
+            ((run[leaf].id.clone(), run[node].name.clone()), digests)
+        };
+        Self { digests: places.into_iter().map(digests).collect(), is_large }
+    }
+
+    /// Changes a CIB as if a scenario had begun. `cluster` is the model of the same CIB. Returns the operations that fail from now on, as the
+    /// execution of transitions expects them.
+    pub fn apply(&self, scenario: &Scenario, cib: &mut Cib, cluster: &Cluster, now: i64) -> Result<Vec<String>, SimulateError> {
+        let mut fail = |leaf: ResourceId, node: &str, fault: Fault| self.record(cib, cluster, (leaf, node), fault, now);
+        let find = |id: &str| leaves(cluster).find(|&leaf| cluster[leaf].id == id);
+        let injections = match scenario {
+            Scenario::NodeFailure { node } => match cluster.node_named(node).and_then(|node| cluster[node].connection) {
+                Some(connection) => {
+                    cluster[connection]
+                        .active_on
+                        .iter()
+                        .try_for_each(|&host| fail(connection, &cluster[host].name, Fault::Monitor))?;
+                    forbid_starts(cib, cluster, &[connection])?;
+                    return Ok(failing_starts(cluster, &[connection]));
+                }
+                None => Injections { node_fail: vec![node.clone()], ..Injections::default() },
+            },
+            Scenario::PairFailure { nodes } => Injections { node_fail: nodes.to_vec(), ..Injections::default() },
+            Scenario::QuorumLoss => Injections { quorum: Some("false".to_owned()), ..Injections::default() },
+            Scenario::Standby { node } => return set_standby(cib, node).map(|()| Vec::new()).map_err(SimulateError::from),
+            Scenario::ResourceFailure { resource, node, .. } => {
+                return find(resource).map_or(Ok(()), |leaf| fail(leaf, node, Fault::Monitor)).map(|()| Vec::new());
+            }
+            Scenario::StopFailure { resource, node, .. } => {
+                let Some(leaf) = find(resource) else { return Ok(Vec::new()) };
+                // No agent stops a connection. The cluster tries that again, and then it works.
+                if cluster[leaf].is_connection {
+                    return fail(leaf, node, Fault::Stop).map(|()| Vec::new());
+                }
+                fail(leaf, node, Fault::Reported)?;
+                return Ok(vec![format!("{}_stop_0@{node}=1", history_name(cluster, leaf))]);
+            }
+            Scenario::StartFailure { service } => {
+                let places: Vec<_> = agent_places(cluster).filter(|&(leaf, _)| service_of(cluster, leaf) == service).collect();
+                // Unless a failed start is fatal, the cluster may try a million times on each node.
+                let takes_shortcut = self.is_large || !cluster.options.start_failure_is_fatal;
+                let fault = if takes_shortcut { Fault::Start } else { Fault::Reported };
+                places.iter().try_for_each(|&(leaf, node)| fail(leaf, &cluster[node].name, fault))?;
+                let all: Vec<ResourceId> = places.iter().map(|&(leaf, _)| leaf).collect();
+                if takes_shortcut {
+                    forbid_starts(cib, cluster, &all)?;
+                }
+                return Ok(failing_starts(cluster, &all));
+            }
+        };
+        inject(cib, cluster, &injections, now).map(|_| Vec::new())
+    }
+
+    fn record(
+        &self,
+        cib: &mut Cib,
+        cluster: &Cluster,
+        place: (ResourceId, &str),
+        fault: Fault,
+        now: i64,
+    ) -> Result<(), SimulateError> {
+        let (leaf, node) = place;
+        let digests = self.digests.get(&(cluster[leaf].id.clone(), node.to_owned()));
+        let (operation, interval, digest) = match fault {
+            Fault::Start => ("start", 0, digests.map(|[start, _]| start)),
+            Fault::Monitor => ("monitor", monitor_interval(cluster, leaf), digests.map(|[_, monitor]| monitor)),
+            Fault::Stop => ("stop", 0, None),
+            Fault::Reported => ("asyncmon", 0, None),
+        };
+        let name = history_name(cluster, leaf);
+        let operations = vec![format!("{name}_{operation}_{interval}@{node}=1")];
+        inject(cib, cluster, &Injections { operations, ..Injections::default() }, now)?;
+        let mut section = StatusSection::new(cib, false);
+        let state = section.node_state(node, None)?;
+        let Some(history) = section.find_history(state, name, None) else { return Ok(()) };
+        if let Some(digest) = digest {
+            section.write_entry(history, &last_failure_entry(name), std::iter::once(("op-digest", digest.as_str())));
+        }
+        // The recovery ends the monitor. Its last result would make a demoted instance look promoted after a failed stop.
+        if matches!(fault, Fault::Reported) {
+            section.remove_entry(history, &format!("{name}_monitor_{}", monitor_interval(cluster, leaf)));
+        }
+        Ok(())
+    }
+}
+
+fn set_standby(cib: &mut Cib, node: &str) -> Result<(), StateError> {
+    let mut section = StatusSection::new(cib, false);
+    let state = section.node_state(node, None)?;
+    section.set_transient_attribute(state, "standby", "on");
+    section.finish();
+    Ok(())
+}
+
+/// Records on all nodes that starts of these resources failed, so often that the cluster doesn't try again.
+fn forbid_starts(cib: &mut Cib, cluster: &Cluster, leaves: &[ResourceId]) -> Result<(), StateError> {
+    let names = start_names(cluster, leaves);
+    let mut section = StatusSection::new(cib, false);
+    for node in online_nodes(cluster) {
+        let state = section.node_state(node, None)?;
+        for name in &names {
+            section.set_transient_attribute(state, &format!("fail-count-{name}#start_0"), "INFINITY");
+        }
+    }
+    section.finish();
+    Ok(())
+}
+
+/// The starts of these resources on all nodes.
+fn failing_starts(cluster: &Cluster, leaves: &[ResourceId]) -> Vec<String> {
+    let names = start_names(cluster, leaves);
+    online_nodes(cluster).flat_map(|node| names.iter().map(move |name| format!("{name}_start_0@{node}=1"))).collect()
+}
+
+/// The names that starts of these resources are recorded with. The instances of an anonymous clone share one.
+fn start_names<'c>(cluster: &'c Cluster, leaves: &[ResourceId]) -> BTreeSet<&'c str> {
+    let name = |&leaf: &ResourceId| {
+        let name = history_name(cluster, leaf);
+        if cluster[leaf].unique { name } else { base_name(name) }
+    };
+    leaves.iter().map(name).collect()
+}
+
+fn online_nodes(cluster: &Cluster) -> impl Iterator<Item = &str> {
+    cluster.node_order.iter().map(|&node| &cluster[node]).filter(|node| node.is_online_clean()).map(|node| node.name.as_str())
+}
+
+/// The name of a resource in the histories.
+fn history_name(cluster: &Cluster, resource: ResourceId) -> &str {
+    cluster[resource].history_name.as_ref().unwrap_or(&cluster[resource].id)
+}
+
+/// The interval of the monitor that sees a failure. A connection may have none.
+fn monitor_interval(cluster: &Cluster, leaf: ResourceId) -> u32 {
+    const DEFAULT_MS: u32 = 10_000;
+    monitor(cluster, leaf).map_or(DEFAULT_MS, |op| op.interval_ms)
+}

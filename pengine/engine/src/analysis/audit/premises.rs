@@ -1,0 +1,147 @@
+//! What an audit takes for granted where the CIB says nothing.
+
+use std::collections::BTreeSet;
+
+use crate::analysis::record::StatusSection;
+use crate::analysis::simulate::{Injections, SimulateError, TicketChange, inject};
+use crate::cib::{Cib, ElementRef};
+use crate::model::Settings;
+use crate::schedule::Snapshot;
+
+/// What the caller knows about a cluster beyond its CIB.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Premises {
+    nodes: Vec<String>,
+    attributes: Vec<GivenAttribute>,
+    pub(super) fencing_works: bool,
+    pub(super) quorum: Option<usize>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct GivenAttribute {
+    /// Nothing means all nodes.
+    node: Option<String>,
+    name: String,
+    value: String,
+}
+
+/// Something that the audit has assumed. Its results are only as true as this.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Assumption {
+    /// The CIB has no live state, and all nodes are online.
+    NoLiveState,
+    /// The agents of these services offer each node where they run for a promotion.
+    PromotionScores(Vec<String>),
+    /// Agents set these node attributes where they run. Each has its name and its value.
+    AgentAttributes(Vec<(String, String)>),
+    /// Constraints read these node attributes, and nobody sets them.
+    UnsetAttributes(Vec<String>),
+    /// This site has these tickets.
+    Tickets(Vec<String>),
+    /// Each node can be fenced, whatever devices there are.
+    FencingWorks,
+    /// So many of the nodes have quorum.
+    Quorum {
+        /// How many have to be members.
+        needed: usize,
+        /// How many there are.
+        nodes: usize,
+    },
+    /// A quorum device decides between two nodes that only their watchdogs can fence (STON-12).
+    QuorumDevice,
+}
+
+impl Premises {
+    /// This node is online. It is added if the configuration doesn't have it.
+    #[must_use]
+    pub fn node(mut self, name: &str) -> Self {
+        self.nodes.push(name.to_owned());
+        self
+    }
+
+    /// A node has this attribute, whatever agents do. Without a node, all nodes have it. The last value counts.
+    #[must_use]
+    pub fn attribute(mut self, node: Option<&str>, name: &str, value: &str) -> Self {
+        self.attributes.push(GivenAttribute { node: node.map(str::to_owned), name: name.to_owned(), value: value.to_owned() });
+        self
+    }
+
+    /// Each node can be fenced, even without a device.
+    #[must_use]
+    pub fn working_fencing(self) -> Self {
+        Self { fencing_works: true, ..self }
+    }
+
+    /// So many nodes have quorum. Otherwise more than half of them have, or one of two.
+    #[must_use]
+    pub fn quorum(self, nodes: usize) -> Self {
+        Self { quorum: Some(nodes), ..self }
+    }
+
+    /// Whether the caller has given an attribute for a node, or else for all of them.
+    pub(super) fn gives(&self, node: &str, name: &str) -> bool {
+        self.attributes
+            .iter()
+            .any(|given| given.name == name && given.node.as_ref().is_none_or(|at| at.eq_ignore_ascii_case(node)))
+    }
+
+    /// Writes the nodes and the attributes into a CIB. One without any state, as from a repository, also gets its nodes online and its
+    /// tickets. Returns these tickets.
+    pub(super) fn apply(&self, cib: &mut Cib, settings: &Settings) -> Result<Vec<String>, SimulateError> {
+        let mut injections = Injections { node_up: self.nodes.clone(), ..Injections::default() };
+        let tickets = if has_live_state(cib) { Vec::new() } else { tickets_without_state(cib) };
+        injections.tickets = tickets.iter().map(|ticket| (TicketChange::Grant, ticket.clone())).collect();
+        let is_bare = cib.section("status").is_none_or(|status| status.child("node_state").is_none());
+        if *self == Self::default() && !is_bare && tickets.is_empty() {
+            return Ok(tickets);
+        }
+        let cluster = Snapshot::read(cib, settings).run.cluster;
+        if is_bare {
+            let members = cluster.node_order.iter().map(|&node| &cluster[node]).filter(|node| !node.is_remote_kind());
+            injections.node_up.splice(..0, members.map(|node| node.name.clone()));
+            injections.quorum = Some("1".to_owned());
+        }
+        // With a watchdog, services start without any device (STON-10).
+        injections.watchdog = (self.fencing_works && !cluster.has_fencing_device()).then(|| "true".to_owned());
+        let root = cib.root().element_id();
+        crate::cib::edit::section(cib.tree_mut(), root, "nodes");
+        inject(cib, &cluster, &injections, settings.now)?;
+        self.set_attributes(cib, settings)?;
+        Ok(tickets)
+    }
+
+    fn set_attributes(&self, cib: &mut Cib, settings: &Settings) -> Result<(), SimulateError> {
+        if self.attributes.is_empty() {
+            return Ok(());
+        }
+        let cluster = Snapshot::read(cib, settings).run.cluster;
+        let all = || cluster.node_order.iter().filter(|&&node| !cluster.is_bundle_node(node)).map(|&node| &cluster[node].name);
+        let mut section = StatusSection::new(cib, false);
+        for GivenAttribute { node, name, value } in &self.attributes {
+            let named = node.as_ref().map(|node| cluster.node_named(node).map_or(node, |known| &cluster[known].name));
+            for node in named.into_iter().chain(all().filter(|_| named.is_none())) {
+                let state = section.node_state(node, None)?;
+                section.remove_transient_attributes(state, |other| other == name);
+                section.set_transient_attribute(state, name, value);
+            }
+        }
+        section.finish();
+        Ok(())
+    }
+}
+
+/// Whether any agent has ever reported to this CIB.
+pub(super) fn has_live_state(cib: &Cib) -> bool {
+    cib.section("status").is_some_and(|status| status.descendants().any(|element| element.name() == "lrm_resource"))
+}
+
+/// The tickets that constraints need, unless the CIB says something about tickets.
+fn tickets_without_state(cib: &Cib) -> Vec<String> {
+    if cib.section("status").is_some_and(|status| status.child("tickets").is_some()) {
+        return Vec::new();
+    }
+    let uses = cib.section("constraints").into_iter().flat_map(ElementRef::children).filter(|at| at.name() == "rsc_ticket");
+    let tickets: BTreeSet<&str> = uses.filter_map(|at| at.attr("ticket")).collect();
+    tickets.into_iter().map(str::to_owned).collect()
+}

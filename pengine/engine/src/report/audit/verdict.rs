@@ -1,0 +1,129 @@
+//! Shows the verdict of an audit. For a healthy cluster of any size it fits one screen.
+
+use crate::analysis::audit::{End, Scenario, ScenarioReport, Verdict, WeakPoint};
+use crate::report::Page;
+use crate::report::explain::{section, text_of};
+
+use super::scenarios::lost_services;
+use super::words::{counted, cycle_of, listed, scenario_text, shortened};
+
+/// How many weak points are shown, unless all are asked for.
+const SHOWN: usize = 10;
+
+impl Verdict {
+    /// The verdict in one line.
+    #[must_use]
+    pub fn headline(&self) -> String {
+        if !self.anything_runs {
+            return "FAILED: no service runs, so no failure was tried on one.".to_owned();
+        }
+        let report = &self.report;
+        let restless = report.start != End::Settled || report.scenarios.iter().any(|at| at.end != End::Settled);
+        let some = |count: usize, what: &str, rest: &str| (count > 0).then(|| format!("{} {rest}", counted(count, what)));
+        let problems = [
+            some(self.weak_points.len(), "single point", "of failure"),
+            some(report.stopped.len(), "service", "not running"),
+            some(self.unpromoted.len(), "service", "without a primary"),
+            restless.then(|| "the cluster does not always come to rest".to_owned()),
+        ];
+        let problems: Vec<String> = problems.into_iter().flatten().collect();
+        let tried = format!("{}, {}", counted(report.services.len(), "service"), counted(report.scenarios.len(), "scenario"));
+        if self.sound {
+            format!("PASSED: every service survives each single failure that was tried ({tried}).")
+        } else {
+            format!("FAILED: {} ({tried}).", problems.join(", "))
+        }
+    }
+
+    /// The verdict, the single points of failure with their causes, the assumptions, and a line for each kind of scenario.
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        let mut page = self.page(SHOWN);
+        if self.anything_runs {
+            self.write_summary(&mut page);
+            page.blank();
+            page.line("--all shows each scenario.");
+        }
+        text_of(page)
+    }
+
+    /// The same with each scenario.
+    #[must_use]
+    pub fn to_full_text(&self) -> String {
+        let mut page = self.page(usize::MAX);
+        if self.anything_runs {
+            self.report.write_scenarios(&mut page);
+        }
+        text_of(page)
+    }
+
+    fn page(&self, shown: usize) -> Page {
+        let mut page = Page::new(false);
+        page.line(self.headline());
+        let (points, others) = self.weak_points.split_at(shown.min(self.weak_points.len()));
+        section(&mut page, "Single points of failure", points, |page, point| {
+            page.open(point.to_text());
+            point.causes.iter().for_each(|cause| page.item(cause));
+            page.end();
+        });
+        if !others.is_empty() {
+            page.line(format_args!("  and {} more", others.len()));
+        }
+        if let Some(idle) = losses_text(&self.report.stopped, "not running", &self.unpromoted) {
+            section(&mut page, "Even if nothing happens", &[idle], |page, idle| {
+                page.open(idle);
+                self.idle_causes.iter().for_each(|cause| page.item(cause));
+                page.end();
+            });
+        }
+        let ends = self.report.scenarios.iter().map(|at| (scenario_text(&at.scenario), &at.end));
+        let ends = std::iter::once(("nothing happens".to_owned(), &self.report.start)).chain(ends);
+        let restless =
+            ends.filter(|(_, end)| **end != End::Settled).map(|(name, end)| format!("{name}: {}", cycle_of(end).join(", ")));
+        section(&mut page, "Never at rest", &shortened(restless.collect(), "scenarios"), |page, line| page.item(line));
+        section(&mut page, "The audit assumes", &self.assumptions, |page, assumption| page.item(assumption));
+        page
+    }
+
+    fn write_summary(&self, page: &mut Page) {
+        page.blank();
+        page.line(format_args!("{:28}  scenarios  lose services  disturb others", ""));
+        for alike in self.report.scenarios.chunk_by(|one, other| kind_text(&one.scenario) == kind_text(&other.scenario)) {
+            let count = |is_meant: fn(&ScenarioReport) -> bool| alike.iter().filter(|at| is_meant(at)).count();
+            let losing = count(|at| !lost_services(at).is_empty() || !at.demoted.is_empty());
+            let (all, disturbing) = (alike.len(), count(|at| !at.disturbed.is_empty()));
+            let kind = alike.first().map_or("", |at| kind_text(&at.scenario));
+            page.line(format_args!("{kind:28}  {all:>9}  {losing:>13}  {disturbing:>14}"));
+        }
+    }
+}
+
+impl WeakPoint {
+    /// The failure and what it costs, in one line.
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        format!("{}: {}", scenario_text(&self.scenario), losses_text(&self.lost, "lost", &self.demoted).unwrap_or_default())
+    }
+}
+
+/// Says which services are in a bad state, and which have no primary. Nothing if there are none.
+fn losses_text(gone: &[String], state: &str, unpromoted: &[String]) -> Option<String> {
+    let part = |names: &[String], one: &str, several: &str, rest: &str| {
+        (!names.is_empty())
+            .then(|| format!("{} {} {rest}", listed(names, "services"), if names.len() == 1 { one } else { several }))
+    };
+    let parts = [part(unpromoted, "has", "have", "no primary"), part(gone, "is", "are", state)];
+    parts.into_iter().flatten().reduce(|first, second| format!("{first}; {second}"))
+}
+
+fn kind_text(scenario: &Scenario) -> &'static str {
+    match scenario {
+        Scenario::NodeFailure { .. } => "a node fails",
+        Scenario::Standby { .. } => "a node goes into standby",
+        Scenario::ResourceFailure { .. } => "a service fails",
+        Scenario::StopFailure { .. } => "a stop fails",
+        Scenario::StartFailure { .. } => "a start fails everywhere",
+        Scenario::QuorumLoss => "quorum is lost",
+        Scenario::PairFailure { .. } => "two nodes fail",
+    }
+}

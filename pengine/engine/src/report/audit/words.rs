@@ -1,0 +1,148 @@
+//! The words for scenarios, causes and assumptions.
+
+use std::fmt::{self, Display};
+
+use crate::analysis::audit::{Assumption, Cause, Caveat, End, Scenario};
+
+/// How many entries a shortened list has.
+const SHOWN: usize = 10;
+
+/// Keeps the first entries of a long list, and counts the others.
+pub(super) fn shortened(mut list: Vec<String>, what: &str) -> Vec<String> {
+    let others = list.len().saturating_sub(SHOWN);
+    if others > 1 {
+        list.truncate(SHOWN);
+        list.push(format!("and {others} other {what}"));
+    }
+    list
+}
+
+/// The first of some names in one line.
+pub(super) fn listed(names: &[String], what: &str) -> String {
+    shortened(names.to_vec(), what).join(", ")
+}
+
+pub(super) fn counted(count: usize, what: impl Display) -> String {
+    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
+}
+
+/// Describes a scenario.
+#[must_use]
+pub fn scenario_text(scenario: &Scenario) -> String {
+    match scenario {
+        Scenario::NodeFailure { node } => format!("{node} fails"),
+        Scenario::Standby { node } => format!("{node} goes into standby"),
+        Scenario::ResourceFailure { resource, node, .. } => format!("{resource} fails on {node}"),
+        Scenario::StopFailure { resource, node, .. } => format!("the stop of {resource} fails on {node}"),
+        Scenario::StartFailure { service } => format!("the start of {service} fails everywhere"),
+        Scenario::QuorumLoss => "quorum is lost".to_owned(),
+        Scenario::PairFailure { nodes: [one, other] } => format!("{one} and {other} fail"),
+    }
+}
+
+/// Describes why the cluster doesn't become stable, with one text for each transition of a cycle.
+pub(super) fn cycle_of(end: &End) -> Vec<String> {
+    match end {
+        End::Settled => Vec::new(),
+        End::Cycle { rounds } => rounds.iter().map(|actions| format!("again and again {}", actions.join(" and "))).collect(),
+        End::Unsettled => vec!["always something else to do".to_owned()],
+        End::Broken { problem } => vec![problem.clone()],
+    }
+}
+
+impl Display for Caveat {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Unfenceable(nodes) => write!(f, "no device can fence {}", listed(nodes, "nodes")),
+            Self::Unmonitored(services) => write!(f, "no monitor checks {}", listed(services, "services")),
+        }
+    }
+}
+
+impl Display for Cause {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoNodes => write!(f, "The configuration has no nodes. For an excerpt, name some with --nodes a,b."),
+            Self::NoNodeLeft => write!(f, "No node is online."),
+            Self::NoFenceDevice => {
+                write!(f, "Fencing is enabled, but there is no fence device. For an excerpt, use --assume-fencing.")
+            }
+            Self::NoQuorum { left, needed } => {
+                write!(f, "The cluster has no quorum: that takes {}, and it has {left}.", counted(*needed, "node"))
+            }
+            Self::Unfenced { node, devices } => {
+                write!(f, "Nothing is taken over until {node} is fenced, and no other node can fence it")?;
+                let devices: Vec<String> = devices.iter().map(|(id, obstacle)| format!("{id}: {obstacle}")).collect();
+                if devices.is_empty() {
+                    write!(f, ": no enabled device serves it.")
+                } else {
+                    write!(f, " ({}).", devices.join("; "))
+                }
+            }
+            Self::Unnoticed { service, only_promoted: false } => {
+                write!(f, "No monitor checks {service}, so the cluster doesn't notice the failure.")
+            }
+            Self::Unnoticed { service, only_promoted: true } => {
+                write!(
+                    f,
+                    "{service} has no monitor with role=Promoted, so the cluster doesn't notice that its primary has failed."
+                )
+            }
+            Self::Ignored(service) => write!(f, "The cluster notices the failure of {service}, but ignores it (on-fail=ignore)."),
+            Self::Decision(answer) => {
+                let details = shortened(answer.details(), "nodes").join("; ");
+                if details.is_empty() { f.write_str(&answer.sentence()) } else { write!(f, "{} {details}.", answer.sentence()) }
+            }
+        }
+    }
+}
+
+impl Display for Assumption {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoLiveState => write!(f, "All nodes are online and healthy, because the input has no live state."),
+            Self::PromotionScores(services) => {
+                write!(f, "Agents set a promotion score on each node where they run: {}.", listed(services, "services"))
+            }
+            Self::AgentAttributes(attributes) => {
+                let attributes: Vec<String> = attributes.iter().map(|(name, value)| format!("{name}={value}")).collect();
+                write!(
+                    f,
+                    "Agents set node attributes where they run: {}. --attribute gives others.",
+                    listed(&attributes, "attributes")
+                )
+            }
+            Self::UnsetAttributes(names) => {
+                write!(
+                    f,
+                    "No node has these attributes, which rules read: {}. --attribute gives them.",
+                    listed(names, "attributes")
+                )
+            }
+            Self::Tickets(tickets) => write!(f, "This site has its tickets: {}.", listed(tickets, "tickets")),
+            Self::FencingWorks => write!(f, "Each node can be fenced."),
+            Self::Quorum { needed: 1, nodes: 2 } => {
+                write!(f, "One of the two nodes keeps quorum, by two_node in corosync.conf or by a quorum device.")
+            }
+            Self::Quorum { needed, nodes } => {
+                write!(f, "Quorum takes {needed} of the {nodes} nodes. --quorum gives another number.")
+            }
+            Self::QuorumDevice => write!(f, "The two nodes have a quorum device. Without one, their watchdogs don't fence them."),
+        }
+    }
+}
+
+/// JSON has the sentences.
+#[cfg(feature = "serde")]
+macro_rules! serialize_as_text {
+    ($($kind:ty),+) => {
+        $(impl serde::Serialize for $kind {
+            fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                serializer.collect_str(self)
+            }
+        })+
+    };
+}
+
+#[cfg(feature = "serde")]
+serialize_as_text!(Cause, Assumption);

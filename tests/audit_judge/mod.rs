@@ -1,0 +1,136 @@
+//! Each row of an audit says what the cluster really does. The judge is the real controller with simulated machines, for random clusters.
+//!
+//! After the failure of a service, the controller may plan again in the middle of a transition, and so end elsewhere than the audit.
+//! A few such rows may differ, but none that decides the verdict.
+
+mod configuration;
+mod world;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use pengine::audit::{Audit, Disturbance, Move, Scenario, ScenarioReport};
+use pengine::config::Config;
+use pengine::{Cib, Settings};
+use pengine_controller::Time;
+
+use configuration::{LARGE, Plot};
+use world::World;
+
+/// How many clusters there are, unless `PENGINE_AUDITS` says another number.
+const CLUSTERS: u64 = 24;
+const BEGIN: u32 = 1_700_000_000;
+
+/// What happens to each service, in words.
+type Row = BTreeMap<String, BTreeSet<String>>;
+
+/// A device works whether or not its resource runs. What it does shows in the other services.
+fn is_service(name: &str) -> bool {
+    !name.starts_with("fence")
+}
+
+fn told_by_audit(report: &ScenarioReport) -> Row {
+    let moved = |at: &Move| (at.service.clone(), format!("moves from {:?} to {:?}", at.from, at.to));
+    let plain = [("survives", &report.survives), ("lost", &report.lost), ("no primary", &report.demoted)];
+    let plain =
+        plain.into_iter().flat_map(|(fate, services)| services.iter().map(move |service| (service.clone(), fate.to_owned())));
+    let reduced = report.reduced.iter().map(|at| (at.service.clone(), format!("on {} nodes", at.to)));
+    let disturbed = report.disturbed.iter().map(|at| match at {
+        Disturbance::Moved(at) => moved(at),
+        Disturbance::Restarted { service, node } => (service.clone(), format!("restarts on {node}")),
+    });
+    let mut row = Row::new();
+    for (service, fact) in plain.chain(reduced).chain(report.moved.iter().map(moved)).chain(disturbed) {
+        row.entry(service).or_default().insert(fact);
+    }
+    row.retain(|service, _| is_service(service));
+    row
+}
+
+fn seen_on_machines(before: &World, scenario: &Scenario, after: &World) -> Row {
+    let has_failed = |name: &str, at: &str| matches!(scenario, Scenario::ResourceFailure { service, node, .. } | Scenario::StopFailure { service, node, .. } if service == name && node == at);
+    let facts = |service: &str| {
+        let (old, new) = (before.nodes_of(service), after.nodes_of(service));
+        let (old_primaries, new_primaries) = (before.primaries(service), after.primaries(service));
+        if new.is_empty() {
+            return ["lost".to_owned()].into();
+        }
+        let fate = if new_primaries.is_empty() && !old_primaries.is_empty() { "no primary" } else { "survives" };
+        let mut facts = BTreeSet::from([fate.to_owned()]);
+        facts.extend((new.len() < old.len()).then(|| format!("on {} nodes", new.len())));
+        let (from, to) = if new.is_subset(&old) { (&old_primaries, &new_primaries) } else { (&old, &new) };
+        let (from, to): (Vec<_>, Vec<_>) = (from.difference(to).collect(), to.difference(from).collect());
+        facts.extend((!to.is_empty()).then(|| format!("moves from {from:?} to {to:?}")));
+        let restarts =
+            |node: &&&str| after.started.contains(&(service.to_owned(), (**node).to_owned())) && !has_failed(service, node);
+        facts.extend(old.intersection(&new).filter(restarts).map(|node| format!("restarts on {node}")));
+        facts
+    };
+    before.services().into_iter().filter(|name| is_service(name)).map(|service| (service.to_owned(), facts(service))).collect()
+}
+
+/// A row that is not what the cluster has done.
+struct Difference {
+    text: String,
+    /// It is about nodes, or it changes whether a service survives a single failure.
+    is_grave: bool,
+}
+
+/// A row without the nodes where the services end.
+fn without_places(row: &Row) -> Row {
+    let is_about_place = |fact: &&String| fact.starts_with("moves") || fact.starts_with("restarts");
+    row.iter().map(|(name, facts)| (name.clone(), facts.iter().filter(|fact| !is_about_place(fact)).cloned().collect())).collect()
+}
+
+/// Compares all rows for a cluster. Returns what the audit has told.
+fn judge(seed: u64, differences: &mut Vec<Difference>) -> Vec<Row> {
+    let plot = Plot::of(seed);
+    // Some random constraints contradict each other.
+    let Ok(config) = Config::from_crm(&plot.text) else { return Vec::new() };
+    let world = World::at_rest(&plot, &config, Time::from_secs(BEGIN.into()));
+    let cib = Cib::parse(world.cluster.cib().to_xml()).unwrap();
+    let audit = Audit::begin(&cib, &Settings { now: i64::from(BEGIN) + 200, ..Settings::default() });
+    let compare = |scenario: &Scenario| {
+        let after = world.after(scenario);
+        let (mut told, mut seen) = (told_by_audit(&audit.carry_out(scenario)), seen_on_machines(&world, scenario, &after));
+        if plot.nodes.len() == LARGE && matches!(scenario, Scenario::StartFailure { .. } | Scenario::StopFailure { .. }) {
+            (told, seen) = (without_places(&told), without_places(&seen));
+        }
+        // A plan may stop a service and start it only after a fencing. If no device is there, this controller gives up before the stop.
+        // One whose device takes time to fail doesn't, so the audit counts the service as lost.
+        if after.waits_for_fencing() {
+            let is_spared =
+                |name: &String, facts: &BTreeSet<String>| facts.contains("lost") && after.has_left_alone(&world, name);
+            let spared: Vec<String> =
+                told.iter().filter(|(name, facts)| is_spared(name, facts)).map(|(name, _)| name.clone()).collect();
+            seen.extend(spared.into_iter().map(|name| (name, ["lost".to_owned()].into())));
+        }
+        if told != seen {
+            let differing = |one: &Row, other: &Row| {
+                one.clone().into_iter().filter(|(name, facts)| other.get(name) != Some(facts)).collect::<Row>()
+            };
+            let (only_told, only_seen) = (differing(&told, &seen), differing(&seen, &told));
+            let text =
+                format!("seed {seed}, {scenario:?}\n  audit: {only_told:?}\n  truth: {only_seen:?}\n{plot:?}\n{:?}", after.log);
+            let changes_verdict =
+                matches!(scenario, Scenario::ResourceFailure { .. }) && without_places(&told) != without_places(&seen);
+            differences.push(Difference { text, is_grave: scenario.concerns_nodes() || changes_verdict });
+        }
+        told
+    };
+    audit.scenarios(if plot.nodes.len() == LARGE { 1 } else { 2 }).iter().map(compare).collect()
+}
+
+#[test]
+fn each_row_is_what_the_cluster_does() {
+    let clusters = std::env::var("PENGINE_AUDITS").map_or(CLUSTERS, |number| number.parse().unwrap());
+    let mut differences = Vec::new();
+    let rows: Vec<Row> = (0..clusters).flat_map(|seed| judge(seed, &mut differences)).collect();
+    let grave = differences.iter().filter(|difference| difference.is_grave).count();
+    let texts: Vec<&str> = differences.iter().map(|difference| difference.text.as_str()).collect();
+    let summary = format!("{} of {} rows differ, {grave} of them gravely:\n{}", texts.len(), rows.len(), texts.join("\n"));
+    assert!(grave == 0 && texts.len() * 100 < rows.len(), "{summary}");
+    for kind in ["survives", "lost", "no primary", "on ", "moves", "restarts"] {
+        assert!(rows.iter().flat_map(Row::values).flatten().any(|fact| fact.starts_with(kind)), "no row has '{kind}'");
+    }
+    println!("{summary}");
+}

@@ -1,0 +1,228 @@
+//! A real controller with simulated machines. What runs on the machines is the truth, whatever the controller believes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use pengine::audit::Scenario;
+use pengine::config::Config;
+use pengine::transition::{Action, Work};
+use pengine::{NodeState, Settings, schedule};
+use pengine_controller::{Change, Controller, Event, Job, Outcome, Time};
+
+use super::configuration::Plot;
+
+/// A service and a node.
+type Place = (String, String);
+
+/// Enough for several monitors, and for retries.
+const A_WHILE: Duration = Duration::from_secs(60);
+
+#[derive(Clone)]
+pub struct World {
+    pub cluster: Controller,
+    now: Time,
+    nodes: usize,
+    online: BTreeSet<String>,
+    behind: Option<&'static str>,
+    /// What a monitor would find.
+    active: BTreeMap<Place, Outcome>,
+    /// What has started since the last scenario began.
+    pub started: BTreeSet<Place>,
+    /// The work since then, without monitors.
+    pub log: Vec<String>,
+    /// The values of `pingd` that wait for the end of their dampening.
+    dampened: BTreeMap<String, bool>,
+    cannot_stop: Option<Place>,
+    cannot_start: Option<String>,
+}
+
+impl World {
+    /// A cluster that has come to rest.
+    pub fn at_rest(plot: &Plot, config: &Config, now: Time) -> Self {
+        let mut world = Self {
+            cluster: Controller::new(config, now).unwrap(),
+            now,
+            nodes: plot.nodes.len(),
+            online: plot.nodes.iter().map(|&node| node.to_owned()).collect(),
+            behind: plot.behind,
+            active: BTreeMap::new(),
+            started: BTreeSet::new(),
+            log: Vec::new(),
+            dampened: BTreeMap::new(),
+            cannot_stop: None,
+            cannot_start: None,
+        };
+        world.tell_members();
+        world.run();
+        if let Some(node) = plot.absent {
+            world.tell(Event::Leaving { node: node.to_owned() });
+            world.run();
+            world.switch_off(&[node]);
+            world.run();
+        }
+        world
+    }
+
+    /// A copy of the cluster after a scenario.
+    pub fn after(&self, scenario: &Scenario) -> Self {
+        let mut world = Self { started: BTreeSet::new(), log: Vec::new(), ..self.clone() };
+        match scenario {
+            Scenario::NodeFailure { node } => world.switch_off(&[node]),
+            Scenario::PairFailure { nodes: [one, other] } => world.switch_off(&[one, other]),
+            Scenario::Standby { node } => world.cluster.apply(world.now, Change::standby(node, true)).unwrap(),
+            Scenario::QuorumLoss => world.tell(Event::members(&self.online, false)),
+            Scenario::ResourceFailure { service, node, .. } => world.spoil(service, node),
+            Scenario::StopFailure { service, node, .. } => {
+                world.cannot_stop = Some((service.clone(), node.clone()));
+                world.report_failure(service, node);
+            }
+            Scenario::StartFailure { service } => {
+                world.cannot_start = Some(service.clone());
+                self.nodes_of(service).iter().for_each(|node| world.report_failure(service, node));
+            }
+        }
+        world.run();
+        world
+    }
+
+    /// The nodes where a service does its work.
+    pub fn nodes_of(&self, service: &str) -> BTreeSet<&str> {
+        self.places(service, &[Outcome::Running, Outcome::Promoted])
+    }
+
+    pub fn primaries(&self, service: &str) -> BTreeSet<&str> {
+        self.places(service, &[Outcome::Promoted])
+    }
+
+    /// Whether the controller's plan still has a fencing, because it can't be carried out.
+    pub fn waits_for_fencing(&self) -> bool {
+        let cib = self.cluster.cib();
+        let plan = schedule(cib, &Settings::default()).transition();
+        plan.synapses.iter().any(|synapse| matches!(synapse.action.to_action(), Action::Work(Work::Fence { .. })))
+    }
+
+    /// Whether a service still runs where it ran, although the plan would stop it there.
+    pub fn has_left_alone(&self, before: &Self, service: &str) -> bool {
+        let plan = schedule(self.cluster.cib(), &Settings::default()).transition();
+        let mut actions = plan.synapses.iter().map(|synapse| synapse.action.to_action());
+        let is_stop = |action: Action| matches!(action, Action::Work(Work::Stop { resource, .. }) if resource.split(':').next() == Some(service));
+        self.nodes_of(service).is_subset(&before.nodes_of(service)) && actions.any(is_stop)
+    }
+
+    pub fn services(&self) -> BTreeSet<&str> {
+        self.active.keys().map(|(service, _)| service.as_str()).collect()
+    }
+
+    fn places(&self, service: &str, states: &[Outcome]) -> BTreeSet<&str> {
+        let found = self.active.iter().filter(|((own, _), state)| own == service && states.contains(state));
+        found.map(|((_, node), _)| node.as_str()).collect()
+    }
+
+    fn spoil(&mut self, service: &str, node: &str) {
+        self.active.insert((service.to_owned(), node.to_owned()), Outcome::failed("it hangs"));
+    }
+
+    /// Makes the cluster recover a service, with or without a monitor.
+    fn report_failure(&mut self, service: &str, node: &str) {
+        self.spoil(service, node);
+        self.tell(Event::Failed { resource: service.to_owned(), node: node.to_owned() });
+    }
+
+    fn switch_off(&mut self, nodes: &[&str]) {
+        self.active.retain(|(_, node), _| !nodes.contains(&node.as_str()));
+        self.online.retain(|node| !nodes.contains(&node.as_str()));
+        self.tell_members();
+    }
+
+    /// Corosync's votes, with `two_node` for two nodes.
+    fn tell_members(&mut self) {
+        let quorum = self.online.len() * 2 > self.nodes || self.nodes == 2 && self.online.len() == 1;
+        self.tell(Event::members(&self.online, quorum));
+    }
+
+    fn tell(&mut self, event: Event) {
+        self.cluster.handle(self.now, event).unwrap();
+    }
+
+    fn run(&mut self) {
+        let end = self.now + A_WHILE;
+        for _ in 0..100_000 {
+            let jobs: Vec<Job> = std::iter::from_fn(|| self.cluster.poll_job()).collect();
+            if !jobs.is_empty() {
+                self.finish_together(&jobs);
+            } else if !self.dampened.is_empty() {
+                self.end_dampening();
+            } else if self.now < end {
+                self.now = self.cluster.poll_timeout().map_or(end, |next| next.min(end));
+                self.tell(Event::Tick);
+            } else {
+                return;
+            }
+        }
+        panic!("the jobs don't end");
+    }
+
+    /// All jobs take the same time. The controller hears the bad news first, so it starts nothing for the good ones.
+    fn finish_together(&mut self, jobs: &[Job]) {
+        let mut results: Vec<(&Job, Outcome)> = jobs.iter().map(|job| (job, self.carry_out(job.work()))).collect();
+        results.sort_by_key(|(_, outcome)| !matches!(outcome, Outcome::Failed(_)));
+        // It takes longer to fail than to dampen.
+        if matches!(results.first(), Some((_, Outcome::Failed(_)))) {
+            self.end_dampening();
+        }
+        let (fencings, others): (Vec<_>, Vec<_>) =
+            results.into_iter().partition(|(job, _)| matches!(job.work(), Work::Fence { .. }));
+        others.into_iter().for_each(|(job, outcome)| self.cluster.finish(self.now, job.id(), outcome).unwrap());
+        // A node is gone before the device says so.
+        if !fencings.is_empty() {
+            self.switch_off(&fencings.iter().map(|(job, _)| job.work().node()).collect::<Vec<_>>());
+        }
+        for (job, outcome) in fencings {
+            if self.cluster.open_jobs().any(|open| open.id() == job.id()) {
+                self.cluster.finish(self.now, job.id(), outcome).unwrap();
+            }
+        }
+    }
+
+    fn carry_out(&mut self, work: &Work) -> Outcome {
+        let place = (work.resource().unwrap_or_default().to_owned(), work.node().to_owned());
+        self.log.extend((!matches!(work, Work::Monitor { .. })).then(|| work.to_string()));
+        match work {
+            Work::Monitor { .. } => return self.active.get(&place).cloned().unwrap_or(Outcome::Stopped),
+            Work::Start { resource, .. } if self.cannot_start.as_ref() == Some(resource) => return Outcome::failed("broken"),
+            Work::Stop { .. } if self.cannot_stop.as_ref() == Some(&place) => return Outcome::failed("stuck"),
+            Work::Start { .. } => {
+                self.set_attributes(&place, true);
+                self.started.insert(place.clone());
+                self.active.insert(place, Outcome::Running);
+            }
+            Work::Stop { .. } => {
+                self.set_attributes(&place, false);
+                self.active.remove(&place);
+            }
+            // A demotion repairs a primary, unless the service is beyond repair.
+            Work::Demote { .. } if self.cannot_stop.as_ref() == Some(&place) => {}
+            Work::Demote { .. } => drop(self.active.insert(place, Outcome::Running)),
+            Work::Promote { .. } => drop(self.active.insert(place, Outcome::Promoted)),
+            _ => {}
+        }
+        Outcome::Done
+    }
+
+    fn set_attributes(&mut self, (service, node): &Place, runs: bool) {
+        if service == "db" && runs {
+            self.tell(Event::promotion_score("db", node, (self.behind != Some(node)).then_some(1000)));
+        } else if service == "net" {
+            self.dampened.insert(node.clone(), runs);
+        }
+    }
+
+    /// A restart is shorter than the dampening, so the cluster hears only the last value.
+    fn end_dampening(&mut self) {
+        for (node, is_connected) in std::mem::take(&mut self.dampened) {
+            if self.cluster.status().nodes.iter().any(|at| at.name == node && at.state == NodeState::Online) {
+                self.tell(Event::Attribute { node, name: "pingd".to_owned(), value: is_connected.then(|| "1".to_owned()) });
+            }
+        }
+    }
+}
