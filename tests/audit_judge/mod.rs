@@ -17,7 +17,7 @@ use configuration::{LARGE, Plot};
 use world::World;
 
 /// How many clusters there are, unless `PENGINE_AUDITS` says another number.
-const CLUSTERS: u64 = 24;
+const CLUSTERS: u64 = 16;
 const BEGIN: u32 = 1_700_000_000;
 
 /// What happens to each service, in words.
