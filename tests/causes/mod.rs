@@ -4,6 +4,7 @@
 mod cluster;
 mod event;
 mod history;
+mod recorded;
 
 use std::collections::{BTreeMap, BTreeSet};
 

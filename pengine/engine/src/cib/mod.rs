@@ -72,6 +72,5 @@ pub(crate) use document::parse_document;
 pub(crate) use document::parse_tree;
 pub(crate) use escape::write_escaped;
 pub(crate) use interval::whole_minutes_text;
-#[cfg(feature = "configure")]
 pub(crate) use option_table::other_option_name;
 pub(crate) use options::{OptionProblem, option_problems};

@@ -155,7 +155,6 @@ pub fn option_names() -> impl Iterator<Item = &'static str> {
 }
 
 /// The old name of an option of the scheduler for its new one, or the new name for the old one.
-#[cfg(feature = "configure")]
 pub(crate) fn other_option_name(name: &str) -> Option<&'static str> {
     SCHEDULER_OPTIONS.iter().find(|option| option.names().any(|own| own == name))?.names().find(|own| *own != name)
 }

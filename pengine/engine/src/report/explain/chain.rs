@@ -3,14 +3,14 @@
 use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
 
-use crate::analysis::explain::{Bond, Chain, Dependency, DeviceObstacle, Effect, Fact, NodeEvent, Reach, Rule, Wait};
+use crate::analysis::explain::{Bond, Chain, Dependency, DeviceObstacle, Effect, Fact, MainCause, NodeEvent, Reach, Rule, Wait};
 use crate::cib::Score;
 use crate::model::Role;
 use crate::report::failures::date_text;
 use crate::report::passage::{Item, Passage, PassageKind};
 
 use super::cause::cause_text;
-use super::facts::{failure_clause, location_facts, location_origin, location_text, obstacle_text, setting_text};
+use super::facts::{failure_clause, location_facts, location_origin, location_text, obstacle_text, promotion_text, setting_text};
 use super::words::names_text;
 
 /// How many causes the text names. JSON has all of them.
@@ -49,6 +49,9 @@ impl Chain {
                 Reach::Node => format!("a retry can't fix that, so {resource} may not run on {node}"),
                 Reach::Cluster => format!("no other node can fix that, so {resource} may run nowhere"),
             }));
+        }
+        if let Fact::Decision { cause: MainCause::Promoted { nodes, .. } } = &self.fact {
+            lines.extend(nodes.iter().take(SHOWN_CAUSES).map(promotion_text));
         }
         lines.extend(self.rules.iter().map(|rule| rule_text(rule, &self.fact)));
         if let Fact::Failure { failure, .. } = &self.fact {

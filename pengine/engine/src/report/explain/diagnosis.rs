@@ -1,8 +1,6 @@
 //! Shows the short answer: the main cause in one sentence, and what helps.
 
-use crate::analysis::explain::{
-    ActionNote, Answer, Chain, Diagnosis, Fact, MainCause, NodeCondition, NodeObstacle, Obstacle, PromotionNote,
-};
+use crate::analysis::explain::{ActionNote, Answer, Chain, Diagnosis, Fact, MainCause, NodeObstacle, Obstacle, PromotionNote};
 use crate::cib::Score;
 use crate::model::{PrintedKey, Role};
 use crate::report::passage::{Item, Passage, PassageKind, page_of};
@@ -11,11 +9,11 @@ use super::advice::advice;
 use super::cause::cause_text;
 use super::chain::{chain_passages, wait_passage};
 use super::difference::action_text;
-use super::facts::{failure_clause, location_text, obstacle_text};
+use super::facts::{failure_clause, obstacle_text, promotion_text};
 use super::remedy::{general_advice, remedy_item};
 use super::resource::{Detail, part_text};
 use super::text_of;
-use super::words::{condition_text, contribution_text, names_text};
+use super::words::names_text;
 
 /// How many nodes the text names. JSON has all of them.
 const SHOWN_NODES: usize = 8;
@@ -38,7 +36,10 @@ impl Diagnosis {
         passages.extend(chain_passages(&self.chains));
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, false)));
         let is_explained = !self.chains.iter().all(Chain::is_remark);
-        passages.extend(self.answer.iter().flat_map(|answer| answer.passages(is_explained)));
+        let is_said = |answer: &&Answer| {
+            self.chains.iter().any(|chain| matches!(&chain.fact, Fact::Decision { cause } if *cause == answer.cause))
+        };
+        passages.extend(self.answer.iter().filter(|answer| !is_said(answer)).flat_map(|answer| answer.passages(is_explained)));
         let remedies = self.remedies();
         let has_remedy = !remedies.is_empty()
             && !self
@@ -160,27 +161,4 @@ fn step_text(action: &ActionNote) -> String {
     };
     let node = action.node.as_ref().map_or_else(String::new, |node| format!(" on {node}"));
     format!("{} {what}{node}", key.resource)
-}
-
-fn promotion_text(note: &PromotionNote) -> String {
-    let node = &note.node;
-    if note.condition != NodeCondition::Online {
-        return format!("{node}: the node is {}", condition_text(note.condition));
-    }
-    let mut parts = vec![match note.agent_score {
-        Some(score) => format!("the agent gives it a promotion score of {score}"),
-        None => "the agent has set no promotion score".to_owned(),
-    }];
-    parts.extend(note.locations.iter().map(location_text));
-    for same in note.preferences.chunk_by(|one, next| contribution_text(one) == contribution_text(next)) {
-        let sum = same.iter().fold(Score::ZERO, |sum, part| sum + part.score);
-        parts.extend(same.first().map(|part| format!("{sum} from {}", contribution_text(part))));
-    }
-    let is_sum = parts.len() > 1 || note.total != note.agent_score;
-    let total =
-        note.total.filter(|_| is_sum && (note.agent_score.is_some() || parts.len() > 1)).map(|total| format!("{total} in all"));
-    parts.extend(total);
-    parts.extend(note.failure.iter().map(|failure| failure_clause(failure, None)));
-    parts.extend(note.ticket.iter().map(|ticket| format!("this site doesn't have the ticket {ticket}")));
-    format!("{node}: {}", parts.join("; "))
 }

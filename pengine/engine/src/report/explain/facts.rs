@@ -1,6 +1,8 @@
 //! The texts for failures, settings, constraints and other obstacles.
 
-use crate::analysis::explain::{AttributeTest, FailureNote, LocationNote, Obstacle, SettingNote, SettingPlace};
+use crate::analysis::explain::{
+    AttributeTest, FailureNote, LocationNote, NodeCondition, Obstacle, PromotionNote, SettingNote, SettingPlace,
+};
 use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::Score;
 use crate::cib::edit::MoveKind;
@@ -121,4 +123,28 @@ pub(super) fn location_origin(by: &LocationNote) -> &'static str {
 fn test_text(test: &AttributeTest) -> String {
     let actual = test.actual.as_ref().map_or_else(|| "is not set".to_owned(), |value| format!("is {value}"));
     format!("the node attribute {} {actual}", test.attribute)
+}
+
+/// What counts for and against the promotion on a node.
+pub(super) fn promotion_text(note: &PromotionNote) -> String {
+    let node = &note.node;
+    if note.condition != NodeCondition::Online {
+        return format!("{node}: the node is {}", condition_text(note.condition));
+    }
+    let mut parts = vec![match note.agent_score {
+        Some(score) => format!("the agent gives it a promotion score of {score}"),
+        None => "the agent has set no promotion score".to_owned(),
+    }];
+    parts.extend(note.locations.iter().map(location_text));
+    for same in note.preferences.chunk_by(|one, next| contribution_text(one) == contribution_text(next)) {
+        let sum = same.iter().fold(Score::ZERO, |sum, part| sum + part.score);
+        parts.extend(same.first().map(|part| format!("{sum} from {}", contribution_text(part))));
+    }
+    let is_sum = parts.len() > 1 || note.total != note.agent_score;
+    let total =
+        note.total.filter(|_| is_sum && (note.agent_score.is_some() || parts.len() > 1)).map(|total| format!("{total} in all"));
+    parts.extend(total);
+    parts.extend(note.failure.iter().map(|failure| failure_clause(failure, None)));
+    parts.extend(note.ticket.iter().map(|ticket| format!("this site doesn't have the ticket {ticket}")));
+    format!("{node}: {}", parts.join("; "))
 }

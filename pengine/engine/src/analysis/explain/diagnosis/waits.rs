@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use rustc_hash::FxHashSet;
 
 use crate::analysis::fencing::FenceSetup;
-use crate::cib::ElementRef;
+use crate::cib::{ElementRef, is_true};
 use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Task};
 
 use super::super::Verdict;
@@ -99,6 +99,10 @@ impl ExplainContext<'_, '_> {
             .iter()
             .flat_map(|name| self.orders_of(name))
             .filter(|order| order.attr("then-action").is_none_or(|action| action == "start"));
+        // A symmetrical order says itself when the stop comes.
+        let orders = orders.filter(|order| {
+            order.attr("symmetrical").is_some_and(|text| !is_true(text)) || order.attr("kind") == Some("Optional")
+        });
         let waits = orders.filter_map(|order| {
             let then = order.attr("then").filter(|then| names.contains(then))?;
             let first = run.cluster.leaves(run.cluster.find_for_constraint(order.attr("first")?)?);

@@ -3,6 +3,7 @@
 use crate::actions::known_operation_settings;
 use crate::cib::{ElementRef, Score, parse_integer};
 use crate::model::{ActionKey, Cause, FailedOperation, NodeId, OnFail, Operation, ResourceId, Task, op_element};
+use crate::read::history::entry::HistoryEntry;
 
 use super::super::super::context::ExplainContext;
 use super::super::{SettingNote, SettingPlace};
@@ -35,9 +36,14 @@ impl ExplainContext<'_, '_> {
         resource.failed || unheeded.any(|failed| is_last(run.cib.element(failed.entry)))
     }
 
+    /// A failed migration concerns both of its nodes, also one where the resource is no longer active.
+    pub(super) fn is_failed_migration(&self, failed: &FailedOperation) -> bool {
+        matches!(self.run.cib.element(failed.entry).attr("operation"), Some("migrate_to" | "migrate_from"))
+    }
+
     /// The settings of the operation that has failed, if the engine has looked at them.
     pub(in super::super) fn failed_settings(&self, failed: &FailedOperation) -> Option<&Operation> {
-        let entry = crate::read::history::entry::HistoryEntry::read(self.run.cib.element(failed.entry));
+        let entry = HistoryEntry::read(self.run.cib.element(failed.entry));
         let task = Task::from_name(entry.operation?).or_else(|| self.run.cluster.tasks.find(entry.operation?))?;
         let id = known_operation_settings(self.run, failed.resource, ActionKey::recurring(task, entry.interval_ms()), task)?;
         Some(&self.run.plan.operations[id])
@@ -66,7 +72,8 @@ impl ExplainContext<'_, '_> {
             .chain([&resource])
             .any(|&at| (self.has_failed(at) || run[at].blocked) && run[at].active_on.contains(&node));
         let lasts = response.is_some_and(|response| response >= OnFail::Ban);
-        let is_over = !is_failed && !is_banned && !lasts && forbids.is_none();
+        let is_migration_undone = self.is_failed_migration(failed) && self.is_affected(resource);
+        let is_over = !is_failed && !is_migration_undone && !is_banned && !lasts && forbids.is_none();
         let mut rules = Vec::new();
         // On an unclean node, fencing takes the place of the response (HIST-53).
         let settings = settings.filter(|settings| {

@@ -4,6 +4,7 @@
 //! question (`search.rs`). The other files each answer one kind of question.
 
 mod actions;
+mod colocations;
 mod fact;
 mod failures;
 mod nodes;

@@ -1,8 +1,9 @@
 //! Why a node is fenced or can't run resources, and which tickets are missing.
 
+use crate::actions::can_fence;
 use crate::analysis::record::last_entry;
 use crate::cib::{ElementRef, Score, is_instance, is_true};
-use crate::model::{Cause, Contribution, FenceReason, LossPolicy, NodeId, OnFail, Reason, ResourceId, TicketUseId};
+use crate::model::{Cause, Contribution, FenceReason, LossPolicy, NodeId, OnFail, Reason, ResourceId, Role, TicketUseId};
 use crate::read::status::membership::is_termination_requested;
 
 use super::super::super::NodeCondition;
@@ -79,6 +80,9 @@ impl ExplainContext<'_, '_> {
             _ if node.online => {}
             _ => leads.fallbacks.push(event(NodeEvent::Lost).fact),
         }
+        if run.cluster.options.fencing_enabled && !run.cluster.has_quorum && !can_fence(run, id) {
+            leads.fact(Fact::Decision { cause: self.no_quorum() });
+        }
         for &resource in node.running.iter().filter(|_| node.online) {
             let mut tickets = self.missing_tickets(resource);
             tickets.retain(|chain| chain.rules.iter().any(|rule| rule.effect == Effect::Fence));
@@ -153,7 +157,7 @@ impl ExplainContext<'_, '_> {
         let ticket = self.run.cluster.tickets.get(usage.ticket).filter(|ticket| !ticket.granted || ticket.standby)?;
         let (policy, effect) = match usage.loss_policy {
             LossPolicy::Stop => ("stop", Effect::Stop),
-            LossPolicy::Demote if usage.role == Some(crate::model::Role::Promoted) => ("demote", Effect::Demote),
+            LossPolicy::Demote if usage.role == Some(Role::Promoted) => ("demote", Effect::Demote),
             LossPolicy::Demote => ("demote", Effect::Stop),
             LossPolicy::Fence => ("fence", Effect::Fence),
             LossPolicy::Freeze => ("freeze", Effect::Block),

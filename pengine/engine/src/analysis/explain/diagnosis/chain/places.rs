@@ -1,7 +1,7 @@
 //! Why a resource is not on a node: the parts of its scores that count against the node.
 
 use crate::cib::Score;
-use crate::model::{Cause, ColocationId, Contribution, LocationId, NodeId, ResourceId, Role, this_with, with_this};
+use crate::model::{Cause, Contribution, LocationId, NodeId, ResourceId, Role, this_with};
 
 use super::super::super::context::ExplainContext;
 use super::super::super::{ContributionNote, PlacementReason, Relation};
@@ -20,11 +20,8 @@ impl ExplainContext<'_, '_> {
             return leaves
                 .for_each(|leaf| leads.ask(Question::Off(Contest { resource: leaf, node, rather: cluster[leaf].assigned })));
         }
-        if cluster[resource].assigned == Some(node) {
-            return;
-        }
         leads.ask(Question::State(resource));
-        if !cluster[resource].managed {
+        if cluster[resource].assigned == Some(node) || !cluster[resource].managed {
             return;
         }
         if let Some(missing) = self.run.score_trace.as_ref().and_then(|trace| trace.missing_partner(resource)) {
@@ -63,20 +60,6 @@ impl ExplainContext<'_, '_> {
         }
     }
 
-    /// The resources that colocations connect with one, and that change. Scores show where they will be, not what has ended.
-    pub(super) fn changed_partners(&self, resource: ResourceId, leads: &mut Leads) {
-        let cluster = &self.run.cluster;
-        let primaries = this_with(self.run, resource).into_iter().map(|via| (via, cluster[via].primary));
-        let dependents = with_this(self.run, resource).into_iter().map(|via| (via, cluster[via].dependent));
-        for (via, partner) in primaries.chain(dependents) {
-            let changed = cluster
-                .leaves(partner)
-                .into_iter()
-                .filter(|&leaf| cluster.is_active(leaf) && (self.changes_place(leaf) || cluster[leaf].failed));
-            changed.for_each(|leaf| leads.follow(Question::Change(leaf), Tie::Colocation(via)));
-        }
-    }
-
     /// The primitives that explain why a group, clone or bundle is not on a node.
     fn leaves_for(&self, resource: ResourceId, node: NodeId) -> Vec<ResourceId> {
         let cluster = &self.run.cluster;
@@ -101,6 +84,16 @@ impl ExplainContext<'_, '_> {
         if parts.is_empty() {
             let theirs = rather.map_or(&[][..], |rather| self.contributions(resource, rather));
             parts.extend(differences(self.contributions(resource, node), theirs).filter(is_own));
+        }
+        if parts.is_empty() {
+            // It may follow a second resource, which is banned there.
+            for ban in self.bans(resource, node) {
+                if let Cause::Colocation { via, with } = ban.cause
+                    && !self.run[via].score.is_negative()
+                {
+                    leads.follow(Question::Wish(Contest { resource: with, node, rather: None }), Tie::Colocation(via));
+                }
+            }
         }
         parts.into_iter().for_each(|part| self.blame(contest, part, leads));
     }
@@ -154,10 +147,13 @@ impl ExplainContext<'_, '_> {
         }
     }
 
+    pub(super) fn location_score(&self, id: LocationId, node: NodeId) -> Score {
+        self.run[id].nodes.iter().filter(|(at, _)| *at == node).fold(Score::ZERO, |sum, &(_, score)| sum + score)
+    }
+
     pub(super) fn location_fact(&self, id: LocationId, node: NodeId, rather: Option<NodeId>) -> Fact {
         let location = &self.run[id];
-        let score =
-            |node: NodeId| location.nodes.iter().filter(|(at, _)| *at == node).fold(Score::ZERO, |sum, &(_, score)| sum + score);
+        let score = |node: NodeId| self.location_score(id, node);
         let note = |node: NodeId| self.location(&location.id, score(node), node);
         Fact::Location {
             resource: self.run[location.resource].xml_id.clone(),
@@ -165,110 +161,6 @@ impl ExplainContext<'_, '_> {
             by: note(node),
             for_promotion: location.role == Some(Role::Promoted),
             rather: rather.filter(|&other| score(other) != Score::ZERO).map(|other| (self.node_name(other), note(other))),
-        }
-    }
-
-    /// Goes on with the other resource of a colocation. If that one has not changed, the colocation itself is the fact.
-    pub(super) fn blame_colocation(&self, contest: Contest, via: ColocationId, with: ResourceId, leads: &mut Leads) {
-        let (cluster, Contest { resource, node, rather }) = (&self.run.cluster, contest);
-        let (colocation, top, tie) = (&cluster[via], cluster.top_of(with), Tie::Colocation(via));
-        let fact = || {
-            let (resource, by) = (cluster[resource].xml_id.clone(), self.colocation_bond(via, with));
-            let named = if cluster.ancestry(with).any(|at| at == colocation.primary) && colocation.explicit {
-                colocation.primary
-            } else {
-                with
-            };
-            Fact::Colocation { resource, node: self.node_name(node), with: cluster[named].xml_id.clone(), by }
-        };
-        let needs_primary = colocation.primary_role == Some(Role::Promoted) && cluster.is_promotable(top);
-        let parts = cluster.leaves(if self.is_collective(top) { top } else { with });
-        let any = |holds: &dyn Fn(&crate::model::Resource) -> bool| parts.iter().any(|&leaf| holds(&cluster[leaf]));
-        match Relation::between(cluster, via, with) {
-            Relation::For => {
-                // It avoids the nodes that the other one wants, if they have to be apart.
-                let others = if colocation.score.is_negative() {
-                    rather.map_or_else(|| self.ranked(with), |rather| vec![rather])
-                } else {
-                    vec![node]
-                };
-                let rather = if colocation.score.is_negative() { Some(node) } else { rather };
-                for node in others.into_iter().filter(|&other| Some(other) != rather) {
-                    leads.follow(
-                        if self.is_unusable(node) {
-                            Question::Node(node)
-                        } else {
-                            Question::Wish(Contest { resource: with, node, rather })
-                        },
-                        tie,
-                    );
-                }
-                leads.fallbacks.extend(colocation.explicit.then(fact));
-            }
-            Relation::Apart if needs_primary && any(&|at| at.assigned == Some(node) && at.next_role > at.role) => {
-                parts
-                    .iter()
-                    .filter(|&&leaf| cluster[leaf].assigned == Some(node))
-                    .for_each(|&leaf| leads.follow(Question::Change(leaf), tie));
-            }
-            Relation::Apart if any(&|at| at.assigned == Some(node) && !at.active_on.contains(&node)) => {
-                parts
-                    .iter()
-                    .filter(|&&leaf| cluster[leaf].assigned == Some(node))
-                    .for_each(|&leaf| leads.follow(Question::Change(leaf), tie));
-                leads.fallbacks.push(fact());
-            }
-            // An instance will be there, but in the other role.
-            Relation::With
-                if !needs_primary
-                    && colocation.primary_role.is_some()
-                    && any(&|at| at.assigned == Some(node) && at.next_role == Role::Promoted) =>
-            {
-                leads.fact(fact());
-                parts
-                    .iter()
-                    .filter(|&&leaf| cluster[leaf].assigned == Some(node))
-                    .for_each(|&leaf| leads.follow(Question::Change(leaf), tie));
-            }
-            Relation::With
-                if needs_primary
-                    && !any(&|at| at.role == Role::Promoted && at.next_role == Role::Promoted && at.assigned != Some(node)) =>
-            {
-                let was_there = any(&|at| at.active_on.contains(&node) && (at.role == Role::Promoted || at.failed));
-                if was_there || cluster[resource].active_on.contains(&node) || !any(&|at| at.next_role == Role::Promoted) {
-                    leads.follow(Question::Primary(top, node), tie);
-                    leads.fallbacks.push(fact());
-                } else {
-                    leads.fact(fact());
-                }
-            }
-            Relation::With
-                if !needs_primary
-                    && (any(&|at| at.active_on.contains(&node))
-                        || (!colocation.explicit
-                            && (!self.bans(with, node).is_empty() || any(&|at| at.active_on != at.assigned.as_slice())))
-                        || !any(&|at| at.assigned.is_some())
-                        || self.is_collective(top)) =>
-            {
-                leads.follow(Question::Off(Contest { resource: with, node, rather: self.assigned(with) }), tie);
-                leads.fallbacks.push(fact());
-            }
-            Relation::With | Relation::Apart => {
-                leads.fact(fact());
-                if colocation.score.is_infinite() {
-                    parts.iter().for_each(|&leaf| leads.follow(Question::State(leaf), tie));
-                }
-                if colocation.score.is_infinite() && !needs_primary && any(&|at| at.active_on != at.assigned.as_slice()) {
-                    leads.follow(Question::Wish(Contest { resource: with, node, rather: None }), tie);
-                }
-                // It could have followed the other one, if that had not moved, too.
-                let moving = parts
-                    .iter()
-                    .filter(|&&leaf| cluster.is_active(leaf) && cluster[leaf].active_on != cluster[leaf].assigned.as_slice());
-                moving
-                    .filter(|_| cluster[resource].active_on.contains(&node))
-                    .for_each(|&leaf| leads.follow(Question::Change(leaf), tie));
-            }
         }
     }
 

@@ -2,6 +2,7 @@
 
 use crate::analysis::held_primaries::held_moves;
 use crate::analysis::record::OUTDATED;
+use crate::cib::NoQuorumPolicy;
 use crate::model::{ActionKey, MultipleActive, NodeId, Reason, ResourceId, Role, Task};
 
 use super::super::super::Verdict;
@@ -34,7 +35,7 @@ impl ExplainContext<'_, '_> {
         let left = resource.active_on.iter().filter(|&&node| Some(node) != resource.assigned);
         // A second copy has to go, whatever the scores say.
         let is_telling =
-            |node: NodeId| resource.active_on.len() == 1 || self.is_unusable(node) || !self.bans(leaf, node).is_empty();
+            |node: NodeId| self.current(leaf) == Some(node) || self.is_unusable(node) || !self.bans(leaf, node).is_empty();
         left.filter(|&&node| is_telling(node)).for_each(|&node| leads.ask(off(node)));
         match resource.assigned {
             None if !leads.facts.iter().any(forbids_all_nodes) => self.why_no_node(leaf, leads),
@@ -43,6 +44,12 @@ impl ExplainContext<'_, '_> {
         }
         if resource.active_on.is_empty() && resource.assigned.is_some() {
             leads.fallbacks.push(Fact::NotRunning { resource: resource.xml_id.clone(), node: None });
+        }
+        if !self.can_run(leaf) {
+            self.blocking_partners(leaf, leads);
+        }
+        if !self.is_collective(self.run.cluster.top_of(leaf)) && self.is_affected(leaf) {
+            self.abandoned_nodes(leaf).into_iter().for_each(|node| leads.ask(Question::Node(node)));
         }
         self.role_leads(leaf, leads);
         resource.actions.iter().filter(|&&id| self.is_open(id)).for_each(|&id| leads.ask(Question::Action(id)));
@@ -77,11 +84,10 @@ impl ExplainContext<'_, '_> {
             let resource = cluster[if is_whole { top } else { leaf }].xml_id.clone();
             leads.fact(Fact::NoRecord { resource, nodes: nodes.into_iter().map(|node| self.node_name(node)).collect() });
         }
-        let mut abandoned = if self.is_collective(top) { Vec::new() } else { self.abandoned_nodes(leaf) };
         // It may run on a node that has to be fenced, whatever the history says.
-        abandoned.extend(cluster.node_order.iter().filter(|&&node| cluster[node].unclean && cluster[leaf].needs_fencing()));
-        abandoned.iter().for_each(|&node| leads.ask(Question::Node(node)));
-        if leads.facts.is_empty() && self.can_run(leaf) && abandoned.iter().all(|&node| cluster[node].unclean) {
+        let unclean = cluster.node_order.iter().filter(|&&node| cluster[node].unclean && cluster[leaf].needs_fencing());
+        unclean.for_each(|&node| leads.ask(Question::Node(node)));
+        if leads.facts.is_empty() && self.can_run(leaf) && (self.is_collective(top) || self.abandoned_nodes(leaf).is_empty()) {
             let resource = cluster[if cluster.is_active(top) { leaf } else { top }].xml_id.clone();
             leads.fact(Fact::NotRunning { resource, node: self.is_collective(top).then(|| self.node_name(node)) });
         }
@@ -108,6 +114,10 @@ impl ExplainContext<'_, '_> {
         {
             let nodes = resource.active_on.iter().chain(&resource.dangling_sources);
             leads.facts.extend(nodes.flat_map(|&node| self.failures_of(leaf, Some(node))));
+        }
+        if self.is_affected(leaf) {
+            let migrations = self.failed_operations(leaf).filter(|failed| self.is_failed_migration(failed));
+            leads.facts.extend(migrations.map(|failed| self.failure_chain(failed)));
             self.failed_parts(leaf, leads);
         }
         if resource.active_on.len() > 1 && resource.partial_migration.is_none() {
@@ -161,7 +171,9 @@ impl ExplainContext<'_, '_> {
         let cluster = &self.run.cluster;
         let failed = cluster[leaf].launched.iter().filter(|&&inner| cluster[inner].failed);
         failed.for_each(|&inner| leads.follow(Question::State(inner), Tie::Order));
-        if let Some(node) = cluster.guest_connection_of(leaf).and_then(|connection| cluster.node_of_connection(connection)) {
+        if let Some(node) = cluster.guest_connection_of(leaf).and_then(|connection| cluster.node_of_connection(connection))
+            && cluster[leaf].failed
+        {
             leads.ask(Question::Node(node));
         }
     }
@@ -232,7 +244,11 @@ impl ExplainContext<'_, '_> {
     /// Whether the lack of quorum changes a primitive, or keeps it from changing.
     pub(in super::super) fn waits_for_quorum(&self, at: ResourceId) -> bool {
         let leaves = self.run.cluster.leaves(at).into_iter();
+        let demotes = self.run.cluster.options.no_quorum_policy == NoQuorumPolicy::Demote;
         leaves.into_iter().any(|leaf| {
+            if demotes && self.run[leaf].role == Role::Promoted && self.run[leaf].managed {
+                return true;
+            }
             let is_barred = |&id: &_| matches!(self.run.plan[id].reason, Some(Reason::NoQuorum | Reason::QuorumFreeze));
             self.run[leaf].actions.iter().any(|id| is_barred(id) && (self.is_relevant(*id) || self.is_affected(leaf)))
         })

@@ -1,12 +1,14 @@
 //! Why an instance is promoted or demoted, or none is promoted.
 
 use crate::cib::Score;
-use crate::model::{Cause, NodeId, ResourceId, Role, this_with};
+use crate::model::{Cause, NodeId, Resource, ResourceId, Role, this_with, with_this};
+use crate::place::promotion_score::agent_score;
 
 use super::super::super::context::ExplainContext;
-use super::Fact;
+use super::super::MainCause;
 use super::places::differences;
 use super::search::{Contest, Leads, Question, Tie};
+use super::{Chain, Fact};
 
 impl ExplainContext<'_, '_> {
     /// The questions for a clone that runs, and will have no primary.
@@ -27,16 +29,33 @@ impl ExplainContext<'_, '_> {
                 let mut former: Vec<ResourceId> = leaves.iter().copied().filter(loses).collect();
                 if former.is_empty() {
                     // After a failure, the history may not show that an instance was the primary.
-                    let is_hurt =
-                        |at: &crate::model::Resource| at.failed || at.active_on.iter().any(|&node| Some(node) != at.assigned);
+                    let is_hurt = |at: &Resource| at.failed || at.active_on.iter().any(|&node| Some(node) != at.assigned);
                     former.extend(leaves.into_iter().filter(|&other| is_hurt(&cluster[other])));
                     self.abandoned_nodes(leaf).into_iter().for_each(|node| leads.ask(Question::Node(node)));
+                    leads
+                        .facts
+                        .extend(self.recorded_failures(&cluster.leaves(clone)).into_iter().filter(|chain| !chain.is_remark()));
                     leads.fallbacks.push(Fact::NoPrimary { resource: cluster[clone].xml_id.clone() });
                 }
+                leads.facts.extend(former.iter().filter_map(|&other| self.outbid(other, leaf)).map(Chain::from));
                 former.into_iter().for_each(|other| leads.follow(Question::Change(other), Tie::Family));
             }
             _ => {}
         }
+    }
+
+    /// The lower promotion score of a former primary that also has to stop.
+    fn outbid(&self, former: ResourceId, next: ResourceId) -> Option<Fact> {
+        let run = self.run;
+        let (node, rather) = (self.current(former).filter(|_| run[former].assigned.is_none())?, run[next].assigned?);
+        let (score, rival) = (agent_score(run, former, node)?, agent_score(run, next, rather)?);
+        let (resource, node) = (run[former].xml_id.clone(), self.node_name(node));
+        (score < rival).then(|| Fact::PromotionScore {
+            resource,
+            node,
+            score: Some(score),
+            rival: Some((self.node_name(rather), rival)),
+        })
     }
 
     pub(super) fn why_not_promoted(&self, clone: ResourceId, node: NodeId, leads: &mut Leads) {
@@ -80,6 +99,18 @@ impl ExplainContext<'_, '_> {
         }
         if let (Some(trace), Some(rather), false) = (&self.run.score_trace, contest.rather, is_ruled_out) {
             self.changed_partners(clone, leads);
+            // Their bans count only as a lower score here, so the sheet may not show them.
+            for via in with_this(self.run, clone)
+                .into_iter()
+                .filter(|&via| cluster[via].primary_role == Some(Role::Promoted) && cluster[via].score.is_infinite())
+            {
+                leads.follow(
+                    Question::Wish(Contest { resource: cluster[via].dependent, node, rather: None }),
+                    Tie::Colocation(via),
+                );
+            }
+            let cause = MainCause::Promoted { resource: cluster[clone].xml_id.clone(), nodes: self.promotions(clone) };
+            leads.fallbacks.push(Fact::Decision { cause });
             let parts = differences(trace.sheet(clone).on(node), trace.sheet(clone).on(rather));
             let is_preference = |cause: Cause| matches!(cause, Cause::Location(_) | Cause::Colocation { .. });
             parts
@@ -93,9 +124,7 @@ impl ExplainContext<'_, '_> {
         let (cluster, Contest { resource: instance, node, rather }) = (&self.run.cluster, contest);
         let locations = cluster[instance].locations.iter().chain(&cluster[clone].locations);
         for &id in locations.filter(|&&id| cluster[id].role == Some(Role::Promoted)) {
-            let score = |node: NodeId| {
-                cluster[id].nodes.iter().filter(|(at, _)| *at == node).fold(Score::ZERO, |sum, &(_, score)| sum + score)
-            };
+            let score = |node: NodeId| self.location_score(id, node);
             if score(node) < rather.map_or(Score::ZERO, score) {
                 leads.fact(self.location_fact(id, node, rather.filter(|_| !score(node).is_minus_infinite())));
             }
