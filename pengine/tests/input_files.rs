@@ -143,6 +143,8 @@ fn pasted_configurations_are_planned() {
     for text in [
         format!("root@oak:~# crm configure show\n{plain}root@oak:~# \n"),
         plain.lines().map(|line| format!("sudo crm configure {line}\n")).collect(),
+        format!("oak% crm configure show\n{plain}oak%\n"),
+        format!("On Monday, Ann wrote:\n{}> >\n", plain.lines().map(|line| format!("> > {line}\n")).collect::<String>()),
         plain.replace(' ', "\u{a0}"),
         plain.replace("node", "\u{1b}[33mnode\u{1b}(B\u{1b}[m").replace("web", "\u{1b}[1;37mweb\u{1b}[0m"),
         format!("{plain}op_defaults op-options timeout=60s"),
@@ -167,11 +169,59 @@ fn texts_of_other_tools_get_advice() {
         ("Node List:\n  * Online: [ elm oak ]\n", "run 'cibadmin --query"),
     ] {
         fs::write(folder.path().join("pasted"), text).unwrap();
-        for command in ["check pasted", "simulate pasted"] {
+        for command in ["check pasted", "simulate pasted", "configure -x pasted show", "configure -x new.crm load update pasted"]
+        {
             let (status, _, errors) = pengine(folder.path(), command);
             assert!(status != 0 && errors.contains(advice), "{command}: {errors}");
         }
     }
+}
+
+#[test]
+fn whole_pasted_files_are_read_or_get_advice() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/pasted");
+    for file in ["configuration-only.xml", "crm-commands.txt", "with-prompt.txt", "defaults-id-without-colon.crm"] {
+        let (status, _, errors) = pengine(&folder, &format!("check {file}"));
+        assert!(status < 2, "{file}: {errors}");
+        let (_, text, errors) = pengine(&folder, &format!("configure -x {file} show"));
+        assert!(text.contains("primitive vip IPaddr2"), "{file}: {errors}");
+        assert_eq!(text.contains("timeout=60s"), !file.ends_with(".xml"), "{text}");
+    }
+    for (file, command) in
+        [("pcs-commands.txt", "pcs cluster cib"), ("pcs-config.txt", "pcs cluster cib"), ("status.txt", "cibadmin --query")]
+    {
+        let (status, _, errors) = pengine(&folder, &format!("check {file}"));
+        assert!(status == 2 && errors.contains(command) && !errors.contains("XML"), "{file}: {errors}");
+    }
+}
+
+#[test]
+fn xml_is_read_between_prompts_and_in_a_mail_and_keeps_its_line_numbers() {
+    let folder = tempfile::tempdir().unwrap();
+    let session = format!("[root@oak ~]# cibadmin -Q\n<?xml version='1.0'?>\n{CIB}[root@oak ~]# \n");
+    let mail = session.lines().map(|line| format!("> {line}\n")).collect();
+    for text in [session, mail] {
+        fs::write(folder.path().join("pasted"), &text).unwrap();
+        let (status, output, errors) = pengine(folder.path(), "simulate -S pasted");
+        assert!(status == 0 && output.contains("Started köln"), "{output}{errors}");
+        fs::write(folder.path().join("pasted"), text.replace("</nodes>", "</node>")).unwrap();
+        let (_, _, errors) = pengine(folder.path(), "check pasted");
+        assert!(errors.contains("line 12,"), "{errors}");
+    }
+}
+
+#[test]
+fn an_answer_between_quoted_lines_is_refused() {
+    let folder = folder_with("mail", "node oak\n> primitive web Dummy\n");
+    assert_eq!(pengine(folder.path(), "check mail").0, 2);
+}
+
+#[test]
+fn a_lone_configuration_is_changed_in_its_form() {
+    let folder = folder_with("a.xml", include_str!("pasted/configuration-only.xml"));
+    let (status, _, errors) = pengine(folder.path(), "configure -x a.xml set vip.ip 192.0.2.11");
+    let text = fs::read_to_string(folder.path().join("a.xml")).unwrap();
+    assert!(status == 0 && text.starts_with("<configuration>") && text.contains("192.0.2.11"), "{errors}{text}");
 }
 
 #[test]

@@ -12,7 +12,7 @@ use pengine::{Cib, CibError};
 use pengine_host::files::ReadError;
 
 use super::output::print_message;
-use super::pasted::{ForeignText, is_lone_configuration, whole_cib};
+use super::pasted::{ForeignText, is_lone_configuration, tidy, whole_cib};
 use super::socket::SocketArg;
 use super::{CommandError, language_errors, running_cluster, status};
 
@@ -158,10 +158,8 @@ impl Source {
             let (cib, warnings) = parse(&text).map_err(|errors| self.language_failure(&text, &errors))?;
             language_errors::warn(&text, &self.name(), &warnings);
             cib
-        } else if is_lone_configuration(&text) {
-            EditableCib::parse(&whole_cib(&text)).map_err(|error| self.failure(error))?
-        } else if let Some(foreign) = ForeignText::of(&text) {
-            return Err(self.failure(foreign));
+        } else if is_lone_configuration(&text) || ForeignText::of(&text).is_some() {
+            self.parse_editable(&text)?
         } else {
             return Cib::parse(text).map_err(|error| self.failure(error));
         };
@@ -170,6 +168,19 @@ impl Source {
             without_nodes();
         }
         Cib::parse(cib.to_xml()).map_err(|error| self.failure(error))
+    }
+
+    /// Parses a text of any form as it is, without a state.
+    pub(super) fn parse_editable(&self, text: &str) -> Result<EditableCib, CommandError> {
+        if is_language(text) {
+            parse(text).map(|(cib, _)| cib).map_err(|errors| self.language_failure(text, &errors))
+        } else if let Some(foreign) = ForeignText::of(text) {
+            Err(self.failure(foreign))
+        } else if is_lone_configuration(text) {
+            EditableCib::parse(&whole_cib(text)).map_err(|error| self.failure(error))
+        } else {
+            EditableCib::parse(text).map_err(|error| self.failure(error))
+        }
     }
 
     /// Reads the text without parsing it.
@@ -184,15 +195,12 @@ impl Source {
             Self::File(path) => pengine_host::files::read(path),
             Self::RunningCluster { socket } => return running_cluster::read_text(socket.as_deref()),
         };
-        text.map_err(|error| self.failure(error))
+        text.map(tidy).map_err(|error| self.failure(error))
     }
 
     /// Reports the errors of a text in the configuration language. A status that begins with `Node List:` only looks like one.
     pub(super) fn language_failure(&self, text: &str, errors: &[LanguageError]) -> CommandError {
-        match ForeignText::of(text) {
-            Some(foreign @ ForeignText::Status) => self.failure(foreign),
-            _ => language_errors::report(text, &self.name(), errors),
-        }
+        ForeignText::of(text).map_or_else(|| language_errors::report(text, &self.name(), errors), |foreign| self.failure(foreign))
     }
 
     fn failure(&self, error: impl Into<InputError>) -> CommandError {

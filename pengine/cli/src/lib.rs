@@ -18,7 +18,6 @@ mod language_errors;
 mod live;
 mod output;
 mod parallel;
-mod pasted;
 mod question;
 mod report;
 mod running_cluster;
@@ -32,6 +31,7 @@ use std::process::ExitCode;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
+use pengine::crm_language::pasted;
 use pengine_host::monitor::CrmMon;
 
 #[doc(hidden)]

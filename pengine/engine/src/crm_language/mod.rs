@@ -25,6 +25,8 @@ mod edit;
 mod error;
 mod load;
 mod passwords;
+#[doc(hidden)]
+pub mod pasted;
 mod prompts;
 mod read;
 mod scores;

@@ -38,15 +38,31 @@ pub(super) fn bare_command(line: &str) -> (&str, Origin) {
     (if behind("show", command).is_some() { "" } else { command }, origin)
 }
 
-/// Returns what follows a prompt such as `root@oak:~#`, `[root@oak ~]#`, `oak:~ #`, `$` or `crm(live)configure#`.
-fn behind_prompt(line: &str) -> Option<&str> {
+/// Returns what follows a prompt such as `root@oak:~#`, `[root@oak ~]#`, `oak:~ #`, `$`, `oak%` or `crm(live)configure#`.
+pub(super) fn behind_prompt(line: &str) -> Option<&str> {
     let first = line.split_whitespace().next()?;
-    let is_prompt = first == "$"
+    if let Some(rest) = behind("\u{279c}", line) {
+        return Some(behind_folder(rest));
+    }
+    let is_host =
+        |name: &str| name.starts_with(char::is_alphabetic) && name.chars().all(|at| at.is_alphanumeric() || "-.".contains(at));
+    let is_prompt = matches!(first, "$" | "%" | "\u{276f}")
+        || first.strip_suffix(['%', '#']).is_some_and(is_host)
         || first.starts_with("bash-")
         || first.starts_with('[')
         || first.starts_with("crm(")
         || first.contains(['@', ':']);
-    line.split_once(['#', '$']).filter(|_| is_prompt && !first.starts_with('#')).map(|(_, typed)| typed)
+    let (prompt, typed) = line.split_once(['#', '$', '%', '>', '\u{276f}'])?;
+    // A stray value such as `a:b=90%` must not pass for a prompt, and neither must XML.
+    (is_prompt && !first.starts_with(['#', '<']) && !prompt.contains('=')).then_some(typed)
+}
+
+/// The usual prompt of Oh My Zsh has no end: an arrow, the folder, and perhaps the state of git.
+fn behind_folder(text: &str) -> &str {
+    let behind_word = |text| str::trim_start(str::trim_start_matches(text, |letter: char| !letter.is_whitespace()));
+    let rest = behind_word(text);
+    let rest = if rest.starts_with("git:(") { behind_word(rest) } else { rest };
+    behind("\u{2717}", rest).unwrap_or(rest)
 }
 
 /// Returns the rest of a text that begins with this word.
@@ -62,7 +78,9 @@ mod tests {
     fn prompts_and_calls_of_crm_are_removed() {
         for before in ["sudo crm configure", "root@oak:~# crm configure", "[root@oak ~]# crm configure", "$ sudo  crm configure"]
             .into_iter()
-            .chain(["oak:~ # crm configure", "crm(live/oak)configure#"])
+            .chain(["oak:~ # crm configure", "crm(live/oak)configure#", "tux@oak:~> sudo crm configure", "% crm configure"])
+            .chain(["oak% crm configure", "oak# crm configure", "tux@oak ~ % crm configure", "\u{276f} crm configure"])
+            .chain(["\u{279c}  ~ crm configure", "\u{279c}  site git:(main) \u{2717} sudo crm configure"])
         {
             assert_eq!(bare_command(&format!("{before} node $id=1 oak")).0, "node $id=1 oak", "{before}");
             assert_eq!(bare_command(&format!("{before} show")).0, "", "{before}");
@@ -72,7 +90,10 @@ mod tests {
 
     #[test]
     fn comments_and_other_commands_stay() {
-        for line in ["# crm configure node oak", "#a@b: crm configure node oak", "#: $", "node $id=1 oak", "root@oak:~# reboot"] {
+        for line in ["# crm configure node oak", "#a@b: crm configure node oak", "#: $", "node $id=1 oak", "root@oak:~# reboot"]
+            .into_iter()
+            .chain(["90%", "a:b=90%", "<a:b>", "oak% reboot", "\u{279c}  ~ reboot"])
+        {
             assert_eq!(bare_command(line).0, line);
         }
     }

@@ -16,7 +16,7 @@ use super::super::preview::{Refuses, check_texts};
 use super::super::{Daemon, selection};
 use super::document::Document;
 use super::{DeleteArgs, EditArgs, LoadArgs, LoadModeArg, ShowArgs};
-use crate::pasted::{ForeignText, has_no_commands};
+use crate::pasted::{ForeignText, is_xml};
 
 /// How often a change is made again if somebody else has changed the configuration at the same time.
 const MAX_TRIES: u32 = 20;
@@ -147,17 +147,17 @@ impl LoadArgs {
             LoadModeArg::Push => LoadMode::Push,
         };
         let text = source.read_text()?;
-        if text.trim_start().starts_with('<') {
+        if is_xml(&text) {
             let reason = format_args!(
                 "{} is XML, and not a text in the configuration language; use 'pengine cib replace' for it",
                 source.name()
             );
             return Err(CommandError::new(status::UNREADABLE, reason));
         }
-        if has_no_commands(&text) {
-            let reason = format!("{}: {}", source.name(), ForeignText::NoCommands);
-            // The other modes would remove the whole configuration.
-            if mode != LoadMode::Update {
+        if let Some(foreign) = ForeignText::of(&text) {
+            let reason = format!("{}: {foreign}", source.name());
+            // Without commands, the other modes would remove the whole configuration.
+            if foreign != ForeignText::NoCommands || mode != LoadMode::Update {
                 return Err(CommandError::new(status::UNREADABLE, reason));
             }
             print_message(&reason);

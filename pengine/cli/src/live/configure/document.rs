@@ -4,19 +4,20 @@ use std::path::Path;
 
 use pengine::Cib;
 use pengine::check::check;
-use pengine::cib::EditableCib;
-use pengine::crm_language::{WriteOptions, is_language, parse, put_nodes_online, write};
+use pengine::cib::{EditableCib, write_xml};
+use pengine::crm_language::{WriteOptions, is_language, put_nodes_online, write};
 use pengine::simulate::{SessionOptions, simulate};
 use pengine_control::{Change, CibChange, Version};
 
 use super::super::super::input::Source;
 use super::super::super::output::{NewFile, print_message, print_stdout, write_chunks};
-use super::super::super::{CommandError, language_errors, real_now, status};
+use super::super::super::{CommandError, real_now, status};
 use super::super::change::Submission;
 use super::super::preview::{check_agents, check_change, print_findings};
 use super::super::stop_first::stop_removed;
 use super::super::{Daemon, end_last_line};
 use super::EditArgs;
+use crate::pasted::is_lone_configuration;
 
 pub(super) enum Document<'d> {
     File(&'d Path),
@@ -36,12 +37,8 @@ impl<'d> Document<'d> {
                 if !path.exists() && path.as_os_str() != "-" {
                     return Ok((EditableCib::empty("pacemaker-4.0"), None));
                 }
-                let invalid = |error| CommandError::new(status::UNREADABLE, format_args!("{}: {error}", source.name()));
-                let text = source.read_text()?;
-                if is_language(&text) {
-                    return Ok((parse(&text).map_err(|errors| language_errors::report(&text, &source.name(), &errors))?.0, None));
-                }
-                Ok((EditableCib::parse(&text).map_err(invalid)?, None))
+                let cib = source.parse_editable(&source.read_text()?);
+                Ok((cib.map_err(|error| CommandError { status: status::UNREADABLE, ..error })?, None))
             }
             Self::Cluster(daemon) => daemon.configuration().map(|(cib, version)| (cib, Some(version))),
         }
@@ -99,10 +96,12 @@ impl<'d> Document<'d> {
                     CommandError::new(status::CANNOT_CREATE, format_args!("could not write '{}': {error}", path.display()))
                 };
                 // The file stays in its form.
-                let old = pengine_host::files::read(path).ok();
+                let old = Source::of(path).read_text().ok();
                 let is_text = old.as_deref().map_or_else(|| path.extension().is_some_and(|end| end == "crm"), is_language);
                 let text = if is_text {
                     write(cib, &WriteOptions::default()) + &last_comments(&old.unwrap_or_default())
+                } else if old.as_deref().is_some_and(is_lone_configuration) {
+                    cib.section("configuration").map(write_xml).unwrap_or_default()
                 } else {
                     cib.to_xml()
                 };
