@@ -45,7 +45,8 @@ const ENGINE: &[&str] = &[
 ];
 
 /// The layers of `pengine/controller/src`.
-const CONTROLLER: &[&str] = &["xpath", "core", "completion", "alerts", "worker", "controller", "lib"];
+const CONTROLLER: &[&str] =
+    &["xpath", "core", "completion", "alerts", "worker", "controller", "simulated_agents", "scenario", "lib"];
 
 /// The layers of `daemon/src`.
 const DAEMON: &[&str] = &[

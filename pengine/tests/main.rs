@@ -30,6 +30,7 @@ mod output_formats;
 mod public_api;
 mod report;
 mod running_cluster;
+mod scenarios;
 mod schema_check;
 mod scripted;
 mod shell;

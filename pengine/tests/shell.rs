@@ -8,6 +8,7 @@ const COMMANDS: &[&str] = &[
     "explain",
     "audit",
     "check",
+    "test",
     "convert",
     "configure",
     "property",

@@ -6,10 +6,11 @@ use std::time::{Duration, SystemTime};
 use pengine::Cib;
 use pengine::transition::Work;
 use pengine_control::Request;
+use pengine_controller::simulated_agents::{Agents, duration};
 use pengine_controller::{Controller, Error, Event, Job, JobId, Message, Outcome, Time};
 use pengined::core::{Now, RequestId, RequestSource, Settings};
 
-use crate::agents::{self, Agents};
+use crate::agents;
 
 /// How long a node takes to come back after it was switched off.
 const BOOT_MS: u64 = 5000;
@@ -102,19 +103,16 @@ impl PracticeCluster {
             self.report_members(now);
         }
         while let Some(job) = self.controller.poll_job() {
-            self.running.insert((now.monotonic_ms + agents::duration_ms(&job), job.id()), job);
+            let takes_ms = u64::try_from(duration(&job).as_millis()).unwrap_or(0);
+            self.running.insert((now.monotonic_ms + takes_ms, job.id()), job);
         }
     }
 
     fn end(&mut self, now: Now, job: &Job) {
-        let outcome = self.agents.act(job);
+        let outcome = agents::act(&mut self.agents, job);
         let is_done = outcome == Outcome::Done;
-        // An agent that can be promoted asks for that in its start.
-        if let Work::Start { resource, node, .. } = job.work()
-            && is_done
-            && job.meta("promoted_max").is_some()
-        {
-            self.tell(now, Event::promotion_score(resource, node, Some(10)));
+        if let Some(update) = self.agents.update_attribute(job) {
+            self.tell(now, update);
         }
         // The job is closed if its node was fenced meanwhile.
         let _ = self.controller.finish(time(now), job.id(), outcome);
@@ -122,6 +120,7 @@ impl PracticeCluster {
             && is_done
             && self.online.remove(node)
         {
+            self.agents.switch_off(node);
             self.running.retain(|_, job| job.work().resource().is_none() || job.work().node() != node);
             self.returning.insert((now.monotonic_ms + BOOT_MS, node.clone()));
             self.report_members(now);

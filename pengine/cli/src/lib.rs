@@ -24,6 +24,7 @@ mod running_cluster;
 mod shell;
 mod simulate;
 mod socket;
+mod test;
 
 use std::ffi::OsString;
 use std::fmt::Display;
@@ -87,6 +88,7 @@ enum Command {
     Explain(explain::ExplainArgs),
     Audit(audit::AuditArgs),
     Check(check::CheckArgs),
+    Test(test::TestArgs),
     History(history::HistoryArgs),
     Convert(convert::ConvertArgs),
     Report(report::ReportArgs),
@@ -163,6 +165,7 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
         Command::Audit(args) => audit::run(&args, &cli.socket),
         Command::Cluster(args) => args.run(&cli.socket),
         Command::Check(args) => check::run(&args, &cli.socket),
+        Command::Test(args) => test::run(&args),
         Command::History(args) => history::run(&args),
         Command::Convert(args) => convert::run(&args),
         Command::Report(args) => report::run(&args, &cli.socket),

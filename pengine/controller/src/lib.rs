@@ -3,7 +3,7 @@
 
 mod controller;
 
-// `pengined` and its tools need these modules. They are no part of the API.
+// The programs of this project need these modules. They are no part of the API.
 #[doc(hidden)]
 pub mod alerts;
 #[doc(hidden)]
@@ -11,6 +11,10 @@ pub mod completion;
 #[doc(hidden)]
 #[allow(unnameable_types)]
 pub mod core;
+#[doc(hidden)]
+pub mod scenario;
+#[doc(hidden)]
+pub mod simulated_agents;
 #[doc(hidden)]
 pub mod worker;
 #[doc(hidden)]

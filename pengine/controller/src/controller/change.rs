@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use pengine::NodeState;
 use pengine::config::{Config, ConfigBuilder};
 use pengine::record::ticket_states;
+use pengine::{Cib, NodeState};
 use pengine_control::{self as control, CibChange, ExtendedRequest, Lifetime, NodeChange, Request, ResourceChange, TicketChange};
 
 use super::clients::{own_extended, own_source};
@@ -29,7 +29,7 @@ pub struct Change(Kind);
 #[derive(Debug, Clone)]
 enum Kind {
     Update(Box<ConfigBuilder>),
-    Replace(Box<Config>),
+    Replace(Box<Cib>),
     Refresh(String),
     Command(control::Change),
 }
@@ -48,7 +48,7 @@ impl Change {
 
     /// Replaces the whole configuration. That also ends each standby, maintenance, stop, move and ban that it doesn't have.
     pub fn replace(config: Config) -> Self {
-        Self(Kind::Replace(Box::new(config)))
+        Self::of_document(config.cib().clone())
     }
 
     /// Moves all resources away from a node, or ends that.
@@ -126,14 +126,22 @@ impl Change {
 
     /// Grants a ticket to this cluster, or revokes it. A constraint must name the ticket.
     pub fn ticket(ticket: &str, granted: bool) -> Self {
-        Self(Kind::Command(control::Change::Ticket { ticket: ticket.to_owned(), change: TicketChange::set("granted", granted) }))
+        Self::of_ticket(ticket, TicketChange::set("granted", granted))
     }
 
-    fn of_node(node: &str, change: NodeChange) -> Self {
+    pub(crate) fn of_document(cib: Cib) -> Self {
+        Self(Kind::Replace(Box::new(cib)))
+    }
+
+    pub(crate) fn of_ticket(ticket: &str, change: TicketChange) -> Self {
+        Self(Kind::Command(control::Change::Ticket { ticket: ticket.to_owned(), change }))
+    }
+
+    pub(crate) fn of_node(node: &str, change: NodeChange) -> Self {
         Self(Kind::Command(control::Change::Node { node: node.to_owned(), change }))
     }
 
-    fn of_resource(resource: &str, change: ResourceChange) -> Self {
+    pub(crate) fn of_resource(resource: &str, change: ResourceChange) -> Self {
         Self(Kind::Command(control::Change::Resource { resource: resource.to_owned(), change }))
     }
 }
@@ -170,13 +178,13 @@ impl State {
         let change = match change.0 {
             Kind::Update(parts) => {
                 self.check_not_leaving(|id| parts.has_primitive(id))?;
-                self.replacement(&parts.update(self.core.document().cib())?)?
+                self.replacement(parts.update(self.core.document().cib())?.cib())?
             }
-            Kind::Replace(config) => {
-                let document = Document::new(config.cib()).map_err(Error::refused)?;
+            Kind::Replace(cib) => {
+                let document = Document::new(&cib).map_err(Error::refused)?;
                 let primitives = document.primitives();
                 self.check_not_leaving(|id| primitives.have(id))?;
-                self.replacement(&config)?
+                self.replacement(&cib)?
             }
             Kind::Refresh(resource) => return Ok(own_extended(ExtendedRequest::Refresh { resource, node: None })),
             Kind::Command(change) => change,
@@ -209,10 +217,10 @@ impl State {
         leaving.map_or(Ok(()), |id| Err(Error::Refused(format!("{id} is being removed; wait until it has stopped"))))
     }
 
-    fn replacement(&self, config: &Config) -> Result<control::Change, Error> {
-        let document = Document::new(config.cib()).map_err(Error::refused)?;
+    fn replacement(&self, cib: &Cib) -> Result<control::Change, Error> {
+        let document = Document::new(cib).map_err(Error::refused)?;
         document.unsupported().first().map_or(Ok(()), |found| Err(Error::refused(found)))?;
-        let nodes = config.cib().section("nodes").into_iter().flat_map(|nodes| nodes.children());
+        let nodes = cib.section("nodes").into_iter().flat_map(|nodes| nodes.children());
         let kept: BTreeSet<&str> = nodes.filter_map(|node| node.attr("uname")).collect();
         if self.core.configured_members().any(|node| !kept.contains(node.name.as_str())) {
             // The cluster would start the node's resources elsewhere, and fence nobody.

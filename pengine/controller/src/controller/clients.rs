@@ -30,6 +30,11 @@ pub(super) struct Clients {
 }
 
 impl Clients {
+    /// Keeps messages until they are polled.
+    pub(super) fn keep_messages(&mut self) {
+        self.messages = Some(VecDeque::new());
+    }
+
     fn next_id(&mut self) -> RequestId {
         self.last += 1;
         RequestId(self.last)
@@ -47,7 +52,7 @@ impl Controller {
     /// A controller that answers as the daemon of one node. Like the daemon, it accepts any document.
     pub fn with_socket(settings: Settings, cib: &Cib, now: Time) -> Result<Self, CibError> {
         let mut controller = Self::with_settings(settings, cib, now)?;
-        controller.state.clients.messages = Some(VecDeque::new());
+        controller.state.clients.keep_messages();
         Ok(controller)
     }
 

@@ -7,7 +7,7 @@ use pengine::transition::Work;
 use serde::{Deserialize, Serialize};
 
 use super::job::result;
-use super::{Error, Input, Job, JobId, Outcome, Time};
+use super::{Error, Input, Job, JobId, Time};
 use crate::core::{AgentCall, CallEnd, CallId, CallResult, Now, ideal_device_answer};
 
 /// How long after its timeout the caller may still report a job, in milliseconds.
@@ -119,12 +119,12 @@ impl JobList {
         self.by_deadline.first().map(|(due_ms, _)| *due_ms)
     }
 
-    pub(super) fn finish(&mut self, id: JobId, outcome: Outcome) -> Result<EndedCall, Error> {
+    pub(super) fn finish(&mut self, id: JobId, result: impl FnOnce(&Work) -> Option<CallResult>) -> Result<EndedCall, Error> {
         if id.0 <= self.before_first || !self.is_taken(id) {
             return Err(Error::UnknownJob(id));
         }
         let open = self.open.get(&id).ok_or(Error::ClosedJob(id))?;
-        let ended = open.ended(outcome.into_result(&open.job.work).ok_or(Error::WrongOutcome(id))?);
+        let ended = open.ended(result(&open.job.work).ok_or(Error::WrongOutcome(id))?);
         self.remove(id);
         Ok(ended)
     }

@@ -4,6 +4,7 @@ mod change;
 mod clients;
 mod error;
 mod event;
+mod for_scenarios;
 mod job;
 mod job_list;
 mod members;
@@ -18,10 +19,11 @@ use std::collections::{BTreeMap, VecDeque};
 
 use pengine::config::Config;
 use pengine::explain::{Diagnosis, diagnose};
+use pengine::transition::Work;
 use pengine::{Cib, CibError};
 use serde::{Deserialize, Serialize};
 
-use crate::core::{AnyEffect, Core, CoreEffect, CoreEvent, Settings, StateChange};
+use crate::core::{AnyEffect, CallResult, Core, CoreEffect, CoreEvent, Settings, StateChange};
 use crate::worker::{Worker, WorkerEffect};
 
 pub use change::Change;
@@ -92,24 +94,22 @@ impl Controller {
     ///
     /// The configuration has nodes or resources that need Pacemaker's own daemons.
     pub fn new(config: &Config, now: Time) -> Result<Self, Error> {
-        let settings = Settings {
-            node: String::new(),
-            node_id: String::new(),
-            node_limit: 0,
-            run_id: "00000000-0000-0000-0000-000000000000".to_owned(),
-            has_cluster: true,
-        };
-        let controller = Self::with_settings(settings, config.cib(), now).map_err(Error::refused)?;
-        controller.state.core.document().unsupported().first().map_or(Ok(()), |found| Err(Error::refused(found)))?;
-        Ok(controller)
+        Self::with_settings(on_no_node(), config.cib(), now).map_err(Error::refused)?.if_supported()
+    }
+
+    fn if_supported(self) -> Result<Self, Error> {
+        self.state.core.document().unsupported().first().map_or(Ok(()), |found| Err(Error::refused(found)))?;
+        Ok(self)
     }
 
     fn with_settings(settings: Settings, cib: &Cib, now: Time) -> Result<Self, CibError> {
-        let clock = Clock::starting_at(now);
-        let core = Core::new(settings, cib, clock.now())?.without_inputs();
+        Ok(Self::with_core(Core::new(settings, cib, Clock::starting_at(now).now())?.without_inputs(), now))
+    }
+
+    fn with_core(core: Core, now: Time) -> Self {
         let members = Members::of(&core);
         let state = Self::around(core, []).state;
-        Ok(Self { state: State { clock, members, jobs: JobList::starting_at(now), ..state } })
+        Self { state: State { clock: Clock::starting_at(now), members, jobs: JobList::starting_at(now), ..state } }
     }
 
     /// Tells the controller what has happened.
@@ -135,7 +135,11 @@ impl Controller {
     ///
     /// The result is late, repeated or unknown, or doesn't fit the job. Then nothing changes.
     pub fn finish(&mut self, now: Time, job: JobId, outcome: Outcome) -> Result<(), Error> {
-        let ended = self.state.jobs.finish(job, outcome)?;
+        self.finish_with(now, job, |work| outcome.into_result(work))
+    }
+
+    fn finish_with(&mut self, now: Time, job: JobId, result: impl FnOnce(&Work) -> Option<CallResult>) -> Result<(), Error> {
+        let ended = self.state.jobs.finish(job, result)?;
         self.state.clock.set(now);
         self.state.run(ended.at(self.state.clock.now()));
         Ok(())
@@ -180,6 +184,17 @@ impl Controller {
     #[must_use]
     pub fn cib(&self) -> &Cib {
         self.state.core.document().cib()
+    }
+}
+
+/// The settings of a controller that has the workers of all nodes.
+fn on_no_node() -> Settings {
+    Settings {
+        node: String::new(),
+        node_id: String::new(),
+        node_limit: 0,
+        run_id: "00000000-0000-0000-0000-000000000000".to_owned(),
+        has_cluster: true,
     }
 }
 

@@ -223,7 +223,7 @@ fn invalid(reason: String) -> Refusal {
 }
 
 /// The configured nodes that are cluster nodes, not remote nodes.
-pub(super) fn configured_nodes(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
+pub(crate) fn configured_nodes(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
     let nodes = cib.section("nodes").into_iter().flat_map(|nodes| nodes.children_named("node"));
     nodes.filter(|node| node.attr("type").is_none_or(|kind| kind == "member"))
 }

@@ -322,6 +322,11 @@ impl Worker {
         self.calls.is_empty() && self.queues.commands().next().is_none()
     }
 
+    /// Whether an instance has a recurring operation here.
+    pub(crate) fn watches(&self, instance: &str) -> bool {
+        !self.recurring.of(instance).is_empty()
+    }
+
     /// How often recurring operations were repeated.
     #[must_use]
     pub fn repetitions(&self) -> u64 {

@@ -28,6 +28,11 @@ impl Worker {
         CallResult { end: CallEnd::Exited, exit_status: operation.expected, reason: String::new(), ..result }
     }
 
+    /// Whether a monitor has failed, and its next runs will show whether that counts.
+    pub(crate) fn tolerates_failures(&self) -> bool {
+        self.failures_in_a_row.iter().any(|(key, &count)| count < u32::MAX && self.recurring.of(&key.resource).contains(key))
+    }
+
     /// Takes the lines for the log.
     pub fn take_warnings(&mut self) -> Vec<String> {
         std::mem::take(&mut self.warnings)

@@ -119,6 +119,11 @@ fn key(action: &str, target: &str) -> String {
     format!("{action} of {target}")
 }
 
+/// The action and the target in the name of a fencing. None for the name of an operation.
+pub(crate) fn split_fencing_key(key: &str) -> Option<(&str, &str)> {
+    key.split_once(" of ")
+}
+
 impl Core {
     /// Starts to fence the target of an action.
     pub(super) fn start_fencing(&mut self, place: ActionPlace, action: &GraphAction) {

@@ -1,0 +1,276 @@
+//! A simulated cluster: the controller, its machines, and the time.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+use std::time::Duration;
+
+use pengine::Cib;
+use pengine::transition::Work;
+use pengine_control::Happening;
+
+use super::diary::{Action, Diary, Key, Plan, Selection, describe};
+use super::faults::{Faults, state_after};
+use super::names::Names;
+use super::step::{End, Quorum};
+use crate::controller::{Controller, Error, Event, Job, JobId, Message, Notice, Outcome, Time};
+use crate::core::{WATCHDOG_AGENT, split_fencing_key};
+use crate::simulated_agents::{self, Agents, Place, place_of};
+
+/// How often the time goes on for one line at most.
+pub(super) const MAX_STEPS: usize = 2_000_000;
+/// How often one event may lead to the same action.
+pub(super) const MAX_REPEATS: usize = 100;
+/// The reason that a failing agent gives.
+const REASON: &str = "the scenario lets it fail";
+
+/// Why a cluster doesn't come to rest.
+#[derive(Debug)]
+pub(super) enum Unrest {
+    Repeats(Box<Action>),
+    TooLong,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct Cluster {
+    pub controller: Controller,
+    pub names: Names,
+    pub now: Time,
+    pub agents: Agents,
+    pub faults: Faults,
+    pub diary: Diary,
+    pub online: BTreeSet<String>,
+    pub quorum: Quorum,
+    /// The instances whose next monitor will find something new.
+    pub watched: BTreeSet<Place>,
+    /// These actions take nearly all of their timeout.
+    pub slow: Option<Selection>,
+    /// Why the controller has given up a change.
+    pub refusal: Option<String>,
+    /// The attributes that the scenario has set or removed, by node and name. Agents leave them alone.
+    attributes: BTreeMap<(String, String), Option<String>>,
+    /// The jobs by the time of their end, each with its failure.
+    running: BTreeMap<(Time, JobId), (Job, Option<End>)>,
+}
+
+impl Cluster {
+    /// A cluster whose nodes are off.
+    pub fn new(cib: &Cib, names: Names, now: Time) -> Result<Self, Error> {
+        let nodes: Vec<&str> = names.nodes.iter().map(String::as_str).collect();
+        Ok(Self {
+            controller: Controller::for_scenario(cib, &nodes, nodes.len() != 2, now)?,
+            names,
+            now,
+            agents: Agents::default(),
+            faults: Faults::default(),
+            diary: Diary::default(),
+            online: BTreeSet::new(),
+            quorum: Quorum::ByVotes,
+            watched: BTreeSet::new(),
+            slow: None,
+            refusal: None,
+            attributes: BTreeMap::new(),
+            running: BTreeMap::new(),
+        })
+    }
+
+    /// The date in seconds since 1970.
+    pub fn epoch_s(&self) -> i64 {
+        i64::try_from(self.now.since(Time::from_secs(0)).as_secs()).unwrap_or(i64::MAX)
+    }
+
+    /// Each node has one vote. One of two nodes is enough, as with corosync's `two_node`.
+    pub fn has_quorum(&self) -> bool {
+        let (votes, all) = (self.online.len(), self.names.nodes.len());
+        votes > 0 && if self.quorum == Quorum::ByVotes { 2 * votes > all || all == 2 } else { self.quorum == Quorum::Kept }
+    }
+
+    pub fn report_members(&mut self) {
+        self.tell(Event::members(&self.online, self.has_quorum()));
+    }
+
+    pub fn switch_on(&mut self, nodes: &BTreeSet<&str>) {
+        self.online.extend(nodes.iter().map(|&node| node.to_owned()));
+        self.report_members();
+        for ((node, name), value) in self.attributes.clone().into_iter().filter(|((node, _), _)| nodes.contains(node.as_str())) {
+            self.tell(Event::Attribute { node, name, value });
+        }
+    }
+
+    pub fn switch_off<'n>(&mut self, nodes: impl IntoIterator<Item = &'n str>) {
+        for node in nodes {
+            self.online.remove(node);
+            self.agents.switch_off(node);
+            self.running.retain(|_, (job, _)| job.work().resource().is_none() || job.work().node() != node);
+        }
+        self.report_members();
+    }
+
+    /// Sets an attribute for the rest of the scenario. A node that is off gets it when it joins.
+    pub fn set_attribute(&mut self, node: &str, name: &str, value: Option<&str>) -> Result<(), Error> {
+        let (node, name, value) = (node.to_owned(), name.to_owned(), value.map(str::to_owned));
+        self.attributes.insert((node.clone(), name.clone()), value.clone());
+        if self.online.contains(&node) {
+            self.controller.handle(self.now, Event::Attribute { node, name, value })
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Runs for some time, and then until the cluster has done all that it can.
+    pub fn run(&mut self, least: Duration) -> Result<(), Unrest> {
+        let end = self.now + least;
+        let first = self.diary.actions.len();
+        let (mut repeats, mut counted) = (BTreeMap::<String, usize>::new(), first);
+        for _ in 0..MAX_STEPS {
+            self.begin_jobs();
+            let is_waiting = self.now < end;
+            for action in self.diary.actions.iter().skip(counted).filter(|_| !is_waiting) {
+                let count = repeats.entry(action.text.clone()).or_default();
+                *count += 1;
+                if *count > MAX_REPEATS {
+                    return Err(Unrest::Repeats(Box::new(action.clone())));
+                }
+            }
+            counted = self.diary.actions.len();
+            if !is_waiting && self.is_at_rest(counted > first) {
+                return Ok(());
+            }
+            let job_end = self.running.keys().next().map(|(at, _)| *at);
+            let times = [job_end, self.controller.poll_timeout(), is_waiting.then_some(end)];
+            let Some(next) = times.into_iter().flatten().min() else { return Ok(()) };
+            self.now = self.now.max(next);
+            self.tell(Event::Tick);
+            while let Some(entry) = self.running.first_entry().filter(|entry| entry.key().0 <= self.now) {
+                let (job, failure) = entry.remove();
+                self.end_job(&job, failure);
+                self.listen();
+            }
+        }
+        Err(Unrest::TooLong)
+    }
+
+    fn is_at_rest(&mut self, has_acted: bool) -> bool {
+        self.watched.retain(|(instance, node)| self.controller.watches(instance, node));
+        let is_done = self.controller.is_settled() || has_acted && self.only_retries_fencing();
+        self.online.is_empty() || is_done && self.watched.is_empty() && !self.controller.tolerates_failures()
+    }
+
+    /// The controller never gives up fencing by itself. If each further attempt will fail, it has done all that it can.
+    fn only_retries_fencing(&self) -> bool {
+        self.diary.ends_with_failed_fencing()
+            && !self.faults.fencing_may_recover
+            && self.running.values().all(|(job, _)| matches!(job.work(), Work::Monitor { interval: Some(_), .. }))
+    }
+
+    fn begin_jobs(&mut self) {
+        loop {
+            let job = self.controller.poll_job();
+            let has_lost_node = self.listen();
+            match job {
+                Some(job) => self.begin_job(job),
+                None if has_lost_node => {}
+                None => return,
+            }
+        }
+    }
+
+    fn begin_job(&mut self, job: Job) {
+        let failure = self.faults.strike(&job);
+        let slowed = describe(job.work()).zip(self.slow.as_ref());
+        let time = match failure {
+            Some(End::Timeout) => job.timeout(),
+            _ if slowed.is_some_and(|((verb, subject, node), slow)| slow.includes(verb, subject, node)) => job.timeout() * 9 / 10,
+            _ => simulated_agents::duration(&job),
+        };
+        self.diary.begin_job(&job);
+        self.running.insert((self.now + time, job.id()), (job, failure));
+    }
+
+    fn end_job(&mut self, job: &Job, failure: Option<End>) {
+        let (place, work) = (place_of(job), job.work());
+        let outcome = match failure {
+            None => Ok(self.agents.act(job)),
+            Some(end) => {
+                state_after(work, end).into_iter().for_each(|found| self.agents.set(place.clone(), found));
+                if let End::Exit(status) = end { Err(status) } else { Ok(Outcome::TimedOut) }
+            }
+        };
+        if let Some(Event::Attribute { node, name, value }) = self.agents.update_attribute(job)
+            && !self.attributes.contains_key(&(node.clone(), name.clone()))
+        {
+            self.tell(Event::Attribute { node, name, value });
+        }
+        if matches!(work, Work::Monitor { interval: Some(_), .. }) && !self.faults.waits_for_monitor(&place.0, &place.1) {
+            self.watched.remove(&place);
+        }
+        // Only its second half completes a migration.
+        self.diary.end(&Key::Job(job.id()), outcome == Ok(Outcome::Done) && !matches!(work, Work::MigrateTo { .. }));
+        // The job is closed if the controller has given it up meanwhile.
+        let _ = match outcome {
+            Ok(outcome) => self.controller.finish(self.now, job.id(), outcome),
+            Err(status) => self.controller.finish_with_status(self.now, job.id(), status, REASON),
+        };
+        if job.kind() == WATCHDOG_AGENT && job.action() == "reboot" && matches!(work, Work::Other { .. }) {
+            self.switch_off([work.node()]);
+        }
+    }
+
+    /// Takes all that the controller has said. Returns whether a node has gone.
+    fn listen(&mut self) -> bool {
+        if let Some(input) = self.controller.core_mut().take_inputs().pop() {
+            self.diary.plan = Some(Rc::new(Plan { input, settings: self.controller.core().engine_settings() }));
+        }
+        let mut gone = Vec::new();
+        while let Some(notice) = self.controller.poll_notice() {
+            match notice {
+                Notice::MayLeave { node } => gone.push(node),
+                Notice::ChangeRefused { reason } => self.refusal = Some(reason),
+                Notice::JobClosed { job } => {
+                    self.running.retain(|(_, id), _| *id != job.id());
+                    self.diary.end(&Key::Job(job.id()), false);
+                }
+                Notice::Failed { .. } | Notice::Warning { .. } => self.diary.story.push(notice.to_string()),
+            }
+        }
+        while let Some(message) = self.controller.poll_message() {
+            if let Message::Event(event) = message {
+                gone.extend(self.note_fencing(event.what));
+            }
+        }
+        self.diary.end_fencing_unless(|node| self.controller.core().is_being_fenced(node));
+        gone.retain(|node| self.online.contains(node));
+        if !gone.is_empty() {
+            self.switch_off(gone.iter().map(String::as_str));
+        }
+        !gone.is_empty()
+    }
+
+    /// Returns the node that is off now.
+    fn note_fencing(&mut self, happening: Happening) -> Option<String> {
+        let (Happening::Began { key, .. } | Happening::Succeeded { key, .. } | Happening::Failed { key, .. }) = &happening else {
+            return None;
+        };
+        let (action, target) = split_fencing_key(key)?;
+        let (work, key) = (Work::of_fencing(action, target), Key::Fencing(key.clone()));
+        match &happening {
+            Happening::Began { .. } => {
+                self.faults.fencing_may_recover = false;
+                self.diary.begin(key, &work, false);
+            }
+            Happening::Failed { reason, .. } => {
+                self.diary.end(&key, false);
+                self.diary.story.push(format!("{work} failed: {reason}"));
+            }
+            _ => {
+                self.diary.end(&key, true);
+                return matches!(work, Work::Fence { .. }).then(|| target.to_owned());
+            }
+        }
+        None
+    }
+
+    /// The controller refuses only events of nodes that it takes for gone, and those have no effect in a real cluster either.
+    fn tell(&mut self, event: Event) {
+        let _ = self.controller.handle(self.now, event);
+    }
+}
