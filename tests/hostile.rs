@@ -60,6 +60,48 @@ const SEEDS: [&str; 12] = [
     "role r read cib write meta:a:b\nacl_target u r\nalert x /bin/true select attributes { a } to { b } meta timeout=1s\nfencing_topology a: f,g h",
 ];
 
+/// Texts as people paste them.
+const PASTED: [&str; 4] = [
+    "Ann wrote:\n> oak% crm configure show\n> node oak\n>\n> primitive web Dummy \\\n>   op monitor interval=10s\n",
+    "[root@oak ~]# cibadmin -Q\n<?xml version='1.0'?>\n<configuration>\n<nodes/>\n</configuration>\n[root@oak ~]# ",
+    "\u{279c}  site git:(main) \u{2717} sudo crm configure node \u{1b}[33moak\u{1b}[0m\n",
+    "Node List:\n  * Online: [ elm oak ]\n",
+];
+
+/// Lines of scenarios for the cluster of `entry::scenario`. Each is right by itself.
+const SCENARIO_LINES: [&str; 30] = [
+    "fail node alice",
+    "fail web",
+    "fail start web on bob with timeout 2 times",
+    "fail stop web with not-installed once",
+    "fail probe web on alice with exit 0",
+    "fail monitor web with exit 8",
+    "fail fencing bob",
+    "repair web",
+    "join alice",
+    "leave bob",
+    "standby alice, bob # both",
+    "online alice",
+    "fence alice",
+    "lose quorum",
+    "regain quorum",
+    "attribute site= on alice",
+    "move web to bob",
+    "cleanup web",
+    "unmanage web",
+    "configure primitive fence stonith:fence_sbd \\\n  op monitor interval=1h",
+    "configure property fencing-enabled=true no-quorum-policy=fence",
+    "configure clone c web meta promotable=true",
+    "configure delete web",
+    "promotion score web 5 on bob",
+    "wait 1h30m",
+    "expect web on alice or bob",
+    "expect web not promoted",
+    "expect stop web before start web",
+    "expect no fencing",
+    "expect no actions for web",
+];
+
 /// A change that damages an input.
 #[derive(Debug, Clone)]
 enum Change {
@@ -113,8 +155,13 @@ fn seeds() -> Vec<Vec<u8>> {
     fixtures.chain(SEEDS.map(|seed| seed.as_bytes().to_vec())).collect()
 }
 
-fn damaged() -> impl Strategy<Value = Vec<u8>> {
-    (select(seeds()), vec(changes(), 0..6)).prop_map(|(mut bytes, changes)| {
+fn scenarios() -> impl Strategy<Value = Vec<u8>> {
+    vec(select(&SCENARIO_LINES[..]), 0..8)
+        .prop_map(|lines| format!("cluster a\n{}\nexpect quorum", lines.join("\n")).into_bytes())
+}
+
+fn damaged(inputs: impl Strategy<Value = Vec<u8>>, most_changes: usize) -> impl Strategy<Value = Vec<u8>> {
+    (inputs, vec(changes(), 0..=most_changes)).prop_map(|(mut bytes, changes)| {
         changes.iter().for_each(|change| change.apply(&mut bytes));
         bytes
     })
@@ -199,7 +246,17 @@ proptest! {
     }
 
     #[test]
-    fn damaged_inputs_do_not_panic((_, entry) in entries(), bytes in damaged()) {
+    fn damaged_inputs_do_not_panic((_, entry) in entries(), bytes in damaged(select(seeds()), 5)) {
         entry(&bytes);
+    }
+
+    #[test]
+    fn damaged_pasted_texts_do_not_panic(bytes in damaged(select(&PASTED[..]).prop_map(Vec::from), 3)) {
+        entry::pasted(&bytes);
+    }
+
+    #[test]
+    fn random_and_damaged_scenarios_do_not_panic(bytes in damaged(scenarios(), 1)) {
+        entry::scenario(&bytes);
     }
 }

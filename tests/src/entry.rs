@@ -4,10 +4,12 @@ use std::path::Path;
 use std::str;
 
 use pengine::cib::{EditableCib, Escaped};
+use pengine::crm_language::pasted::{ForeignText, is_lone_configuration, tidy, whole_cib};
 use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, load, write};
 use pengine::simulate::{SessionOptions, simulate};
 use pengine::transition::DotOptions;
 use pengine::{Cib, Settings, Severity, schedule};
+use pengine_controller::scenario::{Files, Verdict};
 use pengine_host::pacemaker::Report;
 
 use crate::REAL_NOW;
@@ -16,8 +18,16 @@ use crate::REAL_NOW;
 pub type Entry = fn(&[u8]);
 
 /// All functions, with their names.
-pub const ENTRIES: [(&str, Entry); 6] =
-    [("parse", parse), ("rules", rules), ("dates", dates), ("run", run), ("language", language), ("archive", archive)];
+pub const ENTRIES: [(&str, Entry); 8] = [
+    ("parse", parse),
+    ("rules", rules),
+    ("dates", dates),
+    ("run", run),
+    ("language", language),
+    ("archive", archive),
+    ("pasted", pasted),
+    ("scenario", scenario),
+];
 
 /// Reads the bytes as a CIB with both readers of XML, writes the CIB, and reads it again.
 ///
@@ -90,6 +100,55 @@ pub fn archive(data: &[u8]) {
     for input in Report::of_archive(data, Path::new("report")).unwrap_or_default().inputs {
         let _ = input.text();
     }
+}
+
+/// Reads the bytes as a text that somebody has pasted.
+///
+/// # Panics
+///
+/// If tidying moves a line that it keeps, or changes a CIB that can be read as it is.
+pub fn pasted(data: &[u8]) {
+    let Ok(text) = pengine_host::files::text(data.to_vec()) else { return };
+    let tidied = tidy(text.clone());
+    for (before, after) in text.lines().zip(tidied.lines()).filter(|_| !tidied.starts_with("<?")) {
+        assert!(before.ends_with(after), "tidying has made '{after}' of '{before}'");
+    }
+    assert!(tidied == text || Cib::parse(text).is_err(), "tidying has changed a CIB");
+    let _ = ForeignText::of(&tidied);
+    if is_lone_configuration(&tidied) {
+        let _ = EditableCib::parse(&whole_cib(&tidied));
+    }
+    language(tidied.as_bytes());
+}
+
+/// The cluster of all scenarios, whatever file they name.
+struct SmallCluster;
+
+impl Files for SmallCluster {
+    fn cluster(&self, _: &str) -> Result<Cib, String> {
+        Cib::parse(with_rule("<expression id='e' attribute='site' operation='defined'/>", "1h"))
+            .map_err(|error| error.to_string())
+    }
+
+    fn commands(&self, name: &str) -> Result<String, String> {
+        Ok(name.to_owned())
+    }
+}
+
+/// Reads the bytes as a scenario, and runs it. A wait may rightly take long, so a scenario with one is only read.
+///
+/// # Panics
+///
+/// If an objection points at no part of the text, or if a scenario passes without an expectation.
+pub fn scenario(data: &[u8]) {
+    let Ok(text) = str::from_utf8(data) else { return };
+    let text = if text.contains("wait") { format!("{text}\n\ncluster second") } else { text.to_owned() };
+    let objections = match pengine_controller::scenario::run(&text, &SmallCluster) {
+        Verdict::Passed => return assert!(text.contains("expect"), "a scenario without an expectation has passed"),
+        Verdict::Failed(objection) => vec![objection],
+        Verdict::Invalid(objections) => objections,
+    };
+    assert!(!objections.is_empty() && objections.iter().all(|at| text.get(at.span.clone()).is_some()), "{objections:?}");
 }
 
 /// Simulates the bytes as a CIB, with all outputs.
