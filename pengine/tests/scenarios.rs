@@ -193,6 +193,8 @@ fn a_wrong_expectation_fails_at_its_line() {
             ("cluster web.crm; expect vip not with httpd", 2, "and httpd is running on alice"),
             ("cluster web.crm; expect fence-alice with vip", 2, "fence-alice is running on bob"),
             ("cluster web.crm; expect no actions", 2, "start vip on alice"),
+            ("cluster web.crm; wait 1; expect not started web", 3, "vip is running on alice"),
+            ("cluster web.crm; expect quorum # C:\\; expect web stopped", 3, "vip is running on alice"),
             ("cluster web.crm; expect no quorum", 2, "has quorum"),
             ("cluster web.crm; fail start httpd; expect web running", 3, "httpd is stopped"),
             ("cluster web.crm; fail start httpd; expect start httpd", 3, "has not succeeded"),

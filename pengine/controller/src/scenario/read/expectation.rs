@@ -44,8 +44,13 @@ const CONDITIONS: [(&str, NodeCondition); 3] =
 const FENCED: [(&str, Verb); 2] = [("fenced", Verb::Fence), ("unfenced", Verb::Unfence)];
 
 pub(super) fn read<'t>(words: &mut Words<'t>) -> Result<Expectation<'t>, Objection> {
-    if words.take(&["no", "not"]) {
+    if words.take(&["no"]) {
         return nothing(words);
+    }
+    if words.take(&["not"]) {
+        let Some(role) = words.choose(&STATES) else { return nothing(words) };
+        let resource = words.name("the resource")?;
+        return placement(words, resource, role, true);
     }
     if words.peek(1).is_none() {
         if words.take(&["quorum"]) {

@@ -17,6 +17,7 @@ impl<'t> Word<'t> {
 }
 
 /// The lines that are no comments. One that ends in a backslash includes the next, as in the configuration language.
+/// A backslash in a comment doesn't, because that would hide the next line.
 pub(super) fn lines(text: &str) -> Vec<Word<'_>> {
     let whole = Word { text, start: 0 };
     let (mut lines, mut open) = (Vec::new(), None);
@@ -25,7 +26,7 @@ pub(super) fn lines(text: &str) -> Vec<Word<'_>> {
             continue;
         }
         let start = open.take().unwrap_or(line.start);
-        if line.text.ends_with('\\') {
+        if line.text.ends_with('\\') && !line.text.split_whitespace().any(|word| word == "#") {
             open = Some(start);
         } else {
             lines.push(whole.part(text[start..line.span().end].trim_end()));
