@@ -13,6 +13,11 @@ use super::shared::{ActionKey, SharedChange};
 use super::status_change::{SHUTDOWN_LOCK, StatusChange};
 use super::{ActionPlace, Core, Operation, Purpose, RecurringKey, StateChange, Work};
 
+/// Whether an agent stops or demotes a resource.
+fn takes_down(action: &GraphAction) -> bool {
+    action.kind == ElementKind::Resource && matches!(action.attribute("operation"), Some("stop" | "demote"))
+}
+
 impl Core {
     /// Starts all actions that may start, and ends transitions that are over.
     pub(super) fn start_actions(&mut self) {
@@ -38,6 +43,10 @@ impl Core {
         self.look_at_leaving_nodes_after(runner);
         if complete && self.has_recovered_from_promotion(runner.transition()) {
             self.timer.request(self.now, 0, "an instance has recovered from a failed promotion");
+        }
+        // Only the next plan can start what this one has stopped. Without a stop it would be the same plan.
+        if runner.is_stuck() && runner.ended_actions().any(takes_down) {
+            self.timer.request(self.now, 0, "a transition has stopped resources, and could not go on");
         }
     }
 

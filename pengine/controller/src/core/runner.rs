@@ -173,6 +173,13 @@ impl TransitionRunner {
         self.done == self.states.len()
     }
 
+    /// Whether actions are left although nothing has failed or interrupted it. They wait for each other, or for an action that the
+    /// transition doesn't have.
+    #[must_use]
+    pub fn is_stuck(&self) -> bool {
+        self.is_over() && !self.is_complete() && self.aborted.is_none() && self.ended_actions().count() == self.done
+    }
+
     /// Starts the most urgent action that may start, and returns its index.
     pub fn start_next(&mut self, load: &Load) -> Option<usize> {
         let has_room = |demand: &Demand| load.has_room(demand, &self.limits);
