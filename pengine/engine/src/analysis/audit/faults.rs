@@ -127,10 +127,6 @@ impl Faults {
         if let Some(digest) = digest {
             section.write_entry(history, &last_failure_entry(name), std::iter::once(("op-digest", digest.as_str())));
         }
-        // The recovery ends the monitor. Its last result would make a demoted instance look promoted after a failed stop.
-        if matches!(fault, Fault::Reported) {
-            section.remove_entry(history, &format!("{name}_monitor_{}", monitor_interval(cluster, leaf)));
-        }
         Ok(())
     }
 }

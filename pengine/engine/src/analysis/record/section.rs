@@ -291,6 +291,14 @@ impl<'c> StatusSection<'c> {
         }
     }
 
+    /// Removes the results of the recurring operations of a history.
+    pub(crate) fn remove_recurring_entries(&mut self, history: HistoryId) {
+        let entries = self.tree.get(self.histories.element(history)).children();
+        let recurring = entries.filter(|entry| entry.attr("interval").is_some_and(|interval| interval != "0"));
+        let ids: Vec<String> = recurring.filter_map(ElementRef::id).map(str::to_owned).collect();
+        ids.iter().for_each(|id| self.remove_entry(history, id));
+    }
+
     /// Sets attributes of the entry with this id, or adds the entry.
     pub fn write_entry<'v>(&mut self, history: HistoryId, id: &'v str, values: impl Iterator<Item = (&'v str, &'v str)>) {
         let element = self.histories.element(history);

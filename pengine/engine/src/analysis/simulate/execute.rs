@@ -26,7 +26,7 @@ pub struct ExecutionOptions<'a> {
     pub invents_nodes: bool,
     /// The real time in seconds since the epoch, which goes into the history.
     pub real_now: i64,
-    /// Whether deleted histories, cleared failures and the state of stopped guest nodes are removed, and fenced remote nodes are
+    /// Whether deleted histories, cleared failures, ended monitors and the state of stopped guest nodes are removed, and fenced remote nodes are
     /// marked, as in a real cluster. `crm_simulate` does neither (SIM-112, SIM-115).
     pub forgets: bool,
 }
@@ -242,6 +242,10 @@ impl Executor<'_> {
             let (interval, fatal) = (call.interval, is_fatal(self.cluster, operation));
             let failure = Failure { resource: name, operation, interval, status, fatal, real_now };
             self.events.extend(count_failure(&failure, &mut self.section, state));
+            // The recovery has ended the monitors. An old result would make a demoted instance look promoted now.
+            if self.options.forgets && matches!(operation, "start" | "stop") {
+                self.section.remove_recurring_entries(history);
+            }
         }
         let status = failure.map_or(expected, |(_, status)| status);
         names.outcome(call, expected, status, real_now).record(&mut self.section, history);
