@@ -46,7 +46,7 @@ impl Core {
             Some(cib) => pengine::schedule(cib, &settings),
         };
         let mut planned = schedule.transition();
-        if KeptPrimaries::may_concern(&planned) {
+        if KeptPrimaries::may_concern(&schedule, &planned) {
             drop(schedule);
             let kept = KeptPrimaries::of(changed.as_ref().unwrap_or(self.document.cib()), &settings);
             changed = kept.map(|kept| kept.cib).or(changed);

@@ -6,28 +6,32 @@
 //!
 //! When a clone gets fewer instances, the scheduler stops those on the last nodes, even the primary. So its node comes first.
 //!
-//! The third reason to keep a primary is in [`super::held_primaries`].
+//! The third reason to keep a primary is in [`super::held_primaries`]. The same document has the bans for
+//! [`super::blocked_instances`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::analysis::blocked_instances::started_again;
 use crate::analysis::held_primaries::{Hold, holds, leave_alone};
-use crate::analysis::record::last_failure_entry;
+use crate::analysis::record::{has_failed_stop, last_failure_entry};
 use crate::cib::edit::{Ids, section};
 use crate::cib::{Cib, EditableCib, ElementId, ElementRef, ms_to_seconds};
 use crate::model::{Cluster, Role, Settings};
 use crate::read::history::matching::base_name;
-use crate::schedule::{Snapshot, schedule};
+use crate::schedule::{Schedule, Snapshot, schedule};
 use crate::transition::{ElementKind, Transition};
 
 /// How the id of a ban for a failed promotion begins.
 const BAN_PREFIX: &str = "failed-promotion-on-";
 /// How the id of a set or a ban for a [`Hold`] begins.
 const HOLD_PREFIX: &str = "held-for-a-dependent-";
+/// How the id of a ban for a failed stop begins.
+const STOP_PREFIX: &str = "failed-stop-blocks-";
 
 /// The names of nodes, by primitive.
 type Places = BTreeMap<String, BTreeSet<String>>;
 
-/// A document whose plan spares healthy primaries.
+/// A document whose plan spares healthy primaries, and starts no instance on top of a blocked one.
 #[derive(Debug)]
 pub struct KeptPrimaries {
     /// The document to plan with.
@@ -39,15 +43,21 @@ pub struct KeptPrimaries {
 }
 
 impl KeptPrimaries {
-    /// Whether a transition could give a reason for [`Self::of`]. This is cheap.
+    /// Whether a plan with its transition could give a reason for [`Self::of`]. This is cheap.
     #[must_use]
-    pub fn may_concern(transition: &Transition) -> bool {
-        !planned(transition, "demote").is_empty()
+    pub fn may_concern(plan: &Schedule<'_>, transition: &Transition) -> bool {
+        !planned(transition, "demote").is_empty() || !started_again(&plan.run.cluster).is_empty()
     }
 
-    /// None if the plan for this document gives up no primary that should stay.
+    /// None if the plan for this document gives up no primary that should stay, and starts nothing where it is blocked.
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings) -> Option<Self> {
+        let banned = with_bans_for_failed_stops(cib, settings);
+        Self::for_primaries(banned.as_ref().unwrap_or(cib), settings)
+            .or_else(|| Some(Self { cib: banned?, passed_over: Places::new(), holds: Vec::new() }))
+    }
+
+    fn for_primaries(cib: &Cib, settings: &Settings) -> Option<Self> {
         let is_promotable = |element: ElementRef<'_>| element.name() == "master" || element.attr("name") == Some("promotable");
         if !cib.section("configuration")?.descendants().any(is_promotable) {
             return None;
@@ -100,10 +110,15 @@ impl KeptPrimaries {
         id.starts_with(HOLD_PREFIX)
     }
 
+    /// The same for the bans of clones whose instance can't be stopped.
+    pub(crate) fn is_of_failed_stop(id: &str) -> bool {
+        id.starts_with(STOP_PREFIX)
+    }
+
     /// Removes what [`Self::of`] has added to a document.
     pub fn remove_from(cib: &mut EditableCib) {
         let is_added = |element: &ElementRef<'_>| match (element.name(), element.id()) {
-            ("rsc_location", Some(id)) => Self::is_ban(id) || Self::is_of_hold(id),
+            ("rsc_location", Some(id)) => Self::is_ban(id) || Self::is_of_hold(id) || Self::is_of_failed_stop(id),
             ("meta_attributes", Some(id)) => Self::is_of_hold(id),
             _ => false,
         };
@@ -115,6 +130,14 @@ impl KeptPrimaries {
     pub(crate) fn of_own_cluster(cib: &Cib, settings: &Settings) -> Option<Self> {
         is_of_pengined(cib).then(|| Self::of(cib, settings)).flatten()
     }
+}
+
+/// A copy in which no clone starts where its instance is blocked. None if the plan has no such start.
+fn with_bans_for_failed_stops(cib: &Cib, settings: &Settings) -> Option<Cib> {
+    let mut histories = node_states(cib).flat_map(ElementRef::descendants).filter(|at| at.name() == "lrm_resource");
+    let places = histories.any(has_failed_stop).then(|| started_again(&schedule(cib, settings).run.cluster));
+    let places = places.filter(|places| !places.is_empty())?;
+    Cib::parse(with_bans_of_role(cib, &places, STOP_PREFIX, "Started")?.to_xml()).ok()
 }
 
 /// The nodes with failed promotions whose ban keeps a primary on its node, and the demotions that remain with these bans.
@@ -221,6 +244,11 @@ fn planned(transition: &Transition, operation: &str) -> Places {
 
 /// A copy in which the clones of these primitives can't be promoted there. It must be parsed again.
 fn with_bans(cib: &Cib, places: &Places, prefix: &str) -> Option<Cib> {
+    with_bans_of_role(cib, places, prefix, "Promoted")
+}
+
+/// The same for any role.
+fn with_bans_of_role(cib: &Cib, places: &Places, prefix: &str, role: &str) -> Option<Cib> {
     let mut banned = cib.clone();
     let constraints = section(banned.tree_mut(), cib.root().element_id(), "constraints");
     let mut ids: Ids = cib.section("constraints").into_iter().flat_map(ElementRef::children).filter_map(ElementRef::id).collect();
@@ -228,7 +256,7 @@ fn with_bans(cib: &Cib, places: &Places, prefix: &str) -> Option<Cib> {
         let primitives = clone.descendants().filter(|part| part.name() == "primitive").filter_map(ElementRef::id);
         for node in primitives.filter_map(|primitive| places.get(primitive)).flatten() {
             let id = ids.take(&crate::cib::xml_id(&format!("{prefix}{node}")));
-            let ban = [("id", id.as_str()), ("rsc", clone.id()?), ("role", "Promoted"), ("node", node), ("score", "-INFINITY")];
+            let ban = [("id", id.as_str()), ("rsc", clone.id()?), ("role", role), ("node", node), ("score", "-INFINITY")];
             banned.tree_mut().add_child_with(constraints, "rsc_location", &ban);
         }
     }

@@ -2,6 +2,7 @@
 
 pub mod audit;
 pub mod blocked;
+mod blocked_instances;
 #[cfg(feature = "check")]
 pub mod check;
 pub mod comparison;

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 
+use crate::analysis::blocked_instances::started_again;
 use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, PlannedTransition, SimulateError, execute_in_waves};
 use crate::cib::{Cib, ElementId, ElementRef, parse_integer};
@@ -109,9 +110,10 @@ impl Round {
         let mut planned = snapshot.schedule();
         scope.check(&mut planned)?;
         let round = Self::of(planned, services);
-        // A controller of ours keeps some primaries that the scheduler would demote.
+        // A controller of ours keeps some primaries that the scheduler would demote, and starts no instance on top of a blocked one.
         let demotes = |action: &ExecutableAction| action.task == Task::Demote && matches!(action.work, ActionWork::Agent(_));
-        let kept = round.transition.actions().iter().any(demotes).then(|| KeptPrimaries::of_own_cluster(cib, settings));
+        let may_differ = round.transition.actions().iter().any(demotes) || !started_again(&round.cluster).is_empty();
+        let kept = may_differ.then(|| KeptPrimaries::of_own_cluster(cib, settings));
         let Some(kept) = kept.flatten() else { return Ok(round) };
         scope.require_all()?;
         Ok(Self::of(schedule(&kept.cib, settings), round.services))

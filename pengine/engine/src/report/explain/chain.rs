@@ -147,7 +147,8 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         Fact::Location { resource, by, for_promotion, rather, .. } => {
             let what = if *for_promotion { format!("the promotion of {resource}") } else { resource.clone() };
             if by.is_of_controller() {
-                return format!("{resource} is not promoted on {nodes}: {}", location_text(by));
+                let done = if *for_promotion { "promoted" } else { "started" };
+                return format!("{resource} is not {done} on {nodes}: {}", location_text(by));
             }
             let here = format!("{} on {nodes}{}", by.score, location_facts(by));
             let scores = match rather {

@@ -95,6 +95,9 @@ pub(super) fn location_text(by: &LocationNote) -> String {
     if KeptPrimaries::is_of_hold(&by.id) {
         return "the present primary can't be demoted".to_owned();
     }
+    if KeptPrimaries::is_of_failed_stop(&by.id) {
+        return "its stop has failed there, and it is blocked until a cleanup".to_owned();
+    }
     format!("the constraint {} gives it {}{}{}", by.id, by.score, location_facts(by), location_origin(by))
 }
 

@@ -323,9 +323,9 @@ pub struct LocationNote {
 }
 
 impl LocationNote {
-    /// Whether the controller has made it for one plan, to keep a primary.
+    /// Whether the controller has made it for one plan.
     pub(crate) fn is_of_controller(&self) -> bool {
-        KeptPrimaries::is_ban(&self.id) || KeptPrimaries::is_of_hold(&self.id)
+        KeptPrimaries::is_ban(&self.id) || KeptPrimaries::is_of_hold(&self.id) || KeptPrimaries::is_of_failed_stop(&self.id)
     }
 }
 
