@@ -1,9 +1,10 @@
 //! Each row of an audit says what the cluster really does. The judge is the real controller with simulated machines, for random clusters.
 //!
 //! After the failure of a service, the controller may plan again in the middle of a transition, and so end elsewhere than the audit.
-//! A few such rows may differ, but none that decides the verdict.
+//! A few such rows may differ, but none that decides the verdict, and none that promises more than the cluster keeps.
 
 mod configuration;
+mod failed_stops;
 mod world;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,7 +17,7 @@ use pengine_controller::Time;
 use configuration::{LARGE, Plot};
 use world::World;
 
-/// How many clusters there are, unless `PENGINE_AUDITS` says another number.
+/// How many clusters there are, unless `PENGINE_AUDITS` says another number. `PENGINE_SEED` chooses one cluster.
 const CLUSTERS: u64 = 16;
 const BEGIN: u32 = 1_700_000_000;
 
@@ -71,7 +72,7 @@ fn seen_on_machines(before: &World, scenario: &Scenario, after: &World) -> Row {
 /// A row that is not what the cluster has done.
 struct Difference {
     text: String,
-    /// It is about nodes, or it changes whether a service survives a single failure.
+    /// It is about nodes, it changes whether a service survives a single failure, or it hides a loss.
     is_grave: bool,
 }
 
@@ -81,14 +82,18 @@ fn without_places(row: &Row) -> Row {
     row.iter().map(|(name, facts)| (name.clone(), facts.iter().filter(|fact| !is_about_place(fact)).cloned().collect())).collect()
 }
 
+fn audit_of(world: &World) -> Audit {
+    let cib = Cib::parse(world.cluster.cib().to_xml()).unwrap();
+    Audit::begin(&cib, &Settings { now: i64::from(BEGIN) + 200, ..Settings::default() })
+}
+
 /// Compares all rows for a cluster. Returns what the audit has told.
 fn judge(seed: u64, differences: &mut Vec<Difference>) -> Vec<Row> {
     let plot = Plot::of(seed);
     // Some random constraints contradict each other.
     let Ok(config) = Config::from_crm(&plot.text) else { return Vec::new() };
     let world = World::at_rest(&plot, &config, Time::from_secs(BEGIN.into()));
-    let cib = Cib::parse(world.cluster.cib().to_xml()).unwrap();
-    let audit = Audit::begin(&cib, &Settings { now: i64::from(BEGIN) + 200, ..Settings::default() });
+    let audit = audit_of(&world);
     let compare = |scenario: &Scenario| {
         let after = world.after(scenario);
         let (mut told, mut seen) = (told_by_audit(&audit.carry_out(scenario)), seen_on_machines(&world, scenario, &after));
@@ -111,9 +116,10 @@ fn judge(seed: u64, differences: &mut Vec<Difference>) -> Vec<Row> {
             let (only_told, only_seen) = (differing(&told, &seen), differing(&seen, &told));
             let text =
                 format!("seed {seed}, {scenario:?}\n  audit: {only_told:?}\n  truth: {only_seen:?}\n{plot:?}\n{:?}", after.log);
-            let changes_verdict =
-                matches!(scenario, Scenario::ResourceFailure { .. }) && without_places(&told) != without_places(&seen);
-            differences.push(Difference { text, is_grave: scenario.concerns_nodes() || changes_verdict });
+            let (told_fates, seen_fates) = (without_places(&told), without_places(&seen));
+            let changes_verdict = matches!(scenario, Scenario::ResourceFailure { .. }) && told_fates != seen_fates;
+            let hides_loss = told_fates.iter().any(|(name, fate)| !fate.contains("lost") && seen_fates.get(name) != Some(fate));
+            differences.push(Difference { text, is_grave: scenario.concerns_nodes() || changes_verdict || hides_loss });
         }
         told
     };
@@ -123,14 +129,17 @@ fn judge(seed: u64, differences: &mut Vec<Difference>) -> Vec<Row> {
 #[test]
 fn each_row_is_what_the_cluster_does() {
     let clusters = std::env::var("PENGINE_AUDITS").map_or(CLUSTERS, |number| number.parse().unwrap());
+    let chosen = std::env::var("PENGINE_SEED").ok().map(|seed| seed.parse::<u64>().unwrap());
     let mut differences = Vec::new();
-    let rows: Vec<Row> = (0..clusters).flat_map(|seed| judge(seed, &mut differences)).collect();
+    let rows: Vec<Row> =
+        chosen.map_or(0..clusters, |seed| seed..seed + 1).flat_map(|seed| judge(seed, &mut differences)).collect();
     let grave = differences.iter().filter(|difference| difference.is_grave).count();
     let texts: Vec<&str> = differences.iter().map(|difference| difference.text.as_str()).collect();
     let summary = format!("{} of {} rows differ, {grave} of them gravely:\n{}", texts.len(), rows.len(), texts.join("\n"));
     assert!(grave == 0 && texts.len() * 100 < rows.len(), "{summary}");
     for kind in ["survives", "lost", "no primary", "on ", "moves", "restarts"] {
-        assert!(rows.iter().flat_map(Row::values).flatten().any(|fact| fact.starts_with(kind)), "no row has '{kind}'");
+        let is_covered = rows.iter().flat_map(Row::values).flatten().any(|fact| fact.starts_with(kind));
+        assert!(is_covered || chosen.is_some(), "no row has '{kind}'");
     }
     println!("{summary}");
 }
