@@ -43,10 +43,14 @@ fn requester(user: &str) -> Requester {
 
 /// The answer to a user, from a core whose configurations are saved at once.
 fn ask(user: &str, what: Request) -> Reply {
+    ask_about(CIB, user, what)
+}
+
+fn ask_about(cib: &str, user: &str, what: Request) -> Reply {
     let settings =
         Settings { node: "here".to_owned(), node_id: "1".to_owned(), node_limit: 1, run_id: "r".to_owned(), has_cluster: false };
     let now = Now { monotonic_ms: 0, epoch_s: 1_700_000_000 };
-    let mut core = Core::new(settings, &Cib::parse(CIB).unwrap(), now).unwrap();
+    let mut core = Core::new(settings, &Cib::parse(cib).unwrap(), now).unwrap();
     let members = vec![Member { name: "here".to_owned(), id: "1".to_owned() }];
     let mut events = vec![CoreEvent::MembershipChanged(Membership { members, quorum: true })];
     let source = RequestSource::new(Some(requester(user)), Author::new(user, "console"));
@@ -232,4 +236,20 @@ fn a_request_for_somebody_contains_no_other_one() {
         let Reply::Refused(refusal) = ask(user, nested.clone()) else { unreachable!() };
         assert!(refusal.to_string().contains("can't contain another"), "{refusal}");
     }
+}
+
+#[test]
+fn causes_are_only_for_users_without_limits() {
+    let ban = r#"<constraints><rsc_location id="hidden-ban" rsc="db" node="here" score="-INFINITY"/></constraints>"#;
+    let cause = |acls: &str| {
+        let cib = CIB
+            .replace("<constraints/>", ban)
+            .replace(r#""enable-acl" value="true""#, &format!(r#""enable-acl" value="{acls}""#));
+        // Neither resource needs an agent then, so the core comes to rest.
+        let cib = cib.replace(r#"rsc="db""#, r#"rsc-pattern=".*" resource-discovery="never""#);
+        let Reply::Health(health) = ask_about(&cib, "bob", Request::Health) else { unreachable!() };
+        health.problems.into_iter().find(|problem| problem.subject == "db").unwrap().cause
+    };
+    assert!(cause("false").contains("hidden-ban"), "{}", cause("false"));
+    assert_eq!(cause("true"), "");
 }

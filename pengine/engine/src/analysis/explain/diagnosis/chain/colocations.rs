@@ -108,6 +108,11 @@ impl Partner<'_, '_, '_> {
             let wish = Question::Wish(Contest { resource: self.with, node, rather });
             self.follow(if context.is_unusable(node) { Question::Node(node) } else { wish }, leads);
         }
+        // The score names the last of a chain of followers, and an earlier link may be negative.
+        let is_turned = with_this(context.run, self.contest.resource).into_iter().any(|via| context.run[via].score.is_negative());
+        if let Some(node) = self.contest.rather.filter(|_| is_turned) {
+            self.follow(Question::Wish(Contest { resource: self.with, node, rather: None }), leads);
+        }
         // Its stickiness may be its only wish, and that ends with its present state.
         self.follow_changes(|at| at.active_on.len() > 1, leads);
         leads.fallbacks.extend(colocation.explicit.then(|| self.fact()));
@@ -149,8 +154,10 @@ impl Partner<'_, '_, '_> {
         let is_member_kept_off = !colocation.explicit && (self.any(moves) || !context.bans(self.with, node).is_empty());
         let has_left = self.any(|at| at.active_on.contains(&node)) || !self.any(|at| at.assigned.is_some());
         if has_left || is_member_kept_off || context.is_collective(cluster.top_of(self.with)) {
-            self.follow(Question::Off(Contest { resource: self.with, node, rather: context.assigned(self.with) }), leads);
-            return leads.fallbacks.push(self.fact());
+            // An instance is paired with one elsewhere if the one on its own node is of no use.
+            let other = Some(cluster.top_of(self.with)).filter(|&top| context.is_collective(top)).unwrap_or(self.with);
+            self.follow(Question::Off(Contest { resource: other, node, rather: context.assigned(self.with) }), leads);
+            return leads.fallbacks.extend(colocation.explicit.then(|| self.fact()));
         }
         leads.fact(self.fact());
         if colocation.score.is_infinite() {

@@ -86,11 +86,12 @@ impl ExplainContext<'_, '_> {
             parts.extend(differences(self.contributions(resource, node), theirs).filter(is_own));
         }
         if parts.is_empty() {
-            // It may follow a second resource, which is banned there.
+            // It may follow a second resource, which is banned from the node, or stays on another one.
             for ban in self.bans(resource, node) {
-                if let Cause::Colocation { via, with } = ban.cause
-                    && !self.run[via].score.is_negative()
-                {
+                let Cause::Colocation { via, with } = ban.cause else { continue };
+                if self.run[via].explicit && !self.run.cluster.leaves(with).into_iter().any(|leaf| self.changes_place(leaf)) {
+                    parts.push(ban);
+                } else if !self.run[via].score.is_negative() {
                     leads.follow(Question::Wish(Contest { resource: with, node, rather: None }), Tie::Colocation(via));
                 }
             }
