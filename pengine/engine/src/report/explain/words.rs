@@ -46,7 +46,7 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
         (Some(Relation::Apart), true) => format!("colocation {id}: must be apart from {other}, which will be there"),
         (Some(Relation::For), true) => format!("colocation {id}: {other}, which has to be with it, can't be there"),
         (Some(Relation::With | Relation::Apart), false) => format!("colocation {id}: where {other} is"),
-        _ if id == "#group-members" => format!("the preferences and the stickiness of {other}, which is in the same group"),
+        _ if id == "#group-members" => format!("the preferences and the stickiness of the group member {other}"),
         _ => format!("colocation {id}: the preferences of {other}"),
     }
 }

@@ -109,7 +109,10 @@ impl Partner<'_, '_, '_> {
             self.follow(if context.is_unusable(node) { Question::Node(node) } else { wish }, leads);
         }
         // The score names the last of a chain of followers, and an earlier link may be negative.
-        let is_turned = with_this(context.run, self.contest.resource).into_iter().any(|via| context.run[via].score.is_negative());
+        let cluster = &context.run.cluster;
+        let mut followers =
+            cluster.tree_of(cluster.top_of(self.contest.resource)).into_iter().flat_map(|at| &cluster[at].with_this);
+        let is_turned = followers.any(|&via| cluster[via].score.is_negative());
         if let Some(node) = self.contest.rather.filter(|_| is_turned) {
             self.follow(Question::Wish(Contest { resource: self.with, node, rather: None }), leads);
         }
