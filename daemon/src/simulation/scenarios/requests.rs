@@ -403,3 +403,30 @@ fn the_dry_run_of_fencing_says_if_no_device_knows_the_node() {
     assert!(plan.contains("* Fence n2") && !plan.contains("No other node"), "{plan}");
     assert!(plan_of(&mut world, node_change(3, NodeChange::Fence)).contains("No other node has a device for n3"));
 }
+
+#[test]
+fn an_instance_in_maintenance_is_not_restarted_later() {
+    let mut world = Site::of(2).running("property stonith-enabled=false\nprimitive a Dummy\nclone all a");
+    world.change(1, node_change(2, NodeChange::Maintenance { on: true }));
+    world.run_for(5_000);
+    assert!(matches!(world.try_change(1, resource_change("all", ResourceChange::Restart)), Reply::Refused(_)));
+    world.change(1, node_change(2, NodeChange::Maintenance { on: false }));
+    world.run_for(5_000);
+    assert!(world.calls("a", "stop").is_empty());
+}
+
+#[test]
+fn new_parameters_of_an_unmanaged_service_are_a_problem() {
+    let text = |size: u8| format!("property stonith-enabled=false\nprimitive a Dummy params size={size}");
+    let mut world = Site::of(2).running(&text(1));
+    for size in [1, 2] {
+        world.change(1, replacement(&format!("{} meta is-managed=false", text(size))));
+        world.run_for(5_000);
+        let problems = world.health(1).problems;
+        assert_eq!(
+            problems.iter().any(|problem| problem.cause == "it has new parameters, and is unmanaged"),
+            size == 2,
+            "{problems:?}"
+        );
+    }
+}

@@ -53,9 +53,29 @@ impl Core {
         }
     }
 
+    /// Fails if a restart can't be made as it is asked for.
+    pub(super) fn check_restarts(&self, changes: &[StateChange]) -> Result<(), Refusal> {
+        self.rehearse_restarts(changes)?;
+        for change in changes {
+            let StateChange::Forgotten { primitives, node, what: Forget::Parameters } = change else { continue };
+            // Such an instance would restart by surprise, when the cluster manages it again.
+            let mut left_alone = self.active_in(self.document.cib());
+            left_alone.retain(|at| !at.managed && primitives.iter().any(|id| id == base_name(&at.name)));
+            let mut places =
+                left_alone.iter().flat_map(|at| at.nodes.iter().map(move |place| (base_name(&at.name), &place.name)));
+            if let Some((primitive, place)) = places.find(|(_, place)| node.iter().all(|node| node == *place)) {
+                let state = "unmanaged, blocked or in maintenance";
+                let reason =
+                    format!("nothing restarts '{primitive}' on {place} as long as it is {state}; restart the others one by one");
+                return Err(Refusal::Invalid { reason });
+            }
+        }
+        Ok(())
+    }
+
     /// Fails if a restart would do something else: get stuck below an unmanaged resource, or become a migration to a node whose
     /// failure it ends. A busy cluster can't tell.
-    pub(super) fn check_restarts(&self, changes: &[StateChange]) -> Result<(), Refusal> {
+    fn rehearse_restarts(&self, changes: &[StateChange]) -> Result<(), Refusal> {
         let restarts = || {
             changes.iter().filter_map(|change| match change {
                 StateChange::Forgotten { primitives, node, what: Forget::Parameters } => Some((change, primitives, node)),

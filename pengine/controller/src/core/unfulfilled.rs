@@ -32,12 +32,13 @@ pub(super) fn blocked_change(cib: &Cib, BlockedChange { resource, change, node, 
         "move" => format!("move away from {node}"),
         _ => format!("{change} on {node}"),
     };
+    let blocker = if by == resource { "it has new parameters, and".to_owned() } else { format!("{by} is in the way, and") };
     let (cause, remedy) = match obstacle {
         Blocker::Unmanaged => {
             let (state, remedy) = why_unmanaged(cib, by);
-            (format!("{by} is in the way, and is {state}"), remedy)
+            (format!("{blocker} is {state}"), remedy)
         }
-        Blocker::Blocked => (format!("{by} is in the way, and has failed"), pengine_command(&["resource", "cleanup", by])),
+        Blocker::Blocked => (format!("{blocker} has failed"), pengine_command(&["resource", "cleanup", by])),
         Blocker::Stopped => (format!("it waits for {by}, which does not run"), pengine_command(&["explain", by])),
     };
     let text = format!("{resource} should {wanted}, but can't");

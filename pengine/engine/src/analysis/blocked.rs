@@ -19,7 +19,7 @@ pub struct BlockedChange {
     pub change: &'static str,
     /// Where it is, or else where it should be.
     pub node: String,
-    /// The primitive that is in the way.
+    /// The primitive that is in the way. That may be the same one.
     pub by: String,
     /// Why that one is in the way.
     pub obstacle: Blocker,
@@ -74,7 +74,22 @@ impl Schedule<'_> {
             obstacle: if cluster[by].blocked && cluster[by].failed { Blocker::Blocked } else { Blocker::Unmanaged },
         });
         let managed = cluster.resources.iter().filter(|(_, resource)| resource.is_primitive() && resource.managed);
-        managed.filter_map(change).chain(moves).collect()
+        managed.filter_map(change).chain(moves).chain(self.held_restarts()).collect()
+    }
+
+    /// The primitives that go on with old parameters, because the cluster leaves them alone.
+    fn held_restarts(&self) -> impl Iterator<Item = BlockedChange> {
+        let run = &self.run;
+        run.cluster.resources.iter().filter(|(_, resource)| !resource.managed).filter_map(move |(id, resource)| {
+            run.cib.element(*run.history.changed_parameters.get(&id)?).attr("op-digest")?;
+            Some(BlockedChange {
+                resource: resource.xml_id.clone(),
+                change: "restart",
+                node: run[*resource.active_on.first()?].name.clone(),
+                by: resource.xml_id.clone(),
+                obstacle: if resource.blocked && resource.failed { Blocker::Blocked } else { Blocker::Unmanaged },
+            })
+        })
     }
 
     /// For each action that can't run because of a primitive, the nearest such primitive.

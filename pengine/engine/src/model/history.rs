@@ -19,7 +19,7 @@ pub struct HistoryNotes<'c> {
     pub expiring: Vec<ResourceId>,
     /// Expired failed monitors. They are rescheduled as if their parameters had changed (HIST-36).
     pub forced_restart_digest: FxHashSet<ElementId>,
-    /// The active resources whose parameters differ from those of an entry, if the run keeps causes.
+    /// The active resources whose parameters differ from those of an entry.
     pub changed_parameters: FxHashMap<ResourceId, ElementId>,
     /// Parameter checks that must wait until containers have nodes (HIST-90).
     pub deferred_checks: Vec<DeferredCheck>,

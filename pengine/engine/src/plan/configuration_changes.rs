@@ -217,7 +217,7 @@ fn check_entry(run: &mut SchedulerState<'_>, node: NodeId, id: ResourceId, entry
         return false;
     }
     let is_outdated = verdict == DigestComparison::Restart || (verdict != DigestComparison::Match && key.interval == 0);
-    if run.settings.keep_causes && is_outdated && !run.history.forced_restart_digest.contains(&entry.element) {
+    if is_outdated && !run.history.forced_restart_digest.contains(&entry.element) {
         run.history.changed_parameters.insert(id, entry.element);
     }
     match verdict {
