@@ -184,7 +184,9 @@ fn a_ban_or_an_attribute_from_the_time_of_maintenance_is_named_with_its_input() 
         let told = lines(&inputs).concat();
         assert!(
             told.starts_with(&format!("5 {MOVE}"))
-                && told.split("; ").any(|reason| reason.contains("in input 3, during maintenance, ") && reason.contains(cause)),
+                && told
+                    .split("; ")
+                    .any(|reason| reason.contains("in input 3, while unmanaged or in maintenance, ") && reason.contains(cause)),
             "{told}"
         );
     }

@@ -114,7 +114,8 @@ mod tests {
         let cib = Cib::parse(include_str!("../../../fixtures/utilization-utilization/cib.xml")).unwrap();
         let found = stopped(&cib, &Health::default());
         let told: Vec<(&str, &str)> = found.iter().map(|problem| (problem.subject.as_str(), problem.cause.as_str())).collect();
-        let cause = "n1: it needs 9 of memory, and 0 is free; vm1 uses 2, vm3 uses 2. n2: it needs 9 of memory, and 8 is free; vm2 uses 2";
+        let cause = "vm4 can't be on n1: it needs 9 of memory, and 0 is free; vm1 uses 2, vm3 uses 2; \
+                     vm4 can't be on n2: it needs 9 of memory, and 8 is free; vm2 uses 2";
         assert_eq!(told, [("vm4", cause)]);
     }
 }

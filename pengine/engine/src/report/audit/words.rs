@@ -44,7 +44,9 @@ pub fn scenario_text(scenario: &Scenario) -> String {
 pub(super) fn cycle_of(end: &End) -> Vec<String> {
     match end {
         End::Settled => Vec::new(),
-        End::Cycle { rounds } => rounds.iter().map(|actions| format!("again and again {}", actions.join(" and "))).collect(),
+        End::Cycle { rounds } => {
+            rounds.iter().map(|actions| format!("the cluster plans {} again and again", actions.join(" and "))).collect()
+        }
         End::Unsettled => vec!["always something else to do".to_owned()],
         End::Broken { problem } => vec![problem.clone()],
     }

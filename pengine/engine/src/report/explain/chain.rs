@@ -241,7 +241,7 @@ fn rule_text(Rule { setting, effect }: &Rule, fact: &Fact) -> String {
         (Effect::StopOthers, _) => format!("the cluster stops {it} on all nodes but one"),
         (Effect::Standby, _) => format!("the cluster puts {node} into standby"),
         (Effect::Fence, Fact::Failure { .. }) => format!("the cluster fences {node} for that, although it is in contact with it"),
-        (Effect::Fence, _) => format!("the cluster fences {node}"),
+        (Effect::Fence, _) => format!("the cluster has to fence {node}"),
         (Effect::NoFencing, Fact::Failure { .. }) => "after a failed stop only fencing could help, and that is off".to_owned(),
         (Effect::NoFencing, _) => "fencing is off, so nothing makes sure that it is down".to_owned(),
         (Effect::CountHealth, _) => "that counts as the health of the node".to_owned(),

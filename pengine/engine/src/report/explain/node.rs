@@ -1,6 +1,6 @@
 //! Shows the explanation of a node.
 
-use crate::analysis::explain::{NodeCondition, NodeDiagnosis};
+use crate::analysis::explain::{NodeCondition, NodeDiagnosis, Wait};
 use crate::report::passage::{Passage, PassageKind, page_of};
 
 use super::advice::advice;
@@ -20,7 +20,9 @@ impl NodeDiagnosis {
     #[doc(hidden)]
     #[must_use]
     pub fn passages(&self) -> Vec<Passage> {
+        let lacks_device = self.waits.iter().any(|wait| matches!(wait, Wait::Fencing { obstacles: Some(_), .. }));
         let state = match self.condition {
+            NodeCondition::Unclean if lacks_device => "unclean, and has to be fenced",
             NodeCondition::Unclean if self.is_fenced && self.is_member => "still a member, and will be fenced",
             NodeCondition::Unclean if self.is_fenced => "unclean, and will be fenced",
             NodeCondition::Unclean => "unclean, and the cluster can't fence it now",

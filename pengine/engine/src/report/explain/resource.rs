@@ -68,6 +68,7 @@ impl Explanation {
             (_, None) => "will be stopped".to_owned(),
             ([], Some(to)) if can_start && self.next_role == Role::Promoted => format!("will be promoted on {to}"),
             ([], Some(to)) if can_start => format!("will be started on {to}"),
+            ([at], Some(to)) if !can_start && at == to && !self.is_planned("stop", at) => "stays as it is".to_owned(),
             ([at], Some(to)) if !can_start && at == to => "will be stopped, because it can't be started there again".to_owned(),
             (_, Some(to)) if !can_start => format!("should be on {to}, but can't be started there"),
             ([at], Some(to)) if at == to && self.next_role > Role::Started && self.role != self.next_role => {

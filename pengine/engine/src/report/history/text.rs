@@ -80,8 +80,10 @@ impl Reason {
                 match bearing {
                     Bearing::Recent => text,
                     Bearing::Aside => format!("meanwhile, {text}"),
-                    Bearing::Delayed { input: Some(input) } => format!("in input {input}, during maintenance, {text}"),
-                    Bearing::Delayed { input: None } => format!("during maintenance, {text}"),
+                    Bearing::Delayed { input: Some(input) } => {
+                        format!("in input {input}, while unmanaged or in maintenance, {text}")
+                    }
+                    Bearing::Delayed { input: None } => format!("while unmanaged or in maintenance, {text}"),
                 }
             }
             Self::Facts(chains) => summary(chains, true),

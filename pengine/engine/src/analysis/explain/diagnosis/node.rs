@@ -2,7 +2,7 @@
 
 use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::Cib;
-use crate::model::{ResourceId, Settings};
+use crate::model::{ResourceId, Role, Settings, Task};
 use crate::schedule;
 
 use super::super::context::{ExplainContext, with_causes};
@@ -46,8 +46,10 @@ pub fn diagnose_node(cib: &Cib, settings: &Settings, name: &str) -> Result<NodeD
     let schedule = schedule(kept.as_ref().map_or(cib, |kept| &kept.cib), &settings);
     let context = ExplainContext { holds: kept.as_ref().map_or(&[], |kept| &kept.holds), ..ExplainContext::of(&schedule) };
     let (run, node) = (context.run, context.node(name)?);
-    let is_there =
-        |&at: &ResourceId| run[at].is_primitive() && (run[at].active_on.contains(&node) || run[at].assigned == Some(node));
+    let name = &run[node].name;
+    let parts =
+        run.cluster.all_resources().into_iter().filter(|&at| run[at].is_primitive()).map(|leaf| context.planned_part(leaf));
+    let parts = parts.filter(|part| part.active_on.contains(name) || part.assigned_to.as_ref() == Some(name)).collect();
     Ok(NodeDiagnosis {
         format: FORMAT,
         node: context.node_name(node),
@@ -56,7 +58,24 @@ pub fn diagnose_node(cib: &Cib, settings: &Settings, name: &str) -> Result<NodeD
         is_fenced: context.fencing_of(node).is_some_and(|action| context.verdict_of(action) == Verdict::Planned),
         chains: context.chains_of_node(node),
         waits: context.fencing_waits(run[node].unclean.then_some(node).into_iter().collect()),
-        parts: run.cluster.all_resources().into_iter().filter(is_there).map(|leaf| context.part(leaf)).collect(),
+        parts,
         tool: Tool::of(cib),
     })
+}
+
+impl ExplainContext<'_, '_> {
+    /// A primitive now and after the actions that can run. Its assignment alone says only where it should be.
+    fn planned_part(&self, leaf: ResourceId) -> Part {
+        let part = self.part(leaf);
+        let has = |task: Task| self.run.plan.with_task(leaf, task).iter().any(|&id| self.is_step(id));
+        match (has(Task::Start) || has(Task::MigrateFrom), has(Task::Stop)) {
+            (true, _) => part,
+            (false, true) if part.active_on.len() == 1 => Part { assigned_to: None, next_role: Role::Stopped, ..part },
+            (false, true) => part,
+            (false, false) => {
+                let next_role = if has(Task::Promote) || has(Task::Demote) { part.next_role } else { part.role };
+                Part { assigned_to: part.active_on.first().cloned(), next_role, ..part }
+            }
+        }
+    }
 }

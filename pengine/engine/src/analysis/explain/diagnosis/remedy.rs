@@ -316,7 +316,10 @@ impl ExplainContext<'_, '_> {
             MainCause::KeptOff { nodes, .. } => {
                 let is_device = self.run[found.at].fencing_device;
                 // A fence device is mostly kept off the node that it fences for a good reason.
-                let nodes = nodes.iter().filter(|at| !is_device || !matches!(at.obstacle, Obstacle::Location { .. }));
+                // And no constraint is to blame while a node waits for its fencing.
+                let keeps_bans =
+                    is_device || nodes.iter().any(|at| at.obstacle == Obstacle::Condition { condition: NodeCondition::Unclean });
+                let nodes = nodes.iter().filter(|at| !keeps_bans || !matches!(at.obstacle, Obstacle::Location { .. }));
                 nodes.flat_map(|at| self.against(&at.obstacle, &at.node, &primitive)).collect()
             }
             MainCause::NotPromoted { nodes, .. } => nodes.iter().flat_map(|note| self.for_promotion(note, found.at)).collect(),

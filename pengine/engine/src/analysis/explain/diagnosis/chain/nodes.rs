@@ -8,7 +8,7 @@ use crate::read::status::membership::is_termination_requested;
 
 use super::super::super::NodeCondition;
 use super::super::super::context::ExplainContext;
-use super::super::{SettingNote, SettingPlace};
+use super::super::{MainCause, SettingNote, SettingPlace};
 use super::search::{Leads, Question, Tie};
 use super::{Chain, Effect, Fact, NodeEvent, Rule};
 
@@ -82,6 +82,9 @@ impl ExplainContext<'_, '_> {
         }
         if run.cluster.options.fencing_enabled && !run.cluster.has_quorum && !can_fence(run, id) {
             leads.fact(Fact::Decision { cause: self.no_quorum() });
+        }
+        if run.cluster.options.maintenance_mode {
+            leads.fact(Fact::Decision { cause: MainCause::MaintenanceMode });
         }
         for &resource in node.running.iter().filter(|_| node.online) {
             let mut tickets = self.missing_tickets(resource);

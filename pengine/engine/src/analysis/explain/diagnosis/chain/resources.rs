@@ -197,7 +197,8 @@ impl ExplainContext<'_, '_> {
     fn definition_facts(&self, leaf: ResourceId, leads: &mut Leads) {
         let (run, resource) = (self.run, &self.run[leaf]);
         let name = || resource.xml_id.clone();
-        if let Some(&entry) = run.history.changed_parameters.get(&leaf) {
+        // What stops anyway needs no restart.
+        if let Some(&entry) = run.history.changed_parameters.get(&leaf).filter(|_| resource.assigned.is_some()) {
             let is_reloaded =
                 run.plan.with_task(leaf, Task::ReloadAgent).iter().any(|&id| self.verdict_of(id) == Verdict::Planned);
             leads.fact(match run.cib.element(entry).attr("op-digest") {
