@@ -43,23 +43,25 @@ fn requester(user: &str) -> Requester {
 
 /// The answer to a user, from a core whose configurations are saved at once.
 fn ask(user: &str, what: Request) -> Reply {
-    ask_about(CIB, user, what)
+    ask_about(CIB, 0, user, what)
 }
 
-fn ask_about(cib: &str, user: &str, what: Request) -> Reply {
+/// The same for another document, after some seconds in which the core decides.
+fn ask_about(cib: &str, seconds: u64, user: &str, what: Request) -> Reply {
     let settings =
         Settings { node: "here".to_owned(), node_id: "1".to_owned(), node_limit: 1, run_id: "r".to_owned(), has_cluster: false };
     let now = Now { monotonic_ms: 0, epoch_s: 1_700_000_000 };
     let mut core = Core::new(settings, &Cib::parse(cib).unwrap(), now).unwrap();
     let members = vec![Member { name: "here".to_owned(), id: "1".to_owned() }];
-    let mut events = vec![CoreEvent::MembershipChanged(Membership { members, quorum: true })];
+    let mut events = vec![(0, CoreEvent::MembershipChanged(Membership { members, quorum: true }))];
     let source = RequestSource::new(Some(requester(user)), Author::new(user, "console"));
-    let mut question = Some(CoreEvent::UserRequest(source, RequestId(7), what));
+    let ticks = (1..=seconds).map(|second| (second, CoreEvent::Tick));
+    let mut later = ticks.chain([(seconds, CoreEvent::UserRequest(source, RequestId(7), what))]);
     loop {
-        let Some(event) = events.pop().or_else(|| question.take()) else { unreachable!("nobody answered") };
-        for effect in core.handle(now, event) {
+        let Some((second, event)) = events.pop().or_else(|| later.next()) else { unreachable!("nobody answered") };
+        for effect in core.handle(Now { monotonic_ms: second * 1000, ..now }, event) {
             match effect {
-                CoreEffect::Save { version, .. } => events.push(CoreEvent::Saved(version, Ok(()))),
+                CoreEffect::Save { version, .. } => events.push((second, CoreEvent::Saved(version, Ok(())))),
                 CoreEffect::Reply(RequestId(7), reply) => return reply,
                 _ => {}
             }
@@ -240,14 +242,13 @@ fn a_request_for_somebody_contains_no_other_one() {
 
 #[test]
 fn causes_are_only_for_users_without_limits() {
-    let ban = r#"<constraints><rsc_location id="hidden-ban" rsc="db" node="here" score="-INFINITY"/></constraints>"#;
+    // Without probes no agent is needed, so the core comes to rest.
+    let ban = r#"<constraints><rsc_location id="hidden-ban" rsc-pattern=".*" resource-discovery="never" node="here" score="-INFINITY"/></constraints>"#;
     let cause = |acls: &str| {
         let cib = CIB
             .replace("<constraints/>", ban)
             .replace(r#""enable-acl" value="true""#, &format!(r#""enable-acl" value="{acls}""#));
-        // Neither resource needs an agent then, so the core comes to rest.
-        let cib = cib.replace(r#"rsc="db""#, r#"rsc-pattern=".*" resource-discovery="never""#);
-        let Reply::Health(health) = ask_about(&cib, "bob", Request::Health) else { unreachable!() };
+        let Reply::Health(health) = ask_about(&cib, 5, "bob", Request::Health) else { unreachable!() };
         health.problems.into_iter().find(|problem| problem.subject == "db").unwrap().cause
     };
     assert!(cause("false").contains("hidden-ban"), "{}", cause("false"));
