@@ -2,8 +2,9 @@
 
 use std::slice;
 
+use pengine::cib::is_true;
 use pengine::record::is_instance;
-use pengine_control::{Change, ClusterStatus, NodeChange, ResourceChange, ResourceStatus};
+use pengine_control::{Change, ClusterStatus, NodeChange, ResourceChange, ResourceStatus, TicketChange};
 
 use super::Sections;
 
@@ -77,6 +78,12 @@ pub(super) fn missed_goal<E>(
             let left = after.resources.iter().find(|at| at.role != "Stopped" && is_on(at, node));
             return Ok(lost(node, before, after).or_else(|| left.map(|at| with_hint(&at.id, &format!("still runs on {node}")))));
         }
+        Change::Ticket { ticket, change: TicketChange::Set { attributes } } => {
+            let flag = |name: &str| attributes.get(name).map(|value| value.as_deref().is_some_and(is_true));
+            let is_revoked = flag("granted") == Some(false);
+            let is_given_up = is_revoked || flag("standby") == Some(true);
+            return if is_given_up { still_uses_ticket(sections, ticket, is_revoked, after) } else { Ok(None) };
+        }
         _ => return Ok(None),
     };
     let Some(goal) = Goal::of(change) else { return Ok(None) };
@@ -102,6 +109,30 @@ pub(super) fn missed_goal<E>(
     let mut members = primitives.iter().filter(|_| *change == ResourceChange::Start);
     let missed = missed.or_else(|| members.find_map(|id| Some((id, goal.missed(&[], &active(after, slice::from_ref(id)))?))));
     Ok(missed.map(|(id, instead)| with_hint(id, &instead)))
+}
+
+/// Names a resource that goes on without its ticket. Another site may be about to start it.
+fn still_uses_ticket<E>(
+    sections: Sections<'_, E>,
+    ticket: &str,
+    is_revoked: bool,
+    after: &ClusterStatus,
+) -> Result<Option<String>, E> {
+    let constraints = sections("constraints")?;
+    let Ok(constraints) = roxmltree::Document::parse(&constraints) else { return Ok(None) };
+    let uses = constraints.descendants().filter(|at| at.has_tag_name("rsc_ticket") && at.attribute("ticket") == Some(ticket));
+    // With this policy, a resource is meant to go on after the loss.
+    let uses = uses.filter(|at| !is_revoked || at.attribute("loss-policy") != Some("freeze"));
+    for element in uses.flat_map(|constraint| constraint.descendants()) {
+        let Some(resource) = element.attribute(if element.has_tag_name("resource_ref") { "id" } else { "rsc" }) else { continue };
+        let role = element.ancestors().find_map(|at| at.attribute("rsc-role").or(at.attribute("role")));
+        let is_for_primary = matches!(role, Some("Promoted" | "Master"));
+        let left = active(after, &primitives_of(sections, resource)?);
+        if left.iter().any(|at| !at.managed && (!is_for_primary || at.role == "Promoted")) {
+            return Ok(Some(with_hint(resource, if is_for_primary { "is still promoted" } else { "still runs" })));
+        }
+    }
+    Ok(None)
 }
 
 /// Whether the ban of a resource from a node is only for the promoted role.

@@ -1,6 +1,6 @@
 use std::convert::Infallible;
 
-use pengine_control::{ResourceStatus, Step};
+use pengine_control::{ResourceStatus, Step, TicketChange};
 
 use super::*;
 
@@ -73,4 +73,19 @@ fn a_restart_of_one_instance_succeeds_beside_a_blocked_one() {
     let stop = Step::new(StepKind::Stop, Some("web"), "alice");
     assert!(is_carried_out(ResourceChange::Restart, vec![stop], state(), state()));
     assert!(!is_carried_out(ResourceChange::Restart, vec![], state(), state()));
+}
+
+#[test]
+fn a_ticket_is_not_given_up_while_its_resource_runs() {
+    let (standby, revoke) = (("standby", "true"), ("granted", "false"));
+    let is_done = |(name, value): (&str, &str), policy: &str, role| {
+        let change = TicketChange::set(name, value);
+        let constraint = format!(r#"<rsc_ticket id="t" rsc="web" ticket="site" loss-policy="{policy}"/>"#);
+        let mut sections = |_: &str| Ok::<_, Infallible>(format!(r#"<all><primitive id="web"/>{constraint}</all>"#));
+        let (change, state) = (Change::Ticket { ticket: "site".to_owned(), change }, status(&[(role, "alice", true)]));
+        let Ok(judgement) = Expectation::new(change, state.clone(), vec![], None).judge(&state, &[], &mut sections);
+        judgement.miss.is_none()
+    };
+    assert!(!is_done(standby, "stop", "Started") && !is_done(revoke, "stop", "Started"));
+    assert!(is_done(standby, "stop", "Stopped") && is_done(revoke, "freeze", "Started"));
 }
