@@ -251,8 +251,12 @@ impl Trial {
                         Some(!places[0].is_empty() && places[0].iter().all(is_new))
                     }
                     ResourceChange::Ban { node: Some(node) } => Some(places.iter().all(|nodes| !nodes.contains(&number(node)))),
-                    // A move of something that is told to stop is over at once.
-                    ResourceChange::Move { .. } if places[0].is_empty() && done.is_empty() => None,
+                    // A move of something that is told to stop is over at once, though what it follows may move.
+                    ResourceChange::Move { .. }
+                        if places[0].is_empty() && done.iter().all(|(id, ..)| !id.starts_with(resource)) =>
+                    {
+                        None
+                    }
                     ResourceChange::Move { node: Some(node) } if !primaries.is_empty() => Some(primaries == [number(node)]),
                     ResourceChange::Move { node: Some(node) } => Some(places[0].contains(&number(node))),
                     // A cleanup of something that can't run fails, unless that is told to stop.
