@@ -416,6 +416,20 @@ fn an_instance_in_maintenance_is_not_restarted_later() {
 }
 
 #[test]
+fn new_parameters_in_maintenance_are_a_problem() {
+    let text = |size: u8, is_on: bool| {
+        format!("property stonith-enabled=false maintenance-mode={is_on}\nprimitive a Dummy params size={size}")
+    };
+    let mut world = Site::of(2).running(&text(1, false));
+    for size in [1, 2] {
+        world.change(1, replacement(&text(size, true)));
+        world.run_for(5_000);
+        let remedies: Vec<String> = world.health(1).problems.into_iter().map(|problem| problem.remedy).collect();
+        assert_eq!(remedies, ["pengine property maintenance-mode=false"][..usize::from(size) - 1]);
+    }
+}
+
+#[test]
 fn new_parameters_of_an_unmanaged_service_are_a_problem() {
     let text = |size: u8| format!("property stonith-enabled=false\nprimitive a Dummy params size={size}");
     let mut world = Site::of(2).running(&text(1));

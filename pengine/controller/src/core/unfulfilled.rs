@@ -18,10 +18,13 @@ impl Core {
         let may_block = |primitive: &&PrimitiveStatus| {
             if primitive.nodes.is_empty() { !primitive.orphaned } else { !primitive.managed || primitive.blocked }
         };
-        if status.maintenance_mode || !status.primitives().iter().any(may_block) {
+        if !status.primitives().iter().any(may_block) {
             return Vec::new();
         }
-        schedule(self.document.cib(), &self.engine_settings()).blocked_changes()
+        let mut changes = schedule(self.document.cib(), &self.engine_settings()).blocked_changes();
+        // In maintenance everything is meant to stay, but new parameters are still owed.
+        changes.retain(|change| !status.maintenance_mode || change.by == change.resource);
+        changes
     }
 }
 
@@ -47,6 +50,11 @@ pub(super) fn blocked_change(cib: &Cib, BlockedChange { resource, change, node, 
 
 /// Why the cluster leaves a primitive alone, and the command that ends that.
 pub(super) fn why_unmanaged(cib: &Cib, primitive: &str) -> (&'static str, String) {
+    let mut options =
+        cib.section("crm_config").into_iter().flat_map(|at| pairs_named(at, "cluster_property_set", "maintenance-mode"));
+    if options.any(|pair| pair.attr("value").is_some_and(is_true)) {
+        return ("in maintenance", pengine_command(&["property", "maintenance-mode=false"]));
+    }
     let element = cib.find_unique("primitive", primitive);
     let is_on = |owner, set| pairs_named(owner, set, "maintenance").any(|pair| pair.attr("value").is_some_and(is_true));
     let mut family = std::iter::successors(element, |element| element.parent());
@@ -72,11 +80,7 @@ pub(super) fn left_in_place(cib: &Cib, status: &ClusterStatus) -> Vec<Problem> {
         let name = base_name(&primitive.name);
         for node in primitive.nodes.iter().map(|node| &node.name).filter(|node| primitive.disabled || in_standby.contains(node)) {
             let why = if primitive.disabled { "it is told to stop" } else { "that node is in standby" };
-            let (state, remedy) = if status.maintenance_mode {
-                ("in maintenance", pengine_command(&["property", "maintenance-mode=false"]))
-            } else {
-                why_unmanaged(cib, name)
-            };
+            let (state, remedy) = why_unmanaged(cib, name);
             let text = format!("{name} still runs on {node}, although {why}");
             problems.push(Problem {
                 kind: ProblemKind::BlockedResource,
