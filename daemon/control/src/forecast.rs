@@ -20,6 +20,8 @@ pub struct Forecast {
     pub problems: Vec<Problem>,
     /// What must hold for all this to come true.
     pub assumptions: Vec<String>,
+    /// The primitives that get new parameters from the change, but go on with old ones.
+    pub waiting_parameters: Vec<String>,
 }
 
 /// Something that happens to a resource or a node.
@@ -118,7 +120,13 @@ impl Forecast {
         actions.iter().enumerate().for_each(|(at, step)| by_resource.entry(step.resource.as_ref()).or_default().push((at, step)));
         let mut summary: Vec<(usize, Step)> = by_resource.into_values().flat_map(|steps| summary(&steps)).collect();
         summary.sort_by_key(|&(at, _)| at);
-        Self { summary: summary.into_iter().map(|(_, step)| step).collect(), actions, problems, assumptions }
+        Self {
+            summary: summary.into_iter().map(|(_, step)| step).collect(),
+            actions,
+            problems,
+            assumptions,
+            waiting_parameters: Vec::new(),
+        }
     }
 }
 

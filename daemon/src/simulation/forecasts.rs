@@ -7,7 +7,7 @@ use fastrand::Rng;
 use pengine_control::{
     Change, Forecast, NodeChange, Reply, ReplyDetails, Request, RequestOptions, ResourceChange, StepKind, TransitionState,
 };
-use pengine_controller::completion::Expectation;
+use pengine_controller::completion::{Expectation, Judgement};
 
 use super::agents::Fault;
 use super::site::{Site, name, number};
@@ -180,6 +180,23 @@ impl Trial {
         panic!("the cluster doesn't settle");
     }
 
+    /// Makes a change as `--wait` does.
+    fn make_and_wait(&mut self, node: u32, change: &Change, forecast: &Forecast) -> Judgement {
+        let (before, problems) = (self.world.status(node), self.world.health(node).problems);
+        let mut expectation = Expectation::new(change.clone(), before, problems, Some(forecast));
+        self.world.change(node, change.clone());
+        self.settle();
+        self.world.mend();
+        let (status, problems) = (self.world.status(node), self.world.health(node).problems);
+        expectation.observe(&status);
+        let mut sections = |section: &str| match self.world.ask(node, Request::Cib { section: Some(section.to_owned()) }) {
+            Reply::Cib { xml, .. } => Ok::<_, Infallible>(xml),
+            other => panic!("{other:?}"),
+        };
+        let Ok(judgement) = expectation.judge(&status, &problems, &mut sections);
+        judgement
+    }
+
     fn play(&mut self) {
         self.settle();
         let (change, services) = self.random_change();
@@ -201,21 +218,11 @@ impl Trial {
             .iter()
             .for_each(|step| self.world.fault(number(&step.node), step.resource.as_ref().unwrap(), "start", Fault::Exits(1)));
 
-        let (before, problems) = (self.world.status(node), self.world.health(node).problems);
-        let mut expectation = Expectation::new(change.clone(), before, problems, Some(&forecast));
         let first = self.world.all_calls.len();
-        self.world.change(node, change.clone());
+        let judgement = self.make_and_wait(node, &change, &forecast);
         self.services = services;
-        self.settle();
-        self.world.mend();
         let done = work(&self.world.all_calls[first..]);
-        let (status, problems) = (self.world.status(node), self.world.health(node).problems);
-        expectation.observe(&status);
-        let mut sections = |section: &str| match self.world.ask(node, Request::Cib { section: Some(section.to_owned()) }) {
-            Reply::Cib { xml, .. } => Ok::<_, Infallible>(xml),
-            other => panic!("{other:?}"),
-        };
-        let Ok(judgement) = expectation.judge(&status, &problems, &mut sections);
+        let status = self.world.status(node);
         let context = format!("{change:?}\n{forecast:#?}\n{judgement:?}\n{}", status.text);
         if doomed.is_some() {
             return assert!(judgement.miss.is_some(), "--wait misses a failed start: {context}");
@@ -307,4 +314,26 @@ fn each_change_does_what_its_dry_run_says() {
         let mut trial = Trial::new(seed);
         (0..CHANGES).for_each(|_| trial.play());
     });
+}
+
+#[test]
+fn each_change_of_parameters_that_wait_fails() {
+    // `a` is left alone itself, or can't restart because `b` is.
+    for holder in
+        ["property more: maintenance-mode=true", "rsc_defaults is-managed=false", "primitive b Dummy meta is-managed=false"]
+    {
+        let text = |a: u8, c: u8, holder: &str| {
+            let b = if holder.contains("primitive b") { "" } else { "primitive b Dummy" };
+            let rest = "property stonith-enabled=false\ngroup g a b\nprimitive c Dummy meta description";
+            format!("primitive a Dummy params path={a}\n{b}\n{holder}\n{rest}={c}")
+        };
+        let world = Site::of(2).running(&text(1, 1, ""));
+        let mut trial = Trial { world, chance: Rng::with_seed(0), services: Vec::new(), stickiness: 0 };
+        for (a, c, is_carried_out) in [(1, 1, true), (2, 1, false), (2, 2, true), (3, 2, false), (1, 2, true)] {
+            let change = replacement(&text(a, c, holder));
+            let forecast = trial.forecast(1, &change).unwrap();
+            let miss = trial.make_and_wait(1, &change, &forecast).miss;
+            assert_eq!(miss.is_none(), is_carried_out, "{holder}, path={a}: {miss:?}");
+        }
+    }
 }

@@ -41,7 +41,7 @@ impl<'a> Goal<'a> {
         match *self {
             Self::Runs if after.is_empty() => Some("does not run".to_owned()),
             Self::Runs => after.iter().all(|at| at.failed && at.blocked).then(|| "has failed and is blocked".to_owned()),
-            Self::Stopped => (!after.is_empty()).then(|| "still runs".to_owned()),
+            Self::Stopped => still_runs(after.iter().copied()).map(str::to_owned),
             Self::Managed => after.iter().any(|at| !at.managed).then(|| "is still unmanaged".to_owned()),
             Self::On(node) if before.iter().any(|at| at.role == "Promoted") => {
                 let is_there = after.iter().any(|at| at.role == "Promoted" && is_on(at, node));
@@ -59,7 +59,7 @@ impl<'a> Goal<'a> {
             }
             Self::AwayFrom(node) => {
                 let node = node.or_else(|| before.first()?.node.as_deref())?;
-                runs_on(node).then(|| format!("still runs on {node}"))
+                still_runs(after.iter().copied().filter(|at| is_on(at, node))).map(|runs| format!("{runs} on {node}"))
             }
         }
     }
@@ -76,7 +76,8 @@ pub(super) fn missed_goal<E>(
         Change::Resource { resource, change } => (resource, change),
         Change::Node { node, change: NodeChange::Standby { on: true } } => {
             let left = after.resources.iter().find(|at| at.role != "Stopped" && is_on(at, node));
-            return Ok(lost(node, before, after).or_else(|| left.map(|at| with_hint(&at.id, &format!("still runs on {node}")))));
+            return Ok(lost(node, before, after)
+                .or_else(|| left.and_then(|at| Some(with_hint(&at.id, &format!("{} on {node}", still_runs([at])?))))));
         }
         Change::Ticket { ticket, change: TicketChange::Set { attributes } } => {
             let flag = |name: &str| attributes.get(name).map(|value| value.as_deref().is_some_and(is_true));
@@ -141,6 +142,12 @@ fn bans_only_primary<E>(sections: Sections<'_, E>, resource: &str, node: &str) -
     let Ok(constraints) = roxmltree::Document::parse(&constraints) else { return Ok(false) };
     let ban = constraints.descendants().find(|ban| ban.attribute("id").is_some_and(|own| own.eq_ignore_ascii_case(&id)));
     Ok(ban.is_some_and(|ban| ban.descendants().any(|part| matches!(part.attribute("role"), Some("Promoted" | "Master")))))
+}
+
+/// What is known of primitives that count as active. None if there are none.
+fn still_runs<'s>(primitives: impl IntoIterator<Item = &'s ResourceStatus>) -> Option<&'static str> {
+    let have_all_failed = primitives.into_iter().map(|at| at.failed).min()?;
+    Some(if have_all_failed { "has failed, and may still run" } else { "still runs" })
 }
 
 fn with_hint(resource: &str, state: &str) -> String {

@@ -18,6 +18,7 @@ pub type Sections<'s, E> = &'s mut dyn FnMut(&str) -> Result<String, E>;
 pub struct Expectation {
     change: Change,
     before: ClusterStatus,
+    /// The problems that the change is not to blame for.
     problems: Vec<Problem>,
     /// The failures that have been there all the time.
     old_failures: Vec<Failure>,
@@ -48,7 +49,10 @@ pub struct Judgement {
 impl Expectation {
     /// The state and the problems are those before the change.
     #[must_use]
-    pub fn new(change: Change, before: ClusterStatus, problems: Vec<Problem>, forecast: Option<&Forecast>) -> Self {
+    pub fn new(change: Change, before: ClusterStatus, mut problems: Vec<Problem>, forecast: Option<&Forecast>) -> Self {
+        // A restart that has been waiting already now holds back the parameters of this change, too.
+        let waiting: BTreeSet<&String> = forecast.iter().flat_map(|forecast| &forecast.waiting_parameters).collect();
+        problems.retain(|problem| problem.kind != ProblemKind::BlockedResource || !waiting.contains(&problem.subject));
         let concerned = forecast.map(|forecast| {
             let steps = forecast.actions.iter().flat_map(|step| step.resource.iter().chain([&step.node]).chain(&step.target));
             steps.chain(forecast.problems.iter().map(|problem| &problem.subject)).map(|name| base_name(name).to_owned()).collect()

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::report::document::Role;
+use pengine::schedule;
 use pengine::transition::Work;
 use pengine_control::{
     Change, Forecast, NodeChange, Problem, ProblemKind, Refusal, Reply, ReplyDetails, Request, Step, StepKind,
@@ -49,7 +50,14 @@ impl Core {
         let known = self.health().problems;
         let mut problems = rehearsal.core.health().problems;
         problems.retain(|problem| problem.kind == ProblemKind::BlockedResource || !known.contains(problem));
-        Ok(Forecast::new(actions, problems, assumptions))
+        let mut forecast = Forecast::new(actions, problems, assumptions);
+        if forecast.problems.iter().any(|problem| problem.kind == ProblemKind::BlockedResource) {
+            let waiting = |core: &Core| schedule(core.document.cib(), &core.engine_settings()).waiting_parameters();
+            let (before, after) = (waiting(self), waiting(&rehearsal.core));
+            forecast.waiting_parameters.extend(after.difference(&before).map(|(primitive, _)| primitive.clone()));
+            forecast.waiting_parameters.dedup();
+        }
+        Ok(forecast)
     }
 
     /// Says that a requested fencing will hardly succeed.

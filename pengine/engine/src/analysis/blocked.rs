@@ -1,7 +1,7 @@
 //! Finds the changes that a plan wants but can't make, and the resource that is in their way.
 
-use std::collections::VecDeque;
 use std::collections::hash_map::Entry;
+use std::collections::{BTreeSet, VecDeque};
 
 use rustc_hash::FxHashMap;
 
@@ -77,11 +77,19 @@ impl Schedule<'_> {
         managed.filter_map(change).chain(moves).chain(self.held_restarts()).collect()
     }
 
+    /// The primitives that run with other parameters than they have, each with the digest of those that it has.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn waiting_parameters(&self) -> BTreeSet<(String, String)> {
+        let changed = self.run.history.changed_parameters.iter();
+        changed.map(|(&id, changed)| (self.run[id].xml_id.clone(), changed.digest.to_string())).collect()
+    }
+
     /// The primitives that go on with old parameters, because the cluster leaves them alone.
     fn held_restarts(&self) -> impl Iterator<Item = BlockedChange> {
         let run = &self.run;
         run.cluster.resources.iter().filter(|(_, resource)| !resource.managed).filter_map(move |(id, resource)| {
-            run.cib.element(*run.history.changed_parameters.get(&id)?).attr("op-digest")?;
+            run.cib.element(run.history.changed_parameters.get(&id)?.entry).attr("op-digest")?;
             Some(BlockedChange {
                 resource: resource.xml_id.clone(),
                 change: "restart",
