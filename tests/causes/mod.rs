@@ -52,8 +52,9 @@ fn changes(cib: &Cib) -> Changes {
     for action in schedule(cib, &settings()).summary() {
         let (name, what) = match action {
             PlannedAction::Resource(at) => {
-                let what = format!("{:?} {:?} {}", at.action, at.origin, at.blocked);
-                (at.resource.split(':').next().unwrap().to_owned(), what)
+                // A restart is a move to the same node.
+                let action = format!("{:?}", at.action).replace("Restart", "Move");
+                (at.resource.split(':').next().unwrap().to_owned(), format!("{action} {:?} {}", at.origin, at.blocked))
             }
             PlannedAction::Node(at) => (at.node, "fencing".to_owned()),
         };
@@ -76,6 +77,16 @@ fn first_paragraph(healthy: &Healthy, cib: &Cib, name: &str) -> String {
     text.split("\n\n").next().unwrap().to_owned()
 }
 
+/// A clause that names the colocation `rA-with-B`, and is not about `rA` and `rB`.
+fn wrong_link(text: &str) -> Option<&str> {
+    let clauses = text.lines().flat_map(|line| line.split(", because ")).flat_map(|part| part.split_inclusive(')'));
+    clauses.into_iter().find(|clause| {
+        let link = clause.strip_suffix(')').and_then(|clause| clause.rsplit_once('('));
+        let ends = link.and_then(|(words, id)| Some((words, id.split_once("-with-")?)));
+        ends.is_some_and(|(words, (one, other))| !words.contains(one) || !words.contains(&format!("r{other}")))
+    })
+}
+
 fn judge(healthy: &Healthy, events: &[Event]) {
     let cib = after(healthy, events);
     let without = |left_out: &Event| changes(&after(healthy, events.iter().filter(|&event| event != left_out)));
@@ -93,6 +104,7 @@ fn judge(healthy: &Healthy, events: &[Event]) {
             let is_cause = is_cause && !text.contains("their load and their names decide");
             assert!(!is_cause || is_named(event), "{event:?} is not named: {}", context());
         }
+        assert_eq!(wrong_link(&text), None, "a colocation is named for other resources: {}", context());
         // The first line says what happens, and the lists say what follows.
         for line in text.lines().skip(1).filter(|line| !line.starts_with(' ')) {
             let is_event = WORDS_OF_EVENTS.iter().any(|words| line.contains(words));
@@ -101,21 +113,32 @@ fn judge(healthy: &Healthy, events: &[Event]) {
     }
 }
 
+fn judge_single_events(seed: u64) {
+    let chance = &mut Rng::with_seed(seed);
+    let healthy = Healthy::random(chance);
+    (0..TRIALS).for_each(|_| judge(&healthy, &[Event::random(chance, &healthy)]));
+}
+
+fn judge_pairs(seed: u64) {
+    let chance = &mut Rng::with_seed(seed);
+    let healthy = Healthy::random(chance);
+    let pairs = std::iter::repeat_with(|| [(); 2].map(|()| Event::random(chance, &healthy)));
+    pairs.filter(|[one, other]| !one.hides(other)).take(TRIALS).for_each(|events| judge(&healthy, &events));
+}
+
 #[test]
 fn one_event_is_named() {
-    all_end_well(CLUSTERS, |seed| {
-        let chance = &mut Rng::with_seed(seed);
-        let healthy = Healthy::random(chance);
-        (0..TRIALS).for_each(|_| judge(&healthy, &[Event::random(chance, &healthy)]));
-    });
+    all_end_well(CLUSTERS, judge_single_events);
 }
 
 #[test]
 fn two_events_are_named() {
-    all_end_well(CLUSTERS, |seed| {
-        let chance = &mut Rng::with_seed(seed);
-        let healthy = Healthy::random(chance);
-        let pairs = std::iter::repeat_with(|| [(); 2].map(|()| Event::random(chance, &healthy)));
-        pairs.filter(|[one, other]| !one.hides(other)).take(TRIALS).for_each(|events| judge(&healthy, &events));
-    });
+    all_end_well(CLUSTERS, judge_pairs);
+}
+
+/// Few clusters have an event that reaches a resource only by the order of instances, or by a follower's follower.
+#[test]
+fn events_behind_several_colocations_are_named() {
+    [1172, 1290, 1685].into_iter().for_each(judge_single_events);
+    [358, 667].into_iter().for_each(judge_pairs);
 }

@@ -172,6 +172,10 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
                 _ => format!("{link}, and {with} is not on {nodes}"),
             }
         }
+        Fact::NoNodeApart { resource, with, spared, by } => format!(
+            "{}, but {with} is on each node. The instance that is placed last doesn't count, and that is the one on {spared}",
+            dependency_text(resource, by, with)
+        ),
         Fact::PromotionScore { resource, score: None, .. } => {
             format!("the agent of {resource} has set no promotion score on {nodes}")
         }

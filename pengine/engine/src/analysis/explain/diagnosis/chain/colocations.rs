@@ -1,6 +1,11 @@
 //! Follows a colocation to its other resource. If nothing has changed there, the colocation itself is the fact.
 
-use crate::model::{ColocationId, NodeId, Resource, ResourceId, Role, this_with, with_this};
+use std::collections::VecDeque;
+use std::collections::hash_map::Entry;
+
+use rustc_hash::FxHashMap;
+
+use crate::model::{Cause, ColocationId, Contribution, NodeId, Resource, ResourceId, Role, this_with, with_this};
 
 use super::super::super::Relation;
 use super::super::super::context::ExplainContext;
@@ -53,6 +58,47 @@ impl ExplainContext<'_, '_> {
         }
     }
 
+    /// The colocations that lead from a resource to a distant one among its followers. A score names only that last one.
+    pub(super) fn links_before(&self, resource: ResourceId, last: ColocationId) -> Vec<ColocationId> {
+        let cluster = &self.run.cluster;
+        let (goal, start) = (cluster.top_of(resource), cluster.top_of(cluster[last].primary));
+        if cluster.top_of(cluster[last].dependent) == goal {
+            return Vec::new();
+        }
+        let (mut reached_by, mut open) = (FxHashMap::default(), VecDeque::from([start]));
+        while let Some(top) = open.pop_front().filter(|&top| top != goal) {
+            for &via in cluster.tree_of(top).into_iter().flat_map(|at| &cluster[at].this_with) {
+                let next = cluster.top_of(cluster[via].primary);
+                if let (Entry::Vacant(free), true) = (reached_by.entry(next), next != start) {
+                    free.insert(via);
+                    open.push_back(next);
+                }
+            }
+        }
+        let further = |&via: &ColocationId| reached_by.get(&cluster.top_of(cluster[via].dependent)).copied();
+        std::iter::successors(reached_by.get(&goal).copied(), further).collect()
+    }
+
+    fn counts_against(&self, resource: ResourceId, node: NodeId, colocation: ColocationId) -> bool {
+        let is_its = |part: &Contribution| matches!(part.cause, Cause::Colocation { via, .. } if via == colocation);
+        self.contributions(resource, node).iter().any(|part| is_its(part) && part.score.is_negative())
+    }
+
+    /// A primitive can go to its new node only because one that it must avoid leaves that node, or is demoted there.
+    pub(super) fn yielding_partners(&self, leaf: ResourceId, leads: &mut Leads) {
+        let cluster = &self.run.cluster;
+        let Some(node) = cluster[leaf].assigned.filter(|node| !cluster[leaf].active_on.contains(node)) else { return };
+        for via in this_with(self.run, leaf).into_iter().filter(|&via| cluster[via].score.is_minus_infinite()) {
+            let has_role = |role: Role| cluster[via].primary_role.is_none_or(|wanted| role == wanted);
+            let yields = |&other: &ResourceId| {
+                let at = &cluster[other];
+                at.active_on.contains(&node) && has_role(at.role) && (at.assigned != Some(node) || !has_role(at.next_role))
+            };
+            let yielding = cluster.leaves(cluster[via].primary).into_iter().filter(yields);
+            yielding.for_each(|other| leads.follow(Question::Change(other), Tie::Colocation(via)));
+        }
+    }
+
     /// A primitive can't start while one that it has to be with is blocked, or can't start.
     pub(super) fn blocking_partners(&self, leaf: ResourceId, leads: &mut Leads) {
         let cluster = &self.run.cluster;
@@ -71,8 +117,9 @@ impl Partner<'_, '_, '_> {
         let (context, cluster) = (self.context, &self.context.run.cluster);
         let colocation = &cluster[self.via];
         let is_primary = colocation.explicit && cluster.ancestry(self.with).any(|at| at == colocation.primary);
+        let is_distant = !context.links_before(self.contest.resource, self.via).is_empty();
         Fact::Colocation {
-            resource: cluster[self.contest.resource].xml_id.clone(),
+            resource: cluster[if is_distant { colocation.primary } else { self.contest.resource }].xml_id.clone(),
             node: context.node_name(self.contest.node),
             with: cluster[if is_primary { colocation.primary } else { self.with }].xml_id.clone(),
             by: context.colocation_bond(self.via, self.with),
@@ -110,9 +157,14 @@ impl Partner<'_, '_, '_> {
         }
         // The score names the last of a chain of followers, and an earlier link may be negative.
         let cluster = &context.run.cluster;
-        let mut followers =
-            cluster.tree_of(cluster.top_of(self.contest.resource)).into_iter().flat_map(|at| &cluster[at].with_this);
-        let is_turned = followers.any(|&via| cluster[via].score.is_negative());
+        let tree = cluster.tree_of(cluster.top_of(self.contest.resource));
+        let followers = || tree.iter().flat_map(|&at| &cluster[at].with_this).copied();
+        let is_turned = followers().any(|via| cluster[via].score.is_negative());
+        // A follower that is out of place pulls, whatever its wish is.
+        for via in followers().filter(|&via| cluster[via].explicit && self.is_out_of_place(via)) {
+            let contest = Contest { resource: cluster[via].primary, ..self.contest };
+            leads.fact(Partner { context, contest, via, with: cluster[via].dependent, parts: Vec::new() }.fact());
+        }
         if let Some(node) = self.contest.rather.filter(|_| is_turned) {
             self.follow(Question::Wish(Contest { resource: self.with, node, rather: None }), leads);
         }
@@ -121,10 +173,38 @@ impl Partner<'_, '_, '_> {
         leads.fallbacks.extend(colocation.explicit.then(|| self.fact()));
     }
 
+    /// Whether the node that a follower has now speaks against the one that this resource has now.
+    fn is_out_of_place(&self, via: ColocationId) -> bool {
+        let (cluster, Contest { resource, node, rather }) = (&self.context.run.cluster, self.contest);
+        let theirs = cluster.active_nodes(cluster[via].dependent);
+        cluster.active_nodes(resource).contains(&node)
+            && match cluster[via].score.is_negative() {
+                true => theirs.contains(&node) && rather.is_none_or(|rather| !theirs.contains(&rather)),
+                false => !theirs.contains(&node) && rather.is_some_and(|rather| theirs.contains(&rather)),
+            }
+    }
+
     /// The other resource will be on the node, and the two keep apart.
     fn blame_presence(&self, leads: &mut Leads) {
-        let node = self.contest.node;
-        leads.fact(self.fact());
+        let (context, Contest { resource, node, rather }) = (self.context, self.contest);
+        let (cluster, colocation) = (&context.run.cluster, &context.run[self.via]);
+        let is_on = |node: NodeId| self.any(|at| at.assigned == Some(node));
+        let clone =
+            Some(cluster.top_of(self.with)).filter(|&top| context.is_collective(top) && colocation.primary_role.is_none());
+        match (clone, rather.filter(|&rather| is_on(rather) && !context.counts_against(resource, rather, self.via))) {
+            (Some(clone), Some(spared)) => {
+                leads.fact(Fact::NoNodeApart {
+                    resource: cluster[resource].xml_id.clone(),
+                    with: cluster[clone].xml_id.clone(),
+                    spared: context.node_name(spared),
+                    by: context.colocation_bond(self.via, self.with),
+                });
+                // The wishes of its followers give its instances their order.
+                self.follow(Question::Wish(Contest { resource: self.with, node: spared, rather: Some(node) }), leads);
+                self.follow(Question::Partners(clone), leads);
+            }
+            _ => leads.fact(self.fact()),
+        }
         self.follow_changes(|at| at.assigned == Some(node) && (!at.active_on.contains(&node) || at.next_role > at.role), leads);
     }
 

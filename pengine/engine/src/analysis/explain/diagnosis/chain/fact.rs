@@ -169,6 +169,8 @@ pub enum Fact {
     NotAllowed { resource: String, node: String },
     /// A colocation counts against a node, and the other resource stays where it is.
     Colocation { resource: String, node: String, with: String, by: Bond },
+    /// A resource should keep apart from a clone that has an instance on each node. The instance that is placed last doesn't count.
+    NoNodeApart { resource: String, with: String, spared: String, by: Bond },
     /// The promotion score of a node is missing, negative, or lower than that of `rival`.
     PromotionScore { resource: String, node: String, score: Option<Score>, rival: Option<(String, Score)> },
     /// No instance is promoted yet.
@@ -203,6 +205,7 @@ impl Fact {
             | Self::Location { resource, .. }
             | Self::NotAllowed { resource, .. }
             | Self::Colocation { resource, .. }
+            | Self::NoNodeApart { resource, .. }
             | Self::PromotionScore { resource, .. }
             | Self::NoPrimary { resource }
             | Self::Stickiness { resource, .. }

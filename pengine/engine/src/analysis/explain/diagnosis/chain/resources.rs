@@ -51,6 +51,7 @@ impl ExplainContext<'_, '_> {
         if !self.is_collective(self.run.cluster.top_of(leaf)) && self.is_affected(leaf) {
             self.abandoned_nodes(leaf).into_iter().for_each(|node| leads.ask(Question::Node(node)));
         }
+        leads.ask(Question::Room(leaf));
         self.role_leads(leaf, leads);
         resource.actions.iter().filter(|&&id| self.is_open(id)).for_each(|&id| leads.ask(Question::Action(id)));
     }

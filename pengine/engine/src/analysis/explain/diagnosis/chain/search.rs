@@ -23,6 +23,10 @@ pub(super) enum Question {
     Off(Contest),
     /// What do the resource's own scores have against a node? Those that it follows take these over.
     Wish(Contest),
+    /// Why do the resources change that colocations connect with one?
+    Partners(ResourceId),
+    /// Why is the new node of a primitive free for it?
+    Room(ResourceId),
     /// Why is a clone not promoted on a node?
     Primary(ResourceId, NodeId),
     /// Why can't a node run resources?
@@ -157,6 +161,15 @@ impl<'x, 's, 'c> Search<'x, 's, 'c> {
             tie = tie.or(step.tie);
             let Some(next) = context.resource_of(step.question) else { continue };
             if let (Some(from), Some(tie)) = (resource.replace(next), tie.take()) {
+                let mut from = from;
+                if let Tie::Colocation(last) = tie {
+                    for via in context.links_before(from, last) {
+                        let (primary, dependent) = (run[via].primary, run[via].dependent);
+                        let (resource, on) = (run[primary].xml_id.clone(), run[dependent].xml_id.clone());
+                        path.push(Dependency { resource, on, by: context.colocation_bond(via, dependent) });
+                        from = run[last].primary;
+                    }
+                }
                 let by = context.bond_of(tie, from, next).filter(|_| run[from].xml_id != run[next].xml_id);
                 path.extend(by.map(|by| Dependency { resource: run[from].xml_id.clone(), on: run[next].xml_id.clone(), by }));
             }
@@ -175,6 +188,8 @@ impl ExplainContext<'_, '_> {
             Question::Action(action) => self.action_leads(action, &mut leads),
             Question::Off(contest) => self.why_off(contest, &mut leads),
             Question::Wish(contest) => self.wishes(contest, &mut leads),
+            Question::Partners(resource) => self.changed_partners(resource, &mut leads),
+            Question::Room(leaf) => self.yielding_partners(leaf, &mut leads),
             Question::Primary(clone, node) => self.why_not_promoted(clone, node, &mut leads),
             Question::Node(node) => self.why_unusable(node, &mut leads),
             Question::Health(node) => leads.facts.extend(self.bad_health(node)),
@@ -185,7 +200,12 @@ impl ExplainContext<'_, '_> {
 
     fn resource_of(&self, question: Question) -> Option<ResourceId> {
         match question {
-            Question::Change(at) | Question::State(at) | Question::Stays(at) | Question::Primary(at, _) => Some(at),
+            Question::Change(at)
+            | Question::State(at)
+            | Question::Stays(at)
+            | Question::Partners(at)
+            | Question::Room(at)
+            | Question::Primary(at, _) => Some(at),
             Question::Off(contest) | Question::Wish(contest) => Some(contest.resource),
             Question::Action(_) | Question::Node(_) | Question::Health(_) | Question::Load => None,
         }
