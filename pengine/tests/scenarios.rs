@@ -216,6 +216,15 @@ fn a_wrong_expectation_fails_at_its_line() {
 }
 
 #[test]
+fn a_promotion_that_always_fails_loops_until_a_threshold_ends_it() {
+    let events = "configure location best db-clone role=Promoted 100: bob; expect db promoted on alice";
+    let (status, output) = run(&format!("cluster db.crm; fail promote db on bob; {events}"));
+    let round = "100 times: promote db on bob (fails), demote db on bob, stop db on bob, start db on bob. ";
+    assert!(status == 1 && output.contains(round) && output.contains("migration-threshold"), "{output}");
+    all_pass(&[&format!("cluster db.crm; fail promote db on bob; configure rsc_defaults migration-threshold=3; {events}")]);
+}
+
+#[test]
 fn a_failure_has_the_causes_that_explain_gives() {
     let scenario =
         "cluster web.crm; configure location never web -inf: bob; expect web on alice; standby alice; expect web on bob";

@@ -26,7 +26,8 @@ const REASON: &str = "the scenario lets it fail";
 /// Why a cluster doesn't come to rest.
 #[derive(Debug)]
 pub(super) enum Unrest {
-    Repeats(Box<Action>),
+    /// The actions of one round.
+    Repeats(Vec<Action>),
     TooLong,
 }
 
@@ -124,11 +125,11 @@ impl Cluster {
         for _ in 0..MAX_STEPS {
             self.begin_jobs();
             let is_waiting = self.now < end;
-            for action in self.diary.actions.iter().skip(counted).filter(|_| !is_waiting) {
+            for (at, action) in self.diary.actions.iter().enumerate().skip(counted).filter(|_| !is_waiting) {
                 let count = repeats.entry(action.text.clone()).or_default();
                 *count += 1;
                 if *count > MAX_REPEATS {
-                    return Err(Unrest::Repeats(Box::new(action.clone())));
+                    return Err(Unrest::Repeats(self.diary.round_before(at)));
                 }
             }
             counted = self.diary.actions.len();

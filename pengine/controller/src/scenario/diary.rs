@@ -35,6 +35,13 @@ pub(super) struct Action {
     pub plan: Option<Rc<Plan>>,
 }
 
+impl Action {
+    pub fn has_failed(&self) -> bool {
+        // The first half of a migration ends without success, too.
+        self.ended.is_some() && !self.has_succeeded && self.verb != Verb::Migrate
+    }
+}
+
 /// What tells an action from the others that are under way.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Key {
@@ -96,6 +103,16 @@ impl Diary {
             has_succeeded: false,
             plan: self.plan.clone(),
         });
+    }
+
+    /// The actions from the time before that an action was done, up to this time. The first one that failed leads.
+    pub fn round_before(&self, at: usize) -> Vec<Action> {
+        let Some((again, earlier)) = self.actions.get(..=at).and_then(<[Action]>::split_last) else { return Vec::new() };
+        let begin = earlier.iter().rposition(|action| action.text == again.text).unwrap_or(0);
+        let mut round: Vec<Action> = earlier.iter().skip(begin).cloned().collect();
+        let failure = round.iter().position(Action::has_failed).unwrap_or(0);
+        round.rotate_left(failure);
+        round
     }
 
     /// Whether the last action was fencing that failed, and no other is under way.

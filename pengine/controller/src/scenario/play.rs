@@ -3,6 +3,7 @@
 use super::Files;
 use super::cluster::{Cluster, MAX_REPEATS, MAX_STEPS, Unrest};
 use super::configure::first_configuration;
+use super::diary::Action;
 use super::judge::{Miss, Question};
 use super::names::Names;
 use super::objection::{Mistake, Objection};
@@ -11,6 +12,9 @@ use crate::controller::Time;
 
 /// When a scenario begins unless it says so: on Monday, 5 January 2026, at noon. So it ends the same on each day.
 const USUAL_DATE: u64 = 1_767_614_400;
+
+/// How many actions of a loop its message names.
+const SHOWN_STEPS: usize = 8;
 
 /// Events that follow each other. The expectations after them are about the actions of all of them.
 struct Episode<'s, 't> {
@@ -60,6 +64,24 @@ fn new_cluster(scenario: &Scenario<'_>, files: &dyn Files) -> Result<Cluster, Ob
     cluster.map_err(|error| Mistake::Refused(error.to_string()).at(scenario.cluster.span()))
 }
 
+/// Names the actions of a loop.
+fn endless(round: &[Action]) -> Miss {
+    let step = |action: &Action| format!("{}{}", action.text, if action.has_failed() { " (fails)" } else { "" });
+    let more = round.len().checked_sub(SHOWN_STEPS).filter(|&more| more > 0).map(|more| format!("and {more} more"));
+    let steps: Vec<String> = round.iter().take(SHOWN_STEPS).map(step).chain(more).collect();
+    let retried = round.first().filter(|first| first.has_failed() && !first.verb.is_of_node());
+    let advice = retried.map_or_else(String::new, |action| {
+        format!(". Such a loop ends when the fail count of {} reaches its migration-threshold", action.subject)
+    });
+    Miss {
+        message: format!(
+            "the cluster doesn't come to rest: it has repeated this {MAX_REPEATS} times: {}{advice}",
+            steps.join(", ")
+        ),
+        question: round.first().map_or(Question::Cluster, |first| Question::Action(Box::new(first.clone()))),
+    }
+}
+
 impl Episode<'_, '_> {
     /// Makes an event happen, and lets the cluster answer it.
     fn happen(&self, cluster: &mut Cluster, event: &Event<'_>, line: Word<'_>, files: &dyn Files) -> Result<(), Objection> {
@@ -67,11 +89,7 @@ impl Episode<'_, '_> {
         match cluster.run(least) {
             Ok(()) => cluster.refusal.take().map_or(Ok(()), |reason| Err(Mistake::Refused(reason).at(line.span()))),
             Err(Unrest::TooLong) => Err(Mistake::TooLong(MAX_STEPS).at(line.span())),
-            Err(Unrest::Repeats(action)) => {
-                let message =
-                    format!("the cluster doesn't come to rest: it has tried to {} more than {MAX_REPEATS} times", action.text);
-                Err(self.failure(cluster, &Miss { message, question: Question::Action(action) }, line))
-            }
+            Err(Unrest::Repeats(round)) => Err(self.failure(cluster, &endless(&round), line)),
         }
     }
 
