@@ -102,27 +102,43 @@ fn two_events_are_named() {
     });
 }
 
-#[test]
-fn a_plan_is_done_only_if_it_was_carried_out() {
-    all_end_well(CLUSTERS, |seed| {
-        let chance = &mut Rng::with_seed(seed);
-        let healthy = Healthy::random(chance);
-        for _ in 0..TRIALS {
-            let event = Event::random(chance, &healthy);
-            let cib = saved(&healthy, std::slice::from_ref(&event));
-            let options = SessionOptions { process: true, execute: true, real_now: NOW + 1, ..SessionOptions::default() };
-            let carried_out = simulate(cib.clone(), &options).unwrap().cib;
-            for (next, expected) in [(&carried_out, "done"), (&cib, "unknown")] {
-                let Some(decision) = decision(&[&healthy.cib, &cib, next], Selection::default()) else { continue };
-                let json = serde_json::to_value(&decision).unwrap();
-                for change in ["changes", "called_off"].iter().flat_map(|name| json[name].as_array().unwrap()) {
-                    // Pacemaker's plan for the restart of a primary may lack the promotion.
-                    let restarts_primary = change["action"] == "restart" && change["role"] == "promoted" && expected == "done";
-                    let is_right = change["outcome"] == if change["blocked"] == true { "blocked" } else { expected };
-                    let is_excused = restarts_primary && change["outcome"] == "partly_done";
-                    assert!(is_right || is_excused, "{event:?}\n{change}\n{}\n--\n{}", decision.to_line(), healthy.text);
-                }
+/// Judges the outcomes in one random cluster. Returns whether a transition got stuck.
+fn judge_outcomes(seed: u64) -> bool {
+    let chance = &mut Rng::with_seed(seed);
+    let healthy = Healthy::random(chance);
+    let mut has_stuck = false;
+    for _ in 0..TRIALS {
+        let event = Event::random(chance, &healthy);
+        let cib = saved(&healthy, std::slice::from_ref(&event));
+        let options = SessionOptions { process: true, execute: true, real_now: NOW + 1, ..SessionOptions::default() };
+        let session = simulate(cib.clone(), &options).unwrap();
+        // Actions that wait for each other never run, so the next input plans them again.
+        let left = if session.complete { Changes::new() } else { changes(&session.cib) };
+        has_stuck |= !left.is_empty();
+        for (next, has_run) in [(&session.cib, true), (&cib, false)] {
+            let Some(decision) = decision(&[&healthy.cib, &cib, next], Selection::default()) else { continue };
+            let json = serde_json::to_value(&decision).unwrap();
+            for change in ["changes", "called_off"].iter().flat_map(|name| json[name].as_array().unwrap()) {
+                let primitive = change["resource"].as_str().and_then(|name| name.split(':').next());
+                let is_done = has_run && primitive.is_none_or(|name| !left.contains_key(name));
+                let expected = if is_done { "done" } else { "unknown" };
+                // Pacemaker's plan for the restart of a primary may lack the promotion.
+                let restarts_primary = change["action"] == "restart" && change["role"] == "promoted" && is_done;
+                let is_right = change["outcome"] == if change["blocked"] == true { "blocked" } else { expected };
+                let is_excused = restarts_primary && change["outcome"] == "partly_done";
+                assert!(is_right || is_excused, "{event:?}\n{change}\n{}\n--\n{}", decision.to_line(), healthy.text);
             }
         }
-    });
+    }
+    has_stuck
+}
+
+#[test]
+fn a_plan_is_done_only_if_it_was_carried_out() {
+    all_end_well(CLUSTERS, judge_outcomes);
+}
+
+#[test]
+fn the_rest_of_a_stuck_transition_is_not_done() {
+    assert!(judge_outcomes(120), "this seed no longer gives a transition that gets stuck; choose another one");
 }
