@@ -57,6 +57,20 @@ fn a_correct_configuration_has_no_findings() {
     assert_eq!(serde_json::from_slice::<Value>(&output.stdout).unwrap(), serde_json::json!({ "findings": [] }));
 }
 
+#[test]
+fn a_missing_monitor_gets_a_note_and_is_no_finding() {
+    let output = run(&["../../../tests/answers/dead-but-shown-started.xml"], "");
+    assert_eq!(output.status.code(), Some(0));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("no recurring monitor checks shop, so"), "{output:?}");
+    assert_eq!(run(&["../../../tests/answers/old-failure-still-shown.xml"], "").stderr, b"");
+}
+
+#[test]
+fn warnings_about_the_text_are_shown() {
+    let output = run(&["../pasted/defaults-id-without-colon.crm"], "");
+    assert!(String::from_utf8_lossy(&output.stderr).contains("write 'op-options:'"), "{output:?}");
+}
+
 /// Each of these is correct, though it looks like one of the mistakes.
 #[test]
 fn similar_configurations_have_no_findings() {

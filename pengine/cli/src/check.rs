@@ -1,18 +1,18 @@
 //! `pengine check`: finds mistakes in a configuration.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use annotate_snippets::{Annotation, AnnotationKind, Level, Renderer, Snippet};
 use clap::Args;
 use pengine::Severity;
-use pengine::check::{Code, Finding, Findings, Place, check, check_language};
+use pengine::check::{Code, Finding, Findings, Place, check, check_language, unmonitored};
 use pengine::crm_language::is_language;
 use pengine::simulate::EffectiveTime;
 
 use super::answer::{Format, write};
 use super::input::InputArgs;
 use super::language_errors::lines_around;
-use super::output::wants_colour;
+use super::output::{print_message, wants_colour};
 use super::pasted::{is_lone_configuration, whole_cib};
 use super::socket::SocketArg;
 use super::{CommandError, real_now, status};
@@ -65,19 +65,32 @@ pub(super) fn run(args: &CheckArgs, socket: &SocketArg) -> Result<u8, CommandErr
     let unreadable = |failure: CommandError| CommandError { status: UNREADABLE, ..failure };
     let text = source.read_text().map_err(unreadable)?;
     let text = if is_lone_configuration(&text) { whole_cib(&text) } else { text };
+    let cib = source.parse_excerpt(text.clone()).map_err(unreadable)?;
+    let now = EffectiveTime::of(&cib, None, real_now()).now;
     let found = if is_language(&text) {
         let refused = |errors: Vec<_>| unreadable(source.language_failure(&text, &errors));
-        check_language(&text, real_now()).map_err(refused)?
+        check_language(&text, now).map_err(refused)?
     } else {
-        let cib = source.parse(text.as_str()).map_err(unreadable)?;
-        let now = EffectiveTime::of(&cib, None, real_now()).now;
         check(&text, now).map_err(|error| CommandError::new(status::SOFTWARE, error))?
     };
     write(match args.output_as {
         Format::Text => text_report(&text, &source.name(), &found, if args.all { usize::MAX } else { SHOWN_OF_A_KIND }),
         Format::Json => found.to_json().map_err(|error| CommandError::new(status::SOFTWARE, error))?,
     })?;
+    note_unmonitored(&unmonitored(&cib, now), if args.all { usize::MAX } else { SHOWN_OF_A_KIND });
     Ok(if found.findings.is_empty() { 0 } else { FOUND })
+}
+
+/// Names at most `most` resources without a monitor.
+fn note_unmonitored(resources: &BTreeSet<String>, most: usize) {
+    let more = (resources.len() > most).then(|| format!("and {} more", resources.len() - most));
+    let names: Vec<String> = resources.iter().take(most).cloned().chain(more).collect();
+    if !names.is_empty() {
+        print_message(&format!(
+            "note: no recurring monitor checks {}, so the cluster would not notice a failure; add one, such as 'op monitor interval=30s'",
+            names.join(", ")
+        ));
+    }
 }
 
 fn explanation(name: &str) -> Result<String, CommandError> {

@@ -172,6 +172,9 @@ pub enum Problem {
     BlankInValue { value: String },
     #[error("'{word}' needs a colon behind it to count: write '{word}:'")]
     MissingColon { word: String },
+    /// The id of a set of options lacks its colon.
+    #[error("'{word}' is read as the id of the set; write '{word}:', or crmsh reads a name without a value")]
+    IdWithoutColon { word: String },
     #[error("'{word}' is no command; if it belongs to the command before, that line needs a backslash at its end")]
     MissingBackslash { word: String },
     #[error("a shell gives '{letter}' a meaning here; write one command on each line, with plain values or between apostrophes")]
@@ -292,6 +295,7 @@ impl Problem {
             | Self::UnknownNode { .. }
             | Self::MonitorOnce
             | Self::TypographicQuotes
+            | Self::IdWithoutColon { .. }
             | Self::MetaAmongParameters { .. } => ErrorKind::Warning,
             _ => ErrorKind::Syntax,
         }

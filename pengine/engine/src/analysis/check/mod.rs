@@ -19,6 +19,7 @@ mod language;
 mod location_texts;
 mod locations;
 mod meta;
+mod monitors;
 mod operations;
 mod options;
 mod orders;
@@ -48,6 +49,8 @@ pub use finding::{Finding, Findings, Place};
 pub use language::check_language;
 #[doc(hidden)]
 pub use meta::{node_attribute_doubt, node_attribute_problem};
+#[doc(hidden)]
+pub use monitors::unmonitored;
 
 use collector::FindingCollector;
 use constraint_view::ConstraintView;

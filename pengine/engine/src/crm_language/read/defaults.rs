@@ -14,8 +14,11 @@ impl CommandReader<'_> {
         // Guides often leave out the colon behind a usual id. crmsh 4 reads a name without a value then.
         let is_usual_id = |word: &str| is_id(word) && (word.ends_with("-options") || word.ends_with("-defaults"));
         let may_lack_colon = id.is_none() && self.language.dialect == Dialect::Crmsh5;
-        let id = id.or_else(|| self.next_if(|word| may_lack_colon && is_usual_id(word)).map(|word| word.text.as_str()));
-        if let Some(id) = id {
+        let bare_id = self.next_if(|word| may_lack_colon && is_usual_id(word));
+        if let Some(word) = bare_id {
+            self.warn(Problem::IdWithoutColon { word: word.text.clone() }, word);
+        }
+        if let Some(id) = id.or(bare_id.map(|word| word.text.as_str())) {
             self.tree.set(element, "id", id);
         } else if self.peek().is_none() {
             return Err(self.missing(Expected::Property));
