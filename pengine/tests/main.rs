@@ -14,6 +14,7 @@ mod console;
 mod convert;
 mod crm_mon;
 mod explain;
+mod explain_commands;
 mod fence;
 mod history;
 mod history_causes;
@@ -40,5 +41,9 @@ use std::process::ExitCode;
 use pengine_testing::{Harness, run};
 
 fn main() -> ExitCode {
-    run(Harness { tests_per_processor: 3, slow: &["installed_agents::", "live_changes::", "report::"], in_threads: &[] })
+    run(Harness {
+        tests_per_processor: 3,
+        slow: &["explain_commands::", "installed_agents::", "live_changes::", "report::"],
+        in_threads: &[],
+    })
 }

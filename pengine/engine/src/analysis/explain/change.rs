@@ -195,16 +195,12 @@ fn clean_up(cib: &mut Cib, resource: &str, node: &str) {
     remove_all(cib, entries);
 }
 
-/// Sets a meta-attribute of a resource, and overwrites it on the ancestors that have it.
+/// Sets a meta-attribute of a resource, in each set that has it.
 pub(super) fn set_meta_attribute(cib: &mut Cib, resource: &str, name: &str, value: &str) {
     let Some(resources) = cib.resources() else { return };
     let Some(element) = resources.descendants().find(|at| at.id() == Some(resource)) else { return };
-    let (id, mut pairs) = (element.element_id(), Vec::new());
-    let mut above = Some(element);
-    while let Some(at) = above.filter(|at| at.name() != "resources") {
-        pairs.extend(pairs_named(at, "meta_attributes", name).map(ElementRef::element_id));
-        above = at.parent();
-    }
+    let pairs: Vec<ElementId> = pairs_named(element, "meta_attributes", name).map(ElementRef::element_id).collect();
+    let id = element.element_id();
     let tree = cib.tree_mut();
     if pairs.is_empty() {
         Sets::of(tree, id, "meta_attributes").with_new_id("pengine-trial-meta").add(&[(name, value)]);

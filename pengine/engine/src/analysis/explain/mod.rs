@@ -27,7 +27,7 @@ pub use diagnosis::{
 pub use diagnosis::{
     Chain, DeviceObstacle, Effect, Fact, NodeDiagnosis, NodeEvent, Reach, Rule, Subject, Tool, Wait, chains, diagnose_node,
 };
-pub(crate) use diagnosis::{Doubt, Doubts};
+pub(crate) use diagnosis::{Doubt, Doubts, Spot, Troubles};
 pub use difference::{ActionNote, ClusterDifference, NodeDifference, ResourceDifference, ScoreDifference, explain_difference};
 pub use placement::{PlacementLink, PlacementReason};
 pub use resource::{Explanation, NodeVerdict, Part, ResourceKind, explain};

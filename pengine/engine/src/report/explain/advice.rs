@@ -5,6 +5,9 @@ use crate::analysis::explain::{Bond, Chain, Fact, Tool, Wait};
 use super::commands::{cleanup, confirm_off, refresh};
 use super::words::names_text;
 
+/// The exit statuses for "invalid parameter" and "not configured".
+const BAD_PARAMETERS: [i64; 2] = [2, 6];
+
 /// The advice for some chains and waits, each once.
 pub(super) fn advice(chains: &[Chain], waits: &[Wait], tool: Tool) -> Vec<String> {
     let of_waits = waits.iter().flat_map(|wait| match wait {
@@ -43,6 +46,9 @@ fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
         }
         Fact::Failure { resource, failure, .. } if failure.timeout_ms.is_some() => {
             vec![format!("find out why the {} of {resource} takes so long, or give it a longer timeout", failure.operation)]
+        }
+        Fact::Failure { resource, failure, .. } if failure.has_exit_status() && BAD_PARAMETERS.contains(&failure.status) => {
+            vec![format!("correct the parameters of {resource}, or what they refer to: its agent doesn't accept them")]
         }
         Fact::Failure { resource, failure, .. } if failure.operation == "stop" => {
             vec![format!("mend what keeps the stop of {resource} from succeeding")]

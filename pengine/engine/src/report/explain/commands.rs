@@ -1,7 +1,10 @@
 //! The commands for remedies: those of `pengine`, or those of Pacemaker's tools.
 
-use crate::analysis::explain::{Change, Measure, Tool};
+use crate::analysis::explain::{Change, Measure, Spot, Tool};
 use crate::base::shell::shell_word;
+
+/// What stands between two commands.
+const THEN: &str = ", then ";
 
 /// One of three commands, for `pengine`, `pcs` and `crm`. Each `{N}` stands for an argument.
 fn choose(tool: Tool, [pengine, pcs, crm]: [&str; 3], arguments: &[&str]) -> String {
@@ -46,13 +49,64 @@ pub(super) fn list_devices(tool: Tool) -> String {
     choose(tool, ["pengine agent list", "pcs stonith list", "crm ra list stonith"], &[])
 }
 
-/// The command for a remedy, if there is one.
-pub(super) fn command(tool: Tool, measure: &Measure) -> Option<String> {
+/// The commands for a remedy, if each of its steps has one.
+pub(super) fn commands(tool: Tool, measure: &Measure, spots: &[Spot]) -> Option<String> {
+    let mut lines: Vec<String> = Vec::new();
+    let mut follows_start = false;
+    for (step, spot) in measure.steps().iter().zip(spots) {
+        let special = special_command(tool, step, spot);
+        let started = match step {
+            Measure::Change { change: Change::Start { resource } } if special.is_none() => Some(resource),
+            _ => None,
+        };
+        match (started, lines.last_mut()) {
+            // One command starts several resources.
+            (Some(resource), Some(line)) if follows_start => *line = format!("{line} {}", shell_word(resource)),
+            _ => lines.push(special.or_else(|| command(tool, step, spot))?),
+        }
+        follows_start = started.is_some();
+    }
+    Some(lines.join(THEN))
+}
+
+/// The command for a value that the usual command of `pcs` or `crm` would miss.
+fn special_command(tool: Tool, measure: &Measure, spot: &Spot) -> Option<String> {
+    let line = |pattern: &str, arguments: &[&str]| choose(tool, [pattern; 3], arguments);
+    let (owner, name, value) = match measure {
+        Measure::Change { change: Change::Start { resource } } => (resource.as_str(), "target-role", "Started"),
+        Measure::Change { change: Change::Manage { resource } } => (resource.as_str(), "is-managed", "true"),
+        Measure::Change { change: Change::LeaveStandby { node } } => (node.as_str(), "standby", ""),
+        Measure::Change { change: Change::LeaveMaintenance { node } } => (node.as_str(), "maintenance", ""),
+        Measure::SetMeta { resource, name, value } => (resource.as_str(), name.as_str(), value.as_str()),
+        Measure::SetDefault { name, value } => ("", name.as_str(), value.as_str()),
+        _ => return None,
+    };
+    match (tool, spot) {
+        (Tool::Pcs, Spot::Device) if name == "target-role" => Some(line("pcs stonith enable {0}", &[owner])),
+        (Tool::Pcs, Spot::Inherited) => Some(line("pcs resource meta {0} {1}={2}", &[owner, name, value])),
+        // crm reaches all sets, except with 'resource meta'.
+        (_, Spot::Pairs(ids)) if tool == Tool::Pcs || tool == Tool::Crm && matches!(measure, Measure::SetMeta { .. }) => {
+            let set =
+                |id: &String| line("cibadmin --modify --xml-text {0}", &[&format!(r#"<nvpair id="{id}" value="{value}"/>"#)]);
+            Some(ids.iter().map(set).collect::<Vec<_>>().join(THEN))
+        }
+        (Tool::Pcs | Tool::Crm, Spot::Transient { is_permanent_too }) => {
+            let transient = line("crm_attribute --node {0} --name {1} --delete --lifetime reboot", &[owner, name]);
+            let permanent = command(tool, measure, spot).filter(|_| *is_permanent_too);
+            Some([transient].into_iter().chain(permanent).collect::<Vec<_>>().join(THEN))
+        }
+        _ => None,
+    }
+}
+
+/// The usual command for a single change, if there is one.
+fn command(tool: Tool, measure: &Measure, spot: &Spot) -> Option<String> {
     let choose = |patterns: [&str; 3], arguments: &[&str]| Some(choose(tool, patterns, arguments));
     match measure {
         Measure::SetOption { name, value } => {
             // Only the newest Pacemaker knows the new name.
-            let name = if tool != Tool::Pengine && name == "fencing-enabled" { "stonith-enabled" } else { name };
+            let needs_old_name = tool != Tool::Pengine && name == "fencing-enabled" && *spot != Spot::NewName;
+            let name = if needs_old_name { "stonith-enabled" } else { name };
             choose(["pengine property {0}={1}", "pcs property set {0}={1}", "crm configure property {0}={1}"], &[name, value])
         }
         Measure::SetDefault { name, value } => choose(
@@ -73,9 +127,9 @@ pub(super) fn command(tool: Tool, measure: &Measure) -> Option<String> {
         }
         Measure::StopChecks { constraint, cleanup: Change::Cleanup { resource, node } } if tool == Tool::Pengine => {
             let first = choose(["pengine configure set {0}.resource-discovery never"; 3], &[constraint])?;
-            Some(format!("{first}, then {}", cleanup(tool, resource, node)))
+            Some(format!("{first}{THEN}{}", cleanup(tool, resource, node)))
         }
-        Measure::StopChecks { .. } | Measure::SetPriorities { .. } => None,
+        Measure::StopChecks { .. } | Measure::SetPriorities { .. } | Measure::Several { .. } => None,
         Measure::SetPromotionScore { resource, node, score } => {
             let pacemaker = "crm_attribute --node {0} --name master-{1} --update {2} --lifetime reboot";
             let patterns = ["pengine node attribute set {0} master-{1} {2} --lifetime reboot", pacemaker, pacemaker];

@@ -11,7 +11,7 @@ use super::chain::{chain_passages, wait_passage};
 use super::difference::action_text;
 use super::facts::{failure_clause, obstacle_text, promotion_text};
 use super::remedy::{general_advice, remedy_item};
-use super::resource::{Detail, part_text};
+use super::resource::{Caveats, Detail, part_text};
 use super::text_of;
 use super::words::names_text;
 
@@ -32,7 +32,8 @@ impl Diagnosis {
         // What holds for other resources, too, must not look like a setting of this one.
         let cause = self.answer.as_ref().map(|answer| &answer.cause);
         let is_general = matches!(cause, Some(MainCause::NoFenceDevice | MainCause::MaintenanceMode | MainCause::Held { .. }));
-        let mut passages = vec![Passage::new(PassageKind::Sentence, self.explanation.headline(!is_general, &self.doubts))];
+        let caveats = Caveats { doubts: &self.doubts, troubles: &self.troubles, waits: &self.waits };
+        let mut passages = vec![Passage::new(PassageKind::Sentence, self.explanation.headline(!is_general, caveats))];
         passages.extend(chain_passages(&self.chains));
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, false)));
         let is_explained = !self.chains.iter().all(Chain::is_remark);
@@ -56,12 +57,12 @@ impl Diagnosis {
         passages.extend(Passage::list("What 'pengine check' says", hints));
         let is_held = matches!(cause, Some(MainCause::Held { .. }));
         let with_change = !has_remedy && !is_held && (self.explanation.change.is_some() || self.hints.is_empty());
-        passages
-            .extend(self.explanation.details(Detail { with_causes: !is_general && !is_explained, with_change }, &self.doubts));
+        passages.extend(self.explanation.details(Detail { with_causes: !is_general && !is_explained, with_change }, caveats));
         let companions = self.companions.iter().map(|other| format!("{} ({})", part_text(&other.part), other.constraint));
         passages.extend(Passage::list("What changes with it", companions));
         let later = self.later.iter().map(|later| {
-            let constraint = later.constraint.as_ref().map_or_else(String::new, |id| format!(" ({id})"));
+            let constraint = later.constraint.clone().or_else(|| Some(format!("the group {}", later.group.as_ref()?)));
+            let constraint = constraint.map_or_else(String::new, |source| format!(" ({source})"));
             format!("{}, after {}{constraint}", step_text(&later.then), step_text(&later.first))
         });
         passages.extend(Passage::list("What waits for it", later));

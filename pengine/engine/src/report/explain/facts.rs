@@ -9,10 +9,12 @@ use crate::cib::edit::MoveKind;
 use crate::report::exit_text::{execution_text, exit_text};
 use crate::report::failures::date_text;
 
-use super::words::{condition_text, contribution_text};
+use super::words::{condition_text, contribution_text, source_text};
 
 /// How the ids of constraints begin that DRBD's handler makes when it loses the other node.
 pub(super) const DRBD_CONSTRAINT: &str = "drbd-fence-by-handler";
+/// What counts for an instance whose agent has set no promotion score.
+const NO_PROMOTION_SCORE: i64 = -1;
 /// How many resources the text names that use the capacity of a node.
 const SHOWN_USERS: usize = 3;
 
@@ -134,20 +136,39 @@ pub(super) fn promotion_text(note: &PromotionNote) -> String {
     if note.condition != NodeCondition::Online {
         return format!("{node}: the node is {}", condition_text(note.condition));
     }
-    let mut parts = vec![match note.agent_score {
-        Some(score) => format!("the agent gives it a promotion score of {score}"),
-        None => "the agent has set no promotion score".to_owned(),
-    }];
-    parts.extend(note.locations.iter().map(location_text));
+    let (of_controller, locations): (Vec<_>, Vec<_>) = note.locations.iter().partition(|by| by.is_of_controller());
+    let mut terms: Vec<(Score, String)> =
+        locations.iter().map(|by| (by.score, format!("from the constraint {}{}", by.id, location_facts(by)))).collect();
     for same in note.preferences.chunk_by(|one, next| contribution_text(one) == contribution_text(next)) {
         let sum = same.iter().fold(Score::ZERO, |sum, part| sum + part.score);
-        parts.extend(same.first().map(|part| format!("{sum} from {}", contribution_text(part))));
+        terms.extend(same.first().map(|part| (sum, format!("from {}", source_text(part)))));
     }
-    let is_sum = parts.len() > 1 || note.total != note.agent_score;
-    let total =
-        note.total.filter(|_| is_sum && (note.agent_score.is_some() || parts.len() > 1)).map(|total| format!("{total} in all"));
-    parts.extend(total);
+    let mut parts = vec![sum_text(note.agent_score, terms, note.total.filter(|_| of_controller.is_empty()))];
+    parts.extend(of_controller.into_iter().map(location_text));
     parts.extend(note.failure.iter().map(|failure| failure_clause(failure, None)));
     parts.extend(note.ticket.iter().map(|ticket| format!("this site doesn't have the ticket {ticket}")));
-    format!("{node}: {}", parts.join("; "))
+    format!("{node}: {}{}", parts.join("; "), locations.into_iter().map(location_origin).collect::<String>())
+}
+
+/// A promotion score as a sum, with the result first. `terms` is what counts beside the agent's score.
+fn sum_text(agent: Option<Score>, mut terms: Vec<(Score, String)>, total: Option<Score>) -> String {
+    let (mut text, first) = match agent {
+        None if terms.is_empty() => return "the agent has set no promotion score".to_owned(),
+        Some(score) if terms.is_empty() && total.is_none_or(|total| total == score) => {
+            return format!("the agent gives it a promotion score of {score}");
+        }
+        None => (format!("{NO_PROMOTION_SCORE} as the agent has set no promotion score"), Score::new(NO_PROMOTION_SCORE)),
+        Some(score) => (format!("{score} from the agent"), score),
+    };
+    let sum = terms.iter().fold(first, |sum, (score, _)| sum + *score);
+    let rest = total.filter(|&total| total != sum).map(|total| if total.is_infinite() { total } else { total + -sum });
+    terms.extend(rest.map(|rest| (rest, "for other reasons".to_owned())));
+    for (score, source) in terms {
+        let (sign, amount) = if score.is_negative() { ('-', -score) } else { ('+', score) };
+        text = format!("{text} {sign} {amount} {source}");
+    }
+    match total.filter(|&total| total == sum + rest.unwrap_or_default()) {
+        Some(total) => format!("{total} = {text}"),
+        None => text,
+    }
 }

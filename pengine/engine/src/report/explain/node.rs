@@ -5,7 +5,7 @@ use crate::report::passage::{Passage, PassageKind, page_of};
 
 use super::advice::advice;
 use super::chain::{chain_passages, wait_passage};
-use super::resource::part_text;
+use super::resource::marked_part_text;
 use super::text_of;
 use super::words::condition_text;
 
@@ -35,7 +35,7 @@ impl NodeDiagnosis {
         passages.extend(chain_passages(&chains));
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, true)));
         passages.extend(Passage::list("What helps", advice(&self.chains, &self.waits, self.tool)));
-        passages.extend(Passage::list("Its resources", self.parts.iter().map(part_text)));
+        passages.extend(Passage::list("Its resources", self.parts.iter().map(|part| marked_part_text(part, &self.troubles))));
         passages
     }
 }

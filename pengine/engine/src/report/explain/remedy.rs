@@ -7,7 +7,7 @@ use crate::analysis::explain::{
 use crate::cib::Score;
 use crate::report::passage::Item;
 
-use super::commands::{command, list_devices, refresh, set_attribute};
+use super::commands::{commands, list_devices, refresh, set_attribute};
 use super::facts::DRBD_CONSTRAINT;
 use super::words::{change_text, place_text};
 
@@ -76,7 +76,7 @@ const KEEPS_PLACE: &str = "the cluster looks after it again";
 /// Describes a remedy: its condition, the command, and what it does.
 pub(super) fn remedy_item(remedy: &Remedy, tool: Tool) -> Item {
     let condition = remedy.condition.map_or("", condition_text);
-    let instruction = command(tool, &remedy.measure).unwrap_or_else(|| measure_text(&remedy.measure));
+    let instruction = commands(tool, &remedy.measure, &remedy.spots).unwrap_or_else(|| measure_text(&remedy.measure));
     let also = match &remedy.also[..] {
         [] => String::new(),
         [only] => format!("; also {}", next_text(only)),
@@ -118,5 +118,6 @@ fn measure_text(measure: &Measure) -> String {
         Measure::SetPromotionScore { resource, node, score } => {
             format!("setting the promotion score of {resource} on {node} to {score}")
         }
+        Measure::Several { measures } => measures.iter().map(measure_text).collect::<Vec<_>>().join(", and "),
     }
 }

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::explain::{Change, Doubt, Doubts, Explanation, NodeCondition, NodeVerdict, Part, ResourceKind, Verdict};
+use crate::analysis::explain::{
+    Change, Doubt, Doubts, Explanation, NodeCondition, NodeVerdict, Part, ResourceKind, Troubles, Verdict, Wait,
+};
 use crate::cib::Score;
 use crate::model::{Role, Task};
 use crate::report::page::Page;
@@ -11,7 +13,7 @@ use crate::report::passage::{Item, Passage, PassageKind, page_of};
 use super::action::action_item;
 use super::placement::link_text;
 use super::text_of;
-use super::words::{change_text, condition_text, contribution_text, place_text};
+use super::words::{change_text, condition_text, contribution_text, names_text, place_text};
 
 /// The parts that can be left out if there is a better answer.
 #[derive(Debug, Clone, Copy)]
@@ -20,19 +22,28 @@ pub(super) struct Detail {
     pub with_change: bool,
 }
 
+/// What a diagnosis knows about a resource beyond its explanation.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Caveats<'d> {
+    pub doubts: &'d Doubts,
+    pub troubles: &'d Troubles,
+    pub waits: &'d [Wait],
+}
+
 impl Explanation {
     /// The explanation as readable text.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let mut passages = vec![Passage::new(PassageKind::Sentence, self.headline(true, &Doubts::new()))];
-        passages.extend(self.details(Detail { with_causes: true, with_change: true }, &Doubts::new()));
+        let caveats = Caveats { doubts: &Doubts::new(), troubles: &Troubles::default(), waits: &[] };
+        let mut passages = vec![Passage::new(PassageKind::Sentence, self.headline(true, caveats))];
+        passages.extend(self.details(Detail { with_causes: true, with_change: true }, caveats));
         text_of(page_of(&passages))
     }
 
     /// All but the first line.
-    pub(super) fn details(&self, Detail { with_causes, with_change }: Detail, doubts: &Doubts) -> Vec<Passage> {
+    pub(super) fn details(&self, Detail { with_causes, with_change }: Detail, caveats: Caveats<'_>) -> Vec<Passage> {
         let lists = [
-            Passage::list("It consists of", self.parts.iter().map(|part| self.part_line(part, doubts.get(&part.resource)))),
+            Passage::list("It consists of", self.parts.iter().map(|part| self.part_line(part, caveats))),
             Passage::list("Why", self.causes.iter().filter(|_| with_causes).map(link_text)),
             Passage::list("Nodes, best first", self.nodes.iter().map(|node| self.node_item(node))),
             Passage::list("Actions", self.actions.iter().map(|action| action_item(action, with_causes))),
@@ -41,11 +52,16 @@ impl Explanation {
         lists.into_iter().flatten().collect()
     }
 
-    pub(super) fn headline(&self, tells_management: bool, doubts: &Doubts) -> String {
+    pub(super) fn headline(&self, tells_management: bool, Caveats { doubts, troubles, waits }: Caveats<'_>) -> String {
         let is_left_alone = tells_management && !self.managed && !self.blocked;
-        let remarks = [(self.failed, "failed"), (self.blocked, "blocked"), (is_left_alone, "not managed")];
-        let remarks: Vec<&str> = remarks.into_iter().filter(|(is_so, _)| *is_so).map(|(_, remark)| remark).collect();
-        let remarks = if remarks.is_empty() { String::new() } else { format!(" ({})", remarks.join(", ")) };
+        // Behind a list of nodes, "failed" would seem to be about the last one.
+        let marks_nodes = self.active_on.len() > 1
+            && self.parts.iter().any(|part| !part.active_on.is_empty() && troubles.failed.contains(&part.resource));
+        let remarks = remarks_text(&[
+            (self.failed && !marks_nodes, "failed"),
+            (self.blocked && !marks_nodes, "blocked"),
+            (is_left_alone, "not managed"),
+        ]);
         let kind = match self.kind {
             ResourceKind::Primitive => "",
             ResourceKind::Group => ", a group,",
@@ -55,10 +71,24 @@ impl Explanation {
         let now = match (self.kind, &self.active_on[..]) {
             (ResourceKind::Primitive, nodes) => present_text(self.role, nodes, doubts.get(&self.resource)),
             (_, []) => present_text(Role::Stopped, &[], doubts.values().find(|&doubt| *doubt == Doubt::NotProbed)),
+            (_, nodes) if marks_nodes => {
+                let on = |node: &String| self.parts.iter().filter(|part| part.active_on.contains(node)).collect::<Vec<_>>();
+                let nodes: Vec<String> = nodes.iter().map(|node| node.clone() + &trouble_text(&on(node), troubles)).collect();
+                format!("active on {}", nodes.join(", "))
+            }
             (_, nodes) => format!("active on {}", nodes.join(", ")),
         };
-        let next = if self.kind == ResourceKind::Primitive { format!(", and {}", self.future()) } else { self.future_nodes() };
-        format!("{}{kind} is {now}{remarks}{next}.", self.resource)
+        let next =
+            if self.kind == ResourceKind::Primitive { format!(", and {}", self.future()) } else { self.future_nodes(troubles) };
+        let unfenced = waits.iter().filter_map(|wait| match wait {
+            Wait::Fencing { node, obstacles: Some(_) } if !next.is_empty() && self.can_start() => Some(node),
+            _ => None,
+        });
+        let condition = match &unfenced.collect::<Vec<_>>()[..] {
+            [] => String::new(),
+            nodes => format!(", but not before the fencing of {}", names_text(nodes)),
+        };
+        format!("{}{kind} is {now}{remarks}{next}{condition}.", self.resource)
     }
 
     fn future(&self) -> String {
@@ -84,9 +114,11 @@ impl Explanation {
     }
 
     /// The nodes where a group, clone or bundle will be active, if that changes.
-    fn future_nodes(&self) -> String {
+    fn future_nodes(&self, troubles: &Troubles) -> String {
         let stays_up = |part: &&Part| part.next_role != Role::Stopped;
-        let nodes: BTreeSet<&String> = self.parts.iter().filter(stays_up).filter_map(|part| part.assigned_to.as_ref()).collect();
+        let stuck = self.parts.iter().filter(|part| self.is_stuck(part, troubles)).flat_map(|part| &part.active_on);
+        let nodes = self.parts.iter().filter(stays_up).filter_map(|part| part.assigned_to.as_ref());
+        let nodes: BTreeSet<&String> = nodes.chain(stuck).collect();
         if !self.can_start() {
             let stops =
                 |part: &Part| part.active_on.iter().all(|node| self.has_action(&part.resource, "stop", node, Verdict::Planned));
@@ -121,6 +153,12 @@ impl Explanation {
         }
     }
 
+    /// Whether a part stays as it is, wherever it should be.
+    fn is_stuck(&self, part: &Part, troubles: &Troubles) -> bool {
+        let stops = |node: &String| self.has_action(&part.resource, "stop", node, Verdict::Planned);
+        troubles.blocked.contains(&part.resource) && !part.active_on.is_empty() && !part.active_on.iter().any(stops)
+    }
+
     /// Whether the resource itself will run somewhere.
     pub(super) fn runs(&self) -> bool {
         match self.kind {
@@ -143,8 +181,11 @@ impl Explanation {
     }
 
     /// Describes a part, and whether it restarts or can't be started.
-    fn part_line(&self, part: &Part, doubt: Option<&Doubt>) -> String {
-        let now = present_text(part.role, &part.active_on, doubt);
+    fn part_line(&self, part: &Part, Caveats { doubts, troubles, .. }: Caveats<'_>) -> String {
+        let now = present_text(part.role, &part.active_on, doubts.get(&part.resource)) + &trouble_text(&[part], troubles);
+        if self.is_stuck(part, troubles) {
+            return format!("{}: {now}", part.resource);
+        }
         let whole = format!("{}: {}", part.resource, movement_from(now.clone(), part));
         let Some(node) = part.assigned_to.as_deref() else { return whole };
         let has = |task: &str, verdict: Verdict| self.has_action(&part.resource, task, node, verdict);
@@ -222,6 +263,23 @@ pub(in crate::report) fn section<T>(page: &mut Page, title: &str, items: &[T], m
 /// Describes the current and the planned state of a primitive.
 pub(super) fn part_text(part: &Part) -> String {
     format!("{}: {}", part.resource, movement_text(part))
+}
+
+/// The same, and whether it has failed or is blocked.
+pub(super) fn marked_part_text(part: &Part, troubles: &Troubles) -> String {
+    let now = place_text(part.role, &part.active_on) + &trouble_text(&[part], troubles);
+    format!("{}: {}", part.resource, movement_from(now, part))
+}
+
+fn trouble_text(parts: &[&Part], troubles: &Troubles) -> String {
+    let has = |names: &BTreeSet<String>| parts.iter().any(|part| names.contains(&part.resource));
+    remarks_text(&[(has(&troubles.failed), "failed"), (has(&troubles.blocked), "blocked")])
+}
+
+/// The remarks that hold, in brackets.
+fn remarks_text(remarks: &[(bool, &str)]) -> String {
+    let remarks: Vec<&str> = remarks.iter().filter(|(is_so, _)| *is_so).map(|(_, remark)| *remark).collect();
+    if remarks.is_empty() { String::new() } else { format!(" ({})", remarks.join(", ")) }
 }
 
 /// Describes the current and the planned state of a primitive, without its name.

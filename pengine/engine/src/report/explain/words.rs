@@ -3,6 +3,9 @@
 use crate::analysis::explain::{CauseKind, Change, ContributionNote, NodeCondition, Relation};
 use crate::model::Role;
 
+/// The id of the colocations that keep a group together.
+const GROUP_MEMBERS: &str = "#group-members";
+
 /// Describes the condition of a node.
 pub(super) fn condition_text(condition: NodeCondition) -> &'static str {
     match condition {
@@ -37,6 +40,16 @@ pub(super) fn contribution_text(note: &ContributionNote) -> String {
     }
 }
 
+/// The same in a few words, as the source of a term in a sum.
+pub(super) fn source_text(note: &ContributionNote) -> String {
+    match (note.cause, note.id.as_deref(), note.resource.as_deref()) {
+        (CauseKind::Colocation, Some(id), Some(other)) if id != GROUP_MEMBERS => format!("the colocation with {other} ({id})"),
+        (CauseKind::Location, Some(id), _) => format!("the constraint {id}"),
+        (CauseKind::Stickiness, ..) => "stickiness".to_owned(),
+        _ => contribution_text(note),
+    }
+}
+
 fn colocation_text(note: &ContributionNote, id: &str) -> String {
     let other = note.resource.as_deref().unwrap_or_default();
     match (note.relation, note.is_ban()) {
@@ -46,7 +59,7 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
         (Some(Relation::Apart), true) => format!("colocation {id}: must be apart from {other}, which will be there"),
         (Some(Relation::For), true) => format!("colocation {id}: {other}, which has to be with it, can't be there"),
         (Some(Relation::With | Relation::Apart), false) => format!("colocation {id}: where {other} is"),
-        _ if id == "#group-members" => format!("the preferences and the stickiness of the group member {other}"),
+        _ if id == GROUP_MEMBERS => format!("the preferences and the stickiness of the group member {other}"),
         _ => format!("colocation {id}: the preferences of {other}"),
     }
 }

@@ -229,6 +229,8 @@ pub struct LaterAction {
     pub then: ActionNote,
     /// The order constraint between the two resources, if there is one.
     pub constraint: Option<String>,
+    /// The group that both are members of, if there is one.
+    pub group: Option<String>,
 }
 
 /// What keeps a resource off a node.

@@ -10,7 +10,10 @@ mod neighbours;
 mod node;
 mod remedy;
 mod search;
+mod spot;
+mod switches;
 mod tool;
+mod troubles;
 mod waits;
 
 pub use cause::{
@@ -21,7 +24,9 @@ pub use chain::{Chain, Effect, Fact, NodeEvent, Reach, Rule, Subject, chains};
 pub(crate) use doubts::{Doubt, Doubts};
 pub use node::{NodeDiagnosis, diagnose_node};
 pub use remedy::{Condition, Measure, Remedy};
+pub(crate) use spot::Spot;
 pub use tool::Tool;
+pub(crate) use troubles::Troubles;
 pub use waits::{DeviceObstacle, Wait};
 
 use crate::analysis::kept_primaries::KeptPrimaries;
@@ -59,6 +64,8 @@ pub struct Diagnosis {
     pub hints: Vec<Hint>,
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) doubts: Doubts,
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) troubles: Troubles,
 }
 
 /// A main cause, and what helps.
@@ -116,5 +123,6 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
         later,
         hints,
         doubts: context.doubts(asked),
+        troubles: context.troubles(&context.run.cluster.leaves(asked)),
     })
 }

@@ -2,7 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::model::{ActionId, ResourceId, Task, this_with, with_this};
+use crate::model::{ActionId, Kind, ResourceId, Task, this_with, with_this};
 
 use super::super::context::ExplainContext;
 use super::super::{ActionNote, Verdict};
@@ -61,13 +61,12 @@ impl ExplainContext<'_, '_> {
                 for &then in after.get(&at).into_iter().flatten().filter(|&&then| seen.insert(then)) {
                     match self.is_step(then) {
                         true if !is_own(then) => {
+                            let pair = self.run[first].resource.zip(self.run[then].resource);
                             found.push(LaterAction {
                                 first: self.action_note(first),
                                 then: self.action_note(then),
-                                constraint: self.run[first]
-                                    .resource
-                                    .zip(self.run[then].resource)
-                                    .and_then(|(first, then)| self.order_between(first, then)),
+                                constraint: pair.and_then(|(first, then)| self.order_between(first, then)),
+                                group: pair.and_then(|(first, then)| self.shared_group(first, then)),
                             });
                         }
                         true => {}
@@ -77,6 +76,11 @@ impl ExplainContext<'_, '_> {
             }
         }
         found
+    }
+
+    fn shared_group(&self, one: ResourceId, other: ResourceId) -> Option<String> {
+        let parent = &self.run[self.run[one].parent.filter(|&parent| self.run[other].parent == Some(parent))?];
+        matches!(parent.kind, Kind::Group(_)).then(|| parent.xml_id.clone())
     }
 
     /// The id of an order constraint between two resources, or between what contains them.

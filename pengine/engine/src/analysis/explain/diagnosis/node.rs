@@ -7,7 +7,7 @@ use crate::schedule;
 
 use super::super::context::{ExplainContext, with_causes};
 use super::super::{FORMAT, NodeCondition, Part, Unknown, Verdict};
-use super::{Chain, Tool, Wait};
+use super::{Chain, Tool, Troubles, Wait};
 
 /// Why a node is in its state, and what happens on it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,6 +30,8 @@ pub struct NodeDiagnosis {
     pub waits: Vec<Wait>,
     /// The primitives that run there, or will.
     pub parts: Vec<Part>,
+    #[cfg_attr(feature = "serde", serde(flatten))]
+    pub(crate) troubles: Troubles,
     /// The program that commands in the text are for.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub tool: Tool,
@@ -47,9 +49,10 @@ pub fn diagnose_node(cib: &Cib, settings: &Settings, name: &str) -> Result<NodeD
     let context = ExplainContext { holds: kept.as_ref().map_or(&[], |kept| &kept.holds), ..ExplainContext::of(&schedule) };
     let (run, node) = (context.run, context.node(name)?);
     let name = &run[node].name;
-    let parts =
-        run.cluster.all_resources().into_iter().filter(|&at| run[at].is_primitive()).map(|leaf| context.planned_part(leaf));
-    let parts = parts.filter(|part| part.active_on.contains(name) || part.assigned_to.as_ref() == Some(name)).collect();
+    let all = run.cluster.all_resources().into_iter().filter(|&at| run[at].is_primitive());
+    let all = all.map(|leaf| (leaf, context.planned_part(leaf)));
+    let (leaves, parts): (Vec<_>, _) =
+        all.filter(|(_, part)| part.active_on.contains(name) || part.assigned_to.as_ref() == Some(name)).unzip();
     Ok(NodeDiagnosis {
         format: FORMAT,
         node: context.node_name(node),
@@ -59,6 +62,7 @@ pub fn diagnose_node(cib: &Cib, settings: &Settings, name: &str) -> Result<NodeD
         chains: context.chains_of_node(node),
         waits: context.fencing_waits(run[node].unclean.then_some(node).into_iter().collect()),
         parts,
+        troubles: context.troubles(&leaves),
         tool: Tool::of(cib),
     })
 }

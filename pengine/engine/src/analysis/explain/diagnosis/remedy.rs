@@ -1,5 +1,7 @@
 //! What an administrator can do. Each remedy that changes the cluster was tried: its effect is that of a new plan.
 
+use rustc_hash::FxHashMap;
+
 use crate::cib::edit::{MoveKind, Sets};
 use crate::cib::{Cib, ElementId, ElementRef, Score};
 use crate::model::{Cluster, Resource, ResourceId, Role, Settings, amount};
@@ -9,7 +11,7 @@ use super::super::change::{section, set_meta_attribute};
 use super::super::context::ExplainContext;
 use super::super::{Change, NodeCondition, Part};
 use super::search::Found;
-use super::{MainCause, Obstacle, PromotionNote, SettingNote, SettingPlace};
+use super::{MainCause, Obstacle, PromotionNote, Spot};
 
 /// The greatest number of remedies that are tried.
 const MAX_TRIALS: usize = 12;
@@ -30,6 +32,9 @@ pub struct Remedy {
     pub effect: Option<Part>,
     /// Other primitives that would change, too.
     pub also: Vec<Part>,
+    /// One for each step of the measure.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) spots: Vec<Spot>,
 }
 
 /// What has to be done or known before a remedy.
@@ -110,6 +115,11 @@ pub enum Measure {
         /// The score.
         score: Score,
     },
+    /// Make several changes that help only together.
+    Several {
+        /// The changes, in their order.
+        measures: Vec<Measure>,
+    },
 }
 
 impl Measure {
@@ -119,39 +129,52 @@ impl Measure {
         self.change(cib, &schedule(cib, settings).run.cluster)
     }
 
-    /// Returns the CIB after the change. `cluster` is its model.
-    fn change(&self, cib: &Cib, cluster: &Cluster) -> Cib {
-        let mut changed = cib.clone();
+    /// The single changes that it consists of.
+    pub(crate) fn steps(&self) -> &[Self] {
         match self {
-            Measure::Change { change } => change.apply(&mut changed, cluster),
+            Self::Several { measures } => measures,
+            single => std::slice::from_ref(single),
+        }
+    }
+
+    /// Returns the CIB after the change. `cluster` is its model.
+    pub(super) fn change(&self, cib: &Cib, cluster: &Cluster) -> Cib {
+        let mut changed = cib.clone();
+        self.apply(&mut changed, cluster);
+        changed
+    }
+
+    fn apply(&self, changed: &mut Cib, cluster: &Cluster) {
+        match self {
+            Measure::Several { measures } => measures.iter().for_each(|step| step.apply(changed, cluster)),
+            Measure::Change { change } => change.apply(changed, cluster),
             Measure::ActivateTicket { ticket } => {
-                Change::Grant { ticket: ticket.clone() }.apply(&mut changed, cluster);
+                Change::Grant { ticket: ticket.clone() }.apply(changed, cluster);
             }
-            Measure::SetOption { name, value } => set_option(&mut changed, name, value),
-            Measure::SetDefault { name, value } => set_default(&mut changed, name, value),
-            Measure::SetMeta { resource, name, value } => set_meta_attribute(&mut changed, resource, name, value),
+            Measure::SetOption { name, value } => set_option(changed, name, value),
+            Measure::SetDefault { name, value } => set_default(changed, name, value),
+            Measure::SetMeta { resource, name, value } => set_meta_attribute(changed, resource, name, value),
             Measure::StopChecks { constraint, cleanup } => {
                 let found =
                     changed.section("constraints").and_then(|section| section.children().find(|at| at.id() == Some(constraint)));
                 if let Some(id) = found.map(ElementRef::element_id) {
                     changed.tree_mut().set(id, "resource-discovery", "never");
                 }
-                cleanup.apply(&mut changed, cluster);
+                cleanup.apply(changed, cluster);
             }
             Measure::SetPriorities { priorities } => {
                 for (resource, priority) in priorities {
-                    set_meta_attribute(&mut changed, resource, "priority", &priority.to_string());
+                    set_meta_attribute(changed, resource, "priority", &priority.to_string());
                 }
             }
             Measure::SetPromotionScore { resource, node, score } => {
-                let mut section = crate::analysis::record::StatusSection::new(&mut changed, false);
+                let mut section = crate::analysis::record::StatusSection::new(changed, false);
                 if let Ok(state) = section.node_state(node, None) {
                     section.put_transient_attribute(state, &format!("master-{resource}"), &score.to_string());
                 }
                 section.finish();
             }
         }
-        changed
     }
 }
 
@@ -192,7 +215,7 @@ impl ExplainContext<'_, '_> {
         let settings = Settings { keep_causes: false, keep_scores: false, ..settings.clone() };
         let mut remedies: Vec<Remedy> = Vec::new();
         let mut candidates: Vec<(Measure, Option<Condition>)> = Vec::new();
-        for candidate in self.candidates(found) {
+        for candidate in self.candidates(cib, &settings, asked, found) {
             if !candidates.contains(&candidate) {
                 candidates.push(candidate);
             }
@@ -203,13 +226,17 @@ impl ExplainContext<'_, '_> {
             if remedies.len() == MAX_REMEDIES {
                 break;
             }
-            let changed = measure.change(cib, &self.run.cluster);
+            let (mut changed, mut spots) = (cib.clone(), Vec::new());
+            for step in measure.steps() {
+                spots.push(Spot::of(step, &changed));
+                step.apply(&mut changed, &self.run.cluster);
+            }
             match self.effect(&changed, &settings, asked) {
                 Some(Outcome { gain: Some(gain), also, .. }) => {
-                    remedies.push(Remedy { measure, condition, effect: Some(gain), also })
+                    remedies.push(Remedy { measure, condition, effect: Some(gain), also, spots })
                 }
                 Some(Outcome { moved, also, .. }) if is_useful => {
-                    remedies.push(Remedy { measure, condition, effect: moved, also })
+                    remedies.push(Remedy { measure, condition, effect: moved, also, spots })
                 }
                 _ => {}
             }
@@ -228,6 +255,7 @@ impl ExplainContext<'_, '_> {
         }
         let asked_parts = cluster.tree_of(asked);
         let mut outcome = Outcome::default();
+        let (old_places, new_places) = (self.instance_places(), after.instance_places());
         for leaf in cluster.all_resources().into_iter().filter(|&at| cluster[at].is_primitive()) {
             let Ok(same) = after.resource(&cluster[leaf].id) else { continue };
             let (before, now) = (self.reached(leaf), after.reached(same));
@@ -237,6 +265,13 @@ impl ExplainContext<'_, '_> {
             if is_lost || (before.0 != Role::Stopped && now.0 == Role::Stopped) {
                 return None;
             }
+            // A cleanup may renumber the instances of a clone, so they are compared by their nodes.
+            let at = |node: &Option<String>| (cluster[leaf].xml_id.as_str(), node.clone());
+            let before = match old_places.get(&at(&now.1)) {
+                Some(&role) => (role, now.1.clone()),
+                None if new_places.contains_key(&at(&before.1)) => (Role::Stopped, None),
+                None => before,
+            };
             if before == now {
                 continue;
             }
@@ -249,6 +284,13 @@ impl ExplainContext<'_, '_> {
             }
         }
         Some(outcome)
+    }
+
+    /// The roles that the instances of anonymous clones reach, by primitive and node.
+    fn instance_places(&self) -> FxHashMap<(&str, Option<String>), Role> {
+        let instances = self.run.cluster.resources.iter().filter(|(_, at)| at.is_primitive() && !at.unique);
+        let places = instances.map(|(leaf, at)| (at.xml_id.as_str(), self.reached(leaf))).filter(|(_, (_, node))| node.is_some());
+        places.map(|(name, (role, node))| ((name, node), role)).collect()
     }
 
     /// Whether a place is the one where a primitive is now.
@@ -264,7 +306,7 @@ impl ExplainContext<'_, '_> {
     }
 
     /// Remedies that may help. None of them cuts a dependency.
-    fn candidates(&self, found: &Found) -> Vec<(Measure, Option<Condition>)> {
+    fn candidates(&self, cib: &Cib, settings: &Settings, asked: ResourceId, found: &Found) -> Vec<(Measure, Option<Condition>)> {
         let option = |name: &str, value: &str| Measure::SetOption { name: name.to_owned(), value: value.to_owned() };
         let change = |change: Change| Measure::Change { change };
         // The history knows only primitives.
@@ -282,23 +324,9 @@ impl ExplainContext<'_, '_> {
             }
             MainCause::ActiveOnSeveral { .. } | MainCause::Held { .. } => Vec::new(),
             MainCause::NodeMaintenance { node } => vec![(change(Change::LeaveMaintenance { node: node.clone() }), None)],
-            MainCause::NotManaged { setting, .. } => match setting {
-                Some(note) if note.place == SettingPlace::Defaults => {
-                    let value = if note.name == "maintenance" { "false" } else { "true" };
-                    vec![(Measure::SetDefault { name: note.name.clone(), value: value.to_owned() }, None)]
-                }
-                Some(SettingNote { place: SettingPlace::Resource { id }, .. }) => {
-                    vec![(change(Change::Manage { resource: id.clone() }), None)]
-                }
-                _ => vec![(change(Change::Manage { resource: name }), None)],
-            },
-            MainCause::TargetRole { setting, .. } => match setting.as_ref().map(|note| &note.place) {
-                Some(SettingPlace::Defaults) => {
-                    vec![(Measure::SetDefault { name: "target-role".to_owned(), value: "Started".to_owned() }, None)]
-                }
-                Some(SettingPlace::Resource { id }) => vec![(change(Change::Start { resource: id.clone() }), None)],
-                _ => vec![(change(Change::Start { resource: name }), None)],
-            },
+            MainCause::NotManaged { .. } | MainCause::TargetRole { .. } => {
+                self.turn_on(cib, settings, asked, found).map(|measure| (measure, None)).into_iter().collect()
+            }
             MainCause::FailedWhereForbidden { node, constraint, resource, .. } => {
                 let cleanup = Change::Cleanup { resource: resource.clone(), node: node.clone() };
                 vec![(Measure::StopChecks { constraint: constraint.clone(), cleanup }, None)]

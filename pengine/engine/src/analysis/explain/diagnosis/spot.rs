@@ -1,0 +1,70 @@
+//! Where the value is that a remedy replaces. The usual commands of `pcs` and `crm` look only in the usual place, and succeed without
+//! an effect otherwise.
+
+use std::iter::successors;
+
+use crate::cib::edit::{is_resource, pairs_named};
+use crate::cib::{Cib, ElementRef};
+
+use super::super::Change;
+use super::Measure;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Spot {
+    Usual,
+    /// In a fence device.
+    Device,
+    /// In a template, a parent or the defaults, too. So it isn't enough to remove the resource's own value.
+    Inherited,
+    /// In one of several sets. These are the ids of its pairs.
+    Pairs(Vec<String>),
+    /// In a node attribute that lasts until the next boot.
+    Transient {
+        is_permanent_too: bool,
+    },
+    /// In an option under a name that only the newest Pacemaker knows.
+    NewName,
+}
+
+impl Spot {
+    pub(super) fn of(measure: &Measure, cib: &Cib) -> Self {
+        let found = match measure {
+            Measure::Change { change: Change::Start { resource } } => of_meta(cib, resource, "target-role", "Started"),
+            Measure::Change { change: Change::Manage { resource } } => of_meta(cib, resource, "is-managed", "true"),
+            Measure::SetMeta { resource, name, value } => of_meta(cib, resource, name, value),
+            Measure::Change { change: Change::LeaveStandby { node } } => of_node(cib, node, "standby"),
+            Measure::Change { change: Change::LeaveMaintenance { node } } => of_node(cib, node, "maintenance"),
+            Measure::SetDefault { name, .. } => cib.section("rsc_defaults").and_then(|defaults| among_sets(defaults, name)),
+            Measure::SetOption { name, .. } if name == "fencing-enabled" => {
+                let pairs =
+                    cib.section("crm_config").and_then(|options| pairs_named(options, "cluster_property_set", name).next());
+                pairs.map(|_| Self::NewName)
+            }
+            _ => None,
+        };
+        found.unwrap_or(Self::Usual)
+    }
+}
+
+fn of_meta(cib: &Cib, resource: &str, name: &str, value: &str) -> Option<Spot> {
+    let with_id = |id: &str| cib.resources()?.descendants().find(|at| at.id() == Some(id));
+    let element = with_id(resource)?;
+    let owners = successors(Some(element), |at| at.parent().filter(|parent| is_resource(parent.name())));
+    let sources = owners.flat_map(|owner| [Some(owner), owner.attr("template").and_then(with_id)]).skip(1).flatten();
+    let inherited = sources.chain(cib.section("rsc_defaults")).find_map(|at| pairs_named(at, "meta_attributes", name).next());
+    let is_inherited = inherited.and_then(|pair| pair.attr("value")).is_some_and(|found| !found.eq_ignore_ascii_case(value));
+    let is_device = element.attr("class") == Some("stonith");
+    among_sets(element, name).or(is_inherited.then_some(Spot::Inherited)).or(is_device.then_some(Spot::Device))
+}
+
+fn among_sets(owner: ElementRef<'_>, name: &str) -> Option<Spot> {
+    let ids: Vec<String> = pairs_named(owner, "meta_attributes", name).filter_map(ElementRef::id).map(str::to_owned).collect();
+    (!ids.is_empty() && owner.children_named("meta_attributes").count() > 1).then_some(Spot::Pairs(ids))
+}
+
+fn of_node(cib: &Cib, node: &str, name: &str) -> Option<Spot> {
+    let entry = |section| cib.section(section)?.children().find(|at| at.attr("uname") == Some(node));
+    let has = |owner: ElementRef<'_>| pairs_named(owner, "instance_attributes", name).next().is_some();
+    let is_transient = entry("status")?.children_named("transient_attributes").any(has);
+    is_transient.then(|| Spot::Transient { is_permanent_too: entry("nodes").is_some_and(has) })
+}

@@ -1,0 +1,87 @@
+<!-- oak: The database is not well on oak. What does the cluster say about this node? -->
+<cib validate-with="pacemaker-4.0" crm_feature_set="3.20.5" epoch="20" num_updates="3" admin_epoch="0" have-quorum="1" dc-uuid="2" execution-date="1767225840">
+  <configuration>
+    <crm_config>
+      <cluster_property_set id="cib-bootstrap-options">
+        <nvpair name="fencing-enabled" value="false" id="cib-bootstrap-options-fencing-enabled" />
+      </cluster_property_set>
+    </crm_config>
+    <nodes>
+      <node id="1" uname="oak" />
+      <node id="2" uname="elm" />
+    </nodes>
+    <resources>
+      <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
+        <instance_attributes id="vip-instance_attributes">
+          <nvpair name="ip" value="192.0.2.10" id="vip-instance_attributes-ip" />
+        </instance_attributes>
+        <operations>
+          <op name="monitor" interval="10s" id="vip-monitor-10s" />
+        </operations>
+      </primitive>
+      <clone id="db-clone">
+        <meta_attributes id="db-clone-meta_attributes">
+          <nvpair name="promotable" value="true" id="db-clone-meta_attributes-promotable" />
+          <nvpair name="interleave" value="true" id="db-clone-meta_attributes-interleave" />
+        </meta_attributes>
+        <primitive id="db" class="ocf" provider="example" type="sqldb">
+          <operations>
+            <op name="monitor" interval="15s" role="Promoted" timeout="10s" id="db-monitor-15s" />
+            <op name="monitor" interval="16s" role="Unpromoted" timeout="10s" id="db-monitor-16s" />
+          </operations>
+        </primitive>
+      </clone>
+    </resources>
+    <constraints>
+      <rsc_colocation id="vip-with-db" score="INFINITY" rsc="vip" with-rsc="db-clone" with-rsc-role="Promoted" />
+      <rsc_order id="db-then-vip" kind="Mandatory" first="db-clone" first-action="promote" then="vip" then-action="start" />
+    </constraints>
+    <rsc_defaults>
+      <meta_attributes id="rsc-options">
+        <nvpair name="resource-stickiness" value="100" id="rsc-options-resource-stickiness" />
+      </meta_attributes>
+    </rsc_defaults>
+    <op_defaults>
+      <meta_attributes id="op-options">
+        <nvpair name="timeout" value="60s" id="op-options-timeout" />
+      </meta_attributes>
+    </op_defaults>
+  </configuration>
+  <status>
+    <node_state id="1" uname="oak" in_ccm="1767222000" crmd="1767222000" join="member" expected="member">
+      <lrm id="1">
+        <lrm_resources>
+          <lrm_resource id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
+            <lrm_rsc_op id="vip_last_0" operation_key="vip_monitor_0" operation="monitor" crm_feature_set="3.20.5" transition-key="1:-1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:7;1:-1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" exit-reason="" on_node="oak" call-id="1" rc-code="7" op-status="0" interval="0" last-rc-change="1767225600" exec-time="0" queue-time="0" op-digest="00b33024faa29667a75591f76303da03" />
+          </lrm_resource>
+          <lrm_resource id="db" class="ocf" provider="example" type="sqldb">
+            <lrm_rsc_op id="db_last_0" operation_key="db_stop_0" operation="stop" crm_feature_set="3.20.1" transition-key="4:1:0:2f0c3ad5-8a63-4c8f-9a4e-5d3c1f6f7a10" transition-magic="0:2;4:1:0:2f0c3ad5-8a63-4c8f-9a4e-5d3c1f6f7a10" exit-reason="the data folder does not exist" on_node="oak" call-id="4" rc-code="2" op-status="0" interval="0" last-rc-change="1767225720" exec-time="50" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+            <lrm_rsc_op id="db_last_failure_0" operation_key="db_stop_0" operation="stop" crm_feature_set="3.20.1" transition-key="4:1:0:2f0c3ad5-8a63-4c8f-9a4e-5d3c1f6f7a10" transition-magic="0:2;4:1:0:2f0c3ad5-8a63-4c8f-9a4e-5d3c1f6f7a10" exit-reason="the data folder does not exist" on_node="oak" call-id="4" rc-code="2" op-status="0" interval="0" last-rc-change="1767225720" exec-time="50" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+        </lrm_resources>
+      </lrm>
+      <transient_attributes id="1">
+        <instance_attributes id="status-1">
+          <nvpair id="status-1-fail-count-db.stop_0" name="fail-count-db#stop_0" value="INFINITY" />
+          <nvpair id="status-1-last-failure-db.stop_0" name="last-failure-db#stop_0" value="1767225720" />
+        </instance_attributes>
+      </transient_attributes>
+    </node_state>
+    <node_state id="2" uname="elm" in_ccm="1767222000" crmd="1767222000" join="member" expected="member">
+      <lrm id="2">
+        <lrm_resources>
+          <lrm_resource id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
+            <lrm_rsc_op id="vip_last_0" operation_key="vip_monitor_0" operation="monitor" crm_feature_set="3.20.5" transition-key="1:-1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:7;1:-1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" exit-reason="" on_node="elm" call-id="1" rc-code="7" op-status="0" interval="0" last-rc-change="1767225600" exec-time="0" queue-time="0" op-digest="00b33024faa29667a75591f76303da03" />
+          </lrm_resource>
+          <lrm_resource id="db" class="ocf" provider="example" type="sqldb">
+            <lrm_rsc_op id="db_last_0" operation_key="db_start_0" operation="start" crm_feature_set="3.20.5" transition-key="2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:0;2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" exit-reason="" on_node="elm" call-id="2" rc-code="0" op-status="0" interval="0" last-rc-change="1767225600" exec-time="0" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+            <lrm_rsc_op id="db_monitor_16000" operation_key="db_monitor_16000" operation="monitor" crm_feature_set="3.20.5" transition-key="3:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:0;3:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" exit-reason="" on_node="elm" call-id="3" rc-code="0" op-status="0" interval="16000" last-rc-change="1767225600" exec-time="0" queue-time="0" op-digest="19240b0a103493c96459e91c1a816b50" />
+          </lrm_resource>
+        </lrm_resources>
+      </lrm>
+      <transient_attributes id="2">
+        <instance_attributes id="status-2" />
+      </transient_attributes>
+    </node_state>
+  </status>
+</cib>
