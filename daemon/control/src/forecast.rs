@@ -20,8 +20,10 @@ pub struct Forecast {
     pub problems: Vec<Problem>,
     /// What must hold for all this to come true.
     pub assumptions: Vec<String>,
-    /// The primitives that get new parameters from the change, but go on with old ones.
-    pub waiting_parameters: Vec<String>,
+    /// The blocked primitives that the change gives new parameters, or tells to stop.
+    pub held_back: Vec<String>,
+    /// Whether the configuration stays as it is.
+    pub same_configuration: bool,
 }
 
 /// Something that happens to a resource or a node.
@@ -120,13 +122,7 @@ impl Forecast {
         actions.iter().enumerate().for_each(|(at, step)| by_resource.entry(step.resource.as_ref()).or_default().push((at, step)));
         let mut summary: Vec<(usize, Step)> = by_resource.into_values().flat_map(|steps| summary(&steps)).collect();
         summary.sort_by_key(|&(at, _)| at);
-        Self {
-            summary: summary.into_iter().map(|(_, step)| step).collect(),
-            actions,
-            problems,
-            assumptions,
-            waiting_parameters: Vec::new(),
-        }
+        Self { summary: summary.into_iter().map(|(_, step)| step).collect(), actions, problems, assumptions, ..Self::default() }
     }
 }
 

@@ -5,7 +5,8 @@ use std::convert::Infallible;
 
 use fastrand::Rng;
 use pengine_control::{
-    Change, Forecast, NodeChange, Reply, ReplyDetails, Request, RequestOptions, ResourceChange, StepKind, TransitionState,
+    Change, Forecast, NodeChange, Reply, ReplyDetails, Request, RequestOptions, ResourceChange, StepKind, TicketChange,
+    TransitionState,
 };
 use pengine_controller::completion::{Expectation, Judgement};
 
@@ -181,9 +182,9 @@ impl Trial {
     }
 
     /// Makes a change as `--wait` does.
-    fn make_and_wait(&mut self, node: u32, change: &Change, forecast: &Forecast) -> Judgement {
+    fn make_and_wait(&mut self, node: u32, change: &Change, forecast: &Forecast, named: &[String]) -> Judgement {
         let (before, problems) = (self.world.status(node), self.world.health(node).problems);
-        let mut expectation = Expectation::new(change.clone(), before, problems, Some(forecast));
+        let mut expectation = Expectation::new(change.clone(), before, problems, Some(forecast)).naming(named);
         self.world.change(node, change.clone());
         self.settle();
         self.world.mend();
@@ -219,7 +220,7 @@ impl Trial {
             .for_each(|step| self.world.fault(number(&step.node), step.resource.as_ref().unwrap(), "start", Fault::Exits(1)));
 
         let first = self.world.all_calls.len();
-        let judgement = self.make_and_wait(node, &change, &forecast);
+        let judgement = self.make_and_wait(node, &change, &forecast, &[]);
         self.services = services;
         let done = work(&self.world.all_calls[first..]);
         let status = self.world.status(node);
@@ -316,24 +317,73 @@ fn each_change_does_what_its_dry_run_says() {
     });
 }
 
+/// A cluster with the primitives `a`, `b` and `c`, in which `--wait` judges new configurations.
+struct Waits(Trial);
+
+impl Waits {
+    fn text(a: &str, b: &str, more: &str) -> String {
+        format!(
+            "property stonith-enabled=false\nprimitive a Dummy {a}\nprimitive b Dummy {b}\ngroup g a b\nprimitive c Dummy\n{more}"
+        )
+    }
+
+    fn new() -> Self {
+        let world = Site::of(2).running(&Self::text("params path=1", "", ""));
+        Self(Trial { world, chance: Rng::with_seed(0), services: Vec::new(), stickiness: 0 })
+    }
+
+    /// Whether a command that names `a` is carried out.
+    fn makes(&mut self, change: &Change) -> bool {
+        let forecast = self.0.forecast(1, change).unwrap();
+        self.0.make_and_wait(1, change, &forecast, &["a".to_owned()]).miss.is_none()
+    }
+
+    fn loads(&mut self, a: &str, b: &str, more: &str) -> bool {
+        self.makes(&replacement(&Self::text(a, b, more)))
+    }
+}
+
 #[test]
 fn each_change_of_parameters_that_wait_fails() {
     // `a` is left alone itself, or can't restart because `b` is.
-    for holder in
-        ["property more: maintenance-mode=true", "rsc_defaults is-managed=false", "primitive b Dummy meta is-managed=false"]
+    for (b, more) in
+        [("", "property more: maintenance-mode=true"), ("", "rsc_defaults is-managed=false"), ("meta is-managed=false", "")]
     {
-        let text = |a: u8, c: u8, holder: &str| {
-            let b = if holder.contains("primitive b") { "" } else { "primitive b Dummy" };
-            let rest = "property stonith-enabled=false\ngroup g a b\nprimitive c Dummy meta description";
-            format!("primitive a Dummy params path={a}\n{b}\n{holder}\n{rest}={c}")
-        };
-        let world = Site::of(2).running(&text(1, 1, ""));
-        let mut trial = Trial { world, chance: Rng::with_seed(0), services: Vec::new(), stickiness: 0 };
-        for (a, c, is_carried_out) in [(1, 1, true), (2, 1, false), (2, 2, true), (3, 2, false), (1, 2, true)] {
-            let change = replacement(&text(a, c, holder));
-            let forecast = trial.forecast(1, &change).unwrap();
-            let miss = trial.make_and_wait(1, &change, &forecast).miss;
-            assert_eq!(miss.is_none(), is_carried_out, "{holder}, path={a}: {miss:?}");
+        let mut cluster = Waits::new();
+        let steps = [("1", true), ("2", false), ("2", false), ("2 meta description=x", true), ("3", false), ("1", true)];
+        for (path, is_carried_out) in steps {
+            assert_eq!(cluster.loads(&format!("params path={path}"), b, more), is_carried_out, "{b}{more}, path={path}");
         }
     }
+}
+
+#[test]
+fn nothing_reaches_a_resource_whose_stop_has_failed() {
+    let mut cluster = Waits::new();
+    let node = cluster.0.world.active("a")[0];
+    cluster.0.world.fault(node, "a", "stop", Fault::Exits(1));
+    for a in ["params path=2", "params path=3", "params path=3 meta target-role=Stopped"] {
+        assert!(!cluster.loads(a, "", ""), "{a}");
+    }
+}
+
+#[test]
+fn a_constraint_does_not_move_an_unmanaged_resource() {
+    let mut cluster = Waits::new();
+    let (a, node) = ("params path=1 meta is-managed=false", cluster.0.world.active("a")[0]);
+    assert!(cluster.loads(a, "", &format!("location off a -inf: {}", name(3 - node))));
+    assert!(!cluster.loads(a, "", &format!("location off a -inf: {}", name(node))));
+}
+
+#[test]
+fn nothing_reaches_a_resource_that_a_lost_ticket_has_frozen() {
+    let ticket = |name, value| Change::Ticket { ticket: "site".to_owned(), change: TicketChange::set(name, value) };
+    let (mut cluster, freezes) = (Waits::new(), "rsc_ticket with-site site: g loss-policy=freeze");
+    assert!(cluster.makes(&ticket("granted", true)) && cluster.loads("params path=1", "", freezes));
+    assert!(cluster.makes(&ticket("granted", false)));
+    assert_eq!(cluster.0.forecast(1, &resource_change("a", ResourceChange::Restart)), None);
+    assert!(!cluster.loads("params path=2", "", freezes));
+    assert!(!cluster.loads("params path=1 meta target-role=Stopped", "", freezes));
+    assert!(cluster.loads("params path=1", "", freezes));
+    assert!(!cluster.makes(&ticket("standby", true)));
 }

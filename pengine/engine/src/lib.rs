@@ -31,6 +31,7 @@ pub use analysis::{
     blocked::{BlockedChange, Blocker},
     held_primaries::Hold,
     kept_primaries::KeptPrimaries,
+    left_alone::{LeftAlone, Objection},
     resource_settings::ResourceSettings,
 };
 pub use base::limits::Limits;

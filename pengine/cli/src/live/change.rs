@@ -168,7 +168,7 @@ impl ChangeArgs {
             Form::Extended(real, _) => daemon.send_extended(real, &options)?,
         };
         let Reply::Changed { version } = reply else { return Err(unexpected_reply(reply)) };
-        waiter.map_or(Ok(()), |waiter| waiter.wait(daemon))?;
+        waiter.map_or(Ok(()), |waiter| waiter.naming(&change.named).wait(daemon))?;
         Ok(version)
     }
 

@@ -4,15 +4,17 @@ use std::collections::BTreeMap;
 
 use clap::{Args, Subcommand};
 use pengine::Cib;
-use pengine::cib::is_true;
-use pengine::record::known_tickets;
+use pengine::cib::{ElementRef, is_true};
+use pengine::record::{is_instance, known_tickets};
 use pengine_control::{Change, Reply, Request, TicketChange};
 use serde::Serialize;
 
 use super::super::CommandError;
+use super::super::output::{print_message, print_stderr};
 use super::super::status as exit;
 use super::change::{ChangeArgs, unused_force};
 use super::palette::{Palette, Tone};
+use super::selection::{resources, with_members};
 use super::table::{plain, table};
 use super::{CommonArgs, Daemon, unexpected_reply};
 
@@ -80,7 +82,7 @@ impl TicketArgs {
             TicketCommand::Activate(args) => (args, "standby", false),
         };
         if matches!(self.command, TicketCommand::Revoke(_) | TicketCommand::Standby(_)) {
-            warn_of_unmanaged(daemon)?;
+            warn_of_what_stays(daemon, &args.ticket)?;
         }
         let change = TicketChange::set(name, value);
         args.change.make(daemon, Change::Ticket { ticket: args.ticket.clone(), change })
@@ -88,21 +90,36 @@ impl TicketArgs {
 }
 
 /// Another site may take over next, so the user must know what stays.
-fn warn_of_unmanaged(daemon: &Daemon) -> Result<(), CommandError> {
-    let resources = daemon.status()?.resources;
-    let left: Vec<&str> = resources.iter().filter(|at| !at.managed && at.node.is_some()).map(|at| at.id.as_str()).collect();
+fn warn_of_what_stays(daemon: &Daemon, ticket: &str) -> Result<(), CommandError> {
+    let cib = read_cib(daemon)?;
+    let constraints = cib.section("constraints").into_iter().flat_map(|section| section.children_named("rsc_ticket"));
+    let uses: Vec<ElementRef<'_>> = constraints.filter(|constraint| constraint.attr("ticket") == Some(ticket)).collect();
+    if uses.is_empty() {
+        print_message(&format!("warning: no resource needs the ticket '{ticket}', so nothing stops; see 'pengine ticket list'"));
+        return Ok(());
+    }
+    let members = uses.iter().flat_map(|constraint| constraint.descendants()).filter(|part| part.name() == "resource_ref");
+    let named = members.filter_map(ElementRef::id).chain(uses.iter().filter_map(|constraint| constraint.attr("rsc")));
+    let named: Vec<String> = named.map(str::to_owned).collect();
+    let users = with_members(cib.section("resources"), &resources(daemon, &named));
+    let mut left = daemon.status()?.resources;
+    left.retain(|at| !at.managed && at.node.is_some() && users.iter().any(|user| is_instance(&at.id, user)));
     if !left.is_empty() {
-        let names = left.join(", ");
-        super::super::output::print_stderr(&format!("warning: the cluster doesn't manage {names}, so no ticket stops that\n"));
+        let names = left.into_iter().map(|at| at.id).collect::<Vec<_>>().join(", ");
+        print_stderr(&format!("warning: the cluster doesn't manage {names}, so no ticket stops that\n"));
     }
     Ok(())
 }
 
+fn read_cib(daemon: &Daemon) -> Result<Cib, CommandError> {
+    match daemon.ask(&Request::Cib { section: None })? {
+        Reply::Cib { xml, .. } => Cib::parse(xml).map_err(|error| CommandError::new(exit::SOFTWARE, error)),
+        other => Err(unexpected_reply(other)),
+    }
+}
+
 fn list(daemon: &Daemon) -> Result<(), CommandError> {
-    let cib = match daemon.ask(&Request::Cib { section: None })? {
-        Reply::Cib { xml, .. } => Cib::parse(xml).map_err(|error| CommandError::new(exit::SOFTWARE, error))?,
-        other => return Err(unexpected_reply(other)),
-    };
+    let cib = read_cib(daemon)?;
     let tickets = known_tickets(&cib).into_iter().map(|(id, attributes)| {
         let is_on = |name: &str| attributes.get(name).is_some_and(|text| is_true(text));
         Ticket { id, granted: is_on("granted"), standby: is_on("standby"), attributes }

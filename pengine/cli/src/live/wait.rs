@@ -83,6 +83,11 @@ impl Waiter {
         Ok(Self { expectation: Expectation::new(change, daemon.status()?, problems, forecast), deadline })
     }
 
+    /// The same for a command that names these resources.
+    pub(super) fn naming(self, resources: &[String]) -> Self {
+        Self { expectation: self.expectation.naming(resources), ..self }
+    }
+
     /// Waits until nothing is left to do. Fails if the change has caused a failure or a problem.
     pub(super) fn wait(self, daemon: &Daemon) -> Result<(), CommandError> {
         match self.what_went_wrong(daemon)? {

@@ -129,7 +129,7 @@ fn still_uses_ticket<E>(
         let role = element.ancestors().find_map(|at| at.attribute("rsc-role").or(at.attribute("role")));
         let is_for_primary = matches!(role, Some("Promoted" | "Master"));
         let left = active(after, &primitives_of(sections, resource)?);
-        if left.iter().any(|at| !at.managed && (!is_for_primary || at.role == "Promoted")) {
+        if left.iter().any(|at| !is_for_primary || at.role == "Promoted") {
             return Ok(Some(with_hint(resource, if is_for_primary { "is still promoted" } else { "still runs" })));
         }
     }

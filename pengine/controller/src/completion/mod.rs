@@ -26,6 +26,8 @@ pub struct Expectation {
     concerned: Option<BTreeSet<String>>,
     /// The primitives that the forecast stops on some node.
     stopped: Option<BTreeSet<String>>,
+    /// The resources that a command names, if it leaves the configuration as it is. None if it changes something.
+    repeated_for: Option<Vec<String>>,
 }
 
 /// Why a change is not carried out.
@@ -50,8 +52,8 @@ impl Expectation {
     /// The state and the problems are those before the change.
     #[must_use]
     pub fn new(change: Change, before: ClusterStatus, mut problems: Vec<Problem>, forecast: Option<&Forecast>) -> Self {
-        // A restart that has been waiting already now holds back the parameters of this change, too.
-        let waiting: BTreeSet<&String> = forecast.iter().flat_map(|forecast| &forecast.waiting_parameters).collect();
+        // What was blocked before holds back this change, too.
+        let waiting: BTreeSet<&String> = forecast.iter().flat_map(|forecast| &forecast.held_back).collect();
         problems.retain(|problem| problem.kind != ProblemKind::BlockedResource || !waiting.contains(&problem.subject));
         let concerned = forecast.map(|forecast| {
             let steps = forecast.actions.iter().flat_map(|step| step.resource.iter().chain([&step.node]).chain(&step.target));
@@ -61,7 +63,15 @@ impl Expectation {
             let stops = forecast.actions.iter().filter(|step| step.action == StepKind::Stop);
             stops.filter_map(|step| Some(base_name(step.resource.as_ref()?).to_owned())).collect()
         });
-        Self { change, old_failures: before.failures.clone(), before, problems, concerned, stopped }
+        let is_repeated = matches!(change, Change::Cib(_)) && forecast.is_some_and(|forecast| forecast.same_configuration);
+        let repeated_for = is_repeated.then(Vec::new);
+        Self { change, old_failures: before.failures.clone(), before, problems, concerned, stopped, repeated_for }
+    }
+
+    /// The same for a command that names resources. If it only repeats a change, that is not carried out while these are blocked.
+    #[must_use]
+    pub fn naming(self, resources: &[String]) -> Self {
+        Self { repeated_for: self.repeated_for.as_ref().map(|_| resources.to_vec()), ..self }
     }
 
     /// Notes a state while the cluster is at work. A failure that is cleaned up and occurs again is new.
@@ -79,11 +89,11 @@ impl Expectation {
             Change::Several { changes, .. } => changes.as_slice(),
             change => std::slice::from_ref(change),
         };
-        let (mut restarted, mut cleaned) = (BTreeSet::new(), Vec::new());
+        let (mut awaited, mut cleaned) = (BTreeSet::new(), Vec::new());
         for change in changes {
             match change {
                 Change::Resource { resource, change: ResourceChange::Restart } => {
-                    restarted.extend(primitives_of(sections, resource)?)
+                    awaited.extend(primitives_of(sections, resource)?)
                 }
                 Change::Resource { resource, change: ResourceChange::Cleanup { node } } => cleaned.push((resource, node)),
                 _ => {}
@@ -101,15 +111,19 @@ impl Expectation {
             return Ok(Judgement { miss: Some(Miss::Failures(failures)), warnings: Vec::new() });
         }
         // A restart has failed if an old problem keeps each instance where it is.
-        restarted.retain(|primitive| self.stopped.as_ref().is_none_or(|stopped| !stopped.contains(primitive)));
+        awaited.retain(|primitive| self.stopped.as_ref().is_none_or(|stopped| !stopped.contains(primitive)));
+        for resource in self.repeated_for.iter().flatten() {
+            awaited.extend(primitives_of(sections, resource)?);
+        }
         let is_due = |problem: &&Problem| match cleaned.iter().find(|(resource, _)| is_instance(&problem.subject, resource)) {
-            _ if problem.kind == ProblemKind::BlockedResource && restarted.contains(base_name(&problem.subject)) => true,
+            _ if problem.kind == ProblemKind::BlockedResource && awaited.contains(base_name(&problem.subject)) => true,
             Some(_) if problem.kind == ProblemKind::Other => false,
             Some((resource, node)) => !self.is_old(problem) || outlasts_cleanup(status, problem, resource, node.as_deref()),
             None => self.is_due_to_change(problem) && (is_concerned(&problem.subject) || self.is_warning(problem, status)),
         };
-        let (warnings, mut faults): (Vec<Problem>, Vec<Problem>) =
+        let (mut warnings, mut faults): (Vec<Problem>, Vec<Problem>) =
             problems.iter().filter(is_due).cloned().partition(|problem| self.is_warning(problem, status));
+        warnings.extend(problems.iter().filter(|problem| self.is_about_a_loss(problem, status) && !is_due(problem)).cloned());
         // The status shows an old probe that found no agent only once the resource is stopped.
         while let Some(Problem { kind: ProblemKind::NotInstalled, subject, .. }) = faults.first()
             && self.ran(subject)
@@ -147,6 +161,14 @@ impl Expectation {
             (ProblemKind::FailedResource | ProblemKind::RepeatedActions, ProblemKind::RepeatedActions) => true,
             (before, now) => before == now && old.text == problem.text,
         })
+    }
+
+    /// Whether a problem says why the change has left a primitive without a node.
+    fn is_about_a_loss(&self, Problem { kind, subject, .. }: &Problem, status: &ClusterStatus) -> bool {
+        matches!(self.change, Change::Node { .. })
+            && matches!(kind, ProblemKind::StoppedResource | ProblemKind::FailedResource | ProblemKind::NotInstalled)
+            && self.ran(subject)
+            && status.resources.iter().all(|at| at.role == "Stopped" || !is_instance(&at.id, subject))
     }
 
     fn ran(&self, primitive: &str) -> bool {

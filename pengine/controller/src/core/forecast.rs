@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::cib::write_xml;
 use pengine::report::document::Role;
-use pengine::schedule;
 use pengine::transition::Work;
 use pengine_control::{
     Change, Forecast, NodeChange, Problem, ProblemKind, Refusal, Reply, ReplyDetails, Request, Step, StepKind,
@@ -12,6 +12,7 @@ use pengine_control::{
 use super::agent_requests::permanent_attribute;
 use super::change::short_list;
 use super::document::base_name;
+use super::held_back::with_new_orders;
 use super::rehearsal::Rehearsal;
 use super::{Core, RequestSource};
 
@@ -51,12 +52,11 @@ impl Core {
         let mut problems = rehearsal.core.health().problems;
         problems.retain(|problem| problem.kind == ProblemKind::BlockedResource || !known.contains(problem));
         let mut forecast = Forecast::new(actions, problems, assumptions);
-        if forecast.problems.iter().any(|problem| problem.kind == ProblemKind::BlockedResource) {
-            let waiting = |core: &Core| schedule(core.document.cib(), &core.engine_settings()).waiting_parameters();
-            let (before, after) = (waiting(self), waiting(&rehearsal.core));
-            forecast.waiting_parameters.extend(after.difference(&before).map(|(primitive, _)| primitive.clone()));
-            forecast.waiting_parameters.dedup();
-        }
+        let (before, after) = (self.document.cib(), rehearsal.core.document.cib());
+        let blocked = forecast.problems.iter().filter(|problem| problem.kind == ProblemKind::BlockedResource);
+        forecast.held_back = with_new_orders(before, after, blocked.map(|problem| base_name(&problem.subject)).collect());
+        forecast.same_configuration =
+            before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
         Ok(forecast)
     }
 

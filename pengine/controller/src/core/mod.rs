@@ -25,6 +25,7 @@ mod fencing;
 mod forecast;
 mod guard;
 mod health;
+mod held_back;
 mod independence;
 mod input_writer;
 mod known_nodes;

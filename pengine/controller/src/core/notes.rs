@@ -30,7 +30,7 @@ impl Core {
             note(id, format!("{id} needs a ticket that this site lacks, or has in standby"), pengine_command(&["ticket", "list"]))
         }));
         if self.is_settled() {
-            let waiting = self.blocked_changes(&status).into_iter().filter(|change| change.obstacle == Blocker::Stopped);
+            let waiting = self.unfulfilled(&status).blocked.into_iter().filter(|change| change.obstacle == Blocker::Stopped);
             notes.extend(waiting.map(|change| blocked_change(self.document.cib(), &change)));
         }
         notes

@@ -17,7 +17,7 @@ use super::known_nodes::configured_nodes;
 use super::membership::is_pending;
 use super::status::failures;
 use super::status_change::node_states;
-use super::unfulfilled::{blocked_change, left_in_place, why_unmanaged, without_failover};
+use super::unfulfilled::{Unfulfilled, blocked_change, left_in_place, why_unmanaged, without_failover};
 use super::{Core, Document, Operation};
 
 /// The exit status of an agent that lacks something it needs.
@@ -47,10 +47,10 @@ impl Core {
         // While actions run, or none can run, nothing is known about other resources.
         let is_settled = self.transition_state() == TransitionState::Idle && self.membership.quorum && !misses_device;
         if is_settled && status.nodes.iter().all(|node| !node.unclean) {
-            let mut blocked = self.blocked_changes(&status);
+            let Unfulfilled { mut blocked, left_alone } = self.unfulfilled(&status);
             blocked.retain(|change| change.obstacle != Blocker::Stopped);
             problems.extend(blocked.iter().map(|change| blocked_change(self.document.cib(), change)));
-            problems.extend(left_in_place(self.document.cib(), &status));
+            problems.extend(left_alone.iter().filter_map(|primitive| left_in_place(self.document.cib(), primitive)));
             let stopped = stopped(&self.document, &status, &problems);
             problems.extend(stopped);
             problems.extend(without_failover(self.document.cib(), &status));

@@ -271,7 +271,8 @@ impl Core {
         let resources = self.status().resources;
         let mut own = resources.iter().filter(|at| primitives.iter().any(|primitive| primitive == base_name(&at.id))).peekable();
         if own.peek().is_some() && own.all(|at| !at.managed) {
-            let reason = format!("nothing restarts '{resource}' as long as it is unmanaged or in maintenance");
+            let reason =
+                format!("nothing restarts '{resource}' as long as it is unmanaged, blocked by a failure, or in maintenance");
             return Err(Refusal::Invalid { reason });
         }
         Ok(())

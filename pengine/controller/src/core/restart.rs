@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use super::unfulfilled::state_and_remedy;
 use pengine::KeptPrimaries;
+use pengine::{LeftAlone, Snapshot};
 use pengine_control::{Problem, ProblemKind, Refusal, Version};
 
 use super::document::base_name;
@@ -59,15 +61,16 @@ impl Core {
         for change in changes {
             let StateChange::Forgotten { primitives, node, what: Forget::Parameters } = change else { continue };
             // Such an instance would restart by surprise, when the cluster manages it again.
-            let mut left_alone = self.active_in(self.document.cib());
-            left_alone.retain(|at| !at.managed && primitives.iter().any(|id| id == base_name(&at.name)));
-            let mut places =
-                left_alone.iter().flat_map(|at| at.nodes.iter().map(move |place| (base_name(&at.name), &place.name)));
-            if let Some((primitive, place)) = places.find(|(_, place)| node.iter().all(|node| node == *place)) {
-                let state = "unmanaged, blocked or in maintenance";
-                let reason =
-                    format!("nothing restarts '{primitive}' on {place} as long as it is {state}; restart the others one by one");
-                return Err(Refusal::Invalid { reason });
+            let (cib, settings) = (self.document.cib(), self.engine_settings());
+            let left_alone = self.unfulfilled(&Snapshot::read(cib, &settings).status()).left_alone;
+            let is_meant = |at: &&LeftAlone| primitives.contains(&at.resource) && node.iter().all(|node| *node == at.node);
+            if let Some(LeftAlone { resource, node: place, obstacle, .. }) = left_alone.iter().find(is_meant) {
+                let (state, _) = state_and_remedy(cib, resource, *obstacle);
+                let has_others = node.is_none() && self.active_resources().nodes_of(primitives).len() > 1;
+                let advice = if has_others { "; restart the others one by one" } else { "" };
+                return Err(Refusal::Invalid {
+                    reason: format!("nothing restarts '{resource}' on {place}, because it {state}{advice}"),
+                });
             }
         }
         Ok(())

@@ -4,27 +4,40 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::edit::{MoveKind, moves, pairs_named};
 use pengine::cib::{ElementRef, is_true};
+use pengine::record::known_tickets;
 use pengine::report::document::{ClusterStatus, PrimitiveStatus};
-use pengine::{BlockedChange, Blocker, Cib, pengine_command, schedule};
+use pengine::{BlockedChange, Blocker, Cib, LeftAlone, Objection, pengine_command, schedule};
 use pengine_control::{Problem, ProblemKind};
 
 use super::Core;
 use super::change::{primitives_below, short_list};
 use super::document::base_name;
 
+/// What the cluster can't do, or must not.
+#[derive(Debug, Default)]
+pub(super) struct Unfulfilled {
+    /// The changes that wait for another resource.
+    pub(super) blocked: Vec<BlockedChange>,
+    pub(super) left_alone: Vec<LeftAlone>,
+}
+
 impl Core {
-    /// The changes that wait for another resource. Finding them takes a plan, which a cluster without such a resource doesn't need.
-    pub(super) fn blocked_changes(&self, status: &ClusterStatus) -> Vec<BlockedChange> {
+    /// Finding these takes a plan, which most clusters don't need.
+    pub(super) fn unfulfilled(&self, status: &ClusterStatus) -> Unfulfilled {
+        let cib = self.document.cib();
         let may_block = |primitive: &&PrimitiveStatus| {
             if primitive.nodes.is_empty() { !primitive.orphaned } else { !primitive.managed || primitive.blocked }
         };
-        if !status.primitives().iter().any(may_block) {
-            return Vec::new();
+        // The status doesn't show what a lost ticket has frozen.
+        let is_lost = |state: &BTreeMap<String, String>| !state.get("granted").is_some_and(|granted| is_true(granted));
+        if !status.primitives().iter().any(may_block) && !known_tickets(cib).values().any(is_lost) {
+            return Unfulfilled::default();
         }
-        let mut changes = schedule(self.document.cib(), &self.engine_settings()).blocked_changes();
-        // In maintenance everything is meant to stay, but new parameters are still owed.
-        changes.retain(|change| !status.maintenance_mode || change.by == change.resource);
-        changes
+        let settings = self.engine_settings();
+        let schedule = schedule(cib, &settings);
+        // In maintenance everything is meant to stay.
+        let blocked = if status.maintenance_mode { Vec::new() } else { schedule.blocked_changes() };
+        Unfulfilled { blocked, left_alone: schedule.left_alone() }
     }
 }
 
@@ -35,17 +48,28 @@ pub(super) fn blocked_change(cib: &Cib, BlockedChange { resource, change, node, 
         "move" => format!("move away from {node}"),
         _ => format!("{change} on {node}"),
     };
-    let blocker = if by == resource { "it has new parameters, and".to_owned() } else { format!("{by} is in the way, and") };
-    let (cause, remedy) = match obstacle {
-        Blocker::Unmanaged => {
-            let (state, remedy) = why_unmanaged(cib, by);
-            (format!("{blocker} is {state}"), remedy)
-        }
-        Blocker::Blocked => (format!("{blocker} has failed"), pengine_command(&["resource", "cleanup", by])),
-        Blocker::Stopped => (format!("it waits for {by}, which does not run"), pengine_command(&["explain", by])),
+    let (state, remedy) = state_and_remedy(cib, by, *obstacle);
+    let cause = match obstacle {
+        Blocker::Stopped => format!("it waits for {by}, which {state}"),
+        _ => format!("{by} is in the way, and {state}"),
     };
     let text = format!("{resource} should {wanted}, but can't");
     Problem { kind: ProblemKind::BlockedResource, subject: resource.clone(), text, cause, remedy }
+}
+
+/// What is the matter with a primitive, such as "is unmanaged", and the command that helps.
+pub(super) fn state_and_remedy(cib: &Cib, primitive: &str, obstacle: Blocker) -> (String, String) {
+    let explain = || pengine_command(&["explain", primitive]);
+    match obstacle {
+        Blocker::Unmanaged => {
+            let (state, remedy) = why_unmanaged(cib, primitive);
+            (format!("is {state}"), remedy)
+        }
+        Blocker::Blocked => ("has failed".to_owned(), pengine_command(&["resource", "cleanup", primitive])),
+        Blocker::Stopped => ("does not run".to_owned(), explain()),
+        // Another site may have the ticket, so granting it is no safe advice.
+        Blocker::Frozen => ("is frozen since its ticket was lost".to_owned(), explain()),
+    }
 }
 
 /// Why the cluster leaves a primitive alone, and the command that ends that.
@@ -71,27 +95,22 @@ pub(super) fn why_unmanaged(cib: &Cib, primitive: &str) -> (&'static str, String
     }
 }
 
-/// The unmanaged primitives that run although they are told to stop, or their node is in standby.
-pub(super) fn left_in_place(cib: &Cib, status: &ClusterStatus) -> Vec<Problem> {
-    let in_standby: BTreeSet<&String> =
-        status.nodes.iter().filter(|node| node.standby && node.online).map(|node| &node.name).collect();
-    let mut problems = Vec::new();
-    for primitive in status.primitives().into_iter().filter(|primitive| !primitive.managed && !primitive.blocked) {
-        let name = base_name(&primitive.name);
-        for node in primitive.nodes.iter().map(|node| &node.name).filter(|node| primitive.disabled || in_standby.contains(node)) {
-            let why = if primitive.disabled { "it is told to stop" } else { "that node is in standby" };
-            let (state, remedy) = why_unmanaged(cib, name);
-            let text = format!("{name} still runs on {node}, although {why}");
-            problems.push(Problem {
-                kind: ProblemKind::BlockedResource,
-                subject: name.to_owned(),
-                text,
-                cause: format!("it is {state}"),
-                remedy,
-            });
+/// Says why a primitive that the cluster leaves alone should not stay as it is. None if it may.
+pub(super) fn left_in_place(cib: &Cib, LeftAlone { resource, node, obstacle, objection, .. }: &LeftAlone) -> Option<Problem> {
+    let (state, remedy) = state_and_remedy(cib, resource, *obstacle);
+    let runs = |why: &str| (format!("{resource} still runs on {node}, although {why}"), format!("it {state}"));
+    let (text, cause) = match (*objection)? {
+        Objection::Parameters => {
+            (format!("{resource} should restart on {node}, but can't"), format!("it has new parameters, and {state}"))
         }
-    }
-    problems
+        // Its failure is a problem already.
+        _ if *obstacle == Blocker::Blocked => return None,
+        Objection::TargetRole => runs("it is told to stop"),
+        Objection::Standby => runs("that node is in standby"),
+        Objection::Ban => runs("a constraint forbids that"),
+        Objection::Ticket => runs("it needs a ticket that this site has given up"),
+    };
+    Some(Problem { kind: ProblemKind::BlockedResource, subject: resource.clone(), text, cause, remedy })
 }
 
 /// The resources that bans keep off all nodes but the one where they run.

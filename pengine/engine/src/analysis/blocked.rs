@@ -1,12 +1,12 @@
 //! Finds the changes that a plan wants but can't make, and the resource that is in their way.
 
+use std::collections::VecDeque;
 use std::collections::hash_map::Entry;
-use std::collections::{BTreeSet, VecDeque};
 
 use rustc_hash::FxHashMap;
 
 use crate::analysis::held_primaries::held_moves;
-use crate::model::{ActionId, Resource, ResourceId, Role, Task};
+use crate::model::{ActionId, Cluster, LossPolicy, Resource, ResourceId, Role, Task, TicketUse};
 use crate::schedule::Schedule;
 
 /// A change of a primitive that waits for another one.
@@ -19,7 +19,7 @@ pub struct BlockedChange {
     pub change: &'static str,
     /// Where it is, or else where it should be.
     pub node: String,
-    /// The primitive that is in the way. That may be the same one.
+    /// The primitive that is in the way.
     pub by: String,
     /// Why that one is in the way.
     pub obstacle: Blocker,
@@ -34,6 +34,27 @@ pub enum Blocker {
     Blocked,
     /// It has to start first, and has no node.
     Stopped,
+    /// It has lost a ticket, and its `loss-policy` is `freeze`.
+    Frozen,
+}
+
+impl Blocker {
+    /// Why the cluster leaves an active primitive alone.
+    pub(super) fn of(cluster: &Cluster, id: ResourceId) -> Self {
+        let freezes = |usage: &TicketUse| {
+            usage.loss_policy == LossPolicy::Freeze && cluster.tickets.get(usage.ticket).is_some_and(|ticket| !ticket.granted)
+        };
+        match (cluster[id].blocked, cluster[id].failed) {
+            (true, true) => Self::Blocked,
+            (true, false) if ticket_uses(cluster, id).any(freezes) => Self::Frozen,
+            _ => Self::Unmanaged,
+        }
+    }
+}
+
+/// The tickets that a primitive needs, itself or as a part.
+pub(super) fn ticket_uses(cluster: &Cluster, id: ResourceId) -> impl Iterator<Item = &TicketUse> {
+    cluster.ancestry(id).flat_map(|at| &cluster[at].tickets).map(|&usage| &cluster[usage])
 }
 
 impl Schedule<'_> {
@@ -71,33 +92,10 @@ impl Schedule<'_> {
             change: "move",
             node: cluster[node].name.clone(),
             by: cluster[by].xml_id.clone(),
-            obstacle: if cluster[by].blocked && cluster[by].failed { Blocker::Blocked } else { Blocker::Unmanaged },
+            obstacle: Blocker::of(cluster, by),
         });
         let managed = cluster.resources.iter().filter(|(_, resource)| resource.is_primitive() && resource.managed);
-        managed.filter_map(change).chain(moves).chain(self.held_restarts()).collect()
-    }
-
-    /// The primitives that run with other parameters than they have, each with the digest of those that it has.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn waiting_parameters(&self) -> BTreeSet<(String, String)> {
-        let changed = self.run.history.changed_parameters.iter();
-        changed.map(|(&id, changed)| (self.run[id].xml_id.clone(), changed.digest.to_string())).collect()
-    }
-
-    /// The primitives that go on with old parameters, because the cluster leaves them alone.
-    fn held_restarts(&self) -> impl Iterator<Item = BlockedChange> {
-        let run = &self.run;
-        run.cluster.resources.iter().filter(|(_, resource)| !resource.managed).filter_map(move |(id, resource)| {
-            run.cib.element(run.history.changed_parameters.get(&id)?.entry).attr("op-digest")?;
-            Some(BlockedChange {
-                resource: resource.xml_id.clone(),
-                change: "restart",
-                node: run[*resource.active_on.first()?].name.clone(),
-                by: resource.xml_id.clone(),
-                obstacle: if resource.blocked && resource.failed { Blocker::Blocked } else { Blocker::Unmanaged },
-            })
-        })
+        managed.filter_map(change).chain(moves).collect()
     }
 
     /// For each action that can't run because of a primitive, the nearest such primitive.
@@ -109,8 +107,9 @@ impl Schedule<'_> {
                 action.resource.map(|owner| (owner, &self.run[owner])).filter(|(_, owner)| owner.is_primitive())?;
             let is_active = !resource.active_on.is_empty();
             let obstacle = match action.task {
-                Task::Stop | Task::Demote if is_active && resource.blocked && resource.failed => Blocker::Blocked,
-                Task::Stop | Task::Demote if is_active && !resource.managed => Blocker::Unmanaged,
+                Task::Stop | Task::Demote if is_active && (resource.blocked && resource.failed || !resource.managed) => {
+                    Blocker::of(&self.run.cluster, owner)
+                }
                 Task::Start if !is_active && !resource.managed => Blocker::Unmanaged,
                 Task::Start if !is_active && resource.assigned.is_none() => Blocker::Stopped,
                 _ => return None,

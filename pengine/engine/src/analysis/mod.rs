@@ -13,6 +13,7 @@ pub mod fencing;
 pub mod held_primaries;
 pub mod interruption;
 pub mod kept_primaries;
+pub mod left_alone;
 pub mod reason;
 pub mod record;
 pub mod resource_settings;

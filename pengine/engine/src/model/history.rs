@@ -20,7 +20,7 @@ pub struct HistoryNotes<'c> {
     /// Expired failed monitors. They are rescheduled as if their parameters had changed (HIST-36).
     pub forced_restart_digest: FxHashSet<ElementId>,
     /// The active resources whose parameters differ from those of an entry.
-    pub changed_parameters: FxHashMap<ResourceId, ChangedParameters>,
+    pub changed_parameters: FxHashMap<ResourceId, ElementId>,
     /// Parameter checks that must wait until containers have nodes (HIST-90).
     pub deferred_checks: Vec<DeferredCheck>,
     /// Bundle containers that have to stop, in the order they were found (HIST-56).
@@ -29,15 +29,6 @@ pub struct HistoryNotes<'c> {
     pub digests: DigestCache,
     /// Look-up tables for reading the histories.
     pub caches: HistoryCaches<'c>,
-}
-
-/// Parameters that a resource has, but doesn't run with.
-#[derive(Debug, Clone)]
-pub struct ChangedParameters {
-    /// The history entry with other parameters.
-    pub entry: ElementId,
-    /// The digest of the configured ones.
-    pub digest: SmolStr,
 }
 
 /// An entry in the list of failed operations.

@@ -3,8 +3,8 @@
 use crate::actions::{clear_fail_count, digest, ensure_action, order, set_reason, trigger_unfencing};
 use crate::cib::{ElementId, ElementRef, whole_minutes_text};
 use crate::model::{
-    ActionKey, ChangedParameters, DeferredCheck, DigestCache, KnownHistory, NodeId, OrderingKinds, Reason, ResourceId,
-    SchedulerState, ScoreLine, Side, Task,
+    ActionKey, DeferredCheck, DigestCache, KnownHistory, NodeId, OrderingKinds, Reason, ResourceId, SchedulerState, ScoreLine,
+    Side, Task,
 };
 use crate::plan::recurring::{cancel, clean_up, stop_before_cancel};
 use crate::read::history::digests::{DigestComparison, compare_digests, differs_only_privately, restart_digest};
@@ -218,8 +218,7 @@ fn check_entry(run: &mut SchedulerState<'_>, node: NodeId, id: ResourceId, entry
     }
     let is_outdated = verdict == DigestComparison::Restart || (verdict != DigestComparison::Match && key.interval == 0);
     if is_outdated && !run.history.forced_restart_digest.contains(&entry.element) {
-        let digest = run.history.digests.digests.get(&(id, node, key)).map(|known| known.all.digest.as_str().into());
-        run.history.changed_parameters.insert(id, ChangedParameters { entry: entry.element, digest: digest.unwrap_or_default() });
+        run.history.changed_parameters.insert(id, entry.element);
     }
     match verdict {
         DigestComparison::Match => return false,

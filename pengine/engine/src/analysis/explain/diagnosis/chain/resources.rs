@@ -199,10 +199,10 @@ impl ExplainContext<'_, '_> {
         let (run, resource) = (self.run, &self.run[leaf]);
         let name = || resource.xml_id.clone();
         // What stops anyway needs no restart.
-        if let Some(changed) = run.history.changed_parameters.get(&leaf).filter(|_| resource.assigned.is_some()) {
+        if let Some(&entry) = run.history.changed_parameters.get(&leaf).filter(|_| resource.assigned.is_some()) {
             let is_reloaded =
                 run.plan.with_task(leaf, Task::ReloadAgent).iter().any(|&id| self.verdict_of(id) == Verdict::Planned);
-            leads.fact(match run.cib.element(changed.entry).attr("op-digest") {
+            leads.fact(match run.cib.element(entry).attr("op-digest") {
                 None => Fact::ParametersUnknown { resource: name() },
                 Some(OUTDATED) => Fact::RestartRequested { resource: name() },
                 Some(_) => Fact::ParametersChanged { resource: name(), is_reloaded },
