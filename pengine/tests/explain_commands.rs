@@ -72,6 +72,7 @@ fn obstacles() -> Vec<String> {
         with(format!(r#"<clone id="web">{}{}</clone>"#, stopped(), primitive("a", &stopped()))),
         with(format!(r#"<clone id="web">{}{}</clone>"#, meta("promotable", "true"), primitive("a", ""))),
         with(format!(r#"<primitive id="web" class="stonith" type="fence_dummy">{}</primitive>"#, stopped())),
+        with(format!(r#"<bundle id="web"><podman image="site"/>{}</bundle>"#, meta("maintenance", "true"))),
         cluster(&[("defaults", &(meta("resource-stickiness", "1") + &stopped()))]),
         cluster(&[("node", &attribute("standby"))]),
         cluster(&[("node", &attribute("maintenance"))]),

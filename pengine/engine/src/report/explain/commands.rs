@@ -83,6 +83,7 @@ fn special_command(tool: Tool, measure: &Measure, spot: &Spot) -> Option<String>
     };
     match (tool, spot) {
         (Tool::Pcs, Spot::Device) if name == "target-role" => Some(line("pcs stonith enable {0}", &[owner])),
+        (Tool::Pcs, Spot::Bundle) => Some(line("pcs resource bundle update {0} meta {1}={2}", &[owner, name, value])),
         (Tool::Pcs, Spot::Inherited) => Some(line("pcs resource meta {0} {1}={2}", &[owner, name, value])),
         // crm reaches all sets, except with 'resource meta'.
         (_, Spot::Pairs(ids)) if tool == Tool::Pcs || tool == Tool::Crm && matches!(measure, Measure::SetMeta { .. }) => {

@@ -16,6 +16,8 @@ pub(crate) enum Spot {
     Device,
     /// In a template, a parent or the defaults, too. So it isn't enough to remove the resource's own value.
     Inherited,
+    /// In a bundle, which has its own command to set a value.
+    Bundle,
     /// In one of several sets. These are the ids of its pairs.
     Pairs(Vec<String>),
     /// In a node attribute that lasts until the next boot.
@@ -54,7 +56,8 @@ fn of_meta(cib: &Cib, resource: &str, name: &str, value: &str) -> Option<Spot> {
     let inherited = sources.chain(cib.section("rsc_defaults")).find_map(|at| pairs_named(at, "meta_attributes", name).next());
     let is_inherited = inherited.and_then(|pair| pair.attr("value")).is_some_and(|found| !found.eq_ignore_ascii_case(value));
     let is_device = element.attr("class") == Some("stonith");
-    among_sets(element, name).or(is_inherited.then_some(Spot::Inherited)).or(is_device.then_some(Spot::Device))
+    let bundle = (element.name() == "bundle").then_some(Spot::Bundle);
+    among_sets(element, name).or(bundle).or(is_inherited.then_some(Spot::Inherited)).or(is_device.then_some(Spot::Device))
 }
 
 fn among_sets(owner: ElementRef<'_>, name: &str) -> Option<Spot> {
