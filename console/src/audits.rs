@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::thread::available_parallelism;
 
-use pengine::audit::{Audit, Caveat, Scenario, ScenarioReport, Verdict};
+use pengine::audit::{Audit, Scenario, ScenarioReport, Verdict};
 use pengine::cib::ElementRef;
 use pengine::{Cib, Settings};
 
@@ -36,7 +36,6 @@ pub(crate) struct Results {
     pub(crate) verdict: Verdict,
     /// The services that don't run even without a failure: blocked, failed or stopped ones.
     pub(crate) idle: Vec<String>,
-    pub(crate) caveats: Vec<Caveat>,
 }
 
 impl Audits {
@@ -81,7 +80,7 @@ impl Job {
         let is_idle = |id: &&str| !report.services.iter().any(|service| service == id);
         let idle = primitives.filter_map(ElementRef::id).filter(is_idle).map(str::to_owned).collect();
         let verdict = audit.verdict(report);
-        self.results.get_or_init(|| Results { verdict, idle, caveats: audit.caveats().to_vec() });
+        self.results.get_or_init(|| Results { verdict, idle });
     }
 
     /// Tries the scenarios on half of the processor cores, because the others may have services to run.

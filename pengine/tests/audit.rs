@@ -75,7 +75,7 @@ fn a_hana_cluster_has_a_primary_and_needs_its_secondary() {
 #[test]
 fn a_replica_that_its_agent_does_not_offer_is_no_takeover() {
     let told = Told::about_case("audit", "replica-behind.xml");
-    told.has(1, &["* oak fails: db has no primary\n", "elm: the agent gives it a promotion score of -INFINITY"]);
+    told.has(1, &["* oak fails: db has no primary\n", "The promotion score of db is -INFINITY on elm"]);
     assert!(!told.text.contains("Agents set"), "{}", told.text);
 
     let report: Value = serde_json::from_str(&Told::about_case("audit --output-as=json", "replica-behind.xml").text).unwrap();
@@ -118,6 +118,41 @@ fn nothing_is_taken_over_from_a_node_that_nobody_can_fence() {
     Told::about_case("audit --assume-fencing", "device-stopped.crm").has(0, &["Each node can be fenced."]);
     let found = Told::about_case("check", "devices-on-their-targets.crm");
     assert!(found.text.contains("no device can fence elm, oak"), "{found:?}");
+}
+
+#[test]
+fn a_node_that_nobody_can_fence_is_in_each_report() {
+    let configuration = format!("node a\nnode b\nnode c\nprimitive f stonith:fence_x pcmk_host_list=a,b\n{WEB}");
+    Told::about_text("audit", &configuration).has(0, &["Warnings:\n  * no device can fence c\n"]);
+    Told::about_text("audit --output-as=prometheus", &configuration).has(0, &[r#"{target="b"} 1"#, r#"{target="c"} 0"#]);
+    let report: Value = serde_json::from_str(&Told::about_text("audit --output-as=json", &configuration).text).unwrap();
+    assert_eq!((&report["warnings"], &report["without_fencing"]), (&json!(["no device can fence c"]), &json!(false)));
+}
+
+#[test]
+fn the_verdict_says_that_fencing_is_off() {
+    let configuration = format!("{WEB}\nproperty stonith-enabled=false");
+    Told::about_three("audit", &configuration)
+        .has(0, &["PASSED without fencing", "only if a lost node is really off", "run twice"]);
+    Told::about_three("audit --output-as=json", &configuration).has(0, &[r#""without_fencing": true"#, "run twice"]);
+    Told::about_three("audit --output-as=prometheus", &configuration).has(0, &[r#"node_fenceable{target="a"} 0"#]);
+    let alone = Told::about_text("audit", &format!("node a\n{configuration}"));
+    assert!(!alone.text.contains("really off"), "{}", alone.text);
+}
+
+#[test]
+fn a_stuck_plan_names_what_is_in_its_way() {
+    let told = Told::about_case("audit", "unmanaged-member.xml");
+    let stuck = "    * The plan is stuck behind nfs, which is unmanaged.\n";
+    told.has(1, &["The monitor of fs failed on a (exit status 1: error occurred)", &format!("  * quorum is lost\n{stuck}")]);
+    let causes = told.text.split("\n  * ").find(|point| point.starts_with("fs fails")).unwrap();
+    assert!(
+        causes.contains(stuck.trim_end()) && !told.text.contains("ignore") && !told.text.contains("at rest"),
+        "{}",
+        told.text
+    );
+    let report: Value = serde_json::from_str(&Told::about_case("audit --output-as=json", "unmanaged-member.xml").text).unwrap();
+    assert_valid("audit", &report, "unmanaged-member");
 }
 
 #[test]
@@ -217,6 +252,8 @@ fn metrics_say_which_service_survives_the_loss_of_which_node() {
         r#"survives_node_loss{service="vip",lost_node="elm"} 1"#,
         r#"survives_node_loss{service="db",lost_node="oak"} 0"#,
         r#"survives_node_loss{service="vip",lost_node="oak"} 1"#,
+        r#"node_fenceable{target="elm"} 1"#,
+        r#"node_fenceable{target="oak"} 1"#,
     ];
     assert!(values == expected && time.starts_with("timestamp_seconds "), "{text}");
 
@@ -264,7 +301,9 @@ fn a_script_of_heartbeat_is_audited_like_an_init_script() {
 #[test]
 fn services_without_a_monitor_are_named() {
     let configuration = "primitive f stonith:fence_x\nprimitive db Dummy op monitor interval=10s\nprimitive web Dummy";
-    let [_, messages] = run_with("audit", configuration);
+    let [text, _] = run_with("audit", configuration);
+    assert!(text.contains("Warnings:\n  * no monitor checks web\n"), "{text}");
+    let [_, messages] = run_with("audit --output-as=json", configuration);
     assert!(messages.ends_with("no monitor checks web\n"), "{messages}");
 }
 

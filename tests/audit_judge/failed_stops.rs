@@ -11,7 +11,7 @@ use super::world::World;
 use super::{BEGIN, audit_of};
 
 /// A cluster of the nodes a and b.
-fn at_rest(configuration: &str) -> World {
+pub fn at_rest(configuration: &str) -> World {
     let text = format!("node a\nnode b\n{configuration}\n");
     let config = Config::from_crm(&text).unwrap();
     let plot = Plot { text, nodes: vec!["a", "b"], absent: None, behind: None };

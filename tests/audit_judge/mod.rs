@@ -1,10 +1,9 @@
 //! Each row of an audit says what the cluster really does. The judge is the real controller with simulated machines, for random clusters.
-//!
-//! After the failure of a service, the controller may plan again in the middle of a transition, and so end elsewhere than the audit.
-//! A few such rows may differ, but none that decides the verdict, and none that promises more than the cluster keeps.
 
 mod configuration;
 mod failed_stops;
+mod restarts;
+mod timing;
 mod world;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -69,13 +68,6 @@ fn seen_on_machines(before: &World, scenario: &Scenario, after: &World) -> Row {
     before.services().into_iter().filter(|name| is_service(name)).map(|service| (service.to_owned(), facts(service))).collect()
 }
 
-/// A row that is not what the cluster has done.
-struct Difference {
-    text: String,
-    /// It is about nodes, it changes whether a service survives a single failure, or it hides a loss.
-    is_grave: bool,
-}
-
 /// A row without the nodes where the services end.
 fn without_places(row: &Row) -> Row {
     let is_about_place = |fact: &&String| fact.starts_with("moves") || fact.starts_with("restarts");
@@ -88,38 +80,34 @@ fn audit_of(world: &World) -> Audit {
 }
 
 /// Compares all rows for a cluster. Returns what the audit has told.
-fn judge(seed: u64, differences: &mut Vec<Difference>) -> Vec<Row> {
+fn judge(seed: u64, differences: &mut Vec<String>) -> Vec<Row> {
     let plot = Plot::of(seed);
     // Some random constraints contradict each other.
     let Ok(config) = Config::from_crm(&plot.text) else { return Vec::new() };
     let world = World::at_rest(&plot, &config, Time::from_secs(BEGIN.into()));
     let audit = audit_of(&world);
     let compare = |scenario: &Scenario| {
-        let after = world.after(scenario);
+        let soon = world.after(scenario);
+        let after = soon.clone().after_rechecks();
         let (mut told, mut seen) = (told_by_audit(&audit.carry_out(scenario)), seen_on_machines(&world, scenario, &after));
+        // A service may move only at the next check of the cluster. None may have to wait for that.
+        let fates = without_places(&seen_on_machines(&world, scenario, &soon));
+        if fates != without_places(&seen) {
+            differences
+                .push(format!("seed {seed}, {scenario:?}\n  at first: {fates:?}\n  later: {seen:?}\n{plot:?}\n{:?}", after.log));
+        }
         if plot.nodes.len() == LARGE && matches!(scenario, Scenario::StartFailure { .. } | Scenario::StopFailure { .. }) {
             (told, seen) = (without_places(&told), without_places(&seen));
-        }
-        // A plan may stop a service and start it only after a fencing. If no device is there, this controller gives up before the stop.
-        // One whose device takes time to fail doesn't, so the audit counts the service as lost.
-        if after.waits_for_fencing() {
-            let is_spared =
-                |name: &String, facts: &BTreeSet<String>| facts.contains("lost") && after.has_left_alone(&world, name);
-            let spared: Vec<String> =
-                told.iter().filter(|(name, facts)| is_spared(name, facts)).map(|(name, _)| name.clone()).collect();
-            seen.extend(spared.into_iter().map(|name| (name, ["lost".to_owned()].into())));
         }
         if told != seen {
             let differing = |one: &Row, other: &Row| {
                 one.clone().into_iter().filter(|(name, facts)| other.get(name) != Some(facts)).collect::<Row>()
             };
             let (only_told, only_seen) = (differing(&told, &seen), differing(&seen, &told));
-            let text =
-                format!("seed {seed}, {scenario:?}\n  audit: {only_told:?}\n  truth: {only_seen:?}\n{plot:?}\n{:?}", after.log);
-            let (told_fates, seen_fates) = (without_places(&told), without_places(&seen));
-            let changes_verdict = matches!(scenario, Scenario::ResourceFailure { .. }) && told_fates != seen_fates;
-            let hides_loss = told_fates.iter().any(|(name, fate)| !fate.contains("lost") && seen_fates.get(name) != Some(fate));
-            differences.push(Difference { text, is_grave: scenario.concerns_nodes() || changes_verdict || hides_loss });
+            differences.push(format!(
+                "seed {seed}, {scenario:?}\n  audit: {only_told:?}\n  truth: {only_seen:?}\n{plot:?}\n{:?}",
+                after.log
+            ));
         }
         told
     };
@@ -133,10 +121,8 @@ fn each_row_is_what_the_cluster_does() {
     let mut differences = Vec::new();
     let rows: Vec<Row> =
         chosen.map_or(0..clusters, |seed| seed..seed + 1).flat_map(|seed| judge(seed, &mut differences)).collect();
-    let grave = differences.iter().filter(|difference| difference.is_grave).count();
-    let texts: Vec<&str> = differences.iter().map(|difference| difference.text.as_str()).collect();
-    let summary = format!("{} of {} rows differ, {grave} of them gravely:\n{}", texts.len(), rows.len(), texts.join("\n"));
-    assert!(grave == 0 && texts.len() * 100 < rows.len(), "{summary}");
+    let summary = format!("{} of {} rows differ\n{}", differences.len(), rows.len(), differences.join("\n"));
+    assert!(differences.is_empty(), "{summary}");
     for kind in ["survives", "lost", "no primary", "on ", "moves", "restarts"] {
         let is_covered = rows.iter().flat_map(Row::values).flatten().any(|fact| fact.starts_with(kind));
         assert!(is_covered || chosen.is_some(), "no row has '{kind}'");

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use pengine::NodeState;
 use pengine::audit::Scenario;
 use pengine::config::Config;
-use pengine::transition::{Action, Work};
-use pengine::{NodeState, Settings, schedule};
+use pengine::transition::Work;
 use pengine_controller::{Change, Controller, Event, Job, Outcome, Time};
 
 use super::configuration::Plot;
@@ -16,6 +16,8 @@ type Place = (String, String);
 
 /// Enough for several monitors, and for retries.
 const A_WHILE: Duration = Duration::from_secs(60);
+/// The default of `cluster-recheck-interval`.
+const RECHECK: Duration = Duration::from_secs(15 * 60);
 
 #[derive(Clone)]
 pub struct World {
@@ -34,6 +36,8 @@ pub struct World {
     dampened: BTreeMap<String, bool>,
     cannot_stop: Option<Place>,
     cannot_start: Option<String>,
+    /// A service that ends its work only when all others have ended theirs.
+    pub slow: Option<&'static str>,
 }
 
 impl World {
@@ -51,6 +55,7 @@ impl World {
             dampened: BTreeMap::new(),
             cannot_stop: None,
             cannot_start: None,
+            slow: None,
         };
         world.tell_members();
         world.run();
@@ -85,6 +90,27 @@ impl World {
         world
     }
 
+    /// The cluster after its regular checks have found nothing more to do. Some plans lead to another one, which nothing asks for.
+    pub fn after_rechecks(mut self) -> Self {
+        for _ in 0..10 {
+            let done = self.log.len();
+            self.now += RECHECK;
+            self.tell(Event::Tick);
+            self.run_for(Duration::ZERO);
+            if self.log.len() == done {
+                break;
+            }
+            self.run();
+        }
+        self
+    }
+
+    /// Gives a node a promotion score that no stop removes.
+    pub fn set_score(&mut self, service: &str, node: &str) {
+        self.tell(Event::promotion_score(service, node, Some(1000)));
+        self.run();
+    }
+
     /// The nodes where a service does its work.
     pub fn nodes_of(&self, service: &str) -> BTreeSet<&str> {
         self.places(service, &[Outcome::Running, Outcome::Promoted])
@@ -92,21 +118,6 @@ impl World {
 
     pub fn primaries(&self, service: &str) -> BTreeSet<&str> {
         self.places(service, &[Outcome::Promoted])
-    }
-
-    /// Whether the controller's plan still has a fencing, because it can't be carried out.
-    pub fn waits_for_fencing(&self) -> bool {
-        let cib = self.cluster.cib();
-        let plan = schedule(cib, &Settings::default()).transition();
-        plan.synapses.iter().any(|synapse| matches!(synapse.action.to_action(), Action::Work(Work::Fence { .. })))
-    }
-
-    /// Whether a service still runs where it ran, although the plan would stop it there.
-    pub fn has_left_alone(&self, before: &Self, service: &str) -> bool {
-        let plan = schedule(self.cluster.cib(), &Settings::default()).transition();
-        let mut actions = plan.synapses.iter().map(|synapse| synapse.action.to_action());
-        let is_stop = |action: Action| matches!(action, Action::Work(Work::Stop { resource, .. }) if resource.split(':').next() == Some(service));
-        self.nodes_of(service).is_subset(&before.nodes_of(service)) && actions.any(is_stop)
     }
 
     pub fn services(&self) -> BTreeSet<&str> {
@@ -145,9 +156,20 @@ impl World {
     }
 
     fn run(&mut self) {
-        let end = self.now + A_WHILE;
+        self.run_for(A_WHILE);
+    }
+
+    fn run_for(&mut self, time: Duration) {
+        let end = self.now + time;
+        let (slow_service, mut late) = (self.slow, Vec::<Job>::new());
         for _ in 0..100_000 {
-            let jobs: Vec<Job> = std::iter::from_fn(|| self.cluster.poll_job()).collect();
+            let is_slow = |job: &Job| slow_service.is_some() && job.work().resource() == slow_service;
+            let (slow, mut jobs): (Vec<Job>, Vec<Job>) = std::iter::from_fn(|| self.cluster.poll_job()).partition(is_slow);
+            late.extend(slow);
+            if jobs.is_empty() {
+                jobs = std::mem::take(&mut late);
+                jobs.retain(|job| self.cluster.open_jobs().any(|open| open.id() == job.id()));
+            }
             if !jobs.is_empty() {
                 self.finish_together(&jobs);
             } else if !self.dampened.is_empty() {
@@ -166,8 +188,10 @@ impl World {
     fn finish_together(&mut self, jobs: &[Job]) {
         let mut results: Vec<(&Job, Outcome)> = jobs.iter().map(|job| (job, self.carry_out(job.work()))).collect();
         results.sort_by_key(|(_, outcome)| !matches!(outcome, Outcome::Failed(_)));
-        // It takes longer to fail than to dampen.
-        if matches!(results.first(), Some((_, Outcome::Failed(_)))) {
+        // It takes longer to fail than to dampen. So it does to start or stop a database.
+        let sets_score =
+            |job: &Job| matches!(job.work(), Work::Start { resource, .. } | Work::Stop { resource, .. } if resource == "db");
+        if matches!(results.first(), Some((_, Outcome::Failed(_)))) || jobs.iter().any(sets_score) {
             self.end_dampening();
         }
         let (fencings, others): (Vec<_>, Vec<_>) =
@@ -210,8 +234,8 @@ impl World {
     }
 
     fn set_attributes(&mut self, (service, node): &Place, runs: bool) {
-        if service == "db" && runs {
-            self.tell(Event::promotion_score("db", node, (self.behind != Some(node)).then_some(1000)));
+        if service == "db" {
+            self.tell(Event::promotion_score("db", node, (runs && self.behind != Some(node)).then_some(1000)));
         } else if service == "net" {
             self.dampened.insert(node.clone(), runs);
         }

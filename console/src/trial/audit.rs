@@ -54,7 +54,7 @@ fn start_button(session: &Session, text: &str) -> Markup {
 }
 
 /// The results: services are rows, failures of nodes are columns. The single points of failure come first, with their causes.
-fn results(Results { verdict, idle, caveats }: &Results) -> Markup {
+fn results(Results { verdict, idle }: &Results) -> Markup {
     let report = &verdict.report;
     let without_quorum = report.scenarios.iter().find(|at| at.scenario == Scenario::QuorumLoss);
     let columns: Vec<Column<'_>> = report.scenarios.iter().filter_map(Column::of).collect();
@@ -70,7 +70,7 @@ fn results(Results { verdict, idle, caveats }: &Results) -> Markup {
             0 if !verdict.unpromoted.is_empty() => p.verdict.bad { "These services have no primary even without a failure: " (verdict.unpromoted.join(", ")) },
             0 => p.verdict.good {
                 (if idle.is_empty() { "Every service" } else { "Every service that runs" })
-                " survives each single failure. " (report.scenarios.len()) " failures were tried."
+                " survives each single failure" @if verdict.without_fencing { ", but only if a lost node is really off" } ". " (report.scenarios.len()) " failures were tried."
             },
             1 => p.verdict.bad { "One of " (report.scenarios.len()) " failures does lasting harm." },
             harmful => p.verdict.bad { (harmful) " of " (report.scenarios.len()) " failures do lasting harm." },
@@ -86,7 +86,8 @@ fn results(Results { verdict, idle, caveats }: &Results) -> Markup {
             }
         }
         @for cause in &verdict.idle_causes { p { (cause) } }
-        @for caveat in caveats { p.verdict.notable { "Warning: " (caveat) "." } }
+        @for plan in &verdict.stuck_plans { p.verdict.notable { "If " (scenario_text(&plan.scenario)) ":" @for cause in &plan.causes { " " (cause) } } }
+        @for warning in &verdict.warnings { p.verdict.notable { "Warning: " (warning) "." } }
         p { "What happens to each service if one of these nodes fails: " @if !is_dense { "● it stays, " } "→ it moves, ✖ it is lost." @if is_dense { " An empty place means that it stays." } }
         div.scroll {
             table.board.(if is_dense { "dense" } else { "wide" }) {

@@ -111,7 +111,7 @@ impl PracticeCluster {
     fn end(&mut self, now: Now, job: &Job) {
         let outcome = agents::act(&mut self.agents, job);
         let is_done = outcome == Outcome::Done;
-        if let Some(update) = self.agents.update_attribute(job) {
+        for update in self.agents.update_attributes(job) {
             self.tell(now, update);
         }
         // The job is closed if its node was fenced meanwhile.

@@ -174,6 +174,9 @@ pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandErr
         _ if args.all => verdict.to_full_text(),
         _ => verdict.to_text(),
     })?;
-    audit.caveats().iter().for_each(|caveat| print_message(&format!("warning: {caveat}")));
+    // A person who doesn't get the text should see them, too.
+    if args.output_as == Format::Json || args.output.is_some() {
+        verdict.warnings.iter().for_each(|warning| print_message(&format!("warning: {warning}")));
+    }
     Ok(if verdict.sound { 0 } else { status::INCOMPLETE })
 }

@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use pengine::agent::AgentAttribute;
 use pengine::transition::Work;
 
 use crate::controller::{Event, Job, Outcome};
+use crate::core::base_name;
 
 /// How long a job takes. A person can watch that.
 const TAKES: Duration = Duration::from_millis(400);
 /// How long a probe or a monitor takes.
 const LOOK: Duration = Duration::from_millis(5);
-/// All instances offer the same score, so the configuration decides which one is promoted.
-const PROMOTION_SCORE: u32 = 10;
 
 /// An instance and its node.
 pub(crate) type Place = (String, String);
@@ -34,11 +34,6 @@ pub fn duration(job: &Job) -> Duration {
 
 pub(crate) fn place_of(job: &Job) -> Place {
     (job.work().resource().unwrap_or_default().to_owned(), job.work().node().to_owned())
-}
-
-/// The name of the attribute with the promotion score of a primitive.
-pub(crate) fn score_attribute(primitive: &str) -> String {
-    format!("master-{primitive}")
 }
 
 impl Agents {
@@ -63,19 +58,24 @@ impl Agents {
         self.active.contains_key(&place_of(job))
     }
 
-    /// The change of an attribute that the agent of a job makes before it ends.
-    pub fn update_attribute(&mut self, job: &Job) -> Option<Event> {
-        let (name, value) = attribute_of(job)?;
-        let node = job.work().node().to_owned();
-        let key = (name.clone(), node.clone());
-        let value = match (job.work(), self.active.get(&place_of(job))) {
-            (_, Some(Outcome::Running | Outcome::Promoted)) => {
-                self.attributes.insert(key, value.clone()).is_none_or(|old| old != value).then_some(Some(value))
-            }
-            (Work::Stop { .. }, None) => self.attributes.remove(&key).map(|_| None),
-            _ => None,
-        }?;
-        Some(Event::Attribute { node, name, value })
+    /// The changes of attributes that the agent of a job makes before it ends.
+    pub fn update_attributes(&mut self, job: &Job) -> Vec<Event> {
+        let (node, found) = (job.work().node(), self.active.get(&place_of(job)));
+        let change = |AgentAttribute { name, started, promoted, stopped, .. }| {
+            let value = match (job.work(), found) {
+                (_, Some(Outcome::Running)) => Some(started),
+                (_, Some(Outcome::Promoted)) => Some(promoted.map_or(started, str::to_owned)),
+                (Work::Stop { .. } | Work::MigrateTo { .. }, None) => stopped.value()?.map(str::to_owned),
+                _ => return None,
+            };
+            let key = (name.clone(), node.to_owned());
+            let old = match &value {
+                Some(value) => self.attributes.insert(key, value.clone()),
+                None => self.attributes.remove(&key),
+            };
+            (old != value).then(|| Event::Attribute { node: node.to_owned(), name, value })
+        };
+        attributes_of(job).into_iter().filter_map(change).collect()
     }
 
     /// Ends all that runs on a node.
@@ -96,22 +96,15 @@ impl Agents {
     pub(crate) fn instances<'a>(&'a self, primitive: &'a str) -> impl Iterator<Item = (&'a Place, &'a Outcome)> {
         let from_name = self.active.range((primitive.to_owned(), String::new())..);
         let with_prefix = from_name.take_while(move |((instance, _), _)| instance.starts_with(primitive));
-        with_prefix.filter(move |((instance, _), _)| crate::core::base_name(instance) == primitive)
+        with_prefix.filter(move |((instance, _), _)| base_name(instance) == primitive)
     }
 }
 
-/// The attribute that an agent keeps while its instance is healthy, and its value.
-fn attribute_of(job: &Job) -> Option<(String, String)> {
-    let resource = job.work().resource()?;
-    let name = |usual: String| job.parameter("name").map_or(usual, str::to_owned);
-    let multiplier = || job.parameter("multiplier").and_then(|text| text.parse().ok()).unwrap_or(1_usize);
-    match job.kind() {
-        _ if job.meta("promoted_max").is_some() => Some((score_attribute(resource), PROMOTION_SCORE.to_string())),
-        "ping" | "pingd" => {
-            let hosts = job.parameter("host_list").unwrap_or_default().split_whitespace().count();
-            Some((name("pingd".to_owned()), hosts.saturating_mul(multiplier()).to_string()))
-        }
-        "ethmonitor" => Some((name(format!("ethmonitor-{}", job.parameter("interface")?)), multiplier().to_string())),
-        _ => None,
-    }
+/// The attributes that the agent of a job keeps.
+fn attributes_of(job: &Job) -> Vec<AgentAttribute> {
+    let Some(instance) = job.work().resource() else { return Vec::new() };
+    let is_promotable = job.meta("promoted_max").is_some();
+    let mut attributes = AgentAttribute::of_agent(job.kind(), base_name(instance), is_promotable, &job.parameters().collect());
+    attributes.extend(is_promotable.then(|| AgentAttribute::promotion_score(instance)));
+    attributes
 }

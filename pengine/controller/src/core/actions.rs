@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::cib::{ElementRef, parse_bool};
+use pengine::transition::precautions::restarted_primaries;
 use pengine::transition::{ElementKind, GraphAction, Transition};
 use pengine_control::Happening;
 
@@ -43,6 +44,9 @@ impl Core {
         self.look_at_leaving_nodes_after(runner);
         if complete && self.has_recovered_from_promotion(runner.transition()) {
             self.timer.request(self.now, 0, "an instance has recovered from a failed promotion");
+        }
+        if complete && !restarted_primaries(runner.transition()).is_empty() {
+            self.timer.request(self.now, 0, "a primary has restarted without a promotion");
         }
         // Only the next plan can start what this one has stopped. Without a stop it would be the same plan.
         if runner.is_stuck() && runner.ended_actions().any(takes_down) {

@@ -6,10 +6,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::transition::precautions::with_dependents;
 use pengine::transition::{ElementKind, GraphAction, Synapse, Transition};
 use serde::{Deserialize, Serialize};
-
-use super::independence::with_dependents;
 
 /// An action that is needed again only after this time had a lasting effect, in milliseconds.
 const LASTING_MS: u64 = 10_000;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::cib::unheeded_options;
+use pengine::transition::precautions::premature_monitors;
 use pengine::transition::{GraphAction, Transition};
 use pengine::{Cib, KeptPrimaries, NodeMembership, NodeState, Settings, Severity};
 use pengine_control::Happening;
@@ -56,8 +57,12 @@ impl Core {
         let (next_check, has_removed) = (schedule.next_check(), schedule.has_removed_resources());
         let diagnostics = schedule.diagnostics().iter().filter(|at| at.severity >= Severity::Warning);
         warnings.extend(diagnostics.map(ToString::to_string));
-        let is_left_out =
-            |action: &GraphAction| unsupported::is_for_placeholder(action) || unfences_absent_node(action, &self.membership);
+        let premature = premature_monitors(&planned);
+        let is_left_out = |action: &GraphAction| {
+            unsupported::is_for_placeholder(action)
+                || unfences_absent_node(action, &self.membership)
+                || premature.contains(&action.id)
+        };
         let whole = without_actions(planned, is_left_out);
         self.fencing.set_reasons(&whole, || schedule.summary());
         drop(schedule);

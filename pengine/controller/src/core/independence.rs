@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
+use pengine::transition::precautions::with_dependents;
 use pengine::transition::{ElementKind, GraphAction, Transition};
 
 use super::document::base_name;
@@ -56,25 +57,6 @@ pub fn without_actions(mut transition: Transition, is_left_out: impl Fn(&GraphAc
         transition.synapses.clear();
     }
     transition
-}
-
-/// The numbers of the actions that match, and of all that wait for them.
-pub fn with_dependents(transition: &Transition, holds: impl Fn(&GraphAction) -> bool) -> BTreeSet<u32> {
-    let mut dependents: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
-    for synapse in &transition.synapses {
-        for &input in &synapse.inputs {
-            dependents.entry(input).or_default().push(synapse.action.id);
-        }
-    }
-    let actions = transition.synapses.iter().map(|synapse| &synapse.action);
-    let mut waiting: VecDeque<u32> = actions.filter(|action| holds(action)).map(|action| action.id).collect();
-    let mut found = BTreeSet::new();
-    while let Some(action) = waiting.pop_front() {
-        if found.insert(action) {
-            waiting.extend(dependents.remove(&action).unwrap_or_default());
-        }
-    }
-    found
 }
 
 /// Which resources the configuration connects.

@@ -5,10 +5,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::transition::precautions::{inputs, with_inputs};
 use pengine::transition::{ElementKind, GraphAction, Transition};
 use pengine_control::Happening;
 
-use super::precedence::{inputs, with_inputs};
 use super::shared::{ActionKey, NotificationChange, OwedStep, SharedChange, TransitionKey};
 use super::{Core, Operation, Purpose, Work};
 

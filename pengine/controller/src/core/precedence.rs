@@ -3,12 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Cib;
+use pengine::transition::precautions::{Precedence, fencing_before_stops, inputs, primitive, with_dependents, with_inputs};
 use pengine::transition::{ElementKind, GraphAction, Transition};
 
-use super::independence::{connected_to, with_dependents};
-
-/// The number of an action, and the index of the synapse that waits for it.
-pub(super) type Precedence = (u32, usize);
+use super::independence::connected_to;
 
 /// All additional orderings.
 pub fn precedence(transition: &Transition) -> Vec<Precedence> {
@@ -117,52 +115,6 @@ fn probes_before_stops(transition: &Transition, stops_first: &[Precedence]) -> V
     waiting
 }
 
-/// Stops wait for fencing if the resource can start again only after it, because fencing may fail for a long time. A node that
-/// leaves doesn't wait.
-fn fencing_before_stops(transition: &Transition) -> Vec<Precedence> {
-    let actions = || transition.synapses.iter().map(|synapse| &synapse.action);
-    let is_fencing = |action: &GraphAction| {
-        action.attribute("operation") == Some("stonith") && action.detail("CRM_meta_stonith_action") != Some("on")
-    };
-    let fencing: Vec<u32> = actions().filter(|action| is_fencing(action)).map(|action| action.id).collect();
-    if fencing.is_empty() {
-        return Vec::new();
-    }
-    let after = with_dependents(transition, is_fencing);
-    let before = with_inputs(&inputs(transition), &fencing);
-    let later = actions().filter(|action| after.contains(&action.id));
-    let later = later.filter(|action| matches!(action.attribute("operation"), Some("start" | "promote")));
-    let come_back: BTreeSet<&str> = later.map(primitive).collect();
-    let leaving = actions().filter(|action| action.attribute("operation") == Some("do_shutdown"));
-    let leaving: BTreeSet<Option<&str>> = leaving.map(|action| action.attribute("on_node")).collect();
-    let has_to_wait = |action: &GraphAction| {
-        matches!(action.attribute("operation"), Some("stop" | "demote"))
-            && come_back.contains(primitive(action))
-            && !leaving.contains(&action.attribute("on_node"))
-            && !after.contains(&action.id)
-            && !before.contains(&action.id)
-    };
-    let waiting = actions().enumerate().filter(|(_, action)| has_to_wait(action));
-    waiting.flat_map(|(at, _)| fencing.iter().map(move |&fencing| (fencing, at))).collect()
-}
-
-/// The inputs of each action, by its number.
-pub(super) fn inputs(transition: &Transition) -> BTreeMap<u32, &[u32]> {
-    transition.synapses.iter().map(|synapse| (synapse.action.id, synapse.inputs.as_slice())).collect()
-}
-
-/// The numbers of some actions and of all that they wait for.
-pub(super) fn with_inputs(inputs: &BTreeMap<u32, &[u32]>, actions: &[u32]) -> BTreeSet<u32> {
-    let mut waiting = actions.to_vec();
-    let mut found = BTreeSet::new();
-    while let Some(action) = waiting.pop() {
-        if found.insert(action) {
-            waiting.extend(inputs.get(&action).copied().unwrap_or_default());
-        }
-    }
-    found
-}
-
 pub(super) fn is_probe(action: &GraphAction) -> bool {
     action.attribute("operation") == Some("monitor") && action.interval_ms() == 0
 }
@@ -170,10 +122,4 @@ pub(super) fn is_probe(action: &GraphAction) -> bool {
 /// The node, and the agent's class, provider and type.
 fn agent_on_node(action: &GraphAction) -> [Option<&str>; 4] {
     [action.attribute("on_node"), action.resource("class"), action.resource("provider"), action.resource("type")]
-}
-
-/// The name of an action's primitive, without the number of the instance.
-fn primitive(action: &GraphAction) -> &str {
-    let name = action.resource("id").unwrap_or_default();
-    name.split_once(':').map_or(name, |(name, _)| name)
 }

@@ -8,13 +8,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::{ElementId, ElementRef};
 use pengine::petgraph::algo::toposort;
+use pengine::transition::precautions::Precedence;
 use pengine::transition::{Action, GraphAction, Transition, Work};
 use pengine::{Cib, Settings, schedule};
 
 use super::change::{Editor, set_option};
 use super::document::base_name;
 use super::independence::{BusyResource, without_actions};
-use super::precedence::Precedence;
 use super::removal::configured_primitives;
 use super::{Core, Document, SharedChange};
 

@@ -3,11 +3,12 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::transition::precautions::Precedence;
 use pengine::transition::{ElementKind, GraphAction, Transition};
 use serde::{Deserialize, Serialize};
 
 use super::load::{Demand, Limits, Load};
-use super::precedence::{Precedence, is_probe, precedence};
+use super::precedence::{is_probe, precedence};
 
 /// The priority of actions that belong to finished ones, such as notifications.
 const INFINITE_PRIORITY: i32 = 1_000_000;

@@ -1,10 +1,10 @@
 //! The transition that is running, and earlier ones whose agents have not ended.
 
+use pengine::transition::precautions::Precedence;
 use pengine::transition::{GraphAction, Transition};
 use serde::{Deserialize, Serialize};
 
 use super::load::{Limits, Load};
-use super::precedence::Precedence;
 use super::runner::TransitionRunner;
 
 /// All transitions that are running.

@@ -196,10 +196,11 @@ impl Cluster {
                 if let End::Exit(status) = end { Err(status) } else { Ok(Outcome::TimedOut) }
             }
         };
-        if let Some(Event::Attribute { node, name, value }) = self.agents.update_attribute(job)
-            && !self.attributes.contains_key(&(node.clone(), name.clone()))
-        {
-            self.tell(Event::Attribute { node, name, value });
+        for update in self.agents.update_attributes(job) {
+            if !matches!(&update, Event::Attribute { node, name, .. } if self.attributes.contains_key(&(node.clone(), name.clone())))
+            {
+                self.tell(update);
+            }
         }
         if matches!(work, Work::Monitor { interval: Some(_), .. }) && !self.faults.waits_for_monitor(&place.0, &place.1) {
             self.watched.remove(&place);

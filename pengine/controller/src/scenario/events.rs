@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use pengine::agent::AgentAttribute;
 use pengine::cib::{format_utc, parse_epoch_seconds};
 use pengine_control::{NodeChange, ResourceChange};
 
@@ -12,7 +13,7 @@ use super::faults::Fault;
 use super::objection::{Mistake, Objection};
 use super::step::{Event, FaultLine, Operation, Quorum, ResourceCommand, Target, Word};
 use crate::controller::{self, Change, Outcome};
-use crate::simulated_agents::{Place, score_attribute};
+use crate::simulated_agents::Place;
 
 const DAY_S: i64 = 24 * 60 * 60;
 
@@ -49,7 +50,7 @@ impl Cluster {
             Event::PromotionScore { resource, score, nodes } => {
                 let nodes = self.names.all_nodes(nodes)?;
                 for primitive in self.names.promotable_primitives(*resource)?.to_vec() {
-                    let name = score_attribute(&primitive);
+                    let name = AgentAttribute::promotion_score(&primitive).name;
                     nodes.iter().try_for_each(|node| self.set_attribute(node, &name, *score)).map_err(refused)?;
                 }
             }

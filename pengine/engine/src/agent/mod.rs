@@ -4,6 +4,7 @@
 //! `check` compares the parameters of a resource with it, and [`advised_operations`] says what to add to a new resource.
 
 mod advice;
+mod attributes;
 #[cfg(feature = "check")]
 mod check;
 mod metadata;
@@ -13,6 +14,8 @@ mod secret;
 mod time;
 
 pub use advice::{AdvisedOperation, advised_operations};
+#[doc(hidden)]
+pub use attributes::{AfterStop, AgentAttribute};
 #[cfg(feature = "check")]
 pub use check::{AgentFinding, check};
 pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, ValueType};

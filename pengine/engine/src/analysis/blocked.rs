@@ -1,7 +1,7 @@
 //! Finds the changes that a plan wants but can't make, and the resource that is in their way.
 
-use std::collections::VecDeque;
 use std::collections::hash_map::Entry;
+use std::collections::{BTreeMap, VecDeque};
 
 use rustc_hash::FxHashMap;
 
@@ -96,6 +96,19 @@ impl Schedule<'_> {
         });
         let managed = cluster.resources.iter().filter(|(_, resource)| resource.is_primitive() && resource.managed);
         managed.filter_map(change).chain(moves).collect()
+    }
+
+    /// The primitives that the cluster leaves alone, and that changes of others wait for. An action may also be in the transition, and
+    /// wait there for one that isn't.
+    pub(crate) fn stuck_behind(&self) -> BTreeMap<String, Blocker> {
+        let blockers = self.blockers();
+        let absent = self.selection.absent().into_iter().filter_map(|action| blockers.get(&action).copied());
+        let absent = absent.map(|(by, obstacle)| (self.run[by].xml_id.clone(), obstacle));
+        let changes = self.blocked_changes().into_iter().filter(|change| change.by != change.resource);
+        absent
+            .chain(changes.map(|change| (change.by, change.obstacle)))
+            .filter(|(_, obstacle)| *obstacle != Blocker::Stopped)
+            .collect()
     }
 
     /// For each action that can't run because of a primitive, the nearest such primitive.

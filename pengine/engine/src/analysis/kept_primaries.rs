@@ -57,6 +57,13 @@ impl KeptPrimaries {
             .or_else(|| Some(Self { cib: banned?, passed_over: Places::new(), holds: Vec::new() }))
     }
 
+    /// Whether [`Self::of`] could keep a primary that a plan demotes. This needs no other plan, so it also works for an excerpt.
+    pub(crate) fn may_keep(cib: &Cib, planned: &Cluster) -> bool {
+        planned.resources.iter().any(|(_, resource)| !resource.managed)
+            || !failed_promotions(cib, planned).is_empty()
+            || !surplus_primaries(planned).is_empty()
+    }
+
     fn for_primaries(cib: &Cib, settings: &Settings) -> Option<Self> {
         let is_promotable = |element: ElementRef<'_>| element.name() == "master" || element.attr("name") == Some("promotable");
         if !cib.section("configuration")?.descendants().any(is_promotable) {

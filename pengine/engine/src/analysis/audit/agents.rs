@@ -4,14 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 
-use super::agent_table::{AfterStop, AgentAttribute};
 use super::premises::{Assumption, Premises, has_live_state};
 use super::services::{leaves, promotable_clone};
+use crate::agent::{AfterStop, AgentAttribute};
 use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::Event;
 use crate::cib::{Cib, ElementRef};
 use crate::model::{Cluster, NodeId, ResourceId, SchedulerState, parameters};
 use crate::read::history::matching::base_name;
+use crate::transition::{ActionWork, ExecutableAction};
 
 /// The attributes that matter for decisions, by the configured ids of the primitives that set them.
 #[derive(Debug, Default)]
@@ -101,20 +102,39 @@ impl Agents {
         for (at, event) in events.iter().enumerate() {
             let Event::Resource { name, operation, node, .. } = event else { continue };
             let has_failed = matches!(events.get(at + 1), Some(Event::Pretended { .. }));
-            let Some(setters) = self.0.get(base_name(name)).filter(|_| !has_failed) else { continue };
-            let Some(node) = cluster.node_named(node) else { continue };
-            for setter in setters.iter().filter(|setter| setter.instance.as_ref().is_none_or(|own| own == name)) {
-                let host =
-                    cluster.launcher_of(node).filter(|_| setter.is_for_host).and_then(|launcher| cluster[launcher].assigned);
-                let node = host.unwrap_or(node);
-                if let Some(value) = setter.value_after(operation, &cluster[node].name) {
-                    updates.insert((node, setter.attribute.name.as_str()), (value, setter.is_shared));
-                }
+            let Some(node) = cluster.node_named(node).filter(|_| !has_failed) else { continue };
+            for (setter, node, value) in self.values_after(cluster, name, operation, node) {
+                updates.insert((node, setter.attribute.name.as_str()), (value, setter.is_shared));
             }
         }
         // A guest that has restarted has lost what the model knows of it.
         updates.retain(|&(node, name), (value, _)| cluster[node].is_remote_kind() || cluster[node].attribute(name) != *value);
         Updates(updates)
+    }
+
+    /// Whether an action changes an attribute at once. That interrupts the transition.
+    pub fn interrupt(&self, cluster: &Cluster, action: &ExecutableAction) -> bool {
+        let (ActionWork::Agent(_), Some(leaf), Some(node)) = (&action.work, action.resource, action.node) else { return false };
+        let mut values = self.values_after(cluster, &cluster[leaf].id, cluster.tasks.name(action.task), node);
+        values.any(|(Setter { attribute, .. }, node, value)| {
+            !attribute.is_dampened && cluster[node].attribute(&attribute.name) != value
+        })
+    }
+
+    /// What an operation of an instance sets, and for which node.
+    fn values_after(
+        &self,
+        cluster: &Cluster,
+        instance: &str,
+        operation: &str,
+        node: NodeId,
+    ) -> impl Iterator<Item = (&Setter, NodeId, Option<&str>)> {
+        let setters = self.0.get(base_name(instance)).into_iter().flatten();
+        setters.filter(move |setter| setter.instance.as_ref().is_none_or(|own| own == instance)).filter_map(move |setter| {
+            let host = cluster.launcher_of(node).filter(|_| setter.is_for_host).and_then(|launcher| cluster[launcher].assigned);
+            let node = host.unwrap_or(node);
+            Some((setter, node, setter.value_after(operation, &cluster[node].name)?))
+        })
     }
 }
 
@@ -134,30 +154,33 @@ impl Setter {
         if self.given.contains(node) {
             return known.map(Some);
         }
-        match (operation, stopped) {
-            ("start" | "migrate_from" | "demote", _) => {
+        match operation {
+            "start" | "migrate_from" | "demote" => {
                 // What a node has had in another role says nothing about this one.
                 let is_of_other_role =
                     |value: &str| Some(value) == *promoted || matches!(stopped, AfterStop::Becomes(off) if off == value);
                 let measured = known.filter(|value| *is_measured && !is_of_other_role(value));
                 measured.or(self.may_guess.then_some(started.as_str())).map(Some)
             }
-            ("promote", _) => promoted.map(Some),
-            ("stop" | "migrate_to", AfterStop::Removed) => Some(None),
-            ("stop" | "migrate_to", AfterStop::Becomes(value)) => Some(Some(value)),
+            "promote" => promoted.map(Some),
+            "stop" | "migrate_to" => stopped.value(),
             _ => None,
         }
     }
 }
 
 impl Updates<'_> {
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
     /// Whether they may concern other resources than those that make them.
     pub fn are_shared(&self) -> bool {
         self.0.values().any(|&(_, is_shared)| is_shared)
     }
 
     pub fn write(self, cib: &mut Cib, cluster: &Cluster) {
-        if self.0.is_empty() {
+        if self.is_empty() {
             return;
         }
         let mut section = StatusSection::new(cib, false);
@@ -181,7 +204,8 @@ fn read_attributes(run: &mut SchedulerState<'_>, leaf: ResourceId, read: &BTreeS
         return Vec::new();
     }
     let values = parameters(run, leaf, None);
-    let mut attributes = AgentAttribute::of_agent(run[leaf].meta("type").unwrap_or_default(), &run[leaf].xml_id, &values);
+    let (agent, is_promotable) = (run[leaf].meta("type").unwrap_or_default(), run.cluster.is_promotable(leaf));
+    let mut attributes = AgentAttribute::of_agent(agent, &run[leaf].xml_id, is_promotable, &values);
     attributes.retain(|attribute| read.contains(attribute.name.as_str()));
     attributes
 }

@@ -3,6 +3,7 @@
 use super::agents::Agents;
 use super::premises::{Assumption, Premises, has_live_state};
 use crate::analysis::fencing::FenceSetup;
+use crate::analysis::kept_primaries::is_of_pengined;
 use crate::analysis::record::StatusSection;
 use crate::cib::{Cib, NoQuorumPolicy, is_true, parse_integer};
 use crate::model::{Cluster, NodeId, Settings};
@@ -16,6 +17,8 @@ pub(super) struct Environment {
     /// How many members have quorum.
     pub quorum: usize,
     pub agents: Agents,
+    /// The controller is ours, not that of Pacemaker. A configuration without live state counts as ours.
+    pub is_own: bool,
 }
 
 impl Environment {
@@ -34,14 +37,19 @@ impl Environment {
         let is_all_new = nodes > 0 && present == nodes && !has_live_state(cib);
         let mut assumptions: Vec<Assumption> =
             is_all_new.then_some(Assumption::NoLiveState).into_iter().chain(of_agents).collect();
-        assumptions.extend((premises.fencing_works && cluster.options.fencing_enabled).then_some(Assumption::FencingWorks));
+        if cluster.options.fencing_enabled {
+            assumptions.extend(premises.fencing_works.then_some(Assumption::FencingWorks));
+        } else if cluster.node_order.iter().filter(|&&node| !cluster.is_guest(node)).count() > 1 {
+            assumptions.insert(0, Assumption::LostNodesAreOff);
+        }
         if nodes > 1 && cluster.options.no_quorum_policy != NoQuorumPolicy::Ignore {
             let needs_watchdog = |setup: &FenceSetup| members.iter().any(|node| setup.has_only_watchdog(node));
             let needs_device =
                 nodes == 2 && quorum == 1 && cluster.options.fencing_enabled && fencing.as_ref().is_some_and(needs_watchdog);
             assumptions.push(if needs_device { Assumption::QuorumDevice } else { Assumption::Quorum { needed: quorum, nodes } });
         }
-        (Self { fencing, quorum, agents }, assumptions)
+        let is_own = is_of_pengined(cib) || !has_live_state(cib);
+        (Self { fencing, quorum, agents, is_own }, assumptions)
     }
 
     /// Takes the quorum away if too few members are left.

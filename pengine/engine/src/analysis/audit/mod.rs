@@ -2,7 +2,6 @@
 //!
 //! An [`Audit`] first brings the cluster to a stable state. Its scenarios are independent, so the caller may run them in parallel.
 
-mod agent_table;
 mod agents;
 mod caveats;
 mod environment;
@@ -17,8 +16,10 @@ mod services;
 mod stability;
 mod verdict;
 
+use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
+use crate::analysis::fencing::FenceSetup;
 use crate::analysis::simulate::SimulateError;
 use crate::cib::Cib;
 use crate::model::{Cluster, Settings};
@@ -30,9 +31,9 @@ pub use outcome::{AuditReport, Disturbance, Move, Reduction, ScenarioReport, Sin
 pub use premises::{Assumption, Premises};
 pub use scenario::Scenario;
 pub use stability::End;
-pub use verdict::{Cause, Verdict, WeakPoint};
+pub use verdict::{Cause, StuckPlan, Verdict, WeakPoint};
 
-use environment::Environment;
+use environment::{Environment, cluster_nodes};
 use failed_stops::{Aftermath, FailedStops};
 use faults::Faults;
 use monitors::Unnoticed;
@@ -202,6 +203,13 @@ impl Audit {
         wanted
             .map(|service| (service.as_str(), !services.nodes(service).is_empty() && unpromoted.binary_search(&service).is_err()))
             .collect()
+    }
+
+    /// The cluster nodes, each with whether the others can fence it.
+    pub(crate) fn fenceable_nodes(&self) -> impl Iterator<Item = (&str, bool)> {
+        let unfenceable: BTreeSet<&str> = self.environment.fencing.iter().flat_map(FenceSetup::unfenceable_nodes).collect();
+        let names = cluster_nodes(&self.cluster).map(|node| self.cluster[node].name.as_str());
+        names.map(move |name| (name, self.cluster.options.fencing_enabled && !unfenceable.contains(name)))
     }
 
     /// Sums up the reports, which have to be in the order of the scenarios.

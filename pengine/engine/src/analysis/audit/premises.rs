@@ -41,6 +41,8 @@ pub enum Assumption {
     Tickets(Vec<String>),
     /// Each node can be fenced, whatever devices there are.
     FencingWorks,
+    /// Fencing is off, so nothing makes sure that a lost node has ended its services.
+    LostNodesAreOff,
     /// So many of the nodes have quorum.
     Quorum {
         /// How many have to be members.

@@ -10,6 +10,7 @@ use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, PlannedTransiti
 use crate::cib::{Cib, ElementId, ElementRef, parse_integer};
 use crate::model::{Cluster, NodeId, ResourceId, Settings, Task};
 use crate::schedule::{Schedule, schedule};
+use crate::transition::precautions::{fencing_before_stops, premature_monitors};
 use crate::transition::{ActionWork, ExecutableAction};
 
 use super::environment::Environment;
@@ -18,6 +19,8 @@ use super::services::{Services, leaves, service_of};
 
 /// The maximum number of transitions. A start that fails on one node after the other takes a few for each.
 const MAX_ROUNDS: usize = 32;
+/// So many more are allowed in which agents change attributes. An ordered clone takes one for each instance.
+const MAX_INTERRUPTIONS: usize = 256;
 
 /// How a series of transitions ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -101,29 +104,46 @@ struct Round {
     services: Services,
     transition: PlannedTransition,
     actions: Vec<String>,
+    /// The numbers of actions that the controller leaves out.
+    left_out: BTreeSet<u32>,
 }
 
 impl Round {
-    fn plan<S: Scope>(cib: &Cib, settings: &Settings, scope: &S) -> Result<Self, S::Exceeded> {
+    fn plan<S: Scope>(cib: &Cib, settings: &Settings, scope: &S, is_own: bool) -> Result<Self, S::Exceeded> {
         let snapshot = scope.read(cib, settings);
         let services = Services::in_cluster(&snapshot.run.cluster);
         let mut planned = snapshot.schedule();
         scope.check(&mut planned)?;
-        let round = Self::of(planned, services);
+        let round = Self::of(planned, services, is_own);
         // A controller of ours keeps some primaries that the scheduler would demote, and starts no instance on top of a blocked one.
-        let demotes = |action: &ExecutableAction| action.task == Task::Demote && matches!(action.work, ActionWork::Agent(_));
-        let may_differ = round.transition.actions().iter().any(demotes) || !started_again(&round.cluster).is_empty();
-        let kept = may_differ.then(|| KeptPrimaries::of_own_cluster(cib, settings));
-        let Some(kept) = kept.flatten() else { return Ok(round) };
+        let may_keep = || round.transition.actions().iter().any(demotes) && KeptPrimaries::may_keep(cib, &round.cluster);
+        if !is_own || !may_keep() && started_again(&round.cluster).is_empty() {
+            return Ok(round);
+        }
+        // An excerpt can't tell: without its surroundings, it may lack a fence device.
         scope.require_all()?;
-        Ok(Self::of(schedule(&kept.cib, settings), round.services))
+        let Some(kept) = KeptPrimaries::of(cib, settings) else { return Ok(round) };
+        Ok(Self::of(schedule(&kept.cib, settings), round.services, is_own))
     }
 
-    fn of(Schedule { run, selection, .. }: Schedule<'_>, services: Services) -> Self {
-        let transition = PlannedTransition::of(&run, &selection);
-        let actions = transition.actions().iter().filter_map(|action| progress_key(&run.cluster, action)).collect();
-        Self { cluster: run.cluster, services, transition, actions }
+    fn of(planned: Schedule<'_>, services: Services, is_own: bool) -> Self {
+        let mut transition = PlannedTransition::of(&planned.run, &planned.selection);
+        let has = |is_meant: fn(&ExecutableAction) -> bool| transition.actions().iter().any(is_meant);
+        let fences = is_own && has(|action| action.fence_target().is_some());
+        // The whole graph is costly, and most plans need no precautions.
+        let graph = (fences || has(demotes)).then(|| planned.transition());
+        if let Some(graph) = graph.as_ref().filter(|_| fences) {
+            transition.add_orderings(&planned.selection, &fencing_before_stops(graph));
+        }
+        let left_out = graph.as_ref().map(premature_monitors).unwrap_or_default();
+        let cluster = planned.run.cluster;
+        let actions = transition.actions().iter().filter_map(|action| progress_key(&cluster, action)).collect();
+        Self { cluster, services, transition, actions, left_out }
     }
+}
+
+fn demotes(action: &ExecutableAction) -> bool {
+    action.task == Task::Demote && matches!(action.work, ActionWork::Agent(_))
 }
 
 /// Carries out transitions on a CIB until it is stable, while some operations fail. Also returns where its services are then.
@@ -138,10 +158,11 @@ pub(super) fn run_until_stable<S: Scope>(
     let mut done: Vec<(Services, Vec<String>)> = Vec::new();
     let latest = scope.configuration().latest_result().max(latest_result(cib));
     let real_now = settings.now.max(latest.map_or(i64::MIN, |latest| latest.saturating_add(1)));
-    for round in 0..=MAX_ROUNDS {
-        stable.rounds = round;
+    let mut interruptions = 0;
+    while done.len() <= MAX_ROUNDS + interruptions.min(MAX_INTERRUPTIONS) {
+        stable.rounds = done.len();
         environment.count_votes(cib);
-        let Round { cluster, services, transition, actions } = Round::plan(cib, settings, scope)?;
+        let Round { cluster, services, transition, actions, left_out } = Round::plan(cib, settings, scope, environment.is_own)?;
         let targets = transition.actions().iter().filter_map(ExecutableAction::fence_target);
         let unfenceable: Vec<NodeId> = targets.filter(|&node| !environment.can_fence(&cluster, node)).collect();
         stable.unfenced = unfenceable.iter().map(|&node| cluster[node].name.clone()).collect();
@@ -151,19 +172,18 @@ pub(super) fn run_until_stable<S: Scope>(
         }
         let now = (services, actions);
         if let Some(first) = done.iter().position(|before| *before == now) {
-            // The last transition has only started monitors, and the rest waits for the fencing.
-            if !unfenceable.is_empty() && first + 1 == done.len() {
-                (stable.end, stable.rounds) = (End::Settled, first);
-                return Ok((stable, now.0));
-            }
             stable.end = End::Cycle { rounds: done.split_off(first).into_iter().map(|(_, actions)| actions).collect() };
             return Ok((stable, now.0));
         }
         done.push(now);
         let options = ExecutionOptions { failures, real_now, forgets: true, ..ExecutionOptions::default() };
-        match execute_in_waves(cib, &cluster, transition, options, &unfenceable) {
-            // A failed stop or fencing may block all that is planned. Then nothing more happens.
-            Ok(events) if !events.iter().any(is_done_by_nodes) => {
+        let is_left_out = |action: &ExecutableAction| {
+            left_out.contains(&action.number()) || action.fence_target().is_some_and(|node| unfenceable.contains(&node))
+        };
+        let interrupts = |action: &ExecutableAction| environment.agents.interrupt(&cluster, action);
+        match execute_in_waves(cib, &cluster, transition, options, is_left_out, interrupts) {
+            // All that is planned may wait for a fencing, or for a resource that the cluster leaves alone. Then nothing more happens.
+            Ok(events) if !events.iter().any(may_change_plan) => {
                 stable.end = End::Settled;
                 return Ok((stable, done.pop().map(|(services, _)| services).unwrap_or_default()));
             }
@@ -173,6 +193,7 @@ pub(super) fn run_until_stable<S: Scope>(
                 if updates.are_shared() {
                     scope.require_all()?;
                 }
+                interruptions += usize::from(!updates.is_empty());
                 updates.write(cib, &cluster);
                 stable.record(&cluster, events);
             }
@@ -182,12 +203,15 @@ pub(super) fn run_until_stable<S: Scope>(
             }
         }
     }
-    Ok((stable, Round::plan(cib, settings, scope)?.services))
+    Ok((stable, Round::plan(cib, settings, scope, environment.is_own)?.services))
 }
 
-/// Whether an event of an execution is more than a point in the order.
-fn is_done_by_nodes(event: &Event) -> bool {
-    matches!(event, Event::Resource { .. } | Event::Fenced { .. } | Event::Cluster { .. })
+/// Whether an event of an execution is more than a point in the order, a notification or the begin of a recurring monitor.
+fn may_change_plan(event: &Event) -> bool {
+    match event {
+        Event::Resource { operation, interval, .. } => *interval == 0 && operation != "notify",
+        _ => matches!(event, Event::Fenced { .. } | Event::Cluster { .. }),
+    }
 }
 
 /// The time of the latest result in the changed histories. New results have to be later, whatever time the scheduler plans for.

@@ -6,16 +6,18 @@ use super::environment::{callers, cluster_nodes, count_members};
 use super::outcome::ScenarioReport;
 use super::services::{leaves, service_of};
 use super::stability::StableState;
-use super::{Assumption, Audit, AuditReport, Scenario};
-use crate::analysis::explain::{Answer, MainCause, diagnose};
+use super::{Assumption, Audit, AuditReport, Caveat, Scenario};
+use crate::analysis::blocked::Blocker;
+use crate::analysis::explain::{Chain, Effect, Fact, NodeEvent, Subject, chains};
 use crate::cib::{Cib, NoQuorumPolicy};
-use crate::model::Cluster;
-use crate::schedule::Snapshot;
+use crate::model::{Cluster, NodeId};
+use crate::read::history::matching::base_name;
+use crate::schedule::{Snapshot, schedule};
 
 /// So many weak points get causes that need plans. Each plan is one for the whole cluster.
 const EXPLAINED: usize = 10;
 /// So many resources are explained for each of them.
-const DIAGNOSES: usize = 3;
+const SUBJECTS: usize = 10;
 
 /// The results of an audit with their causes, and what it has assumed.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -35,8 +37,25 @@ pub struct Verdict {
     pub idle_causes: Vec<Cause>,
     /// The single failures that cost a service or its primary. A standby is among them if it costs more than the node's failure.
     pub weak_points: Vec<WeakPoint>,
+    /// The plans for a standby or a lost quorum that can't be finished.
+    pub stuck_plans: Vec<StuckPlan>,
+    /// Gaps in the configuration that may do harm even if no scenario shows it.
+    pub warnings: Vec<Caveat>,
+    /// Whether the results hold only if a lost node is really off, because the cluster doesn't fence it.
+    pub without_fencing: bool,
     /// What the audit has assumed.
     pub assumptions: Vec<Assumption>,
+}
+
+/// A scenario in which services go on running that the cluster wants to stop.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct StuckPlan {
+    /// The scenario.
+    pub scenario: Scenario,
+    /// What is in the way.
+    pub causes: Vec<Cause>,
 }
 
 /// A single failure that some service doesn't survive.
@@ -54,7 +73,7 @@ pub struct WeakPoint {
     pub causes: Vec<Cause>,
 }
 
-/// Why a service doesn't run or has no primary. It prints as a sentence.
+/// Why a service doesn't run or has no primary. It prints as sentences.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Cause {
@@ -88,10 +107,16 @@ pub enum Cause {
         /// Only the promoted role lacks a monitor.
         only_promoted: bool,
     },
-    /// The monitor of this service has `on-fail=ignore`.
-    Ignored(String),
-    /// The scheduler decides so.
-    Decision(Box<Answer>),
+    /// The plan waits for a resource that the cluster leaves alone.
+    #[non_exhaustive]
+    Stuck {
+        /// The resource.
+        behind: String,
+        /// It is blocked by a failure. Otherwise it is unmanaged.
+        has_failed: bool,
+    },
+    /// The scheduler decides so, for these facts.
+    Decision(Vec<Chain>),
 }
 
 impl Audit {
@@ -101,22 +126,50 @@ impl Audit {
         let unpromoted: Vec<String> = self.services.unpromoted().cloned().collect();
         let anything_runs = self.services.running().any(|service| !self.services.is_fence_device(service));
         let idle: Vec<&String> = unpromoted.iter().chain(&report.stopped).collect();
-        let idle_causes = if idle.is_empty() { Vec::new() } else { self.causes(&self.cib, &self.stable, &idle) };
+        let idle_causes = if idle.is_empty() { Vec::new() } else { self.causes(&self.cib, &self.stable, &idle, None) };
         let weak = weak_scenarios(&report).into_iter().enumerate();
         let weak_points = weak.map(|(number, at)| self.weak_point(at, number < EXPLAINED)).collect();
         let sound = anything_runs && unpromoted.is_empty() && report.is_sound();
-        Verdict { sound, anything_runs, report, unpromoted, idle_causes, weak_points, assumptions: self.assumptions.clone() }
+        Verdict {
+            sound,
+            anything_runs,
+            stuck_plans: self.stuck_plans(&report),
+            report,
+            unpromoted,
+            idle_causes,
+            weak_points,
+            warnings: self.caveats.clone(),
+            without_fencing: self.assumptions.contains(&Assumption::LostNodesAreOff),
+            assumptions: self.assumptions.clone(),
+        }
+    }
+
+    /// A plan that is stuck may lose nothing, so no row shows it. Without a failure, only an unmanaged resource can be in its way.
+    fn stuck_plans(&self, report: &AuditReport) -> Vec<StuckPlan> {
+        let cluster = &self.cluster;
+        let unmanaged = leaves(cluster).filter(|&leaf| !cluster[leaf].managed);
+        let nodes: BTreeSet<NodeId> = unmanaged.flat_map(|leaf| cluster[leaf].active_on.iter().copied()).collect();
+        let may_stick = |scenario: &&Scenario| match scenario {
+            Scenario::Standby { node } => cluster.node_named(node).is_some_and(|node| nodes.contains(&node)),
+            other => **other == Scenario::QuorumLoss && !nodes.is_empty(),
+        };
+        let plans = report.scenarios.iter().map(|at| &at.scenario).filter(may_stick).map(|scenario| StuckPlan {
+            scenario: scenario.clone(),
+            causes: self.simulate_and(scenario, |cib, _| self.blockers(cib)),
+        });
+        plans.filter(|plan| !plan.causes.is_empty()).take(EXPLAINED).collect()
+    }
+
+    fn blockers(&self, cib: &Cib) -> Vec<Cause> {
+        let blockers = schedule(cib, &self.settings).stuck_behind().into_iter().take(SUBJECTS);
+        blockers.map(|(behind, obstacle)| Cause::Stuck { behind, has_failed: obstacle == Blocker::Blocked }).collect()
     }
 
     fn weak_point(&self, at: &ScenarioReport, may_plan: bool) -> WeakPoint {
         let causes = match self.unnoticed.cause_for(&at.scenario) {
             Some(cause) => vec![cause],
-            None if may_plan => self.simulate_and(&at.scenario, |cib, (stable, after)| match at.scenario.failed_place() {
-                // The cluster takes it for healthy.
-                Some((service, node)) if !stable.has_recovered(service, node) && after.nodes(service).contains(node) => {
-                    vec![Cause::Ignored(service.to_owned())]
-                }
-                _ => self.causes(cib, &stable, &at.demoted.iter().chain(&at.lost).collect::<Vec<_>>()),
+            None if may_plan => self.simulate_and(&at.scenario, |cib, (stable, _)| {
+                self.causes(cib, &stable, &at.demoted.iter().chain(&at.lost).collect::<Vec<_>>(), Some(&at.scenario))
             }),
             None => Vec::new(),
         };
@@ -124,7 +177,7 @@ impl Audit {
     }
 
     /// Why some services are not as they should be in a stable CIB.
-    fn causes(&self, cib: &Cib, stable: &StableState, services: &[&String]) -> Vec<Cause> {
+    fn causes(&self, cib: &Cib, stable: &StableState, services: &[&String], after: Option<&Scenario>) -> Vec<Cause> {
         let snapshot = Snapshot::read(cib, &self.settings);
         let cluster = &snapshot.run.cluster;
         let no_device = snapshot.misses_fence_device().then_some(Cause::NoFenceDevice);
@@ -138,7 +191,9 @@ impl Audit {
         } else if let Some(cause) = no_device {
             vec![cause]
         } else if stable.unfenced.is_empty() {
-            self.decisions(cib, cluster, services)
+            let may_stick = leaves(cluster).any(|leaf| !cluster[leaf].managed);
+            let blockers = if may_stick { self.blockers(cib) } else { Vec::new() };
+            self.decision(cib, cluster, services, after).into_iter().chain(blockers).collect()
         } else {
             stable.unfenced.iter().map(|node| self.unfenced(cluster, node)).collect()
         }
@@ -155,29 +210,43 @@ impl Audit {
     }
 
     /// Explains some of the services. Those in one group or clone usually have the same cause, so one stands for all.
-    fn decisions(&self, cib: &Cib, cluster: &Cluster, services: &[&String]) -> Vec<Cause> {
+    fn decision(&self, cib: &Cib, cluster: &Cluster, services: &[&String], after: Option<&Scenario>) -> Option<Cause> {
         let tops: BTreeMap<&str, _> =
             leaves(cluster).map(|leaf| (service_of(cluster, leaf), cluster.outermost_of(leaf))).collect();
         let mut services = services.to_vec();
         // Services matter more than devices.
         services.sort_by_key(|service| self.services.is_fence_device(service));
         let mut asked = BTreeSet::new();
-        let chosen = services.into_iter().filter(|service| asked.insert(tops.get(service.as_str()))).take(DIAGNOSES);
-        let mut answers: Vec<Answer> = Vec::new();
-        for answer in chosen.filter_map(|service| diagnose(cib, &self.settings, service, None).ok()?.answer) {
-            if answers.iter().all(|known| !are_alike(&known.cause, &answer.cause)) {
-                answers.push(answer);
+        let chosen = services.into_iter().filter(|service| asked.insert(tops.get(service.as_str()))).take(SUBJECTS);
+        let subjects: Vec<Subject<'_>> = chosen.map(|service| Subject::Resource(service)).collect();
+        let mut found: Vec<Chain> = Vec::new();
+        for mut chain in chains(cib, &self.settings, &subjects).ok()?.into_iter().flatten() {
+            // The scenario's failure has never happened, so it has no time and no message.
+            if let Fact::Failure { resource, node, failure, .. } = &mut chain.fact
+                && after.and_then(Scenario::failed_place) == Some((base_name(resource), node))
+            {
+                (failure.at, failure.reason, failure.expires) = (None, None, None);
+            }
+            // A failure that the cluster ignores is no cause for the cluster, but it is one for the service.
+            let is_cause = !chain.is_remark() || chain.rules.iter().any(|rule| rule.effect == Effect::Ignore);
+            if is_cause && found.iter().all(|known| known.fact != chain.fact) {
+                found.push(chain);
             }
         }
-        answers.into_iter().map(|answer| Cause::Decision(Box::new(answer))).collect()
+        let is_news = |chain: &Chain| !after.is_some_and(|scenario| repeats(&chain.fact, scenario));
+        if found.iter().any(is_news) {
+            found.retain(is_news);
+        }
+        (!found.is_empty()).then_some(Cause::Decision(found))
     }
 }
 
-/// Whether two causes are the same, or the same obstacles for two resources.
-fn are_alike(one: &MainCause, other: &MainCause) -> bool {
-    match (one, other) {
-        (MainCause::KeptOff { nodes, .. }, MainCause::KeptOff { nodes: others, .. }) => nodes == others,
-        _ => one == other,
+/// Whether a fact only says what the scenario has done to its node.
+fn repeats(fact: &Fact, scenario: &Scenario) -> bool {
+    match (fact, scenario) {
+        (Fact::Node { node, event: NodeEvent::Offline | NodeEvent::Lost }, Scenario::NodeFailure { node: own })
+        | (Fact::Node { node, event: NodeEvent::Standby }, Scenario::Standby { node: own }) => node == own,
+        _ => false,
     }
 }
 

@@ -1,11 +1,13 @@
 //! Carries a transition out on a CIB (SIM section 9).
 
+use rustc_hash::FxHashMap;
 use smol_str::SmolStr;
 
 use crate::analysis::record::{Failure, Outcome, StatusSection, TransitionKey, remembers_failures};
 use crate::cib::Cib;
-use crate::model::{Cluster, NodeId, SchedulerState, Task};
+use crate::model::{ActionId, Cluster, NodeId, SchedulerState, Task};
 use crate::plan::selection::inputs::Selection;
+use crate::transition::precautions::Precedence;
 use crate::transition::{ActionWork, AgentCall, ExecutableAction, resource_element};
 
 use super::agent::{AgentAttributes, find_or_add_history};
@@ -53,6 +55,14 @@ impl PlannedTransition {
         Self { actions: ExecutableAction::all(run, selection), worklist: Worklist::new(selection) }
     }
 
+    /// Adds orderings to those of its selection.
+    pub fn add_orderings(&mut self, selection: &Selection, orderings: &[Precedence]) {
+        let ids: FxHashMap<u32, ActionId> = self.actions.iter().map(|action| (action.number(), action.action)).collect();
+        let mut inputs: FxHashMap<usize, Vec<ActionId>> = FxHashMap::default();
+        orderings.iter().for_each(|(first, at)| inputs.entry(*at).or_default().extend(ids.get(first)));
+        self.worklist = Worklist::with_inputs(selection, &inputs);
+    }
+
     /// The actions in the order of the synapses.
     pub fn actions(&self) -> &[ExecutableAction] {
         &self.actions
@@ -97,10 +107,10 @@ pub fn execute(
 }
 
 /// Carries a transition out as a cluster does if all actions take the same time: those that are ready run together, and a failure
-/// ends the transition only after them. So does the fencing of a member, because the members change. `crm_simulate` runs one action
-/// after the other instead.
+/// ends the transition only after them. So does the fencing of a member, because the members change, and an action that
+/// `interrupts`. `crm_simulate` runs one action after the other instead.
 ///
-/// The fencing of an `unfenceable` node never ends. What waits for it doesn't run; all else does.
+/// An action that `is_left_out` never ends. What waits for it doesn't run; all else does.
 ///
 /// # Errors
 ///
@@ -110,7 +120,8 @@ pub fn execute_in_waves(
     cluster: &Cluster,
     transition: PlannedTransition,
     options: ExecutionOptions<'_>,
-    unfenceable: &[NodeId],
+    is_left_out: impl Fn(&ExecutableAction) -> bool,
+    interrupts: impl Fn(&ExecutableAction) -> bool,
 ) -> Result<Vec<Event>, SimulateError> {
     let PlannedTransition { actions, mut worklist } = transition;
     let section = StatusSection::new(cib, options.invents_nodes);
@@ -118,11 +129,12 @@ pub fn execute_in_waves(
     let (mut wave, mut is_aborted) = (Vec::new(), false);
     loop {
         while let Some(action) = worklist.next().and_then(|index| actions.get(index)) {
-            if matches!(action.work, ActionWork::Nothing) {
+            // The controller does these itself, and they take no time.
+            let is_instant = matches!(action.work, ActionWork::Cluster) || matches!(action.task, Task::Cancel | Task::Delete);
+            if matches!(action.work, ActionWork::Nothing) || is_instant && !is_aborted {
                 executor.carry_out(action)?;
                 worklist.confirm(action.action, |_| true);
-            } else if (!is_aborted || action.priority >= INFINITE_PRIORITY)
-                && action.fence_target().is_none_or(|node| !unfenceable.contains(&node))
+            } else if (!is_aborted || action.task == Task::Notify && action.priority >= INFINITE_PRIORITY) && !is_left_out(action)
             {
                 wave.push(action);
             }
@@ -139,7 +151,7 @@ pub fn execute_in_waves(
                 worklist.confirm(action.action, |_| true);
             }
             let is_member = |node: NodeId| cluster[node].online && !cluster[node].is_remote_kind();
-            is_aborted |= !is_done || action.fence_target().is_some_and(is_member);
+            is_aborted |= !is_done || action.fence_target().is_some_and(is_member) || interrupts(action);
         }
     }
 }

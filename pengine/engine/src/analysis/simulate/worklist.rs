@@ -6,6 +6,8 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
+use rustc_hash::FxHashMap;
+
 use crate::model::ActionId;
 use crate::plan::selection::inputs::Selection;
 
@@ -26,6 +28,12 @@ pub(super) struct Worklist {
 impl Worklist {
     pub(super) fn new(selection: &Selection) -> Self {
         Self::of(|| selection.chosen.iter().map(|&id| selection.triggers(id)))
+    }
+
+    /// The same with further inputs, by the index of their synapse.
+    pub(super) fn with_inputs(selection: &Selection, more: &FxHashMap<usize, Vec<ActionId>>) -> Self {
+        let inputs = |(at, &id): (usize, &ActionId)| selection.triggers(id).chain(more.get(&at).into_iter().flatten().copied());
+        Self::of(|| selection.chosen.iter().enumerate().map(inputs))
     }
 
     /// Builds the worklist from the inputs of each synapse.

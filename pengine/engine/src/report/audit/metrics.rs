@@ -31,6 +31,11 @@ impl Audit {
             }
         }
 
+        let name = declare(&mut text, "node_fenceable", "Whether fencing is on, and the other nodes have a way to fence a node.");
+        for (node, is_fenceable) in self.fenceable_nodes() {
+            let _ = writeln!(text, "{name}{{target=\"{}\"}} {}", escaped(node), u8::from(is_fenceable));
+        }
+
         let name = declare(&mut text, "timestamp_seconds", "When the audit was made.");
         let _ = writeln!(text, "{name} {now}");
         text

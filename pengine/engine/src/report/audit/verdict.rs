@@ -1,6 +1,6 @@
 //! Shows the verdict of an audit. For a healthy cluster of any size it fits one screen.
 
-use crate::analysis::audit::{End, Scenario, ScenarioReport, Verdict, WeakPoint};
+use crate::analysis::audit::{Cause, End, Scenario, ScenarioReport, Verdict, WeakPoint};
 use crate::report::Page;
 use crate::report::explain::{section, text_of};
 
@@ -28,7 +28,11 @@ impl Verdict {
         ];
         let problems: Vec<String> = problems.into_iter().flatten().collect();
         let tried = format!("{}, {}", counted(report.services.len(), "service"), counted(report.scenarios.len(), "scenario"));
-        if self.sound {
+        if self.sound && self.without_fencing {
+            format!(
+                "PASSED without fencing: every service survives each single failure that was tried, but only if a lost node is really off ({tried})."
+            )
+        } else if self.sound {
             format!("PASSED: every service survives each single failure that was tried ({tried}).")
         } else {
             format!("FAILED: {} ({tried}).", problems.join(", "))
@@ -61,26 +65,22 @@ impl Verdict {
         let mut page = Page::new(false);
         page.line(self.headline());
         let (points, others) = self.weak_points.split_at(shown.min(self.weak_points.len()));
-        section(&mut page, "Single points of failure", points, |page, point| {
-            page.open(point.to_text());
-            point.causes.iter().for_each(|cause| page.item(cause));
-            page.end();
-        });
+        section(&mut page, "Single points of failure", points, |page, point| write_causes(page, &point.to_text(), &point.causes));
         if !others.is_empty() {
             page.line(format_args!("  and {} more", others.len()));
         }
         if let Some(idle) = losses_text(&self.report.stopped, "not running", &self.unpromoted) {
-            section(&mut page, "Even if nothing happens", &[idle], |page, idle| {
-                page.open(idle);
-                self.idle_causes.iter().for_each(|cause| page.item(cause));
-                page.end();
-            });
+            section(&mut page, "Even if nothing happens", &[idle], |page, idle| write_causes(page, idle, &self.idle_causes));
         }
         let ends = self.report.scenarios.iter().map(|at| (scenario_text(&at.scenario), &at.end));
         let ends = std::iter::once(("nothing happens".to_owned(), &self.report.start)).chain(ends);
         let restless =
             ends.filter(|(_, end)| **end != End::Settled).map(|(name, end)| format!("{name}: {}", cycle_of(end).join(", ")));
         section(&mut page, "Never at rest", &shortened(restless.collect(), "scenarios"), |page, line| page.item(line));
+        section(&mut page, "Services keep running that should stop", &self.stuck_plans, |page, plan| {
+            write_causes(page, &scenario_text(&plan.scenario), &plan.causes);
+        });
+        section(&mut page, "Warnings", &self.warnings, |page, warning| page.item(warning));
         section(&mut page, "The audit assumes", &self.assumptions, |page, assumption| page.item(assumption));
         page
     }
@@ -104,6 +104,12 @@ impl WeakPoint {
     pub fn to_text(&self) -> String {
         format!("{}: {}", scenario_text(&self.scenario), losses_text(&self.lost, "lost", &self.demoted).unwrap_or_default())
     }
+}
+
+fn write_causes(page: &mut Page, effect: &str, causes: &[Cause]) {
+    page.open(effect);
+    causes.iter().flat_map(Cause::sentences).for_each(|sentence| page.item(sentence));
+    page.end();
 }
 
 /// Says which services are in a bad state, and which have no primary. Nothing if there are none.

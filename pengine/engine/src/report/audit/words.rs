@@ -3,9 +3,13 @@
 use std::fmt::{self, Display};
 
 use crate::analysis::audit::{Assumption, Cause, Caveat, End, Scenario};
+use crate::analysis::explain::Chain;
+use crate::report::explain::chain_passages;
 
 /// How many entries a shortened list has.
 const SHOWN: usize = 10;
+/// How many facts of a decision are told with their consequences.
+const TOLD_FACTS: usize = 5;
 
 /// Keeps the first entries of a long list, and counts the others.
 pub(super) fn shortened(mut list: Vec<String>, what: &str) -> Vec<String> {
@@ -90,13 +94,33 @@ impl Display for Cause {
                     "{service} has no monitor with role=Promoted, so the cluster doesn't notice that its primary has failed."
                 )
             }
-            Self::Ignored(service) => write!(f, "The cluster notices the failure of {service}, but ignores it (on-fail=ignore)."),
-            Self::Decision(answer) => {
-                let details = shortened(answer.details(), "nodes").join("; ");
-                if details.is_empty() { f.write_str(&answer.sentence()) } else { write!(f, "{} {details}.", answer.sentence()) }
+            Self::Stuck { behind, has_failed } => {
+                let state = if *has_failed { "is blocked by its failure" } else { "is unmanaged" };
+                write!(f, "The plan is stuck behind {behind}, which {state}.")
             }
+            Self::Decision(chains) => f.write_str(&fact_sentences(chains).join(" ")),
         }
     }
+}
+
+impl Cause {
+    /// Its text as the items of a list.
+    pub(super) fn sentences(&self) -> Vec<String> {
+        match self {
+            Self::Decision(chains) => fact_sentences(chains),
+            other => vec![other.to_string()],
+        }
+    }
+}
+
+/// What `explain` says about some chains, with one text for each fact.
+fn fact_sentences(chains: &[Chain]) -> Vec<String> {
+    let told = chain_passages(chains).into_iter().take(TOLD_FACTS).map(|passage| {
+        let items: Vec<String> = passage.items.iter().map(ToString::to_string).collect();
+        if items.is_empty() { passage.text } else { format!("{}; {}.", passage.text.trim_end_matches('.'), items.join("; ")) }
+    });
+    let others: Vec<String> = Chain::summaries(chains).into_iter().skip(TOLD_FACTS).collect();
+    told.chain((!others.is_empty()).then(|| format!("Further causes: {}.", shortened(others, "causes").join("; ")))).collect()
 }
 
 impl Display for Assumption {
@@ -123,6 +147,11 @@ impl Display for Assumption {
             }
             Self::Tickets(tickets) => write!(f, "This site has its tickets: {}.", listed(tickets, "tickets")),
             Self::FencingWorks => write!(f, "Each node can be fenced."),
+            Self::LostNodesAreOff => write!(
+                f,
+                "A lost node is really off. Fencing is disabled, so nothing makes sure of that. If the node only hangs or is cut off, its \
+                 services run twice, which can destroy their data."
+            ),
             Self::Quorum { needed: 1, nodes: 2 } => {
                 write!(f, "One of the two nodes keeps quorum, by two_node in corosync.conf or by a quorum device.")
             }
@@ -147,4 +176,4 @@ macro_rules! serialize_as_text {
 }
 
 #[cfg(feature = "serde")]
-serialize_as_text!(Cause, Assumption);
+serialize_as_text!(Cause, Caveat, Assumption);

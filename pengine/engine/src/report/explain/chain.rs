@@ -64,7 +64,7 @@ impl Chain {
 }
 
 /// The chains as sentences that go on with a paragraph.
-pub(super) fn chain_passages(chains: &[Chain]) -> Vec<Passage> {
+pub(in crate::report) fn chain_passages(chains: &[Chain]) -> Vec<Passage> {
     let (causes, mut ways) = (merged(chains), Vec::new());
     let more = causes.len().checked_sub(SHOWN_CAUSES).filter(|&more| more > 0);
     let mut passages = Vec::new();

@@ -16,6 +16,7 @@ mod words;
 
 use super::{Chunk, Page};
 
+pub(super) use chain::chain_passages;
 pub(super) use resource::section;
 
 /// The whole text of a page.

@@ -1,31 +1,50 @@
-//! The node attributes that well-known agents set while all is well.
+//! The node attributes that well-known agents set while all is well. Audits and simulated agents both go by them.
 
 use crate::cib::{NameValues, parse_integer};
 
 /// A node attribute that follows a resource.
 #[derive(Debug, Clone)]
-pub(super) struct AgentAttribute {
+pub struct AgentAttribute {
+    /// Its name.
     pub name: String,
     /// Its value after a start or a demotion.
     pub started: String,
     /// The agent finds this value out. So a value that a node has had is a better guess.
-    pub is_measured: bool,
+    pub(crate) is_measured: bool,
+    /// The cluster hears of a change only after some seconds.
+    pub(crate) is_dampened: bool,
     /// Its value after a promotion, if that changes it.
     pub promoted: Option<&'static str>,
+    /// What a stop does to it.
     pub stopped: AfterStop,
 }
 
 /// What a stop does to an attribute.
 #[derive(Debug, Clone)]
-pub(super) enum AfterStop {
+pub enum AfterStop {
+    /// It keeps its value.
     Stays,
+    /// The agent removes it.
     Removed,
+    /// It gets this value.
     Becomes(String),
+}
+
+impl AfterStop {
+    /// The value after a stop, or that there is none. Nothing if the stop doesn't change it.
+    #[must_use]
+    pub fn value(&self) -> Option<Option<&str>> {
+        match self {
+            Self::Stays => None,
+            Self::Removed => Some(None),
+            Self::Becomes(value) => Some(Some(value)),
+        }
+    }
 }
 
 impl AgentAttribute {
     fn measured(name: impl Into<String>, started: impl ToString, stopped: AfterStop) -> Self {
-        Self { name: name.into(), started: started.to_string(), is_measured: true, promoted: None, stopped }
+        Self { name: name.into(), started: started.to_string(), is_measured: true, is_dampened: false, promoted: None, stopped }
     }
 
     fn by_role(name: String, started: &str, promoted: &'static str, stopped: AfterStop) -> Self {
@@ -33,12 +52,14 @@ impl AgentAttribute {
     }
 
     /// The score that any agent of a promotable clone sets. It is the same on all nodes, so the constraints decide.
+    #[must_use]
     pub fn promotion_score(resource: &str) -> Self {
-        Self::measured(format!("master-{resource}"), 1000, AfterStop::Stays)
+        Self::measured(format!("master-{resource}"), 10, AfterStop::Removed)
     }
 
     /// What an OCF agent sets for a resource with these parameters, apart from a promotion score.
-    pub fn of_agent(agent: &str, resource: &str, parameters: &NameValues) -> Vec<Self> {
+    #[must_use]
+    pub fn of_agent(agent: &str, resource: &str, is_promotable: bool, parameters: &NameValues) -> Vec<Self> {
         let given = |name: &str| parameters.get(name).filter(|value| !value.is_empty());
         let or = |name: &str, default: &str| given(name).unwrap_or(default).to_owned();
         let becomes = |value: &str| AfterStop::Becomes(value.to_owned());
@@ -46,7 +67,8 @@ impl AgentAttribute {
         match agent {
             "ping" | "pingd" => {
                 let hosts = or("host_list", "").split_whitespace().map(|_| multiplier).reduce(i64::saturating_add);
-                vec![Self::measured(or("name", "pingd"), hosts.unwrap_or(multiplier), AfterStop::Removed)]
+                let reached = Self::measured(or("name", "pingd"), hosts.unwrap_or(multiplier), AfterStop::Removed);
+                vec![Self { is_dampened: true, ..reached }]
             }
             "ethmonitor" => {
                 let name = or("name", &format!("ethmonitor-{}", or("interface", "")));
@@ -56,6 +78,8 @@ impl AgentAttribute {
                 let (name, stopped) = (or("name", &format!("opa-{resource}")), becomes(&or("inactive_value", "0")));
                 vec![Self { is_measured: false, ..Self::measured(name, or("active_value", "1"), stopped) }]
             }
+            // The others describe a replication.
+            _ if !is_promotable => Vec::new(),
             "mysql" | "mariadb" => vec![Self::by_role(or("reader_attribute", "readable"), "1", "1", becomes("0"))],
             "pgsql" => vec![Self::by_role(format!("{resource}-status"), "HS:sync", "PRI", becomes("STOP"))],
             "SAPHana" | "SAPHanaController" => {
