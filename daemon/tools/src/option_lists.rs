@@ -1,6 +1,6 @@
 //! Describes cluster options, parameters of fence devices and meta-attributes in the form of an agent's meta-data.
 
-use pengine::cib::{Accepts, KnownOption, UNHEEDED_OPTIONS};
+use pengine::cib::{Accepts, FENCE_PARAMETERS, KnownOption, META_ATTRIBUTES, UNHEEDED_OPTIONS};
 
 use super::pacemakerd::VERSION;
 use super::xml;
@@ -60,21 +60,7 @@ pub(super) fn cluster_options(options: impl Iterator<Item = &'static KnownOption
 
 /// The parameters that each fence device has.
 pub(super) fn fence_parameters() -> Vec<Setting> {
-    let checks = Accepts::Word(&["dynamic-list", "static-list", "status", "none"]);
-    let mut all = vec![
-        Setting::new("pcmk_host_list", "", Accepts::Any, "The nodes that the device can fence"),
-        Setting::new("pcmk_host_map", "", Accepts::Any, "The device's own names for nodes, such as alice:1;bob:2"),
-        Setting::new("pcmk_host_check", "", checks, "How the cluster finds out which nodes the device can fence"),
-        Setting::new("pcmk_host_argument", "", Accepts::Any, "The parameter that tells the agent the node"),
-        Setting::new(
-            "pcmk_delay_base",
-            "0s",
-            Accepts::Any,
-            "The shortest time to wait before fencing, for all nodes or as alice:5s",
-        ),
-        Setting::new("pcmk_delay_max", "0s", Accepts::Interval, "The longest time to wait before fencing"),
-        Setting::new("pcmk_action_limit", "1", Accepts::Integer, "How many actions a node runs on the device at once"),
-    ];
+    let mut all = settings(FENCE_PARAMETERS);
     for action in FENCE_ACTIONS {
         let own = [
             ("action", action, Accepts::Any, "The action that the agent gets in place of"),
@@ -91,23 +77,11 @@ pub(super) fn fence_parameters() -> Vec<Setting> {
 
 /// The meta-attributes of a primitive that the daemon acts on.
 pub(super) fn meta_attributes() -> Vec<Setting> {
-    let roles = Accepts::Word(&["Stopped", "Started", "Unpromoted", "Promoted"]);
-    let needs = Accepts::Word(&["nothing", "quorum", "fencing", "unfencing"]);
-    let recoveries = Accepts::Word(&["block", "stop_only", "stop_start", "stop_unexpected"]);
-    vec![
-        Setting::new("target-role", "Started", roles, "The highest role that the resource may have"),
-        Setting::new("is-managed", "true", Accepts::Boolean, "Let the cluster start and stop the resource"),
-        Setting::new("maintenance", "false", Accepts::Boolean, "Leave the resource alone, and end its monitors"),
-        Setting::new("priority", "0", Accepts::Integer, "Resources with a higher number get a node first"),
-        Setting::new("critical", "true", Accepts::Boolean, "Let the resource move what it is colocated with"),
-        Setting::new("resource-stickiness", "", Accepts::Integer, "The score for staying on the present node"),
-        Setting::new("requires", "", needs, "What must hold before the resource starts"),
-        Setting::new("migration-threshold", "INFINITY", Accepts::Integer, "After this many failures the resource leaves a node"),
-        Setting::new("failure-timeout", "0", Accepts::Interval, "After this time failures are forgotten; 0 keeps them"),
-        Setting::new("multiple-active", "stop_start", recoveries, "What to do if the resource runs on several nodes"),
-        Setting::new("allow-migrate", "false", Accepts::Boolean, "Move the resource without stopping it"),
-        Setting::new("allow-unhealthy-nodes", "false", Accepts::Boolean, "Let the resource run on nodes with bad health"),
-    ]
+    settings(META_ATTRIBUTES)
+}
+
+fn settings(known: &[KnownOption]) -> Vec<Setting> {
+    known.iter().map(|known| Setting::new(known.name, known.default, known.accepts, known.description)).collect()
 }
 
 /// A list as the meta-data of an agent with this name.

@@ -20,6 +20,7 @@ mod rules;
 mod scalar;
 mod score;
 mod sets;
+mod setting_table;
 mod tree;
 mod upgrade;
 mod version;
@@ -58,6 +59,8 @@ pub use options::{HealthStrategy, NoQuorumPolicy, Options, PlacementStrategy};
 pub use rules::{expand_submatches, rule_passes};
 #[doc(hidden)]
 pub use scalar::{LeadingInteger, leading_integer, parse_integer};
+#[doc(hidden)]
+pub use setting_table::{CLONE_ATTRIBUTES, FENCE_PARAMETERS, META_ATTRIBUTES};
 #[doc(hidden)]
 pub use tree::Element;
 #[doc(hidden)]

@@ -36,7 +36,12 @@ pub struct KnownOption {
     pub description: &'static str,
 }
 
-const fn option(name: &'static str, default: &'static str, accepts: Accepts, description: &'static str) -> KnownOption {
+pub(super) const fn option(
+    name: &'static str,
+    default: &'static str,
+    accepts: Accepts,
+    description: &'static str,
+) -> KnownOption {
     KnownOption { name, old_name: None, default, accepts, description }
 }
 

@@ -100,6 +100,13 @@ enum ConfigureCommand {
         #[command(flatten)]
         edit: EditArgs,
     },
+    /// Remove a value, so that the default counts: 'unset web.port', 'unset cib-bootstrap-options.batch-limit'
+    Unset {
+        /// The id and the name of the attribute, with a dot between them
+        path: String,
+        #[command(flatten)]
+        edit: EditArgs,
+    },
     /// Add a resource
     Primitive(ResourceArgs),
     /// Add a template for resources
@@ -261,9 +268,10 @@ impl ConfigureArgs {
                 return change(&document, edit, std::slice::from_ref(old), |cib| rename(cib, old, new));
             }
             ConfigureCommand::Set { path, value, edit } => {
-                // Ids may have dots, too.
-                let named: Vec<String> = path.match_indices('.').map(|(end, _)| path[..end].to_owned()).collect();
-                return change(&document, edit, &named, |cib| set_value(cib, path, Some(value)));
+                return change(&document, edit, &ids_in(path), |cib| set_value(cib, path, Some(value)));
+            }
+            ConfigureCommand::Unset { path, edit } => {
+                return change(&document, edit, &ids_in(path), |cib| set_value(cib, path, None));
             }
             ConfigureCommand::Modgroup(args) => return args.run(&document),
             ConfigureCommand::Primitive(args) => return args.run("primitive", &document),
@@ -317,4 +325,9 @@ impl ResourceArgs {
         let text = new.complete(self.command.text(word), &cib, &AgentCatalog::new())?;
         load_text(document, &text, COMMAND, LoadMode::Add, &self.command.edit)
     }
+}
+
+/// What the path of a value may name. Ids may have dots, too.
+fn ids_in(path: &str) -> Vec<String> {
+    path.match_indices('.').map(|(end, _)| path[..end].to_owned()).collect()
 }

@@ -153,7 +153,8 @@ impl FenceSetup {
     }
 
     /// Whether some nodes can fence a target, if each agent succeeds.
-    pub(crate) fn can_be_fenced_by(&self, target: &str, callers: &[&str]) -> bool {
+    #[must_use]
+    pub fn can_be_fenced_by(&self, target: &str, callers: &[&str]) -> bool {
         // A node that ignores quorum goes on feeding its watchdog (STON-12).
         let resets = self.has_watchdog_timeout && !self.ignores_quorum && self.watchdog_covers(target);
         let works = |id: &String| if self.is_watchdog(id) { resets } else { self.can_be_called_by(id, target, callers) };

@@ -2,7 +2,7 @@
 
 use crate::actions::known_operation_settings;
 use crate::cib::{ElementRef, Score, parse_integer};
-use crate::model::{ActionKey, Cause, FailedOperation, NodeId, OnFail, Operation, ResourceId, Task, op_element};
+use crate::model::{ActionKey, Cause, FailedOperation, NodeId, OnFail, Operation, Resource, ResourceId, Role, Task, op_element};
 use crate::read::history::entry::HistoryEntry;
 
 use super::super::super::context::ExplainContext;
@@ -63,17 +63,14 @@ impl ExplainContext<'_, '_> {
         let response = settings.map(|settings| settings.on_fail);
         let count = self.fail_count(resource, node);
         let is_banned = bans.contains(&Cause::MigrationThreshold);
-        let is_failed = run
-            .cluster
-            .by_name
-            .get(run[resource].xml_id.as_str())
-            .into_iter()
-            .flatten()
-            .chain([&resource])
-            .any(|&at| (self.has_failed(at) || run[at].blocked) && run[at].active_on.contains(&node));
+        let instances = || run.cluster.by_name.get(run[resource].xml_id.as_str()).into_iter().flatten().chain([&resource]);
+        let is_failed = instances().any(|&at| (self.has_failed(at) || run[at].blocked) && run[at].active_on.contains(&node));
+        let awaits_promotion =
+            |at: &Resource| at.assigned == Some(node) && at.next_role == Role::Promoted && at.role != Role::Promoted;
+        let is_tried_again = failure.operation == "promote" && instances().any(|&at| awaits_promotion(&run[at]));
         let lasts = response.is_some_and(|response| response >= OnFail::Ban);
         let is_migration_undone = self.is_failed_migration(failed) && self.is_affected(resource);
-        let is_over = !is_failed && !is_migration_undone && !is_banned && !lasts && forbids.is_none();
+        let is_over = !is_failed && !is_tried_again && !is_migration_undone && !is_banned && !lasts && forbids.is_none();
         let mut rules = Vec::new();
         // On an unclean node, fencing takes the place of the response (HIST-53).
         let settings = settings.filter(|settings| {
