@@ -2,7 +2,7 @@
 
 use super::agents::Agents;
 use super::premises::{Assumption, Premises, has_live_state};
-use crate::analysis::fencing::FenceSetup;
+use crate::analysis::fencing::{FenceSetup, callers};
 use crate::analysis::kept_primaries::is_of_pengined;
 use crate::analysis::record::StatusSection;
 use crate::cib::{Cib, NoQuorumPolicy, is_true, parse_integer};
@@ -67,15 +67,6 @@ impl Environment {
         // A node without quorum that is to be fenced resets itself.
         cluster[target].online && !cluster.has_quorum || setup.can_be_fenced_by(&cluster[target].name, &callers(cluster, target))
     }
-}
-
-/// The nodes that would call the devices for a target. It calls them itself only if it is alone (STON-21).
-pub(super) fn callers(cluster: &Cluster, target: NodeId) -> Vec<&str> {
-    let mut online: Vec<NodeId> = cluster_nodes(cluster).filter(|&node| cluster[node].online).collect();
-    if online.len() > 1 {
-        online.retain(|&node| node != target);
-    }
-    online.into_iter().map(|node| cluster[node].name.as_str()).collect()
 }
 
 /// The nodes that run the whole cluster software.

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::environment::{callers, cluster_nodes, count_members};
+use super::environment::{cluster_nodes, count_members};
 use super::outcome::ScenarioReport;
 use super::services::{leaves, service_of};
 use super::stability::StableState;
 use super::{Assumption, Audit, AuditReport, Caveat, Scenario};
 use crate::analysis::blocked::Blocker;
 use crate::analysis::explain::{Chain, Effect, Fact, NodeEvent, Subject, chains};
+use crate::analysis::fencing::callers;
 use crate::cib::{Cib, NoQuorumPolicy};
 use crate::model::{Cluster, NodeId};
 use crate::read::history::matching::base_name;
@@ -112,7 +113,7 @@ pub enum Cause {
     Stuck {
         /// The resource.
         behind: String,
-        /// It is blocked by a failure. Otherwise it is unmanaged.
+        /// It is blocked by a failure. Otherwise it is unmanaged, in maintenance, or frozen by a lost ticket.
         has_failed: bool,
     },
     /// The scheduler decides so, for these facts.

@@ -15,7 +15,7 @@ use rustc_hash::FxBuildHasher;
 use super::fence_devices::enabled_fence_devices;
 use crate::actions::unfencing_devices;
 use crate::cib::{Cib, NoQuorumPolicy};
-use crate::model::{NodeId, NodeTable, ResourceId, SchedulerState, Settings};
+use crate::model::{Cluster, NodeId, NodeTable, ResourceId, SchedulerState, Settings};
 use crate::place;
 use crate::read::{constraints, resources};
 use crate::schedule::Snapshot;
@@ -41,6 +41,16 @@ pub struct FenceSetup {
     is_enabled: bool,
     has_watchdog_timeout: bool,
     ignores_quorum: bool,
+}
+
+/// The nodes that would call the devices for a target. It calls them itself only if it is alone (STON-21).
+pub(crate) fn callers(cluster: &Cluster, target: NodeId) -> Vec<&str> {
+    let is_caller = |&node: &NodeId| !cluster[node].is_remote_kind() && cluster[node].online;
+    let mut online: Vec<NodeId> = cluster.node_order.iter().copied().filter(is_caller).collect();
+    if online.len() > 1 {
+        online.retain(|&node| node != target);
+    }
+    online.into_iter().map(|node| cluster[node].name.as_str()).collect()
 }
 
 impl FenceSetup {

@@ -95,7 +95,7 @@ impl Display for Cause {
                 )
             }
             Self::Stuck { behind, has_failed } => {
-                let state = if *has_failed { "is blocked by its failure" } else { "is unmanaged" };
+                let state = if *has_failed { "is blocked by its failure" } else { "the cluster leaves alone" };
                 write!(f, "The plan is stuck behind {behind}, which {state}.")
             }
             Self::Decision(chains) => f.write_str(&fact_sentences(chains).join(" ")),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
 
-use crate::analysis::fencing::FenceSetup;
+use crate::analysis::fencing::{FenceSetup, callers};
 use crate::cib::{ElementRef, is_true};
 use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Task};
 
@@ -134,13 +134,10 @@ impl ExplainContext<'_, '_> {
             return Vec::new();
         }
         let setup = FenceSetup::read(run.cib, run.settings);
-        // A node that is still a member may have to fence itself.
-        let callers: Vec<&str> =
-            cluster.node_order.iter().filter(|&&node| run[node].online).map(|&node| run[node].name.as_str()).collect();
         let devices = cluster.resources.iter().filter(|(_, at)| at.is_primitive() && at.fencing_device && !at.removed);
         let devices: BTreeSet<&str> = devices.map(|(_, device)| device.xml_id.as_str()).collect();
         let wait = |node: NodeId| {
-            let target = run[node].name.as_str();
+            let (target, callers) = (run[node].name.as_str(), callers(cluster, node));
             let obstacle = |device: &str| {
                 let pairs = self.definition(device).into_iter().flat_map(ElementRef::descendants);
                 let pairs = pairs.filter_map(|pair| pair.attr("name").zip(pair.attr("value")));
