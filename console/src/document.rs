@@ -2,7 +2,7 @@
 
 use std::sync::PoisonError;
 
-use pengine::cib::EditableCib;
+use pengine::cib::{EditableCib, ElementId, ElementRef};
 use pengine_control::{Change, CibChange, Reply, Request, Version};
 
 use crate::app::App;
@@ -73,4 +73,19 @@ pub(crate) fn editable(text: &str) -> Result<EditableCib, Problem> {
 pub(crate) fn replacement(label: String, copy: WorkingCopy, cib: &EditableCib) -> Draft {
     let edited = Edited { before: copy.text, version: Some(copy.version) };
     Draft { label, change: Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: None }), edited: Some(edited) }
+}
+
+/// Removes lists without attributes. The end of a standby leaves one, for instance, and in the text it would be a line that says nothing.
+pub(crate) fn remove_empty_lists(cib: &mut EditableCib) {
+    let lists = || {
+        cib.root()
+            .descendants()
+            .filter(|at| matches!(at.name(), "meta_attributes" | "instance_attributes" | "utilization" | "operations"))
+    };
+    let references: Vec<&str> = lists().filter_map(|list| list.attr("id-ref")).collect();
+    let is_needed = |list: &ElementRef<'_>| {
+        list.children().next().is_some() || list.attr("id-ref").is_some() || list.id().is_some_and(|id| references.contains(&id))
+    };
+    let empty: Vec<ElementId> = lists().filter(|list| !is_needed(list)).map(ElementRef::element_id).collect();
+    empty.into_iter().for_each(|list| cib.tree_mut().remove(list));
 }

@@ -1,20 +1,22 @@
 //! The configuration as text, with errors and findings while somebody types.
 
+use std::collections::BTreeSet;
+
 use axum::Router;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use maud::{Markup, html};
-use pengine::cib::{EditableCib, ElementId, ElementRef};
-use pengine::crm_language::{LanguageError, LoadMode, LoadOptions, WriteOptions, load, write};
+use pengine::cib::EditableCib;
+use pengine::crm_language::{CommandChange, LanguageError, LoadMode, LoadOptions, WriteOptions, difference, load, write};
 use pengine_control::Version;
 
 use crate::access::{Posted, Visitor};
 use crate::agents;
 use crate::app::Shared;
-use crate::change::collect;
+use crate::change::{changed_lines, collect};
 use crate::cluster::in_background;
-use crate::document::{editable, replacement, working_copy};
+use crate::document::{editable, remove_empty_lists, replacement, working_copy};
 use crate::fields::Fields;
 use crate::findings::{self, new_findings};
 use crate::layout::{page, token_field};
@@ -28,22 +30,13 @@ pub(crate) fn routes() -> Router<Shared> {
 
 async fn show(Visitor(session): Visitor, State(app): State<Shared>) -> Result<Markup, Problem> {
     let copy = working_copy(&app, &session).await?;
-    let mut cib = editable(&copy.text)?;
-    remove_empty_lists(&mut cib);
-    let hides_passwords = session.user.rights == Rights::Look;
-    let text = write(&cib, &WriteOptions { hides_passwords, ..WriteOptions::default() });
-    Ok(editor(&session, copy.version, &text, &html! {}, Origin::Cluster))
+    let text = text_of(&session, editable(&copy.text)?);
+    Ok(editor(&session, (copy.version, &text), &text, &html! {}, Origin::Cluster))
 }
 
-/// Removes lists without attributes. The end of a standby leaves one, for instance, and in the text it would be a line that says nothing.
-fn remove_empty_lists(cib: &mut EditableCib) {
-    let lists = || cib.root().descendants().filter(|at| matches!(at.name(), "meta_attributes" | "instance_attributes"));
-    let references: Vec<&str> = lists().filter_map(|list| list.attr("id-ref")).collect();
-    let is_needed = |list: &ElementRef<'_>| {
-        list.children().next().is_some() || list.attr("id-ref").is_some() || list.id().is_some_and(|id| references.contains(&id))
-    };
-    let empty: Vec<ElementId> = lists().filter(|list| !is_needed(list)).map(ElementRef::element_id).collect();
-    empty.into_iter().for_each(|list| cib.tree_mut().remove(list));
+fn text_of(session: &Session, mut cib: EditableCib) -> String {
+    remove_empty_lists(&mut cib);
+    write(&cib, &WriteOptions { hides_passwords: session.user.rights == Rights::Look, ..WriteOptions::default() })
 }
 
 /// Where the text of the editor comes from.
@@ -55,7 +48,8 @@ enum Origin {
     User,
 }
 
-fn editor(session: &Session, version: Version, text: &str, remarks: &Markup, origin: Origin) -> Markup {
+/// `base` is the text that the user has begun with, and `version` is its version.
+fn editor(session: &Session, (version, base): (Version, &str), text: &str, remarks: &Markup, origin: Origin) -> Markup {
     let may_change = session.user.rights != Rights::Look;
     let content = html! {
         h1 { "Configuration" }
@@ -67,6 +61,7 @@ fn editor(session: &Session, version: Version, text: &str, remarks: &Markup, ori
             (token_field(session))
             input type="hidden" name="version" value=(version);
             @if may_change {
+                input type="hidden" name="base" value=(base);
                 p #kept.verdict.notable hidden {
                     "This is the text that you began. It is not applied yet. " button type="button" { "Take the present configuration instead" }
                 }
@@ -99,7 +94,7 @@ struct Edited {
 fn read(document: &str, text: &str) -> Result<Result<Edited, Vec<LanguageError>>, Problem> {
     let mut cib = editable(document)?;
     let provider = |name: &str| agents::catalog().usual_provider(name);
-    let options = LoadOptions { provider: &provider, ..LoadOptions::new(LoadMode::Push) };
+    let options = LoadOptions { provider: &provider, replaces_options: true, ..LoadOptions::new(LoadMode::Push) };
     Ok(load(&mut cib, text, &options).map(|warnings| Edited { cib, warnings }))
 }
 
@@ -127,29 +122,55 @@ async fn check_text(State(app): State<Shared>, Posted(session, fields): Posted<F
 
 async fn submit(State(app): State<Shared>, Posted(session, fields): Posted<Fields>) -> Result<Response, Problem> {
     let copy = working_copy(&app, &session).await?;
-    let (document, version) = (copy.text.clone(), copy.version);
-    let text = fields.get("text").to_owned();
-    // The text would take back what others have changed since it was loaded.
-    if fields
-        .get("version")
-        .parse()
-        .ok()
-        .is_none_or(|seen: Version| (seen.admin_epoch, seen.epoch) != (version.admin_epoch, version.epoch))
-    {
-        let notice = html! {
-            p.verdict.notable role="alert" {
-                "The configuration has changed since you opened this page. Compare your text with " a href=(EDIT) target="_blank" { "the present one" }
-                ", and show the plan again. Your text takes the place of everything."
-            }
+    in_background(move || {
+        let (text, base) = (fields.get("text"), fields.get("base"));
+        let seen: Version = fields.get("version").parse().unwrap_or_default();
+        let again = |remarks: Markup| editor(&session, (seen, base), text, &remarks, Origin::User).into_response();
+        if (seen.admin_epoch, seen.epoch) == (copy.version.admin_epoch, copy.version.epoch) {
+            return Ok(match read(&copy.text, text)? {
+                Err(errors) => again(language_errors(&errors)),
+                Ok(Edited { cib, .. }) => {
+                    collect(&session, replacement(Draft::LABEL_OF_TEXT.to_owned(), copy, &cib)).into_response()
+                }
+            });
+        }
+        // The text would take back what others have changed since it was loaded, so the user gets one with the changes of both.
+        let Some(Edited { cib: begun, .. }) = read(&copy.text, base)?.ok().filter(|_| !base.is_empty()) else {
+            return Ok(again(html! {
+                p.verdict.bad role="alert" {
+                    "The configuration has changed, and the console can't tell how. Make your changes again in "
+                    a href=(EDIT) target="_blank" { "the present one" } "."
+                }
+            }));
         };
-        return Ok(editor(&session, version, &text, &notice, Origin::User).into_response());
-    }
-    let read = in_background({
-        let text = text.clone();
-        move || read(&document, &text)
-    });
-    Ok(match read.await?? {
-        Err(errors) => editor(&session, version, &text, &language_errors(&errors), Origin::User).into_response(),
-        Ok(Edited { cib, .. }) => collect(&session, replacement(Draft::LABEL_OF_TEXT.to_owned(), copy, &cib)).into_response(),
+        let own = match read(&begun.to_xml(), text)? {
+            Ok(Edited { cib, .. }) => cib,
+            Err(errors) => return Ok(again(language_errors(&errors))),
+        };
+        let present = editable(&copy.text)?;
+        let mut merged = present.clone();
+        merged.merge(&begun, &own);
+        let notice = both_changes(&difference(&begun, &present), &difference(&begun, &own));
+        let (base, text) = (text_of(&session, present), text_of(&session, merged));
+        Ok(editor(&session, (copy.version, &base), &text, &notice, Origin::User).into_response())
     })
+    .await?
+}
+
+fn both_changes(theirs: &[CommandChange], own: &[CommandChange]) -> Markup {
+    let changed: BTreeSet<&str> = theirs.iter().map(|change| change.element.as_str()).collect();
+    let shared: Vec<&str> =
+        own.iter().map(|change| change.element.as_str()).filter(|element| changed.contains(element)).collect();
+    html! {
+        p.verdict.notable role="alert" {
+            "The configuration has changed since you opened this page. The text above now has the changes of both. Look at it, and show the plan again."
+        }
+        @if !shared.is_empty() {
+            p.verdict.bad { "You both have changed " (shared.join(", ")) ". Check these: where you disagree, the text has the change of only one of you." }
+        }
+        div.columns {
+            section #theirs { h2 { "What others have changed" } (changed_lines(theirs)) }
+            section #own { h2 { "What you have changed" } (changed_lines(own)) }
+        }
+    }
 }

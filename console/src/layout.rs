@@ -4,12 +4,20 @@ use std::sync::PoisonError;
 
 use maud::{DOCTYPE, Markup, html};
 
-use crate::links::{CHANGES, CREATE, EDIT};
+use crate::links::{CHANGES, CONSTRAINTS, CREATE, EDIT, FENCING, OPTIONS};
 use crate::session::{Rights, Session, User};
 
 /// The pages in the navigation, with their paths.
-const PAGES: [(&str, &str); 5] =
-    [("/", "Overview"), (CREATE, "Create"), ("/what-if", "What if"), ("/history", "History"), (EDIT, "Configuration")];
+const PAGES: [(&str, &str); 8] = [
+    ("/", "Overview"),
+    (CREATE, "Create"),
+    (CONSTRAINTS, "Constraints"),
+    (FENCING, "Fencing"),
+    (OPTIONS, "Options"),
+    ("/what-if", "What if"),
+    ("/history", "History"),
+    (EDIT, "Configuration"),
+];
 
 /// A page for somebody who has logged in. `path` is that of the page, for the navigation.
 pub(crate) fn page(session: &Session, path: &str, title: &str, content: &Markup) -> Markup {

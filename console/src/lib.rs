@@ -20,6 +20,7 @@ mod document;
 mod edit;
 mod fields;
 mod findings;
+mod forms;
 mod history;
 mod layout;
 mod links;

@@ -6,6 +6,12 @@ use std::fmt::Write;
 pub(crate) const CHANGES: &str = "/changes";
 /// The page for new services.
 pub(crate) const CREATE: &str = "/create";
+/// The page with all constraints.
+pub(crate) const CONSTRAINTS: &str = "/constraints";
+/// The page about fencing.
+pub(crate) const FENCING: &str = "/fencing";
+/// The page with the options of the cluster.
+pub(crate) const OPTIONS: &str = "/options";
 /// The page with the configuration as text.
 pub(crate) const EDIT: &str = "/edit";
 
@@ -27,8 +33,13 @@ pub(crate) fn node_path(name: &str) -> String {
     format!("/node/{}", encoded(name))
 }
 
+/// The path for a name below another path.
+pub(crate) fn path_below(path: &str, name: &str) -> String {
+    format!("{path}/{}", encoded(name))
+}
+
 /// Replaces all characters that could have a meaning in a path.
-fn encoded(name: &str) -> String {
+pub(crate) fn encoded(name: &str) -> String {
     let mut text = String::with_capacity(name.len());
     for byte in name.bytes() {
         match byte {

@@ -7,6 +7,7 @@ use maud::{Markup, html};
 
 use crate::access::Visitor;
 use crate::app::Shared;
+use crate::forms;
 use crate::layout::page;
 use crate::links::service_path;
 use crate::overview::{Board, Condition};
@@ -51,6 +52,7 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(name): 
         h2 { "Services here" }
         @if here.is_empty() { p { "None." } }
         ul { @for (service, state) in here { li { a href=(service_path(service)) { (service) } ": " (state) } } }
+        (forms::node_links(&name))
     };
     Ok(page(&session, "", &name, &content))
 }

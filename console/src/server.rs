@@ -26,12 +26,14 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 use crate::access::{self, Accounts};
 use crate::app::Shared;
 use crate::layout::bare_page;
-use crate::{change, create, edit, history, node, overview, service, trial};
+use crate::{change, create, edit, forms, history, node, overview, service, trial};
 use connections::Limited;
 pub(crate) use tls::TlsFiles;
 
 const STYLE: &str = include_str!("assets/console.css");
 const SCRIPT: &str = include_str!("assets/console.js");
+const FORM_STYLE: &str = include_str!("assets/forms.css");
+const FORM_SCRIPT: &str = include_str!("assets/forms.js");
 const ICON: &str = include_str!("assets/icon.svg");
 
 /// A connection may wait so long for the next request, and a request's headers may take so long.
@@ -128,8 +130,8 @@ fn name_of(address: SocketAddr) -> String {
 }
 
 fn routes(app: Shared) -> Router {
-    let style = ([(CONTENT_TYPE, "text/css; charset=utf-8")], [web::TRANSITION_STYLE, STYLE].concat());
-    let script = ([(CONTENT_TYPE, "text/javascript; charset=utf-8")], [SCRIPT, web::TRANSITION_SCRIPT].concat());
+    let style = ([(CONTENT_TYPE, "text/css; charset=utf-8")], [web::TRANSITION_STYLE, STYLE, FORM_STYLE].concat());
+    let script = ([(CONTENT_TYPE, "text/javascript; charset=utf-8")], [SCRIPT, FORM_SCRIPT, web::TRANSITION_SCRIPT].concat());
     let icon = ([(CONTENT_TYPE, "image/svg+xml")], ICON);
     Router::new()
         .merge(overview::routes())
@@ -138,6 +140,7 @@ fn routes(app: Shared) -> Router {
         .merge(node::routes())
         .merge(create::routes())
         .merge(edit::routes())
+        .merge(forms::routes())
         .merge(trial::routes())
         .merge(history::routes())
         .merge(access::routes().with_state(app.access.clone()))

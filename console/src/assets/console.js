@@ -178,14 +178,15 @@ function numberLines(text) {
 const KEPT = "text";
 
 function keepText(text) {
-  const version = text.form.elements.version;
+  const { version, base } = text.form.elements;
   const user = byId("user").textContent;
-  const keep = (isSent) => sessionStorage.setItem(KEPT, JSON.stringify({ user, text: text.value, version: version.value, isSent }));
+  const keep = (isSent) => sessionStorage.setItem(KEPT, JSON.stringify({ user, text: text.value, version: version.value, base: base.value, isSent }));
   const kept = JSON.parse(sessionStorage.getItem(KEPT));
   if (!("present" in text.dataset)) keep(false);
   else if (kept?.user === user && kept.text !== text.value) {
     text.value = kept.text;
     version.value = kept.version;
+    base.value = kept.base ?? "";
     byId("kept").hidden = false;
     text.dispatchEvent(new Event("input"));
   }

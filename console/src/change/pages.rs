@@ -88,6 +88,17 @@ pub(crate) fn collect(session: &Session, draft: Draft) -> Redirect {
     Redirect::to(CHANGES)
 }
 
+/// The same for a form. If the cluster refuses the change, the inner error says why, so that the form can keep what was typed.
+pub(crate) async fn offer(app: &App, session: &Session, draft: Draft) -> Result<Result<Redirect, String>, Problem> {
+    let kept = session.basket.lock().unwrap_or_else(PoisonError::into_inner).kept().to_vec();
+    let changes = kept.into_iter().map(|kept| kept.change).chain([draft.change.clone()]).collect();
+    match outcome(app, &session.user, changes).await {
+        Ok(_) => Ok(Ok(collect(session, draft))),
+        Err(Problem::Daemon(ClientError::Refused(refusal))) => Ok(Err(format!("This can't be done: {refusal}"))),
+        Err(problem) => Err(problem),
+    }
+}
+
 /// Adds what a button asks for. An impossible change would block the plan of the others, so it isn't added to them.
 async fn add(State(app): State<Shared>, Posted(session, form): Posted<Addition>) -> Result<Response, Problem> {
     let draft = Draft { label: form.wish.label(), change: form.wish.change(), edited: None };

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use maud::{Markup, html};
+use pengine::agent::HIDDEN_VALUE;
 use pengine::check::Code;
 use pengine::explain::diagnose;
 use pengine::simulate::Injections;
@@ -10,9 +11,9 @@ use pengine::{Cib, Settings};
 use pengine_control::{Change, ResourceChange, Version};
 
 use super::apply::batches;
-use super::configuration;
 use super::removal::{Stopping, stopping};
 use super::staying::staying;
+use super::{commands, configuration};
 use crate::agents::remarks;
 use crate::app::App;
 use crate::clock::now;
@@ -60,6 +61,15 @@ fn obstacle(session: &Session, cib: &Cib, resource: &str, node: Option<&str>) ->
     Some(diagnosis::element(session, &diagnosis, cib))
 }
 
+fn equal_commands(drafts: &[Draft]) -> Markup {
+    let text = drafts.iter().flat_map(commands::of).collect::<Vec<_>>().join("\n");
+    html! {
+        h2 { "The same on the command line" }
+        pre #commands { (text) }
+        @if text.contains(HIDDEN_VALUE) { p.soft { "Stars stand for a password. Type it in their place if it is new." } }
+    }
+}
+
 fn changes_of(drafts: &[Draft]) -> Vec<Change> {
     drafts.iter().map(|draft| draft.change.clone()).collect()
 }
@@ -85,7 +95,7 @@ pub(super) async fn preview(
     let (after, forecast) =
         app.cluster.forecast(&session.user, batches(drafts, None).into_iter().map(|(change, _)| change).collect()).await?;
     let stopping = stopping(app, &session.user, &changes, (before.clone(), after.clone())).await?;
-    let session = session.clone();
+    let (session, drafts) = (session.clone(), drafts.to_vec());
     in_background(move || {
         let cib = Cib::parse(after.as_str()).map_err(|error| Problem::Internal(error.to_string()))?;
         let plan = match stopping {
@@ -105,6 +115,7 @@ pub(super) async fn preview(
             (plan::element(&plan))
             @if let Some(obstacle) = obstacle { (obstacle) }
             @if moves { p.soft { "The service remembers this until you choose " strong { "Forget moves" } " on its page." } }
+            (equal_commands(&drafts))
             (configuration::difference_element(&before, &after))
         };
         Ok(Preview { markup, version, fingerprint: plan.fingerprint() })

@@ -3,11 +3,11 @@
 use axum::extract::{Query, State};
 use axum::response::{IntoResponse, Response};
 use maud::{Markup, html};
-use pengine::agent::{AgentMetadata, AgentName, advised_operations};
+use pengine::agent::{AgentClass, AgentMetadata, AgentName, advised_operations};
 use pengine::crm_language::draft::{Operation, Primitive};
 use serde::Deserialize;
 
-use super::addition::add;
+use super::addition::{add, stopped_field};
 use super::search;
 use crate::access::{Posted, Visitor};
 use crate::agents;
@@ -19,6 +19,9 @@ use crate::links::CREATE;
 use crate::problem::Problem;
 use crate::service::{PREFIX, field};
 use crate::session::Session;
+
+/// The parameter of each fence device that names its nodes.
+const HOST_LIST: &str = "pcmk_host_list";
 
 /// The agent that somebody looks for: its name, or some words.
 #[derive(Debug, Deserialize)]
@@ -56,10 +59,15 @@ fn agent_page(session: &Session, agent: &AgentName, metadata: &AgentMetadata, fi
             label for="id" { "Name" }
             input #id name="id" required value=(filled.map(|filled| filled.get("id")).unwrap_or_default());
             @for parameter in needed { (field(&parameter.name, value(&parameter.name), Some(parameter))) }
+            @if agent.class == AgentClass::Stonith {
+                (field(HOST_LIST, value(HOST_LIST), None))
+                small { "The nodes that the device can fence, with blanks between them. Leave it empty if the device knows their names." }
+            }
             details {
                 summary { "Other parameters" }
                 @for parameter in others { (field(&parameter.name, value(&parameter.name), Some(parameter))) }
             }
+            (stopped_field(filled))
             div.buttons { button.main { "Show the plan" } a href=(CREATE) { "Back" } }
         }
         details { summary { "About this agent" } @for paragraph in metadata.description.split("\n\n") { p { (paragraph) } } }
@@ -73,7 +81,7 @@ pub(super) async fn create(State(app): State<Shared>, Posted(session, fields): P
     let asked = agent.clone();
     let metadata = in_background(move || agents::metadata(&asked)).await?.map_err(Problem::Missing)?;
     let text = definition(&agent, &metadata, &fields);
-    Ok(match add(&app, &session, format!("Create {}", fields.get("id")), &text, None).await? {
+    Ok(match add(&app, &session, format!("Create {}", fields.get("id")), &text, None, &fields).await? {
         Ok(response) => response,
         Err(problem) => agent_page(&session, &agent, &metadata, Some(&fields), &problem).into_response(),
     })

@@ -18,7 +18,7 @@ use crate::layout::{page, token_field};
 use crate::links::CREATE;
 use crate::problem::Problem;
 use crate::session::{Rights, Session};
-use addition::add;
+use addition::{add, fencing_field, stopped_field};
 use recipe::{RECIPES, Recipe};
 
 /// A form with more fields than that has narrow ones.
@@ -46,6 +46,11 @@ async fn choose(Visitor(session): Visitor) -> Result<Markup, Problem> {
         h2 { "Any other service" }
         p { "An agent is the program that starts, stops and monitors a kind of service." }
         (search::form(""))
+        h2 { "From services that exist" }
+        div.choices {
+            a.choice href="/forms/group" { strong { "Group" } span { "Several services run on one node, and start in order." } }
+            a.choice href="/forms/clone" { strong { "Clone" } span { "A service runs on several nodes, perhaps with a primary." } }
+        }
     };
     Ok(page(&session, CREATE, "Create", &content))
 }
@@ -81,6 +86,7 @@ fn recipe_page(session: &Session, recipe: &Recipe, nodes: &[String], filled: Opt
                     }
                 }
             }
+            @if recipe.is_for_each_node { (fencing_field()) } @else { (stopped_field(filled)) }
             div.buttons { button.main { "Show the plan" } a href=(CREATE) { "Back" } }
         }
     };
@@ -100,7 +106,7 @@ async fn cook(
     let text = recipe.text(&nodes, &fields);
     // Fence devices have no name of their own. They may move.
     let id = Some(fields.get("id")).filter(|id| !id.is_empty());
-    Ok(match add(&app, &session, format!("Create {}", id.unwrap_or(recipe.title)), &text, id).await? {
+    Ok(match add(&app, &session, format!("Create {}", id.unwrap_or(recipe.title)), &text, id, &fields).await? {
         Ok(response) => response,
         Err(problem) => recipe_page(&session, recipe, &nodes, Some(&fields), &problem).into_response(),
     })

@@ -21,7 +21,7 @@ pub(super) struct Recipe {
     fields: &'static [Question],
     text: &'static str,
     /// Whether the text is for each node, and `{node}` is its name. Then the fields are for each node too, except those named `all-…`.
-    is_for_each_node: bool,
+    pub(super) is_for_each_node: bool,
 }
 
 /// A field of a form.
@@ -35,7 +35,7 @@ pub(super) struct Field {
     pub(super) is_secret: bool,
 }
 
-pub(super) const RECIPES: [Recipe; 5] = [
+pub(super) const RECIPES: [Recipe; 7] = [
     Recipe {
         name: "web",
         title: "Web server with address and file system",
@@ -65,6 +65,31 @@ pub(super) const RECIPES: [Recipe; 5] = [
             ("ip", "Address", "", "A free address in the network of the nodes, such as 192.0.2.10."),
         ],
         text: "primitive {id} ocf:heartbeat:IPaddr2 params ip={ip} op monitor interval=10s timeout=20s\n",
+        is_for_each_node: false,
+    },
+    Recipe {
+        name: "apache",
+        title: "Web server",
+        about: "Apache runs on one of the nodes. A group or a colocation ties it to an address.",
+        fields: &[
+            ("id", "Name", "httpd", ""),
+            ("configfile", "Apache's configuration", "/etc/apache2/apache2.conf", "The same on every node."),
+        ],
+        text: "primitive {id} ocf:heartbeat:apache params configfile={configfile} op monitor interval=20s timeout=20s \
+               op start timeout=60s op stop timeout=60s\n",
+        is_for_each_node: false,
+    },
+    Recipe {
+        name: "mount",
+        title: "NFS mount",
+        about: "A folder of an NFS server is mounted on one of the nodes.",
+        fields: &[
+            ("id", "Name", "pages", ""),
+            ("device", "Server and its folder", "", "Such as 192.0.2.4:/web/htdocs."),
+            ("directory", "Folder", "/var/www/html", "Where it is mounted."),
+        ],
+        text: "primitive {id} ocf:heartbeat:Filesystem params device={device} directory={directory} fstype=nfs \
+               op monitor interval=20s timeout=40s op start timeout=60s op stop timeout=60s\n",
         is_for_each_node: false,
     },
     Recipe {
@@ -118,7 +143,7 @@ pub(super) const RECIPES: [Recipe; 5] = [
         name: "fencing",
         title: "Fence devices by IPMI",
         about: "Each node gets a device that can switch it off through its management board. Type the address of each board, not that of the node. \
-                Fencing works only if the option fencing-enabled isn't false.",
+                If fencing is off, this switches it on.",
         fields: &[
             ("ip", "Board of", "", ""),
             ("all-username", "User", "", "The same on all boards."),

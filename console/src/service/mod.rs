@@ -5,27 +5,24 @@ mod parameters;
 
 use axum::Router;
 use axum::extract::{Path, Query, State};
-use axum::response::Redirect;
 use axum::routing::{get, post};
 use maud::{Markup, html};
 use pengine::cib::ElementRef;
 use pengine::cib::edit::moves;
-use pengine::crm_language::{element, remove};
+use pengine::crm_language::element;
 use pengine::explain::{Diagnosis, Explanation, diagnose};
 use pengine::{Cib, Settings};
-use pengine_control::ResourceStatus;
 use serde::Deserialize;
 
-use crate::access::{Posted, Visitor};
+use crate::access::Visitor;
 use crate::app::Shared;
-use crate::change::collect;
 use crate::clock::now;
 use crate::cluster::in_background;
 use crate::diagnosis;
-use crate::document::{editable, replacement, working_copy};
-use crate::fields::Fields;
+use crate::document::editable;
+use crate::forms;
 use crate::layout::{page, token_field};
-use crate::links::{service_id, service_path};
+use crate::links::service_path;
 use crate::problem::Problem;
 use crate::session::{Rights, Session};
 use crate::wish::{Action, Wish, button};
@@ -33,10 +30,7 @@ use crate::wish::{Action, Wish, button};
 pub(crate) use parameters::{PREFIX, field};
 
 pub(crate) fn routes() -> Router<Shared> {
-    Router::new()
-        .route("/service/{id}", get(show))
-        .route("/service/{id}/delete", post(delete))
-        .route("/service/{id}/parameters", post(parameters::change))
+    Router::new().route("/service/{id}", get(show)).route("/service/{id}/parameters", post(parameters::change))
 }
 
 /// What the page has to say about the form that led to it.
@@ -86,6 +80,7 @@ fn content(session: &Session, document: &str, id: &str, nodes: &[String]) -> Res
         div.columns {
             section { h2 { "Why is it there?" } (diagnosis::element(session, &diagnosis, &cib)) }
             div {
+                (forms::service_links(session, &editable, id))
                 @if definition.is_none_or(|definition| definition.name() == "primitive") {
                     section { h2 { "What happened" } (operations::history(&cib, id)) }
                 }
@@ -129,14 +124,9 @@ fn actions(session: &Session, id: &str, nodes: &[String], diagnosis: &Diagnosis,
                     " " button name="action" value="move" { "Move there" }
                     " " button name="action" value="ban" { "Keep off" }
                 }
-                @if !runs {
-                    form.inline method="post" action={ (service_path(id)) "/delete" } {
-                        (token_field(session))
-                        button.danger { "Delete" }
-                    }
-                }
+                (forms::removal_button(session, id))
             }
-            p.soft { "Each button shows the plan first." @if runs { " A service can be deleted when it is stopped." } }
+            p.soft { "Each button shows the plan first." }
         }
     }
 }
@@ -154,30 +144,4 @@ fn members(definition: ElementRef<'_>) -> Markup {
             p { "Parts: " @for part in parts { a href=(service_path(part)) { (part) } " " } }
         }
     }
-}
-
-async fn delete(
-    State(app): State<Shared>,
-    Path(id): Path<String>,
-    Posted(session, _): Posted<Fields>,
-) -> Result<Redirect, Problem> {
-    let copy = working_copy(&app, &session).await?;
-    let mut cib = editable(&copy.text)?;
-    let missing = || Problem::Missing(format!("There is no service '{id}'."));
-    // Without its group, clone or bundle a part would go on in another way.
-    let all: Vec<String> =
-        parts_below(element(&cib, &id).ok_or_else(missing)?).filter_map(ElementRef::id).map(str::to_owned).collect();
-    let view = app.cluster.fresh_view(&session.user).await?;
-    let is_active = |at: &&ResourceStatus| at.node.is_some() && all.iter().any(|part| part == service_id(&at.id));
-    if let Some(active) = view.status.resources.iter().find(is_active) {
-        let (part, node) = (service_id(&active.id), active.node.as_deref().unwrap_or_default());
-        return Err(Problem::Invalid(format!(
-            "{part} is still active on {node}, so nothing was deleted. Stop {id} first. A service that is deleted while it runs may stay there \
-             without the cluster."
-        )));
-    }
-    let removed = remove(&mut cib, &all).map_err(|error| Problem::Missing(error.to_string()))?;
-    let others: Vec<&str> = removed.iter().filter(|other| **other != id).map(String::as_str).collect();
-    let also = if others.is_empty() { String::new() } else { format!(", and with it {}", others.join(", ")) };
-    Ok(collect(&session, replacement(format!("Delete {id}{also}"), copy, &cib)))
 }

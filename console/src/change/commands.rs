@@ -1,0 +1,169 @@
+//! The commands of `pengine` that make the same change. Each is tried on a copy first, so none is shown that does something else.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use pengine::agent::{HIDDEN_VALUE, Secrecy};
+use pengine::cib::edit::is_resource;
+use pengine::cib::{EditableCib, ElementRef};
+use pengine::crm_language::{ChangeKind, LoadMode, LoadOptions, WriteOptions, difference, load, remove, set_value, write};
+use pengine::pengine_command;
+use pengine_control::{Change, CibChange, NodeChange, ResourceChange};
+
+use crate::agents;
+use crate::session::Draft;
+
+/// A longer text is of no use on a command line.
+const MOST_ELEMENTS: usize = 70;
+
+/// The commands for a change. If no short one does it, this is the command that opens an editor.
+pub(super) fn of(draft: &Draft) -> Vec<String> {
+    let commands = match (&draft.change, &draft.edited) {
+        (Change::Cib(CibChange::Replace { xml, .. }), Some(edited)) => EditableCib::parse(&edited.before)
+            .ok()
+            .zip(EditableCib::parse(xml).ok())
+            .and_then(|(before, after)| between(&before, &after)),
+        (change, _) => of_change(change).map(|words| vec![pengine_command(&words)]),
+    };
+    commands.unwrap_or_else(|| vec![pengine_command(&["configure", "edit"])])
+}
+
+fn of_change(change: &Change) -> Option<Vec<&str>> {
+    Some(match change {
+        Change::Node { node, change } => match change {
+            NodeChange::Standby { on } => vec!["node", if *on { "standby" } else { "online" }, node],
+            NodeChange::Maintenance { on } => vec!["node", "maintenance", node, if *on { "on" } else { "off" }],
+            NodeChange::Fence => vec!["node", "fence", node],
+            NodeChange::ConfirmOff => vec!["node", "confirm-off", node],
+            _ => return None,
+        },
+        Change::Resource { resource, change } => {
+            let (verb, node) = match change {
+                ResourceChange::Start => ("start", &None),
+                ResourceChange::Stop => ("stop", &None),
+                ResourceChange::Restart => ("restart", &None),
+                ResourceChange::Manage => ("manage", &None),
+                ResourceChange::Unmanage => ("unmanage", &None),
+                ResourceChange::Move { node } => ("move", node),
+                ResourceChange::Ban { node } => ("ban", node),
+                ResourceChange::Clear { node } => ("clear", node),
+                ResourceChange::Cleanup { node } => ("cleanup", node),
+            };
+            ["resource", verb, resource].into_iter().chain(node.as_deref()).collect()
+        }
+        _ => return None,
+    })
+}
+
+/// A command of `pengine configure`.
+enum Command {
+    /// Sets or removes the value at a path.
+    Set(String, Option<String>),
+    /// One command of the language, whose words need no quotes.
+    Define(String),
+    /// A text, and the same with its secrets hidden.
+    Load(String, String),
+    Delete(Vec<String>),
+}
+
+impl Command {
+    fn succeeds_on(&self, cib: &mut EditableCib) -> bool {
+        let provider = |name: &str| agents::catalog().usual_provider(name);
+        let options = |mode| LoadOptions { provider: &provider, ..LoadOptions::new(mode) };
+        match self {
+            Self::Set(path, value) => set_value(cib, path, value.as_deref()).is_ok(),
+            Self::Define(text) => load(cib, text, &options(LoadMode::Add)).is_ok(),
+            Self::Load(text, _) => load(cib, text, &options(LoadMode::Update)).is_ok(),
+            Self::Delete(ids) => remove(cib, ids).is_ok(),
+        }
+    }
+
+    fn text(&self) -> String {
+        let configure = |words: Vec<&str>| pengine_command(&[&["configure"], &words[..]].concat());
+        match self {
+            Self::Set(path, Some(_)) if Secrecy::of(path, false).is_hidden() => configure(vec!["set", path, HIDDEN_VALUE]),
+            Self::Set(path, Some(value)) => configure(vec!["set", path, value]),
+            Self::Set(path, None) => configure(vec!["unset", path]),
+            Self::Define(text) if text.starts_with("property ") => pengine_command(&text.split(' ').collect::<Vec<_>>()),
+            Self::Define(text) => configure(text.split(' ').collect()),
+            Self::Load(_, text) => format!("{} <<'END'\n{}\nEND", configure(vec!["load", "update", "-"]), text.trim_end()),
+            Self::Delete(ids) => configure(["delete"].into_iter().chain(ids.iter().map(String::as_str)).collect()),
+        }
+    }
+}
+
+/// The shortest commands that lead from one configuration to another.
+fn between(before: &EditableCib, after: &EditableCib) -> Option<Vec<String>> {
+    let wanted = content(after);
+    let is_equal = |commands: &Vec<Command>| {
+        let mut cib = before.clone();
+        !commands.is_empty() && commands.iter().all(|command| command.succeeds_on(&mut cib)) && content(&cib) == wanted
+    };
+    let values = values(before, after);
+    let (short, long) = if values.len() == 1 { (values, Vec::new()) } else { (Vec::new(), values) };
+    let (line, text) = elements(before, after);
+    [short, line, text, long].into_iter().find(is_equal).map(|commands| commands.iter().map(Command::text).collect())
+}
+
+/// The configuration as text, without the lists that have lost their last pair.
+fn content(cib: &EditableCib) -> String {
+    let mut cib = cib.clone();
+    crate::document::remove_empty_lists(&mut cib);
+    write(&cib, &WriteOptions::default())
+}
+
+/// The commands that set each value that differs.
+fn values(before: &EditableCib, after: &EditableCib) -> Vec<Command> {
+    let (old, new) = (pairs(before), pairs(after));
+    let paths: BTreeSet<&String> = old.keys().chain(new.keys()).filter(|path| old.get(*path) != new.get(*path)).collect();
+    let command = |path: &String| match new.get(path) {
+        Some((pair, value)) if is_plain(value) && pair.starts_with("property ") => Command::Define(format!("{pair}={value}")),
+        value => Command::Set(path.clone(), value.map(|(_, value)| (*value).to_owned())),
+    };
+    if paths.len() > MOST_ELEMENTS { Vec::new() } else { paths.into_iter().map(command).collect() }
+}
+
+/// All values by their paths. An option or default also has the beginning of the command that sets it.
+fn pairs(cib: &EditableCib) -> BTreeMap<String, (String, &str)> {
+    fn entry(pair: ElementRef<'_>) -> Option<(String, (String, &str))> {
+        let (set, name, value) = (pair.parent()?, pair.attr("name")?, pair.attr("value")?);
+        let owner = set.parent()?;
+        let list = match (owner.name(), set.name()) {
+            ("crm_config", _) => return Some((format!("{}.{name}", set.id()?), (format!("property {name}"), value))),
+            ("rsc_defaults" | "op_defaults", _) => return Some((format!("{}.{name}", set.id()?), (String::new(), value))),
+            (kind, _) if kind != "node" && !is_resource(kind) => return None,
+            (_, "meta_attributes") => "meta",
+            (_, "utilization") => "utilization",
+            ("node", _) => "attributes",
+            _ => "params",
+        };
+        Some((format!("{}.{list}.{name}", owner.attr("uname").or(owner.id())?), (String::new(), value)))
+    }
+    let all = cib.section("configuration").into_iter().flat_map(ElementRef::descendants);
+    all.filter(|element| element.name() == "nvpair").filter_map(entry).collect()
+}
+
+fn is_plain(text: &str) -> bool {
+    !text.contains(['"', '\'', '\\', '\n', ' ']) && !text.is_empty()
+}
+
+/// The commands that define each element that differs: as one line if that is possible, and as a text.
+fn elements(before: &EditableCib, after: &EditableCib) -> (Vec<Command>, Vec<Command>) {
+    let changes = difference(before, after);
+    if changes.len() > MOST_ELEMENTS {
+        return (Vec::new(), Vec::new());
+    }
+    let ids = |is_removed: bool| -> Vec<String> {
+        let meant = changes.iter().filter(|change| (change.kind == ChangeKind::Removed) == is_removed);
+        meant.map(|change| change.element.rsplit(' ').next().unwrap_or_default().to_owned()).collect()
+    };
+    let (removed, defined) = (ids(true), ids(false));
+    let [text, shown] =
+        [false, true].map(|hides_passwords| write(after, &WriteOptions { ids: Some(&defined), hides_passwords, dialect: None }));
+    let line = text.replace(" \\\n\t", " ").trim_end().to_owned();
+    // The command would give a primitive without operations those that its agent advises.
+    let is_short = text == shown && line.split(' ').all(is_plain) && (!line.starts_with("primitive ") || line.contains(" op "));
+    let short = (is_short && removed.is_empty()).then_some(Command::Define(line));
+    let long =
+        [(!defined.is_empty()).then_some(Command::Load(text, shown)), (!removed.is_empty()).then_some(Command::Delete(removed))];
+    (short.into_iter().collect(), long.into_iter().flatten().collect())
+}

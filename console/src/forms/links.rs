@@ -1,0 +1,61 @@
+//! The links from the page of a service or node to its forms.
+
+use maud::{Markup, html};
+use pengine::cib::EditableCib;
+
+use super::constraints;
+use super::names::{is_device, resource};
+use crate::links::{encoded, path_below};
+use crate::session::{Rights, Session};
+
+/// The path of a form.
+pub(super) fn form_path(kind: &str, id: Option<&str>) -> String {
+    let path = format!("/forms/{kind}");
+    id.map_or_else(|| path.clone(), |id| path_below(&path, id))
+}
+
+pub(super) fn form_link(kind: &str, id: Option<&str>, text: &str) -> Markup {
+    html! { a.button href=(form_path(kind, id)) { (text) } }
+}
+
+/// A link to the form for something new, in which a service is chosen.
+pub(super) fn new_link(kind: &str, service: Option<&str>, text: &str) -> Markup {
+    let query = service.map(|service| format!("?service={}", encoded(service))).unwrap_or_default();
+    html! { a.button href={ (form_path(kind, None)) (query) } { (text) } }
+}
+
+/// The constraints of a resource, and the links to all its forms.
+pub(crate) fn of_service(session: &Session, cib: &EditableCib, id: &str) -> Markup {
+    let Some(element) = resource(cib, id) else { return html! {} };
+    let is_outermost = element.parent().is_some_and(|parent| parent.name() == "resources");
+    let may_be_cloned = is_outermost && matches!(element.name(), "primitive" | "group") && session.user.rights != Rights::Look;
+    let forms = [
+        (element.name() == "group", "group", "Members"),
+        (is_device(&element), "device", "Fencing settings"),
+        (element.name() == "primitive", "operations", "Operations"),
+        (true, "meta", "Meta attributes"),
+        (element.name() == "primitive", "needs", "Needed capacities"),
+    ];
+    html! {
+        section { h2 { "Constraints" } (constraints::of_service(session, cib, element)) }
+        section {
+            h2 { "Settings" }
+            div.buttons {
+                @for (_, kind, text) in forms.into_iter().filter(|(has_it, ..)| *has_it) { (form_link(kind, Some(id), text)) }
+                @if may_be_cloned { (new_link("clone", Some(id), "Make a clone of it")) }
+            }
+        }
+    }
+}
+
+/// The links to the forms of a node.
+pub(crate) fn of_node(name: &str) -> Markup {
+    html! {
+        h2 { "Settings" }
+        div.buttons {
+            @for (kind, text) in [("attributes", "Attributes"), ("capacities", "Capacities"), ("levels", "Fencing levels")] {
+                (form_link(kind, Some(name), text))
+            }
+        }
+    }
+}
