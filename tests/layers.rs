@@ -45,8 +45,18 @@ const ENGINE: &[&str] = &[
 ];
 
 /// The layers of `pengine/controller/src`.
-const CONTROLLER: &[&str] =
-    &["xpath", "core", "completion", "alerts", "worker", "controller", "simulated_agents", "scenario", "lib"];
+const CONTROLLER: &[&str] = &[
+    "xpath",
+    "core",
+    "completion",
+    "configuration_log",
+    "alerts",
+    "worker",
+    "controller",
+    "simulated_agents",
+    "scenario",
+    "lib",
+];
 
 /// The layers of `daemon/src`.
 const DAEMON: &[&str] = &[

@@ -3,6 +3,8 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use pengine_practice::Controls;
+
 use crate::access::{Access, HasAccess};
 use crate::audits::Audits;
 use crate::cluster::Cluster;
@@ -15,6 +17,8 @@ pub(crate) struct App {
     pub(crate) audits: Audits,
     /// The folder with saved inputs, if the command line names one.
     pub(crate) inputs: Option<PathBuf>,
+    /// None for a real cluster.
+    pub(crate) practice: Option<Controls>,
 }
 
 /// The state that each handler gets.
@@ -22,11 +26,21 @@ pub(crate) type Shared = Arc<App>;
 
 impl App {
     pub(crate) fn new(cluster: Cluster, inputs: Option<PathBuf>) -> Shared {
+        Self::with(cluster, inputs, None)
+    }
+
+    /// A console that knows only a practice cluster: its socket and its history.
+    pub(crate) fn of_practice(practice: Controls) -> Shared {
+        Self::with(Cluster::of_practice(&practice), Some(practice.inputs().to_owned()), Some(practice))
+    }
+
+    fn with(cluster: Cluster, inputs: Option<PathBuf>, practice: Option<Controls>) -> Shared {
         Arc::new(Self {
             access: Arc::new(Access::new(!cluster.is_changeable(), cluster.name())),
             cluster,
             audits: Audits::default(),
             inputs,
+            practice,
         })
     }
 }

@@ -12,6 +12,7 @@ use pengine_control::{DEFAULT_SOCKET, SOCKET_VARIABLE, copy_variable};
 use crate::access::{Accounts, UserCommand};
 use crate::app::App;
 use crate::cluster::Cluster;
+use crate::practice::Running;
 use crate::server::{self, Listening, ServerError, TlsFiles};
 
 const USAGE: u8 = 64;
@@ -20,6 +21,8 @@ const EXAMPLES: &str = "\
 Examples:
   Look at the cluster of this machine: open the link that this prints
     pengine console
+  Try it without a cluster
+    pengine console --practice
   Let other machines in, with a certificate
     pengine console user add alice
     pengine console --listen 0.0.0.0:7630 --tls-cert cert.pem --tls-key key.pem
@@ -51,9 +54,13 @@ struct Cli {
     #[cfg(feature = "pam")]
     #[command(flatten)]
     groups: crate::access::Groups,
-    /// Socket of the daemon
-    #[arg(long, value_name = "PATH", env = SOCKET_VARIABLE, default_value = DEFAULT_SOCKET)]
-    socket: PathBuf,
+    /// Socket of the daemon [default: the variable PENGINE_SOCKET, or the daemon's usual socket]
+    // clap doesn't read the variable: `pengine console` always sets it, and it would conflict with the next two options.
+    #[arg(long, value_name = "PATH")]
+    socket: Option<PathBuf>,
+    /// Open a practice cluster in memory, and no real one. FILE is a CIB or a text in the language of `crm configure` [default: an example]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["socket", "pacemaker", "inputs"])]
+    practice: Option<Option<PathBuf>>,
     /// Show the cluster that Pacemaker runs on this machine. The console changes nothing there
     #[arg(long, conflicts_with = "socket")]
     pacemaker: bool,
@@ -93,7 +100,7 @@ pub fn run(arguments: impl Iterator<Item = OsString>) -> ExitCode {
 
 /// Serves the console. Returns the message and the exit status of a failure.
 fn serve(cli: Cli) -> Result<(), (String, u8)> {
-    if let Some(name) = copy_variable().filter(|_| !cli.pacemaker) {
+    if let Some(name) = copy_variable().filter(|_| !cli.pacemaker && cli.practice.is_none()) {
         return Err((format!("{name} is set, but the console changes the running cluster and no copy; unset {name}"), USAGE));
     }
     // If there is a subscriber already, it gets the log.
@@ -102,11 +109,21 @@ fn serve(cli: Cli) -> Result<(), (String, u8)> {
     #[cfg(feature = "pam")]
     let accounts = accounts.with_groups(cli.groups);
     let tls = cli.tls_cert.zip(cli.tls_key).map(|(certificate, key)| TlsFiles { certificate, key });
-    let cluster = if cli.pacemaker { Cluster::of_pacemaker() } else { Cluster::of_daemon(cli.socket) };
-    server::run(Listening { address: cli.listen, tls }, accounts, App::new(cluster, cli.inputs)).map_err(|error| {
+    let practice =
+        cli.practice.map(|file| Running::start(file.as_deref())).transpose().map_err(|error| (error.to_string(), 1))?;
+    let app = match &practice {
+        Some(practice) => App::of_practice(practice.controls()),
+        None if cli.pacemaker => App::new(Cluster::of_pacemaker(), cli.inputs),
+        None => App::new(Cluster::of_daemon(cli.socket.unwrap_or_else(usual_socket)), cli.inputs),
+    };
+    server::run(Listening { address: cli.listen, tls }, accounts, app).map_err(|error| {
         let status = if matches!(error, ServerError::NeedsTls(_)) { USAGE } else { 1 };
         (error.to_string(), status)
     })
+}
+
+fn usual_socket() -> PathBuf {
+    std::env::var_os(SOCKET_VARIABLE).filter(|path| !path.is_empty()).map_or_else(|| DEFAULT_SOCKET.into(), PathBuf::from)
 }
 
 fn finish(result: Result<(), (String, u8)>) -> ExitCode {

@@ -4,7 +4,7 @@ use std::sync::PoisonError;
 
 use maud::{DOCTYPE, Markup, html};
 
-use crate::links::{CHANGES, CONSTRAINTS, CREATE, EDIT, FENCING, OPTIONS};
+use crate::links::{CHANGES, CONSTRAINTS, CREATE, EDIT, FENCING, OPTIONS, PRACTICE};
 use crate::session::{Rights, Session, User};
 
 /// The pages in the navigation, with their paths.
@@ -42,6 +42,12 @@ pub(crate) fn page(session: &Session, path: &str, title: &str, content: &Markup)
                     (token_field(session))
                     span #user { (name) }
                     button { "Log out" }
+                }
+            }
+            @if session.cluster.is_practice() {
+                aside.practice aria-label="Practice" {
+                    strong { "This is a practice cluster." } " Its nodes and services exist only in memory. "
+                    a href=(PRACTICE) { "Break something" }
                 }
             }
             main { (content) }

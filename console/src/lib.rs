@@ -27,6 +27,7 @@ mod links;
 mod node;
 pub mod overview;
 mod plan;
+mod practice;
 mod problem;
 mod server;
 mod service;

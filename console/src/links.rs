@@ -14,6 +14,8 @@ pub(crate) const FENCING: &str = "/fencing";
 pub(crate) const OPTIONS: &str = "/options";
 /// The page with the configuration as text.
 pub(crate) const EDIT: &str = "/edit";
+/// The page that breaks a practice cluster.
+pub(crate) const PRACTICE: &str = "/practice";
 
 /// The page of a service, group, clone or bundle. An instance of a clone has no page of its own.
 pub(crate) fn service_path(id: &str) -> String {

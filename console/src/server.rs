@@ -26,11 +26,12 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 use crate::access::{self, Accounts};
 use crate::app::Shared;
 use crate::layout::bare_page;
-use crate::{change, create, edit, forms, history, node, overview, service, trial};
+use crate::{change, create, edit, forms, history, node, overview, practice, service, trial};
 use connections::Limited;
 pub(crate) use tls::TlsFiles;
 
 const STYLE: &str = include_str!("assets/console.css");
+const HISTORY_STYLE: &str = include_str!("assets/history.css");
 const SCRIPT: &str = include_str!("assets/console.js");
 const FORM_STYLE: &str = include_str!("assets/forms.css");
 const FORM_SCRIPT: &str = include_str!("assets/forms.js");
@@ -130,7 +131,7 @@ fn name_of(address: SocketAddr) -> String {
 }
 
 fn routes(app: Shared) -> Router {
-    let style = ([(CONTENT_TYPE, "text/css; charset=utf-8")], [web::TRANSITION_STYLE, STYLE, FORM_STYLE].concat());
+    let style = ([(CONTENT_TYPE, "text/css; charset=utf-8")], [web::TRANSITION_STYLE, STYLE, FORM_STYLE, HISTORY_STYLE].concat());
     let script = ([(CONTENT_TYPE, "text/javascript; charset=utf-8")], [SCRIPT, FORM_SCRIPT, web::TRANSITION_SCRIPT].concat());
     let icon = ([(CONTENT_TYPE, "image/svg+xml")], ICON);
     Router::new()
@@ -143,6 +144,7 @@ fn routes(app: Shared) -> Router {
         .merge(forms::routes())
         .merge(trial::routes())
         .merge(history::routes())
+        .merge(practice::routes())
         .merge(access::routes().with_state(app.access.clone()))
         .route("/console.css", get(style))
         .route("/console.js", get(script))

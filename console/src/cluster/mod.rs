@@ -14,6 +14,7 @@ use std::time::Duration;
 use pengine::Cib;
 use pengine_control::{Change, Client, ClientError, Forecast, Reply, ReplyDetails, Request, RequestOptions, Version};
 use pengine_host::pacemaker::live_cib;
+use pengine_practice::Controls;
 use tokio::sync::{Mutex as AsyncMutex, watch};
 
 use crate::clock::now;
@@ -59,7 +60,15 @@ pub(crate) struct Cluster {
 impl Cluster {
     /// The cluster of the daemon that listens at a socket.
     pub(crate) fn of_daemon(socket: PathBuf) -> Self {
-        let name = ClusterName::default();
+        Self::at(socket, ClusterName::default())
+    }
+
+    /// A practice cluster.
+    pub(crate) fn of_practice(practice: &Controls) -> Self {
+        Self::at(practice.socket().to_owned(), ClusterName::of_practice())
+    }
+
+    fn at(socket: PathBuf, name: ClusterName) -> Self {
         let moments = follower::follow(socket.clone(), name.clone());
         Self { manager: Manager::Daemon(socket), moments, name, views: Mutex::default() }
     }

@@ -5,12 +5,14 @@ use std::time::{Duration, SystemTime};
 
 use pengine::Cib;
 use pengine::transition::Work;
-use pengine_control::Request;
+use pengine_control::{Change, Request, ResourceChange};
+use pengine_controller::core::base_name;
 use pengine_controller::simulated_agents::{Agents, duration};
 use pengine_controller::{Controller, Error, Event, Job, JobId, Message, Outcome, Time};
-use pengined::core::{Now, RequestId, RequestSource, Settings};
+use pengined::core::{Now, RequestId, RequestSource, Settings, TransitionInput};
 
 use crate::agents;
+use crate::controls::{Damage, Incident, IncidentError};
 
 /// How long a node takes to come back after it was switched off.
 const BOOT_MS: u64 = 5000;
@@ -36,6 +38,18 @@ pub struct PracticeCluster {
     online: BTreeSet<String>,
     /// Nodes that were switched off, after the time when they come back.
     returning: BTreeSet<(u64, String)>,
+    damage: Damage,
+    /// What nobody has taken yet.
+    records: Vec<Record>,
+    /// The `admin_epoch` and `epoch` of the last configuration among the records.
+    recorded: Option<(u32, u32)>,
+}
+
+/// Something that a daemon would save.
+#[derive(Debug)]
+pub(crate) enum Record {
+    Configuration(String),
+    Input(TransitionInput),
 }
 
 fn time(now: Now) -> Time {
@@ -67,14 +81,84 @@ impl PracticeCluster {
             running: BTreeMap::new(),
             online: members.iter().map(|(name, _)| (*name).to_owned()).collect(),
             returning: BTreeSet::new(),
+            damage: Damage::default(),
+            records: Vec::new(),
+            recorded: None,
         };
         cluster.report_members(now);
+        cluster.record_configuration();
         Ok(cluster)
     }
 
     /// Asks the cluster something. The answer is among the messages, perhaps later.
     pub(crate) fn request(&mut self, now: Now, source: RequestSource, id: RequestId, request: Request) {
         self.controller.request(time(now), source, id, request);
+        self.record_configuration();
+    }
+
+    /// Lets something happen to a node or a service.
+    pub(crate) fn suffer(&mut self, now: Now, incident: Incident) -> Result<(), IncidentError> {
+        match incident {
+            Incident::NodeFails { node } if !self.online.contains(&node) => return Err(IncidentError::NotOnline(node)),
+            Incident::NodeFails { node } if self.online.len() == 1 => return Err(IncidentError::LastNode(node)),
+            Incident::NodeFails { node } => {
+                self.switch_off(&node);
+                self.damage.nodes.insert(node);
+                self.report_members(now);
+            }
+            Incident::NodeReturns { node } => {
+                let node = self.damage.nodes.take(&node).ok_or(IncidentError::NotBroken(node))?;
+                self.online.insert(node);
+                self.report_members(now);
+            }
+            Incident::ServiceCrashes { service, node } => {
+                self.controller.handle(time(now), Event::Failed { resource: service, node })?;
+            }
+            Incident::ServiceBreaks { service, node } => {
+                self.suffer(now, Incident::ServiceCrashes { service: service.clone(), node: node.clone() })?;
+                self.damage.services.insert((base_name(&service).to_owned(), node));
+            }
+            Incident::ServiceIsMended { service, node } => {
+                let place = (service, node);
+                let (resource, node) = self.damage.services.take(&place).ok_or(IncidentError::NotBroken(place.0))?;
+                let change = Change::Resource { resource, change: ResourceChange::Cleanup { node: Some(node) } };
+                // The service may be deleted by now, so the answer doesn't matter.
+                self.request(now, RequestSource::default(), RequestId(0), Request::Change { change, dry_run: false });
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) fn damage(&self) -> &Damage {
+        &self.damage
+    }
+
+    /// The last primitive of the configuration that runs, with its node.
+    pub(crate) fn some_service(&self) -> Option<(String, String)> {
+        let status = self.controller.status();
+        let resources = self.controller.cib().section("resources")?;
+        let primitives =
+            resources.descendants().filter(|element| element.name() == "primitive").filter_map(|element| element.id());
+        primitives.filter_map(|id| Some((id.to_owned(), status.running_on(id).first()?.to_string()))).last()
+    }
+
+    /// Whether only monitors go on.
+    pub(crate) fn is_settled(&self) -> bool {
+        self.controller.is_settled() && self.returning.is_empty()
+    }
+
+    /// Takes what a daemon would have saved since the last call.
+    pub(crate) fn take_records(&mut self) -> Vec<Record> {
+        self.records.extend(self.controller.core_mut().take_inputs().into_iter().map(Record::Input));
+        std::mem::take(&mut self.records)
+    }
+
+    fn record_configuration(&mut self) {
+        let document = self.controller.core().document();
+        let epochs = Some((document.version().admin_epoch, document.version().epoch));
+        if std::mem::replace(&mut self.recorded, epochs) != epochs {
+            self.records.push(Record::Configuration(document.configuration()));
+        }
     }
 
     /// The next answer or event for clients.
@@ -106,10 +190,11 @@ impl PracticeCluster {
             let takes_ms = u64::try_from(duration(&job).as_millis()).unwrap_or(0);
             self.running.insert((now.monotonic_ms + takes_ms, job.id()), job);
         }
+        self.record_configuration();
     }
 
     fn end(&mut self, now: Now, job: &Job) {
-        let outcome = agents::act(&mut self.agents, job);
+        let outcome = agents::act(&mut self.agents, &self.damage, job);
         let is_done = outcome == Outcome::Done;
         for update in self.agents.update_attributes(job) {
             self.tell(now, update);
@@ -118,17 +203,25 @@ impl PracticeCluster {
         let _ = self.controller.finish(time(now), job.id(), outcome);
         if let Work::Fence { node, .. } = job.work()
             && is_done
-            && self.online.remove(node)
+            && self.online.contains(node)
         {
-            self.agents.switch_off(node);
-            self.running.retain(|_, job| job.work().resource().is_none() || job.work().node() != node);
+            self.switch_off(node);
             self.returning.insert((now.monotonic_ms + BOOT_MS, node.clone()));
             self.report_members(now);
         }
     }
 
+    fn switch_off(&mut self, node: &str) {
+        self.online.remove(node);
+        self.agents.switch_off(node);
+        self.running.retain(|_, job| job.work().resource().is_none() || job.work().node() != node);
+    }
+
     fn report_members(&mut self, now: Now) {
-        self.tell(now, Event::members(&self.online, true));
+        let all = self.online.len() + self.returning.len() + self.damage.nodes.len();
+        // One of two nodes has quorum, as with corosync's `two_node`.
+        let has_quorum = all == 2 || self.online.len() * 2 > all;
+        self.tell(now, Event::members(&self.online, has_quorum));
     }
 
     fn tell(&mut self, now: Now, event: Event) {

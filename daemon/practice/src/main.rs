@@ -1,19 +1,21 @@
 //! The program `pengine-practice`.
 #![forbid(unsafe_code)]
 
-use std::path::{Path, PathBuf};
+use std::io::{self, Write as _};
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Parser;
-use pengine::Cib;
-use pengine::crm_language::{is_language, parse};
-use pengine_practice::serve;
+use pengine_practice::{Practice, Setup};
+use tokio::signal::unix::{SignalKind, signal};
 
 const EXAMPLES: &str = "\
 Example:
   pengine-practice fixtures/web-standby/cib.xml
   pengine --socket /tmp/practice status
-  pengine --socket /tmp/practice console";
+  pengine --socket /tmp/practice configure log
+
+'pengine console --practice' opens such a cluster in the browser.";
 
 /// Run a cluster in memory, to try pengine's commands and its console without machines
 ///
@@ -41,24 +43,23 @@ fn main() -> ExitCode {
     }
 }
 
-/// The document that a text in the language of `crm configure` means.
-fn xml_of(text: &str, file: &Path) -> Result<String, String> {
-    let (cib, _) = parse(text).map_err(|errors| {
-        let errors: Vec<String> = errors.iter().map(|error| format!("{}: {error}", file.display())).collect();
-        errors.join("\n")
-    })?;
-    Ok(cib.to_xml())
-}
-
 fn run(cli: &Cli) -> Result<(), Box<dyn std::error::Error>> {
-    let text = pengine_host::files::read(&cli.file).map_err(|error| format!("{}: {error}", cli.file.display()))?;
-    let text = if is_language(&text) { xml_of(&text, &cli.file)? } else { text };
-    let cib = Cib::parse(text).map_err(|error| format!("{}: {error}", cli.file.display()))?;
-    println!("The cluster answers at {}. Ctrl+C ends it.", cli.socket.display());
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let stop = async {
-        // Without a signal handler, the system ends the program at once.
-        let _ = tokio::signal::ctrl_c().await;
-    };
-    Ok(runtime.block_on(serve(&cib, cli.socket.clone(), stop))?)
+    let setup = Setup::read(&cli.file)?;
+    tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
+        let [mut interrupt, mut terminate] = [signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?];
+        let practice = Practice::open(&setup, cli.socket.clone())?;
+        // If nobody reads the output, the cluster still runs.
+        let _ = writeln!(
+            io::stdout(),
+            "The cluster answers at {}. Ctrl+C ends it.\nThis shows what it has done: {}",
+            cli.socket.display(),
+            pengine::pengine_command(&["history", &practice.controls().inputs().to_string_lossy()])
+        );
+        practice
+            .serve(async {
+                tokio::select! { _ = interrupt.recv() => {} _ = terminate.recv() => {} }
+            })
+            .await;
+        Ok(())
+    })
 }

@@ -6,14 +6,18 @@ use std::time::Duration;
 
 use pengine_control::Reply;
 use pengine_controller::Message;
-use pengined::core::{RequestId, RequestSource};
+use pengined::core::{Now, RequestId, RequestSource};
 use pengined::event_loop::Clock;
 use pengined::inbox::{Inbox, Input};
-use pengined::server::{Server, ServerError, ServerSettings};
-use tokio::sync::oneshot;
+use pengined::server::{BindError, Server, ServerError, ServerSettings};
+use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::{Instant, sleep_until};
 
 use crate::cluster::{PracticeCluster, PracticeError};
+use crate::controls::{Controls, Damage, Order};
+use crate::past::Past;
+use crate::records::Records;
+use crate::setup::Setup;
 
 /// Why there is no practice cluster.
 #[derive(Debug, thiserror::Error)]
@@ -32,43 +36,97 @@ pub enum ServeError {
 ///
 /// [`ServeError`].
 pub async fn serve(cib: &pengine::Cib, socket: PathBuf, stop: impl Future<Output = ()>) -> Result<(), ServeError> {
-    let (start, clock) = (Instant::now(), Clock::start());
-    let mut cluster = PracticeCluster::new(cib, clock.now())?;
-    let server = Server::bind(&ServerSettings { path: socket, ..ServerSettings::default() })?;
-    let (inbox, mut receiver) = Inbox::new();
-    let (close, closed) = oneshot::channel::<()>();
-    let server = tokio::spawn(server.serve(inbox, async { drop(closed.await) }));
-    let mut open: HashMap<RequestId, oneshot::Sender<Reply>> = HashMap::new();
-    let mut requests = 0;
-    tokio::pin!(stop);
-    loop {
-        while let Some(message) = cluster.poll_message() {
-            // The one who asked may be gone, and there may be no followers.
-            match message {
-                Message::Reply(id, reply) => drop(open.remove(&id).map(|answer| answer.send(reply))),
-                Message::Event(event) => drop(receiver.events.send(event)),
-            }
-        }
-        let due = cluster.deadline().map(|at| start + Duration::from_millis(at));
-        let input = tokio::select! {
-            () = &mut stop => break,
-            input = receiver.inputs.recv() => input,
-            () = async { match due { Some(due) => sleep_until(due).await, None => std::future::pending().await } } => None,
-        };
-        let (by, request, answer) = match input {
-            Some(Input::Request(request, answer)) => (RequestSource::default(), request, answer),
-            Some(Input::UserRequest(by, request, answer)) => (by, request, answer),
-            Some(Input::Event(_)) | None => {
-                cluster.tick(clock.now());
-                continue;
-            }
-        };
-        requests += 1;
-        open.insert(RequestId(requests), answer);
-        cluster.request(clock.now(), by, RequestId(requests), request);
-    }
-    drop(close);
-    // The server only closes its connections now.
-    let _ = server.await;
+    Practice::with_past(cib, Past::None, socket)?.serve(stop).await;
     Ok(())
+}
+
+/// A practice cluster with its socket and its history.
+#[derive(Debug)]
+pub struct Practice {
+    cluster: PracticeCluster,
+    /// How far the cluster's clock has counted in the past.
+    past_ms: u64,
+    server: Server,
+    records: Records,
+    controls: Controls,
+    orders: mpsc::UnboundedReceiver<Order>,
+    damage: watch::Sender<Damage>,
+}
+
+impl Practice {
+    /// Opens the socket, and a temporary folder beside it for the history. This needs a runtime.
+    ///
+    /// # Errors
+    ///
+    /// [`ServeError`].
+    pub fn open(setup: &Setup, socket: PathBuf) -> Result<Self, ServeError> {
+        Self::with_past(&setup.cib, setup.past, socket)
+    }
+
+    fn with_past(cib: &pengine::Cib, past: Past, socket: PathBuf) -> Result<Self, ServeError> {
+        let (mut cluster, past_ms) = past.play(cib, Clock::start().now())?;
+        let server = Server::bind(&ServerSettings { path: socket.clone(), ..ServerSettings::default() })?;
+        let unusable = |source| ServerError::Bind(BindError::System { path: socket.clone(), source });
+        let mut records = Records::beside(&socket).map_err(unusable)?;
+        records.keep(&mut cluster);
+        let ((sender, orders), (damage, receiver)) = (mpsc::unbounded_channel(), watch::channel(Damage::default()));
+        let controls = Controls { socket, inputs: records.inputs(), orders: sender, damage: receiver };
+        Ok(Self { cluster, past_ms, server: server.with_store(records.configurations()), records, controls, orders, damage })
+    }
+
+    /// The way to the cluster while it runs.
+    #[must_use]
+    pub fn controls(&self) -> Controls {
+        self.controls.clone()
+    }
+
+    /// Runs the cluster until `stop` is done. Then its socket and its history are removed.
+    pub async fn serve(self, stop: impl Future<Output = ()>) {
+        let Self { mut cluster, past_ms, server, mut records, mut orders, damage, .. } = self;
+        let (start, clock) = (Instant::now(), Clock::start());
+        let now = || Now { monotonic_ms: clock.now().monotonic_ms + past_ms, ..clock.now() };
+        let (inbox, mut receiver) = Inbox::new();
+        let (close, closed) = oneshot::channel::<()>();
+        let server = tokio::spawn(server.serve(inbox, async { drop(closed.await) }));
+        let mut open: HashMap<RequestId, oneshot::Sender<Reply>> = HashMap::new();
+        let mut requests = 0;
+        tokio::pin!(stop);
+        loop {
+            // Whoever learns of a change must find it in the history.
+            records.keep(&mut cluster);
+            while let Some(message) = cluster.poll_message() {
+                // The one who asked may be gone, and there may be no followers.
+                match message {
+                    Message::Reply(id, reply) => drop(open.remove(&id).map(|answer| answer.send(reply))),
+                    Message::Event(event) => drop(receiver.events.send(event)),
+                }
+            }
+            let due = cluster.deadline().map(|at| start + Duration::from_millis(at.saturating_sub(past_ms)));
+            let input = tokio::select! {
+                () = &mut stop => break,
+                input = receiver.inputs.recv() => input,
+                Some((incident, answer)) = orders.recv() => {
+                    let result = cluster.suffer(now(), incident);
+                    damage.send_replace(cluster.damage().clone());
+                    drop(answer.send(result));
+                    continue;
+                }
+                () = async { match due { Some(due) => sleep_until(due).await, None => std::future::pending().await } } => None,
+            };
+            let (by, request, answer) = match input {
+                Some(Input::Request(request, answer)) => (RequestSource::default(), request, answer),
+                Some(Input::UserRequest(by, request, answer)) => (by, request, answer),
+                Some(Input::Event(_)) | None => {
+                    cluster.tick(now());
+                    continue;
+                }
+            };
+            requests += 1;
+            open.insert(RequestId(requests), answer);
+            cluster.request(now(), by, RequestId(requests), request);
+        }
+        drop(close);
+        // The server only closes its connections now.
+        let _ = server.await;
+    }
 }

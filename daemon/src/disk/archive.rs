@@ -46,6 +46,12 @@ impl Archive {
         Ok(archive)
     }
 
+    /// Where it is.
+    #[must_use]
+    pub fn folder(&self) -> &Path {
+        &self.folder
+    }
+
     /// Keeps an input, and returns its path. None if no inputs are wanted.
     ///
     /// # Errors

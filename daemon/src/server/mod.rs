@@ -76,7 +76,8 @@ impl Server {
     }
 
     /// Lets clients read the configurations that are saved in this folder.
-    pub(crate) fn with_store(self, folder: PathBuf) -> Self {
+    #[must_use]
+    pub fn with_store(self, folder: PathBuf) -> Self {
         Self { store: Some(folder), ..self }
     }
 

@@ -18,6 +18,8 @@ const EXAMPLES: &str = "\
 Examples:
   See the cluster in the browser: open the link that this prints
     pengine console
+  Try it without a cluster
+    pengine console --practice
   All options and commands
     pengine console --help
 

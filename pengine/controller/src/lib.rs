@@ -9,6 +9,8 @@ pub mod alerts;
 #[doc(hidden)]
 pub mod completion;
 #[doc(hidden)]
+pub mod configuration_log;
+#[doc(hidden)]
 #[allow(unnameable_types)]
 pub mod core;
 #[doc(hidden)]

@@ -6,8 +6,8 @@ use pengine::{Cib, CibError};
 use pengine_control::{Event as ClusterEvent, ExtendedRequest, Reply, Request};
 use serde::{Deserialize, Serialize};
 
-use super::{Controller, Error, Input, Notice, State, Time};
-use crate::core::{Checks, CoreEvent, RequestDetails, RequestId, RequestSource, Settings};
+use super::{Clock, Controller, Error, Input, Notice, State, Time};
+use crate::core::{Checks, Core, CoreEvent, RequestDetails, RequestId, RequestSource, Settings};
 
 /// Something for the clients of a socket.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -49,9 +49,10 @@ impl Clients {
 
 #[doc(hidden)]
 impl Controller {
-    /// A controller that answers as the daemon of one node. Like the daemon, it accepts any document.
+    /// A controller that answers as the daemon of one node. Like the daemon, it accepts any document. The caller must take the
+    /// inputs of its transitions from the core.
     pub fn with_socket(settings: Settings, cib: &Cib, now: Time) -> Result<Self, CibError> {
-        let mut controller = Self::with_settings(settings, cib, now)?;
+        let mut controller = Self::with_core(Core::new(settings, cib, Clock::starting_at(now).now())?, now);
         controller.state.clients.keep_messages();
         Ok(controller)
     }

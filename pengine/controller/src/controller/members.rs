@@ -67,6 +67,7 @@ impl State {
             for node in membership.members.iter().filter(|node| !self.was_told_of(&node.name)).cloned().collect::<Vec<_>>() {
                 self.core.forget_histories_on(&node.name);
             }
+            self.core.stay_among(&membership);
             self.members.told = Some(membership.clone());
             return Some(Input::Core(CoreEvent::MembershipChanged(membership)));
         }

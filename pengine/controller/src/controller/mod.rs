@@ -17,10 +17,10 @@ mod time;
 
 use std::collections::{BTreeMap, VecDeque};
 
+use pengine::Cib;
 use pengine::config::Config;
 use pengine::explain::{Diagnosis, diagnose};
 use pengine::transition::Work;
-use pengine::{Cib, CibError};
 use serde::{Deserialize, Serialize};
 
 use crate::core::{AnyEffect, CallResult, Core, CoreEffect, CoreEvent, Settings, StateChange};
@@ -94,16 +94,13 @@ impl Controller {
     ///
     /// The configuration has nodes or resources that need Pacemaker's own daemons.
     pub fn new(config: &Config, now: Time) -> Result<Self, Error> {
-        Self::with_settings(on_no_node(), config.cib(), now).map_err(Error::refused)?.if_supported()
+        let core = Core::new(on_no_node(), config.cib(), Clock::starting_at(now).now()).map_err(Error::refused)?;
+        Self::with_core(core.without_inputs(), now).if_supported()
     }
 
     fn if_supported(self) -> Result<Self, Error> {
         self.state.core.document().unsupported().first().map_or(Ok(()), |found| Err(Error::refused(found)))?;
         Ok(self)
-    }
-
-    fn with_settings(settings: Settings, cib: &Cib, now: Time) -> Result<Self, CibError> {
-        Ok(Self::with_core(Core::new(settings, cib, Clock::starting_at(now).now())?.without_inputs(), now))
     }
 
     fn with_core(core: Core, now: Time) -> Self {

@@ -16,6 +16,14 @@ impl Core {
         Self { keeps_inputs: false, ..self }
     }
 
+    /// A core that answers as one of the nodes moves to another one when that node is gone, as the coordinator does.
+    pub(crate) fn stay_among(&mut self, membership: &Membership) {
+        let is_gone = !self.settings.node.is_empty() && !membership.has(&self.settings.node);
+        if let Some(Member { name, id }) = membership.members.first().filter(|_| is_gone).cloned() {
+            (self.settings.node, self.settings.node_id) = (name, id);
+        }
+    }
+
     /// The nodes that count as online.
     pub(crate) fn membership(&self) -> &Membership {
         &self.membership

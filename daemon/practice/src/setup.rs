@@ -1,0 +1,63 @@
+//! What a practice cluster begins with.
+
+use std::path::{Path, PathBuf};
+
+use pengine::Cib;
+use pengine::crm_language::{is_language, parse};
+
+use crate::past::Past;
+
+const EXAMPLE: &str = include_str!("example.crm");
+
+/// Why a file has no configuration to practise with.
+#[derive(Debug, thiserror::Error)]
+#[error("{}", reasons.iter().map(|reason| format!("{}: {reason}", file.display())).collect::<Vec<_>>().join("\n"))]
+pub struct FileError {
+    file: PathBuf,
+    reasons: Vec<String>,
+}
+
+/// The configuration of a practice cluster, and what has happened before it opens.
+#[derive(Debug)]
+pub struct Setup {
+    pub(crate) cib: Cib,
+    pub(crate) past: Past,
+}
+
+impl Setup {
+    /// A configuration in a file: a CIB, or a text in the language of `crm configure`. Nothing has happened yet.
+    ///
+    /// # Errors
+    ///
+    /// [`FileError`].
+    pub fn read(file: &Path) -> Result<Self, FileError> {
+        let text = pengine_host::files::read(file).map_err(|error| vec![error.to_string()]);
+        let cib = text.and_then(cib_of).map_err(|reasons| FileError { file: file.to_owned(), reasons })?;
+        Ok(Self { cib, past: Past::None })
+    }
+
+    /// Three nodes with a web server, a database and a mail server. They have had failures, and people have changed them.
+    ///
+    /// # Errors
+    ///
+    /// None in practice, because the text is part of the program.
+    pub fn example() -> Result<Self, FileError> {
+        let cib = cib_of(EXAMPLE.to_owned()).map_err(|reasons| FileError { file: "the example".into(), reasons })?;
+        Ok(Self { cib, past: Past::FailuresAndChanges })
+    }
+
+    /// The same cluster after a service and a node have failed, and were mended. A large cluster would take too long for that.
+    #[must_use]
+    pub fn with_failures(self) -> Self {
+        Self { past: Past::failures_if_small(&self.cib), ..self }
+    }
+}
+
+fn cib_of(text: String) -> Result<Cib, Vec<String>> {
+    let xml = if is_language(&text) {
+        parse(&text).map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>())?.0.to_xml()
+    } else {
+        text
+    };
+    Cib::parse(xml).map_err(|error| vec![error.to_string()])
+}

@@ -1,0 +1,153 @@
+//! The changes between the configurations that a node has saved, and how one of them is taken back.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::tz::TimeZone;
+use pengine::CibError;
+use pengine::cib::{EditableCib, ElementRef};
+use pengine::crm_language::{ChangeKind, CommandChange, difference};
+use pengine_control::SavedConfiguration;
+use serde::Serialize;
+
+use crate::core::REMOVAL_STEP;
+
+/// How many changed elements a summary names.
+const NAMED: usize = 3;
+
+/// A change of the configuration.
+#[derive(Debug, Serialize)]
+pub struct Entry {
+    /// The epoch after it.
+    pub number: u32,
+    /// When it was made, in UTC.
+    pub time: Option<String>,
+    /// The same in seconds since the epoch.
+    #[serde(skip)]
+    pub seconds: Option<i64>,
+    /// None if the cluster itself has made it.
+    pub user: Option<String>,
+    pub program: Option<String>,
+    pub node: Option<String>,
+    /// Stars stand for secrets.
+    pub changes: Vec<CommandChange>,
+    #[serde(skip)]
+    before: EditableCib,
+    #[serde(skip)]
+    after: EditableCib,
+}
+
+/// Why a change should not be taken back: that would also take back a part of a later one.
+#[derive(Debug, thiserror::Error)]
+#[error("a later change concerns {}, too", .0.join(", "))]
+pub struct LaterChange(Vec<String>);
+
+impl Entry {
+    fn between(before: EditableCib, after: EditableCib, number: u32) -> Self {
+        let [written, user, program, node] = ["cib-last-written", "update-user", "update-client", "update-origin"]
+            .map(|name| after.root().attr(name).map(str::to_owned));
+        let read = |text: &str| jiff::fmt::strtime::parse("%a %b %e %H:%M:%S %Y", text).and_then(|time| time.to_datetime()).ok();
+        let date = written.as_deref().and_then(read);
+        let time = date.map(|date| date.strftime("%Y-%m-%d %H:%M:%SZ").to_string()).or(written);
+        let seconds = date.and_then(|date| TimeZone::UTC.to_timestamp(date).ok()).map(|time| time.as_second());
+        Self { number, time, seconds, user, program, node, changes: difference(&before, &after), before, after }
+    }
+
+    /// What it did, as a sentence without subject.
+    #[must_use]
+    pub fn summary(&self) -> String {
+        let verb = |kind| match kind {
+            ChangeKind::Added => "added",
+            ChangeKind::Removed => "removed",
+            ChangeKind::Changed => "changed",
+        };
+        let named = self.changes.iter().take(NAMED).map(|change| format!("{} {}", verb(change.kind), change.element));
+        let more = self.changes.len().checked_sub(NAMED).filter(|&more| more > 0).map(|more| format!("and {more} more"));
+        let parts: Vec<String> = named.chain(more).collect();
+        if parts.is_empty() { "changed only secrets, or what the language doesn't show".to_owned() } else { parts.join(", ") }
+    }
+
+    /// Whether the change can be taken back without touching a later one.
+    ///
+    /// # Errors
+    ///
+    /// [`LaterChange`].
+    pub fn check_undo(&self, present: &EditableCib) -> Result<(), LaterChange> {
+        let later: BTreeSet<String> = difference(&self.after, present).into_iter().map(|change| change.element).collect();
+        let mut both: Vec<String> = self.changes.iter().filter_map(|change| later.get(&change.element).cloned()).collect();
+        if both.is_empty() {
+            // A difference doesn't show that a secret has another value.
+            let [before, after, present] = [&self.before, &self.after, present].map(values);
+            let changed_twice =
+                after.iter().filter(|(id, value)| [&before, &present].iter().all(|other| other.get(*id) != Some(value)));
+            both.extend(changed_twice.map(|(id, _)| (*id).to_owned()));
+        }
+        if both.is_empty() { Ok(()) } else { Err(LaterChange(both)) }
+    }
+
+    /// The present configuration without this change.
+    #[must_use]
+    pub fn undone(&self, present: &EditableCib) -> EditableCib {
+        let mut undone = present.clone();
+        undone.merge(&self.after, &self.before);
+        undone
+    }
+}
+
+/// The values of the parameters and attributes of a configuration, by their ids.
+fn values(cib: &EditableCib) -> BTreeMap<&str, &str> {
+    let elements = cib.section("configuration").into_iter().flat_map(ElementRef::descendants);
+    elements.filter(|element| element.name() == "nvpair").filter_map(|pair| pair.id().zip(pair.attr("value"))).collect()
+}
+
+/// The changes between configurations, the oldest first. The stops before a removal are part of it.
+///
+/// # Errors
+///
+/// A configuration can't be read.
+pub fn entries(configurations: &[SavedConfiguration]) -> Result<Vec<Entry>, CibError> {
+    let mut saved = Vec::new();
+    for configuration in configurations {
+        saved.push((configuration.version.epoch, EditableCib::parse(&configuration.xml)?));
+    }
+    let client = |cib: &EditableCib| cib.root().attr("update-client").unwrap_or_default().to_owned();
+    let mut entries = Vec::new();
+    let mut saved = saved.into_iter().peekable();
+    let Some((_, mut before)) = saved.next() else { return Ok(entries) };
+    while let Some((number, after)) = saved.next() {
+        let user = after.root().attr("update-user");
+        let goes_on =
+            |(_, next): &(u32, EditableCib)| next.root().attr("update-user") == user && is_part_of_removal(&after, next);
+        if !(client(&after).ends_with(REMOVAL_STEP) && saved.peek().is_some_and(goes_on)) {
+            entries.push(Entry::between(std::mem::replace(&mut before, after.clone()), after, number));
+        }
+    }
+    Ok(entries)
+}
+
+/// Whether a change stops a resource before a removal, or is that removal.
+fn is_part_of_removal(before: &EditableCib, after: &EditableCib) -> bool {
+    after.root().attr("update-client").is_some_and(|client| client.ends_with(REMOVAL_STEP))
+        || difference(before, after).iter().any(|change| change.kind == ChangeKind::Removed)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use pengine_control::Version;
+
+    use super::*;
+
+    #[test]
+    fn an_old_change_of_a_secret_does_not_undo_a_later_one() {
+        let with_password = |(epoch, password)| {
+            let (cib, _) =
+                pengine::crm_language::parse(&format!("primitive db ocf:heartbeat:mysql params passwd={password}")).unwrap();
+            SavedConfiguration::new(Version { epoch, ..Version::default() }, cib.to_xml())
+        };
+        let saved = [(1, "first"), (2, "second"), (3, "third")].map(with_password);
+        let (log, present) = (entries(&saved).unwrap(), EditableCib::parse(&saved[2].xml).unwrap());
+        assert!(log[0].check_undo(&present).unwrap_err().to_string().contains("passwd"));
+        assert!(log[1].check_undo(&present).is_ok());
+        assert!(log[1].undone(&present).to_xml().contains("second"));
+    }
+}
