@@ -133,13 +133,15 @@ impl PracticeCluster {
         &self.damage
     }
 
-    /// The last primitive of the configuration that runs, with its node.
+    /// A primitive that runs, with its node. One outside of groups and clones is best, because its failure is easy to follow.
     pub(crate) fn some_service(&self) -> Option<(String, String)> {
         let status = self.controller.status();
         let resources = self.controller.cib().section("resources")?;
-        let primitives =
-            resources.descendants().filter(|element| element.name() == "primitive").filter_map(|element| element.id());
-        primitives.filter_map(|id| Some((id.to_owned(), status.running_on(id).first()?.to_string()))).last()
+        let candidates = resources.children().chain(resources.descendants());
+        let services = candidates.filter(|element| element.name() == "primitive" && element.attr("class") != Some("stonith"));
+        services
+            .filter_map(|service| service.id())
+            .find_map(|id| Some((id.to_owned(), status.running_on(id).first()?.to_string())))
     }
 
     /// Whether only monitors go on.

@@ -60,10 +60,18 @@ impl Entry {
             ChangeKind::Removed => "removed",
             ChangeKind::Changed => "changed",
         };
-        let named = self.changes.iter().take(NAMED).map(|change| format!("{} {}", verb(change.kind), change.element));
+        let named = self.changes.iter().take(NAMED).map(|change| format!("{} {}", verb(change.kind), self.name(&change.element)));
         let more = self.changes.len().checked_sub(NAMED).filter(|&more| more > 0).map(|more| format!("and {more} more"));
         let parts: Vec<String> = named.chain(more).collect();
         if parts.is_empty() { "changed only secrets, or what the language doesn't show".to_owned() } else { parts.join(", ") }
+    }
+
+    /// An element as people know it. A difference calls a node by its id.
+    fn name(&self, element: &str) -> String {
+        let mut nodes =
+            [&self.after, &self.before].into_iter().filter_map(|cib| cib.section("nodes")).flat_map(ElementRef::children);
+        let name = element.strip_prefix("node ").and_then(|id| nodes.find(|node| node.id() == Some(id))?.attr("uname"));
+        name.map_or_else(|| element.to_owned(), |name| format!("node {name}"))
     }
 
     /// Whether the change can be taken back without touching a later one.
@@ -73,7 +81,8 @@ impl Entry {
     /// [`LaterChange`].
     pub fn check_undo(&self, present: &EditableCib) -> Result<(), LaterChange> {
         let later: BTreeSet<String> = difference(&self.after, present).into_iter().map(|change| change.element).collect();
-        let mut both: Vec<String> = self.changes.iter().filter_map(|change| later.get(&change.element).cloned()).collect();
+        let mut both: Vec<String> =
+            self.changes.iter().filter_map(|change| later.get(&change.element).map(|element| self.name(element))).collect();
         if both.is_empty() {
             // A difference doesn't show that a secret has another value.
             let [before, after, present] = [&self.before, &self.after, present].map(values);
