@@ -8,6 +8,7 @@ use pengine_practice::Controls;
 use crate::access::{Access, HasAccess};
 use crate::audits::Audits;
 use crate::cluster::Cluster;
+use crate::past::Memory;
 
 /// The parts of the running console.
 #[derive(Debug)]
@@ -17,6 +18,7 @@ pub(crate) struct App {
     pub(crate) audits: Audits,
     /// The folder with saved inputs, if the command line names one.
     pub(crate) inputs: Option<PathBuf>,
+    pub(crate) past: Memory,
     /// None for a real cluster.
     pub(crate) practice: Option<Controls>,
 }
@@ -40,6 +42,7 @@ impl App {
             cluster,
             audits: Audits::default(),
             inputs,
+            past: Memory::default(),
             practice,
         })
     }

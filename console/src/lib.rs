@@ -26,6 +26,7 @@ mod layout;
 mod links;
 mod node;
 pub mod overview;
+mod past;
 mod plan;
 mod practice;
 mod problem;

@@ -12,7 +12,10 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use pengine::Cib;
-use pengine_control::{Change, Client, ClientError, Forecast, Reply, ReplyDetails, Request, RequestOptions, Version};
+use pengine_control::{
+    Change, Client, ClientError, ExtendedRequest, Forecast, Reply, ReplyDetails, Request, RequestOptions, SavedConfiguration,
+    Version,
+};
 use pengine_host::pacemaker::live_cib;
 use pengine_practice::Controls;
 use tokio::sync::{Mutex as AsyncMutex, watch};
@@ -146,6 +149,17 @@ impl Cluster {
             Reply::Cib { xml, version } => Ok((xml, version)),
             other => Err(off_topic(other)),
         }
+    }
+
+    /// The configurations that the node has saved, the oldest first. The daemon can't be asked this for a user, so they have everything.
+    pub(crate) async fn saved_configurations(&self) -> Result<Vec<SavedConfiguration>, Problem> {
+        let Manager::Daemon(socket) = self.manager.clone() else { return Ok(Vec::new()) };
+        in_background(move || {
+            let mut client = Client::connect(&socket)?;
+            client.set_patience(Some(PATIENCE))?;
+            Ok(client.ask_with(&ExtendedRequest::Configurations, &RequestOptions::default())?.1.configurations)
+        })
+        .await?
     }
 
     /// Whether a user sees all that the console itself sees.

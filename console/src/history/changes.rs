@@ -1,0 +1,112 @@
+//! The changes of the configuration, each with its author and a button that takes it back.
+
+use maud::{Markup, html};
+use pengine_controller::configuration_log::{self, Entry};
+use serde::Deserialize;
+
+use super::PATH;
+use crate::access::WithToken;
+use crate::app::App;
+use crate::change::changed_lines;
+use crate::clock::time_text;
+use crate::cluster::in_background;
+use crate::document::{editable, replacement, working_copy};
+use crate::layout::token_field;
+use crate::problem::Problem;
+use crate::session::{Draft, Rights, Secret, Session};
+
+/// How many of the newest changes are listed.
+const LISTED: usize = 50;
+
+/// The form of the button.
+#[derive(Debug, Deserialize)]
+pub(super) struct Undo {
+    #[serde(default)]
+    token: Secret,
+    number: u32,
+}
+
+impl WithToken for Undo {
+    fn token(&self) -> &Secret {
+        &self.token
+    }
+}
+
+impl Undo {
+    /// The change that takes the chosen one back, or the reason why there is none.
+    pub(super) async fn draft(&self, app: &App, session: &Session) -> Result<Result<Draft, String>, Problem> {
+        if session.user.rights == Rights::Look {
+            return Err(Problem::Forbidden("You may look, but not change anything."));
+        }
+        let number = self.number;
+        let Some(entry) = entries(app).await?.into_iter().rfind(|entry| entry.number == number) else {
+            return Ok(Err(format!("Change {number} can't be undone, because this node no longer has it.")));
+        };
+        let copy = working_copy(app, session).await?;
+        in_background(move || {
+            let present = editable(&copy.text)?;
+            Ok(match entry.check_undo(&present) {
+                Ok(()) => {
+                    Ok(replacement(format!("Undo change {number}, which {}", entry.summary()), copy, &entry.undone(&present)))
+                }
+                Err(later) => Err(format!("Change {number} can't be undone, because {later}. Undo that one first.")),
+            })
+        })
+        .await?
+    }
+}
+
+/// The changes that the node knows, the oldest first.
+async fn entries(app: &App) -> Result<Vec<Entry>, Problem> {
+    let saved = app.cluster.saved_configurations().await?;
+    in_background(move || configuration_log::entries(&saved)).await?.map_err(|error| Problem::Internal(error.to_string()))
+}
+
+/// The list, the newest first. Pacemaker doesn't hand out its earlier configurations.
+pub(super) async fn element(app: &App, session: &Session) -> Markup {
+    if !app.cluster.is_changeable() {
+        return html! {};
+    }
+    let entries = entries(app).await;
+    html! {
+        section {
+            h2 { "Changes of the configuration" }
+            @match entries {
+                Err(problem) => p.verdict.notable { "The changes can't be shown: " (problem) },
+                Ok(entries) if entries.is_empty() => p { "This node has saved no changes yet. Each one will be here, with its author." },
+                Ok(entries) => {
+                    ol.edits { @for entry in entries.iter().rev().take(LISTED) { (item(session, entry)) } }
+                    @if entries.len() > LISTED { p { "These are the newest " (LISTED) ". " code { "pengine configure log" } " shows all." } }
+                }
+            }
+        }
+    }
+}
+
+fn item(session: &Session, entry: &Entry) -> Markup {
+    let Entry { number, seconds, user, program, changes, .. } = entry;
+    html! {
+        li {
+            div {
+                p { strong { (user.as_deref().unwrap_or("The cluster")) } " " (entry.summary()) }
+                small {
+                    "Change " (number)
+                    @if let Some(seconds) = seconds { ", " (time_text(*seconds)) }
+                    @if let Some(program) = program { ", with " (program) }
+                }
+                @if !changes.is_empty() {
+                    details {
+                        summary { "What changed" }
+                        (changed_lines(changes))
+                    }
+                }
+            }
+            @if session.user.rights != Rights::Look {
+                form method="post" action=(PATH) {
+                    (token_field(session))
+                    button name="number" value=(number) aria-label={ "Undo change " (number) } { "Undo" }
+                }
+            }
+        }
+    }
+}
