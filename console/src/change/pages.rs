@@ -11,7 +11,7 @@ use pengine_control::{ClientError, Refusal, Version};
 use serde::Deserialize;
 
 use super::apply::apply;
-use super::preview::{Preview, first_impossible, preview};
+use super::preview::{Preview, first_impossible, forecast, preview};
 use crate::access::{Posted, Visitor, WithToken};
 use crate::app::{App, Shared};
 use crate::document::{bring_up_to_date, outcome};
@@ -90,9 +90,9 @@ pub(crate) fn collect(session: &Session, draft: Draft) -> Redirect {
 
 /// The same for a form. If the cluster refuses the change, the inner error says why, so that the form can keep what was typed.
 pub(crate) async fn offer(app: &App, session: &Session, draft: Draft) -> Result<Result<Redirect, String>, Problem> {
-    let kept = session.basket.lock().unwrap_or_else(PoisonError::into_inner).kept().to_vec();
-    let changes = kept.into_iter().map(|kept| kept.change).chain([draft.change.clone()]).collect();
-    match outcome(app, &session.user, changes).await {
+    let mut drafts = session.basket.lock().unwrap_or_else(PoisonError::into_inner).kept().to_vec();
+    drafts.push(draft.clone());
+    match forecast(app, &session.user, &drafts).await {
         Ok(_) => Ok(Ok(collect(session, draft))),
         Err(Problem::Daemon(ClientError::Refused(refusal))) => Ok(Err(format!("This can't be done: {refusal}"))),
         Err(problem) => Err(problem),

@@ -8,7 +8,7 @@ use pengine::check::Code;
 use pengine::explain::diagnose;
 use pengine::simulate::Injections;
 use pengine::{Cib, Settings};
-use pengine_control::{Change, ResourceChange, Version};
+use pengine_control::{Change, Forecast, ResourceChange, Version};
 
 use super::apply::batches;
 use super::removal::{Stopping, stopping};
@@ -84,6 +84,11 @@ pub(super) async fn first_impossible<'d>(app: &App, user: &User, drafts: &'d [Dr
     None
 }
 
+/// The CIB after the changes, and what the cluster would do then. Fails if the cluster would refuse them.
+pub(super) async fn forecast(app: &App, user: &User, drafts: &[Draft]) -> Result<(String, Option<Forecast>), Problem> {
+    app.cluster.forecast(user, batches(drafts, None).into_iter().map(|(change, _)| change).collect()).await
+}
+
 /// Plans the changes from the present document on.
 pub(super) async fn preview(
     app: &App,
@@ -92,8 +97,7 @@ pub(super) async fn preview(
     (before, version): (String, Version),
 ) -> Result<Preview, Problem> {
     let changes = changes_of(drafts);
-    let (after, forecast) =
-        app.cluster.forecast(&session.user, batches(drafts, None).into_iter().map(|(change, _)| change).collect()).await?;
+    let (after, forecast) = forecast(app, &session.user, drafts).await?;
     let stopping = stopping(app, &session.user, &changes, (before.clone(), after.clone())).await?;
     let (session, drafts) = (session.clone(), drafts.to_vec());
     in_background(move || {

@@ -4,7 +4,7 @@ use pengine::agent::Secrecy;
 use pengine::cib::edit::Sets;
 use pengine::cib::{
     Accepts, CLONE_ATTRIBUTES, EditableCib, ElementId, ElementRef, FENCE_PARAMETERS, KnownOption, META_ATTRIBUTES, OTHER_OPTIONS,
-    SCHEDULER_OPTIONS, UNHEEDED_OPTIONS,
+    SCHEDULER_OPTIONS, UNHEEDED_OPTIONS, parse_interval_ms,
 };
 
 use super::Subject;
@@ -220,6 +220,10 @@ impl Subject for Pairs {
         for (field, name, value) in changes {
             if self.sets() == "utilization" && value.is_some_and(|value| value.parse::<u32>().is_err()) {
                 return Err(Mistake::at(field, format!("{name} must be a whole number, without a unit.")));
+            }
+            let is_time = FENCE_PARAMETERS.iter().any(|known| known.name == name && known.accepts == Accepts::Interval);
+            if is_time && let Some(text) = value.filter(|text| parse_interval_ms(text).is_none()) {
+                return Err(Mistake::at(field, format!("'{text}' is no time. Write one such as 10s.")));
             }
             let sets = Sets::of(cib.tree_mut(), owner, self.sets());
             let mut sets = if self.purpose == Purpose::Defaults { sets.with_new_id("rsc-options") } else { sets };

@@ -6,6 +6,7 @@ mod create;
 mod edit;
 mod failure;
 mod forged;
+mod forms;
 mod hostile_names;
 mod log_in;
 mod pages;

@@ -5,7 +5,9 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
 use pengine_testing::browser::Page;
-use pengine_testing::browser::steps::{add_as_text, clean_up, create_address, in_state, log_in, log_out, running, start, stop};
+use pengine_testing::browser::steps::{
+    add_as_text, apply, clean_up, create_address, in_state, log_in, log_out, running, send, start, stop,
+};
 use pengine_testing::browser::with_browser;
 use pengine_testing::needs;
 use tempfile::TempDir;
@@ -57,8 +59,8 @@ impl Drop for Console {
     }
 }
 
-#[test]
-fn an_administrator_uses_the_console() {
+/// Runs a test with a user who has logged in to the console of two machines.
+fn as_administrator(test: impl AsyncFnOnce(&Page, &Site)) {
     let program: PathBuf = Path::new(env!("CARGO_BIN_EXE_pengined")).with_file_name("pengine-console");
     if !program.exists() {
         needs::not_installed("the console: cargo build --package pengine-console");
@@ -72,15 +74,86 @@ fn an_administrator_uses_the_console() {
         async |page, console| {
             page.open(&console.address).await;
             log_in(page, USER, PASSWORD).await;
-            let resting = move_service(page, &site).await;
-            stop_and_start(page, &site).await;
-            repair(page, &site).await;
-            create(page, &site).await;
-            end_standby(page, &resting).await;
+            test(page, &site).await;
             log_out(page).await;
         },
     );
     assert_eq!(site.complaints(), [""; 0]);
+}
+
+#[test]
+fn an_administrator_uses_the_console() {
+    as_administrator(async |page, site| {
+        let resting = move_service(page, site).await;
+        stop_and_start(page, site).await;
+        repair(page, site).await;
+        create(page, site).await;
+        end_standby(page, &resting).await;
+    });
+}
+
+#[test]
+fn an_administrator_builds_the_web_service_with_forms() {
+    as_administrator(async |page, site| {
+        delete(page, "web").await;
+        assert_eq!(site.page(), None);
+        // The machines have no NFS, so a bind mount brings the pages.
+        let mount =
+            [("p:device", "/srv/web/exported"), ("p:directory", "/srv/web/htdocs"), ("p:fstype", "none"), ("p:options", "bind")];
+        let server = [("p:configfile", SERVER_CONFIGURATION)];
+        let address = [("p:ip", "192.168.1.8"), ("p:cidr_netmask", "24")];
+        let on_all = |command: &str| site.machines().values().for_each(|machine| drop(machine.run(command).unwrap()));
+
+        on_all("mount --bind /srv/web/exported /srv/web/htdocs");
+        create_stopped(page, "address", "IPaddr2", &address).await;
+        create_stopped(page, SERVER, "nginx", &server).await;
+        for (kind, other, sentence) in
+            [("colocation", "with", "server must run where address runs"), ("order", "first", "server starts after address")]
+        {
+            page.press(SERVER).await;
+            page.press(&format!("New {kind}")).await;
+            send(page, &[(other, "address")]).await;
+            apply(page, sentence).await;
+        }
+        start(page, "address").await;
+        start(page, SERVER).await;
+        wait_for_page(site);
+        end_standby(page, &move_service(page, site).await).await;
+        delete(page, SERVER).await;
+        delete(page, "address").await;
+        assert_eq!(site.page(), None);
+        on_all("umount /srv/web/htdocs");
+
+        create_stopped(page, "address", "IPaddr2", &address).await;
+        create_stopped(page, "pages", "Filesystem", &mount).await;
+        create_stopped(page, SERVER, "nginx", &server).await;
+        page.press("Create").await;
+        page.follow("//a[strong='Group']").await;
+        send(page, &[("id", "web"), ("member1", "address"), ("member2", "pages"), ("member3", SERVER)]).await;
+        apply(page, "Create the group web of address, pages, server").await;
+        page.press("web").await;
+        page.press("Start").await;
+        apply(page, "Start web").await;
+        wait_for_page(site);
+        move_service(page, site).await;
+    });
+}
+
+async fn create_stopped(page: &Page, id: &str, agent: &str, parameters: &[(&str, &str)]) {
+    page.press("Create").await;
+    page.fill("name", &format!("ocf:heartbeat:{agent}\n")).await;
+    page.press("Other parameters").await;
+    page.follow("//input[@name='stopped']").await;
+    send(page, &[&[("id", id)], parameters].concat()).await;
+    apply(page, &format!("Create {id}")).await;
+    page.has(&in_state(id, "stopped")).await;
+}
+
+async fn delete(page: &Page, id: &str) {
+    page.press(id).await;
+    page.press("Delete").await;
+    apply(page, &format!("Delete {id}")).await;
+    page.has(&format!("//table[contains(@class, 'board')][not(.//a='{id}')]")).await;
 }
 
 /// Waits until the machine with the address answers with its page.

@@ -87,3 +87,30 @@ pub async fn add_as_text(page: &Page, service: &str) {
     page.press("Apply").await;
     page.has(&in_state(service, "running")).await;
 }
+
+/// Chooses a value in a list.
+pub async fn choose(page: &Page, name: &str, value: &str) {
+    page.follow(&format!("//select[@name='{name}']/option[@value='{value}']")).await;
+}
+
+/// Fills the fields and lists of a form, and sends it.
+pub async fn send(page: &Page, values: &[(&str, &str)]) {
+    for (name, value) in values {
+        page.has(&format!("//*[@name='{name}']")).await;
+        if page.count(&format!("//select[@name='{name}']")).await > 0 {
+            choose(page, name, value).await;
+        } else {
+            page.fill(name, value).await;
+        }
+    }
+    page.script("document.body.dataset.sent = 'yes'").await;
+    page.press("Show the plan").await;
+    page.has("//body[not(@data-sent)]/main").await;
+}
+
+/// Applies the plan of a change whose words have this text.
+pub async fn apply(page: &Page, words: &str) {
+    page.has(&format!("//ol[@class='drafts'][contains(., \"{words}\")]")).await;
+    page.press("Apply").await;
+    page.has("//*[@data-live]").await;
+}
