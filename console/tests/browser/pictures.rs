@@ -6,11 +6,12 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use pengine_testing::browser::Page;
 use pengine_testing::browser::steps::in_state;
+use pengine_testing::browser::{Page, with_browser};
 
 use super::cluster::{Cluster, in_browser};
 use super::failure::with_failing_service;
+use super::practice::Practice;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/console");
 /// In pixels.
@@ -55,4 +56,18 @@ fn pictures() {
         page.has("//button[.='Try again']").await;
         take(page, "every-failure").await;
     });
+}
+
+#[test]
+#[ignore = "makes the pictures of the manual"]
+fn pictures_of_the_history() {
+    with_browser(
+        || Practice::new(None),
+        async |page, practice| {
+            practice.enter(page).await;
+            page.press("History").await;
+            page.has("//div[@class='timeline']").await;
+            take(page, "history").await;
+        },
+    );
 }
