@@ -10,6 +10,7 @@ use pengine::cib::ElementRef;
 use pengine::{Cib, Settings};
 
 use crate::clock::now;
+use crate::overview::Questions;
 use crate::session::User;
 
 /// The newest audit of each user.
@@ -18,6 +19,8 @@ pub(crate) struct Audits {
     by_user: Mutex<HashMap<User, Arc<Job>>>,
     /// Only one audit runs at a time, because each keeps half of the processor cores busy.
     running: Arc<Mutex<()>>,
+    /// The small audits of the overview, which try only the failures of nodes.
+    pub(crate) readiness: Questions,
 }
 
 /// An audit that runs or has ended.

@@ -3,15 +3,20 @@
 use maud::{Markup, html};
 use pengine::Cib;
 use pengine::explain::Diagnosis;
-use pengine::report::passage::{Item, PassageKind};
+use pengine::report::passage::{Item, Passage, PassageKind};
 
 use crate::session::Session;
 use crate::wish::{Wish, suggestion};
 
 /// Shows the diagnosis that was made for a CIB.
 pub(crate) fn element(session: &Session, diagnosis: &Diagnosis, cib: &Cib) -> Markup {
+    passages(session, &diagnosis.passages(), cib)
+}
+
+/// Shows some passages of a diagnosis.
+pub(crate) fn passages(session: &Session, passages: &[Passage], cib: &Cib) -> Markup {
     html! {
-        @for passage in diagnosis.passages() {
+        @for passage in passages {
             @if passage.kind == PassageKind::Title { h3 { (passage.text) } } @else { p { (passage.text) } }
             @if !passage.items.is_empty() {
                 ul { @for item in &passage.items { li { (entry(session, item, cib)) } } }
@@ -20,7 +25,8 @@ pub(crate) fn element(session: &Session, diagnosis: &Diagnosis, cib: &Cib) -> Ma
     }
 }
 
-fn entry(session: &Session, item: &Item, cib: &Cib) -> Markup {
+/// An item of a list, with a button if it is a remedy that the console can carry out.
+pub(crate) fn entry(session: &Session, item: &Item, cib: &Cib) -> Markup {
     if let Item::Remedy { condition, measure, effect, .. } = item
         && let Some(wish) = Wish::of_measure(measure, cib)
     {

@@ -39,8 +39,8 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(name): 
         Condition::Unclean => &[(Action::Fence, "Fence"), (Action::ConfirmOff, "It is off: I have checked it")],
     };
     let content = html! {
-        h1 { (name) }
-        p {
+        div.heading { h1 { (name) } (node.condition.badge()) }
+        p.lead {
             "The node is " strong { (node.condition.as_str()) } "."
             @if node.is_coordinator { " It is the coordinator: it decides for the cluster." }
             @if node.condition == Condition::Offline {
@@ -49,10 +49,15 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(name): 
             }
         }
         div.buttons { @for (action, text) in actions { (button(&session, &Wish::new(*action, &name), text)) } }
-        h2 { "Services here" }
-        @if here.is_empty() { p { "None." } }
-        ul { @for (service, state) in here { li { a href=(service_path(service)) { (service) } ": " (state) } } }
-        (forms::node_links(&name))
+        section.panel {
+            h2 { "Services here" }
+            @if here.is_empty() {
+                p.empty { "No service runs on this node." }
+            } @else {
+                ul.tiles { @for (service, state) in here { li { a href=(service_path(service)) { (service) } " " small class=(state) { (state) } } } }
+            }
+        }
+        section.panel { (forms::node_links(&name)) }
     };
     Ok(page(&session, "", &name, &content))
 }

@@ -30,7 +30,7 @@ use crate::{change, create, edit, forms, history, node, overview, practice, serv
 use connections::Limited;
 pub(crate) use tls::TlsFiles;
 
-const STYLE: &str = include_str!("assets/console.css");
+const STYLE: &str = concat!(include_str!("assets/console.css"), include_str!("assets/dependencies.css"));
 const HISTORY_STYLE: &str = include_str!("assets/history.css");
 const SCRIPT: &str = include_str!("assets/console.js");
 const FORM_STYLE: &str = include_str!("assets/forms.css");

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use maud::{Markup, html};
 use pengine_control::{ClusterStatus, NodeStatus, ResourceStatus};
 
 use crate::cluster::Outline;
@@ -49,6 +50,20 @@ impl Condition {
             _ if node.maintenance => Self::Maintenance,
             _ => Self::Online,
         }
+    }
+
+    pub(crate) fn is_online(self) -> bool {
+        self == Self::Online
+    }
+
+    /// The condition as a coloured label.
+    pub(crate) fn badge(self) -> Markup {
+        let class = match self {
+            Self::Online => "good",
+            Self::Standby | Self::Maintenance => "notable",
+            Self::Offline | Self::Unclean => "bad",
+        };
+        html! { small.badge.(class) { (self.as_str()) } }
     }
 
     /// The condition in a word or two.
@@ -126,12 +141,17 @@ impl State {
 }
 
 impl Service {
+    /// Whether something is being done with it.
+    pub(crate) fn is_changing(&self) -> bool {
+        self.pending.is_some() || self.places.iter().any(|(_, place)| place.pending.is_some())
+    }
+
     /// The state of the whole service in a word, for the filter.
     #[must_use]
     pub fn summary(&self) -> &'static str {
         match () {
             () if self.has_failed => "failed",
-            () if self.pending.is_some() || self.places.iter().any(|(_, place)| place.pending.is_some()) => "changing",
+            () if self.is_changing() => "changing",
             () if self.places.is_empty() => "stopped",
             () => "running",
         }

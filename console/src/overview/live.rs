@@ -1,6 +1,8 @@
 //! Sends changes of the overview to the browser while they happen.
 
 use std::convert::Infallible;
+use std::future::pending;
+use std::pin::Pin;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -10,6 +12,8 @@ use futures_util::stream::{Stream, unfold};
 use serde::Deserialize;
 use tokio::sync::watch;
 
+use super::fates::{self, Knowledge};
+use super::readiness::Question;
 use super::table::Changes;
 use super::{Board, verdict};
 use crate::access::Visitor;
@@ -44,6 +48,16 @@ struct Shown {
     read_at: i64,
     /// How long it took to get the newest state.
     last_update: Duration,
+    /// The line about the readiness, and what the cell of each row says.
+    readiness: (String, Vec<String>),
+    /// The search for the readiness of the shown state, while it goes on.
+    search: Option<Search>,
+}
+
+/// A question, and the work on it. The work ends when this is dropped.
+struct Search {
+    question: Arc<Question>,
+    work: Pin<Box<dyn Future<Output = ()> + Send>>,
 }
 
 /// A stream of events. If the page is older than the present state, the first one brings it up to date.
@@ -55,7 +69,17 @@ pub(super) async fn stream(
     let mut moments = app.cluster.moments();
     moments.mark_changed();
     let (board, verdict) = (Board::default(), String::new());
-    let mut shown = Shown { moments, app, session, board, verdict, read_at: since.read_at, last_update: Duration::ZERO };
+    let mut shown = Shown {
+        moments,
+        app,
+        session,
+        board,
+        verdict,
+        read_at: since.read_at,
+        last_update: Duration::ZERO,
+        readiness: Default::default(),
+        search: None,
+    };
     if let Ok(view) = shown.app.cluster.view(&shown.session.user).await
         && view.moment == since.moment
     {
@@ -71,19 +95,34 @@ impl Shown {
     /// Waits until something on the page changes. `None` ends the stream.
     async fn next(&mut self) -> Option<Event> {
         loop {
-            let mut is_quiet = false;
+            let (mut is_quiet, mut is_answered) = (false, false);
+            let search = async {
+                match &mut self.search {
+                    Some(search) => search.work.as_mut().await,
+                    None => pending().await,
+                }
+            };
             tokio::select! {
+                () = search => is_answered = true,
                 changed = self.moments.changed() => changed.ok()?,
                 () = self.session.ended() => return None,
                 // The daemon may hang, or have left something out.
                 () = tokio::time::sleep(QUIET) => is_quiet = true,
             }
+            if is_answered {
+                self.search = None;
+            }
             tokio::time::sleep(GATHERING.max(self.last_update * RELIEF)).await;
             self.moments.mark_unchanged();
             let begun = Instant::now();
             let cluster = &self.app.cluster;
-            let view =
-                if is_quiet { cluster.fresh_view(&self.session.user).await } else { cluster.view(&self.session.user).await };
+            // An answer is shown only if the state is still the one that it is about.
+            let view = if is_quiet || is_answered {
+                cluster.fresh_view(&self.session.user).await
+            } else {
+                cluster.view(&self.session.user).await
+            };
+            let question = view.as_ref().ok().and_then(|view| self.app.audits.readiness.about(&self.session.user, view));
             let (mut changes, verdict) = match view {
                 Ok(view) => {
                     let board = Board::of(&view.status, &view.outline);
@@ -94,6 +133,7 @@ impl Shown {
                 }
                 Err(problem) => (Changes::default(), verdict::unknown(&problem, self.read_at)),
             };
+            self.show_readiness(question, &mut changes);
             self.last_update = begun.elapsed();
             let verdict = verdict.into_string();
             if verdict != self.verdict {
@@ -104,5 +144,38 @@ impl Shown {
                 return Some(Event::default().data(serde_json::to_string(&changes).ok()?));
             }
         }
+    }
+
+    /// Shows the answer for the present state. Until there is one, it takes the old one away and searches.
+    fn show_readiness(&mut self, question: Option<Arc<Question>>, changes: &mut Changes) {
+        let knowledge =
+            question.as_ref().map_or(Knowledge::Unsettled, |it| it.answer().map_or(Knowledge::Coming, Knowledge::Found));
+        let (line, cells) = &mut self.readiness;
+        let new = fates::line(knowledge, &self.board).into_string();
+        if new != *line {
+            changes.add(fates::ID, new.clone());
+            *line = new;
+        }
+        cells.resize(self.board.services.len(), String::new());
+        for (at, (service, shown)) in self.board.services.iter().zip(cells).enumerate() {
+            // A new row has an empty cell.
+            if changes.has_row(at) {
+                shown.clear();
+            }
+            let content = fates::content(knowledge, service, &self.board);
+            if content.0 != *shown {
+                changes.add(&fates::cell_id(at), fates::cell(at, &content).into_string());
+                *shown = content.0;
+            }
+        }
+        // Whether it is open was decided above. Another page may have found the answer since.
+        let is_open = matches!(knowledge, Knowledge::Coming);
+        let running = self.search.take();
+        self.search = question.filter(|_| is_open).map(|question| {
+            running.filter(|search| Arc::ptr_eq(&search.question, &question)).unwrap_or_else(|| {
+                let work = Box::pin(question.clone().work(self.app.clone(), self.session.user.clone()));
+                Search { question, work }
+            })
+        });
     }
 }

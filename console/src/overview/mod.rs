@@ -1,7 +1,9 @@
 //! The first page: all nodes and services, and whether everything is well.
 
 mod board;
+mod fates;
 mod live;
+mod readiness;
 mod table;
 mod verdict;
 
@@ -17,6 +19,7 @@ use crate::problem::Problem;
 
 pub use crate::cluster::{Outline, state};
 pub use board::{Board, Column, Condition, Place, Service, State as ServiceState};
+pub(crate) use readiness::Questions;
 pub use table::{Changes, table};
 
 pub(crate) fn routes() -> Router<Shared> {
@@ -28,10 +31,12 @@ async fn overview(Visitor(session): Visitor, State(app): State<Shared>) -> Resul
     let board = Board::of(&view.status, &view.outline);
     let content = html! {
         div data-live={ "/live?moment=" (view.moment) "&read_at=" (view.read_at) } {
+            h1.unseen { "Overview" }
             p #lost.verdict.bad hidden role="alert" {
                 "The console doesn't answer, so this page is old: it shows the state of " span #since {} ". It goes on when the console is back, perhaps after a new log-in."
             }
             (verdict::element(&session, &view, &board))
+            (fates::line(fates::Knowledge::Coming, &board))
             (table::filter(&board))
             (table::board_element(&board))
         }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use maud::{Markup, html};
 
 use super::board::{Board, Column, Condition, Place, Service, State};
+use super::fates;
 use crate::links::{node_path, service_path};
 
 /// Up to this number of nodes, the cells have words. Otherwise they have signs only, and the words appear as a hint.
@@ -49,20 +50,21 @@ pub fn table(board: &Board) -> Markup {
     let class = if board.nodes.len() > WIDE { "dense" } else { "wide" };
     html! {
         @if board.services.is_empty() {
-            p.empty { "There are no services yet. " a href="/create" { "Create one" } }
+            p.empty { "There are no services yet. " a.button.main href="/create" { "Create one" } }
         }
         table.board.(class) {
             thead {
                 tr {
                     th scope="col" { "Service" }
                     @for (at, node) in board.nodes.iter().enumerate() { (heading(at, node)) }
+                    th.fate scope="col" { "If its node fails" }
                 }
             }
             @for (number, rows) in sections(board) {
                 tbody.member[rows[0].collective.is_some()] {
                     @if let Some(group) = &rows[0].collective {
                         tr.group {
-                            th scope="rowgroup" colspan=(board.nodes.len() + 1) { a href=(service_path(group)) { (group) } }
+                            th scope="rowgroup" colspan=(board.nodes.len() + 2) { a href=(service_path(group)) { (group) } }
                         }
                     }
                     @for (at, service) in (number..).zip(rows) { (row(at, service, board)) }
@@ -82,7 +84,6 @@ fn sections(board: &Board) -> impl Iterator<Item = (usize, &[Service])> {
 }
 
 fn heading(at: usize, node: &Column) -> Markup {
-    let condition = node.condition.as_str();
     let class = match node.condition {
         Condition::Online => None,
         Condition::Standby | Condition::Maintenance => Some("resting"),
@@ -91,7 +92,7 @@ fn heading(at: usize, node: &Column) -> Markup {
     html! {
         th #{ "n" (at) } scope="col" class=[class] {
             a href=(node_path(&node.name)) title=(node.name) { (node.name) }
-            @if node.condition != Condition::Online { " " small { (condition) } }
+            " " (node.condition.badge())
         }
     }
 }
@@ -106,6 +107,7 @@ fn row(at: usize, service: &Service, board: &Board) -> Markup {
                 @if service.places.is_empty() { " " small.state { (service.pending.as_deref().unwrap_or(service.summary())) } }
             }
             (cells(service, board))
+            (fates::cell(at, &html! {}))
         }
     }
 }
@@ -166,6 +168,11 @@ impl Changes {
     /// Adds an element that is new.
     pub(super) fn add(&mut self, id: &str, element: String) {
         self.elements.insert(id.to_owned(), element);
+    }
+
+    /// Whether a row is new.
+    pub(super) fn has_row(&self, at: usize) -> bool {
+        self.elements.contains_key(BOARD) || self.elements.contains_key(&format!("s{at}"))
     }
 
     /// Whether nothing is new.

@@ -1,7 +1,10 @@
 //! The page of a service, group, clone or bundle: why it is where it is, what happened to it, and what can be done.
 
+mod dependencies;
 mod operations;
 mod parameters;
+mod state;
+mod why;
 
 use axum::Router;
 use axum::extract::{Path, Query, State};
@@ -18,14 +21,17 @@ use crate::access::Visitor;
 use crate::app::Shared;
 use crate::clock::now;
 use crate::cluster::in_background;
-use crate::diagnosis;
 use crate::document::editable;
 use crate::forms;
 use crate::layout::{page, token_field};
 use crate::links::service_path;
+use crate::overview::Board;
 use crate::problem::Problem;
 use crate::session::{Rights, Session};
 use crate::wish::{Action, Wish, button};
+
+use state::Standing;
+use why::Why;
 
 pub(crate) use parameters::{PREFIX, field};
 
@@ -48,9 +54,10 @@ async fn show(
     Query(Arrival { unchanged }): Query<Arrival>,
 ) -> Result<Markup, Problem> {
     let (document, _) = app.cluster.document(&session.user).await?;
-    let nodes: Vec<String> = app.cluster.view(&session.user).await?.status.nodes.iter().map(|node| node.name.clone()).collect();
+    let view = app.cluster.fresh_view(&session.user).await?;
+    let board = Board::of(&view.status, &view.outline);
     let for_page = session.clone();
-    let content = in_background(move || content(&for_page, &document, &id, &nodes)).await??;
+    let content = in_background(move || content(&for_page, &document, &id, &board)).await??;
     let notice = html! {
         @if unchanged { p.verdict.notable role="alert" { "You have changed no parameter, so there is no plan." } }
     };
@@ -63,30 +70,35 @@ struct Content {
     markup: Markup,
 }
 
-fn content(session: &Session, document: &str, id: &str, nodes: &[String]) -> Result<Content, Problem> {
+fn content(session: &Session, document: &str, id: &str, board: &Board) -> Result<Content, Problem> {
     let cib = Cib::parse(document).map_err(|error| Problem::Internal(error.to_string()))?;
     let settings = Settings { now: now(), ..Settings::default() };
     let diagnosis = diagnose(&cib, &settings, id, None).map_err(|unknown| Problem::Missing(unknown.to_string()))?;
     let editable = editable(document)?;
     let definition = element(&editable, id);
+    let why = Why::of(&diagnosis);
     let markup = html! {
-        h1 { (id) }
-        @if let Some(definition) = definition {
-            (actions(session, id, nodes, &diagnosis, moves(cib.root()).any(|found| found.resource == id)))
-            (members(definition))
+        div.heading { h1 { (id) } @if let Some(definition) = definition { (Standing::of(definition, board).state.badge()) } }
+        p.lead { (why.headline) }
+        @if definition.is_some() {
+            (actions(session, id, board, &diagnosis, moves(cib.root()).any(|found| found.resource == id)))
         } @else {
             p.verdict.notable { (id) " is no longer in the configuration." }
         }
-        div.columns {
-            section { h2 { "Why is it there?" } (diagnosis::element(session, &diagnosis, &cib)) }
-            div {
-                (forms::service_links(session, &editable, id))
-                @if definition.is_none_or(|definition| definition.name() == "primitive") {
-                    section { h2 { "What happened" } (operations::history(&cib, id)) }
-                }
-                @if let Some(definition) = definition.filter(|definition| definition.name() == "primitive") {
-                    section { h2 { "Parameters" } (parameters::form(session, definition)) }
-                }
+        div.panels {
+            section.panel #why { h2 { "Why" } (why.cause(session, &cib)) }
+            @if let Some(scores) = why.scores(board) { section.panel { h2 { "Scores" } (scores) } }
+        }
+        @if let Some(definition) = definition {
+            section.panel #dependencies { h2 { "Dependencies" } (dependencies::element(&cib, &diagnosis, board)) (members(definition)) }
+        }
+        @if definition.is_none_or(|definition| definition.name() == "primitive") {
+            section.panel { h2 { "What happened" } (operations::history(&cib, id)) }
+        }
+        div.panels {
+            @if definition.is_some() { div.panel { (forms::service_links(session, &editable, id)) } }
+            @if let Some(definition) = definition.filter(|definition| definition.name() == "primitive") {
+                section.panel { h2 { "Parameters" } (parameters::form(session, definition)) }
             }
         }
     };
@@ -94,7 +106,7 @@ fn content(session: &Session, document: &str, id: &str, nodes: &[String]) -> Res
 }
 
 /// The buttons that make sense for the present state.
-fn actions(session: &Session, id: &str, nodes: &[String], diagnosis: &Diagnosis, has_moves: bool) -> Markup {
+fn actions(session: &Session, id: &str, board: &Board, diagnosis: &Diagnosis, has_moves: bool) -> Markup {
     let Explanation { active_on, managed, blocked, .. } = &diagnosis.explanation;
     let runs = !active_on.is_empty();
     let simple = [
@@ -119,7 +131,7 @@ fn actions(session: &Session, id: &str, nodes: &[String], diagnosis: &Diagnosis,
                     input type="hidden" name="subject" value=(id);
                     select name="node" aria-label="Node" required {
                         option value="" { "choose a node" }
-                        @for node in nodes { option { (node) } }
+                        @for node in &board.nodes { option { (node.name) } }
                     }
                     " " button name="action" value="move" { "Move there" }
                     " " button name="action" value="ban" { "Keep off" }
@@ -140,8 +152,8 @@ fn parts_below(definition: ElementRef<'_>) -> impl Iterator<Item = ElementRef<'_
 fn members(definition: ElementRef<'_>) -> Markup {
     let parts: Vec<&str> = parts_below(definition).skip(1).filter_map(ElementRef::id).collect();
     html! {
-        @if !parts.is_empty() {
-            p { "Parts: " @for part in parts { a href=(service_path(part)) { (part) } " " } }
+        @if parts.len() > 1 {
+            p.soft { "All parts: " @for part in parts { a href=(service_path(part)) { (part) } " " } }
         }
     }
 }

@@ -31,10 +31,10 @@ pub(super) fn history(cib: &Cib, id: &str) -> Markup {
     operations.sort_by_key(|operation| std::cmp::Reverse(operation.at));
     html! {
         @if operations.is_empty() {
-            p { "No agent was called for it yet." }
+            p.empty { "No agent was called for it yet." }
         } @else {
             div.scroll {
-                table {
+                table.full {
                     thead { tr { @for title in ["When", "What", "Node", "Result"] { th scope="col" { (title) } } } }
                     tbody { @for operation in operations.iter().take(SHOWN) { (row(operation)) } }
                 }

@@ -14,5 +14,7 @@ mod pages;
 mod pictures;
 mod practice;
 mod read_only;
+mod readiness;
+mod service;
 mod unreachable;
 mod verdict;

@@ -1,0 +1,77 @@
+//! The state of a service, group, clone or bundle in a few words.
+
+use maud::{Markup, html};
+use pengine::cib::ElementRef;
+
+use crate::overview::{Board, Service};
+
+/// So many nodes are named. More are counted.
+const NAMED: usize = 2;
+
+/// How a service is, or all services of a group, clone or bundle.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum State {
+    Running,
+    Partly,
+    Changing,
+    Stopped,
+    Failed,
+}
+
+/// A state, and where it holds.
+pub(super) struct Standing<'b> {
+    pub(super) state: State,
+    nodes: Vec<&'b str>,
+}
+
+impl State {
+    /// The class of its colour, a sign for those who don't see colours, and a word.
+    pub(super) fn look(self) -> (&'static str, &'static str, &'static str) {
+        match self {
+            Self::Running => ("good", "●", "running"),
+            Self::Partly => ("notable", "◐", "partly running"),
+            Self::Changing => ("notable", "↻", "changing"),
+            Self::Stopped => ("idle", "○", "stopped"),
+            Self::Failed => ("bad", "✖", "failed"),
+        }
+    }
+
+    pub(super) fn badge(self) -> Markup {
+        let (class, sign, word) = self.look();
+        html! { span.badge.(class) { span aria-hidden="true" { (sign) " " } (word) } }
+    }
+}
+
+impl<'b> Standing<'b> {
+    pub(super) fn of(definition: ElementRef<'_>, board: &'b Board) -> Self {
+        let id = definition.id().unwrap_or_default();
+        let mut own: Vec<&str> =
+            definition.descendants().filter(|at| at.name() == "primitive").filter_map(ElementRef::id).collect();
+        own.sort_unstable();
+        // A bundle without a service has only its containers, whose names begin with its own.
+        let is_container = |name: &str| own.is_empty() && name.strip_prefix(id).is_some_and(|rest| rest.starts_with('-'));
+        let is_part = |service: &&Service| own.binary_search(&service.id.as_str()).is_ok() || is_container(&service.id);
+        let parts: Vec<&Service> = board.services.iter().filter(is_part).collect();
+        let state = match parts.iter().filter(|part| !part.places.is_empty()).count() {
+            _ if parts.iter().any(|part| part.has_failed) => State::Failed,
+            _ if parts.iter().any(|part| part.is_changing()) => State::Changing,
+            0 => State::Stopped,
+            active if active < parts.len() => State::Partly,
+            _ => State::Running,
+        };
+        let mut columns: Vec<usize> = parts.iter().flat_map(|part| &part.places).map(|(column, _)| *column).collect();
+        columns.sort_unstable();
+        columns.dedup();
+        Self { state, nodes: columns.into_iter().map(|column| board.nodes[column].name.as_str()).collect() }
+    }
+
+    /// Such as "running on alice".
+    pub(super) fn text(&self) -> String {
+        let (_, _, word) = self.state.look();
+        match self.nodes.len() {
+            0 => word.to_owned(),
+            1..=NAMED => format!("{word} on {}", self.nodes.join(", ")),
+            many => format!("{word} on {many} nodes"),
+        }
+    }
+}

@@ -1,0 +1,205 @@
+//! Lays a diagnosis out: the state, the cause, what helps and the scores. The rest is folded away.
+
+use maud::{Markup, html};
+use pengine::Cib;
+use pengine::cib::Score;
+use pengine::explain::{Chain, Diagnosis, Fact, FailureNote, NodeVerdict, ResourceKind};
+use pengine::report::passage::{Item, Passage, PassageKind};
+
+use crate::diagnosis::{entry, passages};
+use crate::links::node_path;
+use crate::overview::Board;
+use crate::session::Session;
+use crate::wish::{Action, Wish, suggestion};
+
+/// So many nodes have their scores in sight.
+const SHOWN_NODES: usize = 6;
+
+/// The engine's words about a service, sorted by what they are for.
+pub(super) struct Why<'d> {
+    diagnosis: &'d Diagnosis,
+    /// What it does now and next.
+    pub(super) headline: String,
+    /// The nearest first.
+    causes: Vec<Cause>,
+    remedies: Vec<Passage>,
+    hints: Vec<Passage>,
+    /// One for each node of the explanation.
+    scores: Vec<Item>,
+    rest: Vec<Passage>,
+}
+
+/// A sentence, and what follows from it.
+struct Cause {
+    text: String,
+    items: Vec<Item>,
+}
+
+impl Cause {
+    fn element(&self) -> Markup {
+        html! { p { (self.text) } @if !self.items.is_empty() { ul { @for item in &self.items { li { (item) } } } } }
+    }
+}
+
+impl<'d> Why<'d> {
+    /// A passage doesn't tell what it is about. So each is known by the part of the diagnosis that it goes away with.
+    pub(super) fn of(diagnosis: &'d Diagnosis) -> Self {
+        let (sentences, mut rest): (Vec<Passage>, Vec<Passage>) = diagnosis.passages().into_iter().partition(is_sentence);
+        let mut lesser = diagnosis.clone();
+        let mut take = |clear: fn(&mut Diagnosis)| {
+            clear(&mut lesser);
+            let left = lesser.passages();
+            let (gone, kept): (Vec<Passage>, _) =
+                rest.drain(..).partition(|passage| !left.iter().any(|other| other.items == passage.items));
+            rest = kept;
+            gone
+        };
+        let scores = take(|it| it.explanation.nodes.clear()).into_iter().flat_map(|passage| passage.items).collect();
+        let placement = take(|it| it.explanation.causes.clear());
+        let hints = take(|it| it.hints.clear());
+        let mut details = take(|it| {
+            (it.companions, it.later, it.explanation.parts, it.explanation.actions) = Default::default();
+            // A clone has no passage that says that no change was found.
+            (it.explanation.kind, it.explanation.change) = (ResourceKind::Clone, None);
+        });
+        let mut causes = causes(diagnosis);
+        if diagnosis.chains.iter().all(Chain::is_remark) {
+            let links = placement.iter().flat_map(|list| &list.items);
+            let links =
+                links.map(|link| Cause { text: format!("{}.", link.to_string().trim_end_matches('.')), items: Vec::new() });
+            causes.splice(..0, links);
+        } else {
+            details.extend(placement);
+        }
+        let headline = sentences.into_iter().next().map(|passage| passage.text).unwrap_or_default();
+        Self { diagnosis, headline, causes, remedies: rest, hints, scores, rest: details }
+    }
+
+    /// The cause, and what helps.
+    pub(super) fn cause(&self, session: &Session, cib: &Cib) -> Markup {
+        html! {
+            @match &self.causes[..] {
+                [] => p.soft { "Nothing special decides where it runs." },
+                [first, others @ ..] => {
+                    div.cause { (first.element()) }
+                    @if !others.is_empty() {
+                        details { summary { "What else counts (" (others.len()) ")" } @for other in others { (other.element()) } }
+                    }
+                }
+            }
+            @for list in &self.remedies {
+                h3 { (list.text) }
+                (remedies(session, &list.items, cib))
+            }
+            (passages(session, &self.hints, cib))
+            @if !self.rest.is_empty() { details { summary { "Details" } (passages(session, &self.rest, cib)) } }
+        }
+    }
+
+    /// The scores of the nodes, best first. Nothing if it has none.
+    pub(super) fn scores(&self, board: &Board) -> Option<Markup> {
+        let rows: Vec<(&NodeVerdict, &Item)> = self.diagnosis.explanation.nodes.iter().zip(&self.scores).collect();
+        let (best, others) = rows.split_at(rows.len().min(SHOWN_NODES));
+        let table = |rows: &[(&NodeVerdict, &Item)]| {
+            html! {
+                table.full.scores {
+                    thead { tr { th scope="col" { "Node" } th.number scope="col" { "Score" } th scope="col" { "Made of" } } }
+                    tbody { @for (node, item) in rows { (self.score_row(node, item, board)) } }
+                }
+            }
+        };
+        (!rows.is_empty()).then(|| {
+            html! {
+                (table(best))
+                @if !others.is_empty() { details { summary { "Other nodes (" (others.len()) ")" } (table(others)) } }
+            }
+        })
+    }
+
+    fn score_row(&self, node: &NodeVerdict, item: &Item, board: &Board) -> Markup {
+        let condition = board.nodes.iter().find(|column| column.name == node.node).map(|column| column.condition);
+        html! {
+            tr.chosen[node.chosen] {
+                th scope="row" {
+                    a href=(node_path(&node.node)) { (node.node) }
+                    @if node.chosen { " " span.badge.good { "chosen" } }
+                    @if let Some(condition) = condition.filter(|condition| !condition.is_online()) { " " (condition.badge()) }
+                }
+                td.number { (node.score) }
+                td {
+                    @if let Item::Text { below, .. } = item { @for part in below { div { (part) } } }
+                    @if node.fail_count != Score::ZERO {
+                        div.soft {
+                            "fail count " (node.fail_count)
+                            @if let Some(most) = self.diagnosis.explanation.migration_threshold { " (migration-threshold " (most) ")" }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// The remedies. Cleanups of one service on several nodes are one button.
+fn remedies(session: &Session, items: &[Item], cib: &Cib) -> Markup {
+    let cleanup = |item: &Item| {
+        let Item::Remedy { condition, measure, .. } = item else { return None };
+        Wish::of_measure(measure, cib).filter(|wish| wish.action == Action::Cleanup).map(|wish| (*condition, wish.subject))
+    };
+    html! {
+        ul.remedies {
+            @for same in items.chunk_by(|one, two| cleanup(one).is_some() && cleanup(one) == cleanup(two)) {
+                li {
+                    @match cleanup(&same[0]).filter(|_| same.len() > 1) {
+                        Some((condition, service)) => { (condition) (suggestion(session, &Wish::new(Action::Cleanup, &service))) },
+                        None => (entry(session, &same[0], cib)),
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn is_sentence(passage: &Passage) -> bool {
+    passage.kind != PassageKind::Title
+}
+
+/// The causes, each said once: a failure that is the same on several nodes is one cause, and no consequence is repeated.
+fn causes(diagnosis: &Diagnosis) -> Vec<Cause> {
+    let mut distinct: Vec<(&Chain, Vec<&str>)> = Vec::new();
+    for chain in &diagnosis.chains {
+        let same = distinct.iter_mut().find(|(first, _)| failure(first).is_some() && failure(first) == failure(chain));
+        match (same, &chain.fact) {
+            (Some((_, nodes)), Fact::Failure { node, .. }) => nodes.push(node),
+            _ => distinct.push((chain, Vec::new())),
+        }
+    }
+    let mut merged = diagnosis.clone();
+    merged.chains = distinct.iter().map(|(chain, _)| (*chain).clone()).collect();
+    let mut causes: Vec<Passage> = merged.passages().into_iter().skip(1).filter(is_sentence).collect();
+    // The passages begin with one for each summary.
+    let summaries = Chain::summaries(&merged.chains);
+    for (chain, nodes) in distinct.iter().filter(|(_, nodes)| !nodes.is_empty()) {
+        let own = Chain::summaries(std::slice::from_ref(chain));
+        let at = summaries.iter().position(|summary| own.contains(summary));
+        if let Some(cause) = at
+            .and_then(|at| causes.get_mut(at))
+            .filter(|cause| own.iter().any(|own| cause.text.to_lowercase().contains(&own.to_lowercase())))
+        {
+            cause.items.push(Item::from(format!("the same happened on {}", nodes.join(", "))));
+        }
+    }
+    let mut said: Vec<Item> = Vec::new();
+    for cause in &mut causes {
+        cause.items.retain(|item| !said.contains(item));
+        said.extend(cause.items.iter().cloned());
+    }
+    causes.into_iter().map(|passage| Cause { text: passage.text, items: passage.items }).collect()
+}
+
+/// What makes a failure the same as one on another node.
+fn failure(chain: &Chain) -> Option<impl PartialEq> {
+    let Fact::Failure { resource, failure, is_over, .. } = &chain.fact else { return None };
+    let FailureNote { operation, status, execution, reason, .. } = failure;
+    Some((resource, operation, status, execution, reason, is_over))
+}
