@@ -201,7 +201,17 @@ impl Recipe {
         if !self.is_for_each_node {
             return self.fill("", filled);
         }
-        nodes.iter().map(|node| self.fill(node, filled)).collect()
+        let text: String = nodes.iter().map(|node| self.fill(node, filled)).collect();
+        // Two nodes that lose contact would fence each other at the same moment.
+        if nodes.len() == 2 {
+            text.replacen(
+                " op monitor interval=60s timeout=60s\n",
+                " pcmk_delay_base=10s op monitor interval=60s timeout=60s\n",
+                1,
+            )
+        } else {
+            text
+        }
     }
 
     /// Each word of the recipe stays one word, whatever characters the fields have.

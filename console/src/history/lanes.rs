@@ -71,7 +71,7 @@ impl Stretch<'_> {
         let mut names: Vec<String> = with_role(true).take(NAMED).map(|node| format!("{node} {promoted}")).collect();
         match self.nodes.len() {
             0 => names.push("stopped".to_owned()),
-            ..=NAMED => names.extend(with_role(false).cloned()),
+            1..=NAMED => names.extend(with_role(false).cloned()),
             all if names.is_empty() => names.push(format!("{all} nodes")),
             all => names.push(format!("{} more", all - names.len())),
         }
