@@ -302,9 +302,9 @@ fn a_script_of_heartbeat_is_audited_like_an_init_script() {
 fn services_without_a_monitor_are_named() {
     let configuration = "primitive f stonith:fence_x\nprimitive db Dummy op monitor interval=10s\nprimitive web Dummy";
     let [text, _] = run_with("audit", configuration);
-    assert!(text.contains("Warnings:\n  * no monitor checks web\n"), "{text}");
+    assert!(text.contains("Warnings:\n  * a monitor is missing for web\n"), "{text}");
     let [_, messages] = run_with("audit --output-as=json", configuration);
-    assert!(messages.ends_with("no monitor checks web\n"), "{messages}");
+    assert!(messages.ends_with("a monitor is missing for web\n"), "{messages}");
 }
 
 #[test]

@@ -20,7 +20,7 @@ pub struct Forecast {
     pub problems: Vec<Problem>,
     /// What must hold for all this to come true.
     pub assumptions: Vec<String>,
-    /// The blocked primitives that the change gives new parameters, or tells to stop.
+    /// The primitives that get new parameters, a new target role or a ban, and are blocked or unmanaged.
     pub held_back: Vec<String>,
     /// Whether the configuration stays as it is.
     pub same_configuration: bool,

@@ -365,6 +365,20 @@ fn nothing_reaches_a_resource_whose_stop_has_failed() {
     for a in ["params path=2", "params path=3", "params path=3 meta target-role=Stopped"] {
         assert!(!cluster.loads(a, "", ""), "{a}");
     }
+    assert!(!cluster.loads("params path=3 meta target-role=Stopped", "", &format!("location off a -inf: {}", name(node))));
+}
+
+#[test]
+fn a_target_role_does_not_start_an_unmanaged_resource() {
+    let mut cluster = Waits::new();
+    for (meta, is_carried_out) in [
+        ("target-role=Stopped", true),
+        ("target-role=Stopped is-managed=false", true),
+        ("is-managed=false", false),
+        ("is-managed=false", false),
+    ] {
+        assert_eq!(cluster.loads(&format!("params path=1 meta {meta}"), "", ""), is_carried_out, "{meta}");
+    }
 }
 
 #[test]

@@ -28,6 +28,9 @@ pub(super) struct ChangeArgs {
     force: bool,
     #[command(flatten)]
     wait: WaitArgs,
+    /// The words of a text that the command loads.
+    #[arg(skip)]
+    words: Vec<String>,
 }
 
 /// Hides `--force` in the help of a command that changes only the state.
@@ -107,6 +110,12 @@ impl ChangeArgs {
         self.force
     }
 
+    /// The same options for a command that loads a text.
+    pub(super) fn loading(&self, text: &str) -> Self {
+        let words = text.split(|letter: char| letter.is_whitespace() || letter == ':').map(str::to_owned).collect();
+        Self { words, ..self.clone() }
+    }
+
     /// The same options for a step that the command has to wait for.
     pub(super) fn waiting(&self) -> Self {
         Self { wait: self.wait.required(), ..self.clone() }
@@ -168,7 +177,7 @@ impl ChangeArgs {
             Form::Extended(real, _) => daemon.send_extended(real, &options)?,
         };
         let Reply::Changed { version } = reply else { return Err(unexpected_reply(reply)) };
-        waiter.map_or(Ok(()), |waiter| waiter.naming(&change.named).wait(daemon))?;
+        waiter.map_or(Ok(()), |waiter| waiter.naming(&[&change.named[..], &self.words].concat()).wait(daemon))?;
         Ok(version)
     }
 

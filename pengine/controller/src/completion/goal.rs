@@ -1,5 +1,6 @@
 //! Finds out whether a resource or a node is as a command wanted it.
 
+use std::collections::BTreeSet;
 use std::slice;
 
 use pengine::cib::is_true;
@@ -7,6 +8,7 @@ use pengine::record::is_instance;
 use pengine_control::{Change, ClusterStatus, NodeChange, ResourceChange, ResourceStatus, TicketChange};
 
 use super::Sections;
+use crate::core::base_name;
 
 /// What a command wants of a resource.
 enum Goal<'a> {
@@ -112,6 +114,22 @@ pub(super) fn missed_goal<E>(
     Ok(missed.map(|(id, instead)| with_hint(id, &instead)))
 }
 
+/// Names one of some primitives that should run, and that nothing starts because it is unmanaged.
+pub(super) fn missed_start<E>(
+    sections: Sections<'_, E>,
+    primitives: &BTreeSet<String>,
+    status: &ClusterStatus,
+) -> Result<Option<String>, E> {
+    let running: BTreeSet<&str> = status.resources.iter().filter(|at| at.role != "Stopped").map(|at| base_name(&at.id)).collect();
+    let unmanaged = status.resources.iter().filter(|at| !at.managed).map(|at| base_name(&at.id));
+    for primitive in unmanaged.filter(|id| primitives.contains(*id) && !running.contains(id)) {
+        if !is_told_to_stop(sections, primitive)? {
+            return Ok(Some(with_hint(primitive, "does not run")));
+        }
+    }
+    Ok(None)
+}
+
 /// Names a resource that goes on without its ticket. Another site may be about to start it.
 fn still_uses_ticket<E>(
     sections: Sections<'_, E>,
@@ -192,6 +210,21 @@ pub(super) fn primitives_of<E>(sections: Sections<'_, E>, resource: &str) -> Res
     let element = section.descendants().find(|at| at.attribute("id") == Some(resource));
     let parts = element.into_iter().flat_map(|element| element.descendants()).filter(|at| at.has_tag_name("primitive"));
     Ok(parts.filter_map(|at| at.attribute("id")).map(str::to_owned).collect())
+}
+
+/// The primitives of the resources with these names, and of those that the locations with these names are for.
+pub(super) fn primitives_named<E>(sections: Sections<'_, E>, names: &[String]) -> Result<BTreeSet<String>, E> {
+    let configuration = sections("configuration")?;
+    let Ok(configuration) = roxmltree::Document::parse(&configuration) else { return Ok(BTreeSet::new()) };
+    let named = |name: &'static str| configuration.descendants().filter(move |element| element.has_tag_name(name));
+    let mut names: BTreeSet<&str> = names.iter().map(String::as_str).collect();
+    let is_named =
+        |names: &BTreeSet<&str>, element: roxmltree::Node<'_, '_>| element.attribute("id").is_some_and(|id| names.contains(id));
+    let placed: Vec<&str> =
+        named("rsc_location").filter(|&at| is_named(&names, at)).filter_map(|at| at.attribute("rsc")).collect();
+    names.extend(placed);
+    let meant = named("primitive").filter(|primitive| primitive.ancestors().any(|at| is_named(&names, at)));
+    Ok(meant.filter_map(|primitive| primitive.attribute("id")).map(str::to_owned).collect())
 }
 
 fn active<'s>(status: &'s ClusterStatus, primitives: &[String]) -> Vec<&'s ResourceStatus> {

@@ -8,7 +8,7 @@ use pengine::record::is_instance;
 use pengine_control::{Change, ClusterStatus, Failure, Forecast, Problem, ProblemKind, ResourceChange, StepKind};
 
 use crate::core::base_name;
-use goal::{is_told_to_stop, missed_goal, primitives_of};
+use goal::{is_told_to_stop, missed_goal, missed_start, primitives_named, primitives_of};
 
 /// Reads a section of the present CIB.
 pub type Sections<'s, E> = &'s mut dyn FnMut(&str) -> Result<String, E>;
@@ -26,8 +26,10 @@ pub struct Expectation {
     concerned: Option<BTreeSet<String>>,
     /// The primitives that the forecast stops on some node.
     stopped: Option<BTreeSet<String>>,
-    /// The resources that a command names, if it leaves the configuration as it is. None if it changes something.
+    /// The names in a command, if it leaves the configuration as it is. None if it changes something.
     repeated_for: Option<Vec<String>>,
+    /// The primitives that the change asks something of, although they are blocked or unmanaged.
+    held_back: BTreeSet<String>,
 }
 
 /// Why a change is not carried out.
@@ -53,8 +55,8 @@ impl Expectation {
     #[must_use]
     pub fn new(change: Change, before: ClusterStatus, mut problems: Vec<Problem>, forecast: Option<&Forecast>) -> Self {
         // What was blocked before holds back this change, too.
-        let waiting: BTreeSet<&String> = forecast.iter().flat_map(|forecast| &forecast.held_back).collect();
-        problems.retain(|problem| problem.kind != ProblemKind::BlockedResource || !waiting.contains(&problem.subject));
+        let held_back: BTreeSet<String> = forecast.iter().flat_map(|forecast| &forecast.held_back).cloned().collect();
+        problems.retain(|problem| problem.kind != ProblemKind::BlockedResource || !held_back.contains(&problem.subject));
         let concerned = forecast.map(|forecast| {
             let steps = forecast.actions.iter().flat_map(|step| step.resource.iter().chain([&step.node]).chain(&step.target));
             steps.chain(forecast.problems.iter().map(|problem| &problem.subject)).map(|name| base_name(name).to_owned()).collect()
@@ -65,10 +67,11 @@ impl Expectation {
         });
         let is_repeated = matches!(change, Change::Cib(_)) && forecast.is_some_and(|forecast| forecast.same_configuration);
         let repeated_for = is_repeated.then(Vec::new);
-        Self { change, old_failures: before.failures.clone(), before, problems, concerned, stopped, repeated_for }
+        Self { change, old_failures: before.failures.clone(), before, problems, concerned, stopped, repeated_for, held_back }
     }
 
-    /// The same for a command that names resources. If it only repeats a change, that is not carried out while these are blocked.
+    /// The same for a command with these names of resources and locations. If it only repeats a change, that is not carried out while
+    /// their primitives are blocked.
     #[must_use]
     pub fn naming(self, resources: &[String]) -> Self {
         Self { repeated_for: self.repeated_for.as_ref().map(|_| resources.to_vec()), ..self }
@@ -112,9 +115,8 @@ impl Expectation {
         }
         // A restart has failed if an old problem keeps each instance where it is.
         awaited.retain(|primitive| self.stopped.as_ref().is_none_or(|stopped| !stopped.contains(primitive)));
-        for resource in self.repeated_for.iter().flatten() {
-            awaited.extend(primitives_of(sections, resource)?);
-        }
+        let repeated = self.repeated_for.as_ref().map(|names| primitives_named(sections, names)).transpose()?.unwrap_or_default();
+        awaited.extend(repeated.iter().cloned());
         let is_due = |problem: &&Problem| match cleaned.iter().find(|(resource, _)| is_instance(&problem.subject, resource)) {
             _ if problem.kind == ProblemKind::BlockedResource && awaited.contains(base_name(&problem.subject)) => true,
             Some(_) if problem.kind == ProblemKind::Other => false,
@@ -134,6 +136,9 @@ impl Expectation {
         let mut miss = faults
             .first()
             .map(|Problem { text, cause, .. }| if cause.is_empty() { text.clone() } else { format!("{text}: {cause}") });
+        if miss.is_none() {
+            miss = missed_start(sections, &(&self.held_back | &repeated), status)?;
+        }
         for change in changes {
             if miss.is_none() {
                 miss = missed_goal(sections, change, &self.before, status)?;

@@ -54,7 +54,8 @@ impl Core {
         let mut forecast = Forecast::new(actions, problems, assumptions);
         let (before, after) = (self.document.cib(), rehearsal.core.document.cib());
         let blocked = forecast.problems.iter().filter(|problem| problem.kind == ProblemKind::BlockedResource);
-        forecast.held_back = with_new_orders(before, after, blocked.map(|problem| base_name(&problem.subject)).collect());
+        forecast.held_back =
+            with_new_orders(before, after, blocked.map(|problem| base_name(&problem.subject)).collect(), &self.engine_settings());
         forecast.same_configuration =
             before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
         Ok(forecast)

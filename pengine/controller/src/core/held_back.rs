@@ -4,9 +4,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::Cib;
 use pengine::cib::ElementRef;
 use pengine::cib::edit::pairs_named;
+use pengine::{Cib, Objection, Settings, Snapshot, schedule};
+
+use super::document::base_name;
 
 /// What the configuration asks of a primitive.
 #[derive(Debug, PartialEq, Eq)]
@@ -15,17 +17,29 @@ struct Orders<'c> {
     is_told_to_stop: bool,
 }
 
-/// Those of some primitives that get other parameters, or are newly told to stop.
-pub(super) fn with_new_orders(before: &Cib, after: &Cib, primitives: BTreeSet<&str>) -> Vec<String> {
-    if primitives.is_empty() {
-        return Vec::new();
-    }
-    let (before, after) = (by_id(before), by_id(after));
-    let has_new_orders = |id: &&str| match (orders(&before, id), orders(&after, id)) {
-        (Some(old), Some(new)) => old.parameters != new.parameters || (new.is_told_to_stop && !old.is_told_to_stop),
-        _ => false,
+/// The primitives that the cluster leaves alone or that are `blocked`, and that get other parameters, target roles or bans.
+pub(super) fn with_new_orders<'c>(
+    before: &Cib,
+    after: &'c Cib,
+    mut blocked: BTreeSet<&'c str>,
+    settings: &Settings,
+) -> Vec<String> {
+    let banned = |cib: &Cib| -> BTreeSet<(String, String)> {
+        let left_alone = if blocked.is_empty() { Vec::new() } else { schedule(cib, settings).left_alone() };
+        left_alone.into_iter().filter(|at| at.objections.contains(&Objection::Ban)).map(|at| (at.resource, at.node)).collect()
     };
-    primitives.into_iter().filter(has_new_orders).map(str::to_owned).collect()
+    let (was_banned, is_banned) = (banned(before), banned(after));
+    let mut found: BTreeSet<&str> = is_banned.difference(&was_banned).map(|(primitive, _)| primitive.as_str()).collect();
+    let status = Snapshot::read(after, settings).status();
+    let (before, after) = (by_id(before), by_id(after));
+    let changed = |id: &str| orders(&before, id).zip(orders(&after, id));
+    blocked.retain(|id| {
+        changed(id).is_some_and(|(old, new)| old.parameters != new.parameters || (new.is_told_to_stop && !old.is_told_to_stop))
+    });
+    let idle = status.primitives().into_iter().filter(|at| !at.managed && at.nodes.is_empty()).map(|at| base_name(&at.name));
+    found.extend(idle.filter(|id| changed(id).is_some_and(|(old, new)| old.is_told_to_stop && !new.is_told_to_stop)));
+    found.extend(blocked);
+    found.into_iter().map(str::to_owned).collect()
 }
 
 fn by_id(cib: &Cib) -> BTreeMap<&str, ElementRef<'_>> {

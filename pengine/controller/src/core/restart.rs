@@ -57,7 +57,6 @@ impl Core {
 
     /// Fails if a restart can't be made as it is asked for.
     pub(super) fn check_restarts(&self, changes: &[StateChange]) -> Result<(), Refusal> {
-        self.rehearse_restarts(changes)?;
         for change in changes {
             let StateChange::Forgotten { primitives, node, what: Forget::Parameters } = change else { continue };
             // Such an instance would restart by surprise, when the cluster manages it again.
@@ -73,7 +72,7 @@ impl Core {
                 });
             }
         }
-        Ok(())
+        self.rehearse_restarts(changes)
     }
 
     /// Fails if a restart would do something else: get stuck below an unmanaged resource, or become a migration to a node whose

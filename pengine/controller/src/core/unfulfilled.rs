@@ -96,10 +96,10 @@ pub(super) fn why_unmanaged(cib: &Cib, primitive: &str) -> (&'static str, String
 }
 
 /// Says why a primitive that the cluster leaves alone should not stay as it is. None if it may.
-pub(super) fn left_in_place(cib: &Cib, LeftAlone { resource, node, obstacle, objection, .. }: &LeftAlone) -> Option<Problem> {
+pub(super) fn left_in_place(cib: &Cib, LeftAlone { resource, node, obstacle, objections, .. }: &LeftAlone) -> Option<Problem> {
     let (state, remedy) = state_and_remedy(cib, resource, *obstacle);
     let runs = |why: &str| (format!("{resource} still runs on {node}, although {why}"), format!("it {state}"));
-    let (text, cause) = match (*objection)? {
+    let (text, cause) = match objections.first()? {
         Objection::Parameters => {
             (format!("{resource} should restart on {node}, but can't"), format!("it has new parameters, and {state}"))
         }

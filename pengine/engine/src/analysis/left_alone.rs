@@ -14,8 +14,8 @@ pub struct LeftAlone {
     pub node: String,
     /// Why the cluster leaves it alone.
     pub obstacle: Blocker,
-    /// Why it should not stay as it is, if anything says so.
-    pub objection: Option<Objection>,
+    /// Why it should not stay as it is, the weightiest reason first.
+    pub objections: Vec<Objection>,
 }
 
 /// Why a primitive should not stay as it is.
@@ -45,12 +45,12 @@ impl Schedule<'_> {
             resource: cluster[id].xml_id.clone(),
             node: cluster[node].name.clone(),
             obstacle: Blocker::of(cluster, id),
-            objection: self.objection(id, node),
+            objections: self.objections(id, node),
         };
         places.map(describe).collect()
     }
 
-    fn objection(&self, id: ResourceId, node: NodeId) -> Option<Objection> {
+    fn objections(&self, id: ResourceId, node: NodeId) -> Vec<Objection> {
         let (run, cluster) = (&self.run, &self.run.cluster);
         let has_role = |role: Option<Role>| role != Some(Role::Promoted) || run[id].role == Role::Promoted;
         let locations = cluster.ancestry(id).flat_map(|at| &run[at].locations).map(|&location| &run[location]);
@@ -69,6 +69,7 @@ impl Schedule<'_> {
             (changed.is_some_and(|&entry| run.cib.element(entry).attr("op-digest").is_some()), Objection::Parameters),
         ]
         .into_iter()
-        .find_map(|(holds, objection)| holds.then_some(objection))
+        .filter_map(|(holds, objection)| holds.then_some(objection))
+        .collect()
     }
 }

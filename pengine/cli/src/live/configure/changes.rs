@@ -197,7 +197,7 @@ pub(super) fn load_text(
             &cib,
             if mode == LoadMode::Add { edit.refuses() } else { Refuses::of_strict(edit.strict) },
         )?;
-        document.save(&cib, version, edit, &[])
+        document.save(&cib, version, &EditArgs { change: edit.change.loading(text), ..*edit }, &[])
     })
 }
 

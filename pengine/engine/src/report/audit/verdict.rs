@@ -1,6 +1,7 @@
 //! Shows the verdict of an audit. For a healthy cluster of any size it fits one screen.
 
 use crate::analysis::audit::{Cause, End, Scenario, ScenarioReport, Verdict, WeakPoint};
+use crate::analysis::explain::{Chain, Fact};
 use crate::report::Page;
 use crate::report::explain::{section, text_of};
 
@@ -22,7 +23,7 @@ impl Verdict {
         let some = |count: usize, what: &str, rest: &str| (count > 0).then(|| format!("{} {rest}", counted(count, what)));
         let problems = [
             some(self.weak_points.len(), "single point", "of failure"),
-            some(report.stopped.len(), "service", "not running"),
+            some(report.stopped.len(), "service", self.idle_words()),
             some(self.unpromoted.len(), "service", "without a primary"),
             restless.then(|| "the cluster does not always come to rest".to_owned()),
         ];
@@ -37,6 +38,13 @@ impl Verdict {
         } else {
             format!("FAILED: {} ({tried}).", problems.join(", "))
         }
+    }
+
+    /// A service that has failed may still run, for example after a failed stop.
+    fn idle_words(&self) -> &'static str {
+        let is_failure = |chain: &Chain| matches!(chain.fact, Fact::Failure { .. });
+        let has_failure = |cause: &Cause| matches!(cause, Cause::Decision(chains) if chains.iter().any(is_failure));
+        if self.idle_causes.iter().any(has_failure) { "not working" } else { "not running" }
     }
 
     /// The verdict, the single points of failure with their causes, the assumptions, and a line for each kind of scenario.
@@ -69,7 +77,7 @@ impl Verdict {
         if !others.is_empty() {
             page.line(format_args!("  and {} more", others.len()));
         }
-        if let Some(idle) = losses_text(&self.report.stopped, "not running", &self.unpromoted) {
+        if let Some(idle) = losses_text(&self.report.stopped, self.idle_words(), &self.unpromoted) {
             section(&mut page, "Even if nothing happens", &[idle], |page, idle| write_causes(page, idle, &self.idle_causes));
         }
         let ends = self.report.scenarios.iter().map(|at| (scenario_text(&at.scenario), &at.end));

@@ -60,7 +60,7 @@ impl Display for Caveat {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unfenceable(nodes) => write!(f, "no device can fence {}", listed(nodes, "nodes")),
-            Self::Unmonitored(services) => write!(f, "no monitor checks {}", listed(services, "services")),
+            Self::Unmonitored(services) => write!(f, "a monitor is missing for {}", listed(services, "services")),
         }
     }
 }

@@ -15,6 +15,7 @@ pub(super) fn advice(chains: &[Chain], waits: &[Wait], tool: Tool) -> Vec<String
             format!("add or correct a fence device, so that another node can fence {node}"),
             format!("only after you have seen that {node} is off: {}", confirm_off(tool, node)),
         ],
+        Wait::InTheWay { by, .. } => vec![format!("let the cluster handle {by} again; the explanation of {by} says how")],
         _ => Vec::new(),
     });
     let of_sets = chains.iter().flat_map(|chain| &chain.path).filter_map(|link| match &link.by {

@@ -299,6 +299,10 @@ pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
         }
         Wait::Fencing { .. } if is_for_node => return None,
         Wait::Fencing { node, .. } => sequel(format!("It waits until {node} is fenced.")),
+        Wait::InTheWay { resource, change, by } => sequel(format!(
+            "{resource} can't {}: {by} is in the way, and the cluster leaves it alone.",
+            if *change == "demote" { "be demoted" } else { change }
+        )),
         Wait::Probes { nodes } => {
             sequel(format!("Its start waits for the probes on {}, and is dropped if they find it running.", names_text(nodes)))
         }

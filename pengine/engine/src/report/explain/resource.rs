@@ -78,8 +78,13 @@ impl Explanation {
             }
             (_, nodes) => format!("active on {}", nodes.join(", ")),
         };
-        let next =
-            if self.kind == ResourceKind::Primitive { format!(", and {}", self.future()) } else { self.future_nodes(troubles) };
+        let is_held = waits.iter().any(|wait| matches!(wait, Wait::InTheWay { .. }));
+        let next = match self.kind {
+            ResourceKind::Primitive if is_held => ", and stays there for now".to_owned(),
+            ResourceKind::Primitive => format!(", and {}", self.future()),
+            _ if is_held => String::new(),
+            _ => self.future_nodes(troubles),
+        };
         let unfenced = waits.iter().filter_map(|wait| match wait {
             Wait::Fencing { node, obstacles: Some(_) } if !next.is_empty() && self.can_start() => Some(node),
             _ => None,
@@ -181,9 +186,11 @@ impl Explanation {
     }
 
     /// Describes a part, and whether it restarts or can't be started.
-    fn part_line(&self, part: &Part, Caveats { doubts, troubles, .. }: Caveats<'_>) -> String {
+    fn part_line(&self, part: &Part, Caveats { doubts, troubles, waits }: Caveats<'_>) -> String {
         let now = present_text(part.role, &part.active_on, doubts.get(&part.resource)) + &trouble_text(&[part], troubles);
-        if self.is_stuck(part, troubles) {
+        let is_held =
+            |wait: &Wait| matches!(wait, Wait::InTheWay { resource, by, .. } if [resource, by].contains(&&part.resource));
+        if self.is_stuck(part, troubles) || waits.iter().any(is_held) {
             return format!("{}: {now}", part.resource);
         }
         let whole = format!("{}: {}", part.resource, movement_from(now.clone(), part));

@@ -112,7 +112,8 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
     let hints = hints::about(cib, settings.now, &context, asked);
     #[cfg(not(feature = "check"))]
     let hints = Vec::new();
-    let (chains, waits) = (context.chains_of_resource(asked), context.waits(asked));
+    let (chains, mut waits) = (context.chains_of_resource(asked), context.waits(asked));
+    waits.extend(context.obstacles(asked, schedule.blocked_changes()));
     Ok(Diagnosis {
         explanation,
         chains,

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
 
+use crate::analysis::blocked::{BlockedChange, Blocker};
 use crate::analysis::fencing::{FenceSetup, callers};
 use crate::cib::{ElementRef, is_true};
 use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Task};
@@ -31,6 +32,16 @@ pub enum Wait {
     Probes {
         /// The nodes.
         nodes: Vec<String>,
+    },
+    /// A primitive can't stop or be demoted, because the cluster leaves another one alone.
+    #[non_exhaustive]
+    InTheWay {
+        /// The primitive that stays.
+        resource: String,
+        /// What should happen to it: `stop`, `restart`, `move` or `demote`.
+        change: &'static str,
+        /// The primitive that is left alone.
+        by: String,
     },
     /// The stop waits for no other resource, although an order constraint makes the start wait.
     UnorderedStop {
@@ -78,6 +89,20 @@ impl ExplainContext<'_, '_> {
         }
         waits.extend(self.unordered_stops(resource, &steps));
         waits
+    }
+
+    /// The blocked changes that keep the primitives of a resource as they are. A primary that the controller holds has its own cause.
+    pub(super) fn obstacles(&self, resource: ResourceId, blocked: Vec<BlockedChange>) -> impl Iterator<Item = Wait> {
+        let leaves = self.run.cluster.leaves(resource).into_iter().filter(|&leaf| self.held(leaf).is_none());
+        let mut names: BTreeSet<&str> = leaves.map(|leaf| self.run[leaf].xml_id.as_str()).collect();
+        let stays = move |at: &BlockedChange| {
+            at.obstacle != Blocker::Stopped && !matches!(at.change, "start" | "promote") && names.remove(at.resource.as_str())
+        };
+        blocked.into_iter().filter(stays).map(|BlockedChange { resource, change, by, .. }| Wait::InTheWay {
+            resource,
+            change,
+            by,
+        })
     }
 
     /// All actions that some actions wait for, directly or through others.
