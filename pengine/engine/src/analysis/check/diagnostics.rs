@@ -5,6 +5,7 @@ use rustc_hash::FxHashSet;
 
 use super::clones::clone_around;
 use super::{Code, collector::FindingCollector};
+use crate::cib::edit::is_resource;
 use crate::model::{Cluster, Diagnostic, Problem};
 
 pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, diagnostics: &[Diagnostic]) {
@@ -51,7 +52,10 @@ fn note_unknown_resource<'d>(collector: &mut FindingCollector<'d>, cluster: &Clu
     let known = cluster.templates.keys().chain(cluster.tags.keys()).map(String::as_str);
     let suggestion = collector.suggest(name, cluster.by_name.keys().map(|name| name.as_str()).chain(known));
     let (place, attribute) = reference_to(constraint, name);
-    let message = format!("there is no resource, template or tag '{name}'{suggestion}");
+    let message = match collector.element(name).filter(|element| is_resource(element.tag_name().name())) {
+        Some(_) => format!("the cluster ignores the resource '{name}', because its configuration is invalid"),
+        None => format!("there is no resource, template or tag '{name}'{suggestion}"),
+    };
     collector.note(Code::DanglingReference, place, attribute, message);
 }
 
