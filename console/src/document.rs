@@ -1,8 +1,10 @@
 //! The configuration that a user works on: the present one with the collected changes in it.
 
+use std::collections::BTreeSet;
 use std::sync::PoisonError;
 
 use pengine::cib::{EditableCib, ElementId, ElementRef};
+use pengine::crm_language::remove;
 use pengine_control::{Change, CibChange, Reply, Request, Version};
 
 use crate::app::App;
@@ -54,7 +56,15 @@ pub(crate) async fn bring_up_to_date(app: &App, session: &Session) -> Result<(St
         if let (Some(edited), Change::Cib(CibChange::Replace { xml, .. })) = (&mut draft.edited, &mut draft.change) {
             let text = if before.is_empty() { present.clone() } else { outcome(app, &session.user, before.clone()).await? };
             let mut merged = editable(&text)?;
-            merged.merge(&editable(&edited.before)?, &editable(xml)?);
+            let begun = editable(&edited.before)?;
+            let gone = &resources(&begun) - &resources(&merged);
+            merged.merge(&begun, &editable(xml)?);
+            // A new group or clone has its members inside, and would bring one back that is gone by now.
+            let back: Vec<String> = gone.intersection(&resources(&merged)).cloned().collect();
+            if !back.is_empty() {
+                remove(&mut merged, &back).map_err(|error| Problem::Internal(error.to_string()))?;
+                draft.label += &format!(" (without {}, which no longer exists)", back.join(", "));
+            }
             *xml = merged.to_xml();
             *edited = Edited { before: text, version: Some(version) };
         }
@@ -62,6 +72,11 @@ pub(crate) async fn bring_up_to_date(app: &App, session: &Session) -> Result<(St
     }
     session.basket.lock().unwrap_or_else(PoisonError::into_inner).update(revision, drafts);
     Ok((present, version))
+}
+
+fn resources(cib: &EditableCib) -> BTreeSet<String> {
+    let all = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+    all.filter(|element| element.name() == "primitive").filter_map(ElementRef::id).map(str::to_owned).collect()
 }
 
 /// Parses a working copy.

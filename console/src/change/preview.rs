@@ -62,10 +62,12 @@ fn obstacle(session: &Session, cib: &Cib, resource: &str, node: Option<&str>) ->
 }
 
 fn equal_commands(drafts: &[Draft]) -> Markup {
-    let text = drafts.iter().flat_map(commands::of).collect::<Vec<_>>().join("\n");
+    let commands: Vec<String> = drafts.iter().flat_map(commands::of).collect();
+    let text = commands.join("\n");
     html! {
         h2 { "The same on the command line" }
         pre #commands { (text) }
+        @if commands.len() > 1 { p.soft { "Each command is a change of its own, so the cluster acts between them." } }
         @if text.contains(HIDDEN_VALUE) { p.soft { "Stars stand for a password. Type it in their place if it is new." } }
     }
 }

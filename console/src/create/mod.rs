@@ -106,8 +106,10 @@ async fn cook(
     let text = recipe.text(&nodes, &fields);
     // Fence devices have no name of their own. They may move.
     let id = Some(fields.get("id")).filter(|id| !id.is_empty());
-    Ok(match add(&app, &session, format!("Create {}", id.unwrap_or(recipe.title)), &text, id, &fields).await? {
-        Ok(response) => response,
-        Err(problem) => recipe_page(&session, recipe, &nodes, Some(&fields), &problem).into_response(),
-    })
+    Ok(
+        match add(&app, &session, format!("Create {}", id.unwrap_or("a fence device for each node")), &text, id, &fields).await? {
+            Ok(response) => response,
+            Err(problem) => recipe_page(&session, recipe, &nodes, Some(&fields), &problem).into_response(),
+        },
+    )
 }

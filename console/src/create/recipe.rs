@@ -188,6 +188,12 @@ impl Recipe {
             ("ip", text) if text.parse::<IpAddr>().is_err() => {
                 Some(format!("'{text}' is no address. Write one such as 192.0.2.10."))
             }
+            ("directory", text) if !text.starts_with('/') || text.trim_matches('/').is_empty() => {
+                Some(format!("'{text}' is no folder to mount something on. Write its whole path, such as /srv/web."))
+            }
+            ("device", text) if self.name == "mount" && !text.contains(":/") => {
+                Some(format!("'{text}' is no folder of a server. Write one such as 192.0.2.4:/web/htdocs."))
+            }
             // A management board may have a name.
             (name, text) if name.starts_with("ip@") && !text.chars().all(|letter| is_plain(letter) || letter == ':') => {
                 Some(format!("'{text}' is neither an address nor the name of a machine."))

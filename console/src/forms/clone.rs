@@ -1,6 +1,6 @@
 //! A new clone. The form for its meta attributes changes it later.
 
-use pengine::cib::{CLONE_ATTRIBUTES, EditableCib};
+use pengine::cib::{Accepts, CLONE_ATTRIBUTES, EditableCib, ElementRef, is_true};
 use pengine::crm_language::draft::Command;
 use pengine::crm_language::{LoadMode, LoadOptions, load};
 
@@ -28,6 +28,17 @@ impl Subject for NewClone {
 
     fn apply(&self, cib: &mut EditableCib, values: &Values) -> Result<String, Mistake> {
         let service = values.get("service");
+        let parts = || names::resource(cib, service).into_iter().flat_map(ElementRef::descendants);
+        if let Some(address) = parts().find(|part| matches!(part.attr("type"), Some("IPaddr" | "IPaddr2" | "IPv6addr"))) {
+            let address = address.id().unwrap_or_default();
+            return Err(Mistake::at(
+                "service",
+                format!("{address} is an address. In a clone, several nodes would answer for it at once."),
+            ));
+        }
+        for known in CLONE_ATTRIBUTES {
+            check_setting(names::resource(cib, service), known.name, known.name, values.given(known.name))?;
+        }
         let id = new_id(&mut names::ids(cib), values, &format!("{service}-clone"))?;
         let meta =
             CLONE_ATTRIBUTES.iter().filter_map(|known| Some((known.name.to_owned(), values.given(known.name)?.to_owned())));
@@ -37,5 +48,27 @@ impl Subject for NewClone {
             Mistake::general(errors.iter().map(|error| error.problem.to_string()).collect::<Vec<_>>().join("; "))
         })?;
         Ok(format!("Create the clone {id} of {service}"))
+    }
+}
+
+/// Finds the values that would make the cluster ignore a clone of a resource, or stop it.
+pub(super) fn check_setting(
+    resource: Option<ElementRef<'_>>,
+    field: &str,
+    name: &str,
+    value: Option<&str>,
+) -> Result<(), Mistake> {
+    let is_count = CLONE_ATTRIBUTES.iter().any(|known| known.name == name && known.accepts == Accepts::Integer);
+    if is_count && value.is_some_and(|value| value.parse::<u32>().is_err()) {
+        return Err(Mistake::at(field, format!("{name} must be a whole number, and not below 0.")));
+    }
+    let mut parts =
+        resource.into_iter().flat_map(ElementRef::descendants).filter(|_| name == "promotable" && value.is_some_and(is_true));
+    match parts
+        .find(|part| part.name() == "primitive" && part.attr("class").is_some_and(|class| class != "ocf"))
+        .and_then(ElementRef::id)
+    {
+        Some(id) => Err(Mistake::at(field, format!("{id} can't be promoted. Only an OCF agent can do that."))),
+        None => Ok(()),
     }
 }

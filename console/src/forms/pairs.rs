@@ -8,6 +8,7 @@ use pengine::cib::{
 };
 
 use super::Subject;
+use super::clone::check_setting;
 use super::form::{Extra, Field, Form, Input, Layout, Mistake, Section};
 use super::names::{is_device, nodes, resource};
 use super::values::Values;
@@ -209,6 +210,9 @@ impl Subject for Pairs {
                 _ if name.contains(|letter: char| letter.is_whitespace() || letter == '=') => {
                     return Err(Mistake::at(name_field, "A name has no blank and no '='. The value has its own field."));
                 }
+                _ if changes.iter().any(|&(_, other, _)| other == name) => {
+                    return Err(Mistake::at(name_field, format!("{name} can have only one value.")));
+                }
                 _ => changes.push((field, name, Some(value))),
             }
         }
@@ -220,6 +224,9 @@ impl Subject for Pairs {
         for (field, name, value) in changes {
             if self.sets() == "utilization" && value.is_some_and(|value| value.parse::<u32>().is_err()) {
                 return Err(Mistake::at(field, format!("{name} must be a whole number, without a unit.")));
+            }
+            if self.purpose == Purpose::Meta && self.is_clone(cib) {
+                check_setting(self.owner(cib), field, name, value)?;
             }
             let is_time = FENCE_PARAMETERS.iter().any(|known| known.name == name && known.accepts == Accepts::Interval);
             if is_time && let Some(text) = value.filter(|text| parse_interval_ms(text).is_none()) {

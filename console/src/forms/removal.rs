@@ -6,6 +6,7 @@ use maud::{Markup, html};
 use pengine::cib::ElementRef;
 use pengine::cib::edit::is_resource;
 use pengine::crm_language::{element, remove};
+use pengine_control::ResourceStatus;
 
 use crate::access::Posted;
 use crate::app::{App, Shared};
@@ -13,7 +14,7 @@ use crate::change::collect;
 use crate::document::{editable, replacement, working_copy};
 use crate::fields::Fields;
 use crate::layout::token_field;
-use crate::links::path_below;
+use crate::links::{path_below, service_id};
 use crate::problem::Problem;
 use crate::session::{Rights, Session};
 
@@ -57,13 +58,29 @@ pub(super) async fn dissolve(
     plan(&app, &session, &id, Parts::Stay).await
 }
 
-/// The daemon stops what runs before it removes it, and refuses the change if it can't.
+/// The daemon stops what runs before it removes it.
 async fn plan(app: &App, session: &Session, id: &str, parts: Parts) -> Result<Redirect, Problem> {
     let copy = working_copy(app, session).await?;
     let mut cib = editable(&copy.text)?;
     let found = element(&cib, id).ok_or_else(|| Problem::Missing(format!("There is no '{id}' in the configuration.")))?;
     let inner = found.descendants().skip(1).filter(|part| parts == Parts::Go && is_resource(part.name()));
     let all: Vec<String> = [id].into_iter().chain(inner.filter_map(ElementRef::id)).map(str::to_owned).collect();
+    let view = app.cluster.fresh_view(&session.user).await?;
+    let stays = |at: &&ResourceStatus| !at.managed && all.iter().any(|part| part == service_id(&at.id));
+    if let Some((part, node)) =
+        view.status.resources.iter().filter(stays).find_map(|at| Some((service_id(&at.id), at.node.as_ref()?)))
+    {
+        return Err(Problem::Invalid(format!(
+            "Nothing was deleted. {part} is active on {node}, and the cluster can't stop it: it is unmanaged, blocked or in maintenance. \
+             It would go on running without the cluster."
+        )));
+    }
+    let is_listed =
+        |level: &ElementRef<'_>| level.attr("devices").is_some_and(|devices| devices.split(',').any(|device| device == id));
+    if let Some(level) = cib.section("fencing-topology").into_iter().flat_map(ElementRef::children).find(is_listed) {
+        let node = level.attr("target").unwrap_or("some nodes");
+        return Err(Problem::Invalid(format!("Nothing was deleted. First take {id} out of the fencing levels of {node}.")));
+    }
     let removed = remove(&mut cib, &all).map_err(|error| Problem::Missing(error.to_string()))?;
     let others: Vec<&str> = removed.iter().map(String::as_str).filter(|other| *other != id).collect();
     let label = match (parts, others.join(", ")) {

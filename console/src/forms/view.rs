@@ -48,7 +48,7 @@ fn fieldset(section: &Section, values: &Values, wrong: Option<&str>, may_change:
                     div.row {
                         @for field in row { (entry(field, values.get(&field.name), wrong == Some(&field.name))) }
                         @if is_ordered && at > 0 {
-                            button type="button" data-earlier hidden aria-label={ "Move row " (at + 1) " up" } { "↑ Earlier" }
+                            button type="button" data-earlier hidden aria-label={ "Move up: row " (at + 1) } { "Move up" }
                         }
                     }
                 }

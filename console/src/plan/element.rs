@@ -2,6 +2,7 @@
 
 use maud::{Markup, PreEscaped, html};
 use pengine::interruption::Interruption;
+use pengine::report::document::PrimitiveStatus;
 use pengine::report::document::{NodeAction, NodeVerb, PlannedAction, ResourceAction};
 use pengine::report::web;
 
@@ -118,9 +119,12 @@ pub(super) fn reason(plan: &Plan, action: &ResourceAction) -> Option<String> {
     }
     // The plan says only that the service gets no node.
     let before = plan.before()?;
-    let is_disabled = before.primitives().iter().any(|at| at.disabled && at.name == action.resource);
+    let is_meant = |at: &PrimitiveStatus| service_id(&at.name) == service_id(&action.resource);
+    let is_disabled = before.primitives().iter().any(|at| at.disabled && is_meant(at));
+    let is_removed = before.primitives().iter().any(|at| at.orphaned && at.name == action.resource);
     let from = before.nodes.iter().find(|node| Some(&node.name) == action.origin.as_ref());
     Some(match from {
+        _ if is_removed => "it is removed".to_owned(),
         _ if is_disabled => "it has been told to stop".to_owned(),
         Some(node) if node.standby => format!("{} is in standby", node.name),
         _ => "no node can run it".to_owned(),

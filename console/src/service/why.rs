@@ -3,7 +3,9 @@
 use maud::{Markup, html};
 use pengine::Cib;
 use pengine::cib::Score;
-use pengine::explain::{Chain, Diagnosis, Fact, FailureNote, NodeVerdict, ResourceKind};
+use pengine::explain::{
+    Chain, Diagnosis, Fact, FailureNote, NodeVerdict, PlacementLink, PlacementReason, Relation, ResourceKind,
+};
 use pengine::report::passage::{Item, Passage, PassageKind};
 
 use crate::diagnosis::{entry, passages};
@@ -12,6 +14,8 @@ use crate::overview::Board;
 use crate::session::Session;
 use crate::wish::{Action, Wish, suggestion};
 
+/// The id of the colocations that keep a group together.
+const GROUP_MEMBERS: &str = "#group-members";
 /// So many nodes have their scores in sight.
 const SHOWN_NODES: usize = 6;
 
@@ -41,6 +45,15 @@ impl Cause {
     }
 }
 
+/// Says that a member of a group goes with an earlier one. The engine calls that a ban from all other nodes.
+fn follows_member(link: &PlacementLink) -> Option<String> {
+    let PlacementReason::Banned { by, .. } = &link.reason else { return None };
+    let is_follower =
+        by.id.as_deref() == Some(GROUP_MEMBERS) && by.relation == Some(Relation::With) && link.assigned_to.is_some();
+    let earlier = by.resource.as_ref().filter(|_| is_follower)?;
+    Some(format!("{} runs where {earlier} runs, which comes before it in their group.", link.resource))
+}
+
 impl<'d> Why<'d> {
     /// A passage doesn't tell what it is about. So each is known by the part of the diagnosis that it goes away with.
     pub(super) fn of(diagnosis: &'d Diagnosis) -> Self {
@@ -65,8 +78,10 @@ impl<'d> Why<'d> {
         let mut causes = causes(diagnosis);
         if diagnosis.chains.iter().all(Chain::is_remark) {
             let links = placement.iter().flat_map(|list| &list.items);
-            let links =
-                links.map(|link| Cause { text: format!("{}.", link.to_string().trim_end_matches('.')), items: Vec::new() });
+            let links = links.zip(&diagnosis.explanation.causes).map(|(item, link)| {
+                let text = follows_member(link).unwrap_or_else(|| format!("{}.", item.to_string().trim_end_matches('.')));
+                Cause { text, items: Vec::new() }
+            });
             causes.splice(..0, links);
         } else {
             details.extend(placement);

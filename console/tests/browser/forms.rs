@@ -163,7 +163,7 @@ fn a_group_is_made_sorted_and_taken_apart() {
         user.go(&["web", "Members"]).await;
         user.fails(&[("member3", "web-ip")], "web-ip can be a member only once").await;
         choose(user.page, "member3", "mail").await;
-        user.page.follow("//button[@aria-label='Move row 3 up']").await;
+        user.page.follow("//button[@aria-label='Move up: row 3']").await;
         user.makes(&[], "Give web the members", "group web web-ip mail web-server").await;
         user.go(&["web", "Members", "Take it apart, and keep its services"]).await;
         user.applies("Take web apart, and delete web-").await;
@@ -178,7 +178,9 @@ fn a_group_is_made_sorted_and_taken_apart() {
 fn a_clone_is_made_changed_and_taken_apart() {
     as_user(CONFIGURATION, async |user| {
         user.go(&["mail", "Make a clone of it"]).await;
-        user.fails(&[("clone-max", "two")], "clone-max").await;
+        user.fails(&[("service", "web")], "web-ip is an address").await;
+        user.fails(&[("service", "mail"), ("promotable", "true")], "mail can't be promoted").await;
+        user.fails(&[("promotable", ""), ("clone-max", "-1")], "clone-max").await;
         user.makes(&[("clone-max", "2")], "Create the clone mail-clone of mail", "clone mail-clone mail meta clone-max=2").await;
         user.go(&["mail-clone", "Meta attributes"]).await;
         user.makes(&[("value:clone-max", "")], "remove clone-max", "clone mail-clone mail").await;
@@ -351,5 +353,36 @@ fn who_may_only_look_sees_settings_without_buttons_and_secrets() {
             page.has("//main[h1][not(.//button)][not(.//fieldset[not(@disabled)])][not(.//input[@value='tiger'])]").await;
         }
         page.has("//label[.='password']").await;
+    });
+}
+
+#[test]
+fn a_new_group_does_not_bring_back_a_member_that_was_taken_out() {
+    as_user(CONFIGURATION, async |user| {
+        user.go(&["Create"]).await;
+        user.page.follow("//a[strong='Address']").await;
+        send(user.page, &[("id", "shop"), ("ip", "192.0.2.40")]).await;
+        user.go(&["Add more changes first", "Create"]).await;
+        user.page.follow("//a[strong='Group']").await;
+        send(user.page, &[("id", "site"), ("member1", "shop"), ("member2", "mail")]).await;
+        user.go(&["Take out"]).await;
+        user.applies("without shop, which no longer exists").await;
+        assert!(configuration(user.cluster).contains("group site mail") && !configuration(user.cluster).contains("shop"));
+    });
+}
+
+#[test]
+fn a_service_that_the_cluster_cannot_stop_is_not_deleted() {
+    in_browser(CONFIGURATION, async |page, cluster| {
+        cluster.enter(page).await;
+        for button in ["mail", "Leave alone", "Apply"] {
+            page.press(button).await;
+        }
+        page.has("//th[a='mail'][small='not managed']").await;
+        page.press("mail").await;
+        page.press("Delete").await;
+        page.shows("Nothing was deleted. mail is active on").await;
+        // The browser reports the status of the refusal.
+        page.complaints().await;
     });
 }

@@ -31,7 +31,7 @@ fn a_change_is_undone_with_its_plan_first() {
             practice.enter(page).await;
             page.has(&running("mail", "carol")).await;
             page.press("History").await;
-            page.follow(&undo("omar added location cli-prefer-mail")).await;
+            page.follow(&undo("admin added location cli-prefer-mail")).await;
             page.has("//h1[.='What will happen?']").await;
             page.shows("which added location cli-prefer-mail").await;
             page.press("Apply").await;
@@ -39,8 +39,8 @@ fn a_change_is_undone_with_its_plan_first() {
             page.press("History").await;
             page.has("//ol[@class='edits']/li[1][contains(., 'removed location cli-prefer-mail')]").await;
 
-            // maria has put alice in standby, and then ended that.
-            page.follow("(//ol[@class='edits']/li[contains(., 'maria')])[last()]//button").await;
+            // The operator has put alice in standby, and then ended that.
+            page.follow("(//ol[@class='edits']/li[contains(., 'operator')])[last()]//button").await;
             page.shows("can't be undone, because a later change concerns node alice, too").await;
             assert_eq!(page.count("//nav/a[starts-with(., 'Changes')]").await, 0);
         },
@@ -97,7 +97,8 @@ fn the_timeline_shows_where_services_ran_and_leads_to_the_entries() {
             page.press("History").await;
             page.has("//div[@class='timeline']").await;
             assert_eq!(stretches(page, "mail").await, ["on bob", "on carol", "failed"]);
-            for (mark, text) in [("Failure of mail", "failed"), ("Fencing", "fence"), ("Change of the configuration", "maria")] {
+            for (mark, text) in [("Failure of mail", "failed"), ("Fencing", "fence"), ("Change of the configuration", "operator")]
+            {
                 practice.open(page, "/history").await;
                 page.follow(&format!("//*[@class='mark']/*[starts-with(@aria-label, '{mark}')]")).await;
                 page.has("//h1[starts-with(., 'What the cluster planned')]").await;

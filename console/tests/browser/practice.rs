@@ -67,7 +67,7 @@ fn a_newcomer_breaks_the_example_and_mends_it() {
             page.shows("This is a practice cluster.").await;
             page.shows("Everything is well.").await;
             page.press("History").await;
-            page.has("//ol[@class='history']/li[contains(., 'maria')]").await;
+            page.has("//ol[@class='history']/li[contains(., 'operator')]").await;
 
             press_for(page, "Cut the power: alice").await;
             page.has(&format!("{} | {}", running("web-server", "bob"), running("web-server", "carol"))).await;

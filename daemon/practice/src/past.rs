@@ -64,17 +64,17 @@ impl Player {
     fn failures(&mut self) {
         let Some((service, node)) = self.cluster.some_service() else { return };
         self.cause(Incident::ServiceCrashes { service: service.clone(), node: node.clone() });
-        self.change("maria", Change::Resource { resource: service, change: ResourceChange::Cleanup { node: None } });
+        self.change("operator", Change::Resource { resource: service, change: ResourceChange::Cleanup { node: None } });
         self.cause(Incident::NodeFails { node: node.clone() });
         self.cause(Incident::NodeReturns { node });
     }
 
     fn changes(&mut self) {
         for on in [true, false] {
-            self.change("maria", Change::Node { node: "alice".to_owned(), change: NodeChange::Standby { on } });
+            self.change("operator", Change::Node { node: "alice".to_owned(), change: NodeChange::Standby { on } });
         }
         let change = ResourceChange::Move { node: Some("carol".to_owned()) };
-        self.change("omar", Change::Resource { resource: "mail".to_owned(), change });
+        self.change("admin", Change::Resource { resource: "mail".to_owned(), change });
     }
 
     fn cause(&mut self, incident: Incident) {

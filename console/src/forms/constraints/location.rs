@@ -76,7 +76,10 @@ fn tests(values: &Values) -> Result<Vec<Test<'_>>, Mistake> {
         let value = match (attribute, value) {
             ("", "") => continue,
             ("", _) => return Err(Mistake::at(field, "Name the attribute that is tested, or empty the value, too.")),
-            _ if comparison.ends_with("defined") => None,
+            (_, "") if comparison.ends_with("defined") => None,
+            _ if comparison.ends_with("defined") => {
+                return Err(Mistake::at(value_field, "This test takes no value. Empty the field."));
+            }
             (_, "") => return Err(Mistake::at(value_field, format!("Say what {attribute} is compared with."))),
             _ => Some(value),
         };
