@@ -10,7 +10,7 @@ use pengine::cib::ElementRef;
 use pengine::{Cib, Settings};
 
 use crate::clock::now;
-use crate::overview::Questions;
+use crate::readiness::Questions;
 use crate::session::User;
 
 /// The newest audit of each user.

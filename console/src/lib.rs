@@ -30,6 +30,7 @@ mod past;
 mod plan;
 mod practice;
 mod problem;
+mod readiness;
 mod server;
 mod service;
 mod session;

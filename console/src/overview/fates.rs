@@ -2,8 +2,8 @@
 
 use maud::{Markup, html};
 
-use super::readiness::{Answer, Fate, Readiness};
 use super::{Board, Service};
+use crate::readiness::{Answer, Fate, Readiness};
 
 /// The id of the line.
 pub(super) const ID: &str = "readiness";

@@ -13,11 +13,11 @@ use serde::Deserialize;
 use tokio::sync::watch;
 
 use super::fates::{self, Knowledge};
-use super::readiness::Question;
 use super::table::Changes;
 use super::{Board, verdict};
 use crate::access::Visitor;
 use crate::app::Shared;
+use crate::readiness::Question;
 use crate::session::Session;
 
 /// Changes that come together are sent together.
@@ -173,7 +173,8 @@ impl Shown {
         let running = self.search.take();
         self.search = question.filter(|_| is_open).map(|question| {
             running.filter(|search| Arc::ptr_eq(&search.question, &question)).unwrap_or_else(|| {
-                let work = Box::pin(question.clone().work(self.app.clone(), self.session.user.clone()));
+                let (asked, app, user) = (question.clone(), self.app.clone(), self.session.user.clone());
+                let work = Box::pin(async move { asked.work(&app.cluster, &user).await });
                 Search { question, work }
             })
         });

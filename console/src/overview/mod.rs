@@ -3,7 +3,6 @@
 mod board;
 mod fates;
 mod live;
-mod readiness;
 mod table;
 mod verdict;
 
@@ -19,7 +18,6 @@ use crate::problem::Problem;
 
 pub use crate::cluster::{Outline, state};
 pub use board::{Board, Column, Condition, Place, Service, State as ServiceState};
-pub(crate) use readiness::Questions;
 pub use table::{Changes, table};
 
 pub(crate) fn routes() -> Router<Shared> {

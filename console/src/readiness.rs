@@ -11,9 +11,8 @@ use pengine::{Cib, Settings};
 use pengine_control::{TransitionState, Version};
 use tokio::sync::OnceCell;
 
-use crate::app::Shared;
 use crate::clock::now;
-use crate::cluster::{View, in_background};
+use crate::cluster::{Cluster, View, in_background};
 use crate::problem::Problem;
 use crate::session::{Rights, User};
 
@@ -30,13 +29,13 @@ pub(crate) struct Questions(Mutex<HashMap<User, Arc<Question>>>);
 
 /// What would happen in one state of the cluster?
 #[derive(Debug)]
-pub(super) struct Question {
+pub(crate) struct Question {
     version: Version,
     answer: OnceCell<Answer>,
 }
 
 #[derive(Debug)]
-pub(super) enum Answer {
+pub(crate) enum Answer {
     /// Access control lists hide something. An answer without it could be wrong, and one with it would give it away.
     Hidden,
     Known(Readiness),
@@ -44,17 +43,17 @@ pub(super) enum Answer {
 
 /// What the failure of each node does.
 #[derive(Debug)]
-pub(super) struct Readiness {
+pub(crate) struct Readiness {
     /// For each service that is concerned: the failing nodes, and what becomes of it.
-    pub(super) fates: BTreeMap<String, Vec<(String, Fate)>>,
+    pub(crate) fates: BTreeMap<String, Vec<(String, Fate)>>,
     /// Whether the cluster takes a lost node for off without fencing it.
-    pub(super) is_without_fencing: bool,
+    pub(crate) is_without_fencing: bool,
     expires: Option<Instant>,
 }
 
 /// What becomes of a service if a node fails. The worst comes first.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Fate {
+pub(crate) enum Fate {
     Lost,
     NoPrimary,
     /// The cluster would not come to rest.
@@ -67,7 +66,7 @@ pub(super) enum Fate {
 
 impl Questions {
     /// The question for a state. There is none while the cluster is changing, or if its state may be old.
-    pub(super) fn about(&self, user: &User, view: &View) -> Option<Arc<Question>> {
+    pub(crate) fn about(&self, user: &User, view: &View) -> Option<Arc<Question>> {
         let status = &view.status;
         let is_busy = matches!(status.transition.state, TransitionState::Running | TransitionState::Aborting);
         if is_busy || view.health.local_copy.is_some() || status.resources.iter().any(|service| service.pending.is_some()) {
@@ -84,7 +83,7 @@ impl Questions {
 }
 
 impl Question {
-    pub(super) fn answer(&self) -> Option<&Answer> {
+    pub(crate) fn answer(&self) -> Option<&Answer> {
         self.answer.get()
     }
 
@@ -93,20 +92,20 @@ impl Question {
     }
 
     /// Finds the answer, or waits for another page that does. If that page is closed, this one takes over.
-    pub(super) async fn work(self: Arc<Self>, app: Shared, user: User) {
-        while self.answer.get_or_try_init(|| find(&app, &user)).await.is_err() {
+    pub(crate) async fn work(&self, cluster: &Cluster, user: &User) {
+        while self.answer.get_or_try_init(|| find(cluster, user)).await.is_err() {
             tokio::time::sleep(PAUSE).await;
         }
     }
 }
 
 /// The document may be newer than the question. Then the pages have a new question before they show anything again.
-async fn find(app: &Shared, user: &User) -> Result<Answer, Problem> {
+async fn find(cluster: &Cluster, user: &User) -> Result<Answer, Problem> {
     tokio::time::sleep(SETTLING).await;
-    let (document, _) = app.cluster.document(user).await?;
+    let (document, _) = cluster.document(user).await?;
     let whole = match user.rights {
         Rights::OfProcess => None,
-        _ => Some(app.cluster.document(&User { name: String::new(), rights: Rights::OfProcess }).await?.0),
+        _ => Some(cluster.document(&User { name: String::new(), rights: Rights::OfProcess }).await?.0),
     };
     let begun = in_background(move || begin(document, whole)).await??;
     let Some((audit, mut readiness)) = begun else { return Ok(Answer::Hidden) };
