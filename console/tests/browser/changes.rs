@@ -1,7 +1,7 @@
 //! Changes of nodes and services: first the plan, then the change.
 
 use pengine_control::{Change, Lifetime, NodeChange, ResourceChange};
-use pengine_testing::browser::steps::{in_state, running, start, stop};
+use pengine_testing::browser::steps::{confirm, in_state, running, start, stop};
 
 use super::cluster::{CONFIGURATION, in_browser};
 
@@ -27,7 +27,7 @@ fn a_node_goes_into_standby() {
         assert_eq!(cluster.configuration(), before);
 
         plan().await;
-        page.press("Apply").await;
+        confirm(page).await;
         page.has("//table[contains(@class, 'board')]").await;
         page.script("document.body.dataset.same = 'yes'").await;
         page.has(&running("web-ip", "bob")).await;
@@ -52,7 +52,7 @@ fn an_impossible_move_says_why() {
         cluster.enter(page).await;
         page.press("alice").await;
         page.press("Standby").await;
-        page.press("Apply").await;
+        confirm(page).await;
         page.has("//th[a='alice'][small='in standby']").await;
 
         page.press("mail").await;
@@ -71,13 +71,13 @@ fn a_group_is_deleted_with_its_parts() {
         cluster.enter(page).await;
         page.press("web").await;
         page.press("Stop").await;
-        page.press("Apply").await;
+        confirm(page).await;
         page.has(&in_state("web-ip", "stopped")).await;
         page.has(&in_state("web-server", "stopped")).await;
         page.press("web").await;
         page.press("Delete").await;
         page.shows("Delete web, and with it ").await;
-        page.press("Apply").await;
+        confirm(page).await;
         page.has("//table[contains(@class, 'board')][not(.//a='web-ip')]").await;
         assert!(!cluster.configuration().contains("web-server"));
     });
@@ -89,7 +89,7 @@ fn a_plan_names_the_services_that_stay_on_a_node() {
         cluster.enter(page).await;
         page.press("mail").await;
         page.press("Leave alone").await;
-        page.press("Apply").await;
+        confirm(page).await;
         page.has("//th[a='mail'][small='not managed']").await;
         page.press("bob").await;
         page.press("Standby").await;
@@ -106,7 +106,7 @@ fn a_plan_says_that_a_cluster_without_fence_device_does_nothing() {
         page.press("Delete").await;
         page.shows("fencing is enabled, but there is no fencing device").await;
         page.shows("the cluster does nothing at all").await;
-        page.press("Apply").await;
+        confirm(page).await;
         page.press("alice").await;
         page.press("Standby").await;
         page.shows("the cluster does nothing at all").await;
@@ -161,7 +161,7 @@ fn each_collected_change_can_be_taken_out() {
         page.has("//td[.='Stop mail on bob']").await;
         page.follow("//button[@aria-label='Take out: Stop mail']").await;
         page.has("//table[contains(@class, 'plan')][not(.//a='mail')]//td[starts-with(., 'Start shop on ')][not(a)]").await;
-        page.press("Apply").await;
+        confirm(page).await;
         page.has(&in_state("shop", "running")).await;
         page.has(&running("mail", "bob")).await;
     });
@@ -195,7 +195,7 @@ fn the_buttons_that_end_a_ban_mean_the_whole_name() {
         page.has("//button[.='Forget the moves and bans of sign-on-portal …']").await;
         page.press("Why?").await;
         page.press("Forget the moves and bans of sign-on-portal on alice …").await;
-        page.press("Apply").await;
+        confirm(page).await;
         page.has(&running(SERVICE, "alice")).await;
     });
 }

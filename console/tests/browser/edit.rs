@@ -1,6 +1,6 @@
 //! The configuration as text.
 
-use pengine_testing::browser::steps::{add_as_text, in_state, log_in, planned_start};
+use pengine_testing::browser::steps::{add_as_text, confirm, in_state, log_in, planned_start};
 
 use super::cluster::{CONFIGURATION, PASSWORD, in_browser};
 
@@ -59,7 +59,7 @@ fn the_plan_says_that_a_removed_member_stops_after_those_that_need_it() {
         page.has("//tr[td[starts-with(., 'Stop web-ip on ')]][td[.='it is removed']]").await;
         page.has("//tr[td[starts-with(., 'Restart web-server on ')]][td[.='until the removal is done']]").await;
         page.shows("it needs a service that is removed").await;
-        page.press("Apply").await;
+        confirm(page).await;
         page.has(&in_state("web-server", "running")).await;
         page.has("//main[not(contains(., 'web-ip'))]").await;
     });

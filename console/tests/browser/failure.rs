@@ -1,6 +1,6 @@
 //! A service that fails.
 
-use pengine_testing::browser::steps::{clean_up, in_state};
+use pengine_testing::browser::steps::{clean_up, confirm, in_state};
 
 use super::cluster::{CONFIGURATION, in_browser};
 
@@ -26,8 +26,7 @@ fn a_failure_is_shown_explained_and_cleaned_up() {
 
         page.fill("p:practice-fails", "").await;
         page.press("Show the plan").await;
-        page.press("Apply").await;
-        // A plan that is made while the service starts is out of date when it is applied.
+        confirm(page).await;
         page.has(&in_state("backup", "running")).await;
         page.press("backup").await;
         clean_up(page, "backup").await;
@@ -45,7 +44,7 @@ fn a_service_that_can_not_be_stopped_is_found_again_by_a_cleanup() {
         cluster.enter(page).await;
         page.press("mail").await;
         page.press("Stop").await;
-        page.press("Apply").await;
+        confirm(page).await;
         page.has(&in_state("mail", "failed")).await;
         page.press("mail").await;
         page.press("Stop").await;

@@ -1,7 +1,7 @@
 //! The console refuses what the command line refuses, and shows the same verdict.
 
 use pengine_control::{Change, CibChange, NodeChange, ResourceChange};
-use pengine_testing::browser::steps::{in_state, log_in, running};
+use pengine_testing::browser::steps::{confirm, in_state, log_in, running};
 
 use super::cluster::{CONFIGURATION, PASSWORD, in_browser};
 
@@ -34,7 +34,7 @@ fn a_move_away_that_leaves_no_node_for_a_failover_is_a_problem() {
         page.open(&cluster.url("/service/web")).await;
         page.press("Move away").await;
         page.shows("Afterwards web has no node to fail over to").await;
-        page.press("Apply").await;
+        confirm(page).await;
         page.has(&running("web-server", "bob")).await;
         page.shows("web has no node to fail over to").await;
     });

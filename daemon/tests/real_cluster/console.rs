@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 
 use pengine_testing::browser::Page;
 use pengine_testing::browser::steps::{
-    add_as_text, apply, clean_up, create_address, in_state, log_in, log_out, running, send, start, stop,
+    add_as_text, apply, clean_up, confirm, create_address, in_state, log_in, log_out, running, send, start, stop,
 };
 use pengine_testing::browser::with_browser;
 use pengine_testing::needs;
@@ -170,7 +170,7 @@ async fn move_service(page: &Page, site: &Site) -> String {
     page.press("Standby").await;
     page.has(&format!("//table[contains(@class, 'plan')]//td[.='Move {SERVER} from {from} to {to}']")).await;
     assert_eq!(site.page().unwrap().trim(), from);
-    page.press("Apply").await;
+    confirm(page).await;
     page.has(&running(SERVER, &to)).await;
     wait_for("page of the other machine", || site.page().filter(|text| text.trim() == to));
     from
@@ -180,7 +180,7 @@ async fn end_standby(page: &Page, node: &str) {
     page.press(node).await;
     page.press("End standby").await;
     page.shows(&format!("End the standby of {node}")).await;
-    page.press("Apply").await;
+    confirm(page).await;
     page.has(&format!("//th[a='{node}'][not(small='in standby')]")).await;
 }
 

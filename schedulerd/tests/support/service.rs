@@ -116,5 +116,8 @@ impl Drop for Service {
         // It may have ended by itself.
         let _ = self.child.kill();
         let _ = self.child.wait();
+        if std::thread::panicking() {
+            eprintln!("== the log of the service\n{}", self.log());
+        }
     }
 }

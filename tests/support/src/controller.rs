@@ -122,6 +122,7 @@ impl Client {
         loop {
             let size = socket.recv(&mut buffer).unwrap();
             let datagram = &buffer[..size];
+            assert_ne!(size, 0, "the service has closed the connection");
             assert_eq!(usize::try_from(number(datagram, 8)), Ok(size));
             let text_size = usize::try_from(number(datagram, 24)).unwrap();
             match self.form {

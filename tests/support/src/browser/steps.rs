@@ -2,6 +2,9 @@
 
 use super::Page;
 
+/// How often a plan may be outdated before that counts as a mistake.
+const MOST_PLANS: usize = 10;
+
 /// The path of the cell that says that a service runs on a node.
 pub fn running(service: &str, node: &str) -> String {
     format!("//tr[th/a='{service}']/td[@data-node='{node}' and not(@data-pending) and @class='started']")
@@ -35,7 +38,7 @@ pub async fn stop(page: &Page, service: &str) {
     page.press(service).await;
     page.press("Stop").await;
     page.shows(&format!("Stop {service}")).await;
-    page.press("Apply").await;
+    confirm(page).await;
     page.has(&in_state(service, "stopped")).await;
 }
 
@@ -44,7 +47,7 @@ pub async fn start(page: &Page, service: &str) {
     page.press(service).await;
     page.press("Start").await;
     page.shows(&format!("Start {service}")).await;
-    page.press("Apply").await;
+    confirm(page).await;
     page.has(&in_state(service, "running")).await;
 }
 
@@ -52,7 +55,7 @@ pub async fn start(page: &Page, service: &str) {
 pub async fn clean_up(page: &Page, service: &str) {
     page.press("Clean up").await;
     page.shows(&format!("Clean up the failures of {service}")).await;
-    page.press("Apply").await;
+    confirm(page).await;
     page.has(&in_state(service, "running")).await;
 }
 
@@ -65,7 +68,7 @@ pub async fn create_address(page: &Page, name: &str, ip: &str) {
     page.fill("ip", ip).await;
     page.press("Show the plan").await;
     page.has(&planned_start(name)).await;
-    page.press("Apply").await;
+    confirm(page).await;
     page.has(&in_state(name, "running")).await;
 }
 
@@ -84,7 +87,7 @@ pub async fn add_as_text(page: &Page, service: &str) {
     page.has("//*[@id='remarks'][not(.//li[starts-with(., 'Line')])]").await;
     page.press("Show the plan").await;
     page.has(&planned_start(service)).await;
-    page.press("Apply").await;
+    confirm(page).await;
     page.has(&in_state(service, "running")).await;
 }
 
@@ -111,6 +114,20 @@ pub async fn send(page: &Page, values: &[(&str, &str)]) {
 /// Applies the plan of a change whose words have this text.
 pub async fn apply(page: &Page, words: &str) {
     page.has(&format!("//ol[@class='drafts'][contains(., \"{words}\")]")).await;
-    page.press("Apply").await;
+    confirm(page).await;
     page.has("//*[@data-live]").await;
+}
+
+/// Presses Apply. If the cluster is still at work, its plan changes meanwhile, and the console asks again.
+pub async fn confirm(page: &Page) {
+    for _ in 0..MOST_PLANS {
+        page.has("//button[.='Apply']").await;
+        page.script("document.body.dataset.sent = 'yes'").await;
+        page.press("Apply").await;
+        page.has("//body[not(@data-sent)]/main").await;
+        if page.count("//*[@role='alert'][starts-with(., 'The cluster has changed since')]").await == 0 {
+            return;
+        }
+    }
+    panic!("the plan is always outdated\n{}", page.text().await);
 }
