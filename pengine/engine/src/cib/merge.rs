@@ -1,11 +1,25 @@
 //! Takes over a change of the configuration that was made from an older version of it.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap, HashSet};
 
+use super::edit::is_resource;
 use super::{EditableCib, ElementId, ElementRef, write_xml};
 
 /// The name and id of an element. They tell it from its siblings.
 type Key = (String, String);
+
+/// Elements that only hold others. Tools create them with the first entry, and remove them with the last.
+const LISTS: [&str; 9] = [
+    "instance_attributes",
+    "meta_attributes",
+    "utilization",
+    "cluster_property_set",
+    "operations",
+    "rsc_defaults",
+    "op_defaults",
+    "fencing-topology",
+    "tags",
+];
 
 impl EditableCib {
     /// Makes in this configuration what changed from `before` to `after`, and leaves everything else as it is. What this one has
@@ -13,9 +27,70 @@ impl EditableCib {
     pub fn merge(&mut self, before: &Self, after: &Self) {
         let configuration = |cib: &Self| cib.section("configuration").map(ElementRef::element_id);
         if let (Some(old), Some(new), Some(own)) = (configuration(before), configuration(after), configuration(self)) {
+            let moves = Moves::between(before, after, self);
+            for &(old, new, own) in moves.moved.values() {
+                merge_element(old, new, self, own);
+            }
             merge_element(before.element(old), after.element(new), self, own);
+            moves.finish(self);
         }
     }
+}
+
+/// The resources that enter or leave a group or clone. Seen from their parents, they are only removed in one place and added in another.
+struct Moves<'c> {
+    /// Those that the change moves, by id: before, after, and in the present configuration.
+    moved: BTreeMap<&'c str, (ElementRef<'c>, ElementRef<'c>, ElementId)>,
+    /// The primitives that somebody else has put into a group or clone. They must not vanish with it.
+    newcomers: Vec<(String, ElementId)>,
+}
+
+impl<'c> Moves<'c> {
+    fn between(before: &'c EditableCib, after: &'c EditableCib, present: &EditableCib) -> Self {
+        let (old, new) = (resources(before).collect::<HashMap<_, _>>(), resources(after).collect::<HashMap<_, _>>());
+        let place = |resource: ElementRef<'_>| resource.parent().map(key);
+        let mut moves = Self { moved: BTreeMap::new(), newcomers: Vec::new() };
+        for (id, own) in resources(present) {
+            match (old.get_key_value(id), new.get(id)) {
+                (Some((id, &old)), Some(&new))
+                    if place(old) == place(own) && place(old) != place(new) && key(old) == key(new) =>
+                {
+                    moves.moved.insert(id, (old, new, own.element_id()));
+                }
+                (Some((_, &old)), new) if place(old) == place(own) || new.is_none() => {}
+                _ if own.name() == "primitive" => moves.newcomers.push((id.to_owned(), own.element_id())),
+                _ => {}
+            }
+        }
+        moves
+    }
+
+    /// The merge has copied the moved resources from the change. This puts the present ones in the places of these copies.
+    fn finish(mut self, present: &mut EditableCib) {
+        let Some(section) = present.section("resources").map(ElementRef::element_id) else { return };
+        let mut open = vec![section];
+        while let Some(parent) = open.pop().filter(|_| !self.moved.is_empty()) {
+            let members = present.element(parent).children().filter(|child| is_resource(child.name()));
+            let mut own = |member: ElementRef<'_>| member.id().and_then(|id| self.moved.remove(id)).map(|(.., own)| own);
+            let members: Vec<_> = members.map(|member| (member.element_id(), own(member))).collect();
+            for (member, own) in members {
+                if let Some(own) = own.filter(|&own| own != member) {
+                    present.tree_mut().move_before(own, member);
+                    present.tree_mut().remove(member);
+                }
+                open.push(own.unwrap_or(member));
+            }
+        }
+        let left: HashSet<String> = resources(present).map(|(id, _)| id.to_owned()).collect();
+        for (_, newcomer) in self.newcomers.iter().filter(|(id, _)| !left.contains(id)) {
+            present.tree_mut().move_to(*newcomer, section);
+        }
+    }
+}
+
+fn resources(cib: &EditableCib) -> impl Iterator<Item = (&str, ElementRef<'_>)> {
+    let all = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+    all.filter(|element| is_resource(element.name())).filter_map(|resource| Some((resource.id()?, resource)))
 }
 
 fn merge_element(before: ElementRef<'_>, after: ElementRef<'_>, present: &mut EditableCib, at: ElementId) {
@@ -34,9 +109,9 @@ fn merge_element(before: ElementRef<'_>, after: ElementRef<'_>, present: &mut Ed
         }
         return;
     };
-    for removed in old.keys().filter(|key| !new.contains_key(*key)) {
+    for (removed, &known) in old.iter().filter(|(key, _)| !new.contains_key(*key)) {
         if let Some(child) = there.remove(removed) {
-            present.tree_mut().remove(child);
+            remove_known(before.tree().get(known), present, child);
         }
     }
     // From the last to the first, so that a new child can come before the next one.
@@ -52,6 +127,10 @@ fn merge_element(before: ElementRef<'_>, after: ElementRef<'_>, present: &mut Ed
                 next = Some(same);
             }
             (Some(_), None) => {}
+            (None, Some(same)) if are_lists(child, present.element(same)) => {
+                add_entries(child, present, same);
+                next = Some(same);
+            }
             (None, other) => {
                 if let Some(other) = other {
                     present.tree_mut().remove(other);
@@ -65,6 +144,43 @@ fn merge_element(before: ElementRef<'_>, after: ElementRef<'_>, present: &mut Ed
         }
     }
     keep_order(before, after, present, at);
+}
+
+/// Whether two elements with the same key only hold entries. A rule would also count for the entries of the other one.
+fn are_lists(one: ElementRef<'_>, other: ElementRef<'_>) -> bool {
+    let is_plain = |list: ElementRef<'_>| list.child("rule").is_none() && children(list).is_some();
+    LISTS.contains(&one.name()) && one.attributes().eq(other.attributes()) && is_plain(one) && is_plain(other)
+}
+
+/// Both have created a list, so it gets the entries of both.
+fn add_entries(new: ElementRef<'_>, present: &mut EditableCib, at: ElementId) {
+    let there = children(present.element(at)).unwrap_or_default();
+    for entry in new.children() {
+        match there.get(&key(entry)).copied() {
+            Some(same) if are_lists(entry, present.element(same)) => add_entries(entry, present, same),
+            same => {
+                let copy = present.tree_mut().add_copy(Some(at), entry);
+                if let Some(same) = same {
+                    present.tree_mut().move_before(copy, same);
+                    present.tree_mut().remove(same);
+                }
+            }
+        }
+    }
+}
+
+/// Removes an element. A list stays with the entries that somebody else has added.
+fn remove_known(known: ElementRef<'_>, present: &mut EditableCib, at: ElementId) {
+    if are_lists(known, present.element(at)) {
+        let there = children(present.element(at)).unwrap_or_default();
+        for entry in known.children() {
+            there.get(&key(entry)).into_iter().for_each(|&same| remove_known(entry, present, same));
+        }
+        if present.element(at).children().next().is_some() {
+            return;
+        }
+    }
+    present.tree_mut().remove(at);
 }
 
 /// If the order was changed, the children get the new one. Those of somebody else come first.
@@ -120,6 +236,16 @@ mod tests {
     }
 
     #[test]
+    fn a_list_that_comes_or_goes_keeps_the_entries_of_others() {
+        let list = |entries: &str| format!("<a id='1'><meta_attributes id='m'>{entries}</meta_attributes></a>");
+        let (bare, own, theirs) = ("<a id='1'/>", "<b id='own'/>", "<b id='theirs'/>");
+        let plain = |text: String| text.replace('\'', "");
+        assert_eq!(merged(bare, &list(own), &list(theirs)), plain(list(&[theirs, own].concat())));
+        assert_eq!(merged(&list(own), bare, &list(&[theirs, own].concat())), plain(list(theirs)));
+        assert_eq!(merged(&list(own), bare, &list(own)), "<a id=1/>");
+    }
+
+    #[test]
     fn what_somebody_has_deleted_stays_deleted() {
         assert_eq!(merged("<a id='1'/><a id='2'/>", "<a id='1' x='1'/><a id='2'/>", "<a id='2'/>"), "<a id=2/>");
     }
@@ -131,6 +257,24 @@ mod tests {
         let result = |after: &[&str]| merged(&group(&[one, two].concat()), &group(&after.concat()), &group(&[one, two].concat()));
         assert_eq!(result(&[two, one]), "<group id=g><a id=2/><a id=1/></group>");
         assert_eq!(result(&[one, new, two]), "<group id=g><a id=1/><a id=3/><a id=2/></group>");
+    }
+
+    #[test]
+    fn a_resource_that_moves_keeps_what_others_have_changed() {
+        let service = |id: &str, rest: &str| format!("<primitive id='{id}'{rest}/>");
+        let within = |kind: &str, content: &str| format!("<{kind} id='{kind}'>{content}</{kind}>");
+        let is = |result: String, wanted: &str| assert_eq!(result, wanted.replace('\'', ""));
+        let (one, two, changed) = (service("1", ""), service("2", ""), service("1", " x='1'"));
+        let (group, both) = (within("group", &one), within("group", &(one.clone() + &two)));
+        is(merged(&one, &group, &changed), &within("group", &changed));
+        is(merged(&group, &one, &within("group", &changed)), &changed);
+        is(merged(&within("clone", &group), &one, &within("clone", &within("group", &changed))), &changed);
+        is(merged(&one, &within("group", &service("1", " y='2'")), &changed), &within("group", &service("1", " x='1' y='2'")));
+        // Somebody has added a member.
+        is(merged(&(within("clone", &group) + &two), &(group.clone() + &two), &within("clone", &both)), &both);
+        is(merged(&(group.clone() + &two), &(one.clone() + &two), &both), &(one.clone() + &two));
+        is(merged(&group, "", &both), &two);
+        is(merged(&(group.clone() + &two), &group, &both), &both);
     }
 
     #[test]
