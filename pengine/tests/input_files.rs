@@ -178,6 +178,21 @@ fn texts_of_other_tools_get_advice() {
 }
 
 #[test]
+fn a_block_of_markdown_is_read_and_keeps_its_line_numbers() {
+    let folder = tempfile::tempdir().unwrap();
+    let xml = "<?xml version=\"1.0\"?>\n<configuration><resources><primitive id=\"vip\" class=\"systemd\" type=\"x\"/></resources></configuration>";
+    for (name, text) in [("crm", "primitive vip systemd:x"), ("xml", xml), ("bad", "node a\nprimtive vip systemd:x")] {
+        std::fs::write(folder.path().join(name), format!("\n```{name}\r\n{text}\n```\n")).unwrap();
+    }
+    for name in ["crm", "xml"] {
+        let (_, text, errors) = pengine(folder.path(), &format!("check {name}"));
+        assert!(text.contains("there is no fencing device"), "{name}: {text}{errors}");
+    }
+    let (_, text, errors) = pengine(folder.path(), "check bad");
+    assert!((text + &errors).contains("bad:4:"), "{errors}");
+}
+
+#[test]
 fn whole_pasted_files_are_read_or_get_advice() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/pasted");
     for file in ["configuration-only.xml", "crm-commands.txt", "with-prompt.txt", "defaults-id-without-colon.crm"] {

@@ -42,3 +42,12 @@ pub(super) fn without_colours(text: String) -> String {
     // `tput sgr0` also resets the character set.
     plain.replace("\u{1b}(B", "")
 }
+
+/// Removes the marks of a Markdown code block around a whole text. The lines keep their numbers.
+pub(super) fn without_code_fence(text: String) -> String {
+    let inside = ["```", "~~~"].into_iter().find_map(|mark| text.trim().strip_prefix(mark)?.strip_suffix(mark)?.split_once('\n'));
+    let Some((_, inside)) = inside else { return text };
+    let skipped = text.lines().take_while(|line| line.trim().is_empty()).count() + 1;
+    // A declaration has to be at the very beginning of XML.
+    if inside.starts_with("<?xml") { inside.to_owned() } else { "\n".repeat(skipped) + inside }
+}

@@ -81,7 +81,7 @@ pub fn read_stream(mut stream: impl Read) -> Result<String, ReadError> {
 /// [`ReadError`].
 pub fn text(bytes: Vec<u8>) -> Result<String, ReadError> {
     content::refuse_packed(&bytes)?;
-    let text = content::without_colours(encoding::decode(bytes)?);
+    let text = content::without_code_fence(content::without_colours(encoding::decode(bytes)?));
     content::refuse_foreign(&text)?;
     Ok(text)
 }
