@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use pengine::cib::ElementRef;
 use pengine::explain::Diagnosis;
 
-use super::bonds::{Bonds, Kind, Neighbour, Side, family, is_service};
+use super::bonds::{Bonds, Neighbour, Side, family, is_service};
 use crate::links::service_id;
 
 /// How many neighbours of the service are shown on each side, and how many of each of these.
@@ -127,9 +127,9 @@ impl<'s, 'c> Search<'s, 'c> {
         seen.extend(neighbours.iter().filter_map(|neighbour| neighbour.definition.id()).filter(|_| depth < SHOWN.len()));
         neighbours.truncate(neighbours.len() - more);
         let branch = |Neighbour { definition, kinds }| {
-            let tie = kinds.iter().map(|kind: &Kind| kind.text(side)).collect::<Vec<_>>().join(", ");
+            let tie = kinds.iter().map(|&kind| side.text(kind)).collect::<Vec<_>>().join(", ");
             let next = self.fork(definition, side, depth + 1, seen);
-            Branch { is_mandatory: kinds.into_iter().any(Kind::is_mandatory), next, ..self.branch(definition, tie) }
+            Branch { is_mandatory: kinds.into_iter().any(|kind| kind.is_mandatory()), next, ..self.branch(definition, tie) }
         };
         Fork { shown: neighbours.into_iter().map(branch).collect(), more }
     }

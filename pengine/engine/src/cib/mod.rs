@@ -21,6 +21,7 @@ mod scalar;
 mod score;
 mod sets;
 mod setting_table;
+mod ties;
 mod tree;
 mod upgrade;
 mod version;
@@ -61,6 +62,8 @@ pub use rules::{expand_submatches, rule_passes};
 pub use scalar::{LeadingInteger, leading_integer, parse_integer};
 #[doc(hidden)]
 pub use setting_table::{CLONE_ATTRIBUTES, FENCE_PARAMETERS, META_ATTRIBUTES};
+#[doc(hidden)]
+pub use ties::{Tie, TieKind, tie};
 #[doc(hidden)]
 pub use tree::Element;
 #[doc(hidden)]
