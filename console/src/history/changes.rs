@@ -39,13 +39,14 @@ impl Undo {
             return Err(Problem::Forbidden("You may look, but not change anything."));
         }
         let number = self.number;
-        let Some(entry) = entries(app).await?.into_iter().rfind(|entry| entry.number == number) else {
+        let log = entries(app).await?;
+        let Some(at) = log.iter().rposition(|entry| entry.number == number) else {
             return Ok(Err(format!("Change {number} can't be undone, because this node no longer has it.")));
         };
         let copy = working_copy(app, session).await?;
         in_background(move || {
-            let present = editable(&copy.text)?;
-            Ok(match entry.check_undo(&present) {
+            let (entry, present) = (&log[at], editable(&copy.text)?);
+            Ok(match entry.check_undo(&log, &present) {
                 Ok(()) => {
                     Ok(replacement(format!("Undo change {number}, which {}", entry.summary()), copy, &entry.undone(&present)))
                 }

@@ -2,7 +2,7 @@
 
 use pengine_benches::{Kind, State, Synthetic};
 use pengine_control::{Change, CibChange, NodeChange};
-use pengine_testing::browser::steps::running;
+use pengine_testing::browser::steps::{confirm, running};
 use pengine_testing::browser::{Page, with_browser};
 
 use super::cluster::{CONFIGURATION, PASSWORD, in_browser};
@@ -34,14 +34,15 @@ fn a_change_is_undone_with_its_plan_first() {
             page.follow(&undo("admin added location cli-prefer-mail")).await;
             page.has("//h1[.='What will happen?']").await;
             page.shows("which added location cli-prefer-mail").await;
-            page.press("Apply").await;
+            confirm(page).await;
             page.has("//table[contains(@class, 'board')]").await;
             page.press("History").await;
             page.has("//ol[@class='edits']/li[1][contains(., 'removed location cli-prefer-mail')]").await;
 
             // The operator has put alice in standby, and then ended that.
             page.follow("(//ol[@class='edits']/li[contains(., 'operator')])[last()]//button").await;
-            page.shows("can't be undone, because a later change concerns node alice, too").await;
+            page.has("//*[@role='alert'][contains(., 'be undone, because change ')][contains(., 'concerns node alice, too')]")
+                .await;
             assert_eq!(page.count("//nav/a[starts-with(., 'Changes')]").await, 0);
         },
     );
@@ -59,7 +60,7 @@ fn an_undo_keeps_later_changes_of_other_elements() {
         page.follow(&undo("changed node alice")).await;
         page.has("//table[contains(@class, 'plan')]//td[contains(., 'alice')]").await;
         assert_eq!(cluster.configuration().matches(r#"name="standby""#).count(), 2);
-        page.press("Apply").await;
+        confirm(page).await;
         page.has(&running("web-server", "alice")).await;
         assert_eq!(cluster.configuration().matches(r#"name="standby""#).count(), 1);
     });

@@ -38,8 +38,12 @@ pub struct Entry {
 
 /// Why a change should not be taken back: that would also take back a part of a later one.
 #[derive(Debug, thiserror::Error)]
-#[error("a later change concerns {}, too", .0.join(", "))]
-pub struct LaterChange(Vec<String>);
+#[error("{} concerns {}, too", .number.map_or("a later change".to_owned(), |number| format!("change {number}")), .elements.join(", "))]
+pub struct LaterChange {
+    /// The newest of these changes, if the log has it.
+    number: Option<u32>,
+    elements: Vec<String>,
+}
 
 impl Entry {
     fn between(before: EditableCib, after: EditableCib, number: u32) -> Self {
@@ -79,7 +83,7 @@ impl Entry {
     /// # Errors
     ///
     /// [`LaterChange`].
-    pub fn check_undo(&self, present: &EditableCib) -> Result<(), LaterChange> {
+    pub fn check_undo(&self, log: &[Self], present: &EditableCib) -> Result<(), LaterChange> {
         let later: BTreeSet<String> = difference(&self.after, present).into_iter().map(|change| change.element).collect();
         let mut both: Vec<String> =
             self.changes.iter().filter_map(|change| later.get(&change.element).map(|element| self.name(element))).collect();
@@ -90,7 +94,12 @@ impl Entry {
                 after.iter().filter(|(id, value)| [&before, &present].iter().all(|other| other.get(*id) != Some(value)));
             both.extend(changed_twice.map(|(id, _)| (*id).to_owned()));
         }
-        if both.is_empty() { Ok(()) } else { Err(LaterChange(both)) }
+        if both.is_empty() {
+            return Ok(());
+        }
+        let concerns_them = |entry: &&Self| entry.changes.iter().any(|change| both.contains(&entry.name(&change.element)));
+        let newest = log.iter().rev().take_while(|entry| entry.number > self.number).find(concerns_them);
+        Err(LaterChange { number: newest.map(|entry| entry.number), elements: both })
     }
 
     /// The present configuration without this change.
@@ -147,6 +156,19 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_refused_undo_names_the_change_that_is_in_the_way() {
+        let saved = [(1, 1, 1), (2, 2, 1), (3, 3, 1), (4, 3, 2)].map(|(epoch, web, db)| {
+            let text = format!("primitive web ocf:test:Web params size={web}\nprimitive db ocf:test:Db params size={db}");
+            SavedConfiguration::new(
+                Version { epoch, ..Version::default() },
+                pengine::crm_language::parse(&text).unwrap().0.to_xml(),
+            )
+        });
+        let (log, present) = (entries(&saved).unwrap(), EditableCib::parse(&saved[3].xml).unwrap());
+        assert_eq!(log[0].check_undo(&log, &present).unwrap_err().to_string(), "change 3 concerns primitive web, too");
+    }
+
+    #[test]
     fn an_old_change_of_a_secret_does_not_undo_a_later_one() {
         let with_password = |(epoch, password)| {
             let (cib, _) =
@@ -155,8 +177,8 @@ mod tests {
         };
         let saved = [(1, "first"), (2, "second"), (3, "third")].map(with_password);
         let (log, present) = (entries(&saved).unwrap(), EditableCib::parse(&saved[2].xml).unwrap());
-        assert!(log[0].check_undo(&present).unwrap_err().to_string().contains("passwd"));
-        assert!(log[1].check_undo(&present).is_ok());
+        assert!(log[0].check_undo(&log, &present).unwrap_err().to_string().contains("passwd"));
+        assert!(log[1].check_undo(&log, &present).is_ok());
         assert!(log[1].undone(&present).to_xml().contains("second"));
     }
 }

@@ -32,9 +32,9 @@ fn entries(daemon: &Daemon) -> Result<Vec<Entry>, CommandError> {
     configuration_log::entries(&details.configurations).map_err(|error| CommandError::new(status::UNREADABLE, error))
 }
 
-fn find(entries: Vec<Entry>, number: Option<u32>) -> Result<Entry, CommandError> {
-    let is_meant = |entry: &Entry| number.map_or(entry.user.is_some(), |number| entry.number == number);
-    entries.into_iter().rfind(is_meant).ok_or_else(|| {
+fn find(entries: &[Entry], number: Option<u32>) -> Result<&Entry, CommandError> {
+    let is_meant = |entry: &&Entry| number.map_or(entry.user.is_some(), |number| entry.number == number);
+    entries.iter().rfind(is_meant).ok_or_else(|| {
         let which = number.map_or_else(|| "by a user".to_owned(), |number| format!("with the number {number}"));
         CommandError::new(
             exit_status::NO_SUCH,
@@ -64,8 +64,9 @@ pub(super) fn log(daemon: &Daemon) -> Result<(), CommandError> {
 }
 
 pub(super) fn diff(daemon: &Daemon, number: Option<u32>) -> Result<(), CommandError> {
-    let entry = find(entries(daemon)?, number)?;
-    daemon.show(|_| if entry.changes.is_empty() { format!("This {}\n", entry.summary()) } else { lines(&entry.changes) }, &entry)
+    let log = entries(daemon)?;
+    let entry = find(&log, number)?;
+    daemon.show(|_| if entry.changes.is_empty() { format!("This {}\n", entry.summary()) } else { lines(&entry.changes) }, entry)
 }
 
 fn lines(changes: &[CommandChange]) -> String {
@@ -78,10 +79,11 @@ fn lines(changes: &[CommandChange]) -> String {
 
 impl UndoArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
-        let entry = find(entries(daemon)?, self.number)?;
+        let log = entries(daemon)?;
+        let entry = find(&log, self.number)?;
         let document = Document::Cluster(daemon);
         let (present, version) = document.read()?;
-        if let Err(later) = entry.check_undo(&present)
+        if let Err(later) = entry.check_undo(&log, &present)
             && !self.edit.change.is_forced()
         {
             let reason = format_args!(
