@@ -193,6 +193,44 @@ fn a_ban_or_an_attribute_from_the_time_of_maintenance_is_named_with_its_input() 
 }
 
 #[test]
+fn a_standby_during_the_maintenance_of_its_node_is_named() {
+    let with = |names: &[&str], epoch| {
+        let pairs: String = names.iter().map(|name| format!("<nvpair id='n-{name}' name='{name}' value='on'/>")).collect();
+        let node = format!("uname=\"oak\"><instance_attributes id='n'>{pairs}</instance_attributes></node>");
+        Input::healthy().with("uname=\"oak\"/>", &node).epoch(epoch)
+    };
+    let inputs =
+        [&Input::healthy(), &with(&["maintenance"], 21), &with(&["maintenance", "standby"], 22), &with(&["standby"], 23)];
+    let told = lines(&inputs).pop().unwrap();
+    assert!(told.contains("in input 2, while unmanaged or in maintenance, ") && told.contains("standby=on"), "{told}");
+}
+
+#[test]
+fn a_rule_whose_time_has_come_is_named() {
+    let from = |start: &str| {
+        let rule = format!("<rule id='r' score='-INFINITY'><date_expression id='d' operation='gt' start='{start}'/>");
+        let rule = rule + "<expression id='e' attribute='#uname' operation='eq' value='oak'/></rule>";
+        Input::healthy()
+            .with("</constraints>", &format!("<rsc_location id='night' rsc='web'>{rule}</rsc_location></constraints>"))
+    };
+    let input = from("2026-01-01 00:01:30Z");
+    assert_eq!(lines(&[&input, &input]), [format!("1 {MOVE}: the time in the rule of night has begun")]);
+    // This rule turns as well, but has no effect.
+    let idle = input.with("value='oak'", "value='ash'");
+    assert!(!lines(&[&idle, &idle.with_ban().epoch(21)]).concat().contains("night"));
+}
+
+#[test]
+fn a_service_that_is_created_again_is_no_refresh() {
+    let healthy = Input::healthy();
+    let record = &healthy.0[healthy.0.find("<lrm_resource id=\"shop\"").unwrap()..];
+    let record = &record[..record.find("</lrm_resource>").unwrap() + "</lrm_resource>".len()];
+    let removed = healthy.with("<primitive id=\"shop\"", "<primitive id=\"other\"");
+    let told = lines(&[&removed, &healthy.with(record, "").epoch(21)]).pop().unwrap();
+    assert!(told.contains("added primitive shop") && !told.contains("refresh"), "{told}");
+}
+
+#[test]
 fn the_rest_of_a_move_gets_no_line_of_its_own() {
     let banned = Input::healthy().with_ban().epoch(21);
     let stop = |input: Input, name| {

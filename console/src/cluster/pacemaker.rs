@@ -95,7 +95,7 @@ fn problems(status: &document::ClusterStatus, have_quorum: bool) -> Vec<Problem>
         failures.insert((failure.key.strip_suffix(&suffix).unwrap_or(&failure.key), &failure.node), failure);
     }
     for ((service, node), failure) in failures {
-        let text = format!("the {} of {service} failed on {node}", failure.operation);
+        let text = format!("the {} of {service} failed on {node}", pengine::report::operation_name(&failure.operation));
         let at = failure.last_change.map(|at| format!(" at {}", time_text(at))).unwrap_or_default();
         let reason = failure.exit_reason.as_deref().filter(|reason| !reason.is_empty()).map(|reason| format!(": {reason}"));
         let cause = format!("{}{}{at}", exit_text(failure.exit_status), reason.unwrap_or_default());

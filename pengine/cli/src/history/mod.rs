@@ -105,7 +105,8 @@ pub(super) fn run(args: &HistoryArgs) -> Result<u8, CommandError> {
     let news = |(at, _): &(usize, _)| sequence.timeline.news(*at, selection, |at| sequence.text(at));
     let decisions: Vec<_> = parallel::map(&wanted, args.common.jobs, "transitions", news)?.into_iter().flatten().collect();
     if decisions.is_empty() && args.common.output_as == Format::Text {
-        print_message(&format!("none of {} saved inputs shows such a transition", sequence.inputs.len()));
+        let advice = if selection.resource.or(selection.node).is_some() { "; is the name spelt right?" } else { "" };
+        print_message(&format!("none of {} saved inputs shows such a transition{advice}", sequence.inputs.len()));
     }
     let decisions = Decisions::of(decisions);
     write(match args.common.output_as {

@@ -7,6 +7,7 @@ use pengine::cib::{ElementRef, is_true};
 use pengine::explain::{Chain, Subject, chains};
 use pengine::record::ticket_states;
 use pengine::report::document::{self, NodeType, PrimitiveStatus, Role};
+use pengine::report::operation_name;
 use pengine::{Blocker, Cib, Hold, KeptPrimaries, Snapshot, pengine_command};
 use pengine_control::{FailedFencing, Failure, Problem, ProblemKind, TransitionState};
 
@@ -283,6 +284,7 @@ fn of_resources(status: &document::ClusterStatus, probes: &BTreeMap<&str, Useles
 
 fn of_failure(failure: &Failure, instances: &[&PrimitiveStatus]) -> Problem {
     let Failure { resource, operation, node, exit_status, exit_text, reason, .. } = failure;
+    let operation = operation_name(operation);
     let is_there = |at: &PrimitiveStatus| at.nodes.is_empty() || at.nodes.iter().any(|at| at.name == *node);
     let cause = if reason.is_empty() { exit_text.clone() } else { reason.clone() };
     if Operation::is_degraded(*exit_status) && instances.iter().any(|at| at.active && !at.failed) {

@@ -10,7 +10,8 @@ pub fn why_it_leaves(cluster: &Cluster, resource: ResourceId, node: NodeId) -> O
     let name = &cluster[node].name;
     let state = &cluster[node];
     match () {
-        () if state.unclean || !state.online => return note("node_lost", format!("{name} is not online")),
+        () if state.unclean && state.online => return note("node_lost", format!("{name} has to be fenced")),
+        () if !state.online => return note("node_lost", format!("{name} is not online")),
         () if state.shutting_down => return note("node_shutdown", format!("{name} shuts down")),
         () if state.standby => return note("node_standby", format!("{name} is in standby")),
         () if state.maintenance => return note("node_maintenance", format!("{name} is in maintenance")),

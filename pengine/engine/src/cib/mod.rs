@@ -56,6 +56,8 @@ pub use names::{compare_names, is_instance};
 pub use option_table::{Accepts, KnownOption, OTHER_OPTIONS, SCHEDULER_OPTIONS, option_names};
 #[doc(hidden)]
 pub use options::{HealthStrategy, NoQuorumPolicy, Options, PlacementStrategy};
+#[cfg(feature = "configure")]
+pub(crate) use rules::date_passes;
 #[doc(hidden)]
 pub use rules::{expand_submatches, rule_passes};
 #[doc(hidden)]

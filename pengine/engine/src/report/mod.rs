@@ -40,6 +40,8 @@ pub use agent::{AgentPage, TextStyle};
 pub use audit::scenario_text;
 pub use comparison::{ComparisonReport, DifferingInput, FailedInput};
 pub(crate) use execution::*;
+#[doc(hidden)]
+pub use exit_text::operation_name;
 pub use exit_text::{execution_text, exit_text};
 pub use nodes::Health;
 

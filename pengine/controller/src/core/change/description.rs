@@ -1,6 +1,7 @@
 //! Names the kinds of changes for the log.
 
-use pengine_control::{Change, CibChange, NodeChange, ResourceChange};
+use pengine::cib::is_true;
+use pengine_control::{Change, CibChange, NodeChange, ResourceChange, TicketChange};
 
 /// How many changes of a list are named.
 const NAMED: usize = 5;
@@ -8,11 +9,14 @@ const NAMED: usize = 5;
 /// The kind of a change, and what it changes.
 pub fn describe(change: &Change) -> String {
     match change {
+        Change::Node { node, change: NodeChange::Attribute { name, .. } } => {
+            format!("a change of the attribute {name} of node {node}")
+        }
         Change::Node { node, change } => format!("{} of node {node}", of_node(change)),
         Change::Resource { resource, change } => format!("{} of resource {resource}", of_resource(change)),
-        Change::Cib(CibChange::Replace { .. }) => "a new document".to_owned(),
+        Change::Cib(CibChange::Replace { .. }) => "an edit of the configuration".to_owned(),
         Change::Cib(CibChange::Patch { .. }) => "a patch of the document".to_owned(),
-        Change::Ticket { ticket, .. } => format!("ticket {ticket}"),
+        Change::Ticket { ticket, change } => format!("{} of ticket {ticket}", of_ticket(change)),
         Change::Several { changes, .. } => {
             let named: Vec<String> = changes.iter().take(NAMED).map(describe).collect();
             let more = if changes.len() > NAMED { ", …" } else { "" };
@@ -30,6 +34,18 @@ fn of_node(change: &NodeChange) -> &'static str {
         NodeChange::Fence => "fencing",
         NodeChange::ConfirmOff => "confirmation that it is off",
         NodeChange::Attribute { .. } => "an attribute",
+    }
+}
+
+fn of_ticket(change: &TicketChange) -> &'static str {
+    let TicketChange::Set { attributes } = change else { return "deletion" };
+    let is_on = |name: &str| attributes.get(name).map(|value| value.as_deref().is_some_and(is_true));
+    match (is_on("granted"), is_on("standby")) {
+        (Some(true), _) => "grant",
+        (Some(false), _) => "revocation",
+        (None, Some(true)) => "standby",
+        (None, Some(false)) => "end of standby",
+        (None, None) => "a change",
     }
 }
 

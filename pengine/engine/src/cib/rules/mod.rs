@@ -82,6 +82,12 @@ pub fn rule_passes(rule: ElementRef<'_>, scope: IdScope<'_>, input: &RuleInput<'
     passes
 }
 
+/// Whether a `date_expression` passes at a time.
+#[cfg(feature = "configure")]
+pub(crate) fn date_passes(condition: ElementRef<'_>, now: i64) -> bool {
+    date::passes(condition, now, &mut NextChange::default())
+}
+
 /// The state while one rule is evaluated.
 struct Evaluation<'a> {
     scope: IdScope<'a>,

@@ -6,7 +6,7 @@ use crate::analysis::explain::{
 use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::Score;
 use crate::cib::edit::MoveKind;
-use crate::report::exit_text::{execution_text, exit_text};
+use crate::report::exit_text::{execution_text, exit_text, operation_name};
 use crate::report::failures::date_text;
 
 use super::words::{condition_text, contribution_text, source_text};
@@ -34,7 +34,7 @@ pub(super) fn setting_text(setting: Option<&SettingNote>) -> String {
 
 /// Says how an operation ended. Without its resource and node, it is "its" operation.
 pub(super) fn failure_clause(failure: &FailureNote, place: Option<(&str, &str)>) -> String {
-    let operation = if failure.is_probe() { "probe" } else { &failure.operation };
+    let operation = if failure.is_probe() { "probe" } else { operation_name(&failure.operation) };
     let (what, node) = place.map_or_else(
         || (format!("its {operation}"), String::new()),
         |(resource, node)| (format!("the {operation} of {resource}"), format!(" on {node}")),

@@ -182,7 +182,7 @@ pub(super) fn erased_records<'m>(before: &'m Moment, now: &'m Moment) -> BTreeMa
         (steady_nodes(before, now), forgotten_failures(before, now).filter_map(place_of).collect());
     let mut erased: BTreeMap<&String, Vec<&String>> = BTreeMap::new();
     for (resource, node) in before.records.places() {
-        let is_gone = now.records.get(resource, node).is_none() && now.is_configured(resource);
+        let is_gone = now.records.get(resource, node).is_none() && now.is_configured(resource) && before.is_configured(resource);
         if is_gone && steady.contains(node) && !cleaned.contains(&(resource.as_str(), node.as_str())) {
             erased.entry(node).or_default().push(resource);
         }

@@ -15,7 +15,7 @@ use crate::analysis::explain::{Chain, Fact, NodeEvent};
 use crate::analysis::record::LAST_ENTRY;
 use crate::cib::is_instance;
 use crate::model::PrintedKey;
-use crate::report::document::{NodeVerb, PlannedAction};
+use crate::report::document::{NodeVerb, PlannedAction, Verb};
 
 /// Whether something has happened that is worth telling even if nothing was planned.
 pub(super) fn is_event(before: &Moment, now: &Moment, selection: Selection<'_>) -> bool {
@@ -124,7 +124,9 @@ impl Inquiry<'_> {
     /// What can be said if no change is known that leads to the plan.
     fn without_event(&self) -> Reason {
         // These facts only repeat what the plan says.
+        let is_start = |change: &PlannedChange| matches!(&change.action, PlannedAction::Resource(at) if at.action == Verb::Start);
         let says_more = |chain: &&Chain| match &chain.fact {
+            Fact::PromotionScore { score: None, .. } => !self.planned.iter().all(is_start),
             Fact::NotRunning { .. } | Fact::NoRecord { .. } | Fact::NoPrimary { .. } => false,
             Fact::ParametersChanged { resource, .. } => !self.now.records.is_restart_requested(resource),
             _ => true,
@@ -193,6 +195,7 @@ impl Inquiry<'_> {
         reasons.extend(before.tickets_in_standby.difference(&self.now.tickets_in_standby).cloned().map(Reason::TicketActive));
         reasons.extend(erasures(before, self.now));
         if !self.planned.is_empty() {
+            reasons.extend(trial.dates().into_iter().map(|(id, holds)| Reason::Date { id, holds }));
             let mut attributes = changed_attributes(before, self.now);
             let told = Told::of(causes);
             attributes.retain(|change| !fenced.contains(change.node) && !told.explains(change));

@@ -17,6 +17,8 @@ pub(super) enum Reason {
     Fenced(String),
     /// A ticket is no longer in standby.
     TicketActive(String),
+    /// A condition about the time has another result than before. `id` is that of its constraint, resource or list of settings.
+    Date { id: String, holds: bool },
     /// The records of resources are gone. `resources` is `None` for all that these nodes had.
     Erased { resources: Option<Vec<String>>, nodes: Vec<String> },
     /// The planned starts of these resources were not needed.

@@ -14,6 +14,7 @@ use crate::analysis::explain::{Chain, Fact};
 use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::{ChangeKind, CommandChange};
 use crate::report::document::{FailedAction, NodeVerb, PlannedAction, ResourceAction, Verb};
+use crate::report::operation_name;
 
 /// How many names a line shows before it only counts them.
 const SHOWN_NAMES: usize = 4;
@@ -88,6 +89,8 @@ impl Reason {
             }
             Self::Facts(chains) => summary(chains, true),
             Self::TicketActive(ticket) => format!("ticket {ticket} left standby"),
+            Self::Date { id, holds: true } => format!("the time in the rule of {id} has begun"),
+            Self::Date { id, holds: false } => format!("the time in the rule of {id} has run out"),
             Self::Fenced(node) => format!("{node} was fenced"),
             Self::Erased { resources, nodes } => erased_text(
                 &resources.as_ref().map_or_else(|| "all resources".to_owned(), |some| listed(some, ", ")),
@@ -109,7 +112,7 @@ impl Reason {
             Self::Change { bearing: Bearing::Aside, .. } => "meanwhile",
             Self::Change { bearing: Bearing::Delayed { .. }, .. } => "change_in_maintenance",
             Self::Facts(_) => "facts",
-            Self::TicketActive(_) => "change",
+            Self::TicketActive(_) | Self::Date { .. } => "change",
             Self::Fenced(_) => "fenced",
             Self::Erased { .. } => "erased",
             Self::FoundRunning(_) => "found_running",
@@ -264,7 +267,12 @@ fn failure_text(failed: &FailedAction) -> String {
         if failed.execution_status == "Timed out" { "timed out".to_owned() } else { format!("failed: {}", failed.exit_text) };
     let reason = failed.exit_reason.as_ref().filter(|reason| !reason.is_empty());
     let reason = reason.map_or_else(String::new, |reason| format!(", \"{reason}\""));
-    format!("{} of {resource} on {} {result} (exit status {}{reason})", failed.operation, failed.node, failed.exit_status)
+    format!(
+        "{} of {resource} on {} {result} (exit status {}{reason})",
+        operation_name(&failed.operation),
+        failed.node,
+        failed.exit_status
+    )
 }
 
 fn node_change_text(change: NodeChange) -> &'static str {
@@ -283,12 +291,19 @@ fn node_change_text(change: NodeChange) -> &'static str {
 fn author_text(author: &Author) -> String {
     let who = author.user.as_deref().unwrap_or("somebody");
     let part = |word: &str, value: &Option<String>| value.as_ref().map_or_else(String::new, |value| format!(" {word} {value}"));
-    format!("{who}{}{}", part("on", &author.node), part("with", &author.client))
+    // The name of a program may end in a remark.
+    let comma = if author.client.as_ref().is_some_and(|client| client.contains(", ")) { "," } else { "" };
+    format!("{who}{}{}{comma}", part("on", &author.node), part("with", &author.client))
 }
 
 /// A change of the configuration in a few words.
 fn change_text(change: &CommandChange) -> String {
+    let is_list = ["property", "rsc_defaults", "op_defaults"].iter().any(|kind| change.element.starts_with(kind));
     match change.kind {
+        ChangeKind::Added if is_list => {
+            let settings = change.added.iter().flat_map(|line| line.split_whitespace()).filter(|word| word.contains('='));
+            format!("added {} ({})", change.element, listed(&settings.map(str::to_owned).collect::<Vec<_>>(), " "))
+        }
         ChangeKind::Added => format!("added {}", change.element),
         ChangeKind::Removed => format!("removed {}", change.element),
         ChangeKind::Changed => {

@@ -9,7 +9,7 @@ use std::slice::from_ref;
 use super::cause::{changed_attributes, counted_resource};
 use super::moment::{Moment, PlannedChange};
 use crate::analysis::kept_primaries::KeptPrimaries;
-use crate::cib::{Cib, EditableCib, ElementId, ElementRef, is_instance, write_xml};
+use crate::cib::{Cib, EditableCib, ElementId, ElementRef, date_passes, is_instance, write_xml};
 use crate::crm_language::{CommandChange, difference};
 
 /// How many differences are tried one by one. Each needs a plan of its own.
@@ -71,6 +71,25 @@ impl Trial<'_> {
             let undo = |cib: &mut EditableCib| some.iter().for_each(|change| set_attribute(cib, change, change.old));
             self.matters(undo, |cib| some.iter().for_each(|change| set_attribute(cib, change, change.new)))
         })
+    }
+
+    /// The conditions about the time that have led to the plan, each by the id of the part that has it, and whether it holds now.
+    pub(super) fn dates(&self) -> BTreeSet<(String, bool)> {
+        let ((now, document), Some((before, _))) = (self.now, self.before) else { return BTreeSet::new() };
+        let sections =
+            document.configuration().and_then(|cib| cib.section("configuration")).into_iter().flat_map(ElementRef::children);
+        let turned = sections.flat_map(ElementRef::children).flat_map(|part| {
+            part.descendants().filter(|at| at.name() == "date_expression").filter_map(move |date| {
+                let [held, holds] = [before.time, now.time].map(|time| date_passes(date, time));
+                (held != holds).then_some((part.id()?.to_owned(), holds))
+            })
+        });
+        let turned: BTreeSet<(String, bool)> = turned.collect();
+        let matters = || {
+            let earlier = document.for_planning().map(|cib| Moment::of(&cib, &before.settings));
+            earlier.is_some_and(|earlier| !self.planned.iter().all(|change| earlier.has_planned(change)))
+        };
+        if !turned.is_empty() && matters() { turned } else { BTreeSet::new() }
     }
 
     /// Whether the plan would differ if a resource still had its earlier records and fail counts on a node.
