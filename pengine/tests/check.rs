@@ -113,6 +113,8 @@ fn only_a_difference_in_delays_keeps_nodes_from_fencing_each_other() {
     assert!(!is_mutual("pcmk_delay_base", "alice:0s;bob:5s"));
     assert!(!is_mutual("pcmk_delay_max", "5s"));
     assert!(!is_mutual("delay", "5"));
+    let half = messages_about("primitive off stonith:fence_x meta target-role=Stopped\nfencing_topology n2: f,off");
+    assert!(half.contains("no device can fence n2; off: it is disabled") && !half.contains("each other"), "{half}");
 }
 
 #[test]
@@ -215,6 +217,17 @@ fn messages_about(configuration: &str) -> String {
     findings
         .map(|finding| format!("{}: {}", finding["severity"].as_str().unwrap(), finding["message"].as_str().unwrap()))
         .collect()
+}
+
+#[test]
+fn mistakes_in_the_delays_and_nodes_of_a_fence_device_are_found() {
+    let about = |parameters: &str| messages_about(&format!("node alice\nprimitive g stonith:fence_x {parameters}"));
+    assert!(about("pcmk_delay_base=abc").contains("warning: 'abc' is no time, so pcmk_delay_base counts as 0"));
+    assert!(about("pcmk_delay_base='n1:5s;n2:soon'").contains("'soon' is no time"));
+    assert!(about("pcmk_delay_max=some").contains("pcmk_delay_max counts as 0"));
+    assert!(about("pcmk_host_list=n1,alcie").contains("pcmk_host_list names 'alcie', which is no node; did you mean 'alice'?"));
+    assert!(about("pcmk_host_map='alise:3'").contains("pcmk_host_map names 'alise'"));
+    assert_eq!(about("pcmk_host_list='ALICE printer' pcmk_delay_base='n1:5s;n2:0' pcmk_delay_max=1min"), about(""));
 }
 
 #[test]

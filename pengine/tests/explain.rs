@@ -5,6 +5,7 @@ use std::process::{Command, Output};
 
 use serde_json::{Value, json};
 
+use crate::history_causes::Input;
 use crate::schema_check::assert_valid;
 
 fn fixture(name: &str) -> PathBuf {
@@ -139,4 +140,59 @@ fn equal_promotion_scores_are_no_reason_for_one_node() {
     };
     assert!(cause("5").contains("because its promotion score is the highest there"), "{}", cause("5"));
     assert!(cause("10").contains("because no node has a higher promotion score"), "{}", cause("10"));
+}
+
+/// The text about a resource of the shop.
+fn about(resource: &str, input: &Input) -> String {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    input.save(file.path());
+    let output = Command::new(env!("CARGO_BIN_EXE_pengine"))
+        .args(["explain", resource, "--commands-for=pengine"])
+        .arg(file.path())
+        .output();
+    String::from_utf8(output.unwrap().stdout).unwrap()
+}
+
+fn with_meta(input: &Input, start: &str, name: &str, value: &str) -> Input {
+    let list = format!("<meta_attributes id='{name}s'><nvpair id='{name}' name='{name}' value='{value}'/></meta_attributes>");
+    input.with(start, &format!("{start}{list}"))
+}
+
+#[test]
+fn an_unmanaged_member_keeps_its_group_on_a_banned_node() {
+    let input = with_meta(&Input::healthy().with_ban(), r#"type="IPaddr2">"#, "is-managed", "false");
+    let text = about("shop", &input);
+    assert!(text.contains("doesn't manage vip") && !text.contains("outweighs"), "{text}");
+    let text = about("web", &input);
+    assert!(text.contains("resource manage vip -> vip started on elm; also shop started on elm"), "{text}");
+}
+
+#[test]
+fn stickiness_is_no_cause_if_the_other_node_has_no_room() {
+    let room =
+        |name: &str| format!("<utilization id='{name}'><nvpair id='{name}-memory' name='memory' value='4'/></utilization>");
+    let wanted = Input::healthy().with(r#"score="50" node="oak""#, r#"score="50" node="elm""#);
+    assert!(about("web", &wanted).contains("outweighs"));
+    let option = "<nvpair id='p' name='placement-strategy' value='utilization'/>";
+    let full = wanted
+        .with("<crm_config/>", &format!("<crm_config><cluster_property_set id='o'>{option}</cluster_property_set></crm_config>"))
+        .with(r#"uname="oak"/>"#, &format!("uname='oak'>{}</node>", room("has")))
+        .with(r#"type="IPaddr2">"#, &format!("type='IPaddr2'>{}", room("needs")));
+    assert!(!about("web", &full).contains("outweighs"), "{}", about("web", &full));
+}
+
+#[test]
+fn a_remedy_ends_both_the_stop_and_the_unmanaged_mode() {
+    let input =
+        Input::healthy().with("</resources>", "<primitive id='mail' class='systemd' type='mail'></primitive></resources>");
+    let input = with_meta(&with_meta(&input, "type='mail'>", "is-managed", "false"), "type='mail'>", "target-role", "Stopped");
+    let text = about("mail", &input);
+    assert!(text.contains("resource manage mail") && text.contains("resource start mail"), "{text}");
+}
+
+#[test]
+fn no_remedy_allows_a_device_only_on_its_target() {
+    let cluster = "node a\nnode b\nprimitive f stonith:fence_x pcmk_host_list=b\nproperty symmetric-cluster=false";
+    let text = about("f", &Input(cluster.to_owned()));
+    assert!(text.contains("f started on a") && !text.contains("f started on b"), "{text}");
 }

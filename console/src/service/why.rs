@@ -3,10 +3,8 @@
 use maud::{Markup, html};
 use pengine::Cib;
 use pengine::cib::Score;
-use pengine::explain::{
-    Chain, Diagnosis, Fact, FailureNote, NodeVerdict, PlacementLink, PlacementReason, Relation, ResourceKind,
-};
-use pengine::report::passage::{Item, Passage, PassageKind};
+use pengine::explain::{Chain, Diagnosis, Fact, FailureNote, NodeVerdict, PlacementLink, PlacementReason, Relation};
+use pengine::report::passage::{Item, Passage, Topic};
 
 use crate::diagnosis::{entry, passages};
 use crate::links::node_path;
@@ -55,26 +53,11 @@ fn follows_member(link: &PlacementLink) -> Option<String> {
 }
 
 impl<'d> Why<'d> {
-    /// A passage doesn't tell what it is about. So each is known by the part of the diagnosis that it goes away with.
     pub(super) fn of(diagnosis: &'d Diagnosis) -> Self {
-        let (sentences, mut rest): (Vec<Passage>, Vec<Passage>) = diagnosis.passages().into_iter().partition(is_sentence);
-        let mut lesser = diagnosis.clone();
-        let mut take = |clear: fn(&mut Diagnosis)| {
-            clear(&mut lesser);
-            let left = lesser.passages();
-            let (gone, kept): (Vec<Passage>, _) =
-                rest.drain(..).partition(|passage| !left.iter().any(|other| other.items == passage.items));
-            rest = kept;
-            gone
-        };
-        let scores = take(|it| it.explanation.nodes.clear()).into_iter().flat_map(|passage| passage.items).collect();
-        let placement = take(|it| it.explanation.causes.clear());
-        let hints = take(|it| it.hints.clear());
-        let mut details = take(|it| {
-            (it.companions, it.later, it.explanation.parts, it.explanation.actions) = Default::default();
-            // A clone has no passage that says that no change was found.
-            (it.explanation.kind, it.explanation.change) = (ResourceKind::Clone, None);
-        });
+        let all = diagnosis.passages_by_topic();
+        let about = |topic: Topic| all.iter().filter(move |(own, _)| *own == topic).map(|(_, passage)| passage.clone());
+        let placement: Vec<Passage> = about(Topic::Placement).collect();
+        let mut details: Vec<Passage> = about(Topic::Details).collect();
         let mut causes = causes(diagnosis);
         if diagnosis.chains.iter().all(Chain::is_remark) {
             let links = placement.iter().flat_map(|list| &list.items);
@@ -86,8 +69,15 @@ impl<'d> Why<'d> {
         } else {
             details.extend(placement);
         }
-        let headline = sentences.into_iter().next().map(|passage| passage.text).unwrap_or_default();
-        Self { diagnosis, headline, causes, remedies: rest, hints, scores, rest: details }
+        Self {
+            diagnosis,
+            headline: about(Topic::Events).next().map(|passage| passage.text).unwrap_or_default(),
+            causes,
+            remedies: about(Topic::Remedies).collect(),
+            hints: about(Topic::Findings).collect(),
+            scores: about(Topic::Scores).flat_map(|passage| passage.items).collect(),
+            rest: details,
+        }
     }
 
     /// The cause, and what helps.
@@ -175,10 +165,6 @@ fn remedies(session: &Session, items: &[Item], cib: &Cib) -> Markup {
     }
 }
 
-fn is_sentence(passage: &Passage) -> bool {
-    passage.kind != PassageKind::Title
-}
-
 /// The causes, each said once: a failure that is the same on several nodes is one cause, and no consequence is repeated.
 fn causes(diagnosis: &Diagnosis) -> Vec<Cause> {
     let mut distinct: Vec<(&Chain, Vec<&str>)> = Vec::new();
@@ -191,7 +177,12 @@ fn causes(diagnosis: &Diagnosis) -> Vec<Cause> {
     }
     let mut merged = diagnosis.clone();
     merged.chains = distinct.iter().map(|(chain, _)| (*chain).clone()).collect();
-    let mut causes: Vec<Passage> = merged.passages().into_iter().skip(1).filter(is_sentence).collect();
+    let mut causes: Vec<Passage> = merged
+        .passages_by_topic()
+        .into_iter()
+        .skip(1)
+        .filter_map(|(topic, passage)| (topic == Topic::Events).then_some(passage))
+        .collect();
     // The passages begin with one for each summary.
     let summaries = Chain::summaries(&merged.chains);
     for (chain, nodes) in distinct.iter().filter(|(_, nodes)| !nodes.is_empty()) {

@@ -28,6 +28,32 @@ pub enum PassageKind {
     Title,
 }
 
+/// What a passage of a diagnosis is about.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Topic {
+    /// What happens, why, and what the cluster waits for.
+    Events,
+    /// What helps.
+    Remedies,
+    /// What `check` says.
+    Findings,
+    /// Why it has its node.
+    Placement,
+    /// The scores of the nodes.
+    Scores,
+    /// Its parts and actions, and what changes with it.
+    Details,
+}
+
+impl Topic {
+    /// A list about this, unless it is empty.
+    pub(super) fn list(self, title: &str, items: impl IntoIterator<Item = impl Into<Item>>) -> Option<(Self, Passage)> {
+        Some((self, Passage::list(title, items)?))
+    }
+}
+
 /// An item of a list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]

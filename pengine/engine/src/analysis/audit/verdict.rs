@@ -97,7 +97,7 @@ pub enum Cause {
     Unfenced {
         /// The node.
         node: String,
-        /// The devices that are meant for it, each with the reason why it doesn't help.
+        /// The devices that are meant for it, or else all, each with the reason why it doesn't help.
         devices: Vec<(String, String)>,
     },
     /// No monitor would see the failure of a service.
@@ -202,11 +202,7 @@ impl Audit {
 
     fn unfenced(&self, cluster: &Cluster, node: &str) -> Cause {
         let callers = cluster.node_named(node).map(|target| callers(cluster, target)).unwrap_or_default();
-        let devices = self.environment.fencing.iter().flat_map(|setup| {
-            let is_useless = |id: &String| !setup.is_watchdog(id) && !setup.can_be_called_by(id, node, &callers);
-            let useless: BTreeSet<String> = setup.ways(node).into_iter().flatten().filter(is_useless).collect();
-            useless.into_iter().map(|id| (id.clone(), setup.obstacle(&id, node)))
-        });
+        let devices = self.environment.fencing.iter().flat_map(|setup| setup.obstacles(node, &callers));
         Cause::Unfenced { node: node.to_owned(), devices: devices.collect() }
     }
 

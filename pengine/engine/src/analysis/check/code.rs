@@ -66,7 +66,7 @@ codes! {
      on the wrong nodes or start in the wrong order.";
     /// A location constraint names a node that doesn't exist.
     UnknownNode, "unknown-node", Warning,
-    "A location constraint or fencing level names a node that the cluster doesn't have, so it has no effect. The name may be \
+    "A location constraint, fence device or fencing level names a node that the cluster doesn't have, so it has no effect. The name may be \
      misspelt, or the node was removed.";
     /// Two elements have the same id.
     DuplicateId, "duplicate-id", Error,

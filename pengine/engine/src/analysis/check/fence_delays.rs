@@ -13,7 +13,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
     if !options.fencing_enabled || options.priority_fencing_delay_ms > 0 && has_priorities() {
         return;
     }
-    let [one, other] = setup.members() else { return };
+    let ([one, other], None) = (setup.members(), setup.unfenceable_nodes().next()) else { return };
     let (Some(first), Some(second)) = (Fencing::of(one, other, setup), Fencing::of(other, one, setup)) else { return };
     if first.is_random || second.is_random || first.delay_ms != second.delay_ms {
         return;

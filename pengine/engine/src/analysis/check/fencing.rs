@@ -4,6 +4,9 @@ use super::{Code, collector::FindingCollector};
 use crate::analysis::fencing::FenceSetup;
 use crate::model::Cluster;
 
+/// For so many devices, a message says why they can't fence the first node.
+const NAMED: usize = 2;
+
 pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, setup: &FenceSetup) {
     let Some(resources) = collector.named("resources").next().filter(|section| section.has_children()) else { return };
     let options = &cluster.options;
@@ -21,11 +24,14 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
     } else {
         let nodes = setup.unfenceable_nodes().collect::<Vec<_>>().join(", ");
         if !nodes.is_empty() {
+            let first = setup.unfenceable_nodes().next();
+            let obstacles = first.map(|node| setup.lasting_obstacles(node)).unwrap_or_default();
+            let obstacles: String =
+                obstacles.iter().take(NAMED).map(|(device, reason)| format!("{device}: {reason}; ")).collect();
             let message = format!(
-                "no device can fence {nodes}; each node needs a device that names it in pcmk_host_list or pcmk_host_map (a:1;b:2), \
+                "no device can fence {nodes}; {obstacles}each node needs a device that names it in pcmk_host_list or pcmk_host_map (a:1;b:2), \
                  isn't stopped, and is allowed on another node; a fencing level needs that of all its devices"
             );
-            let first = setup.unfenceable_nodes().next();
             let node = collector.named("node").find(|node| node.attribute("uname") == first);
             collector.note(Code::NoFencing, node.unwrap_or(resources), "", message);
         }

@@ -9,6 +9,7 @@ mod code;
 mod collector;
 mod colocations;
 mod constraint_view;
+mod device_parameters;
 mod diagnostics;
 mod fence_delays;
 mod fencing;
@@ -91,6 +92,7 @@ pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibErro
     let diagnostics = std::mem::take(&mut run.diagnostics);
     references::check(&mut collector);
     diagnostics::check(&mut collector, &run.cluster, &diagnostics);
+    device_parameters::check(&mut collector, &run.cluster);
     utilization::check(&mut collector, &run.cluster);
     let view = ConstraintView::of(&mut run, &collector);
     locations::check(&mut collector, &view);

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::bans::{Ban, Locations};
 use super::targets::Targets;
 use crate::analysis::fence_devices::{FenceDevice, fence_device, may_use};
 use crate::cib::NameValues;
@@ -14,6 +15,7 @@ pub(super) struct Device {
     /// The device with its rules evaluated for no node.
     pub(super) general: Targets,
     variants: Vec<Variant>,
+    pub(super) bans: Vec<Ban>,
 }
 
 /// The device as some nodes call it. Rules can give each caller other parameters.
@@ -26,7 +28,12 @@ struct Variant {
 
 impl Device {
     /// Reads a device from the instances of its primitive. The location constraints must be applied.
-    pub(super) fn read(run: &mut SchedulerState<'_>, instances: &[ResourceId], members: &[NodeId]) -> Option<Self> {
+    pub(super) fn read(
+        run: &mut SchedulerState<'_>,
+        instances: &[ResourceId],
+        members: &[NodeId],
+        locations: &Locations,
+    ) -> Option<Self> {
         let first = *instances.first()?;
         let active = instances.iter().flat_map(|&id| run[id].active_on.iter());
         let active_on = active.map(|&node| run[node].name.clone()).collect();
@@ -34,8 +41,12 @@ impl Device {
 
         // Without rules all nodes share their parameters, so these are copied only once.
         let mut neighbours: Vec<(Arc<NameValues>, Vec<usize>)> = Vec::new();
+        let mut bans = Vec::new();
         for (position, &node) in members.iter().enumerate() {
-            let Some(&id) = instances.iter().find(|&&id| may_use(&run.cluster, id, node)) else { continue };
+            let Some(&id) = instances.iter().find(|&&id| may_use(&run.cluster, id, node)) else {
+                bans.extend(locations.ban(&run.cluster, first, (position, node)));
+                continue;
+            };
             let values = parameters(run, id, Some(node));
             match neighbours.last_mut() {
                 Some((shared, callers)) if Arc::ptr_eq(shared, &values) => callers.push(position),
@@ -50,7 +61,7 @@ impl Device {
         let variant =
             |(parameters, callers)| Variant { targets: Targets::of(FenceDevice { parameters, ..general.clone() }), callers };
         let variants = callers_by_parameters.into_iter().map(variant).collect();
-        Some(Self { general: Targets::of(general), variants })
+        Some(Self { general: Targets::of(general), variants, bans })
     }
 
     pub(super) fn id(&self) -> &str {

@@ -2,6 +2,7 @@
 //!
 //! The daemon fences by these rules. `check` and `audit` use the same ones to say in advance where it will fail.
 
+mod bans;
 mod device;
 mod levels;
 mod targets;
@@ -9,7 +10,7 @@ mod watchdog;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 use rustc_hash::FxBuildHasher;
 
 use super::fence_devices::enabled_fence_devices;
@@ -20,11 +21,14 @@ use crate::place;
 use crate::read::{constraints, resources};
 use crate::schedule::Snapshot;
 
+use bans::{Ban, Locations};
 use device::Device;
 pub(crate) use levels::Levels;
 #[cfg(feature = "check")]
 pub(crate) use levels::level_devices;
 pub use targets::{Delay, DeviceUse};
+#[cfg(feature = "check")]
+pub(crate) use targets::{by_node, listed_nodes};
 pub use watchdog::{WATCHDOG_AGENT, WATCHDOG_DEVICE, watchdog_timeout_ms};
 
 /// The means of fencing that a configuration has.
@@ -32,6 +36,7 @@ pub use watchdog::{WATCHDOG_AGENT, WATCHDOG_DEVICE, watchdog_timeout_ms};
 pub struct FenceSetup {
     /// The enabled devices by their ids, in the order of the configuration.
     devices: IndexMap<String, Device, FxBuildHasher>,
+    disabled: BTreeSet<String>,
     unfencing: BTreeSet<String>,
     levels: Levels,
     /// The names of the cluster nodes. Remote nodes call no devices.
@@ -71,12 +76,16 @@ impl FenceSetup {
         for id in enabled_fence_devices(&run.cluster) {
             instances.entry(run[id].xml_id.clone()).or_default().push(id);
         }
-        let devices = instances.into_iter().filter_map(|(id, instances)| Some((id, Device::read(run, &instances, &nodes)?)));
-        let devices = devices.collect();
+        let configured = run.cluster.resources.iter().filter(|(_, at)| at.is_primitive() && at.fencing_device && !at.removed);
+        let disabled = configured.map(|(_, device)| &device.xml_id).filter(|id| !instances.contains_key(*id)).cloned().collect();
+        let locations = Locations::of(run);
+        let read = |(id, instances): (String, Vec<ResourceId>)| Some((id, Device::read(run, &instances, &nodes, &locations)?));
+        let devices = instances.into_iter().filter_map(read).collect();
         let members: Vec<String> = nodes.iter().map(|&node| run[node].name.clone()).collect();
         let options = &run.cluster.options;
         Self {
             devices,
+            disabled,
             unfencing: unfencing_devices(run).into_iter().map(|id| run[id].xml_id.clone()).collect(),
             levels: Levels::read(run),
             positions: members.iter().map(|name| name.to_ascii_lowercase()).zip(0..).collect(),
@@ -112,14 +121,58 @@ impl FenceSetup {
         self.devices.get(id)?.called_by(*self.positions.get(&caller.to_ascii_lowercase())?)?.for_node(target)
     }
 
-    /// Why no node can call a device for a target.
+    /// Why no node can call a device for a target, with the settings that say so.
     #[must_use]
     pub fn obstacle(&self, id: &str, target: &str) -> String {
+        let with = |reason: &str, settings: Vec<String>| match settings.is_empty() {
+            true => reason.to_owned(),
+            false => format!("{reason} ({})", settings.join("; ")),
+        };
         match self.devices.get(id) {
-            None => "there is no such device, or it is disabled".to_owned(),
-            Some(device) if device.may_serve(target) => "no node that is there may use it".to_owned(),
-            Some(_) => format!("it does not know {target}"),
+            None if self.disabled.contains(id) => "it is disabled (target-role=Stopped)".to_owned(),
+            None => "there is no such device".to_owned(),
+            Some(device) if device.may_serve(target) => with("no node that is there may use it", self.bans(device, target)),
+            Some(device) => with(&format!("it does not know {target}"), device.general.host_settings()),
         }
+    }
+
+    /// What keeps a device off the nodes other than its target.
+    fn bans(&self, device: &Device, target: &str) -> Vec<String> {
+        let mut nodes_by_constraint: BTreeMap<Option<&str>, Vec<&str>> = BTreeMap::new();
+        for Ban { caller, constraint } in &device.bans {
+            let node = self.members.get(*caller).filter(|node| !node.eq_ignore_ascii_case(target));
+            node.into_iter().for_each(|node| nodes_by_constraint.entry(constraint.as_deref()).or_default().push(node));
+        }
+        let text = |(constraint, nodes): (Option<&str>, Vec<&str>)| match constraint {
+            Some(id) => format!("the constraint {id} keeps it off {}", nodes.join(", ")),
+            None => format!("symmetric-cluster=false, and no constraint allows it on {}", nodes.join(", ")),
+        };
+        nodes_by_constraint.into_iter().map(text).collect()
+    }
+
+    /// The devices that some nodes can't call for a target, each with the reason. If any are meant for the target, the others are left out.
+    pub(crate) fn obstacles(&self, target: &str, callers: &[&str]) -> Vec<(String, String)> {
+        let mut devices: IndexSet<String, FxBuildHasher> = self.ways(target).into_iter().flatten().collect();
+        if devices.is_empty() {
+            devices.extend(self.disabled.iter().chain(self.devices.keys()).cloned());
+        }
+        let useless = devices.into_iter().filter(|id| !self.is_watchdog(id) && !self.can_be_called_by(id, target, callers));
+        useless.map(|id| (id.clone(), self.obstacle(&id, target))).collect()
+    }
+
+    /// Whether a device serves this cluster node, and no other.
+    pub(crate) fn serves_only(&self, id: &str, node: &str) -> bool {
+        self.devices.get(id).is_some_and(|device| self.members.iter().filter(|at| device.may_serve(at)).eq([node]))
+    }
+
+    /// The obstacles for a node while all others are there.
+    pub(crate) fn lasting_obstacles(&self, target: &str) -> Vec<(String, String)> {
+        self.obstacles(target, &self.others(target))
+    }
+
+    /// A lost target calls nothing itself.
+    fn others(&self, target: &str) -> Vec<&str> {
+        self.members.iter().map(String::as_str).filter(|&node| node != target).collect()
     }
 
     /// Whether the configuration says that a device unfences.
@@ -156,10 +209,8 @@ impl FenceSetup {
     /// The cluster nodes that the others can't fence, even if all of them are there and each agent succeeds.
     pub fn unfenceable_nodes(&self) -> impl Iterator<Item = &str> {
         let needs_fencing = self.is_enabled && self.members.len() > 1;
-        let members = || self.members.iter().map(String::as_str);
-        // A lost target calls nothing itself.
-        let others = move |target: &str| members().filter(|&node| node != target).collect::<Vec<_>>();
-        members().filter(move |target| needs_fencing && !self.can_be_fenced_by(target, &others(target)))
+        let members = self.members.iter().map(String::as_str);
+        members.filter(move |target| needs_fencing && !self.can_be_fenced_by(target, &self.others(target)))
     }
 
     /// Whether some nodes can fence a target, if each agent succeeds.
@@ -172,7 +223,7 @@ impl FenceSetup {
     }
 
     /// Whether one of some nodes can call a device for a target.
-    pub(crate) fn can_be_called_by(&self, id: &str, target: &str, callers: &[&str]) -> bool {
+    fn can_be_called_by(&self, id: &str, target: &str, callers: &[&str]) -> bool {
         let Some(device) = self.devices.get(id) else { return false };
         let mut positions = callers.iter().filter_map(|caller| self.positions.get(&caller.to_ascii_lowercase()));
         positions.any(|&caller| device.called_by(caller).is_some_and(|targets| targets.may_serve(target)))

@@ -53,8 +53,7 @@ pub(super) struct Targets {
 impl Targets {
     pub(super) fn of(device: FenceDevice) -> Self {
         let ports = by_node(device.parameter("pcmk_host_map"));
-        let list = device.parameter("pcmk_host_list").split([' ', ',', ';', '\t', '\n']);
-        let listed = list.map(str::to_ascii_lowercase).chain(ports.keys().cloned()).collect();
+        let listed = listed_nodes(device.parameter("pcmk_host_list")).chain(ports.keys().cloned()).collect();
         let check = match device.parameter("pcmk_host_check") {
             "none" => HostCheck::All,
             "static-list" => HostCheck::Listed,
@@ -70,6 +69,12 @@ impl Targets {
     /// Whether the device may serve a node, as far as its parameters tell.
     pub(super) fn may_serve(&self, target: &str) -> bool {
         !matches!(self.check, HostCheck::Listed) || self.listed.contains(&target.to_ascii_lowercase())
+    }
+
+    /// The parameters that name its nodes, with their values.
+    pub(super) fn host_settings(&self) -> Vec<String> {
+        let setting = |name: &str| Some(format!("{name}={}", self.device.parameters.get(name)?));
+        ["pcmk_host_map", "pcmk_host_list"].into_iter().filter_map(setting).collect()
     }
 
     /// The device for a node. `None` if its parameters say that it can't fence the node.
@@ -93,9 +98,14 @@ impl Targets {
     }
 }
 
+/// Reads a list of nodes.
+pub(crate) fn listed_nodes(text: &str) -> impl Iterator<Item = String> {
+    text.split([' ', ',', ';', '\t', '\n']).map(str::to_ascii_lowercase)
+}
+
 /// Reads a value for each node: `node1:1;node2:2,3`. A comma belongs to the value. A backslash escapes the next character:
 /// `node3:My\ VM`.
-fn by_node(text: &str) -> BTreeMap<String, String> {
+pub(crate) fn by_node(text: &str) -> BTreeMap<String, String> {
     let mut map = BTreeMap::new();
     let (mut node, mut word) = (None, String::new());
     let mut letters = text.chars().chain([';']);

@@ -1,6 +1,6 @@
 //! Shows the verdict of an audit. For a healthy cluster of any size it fits one screen.
 
-use crate::analysis::audit::{Cause, End, Scenario, ScenarioReport, Verdict, WeakPoint};
+use crate::analysis::audit::{Cause, Caveat, End, Scenario, ScenarioReport, Verdict, WeakPoint};
 use crate::analysis::explain::{Chain, Fact};
 use crate::report::Page;
 use crate::report::explain::{section, text_of};
@@ -29,7 +29,7 @@ impl Verdict {
         ];
         let problems: Vec<String> = problems.into_iter().flatten().collect();
         let tried = format!("{}, {}", counted(report.services.len(), "service"), counted(report.scenarios.len(), "scenario"));
-        if self.sound && self.without_fencing {
+        let verdict = if self.sound && self.without_fencing {
             format!(
                 "PASSED without fencing: every service survives each single failure that was tried, but only if a lost node is really off ({tried})."
             )
@@ -37,7 +37,10 @@ impl Verdict {
             format!("PASSED: every service survives each single failure that was tried ({tried}).")
         } else {
             format!("FAILED: {} ({tried}).", problems.join(", "))
-        }
+        };
+        // That is the gravest gap, also if no scenario shows it.
+        let unfenceable = self.warnings.iter().find(|warning| matches!(warning, Caveat::Unfenceable(_)));
+        verdict + &unfenceable.map_or_else(String::new, |warning| format!(" Warning: {warning}."))
     }
 
     /// A service that has failed may still run, for example after a failed stop.

@@ -56,10 +56,15 @@ pub(super) fn cycle_of(end: &End) -> Vec<String> {
     }
 }
 
+fn obstacles_text(devices: &[(String, String)]) -> String {
+    shortened(devices.iter().map(|(id, obstacle)| format!("{id}: {obstacle}")).collect(), "devices").join(". ")
+}
+
 impl Display for Caveat {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unfenceable(nodes) => write!(f, "no device can fence {}", listed(nodes, "nodes")),
+            Self::Obstacles { node, devices } => write!(f, "why {node} can't be fenced: {}", obstacles_text(devices)),
             Self::Unmonitored(services) => write!(f, "a monitor is missing for {}", listed(services, "services")),
         }
     }
@@ -78,11 +83,10 @@ impl Display for Cause {
             }
             Self::Unfenced { node, devices } => {
                 write!(f, "Nothing is taken over until {node} is fenced, and no other node can fence it")?;
-                let devices: Vec<String> = devices.iter().map(|(id, obstacle)| format!("{id}: {obstacle}")).collect();
                 if devices.is_empty() {
-                    write!(f, ": no enabled device serves it.")
+                    write!(f, ": the cluster has no fence device.")
                 } else {
-                    write!(f, " ({}).", devices.join("; "))
+                    write!(f, ". {}.", obstacles_text(devices))
                 }
             }
             Self::Unnoticed { service, only_promoted: false } => {

@@ -57,9 +57,10 @@ fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
         Fact::ParametersChanged { resource, is_reloaded: false } => {
             vec![format!("to avoid the restart, give {resource} its old parameters back")]
         }
-        Fact::Unmonitored { resource } => {
+        Fact::Unmonitored { resource, is_promoted } => {
+            let example = if *is_promoted { "interval=29s role=Promoted" } else { "interval=30s" };
             vec![format!(
-                "give {resource} a monitor, such as 'op monitor interval=30s'; to check it once: {}",
+                "give {resource} a monitor, such as 'op monitor {example}'; to check it once: {}",
                 refresh(tool, resource)
             )]
         }

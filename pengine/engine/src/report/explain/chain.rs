@@ -3,7 +3,7 @@
 use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
 
-use crate::analysis::explain::{Bond, Chain, Dependency, DeviceObstacle, Effect, Fact, MainCause, NodeEvent, Reach, Rule, Wait};
+use crate::analysis::explain::{Bond, Chain, Dependency, Effect, Fact, MainCause, NodeEvent, Reach, Rule, Wait};
 use crate::cib::Score;
 use crate::model::Role;
 use crate::report::failures::date_text;
@@ -134,7 +134,12 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         }
         Fact::NotRunning { resource, node: None } => format!("{resource} should run, and doesn't yet"),
         Fact::NotRunning { resource, .. } => format!("{resource} should run on {nodes}, and doesn't yet"),
-        Fact::Unmonitored { resource } => format!(
+        Fact::Unmonitored { resource, is_promoted: true } => {
+            format!(
+                "{resource} has no recurring monitor with role=Promoted, so the cluster would not notice a failure of its primary"
+            )
+        }
+        Fact::Unmonitored { resource, .. } => format!(
             "{resource} has no recurring monitor, so its state is only the result of its last operation, and the cluster would not notice a failure"
         ),
         Fact::Node { event, .. } => event_text(*event, &nodes, shared.len() > 1),
@@ -294,7 +299,7 @@ pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
             } else {
                 format!("It waits until {node} is fenced, and no device can do that")
             };
-            let items = obstacles.iter().take(SHOWN_CAUSES).map(|at| device_text(at).into()).collect();
+            let items = obstacles.iter().take(SHOWN_CAUSES).map(|at| format!("{}: {}", at.device, at.reason).into()).collect();
             Passage { items, ..sequel(text + if obstacles.is_empty() { "." } else { ":" }) }
         }
         Wait::Fencing { .. } if is_for_node => return None,
@@ -310,9 +315,4 @@ pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
             "Its stop does not wait for the start of {first}: {constraint} orders only the start of {then}. For the stop, it has to say {then}:stop."
         )),
     })
-}
-
-fn device_text(DeviceObstacle { device, reason, hosts }: &DeviceObstacle) -> String {
-    let hosts: Vec<String> = hosts.iter().map(|(name, value)| format!(" ({name}={value})")).collect();
-    format!("{device}: {reason}{}", hosts.concat())
 }

@@ -1,9 +1,11 @@
 //! Shows the short answer: the main cause in one sentence, and what helps.
 
-use crate::analysis::explain::{ActionNote, Answer, Chain, Diagnosis, Fact, MainCause, NodeObstacle, Obstacle, PromotionNote};
+use crate::analysis::explain::{
+    ActionNote, Answer, Chain, Diagnosis, Fact, MainCause, NodeObstacle, Obstacle, PromotionNote, Wait,
+};
 use crate::cib::Score;
 use crate::model::{PrintedKey, Role};
-use crate::report::passage::{Item, Passage, PassageKind, page_of};
+use crate::report::passage::{Item, Passage, PassageKind, Topic, page_of};
 
 use super::advice::advice;
 use super::cause::cause_text;
@@ -29,6 +31,13 @@ impl Diagnosis {
     #[doc(hidden)]
     #[must_use]
     pub fn passages(&self) -> Vec<Passage> {
+        self.passages_by_topic().into_iter().map(|(_, passage)| passage).collect()
+    }
+
+    /// The same, each with what it is about.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn passages_by_topic(&self) -> Vec<(Topic, Passage)> {
         // What holds for other resources, too, must not look like a setting of this one.
         let cause = self.answer.as_ref().map(|answer| &answer.cause);
         let is_general = matches!(cause, Some(MainCause::NoFenceDevice | MainCause::MaintenanceMode | MainCause::Held { .. }));
@@ -41,6 +50,7 @@ impl Diagnosis {
             self.chains.iter().any(|chain| matches!(&chain.fact, Fact::Decision { cause } if *cause == answer.cause))
         };
         passages.extend(self.answer.iter().filter(|answer| !is_said(answer)).flat_map(|answer| answer.passages(is_explained)));
+        let mut passages: Vec<_> = passages.into_iter().map(|passage| (Topic::Events, passage)).collect();
         let remedies = self.remedies();
         let has_remedy = !remedies.is_empty()
             && !self
@@ -49,29 +59,36 @@ impl Diagnosis {
                 .all(|chain| matches!(chain.fact, Fact::Failure { is_over: true, .. } | Fact::Unmonitored { .. }))
             || self.answer.as_ref().is_some_and(|answer| !answer.remedies.is_empty());
         let has_trouble = !self.explanation.runs() || self.explanation.failed || !self.waits.is_empty();
-        passages.extend(Passage::list(if has_trouble { "What helps" } else { "What would change that" }, remedies));
+        passages.extend(Topic::Remedies.list(if has_trouble { "What helps" } else { "What would change that" }, remedies));
         let hints = self.hints.iter().map(|hint| {
             let place = hint.id.as_ref().map_or_else(String::new, |id| format!("{id}: "));
             format!("{place}{} ({})", hint.message, hint.code)
         });
-        passages.extend(Passage::list("What 'pengine check' says", hints));
+        passages.extend(Topic::Findings.list("What 'pengine check' says", hints));
         let is_held = matches!(cause, Some(MainCause::Held { .. }));
         let with_change = !has_remedy && !is_held && (self.explanation.change.is_some() || self.hints.is_empty());
         passages.extend(self.explanation.details(Detail { with_causes: !is_general && !is_explained, with_change }, caveats));
         let companions = self.companions.iter().map(|other| format!("{} ({})", part_text(&other.part), other.constraint));
-        passages.extend(Passage::list("What changes with it", companions));
+        passages.extend(Topic::Details.list("What changes with it", companions));
         let later = self.later.iter().map(|later| {
             let constraint = later.constraint.clone().or_else(|| Some(format!("the group {}", later.group.as_ref()?)));
             let constraint = constraint.map_or_else(String::new, |source| format!(" ({source})"));
             format!("{}, after {}{constraint}", step_text(&later.then), step_text(&later.first))
         });
-        passages.extend(Passage::list("What waits for it", later));
+        passages.extend(Topic::Details.list("What waits for it", later));
         passages
     }
 
     /// The remedies that were tried, and advice.
     fn remedies(&self) -> Vec<Item> {
-        let of_facts = advice(&self.chains, &self.waits, self.tool).into_iter().map(Item::from);
+        let is_remedied = |resource: &String| {
+            let has_it =
+                |answer: &Answer| matches!(&answer.cause, MainCause::NotManaged { resource: own, .. } if own == resource);
+            self.answer.as_ref().is_some_and(|answer| has_it(answer) && !answer.remedies.is_empty())
+        };
+        let mut waits = self.waits.clone();
+        waits.retain(|wait| !matches!(wait, Wait::InTheWay { by, .. } if is_remedied(by)));
+        let of_facts = advice(&self.chains, &waits, self.tool).into_iter().map(Item::from);
         let Some(answer) = &self.answer else { return of_facts.collect() };
         let advice = general_advice(answer, self.tool).into_iter().map(Item::from);
         let remedies = answer.remedies.iter().map(|remedy| remedy_item(remedy, self.tool));

@@ -8,7 +8,7 @@ use crate::analysis::explain::{
 use crate::cib::Score;
 use crate::model::{Role, Task};
 use crate::report::page::Page;
-use crate::report::passage::{Item, Passage, PassageKind, page_of};
+use crate::report::passage::{Item, Passage, PassageKind, Topic, page_of};
 
 use super::action::action_item;
 use super::placement::link_text;
@@ -36,17 +36,19 @@ impl Explanation {
     pub fn to_text(&self) -> String {
         let caveats = Caveats { doubts: &Doubts::new(), troubles: &Troubles::default(), waits: &[] };
         let mut passages = vec![Passage::new(PassageKind::Sentence, self.headline(true, caveats))];
-        passages.extend(self.details(Detail { with_causes: true, with_change: true }, caveats));
+        passages.extend(
+            self.details(Detail { with_causes: true, with_change: true }, caveats).into_iter().map(|(_, passage)| passage),
+        );
         text_of(page_of(&passages))
     }
 
     /// All but the first line.
-    pub(super) fn details(&self, Detail { with_causes, with_change }: Detail, caveats: Caveats<'_>) -> Vec<Passage> {
+    pub(super) fn details(&self, Detail { with_causes, with_change }: Detail, caveats: Caveats<'_>) -> Vec<(Topic, Passage)> {
         let lists = [
-            Passage::list("It consists of", self.parts.iter().map(|part| self.part_line(part, caveats))),
-            Passage::list("Why", self.causes.iter().filter(|_| with_causes).map(link_text)),
-            Passage::list("Nodes, best first", self.nodes.iter().map(|node| self.node_item(node))),
-            Passage::list("Actions", self.actions.iter().map(|action| action_item(action, with_causes))),
+            Topic::Details.list("It consists of", self.parts.iter().map(|part| self.part_line(part, caveats))),
+            Topic::Placement.list("Why", self.causes.iter().filter(|_| with_causes).map(link_text)),
+            Topic::Scores.list("Nodes, best first", self.nodes.iter().map(|node| self.node_item(node))),
+            Topic::Details.list("Actions", self.actions.iter().map(|action| action_item(action, with_causes))),
             self.smallest_change().filter(|_| with_change),
         ];
         lists.into_iter().flatten().collect()
@@ -105,7 +107,7 @@ impl Explanation {
             ([], Some(to)) if can_start => format!("will be started on {to}"),
             ([at], Some(to)) if !can_start && at == to && !self.is_planned("stop", at) => "stays as it is".to_owned(),
             ([at], Some(to)) if !can_start && at == to => "will be stopped, because it can't be started there again".to_owned(),
-            (_, Some(to)) if !can_start => format!("should be on {to}, but can't be started there"),
+            (_, Some(to)) if !can_start => format!("its start on {to} is blocked"),
             ([at], Some(to)) if at == to && self.next_role > Role::Started && self.role != self.next_role => {
                 format!("will be {} there", self.next_role.as_str().to_lowercase())
             }
@@ -198,7 +200,7 @@ impl Explanation {
         let has = |task: &str, verdict: Verdict| self.has_action(&part.resource, task, node, verdict);
         match () {
             () if has("start", Verdict::Impossible) => {
-                format!("{}: {now}, and should be on {node}, but can't be started there", part.resource)
+                format!("{}: {now}, and its start on {node} is blocked", part.resource)
             }
             () if has("start", Verdict::Planned) && has("stop", Verdict::Planned) => format!("{whole}, restarts there"),
             () => whole,
@@ -231,7 +233,7 @@ impl Explanation {
         Item::Text { text: format!("{}: {}", node.node, facts.join(", ")), below }
     }
 
-    fn smallest_change(&self) -> Option<Passage> {
+    fn smallest_change(&self) -> Option<(Topic, Passage)> {
         let is_collective = matches!(self.kind, ResourceKind::Clone | ResourceKind::Bundle);
         // A clone may already run on all nodes.
         if is_collective && self.change.is_none() {
@@ -252,7 +254,7 @@ impl Explanation {
             (false, true) => "What would send it elsewhere",
             (false, false) => "What would let it run",
         };
-        Passage::list(title, [text])
+        Topic::Details.list(title, [text])
     }
 }
 

@@ -52,15 +52,14 @@ pub(super) fn source_text(note: &ContributionNote) -> String {
 
 fn colocation_text(note: &ContributionNote, id: &str) -> String {
     let other = note.resource.as_deref().unwrap_or_default();
+    let source = if id == GROUP_MEMBERS { "its group".to_owned() } else { format!("colocation {id}") };
     match (note.relation, note.is_ban()) {
-        (Some(Relation::With), true) => {
-            format!("colocation {id}: must be with {other}, which will be absent there, or in another role")
-        }
-        (Some(Relation::Apart), true) => format!("colocation {id}: must be apart from {other}, which will be there"),
-        (Some(Relation::For), true) => format!("colocation {id}: {other}, which has to be with it, can't be there"),
-        (Some(Relation::With | Relation::Apart), false) => format!("colocation {id}: where {other} is"),
+        (Some(Relation::With), true) => format!("{source}: must be with {other}, which will be absent there, or in another role"),
+        (Some(Relation::Apart), true) => format!("{source}: must be apart from {other}, which will be there"),
+        (Some(Relation::For), true) => format!("{source}: {other}, which has to be with it, can't be there"),
+        (Some(Relation::With | Relation::Apart), false) => format!("{source}: where {other} is"),
         _ if id == GROUP_MEMBERS => format!("the preferences and the stickiness of the group member {other}"),
-        _ => format!("colocation {id}: the preferences of {other}"),
+        _ => format!("{source}: the preferences of {other}"),
     }
 }
 

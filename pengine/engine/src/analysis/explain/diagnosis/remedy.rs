@@ -2,9 +2,10 @@
 
 use rustc_hash::FxHashMap;
 
+use crate::analysis::fencing::FenceSetup;
 use crate::cib::edit::{MoveKind, Sets};
 use crate::cib::{Cib, ElementId, ElementRef, Score};
-use crate::model::{Cluster, Resource, ResourceId, Role, Settings, amount};
+use crate::model::{Cluster, NodeId, Resource, ResourceId, Role, Settings, amount};
 use crate::schedule;
 
 use super::super::change::{section, set_meta_attribute};
@@ -275,12 +276,15 @@ impl ExplainContext<'_, '_> {
             if before == now {
                 continue;
             }
+            let gains = now.0 > before.0 || (now.0 == before.0 && self.stays(leaf, now.1.as_deref()));
+            let first = if gains { &mut outcome.gain } else { &mut outcome.moved };
             if !asked_parts.contains(&leaf) {
                 outcome.also.push(part);
-            } else if now.0 > before.0 || (now.0 == before.0 && self.stays(leaf, now.1.as_deref())) {
-                outcome.gain.get_or_insert(part);
-            } else {
-                outcome.moved.get_or_insert(part);
+            } else if first.is_none() {
+                *first = Some(part);
+            } else if now.1.is_some() && self.current(leaf).is_some() && !self.stays(leaf, now.1.as_deref()) {
+                // A move interrupts a service, so each is named.
+                outcome.also.push(part);
             }
         }
         Some(outcome)
@@ -333,7 +337,11 @@ impl ExplainContext<'_, '_> {
             }
             MainCause::Removed { .. } | MainCause::Scores { .. } | MainCause::Promoted { .. } => Vec::new(),
             MainCause::NotAllowed { resource } => {
-                let nodes = self.run.cluster.node_order.iter().filter(|&&node| !self.is_unusable(node));
+                // A device is of no use on the only node that it can fence.
+                let setup = self.run[leaf].fencing_device.then(|| FenceSetup::read(cib, settings));
+                let is_useless =
+                    |node: NodeId| setup.as_ref().is_some_and(|setup| setup.serves_only(&primitive, &self.run[node].name));
+                let nodes = self.run.cluster.node_order.iter().filter(|&&node| !self.is_unusable(node) && !is_useless(node));
                 let prefer = nodes.map(|&node| Change::Prefer {
                     resource: resource.clone(),
                     node: self.node_name(node),

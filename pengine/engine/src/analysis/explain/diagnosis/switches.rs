@@ -16,15 +16,17 @@ use super::{MainCause, Measure, SettingNote, SettingPlace};
 const MAX_ROUNDS: usize = 4;
 
 impl ExplainContext<'_, '_> {
-    /// Turns on all that keeps the explained resource off in the same way as its main cause.
+    /// Turns on all that keeps the explained resource off.
     pub(super) fn turn_on(&self, cib: &Cib, settings: &Settings, asked: ResourceId, found: &Found) -> Option<Measure> {
         let (mut measures, settings) = (self.switches(found), with_causes(settings));
+        let is_stopped = self.run.cluster.leaves(asked).into_iter().all(|leaf| !self.run.cluster.is_active(leaf));
         for _ in 0..MAX_ROUNDS {
             let changed = Measure::Several { measures: measures.clone() }.change(cib, &self.run.cluster);
             let schedule = schedule(&changed, &settings);
             let after = ExplainContext::of(&schedule);
             let next = after.resource(&self.run[asked].id).ok().and_then(|asked| after.main_cause(asked));
-            let next = next.filter(|next| discriminant(&next.cause) == discriminant(&found.cause));
+            // What runs although it should stop must not be told to run.
+            let next = next.filter(|next| is_stopped || discriminant(&next.cause) == discriminant(&found.cause));
             let more =
                 next.map(|next| after.switches(&next)).filter(|more| more.first().is_some_and(|at| !measures.contains(at)));
             let Some(more) = more else { break };

@@ -6,14 +6,11 @@ use rustc_hash::FxHashSet;
 
 use crate::analysis::blocked::{BlockedChange, Blocker};
 use crate::analysis::fencing::{FenceSetup, callers};
-use crate::cib::{ElementRef, is_true};
+use crate::cib::is_true;
 use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Task};
 
 use super::super::Verdict;
 use super::super::context::ExplainContext;
-
-/// The parameters that say which nodes a device can fence.
-const HOST_PARAMETERS: [&str; 2] = ["pcmk_host_map", "pcmk_host_list"];
 
 /// Something that has to be done before a resource or a node changes.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -61,10 +58,8 @@ pub enum Wait {
 pub struct DeviceObstacle {
     /// The device.
     pub device: String,
-    /// The reason in words.
+    /// The reason in words, with the settings that say so.
     pub reason: String,
-    /// The parameters that name its nodes, with their values.
-    pub hosts: Vec<(String, String)>,
 }
 
 impl ExplainContext<'_, '_> {
@@ -159,20 +154,11 @@ impl ExplainContext<'_, '_> {
             return Vec::new();
         }
         let setup = FenceSetup::read(run.cib, run.settings);
-        let devices = cluster.resources.iter().filter(|(_, at)| at.is_primitive() && at.fencing_device && !at.removed);
-        let devices: BTreeSet<&str> = devices.map(|(_, device)| device.xml_id.as_str()).collect();
         let wait = |node: NodeId| {
             let (target, callers) = (run[node].name.as_str(), callers(cluster, node));
-            let obstacle = |device: &str| {
-                let pairs = self.definition(device).into_iter().flat_map(ElementRef::descendants);
-                let pairs = pairs.filter_map(|pair| pair.attr("name").zip(pair.attr("value")));
-                let hosts = pairs
-                    .filter(|(name, _)| HOST_PARAMETERS.contains(name))
-                    .map(|(name, value)| (name.to_owned(), value.to_owned()));
-                DeviceObstacle { device: device.to_owned(), reason: setup.obstacle(device, target), hosts: hosts.collect() }
-            };
-            let useless = devices.iter().copied().filter(|device| !setup.can_be_called_by(device, target, &callers));
-            let obstacles = (!setup.can_be_fenced_by(target, &callers)).then(|| useless.map(obstacle).collect());
+            let obstacle = |(device, reason)| DeviceObstacle { device, reason };
+            let obstacles = (!setup.can_be_fenced_by(target, &callers))
+                .then(|| setup.obstacles(target, &callers).into_iter().map(obstacle).collect());
             Wait::Fencing { node: target.to_owned(), obstacles }
         };
         nodes.into_iter().map(wait).collect()

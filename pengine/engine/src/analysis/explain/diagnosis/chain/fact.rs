@@ -154,7 +154,7 @@ pub enum Fact {
     /// A clone has more instances than `clone-max` allows.
     TooManyInstances { resource: String, most: u32 },
     /// No recurring monitor would notice a failure of the resource.
-    Unmonitored { resource: String },
+    Unmonitored { resource: String, is_promoted: bool },
     /// The state of a node.
     Node { node: String, event: NodeEvent },
     /// The health attributes of a node, with their values. `watchers` seem to measure health, and are kept off the node, too.
@@ -201,7 +201,7 @@ impl Fact {
             | Self::NoRecord { resource, .. }
             | Self::NotRunning { resource, .. }
             | Self::TooManyInstances { resource, .. }
-            | Self::Unmonitored { resource }
+            | Self::Unmonitored { resource, .. }
             | Self::Location { resource, .. }
             | Self::NotAllowed { resource, .. }
             | Self::Colocation { resource, .. }

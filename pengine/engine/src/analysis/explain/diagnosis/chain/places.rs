@@ -172,11 +172,16 @@ impl ExplainContext<'_, '_> {
         let (leaves, node) = (cluster.leaves(whole), self.assigned(whole)?);
         let rival = self.ranked(whole).into_iter().find(|&other| other != node && !self.is_unusable(other))?;
         let lead = i64::from(self.score(whole, node)?.value()) - i64::from(self.score(whole, rival)?.value());
+        // The members of a group are kept off the other nodes only because the first one is here.
+        let is_banned = |leaf| self.bans(leaf, rival).iter().any(|ban| !matches!(ban.cause, Cause::Colocation { .. }));
+        if lead < 0 || leaves.iter().any(|&leaf| !cluster[leaf].managed || is_banned(leaf)) {
+            return None;
+        }
         let sum = leaves.iter().fold(Score::ZERO, |sum, &leaf| sum + cluster[leaf].stickiness);
         let needed = Some(i64::from(sum.value()) - lead).filter(|&needed| needed > 0 && !sum.is_infinite())?;
         let against = differences(self.contributions(whole, node), self.contributions(whole, rival));
         let against = against.filter(|part| matches!(part.cause, Cause::Location(_) | Cause::Colocation { .. }));
-        let against = self.note(against.max_by_key(|part| part.score.value().abs())?);
+        let against = self.note(against.max_by_key(|part| part.score.value().abs()).filter(|part| !part.score.is_mandatory())?);
         let against = ContributionNote { id: against.id.as_deref().map(|id| self.constraint_id(id)), ..against };
         let members = i64::try_from(leaves.len()).ok()?;
         let (resource, node, limit) = (cluster[whole].xml_id.clone(), self.node_name(node), (needed + members - 1) / members);

@@ -3,6 +3,7 @@
 use crate::analysis::held_primaries::held_moves;
 use crate::analysis::record::OUTDATED;
 use crate::cib::NoQuorumPolicy;
+use crate::cib::Score;
 use crate::model::{ActionKey, MultipleActive, NodeId, Reason, ResourceId, Role, Task};
 
 use super::super::super::Verdict;
@@ -231,9 +232,18 @@ impl ExplainContext<'_, '_> {
         if leaves.iter().any(|&leaf| self.is_affected(leaf) || !cluster[leaf].managed) {
             return;
         }
+        // A member of a group stays with an unmanaged one, even on a node that it may not use.
+        let is_banned = self.assigned(resource).and_then(|node| self.score(top, node)).is_some_and(Score::is_minus_infinite);
+        if is_banned && !self.is_collective(top) {
+            let unmanaged = cluster.leaves(top).into_iter().filter(|&member| !cluster[member].managed);
+            unmanaged.for_each(|member| leads.follow(Question::State(member), Tie::Family));
+        }
         leads.facts.extend(self.stickiness_wins(resource).map(Chain::from));
         let unmonitored = leaves.into_iter().filter(|&leaf| cluster.is_active(leaf) && !self.is_monitored(leaf));
-        leads.fallbacks.extend(unmonitored.map(|leaf| Fact::Unmonitored { resource: cluster[leaf].xml_id.clone() }));
+        leads.fallbacks.extend(unmonitored.map(|leaf| Fact::Unmonitored {
+            resource: cluster[leaf].xml_id.clone(),
+            is_promoted: cluster[leaf].role == Role::Promoted,
+        }));
     }
 
     /// Whether the plan keeps a recurring monitor for the role of a primitive.
