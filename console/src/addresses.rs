@@ -1,6 +1,6 @@
 //! Addresses that can't be right: words that are none, and those that something else has already.
 
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr};
 
 use pengine::cib::{EditableCib, ElementRef};
 
@@ -14,8 +14,10 @@ pub(crate) fn remarks(cib: &EditableCib, service: ElementRef<'_>) -> Vec<String>
     let id = service.id().unwrap_or_default();
     let others = || primitives(cib).filter(|other| other.id() != service.id());
     let name_of = |other: ElementRef<'_>| other.id().unwrap_or_default().to_owned();
-    if let Some(text) = address(service) {
-        let Ok(own) = text.parse::<IpAddr>() else { return vec![format!("{id}: '{text}' is no address, such as 192.0.2.10")] };
+    if let Some(mistake) = mistake(service) {
+        return vec![format!("{id}: {mistake}")];
+    }
+    if let Some(own) = address(service).and_then(|text| text.parse::<IpAddr>().ok()) {
         let same = others().find(|other| address(*other).and_then(|text| text.parse().ok()) == Some(own));
         return same.map(|other| format!("{id}: {} has the address {own} already", name_of(other))).into_iter().collect();
     }
@@ -25,6 +27,16 @@ pub(crate) fn remarks(cib: &EditableCib, service: ElementRef<'_>) -> Vec<String>
     same.map(|other| format!("{id}: {} uses the board {} already, and each node has its own", name_of(other), own.0))
         .into_iter()
         .collect()
+}
+
+/// Why the agent can't use the address of a service.
+pub(crate) fn mistake(service: ElementRef<'_>) -> Option<String> {
+    let text = address(service)?;
+    let Ok(own) = text.parse::<IpAddr>() else { return Some(format!("'{text}' is no address, such as 192.0.2.10")) };
+    let (mask, bits) =
+        (parameter(service, "cidr_netmask").filter(|mask| !mask.is_empty())?, if own.is_ipv4() { 32 } else { 128 });
+    let is_mask = mask.parse::<u8>().is_ok_and(|length| length <= bits) || own.is_ipv4() && mask.parse::<Ipv4Addr>().is_ok();
+    (!is_mask).then(|| format!("'{mask}' is no netmask, which is a number up to {bits}"))
 }
 
 /// All primitives of a configuration.

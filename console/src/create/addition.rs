@@ -7,6 +7,7 @@ use maud::{Markup, html};
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::crm_language::{LoadMode, LoadOptions, Problem as LanguageProblem, load, set_value};
 
+use crate::addresses;
 use crate::agents;
 use crate::app::App;
 use crate::change::offer;
@@ -40,6 +41,11 @@ pub(super) async fn add(
     let known: BTreeSet<String> = outermost(&cib).into_iter().collect();
     if let Err(errors) = load_new(&mut cib, text) {
         return Ok(Err(errors));
+    }
+    let services = cib.section("resources").into_iter().flat_map(ElementRef::children);
+    let new_ones = services.filter(|service| service.id().is_some_and(|id| !known.contains(id)));
+    if let Some(mistake) = new_ones.flat_map(ElementRef::descendants).find_map(addresses::mistake) {
+        return Ok(Err(format!("{mistake}.")));
     }
     if let Some(id) = staying.filter(|_| !has_stickiness(&cib)) {
         set_value(&mut cib, &format!("{id}.meta.{STICKINESS}"), Some(USUAL_STICKINESS))

@@ -63,7 +63,7 @@ fn agent_page(session: &Session, agent: &AgentName, metadata: &AgentMetadata, fi
                 (field(HOST_LIST, value(HOST_LIST), None))
                 small { "The nodes that the device can fence, with blanks between them. Leave it empty if the device knows their names." }
             }
-            details {
+            details open[others.iter().any(|other| !value(&other.name).is_empty())] {
                 summary { "Other parameters" }
                 @for parameter in others { (field(&parameter.name, value(&parameter.name), Some(parameter))) }
             }

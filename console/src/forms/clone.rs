@@ -3,12 +3,14 @@
 use pengine::cib::{Accepts, CLONE_ATTRIBUTES, EditableCib, ElementRef, is_true};
 use pengine::crm_language::draft::Command;
 use pengine::crm_language::{LoadMode, LoadOptions, load};
+use pengine_host::agents::agent_of;
 
 use super::Subject;
 use super::form::{Field, Form, Layout, Mistake, Section};
 use super::names::{self, name_field, new_id, outermost, sorted};
 use super::pairs::known_field;
 use super::values::Values;
+use crate::agents;
 use crate::links::CREATE;
 
 pub(super) struct NewClone;
@@ -28,14 +30,7 @@ impl Subject for NewClone {
 
     fn apply(&self, cib: &mut EditableCib, values: &Values) -> Result<String, Mistake> {
         let service = values.get("service");
-        let parts = || names::resource(cib, service).into_iter().flat_map(ElementRef::descendants);
-        if let Some(address) = parts().find(|part| matches!(part.attr("type"), Some("IPaddr" | "IPaddr2" | "IPv6addr"))) {
-            let address = address.id().unwrap_or_default();
-            return Err(Mistake::at(
-                "service",
-                format!("{address} is an address. In a clone, several nodes would answer for it at once."),
-            ));
-        }
+        check_content(names::resource(cib, service), "service")?;
         for known in CLONE_ATTRIBUTES {
             check_setting(names::resource(cib, service), known.name, known.name, values.given(known.name))?;
         }
@@ -51,6 +46,17 @@ impl Subject for NewClone {
     }
 }
 
+/// Refuses an address among the parts of what runs in a clone.
+pub(super) fn check_content(resource: Option<ElementRef<'_>>, field: &str) -> Result<(), Mistake> {
+    let mut parts = resource.into_iter().flat_map(ElementRef::descendants);
+    match parts.find(|part| matches!(part.attr("type"), Some("IPaddr" | "IPaddr2" | "IPv6addr"))).and_then(ElementRef::id) {
+        Some(id) => {
+            Err(Mistake::at(field, format!("{id} is an address. In a clone, several nodes would answer for it at once.")))
+        }
+        None => Ok(()),
+    }
+}
+
 /// Finds the values that would make the cluster ignore a clone of a resource, or stop it.
 pub(super) fn check_setting(
     resource: Option<ElementRef<'_>>,
@@ -62,13 +68,20 @@ pub(super) fn check_setting(
     if is_count && value.is_some_and(|value| value.parse::<u32>().is_err()) {
         return Err(Mistake::at(field, format!("{name} must be a whole number, and not below 0.")));
     }
-    let mut parts =
-        resource.into_iter().flat_map(ElementRef::descendants).filter(|_| name == "promotable" && value.is_some_and(is_true));
-    match parts
-        .find(|part| part.name() == "primitive" && part.attr("class").is_some_and(|class| class != "ocf"))
-        .and_then(ElementRef::id)
-    {
-        Some(id) => Err(Mistake::at(field, format!("{id} can't be promoted. Only an OCF agent can do that."))),
-        None => Ok(()),
+    if name != "promotable" || !value.is_some_and(is_true) {
+        return Ok(());
     }
+    let parts: Vec<_> =
+        resource.into_iter().flat_map(ElementRef::descendants).filter(|part| part.name() == "primitive").collect();
+    let refusal = |part: &ElementRef<'_>, reason| {
+        Mistake::at(field, format!("{} can't be promoted. {reason}", part.id().unwrap_or_default()))
+    };
+    if let Some(part) = parts.iter().find(|part| part.attr("class").is_some_and(|class| class != "ocf")) {
+        return Err(refusal(part, "Only an OCF agent can do that."));
+    }
+    // An agent that this machine doesn't have may be on the nodes.
+    let lacks_action = |part: &&ElementRef<'_>| {
+        agent_of(**part).and_then(|agent| agents::metadata(&agent).ok()).is_some_and(|metadata| !metadata.offers("promote"))
+    };
+    parts.iter().find(lacks_action).map_or(Ok(()), |part| Err(refusal(part, "Its agent has no action for that.")))
 }

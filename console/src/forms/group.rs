@@ -3,6 +3,7 @@
 use pengine::cib::{EditableCib, ElementId, ElementRef};
 
 use super::Subject;
+use super::clone::check_content;
 use super::form::{Extra, Field, Form, Layout, Mistake, Section};
 use super::names::{self, is_device, name_field, new_id, outermost, resource, sorted};
 use super::values::Values;
@@ -52,10 +53,15 @@ impl Subject for Group {
     }
 
     fn apply(&self, cib: &mut EditableCib, values: &Values) -> Result<String, Mistake> {
+        let is_cloned = self.0.and_then(|group| cib.element(group).parent()).is_some_and(|parent| parent.name() != "resources");
+        let known: Vec<&str> = self.members(cib).into_iter().filter_map(ElementRef::id).collect();
         let mut chosen: Vec<&str> = Vec::new();
         for (field, member) in values.numbered(MEMBER).filter(|(_, member)| !member.is_empty()) {
             if chosen.contains(&member) {
                 return Err(Mistake::at(field, format!("{member} can be a member only once.")));
+            }
+            if is_cloned && !known.contains(&member) {
+                check_content(resource(cib, member), field)?;
             }
             chosen.push(member);
         }

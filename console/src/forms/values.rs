@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::form::{Field, Form, Input, Mistake};
-use crate::fields::Fields;
+use crate::fields::{Fields, contested};
 
 /// The prefix of the hidden fields with the values that the user saw.
 pub(super) const SEEN: &str = "seen:";
@@ -63,8 +63,7 @@ impl Values {
             let Some(Value { text, is_changed, is_contested }) = self.0.get(name) else { continue };
             let is_offered = !matches!(input, Input::Choice(choices) if choices.iter().all(|(choice, _)| choice != text));
             let mistake = if *is_contested {
-                let theirs = if value.is_empty() { "emptied" } else { &format!("set '{value}' in") };
-                format!("Somebody else has {theirs} “{label}” meanwhile. Send the form again if your value shall count.")
+                contested(label, value)
             } else if *is_needed && text.is_empty() {
                 format!("“{label}” is missing.")
             } else if *is_changed && !is_offered {

@@ -59,6 +59,12 @@ fn without_problems(board: &Board) -> Markup {
     let has_all_nodes = board.nodes.iter().all(|node| !matches!(node.condition, Condition::Offline | Condition::Unclean));
     html! {
         @match stopped {
+            _ if all > 0 && board.services.iter().all(|service| service.is_unmanaged) => {
+                p.verdict.notable { "The cluster leaves all services alone, so it would not repair a failure."
+                    @if stopped > 0 { " Stopped: " (stopped) " of " (all) "." }
+                    (nodes)
+                }
+            },
             _ if !has_all_nodes => p.verdict.notable { "No service has a problem." (nodes) },
             0 => p.verdict.good { "Everything is well." (nodes) },
             _ if stopped == all => p.verdict.notable { "No service runs." (nodes) },

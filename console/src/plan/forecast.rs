@@ -1,9 +1,9 @@
 //! The daemon's forecast as HTML. The engine's plans add the reasons, and how long each service is away.
 
 use maud::{Markup, PreEscaped, html};
-use pengine::report::document::PlannedAction;
+use pengine::report::document::{PlannedAction, PrimitiveStatus, ResourceAction, Role, Verb};
 use pengine::report::web;
-use pengine_control::{Forecast, Step};
+use pengine_control::{Forecast, Step, StepKind};
 
 use super::element::{FEW, reason, standstill, table, time_without};
 use super::{Plan, warnings};
@@ -43,7 +43,18 @@ fn row(plan: &Plan, step: &Step) -> Markup {
         });
         Some((plan, action?))
     });
+    // The first plan may stop a service that a later one starts.
+    let is_outdated = |plan: &Plan, action: &ResourceAction| {
+        action.action == Verb::Stop && step.action != StepKind::Stop && !plan.returning.contains(&action.resource)
+    };
+    let loses_primary = || {
+        let is_primary =
+            |at: &&PrimitiveStatus| at.role == Role::Promoted && step.resource.as_deref() == Some(service_id(&at.name));
+        step.action == StepKind::Promote && plan.running_on(&plan.cut_off()).iter().any(is_primary)
+    };
     let (time, why) = match planned {
+        _ if loses_primary() => (Some("no primary until this is done".to_owned()), Some("its primary is cut off".to_owned())),
+        Some((plan, PlannedAction::Resource(action))) if is_outdated(plan, action) => (None, None),
         Some((plan, PlannedAction::Resource(action))) => (time_without(plan, &action.resource), reason(plan, action)),
         Some((_, PlannedAction::Node(action))) => (None, Some(action.reason.text.clone())),
         None => (None, None),

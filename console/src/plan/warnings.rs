@@ -1,9 +1,14 @@
 //! What somebody has to know before a plan is carried out.
 
+use std::collections::BTreeSet;
+
 use maud::{Markup, html};
-use pengine::report::document::{NodeAction, NodeVerb, PlannedAction};
+use pengine::report::document::{ClusterStatus, NodeAction, NodeVerb, PlannedAction, PrimitiveStatus};
+use pengine_control::StepKind;
 
 use super::Plan;
+use super::element::FEW;
+use crate::links::service_id;
 
 /// Whether some of all nodes normally have the quorum. In a cluster of two, one node usually keeps it.
 pub(crate) fn has_majority(left: usize, all: usize) -> bool {
@@ -12,14 +17,23 @@ pub(crate) fn has_majority(left: usize, all: usize) -> bool {
 
 impl Plan {
     /// The nodes that are online now and will be fenced.
-    fn cut_off(&self) -> Vec<&str> {
+    pub(super) fn cut_off(&self) -> Vec<&str> {
         let nodes = self.before().map(|status| &status.nodes[..]).unwrap_or_default();
         let is_there = |name: &str| !self.gone.iter().any(|at| at == name) && nodes.iter().any(|at| at.name == name && at.online);
         let fenced = self.actions().iter().filter_map(|action| match action {
             PlannedAction::Node(NodeAction { action: NodeVerb::Fence, node, .. }) => Some(node.as_str()),
             _ => None,
         });
-        fenced.filter(|name| is_there(name)).collect()
+        // During maintenance the scheduler fences nothing, but the daemon does on request.
+        let steps = self.forecast.iter().flat_map(|forecast| &forecast.summary).filter(|step| step.action == StepKind::Fence);
+        let fenced: BTreeSet<&str> = fenced.chain(steps.map(|step| step.node.as_str())).collect();
+        fenced.into_iter().filter(|name| is_there(name)).collect()
+    }
+
+    /// The instances that are active on some nodes. The actions don't name one of a clone that only ends.
+    pub(super) fn running_on(&self, nodes: &[&str]) -> Vec<&PrimitiveStatus> {
+        let services = self.before().into_iter().flat_map(ClusterStatus::primitives);
+        services.filter(|service| service.nodes.iter().any(|node| nodes.contains(&node.name.as_str()))).collect()
     }
 
     /// How many nodes are left after fencing, of how many, if that is too few for the quorum.
@@ -31,9 +45,18 @@ impl Plan {
     }
 }
 
+/// The first of some services, and how many more there are.
+fn names(services: &[&PrimitiveStatus]) -> String {
+    let names: BTreeSet<&str> = services.iter().map(|service| service_id(&service.name)).collect();
+    let more = names.len().checked_sub(FEW).filter(|&more| more > 0).map(|more| format!(" and {more} more"));
+    names.into_iter().take(FEW).collect::<Vec<_>>().join(", ") + &more.unwrap_or_default()
+}
+
 /// The warnings of a plan, the worst first.
 pub(super) fn element(plan: &Plan) -> Markup {
     let cut_off = plan.cut_off();
+    let ending = plan.running_on(&cut_off);
+    let unmanaged: Vec<&PrimitiveStatus> = ending.iter().copied().filter(|service| !service.managed).collect();
     let lost: Vec<&str> = plan.losses.lost.iter().map(String::as_str).collect();
     html! {
         @if plan.misses_fence_device {
@@ -45,7 +68,10 @@ pub(super) fn element(plan: &Plan) -> Markup {
         @if !cut_off.is_empty() {
             p.verdict.bad {
                 (cut_off.join(", ")) @if cut_off.len() == 1 { " is" } @else { " are" }
-                " cut off at once, as if the power failed. Whatever runs there ends without a proper stop."
+                " cut off at once, as if the power failed. Whatever runs there ends without a proper stop"
+                @if !ending.is_empty() { ": " (names(&ending)) }
+                "."
+                @if !unmanaged.is_empty() { " The cluster doesn't manage " (names(&unmanaged)) " now, so no other node takes over." }
                 @if let Some((left, all)) = plan.minority(cut_off.len()) {
                     " That leaves " (left) " of " (all) " nodes, normally too few for the quorum. Without it, all services stop."
                 }

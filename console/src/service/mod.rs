@@ -98,7 +98,7 @@ fn content(session: &Session, document: &str, id: &str, board: &Board) -> Result
         div.panels {
             @if definition.is_some() { div.panel { (forms::service_links(session, &editable, id)) } }
             @if let Some(definition) = definition.filter(|definition| definition.name() == "primitive") {
-                section.panel { h2 { "Parameters" } (parameters::form(session, definition)) }
+                section.panel { h2 { "Parameters" } (parameters::form(session, definition, None)) }
             }
         }
     };

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use pengine_testing::browser::steps::{apply, choose, in_state, log_in, send};
+use pengine_testing::browser::steps::{apply, choose, in_state, log_in, running, send};
 use pengine_testing::browser::{Page, with_browser};
 use pengine_testing::needs;
 
@@ -190,6 +190,65 @@ fn a_clone_is_made_changed_and_taken_apart() {
 }
 
 #[test]
+fn a_clone_gets_no_address_and_no_role_that_its_agent_lacks() {
+    let group = r#"<resources><clone id="all"><group id="base"><primitive id="timer" class="ocf" provider="heartbeat" type="Dummy"/></group></clone>
+        <primitive id="shop" class="ocf" provider="heartbeat" type="IPaddr2"/>"#;
+    as_user(&CONFIGURATION.replace("<resources>", group), async |user| {
+        user.page.open(&user.cluster.url("/forms/group/base")).await;
+        user.fails(&[("member2", "shop")], "shop is an address").await;
+        user.page.open(&user.cluster.url("/service/all")).await;
+        user.go(&["Meta attributes"]).await;
+        user.fails(&[("value:promotable", "true")], "timer can't be promoted. Its agent has no action").await;
+    });
+}
+
+#[test]
+fn the_plan_of_a_fencing_says_that_nothing_takes_over_during_maintenance() {
+    as_user(CONFIGURATION, async |user| {
+        user.page.has(&running("web-ip", "alice")).await;
+        shell(user.cluster, "pengine property maintenance-mode=true");
+        user.go(&["alice", "Fence"]).await;
+        user.page
+            .has("//p[contains(., 'alice is cut off at once')][contains(., 'web-server now, so no other node takes over')]")
+            .await;
+    });
+}
+
+#[test]
+fn a_long_list_of_constraints_has_a_filter() {
+    let constraint = |at: usize| format!(r#"<rsc_location id="mail-{at}" rsc="mail" node="carol" score="{at}"/>"#);
+    let many = format!("<constraints>{}", (1..=20).map(constraint).collect::<String>());
+    in_browser(&CONFIGURATION.replace("<constraints>", &many), async |page, cluster| {
+        cluster.enter(page).await;
+        page.press("Constraints").await;
+        page.has("//li[span/small='mail-20']").await;
+        page.fill("name", "BOB\n").await;
+        page.has("//main[.//small='web-likes-bob'][not(.//small='mail-20')][.//a='Show all']").await;
+    });
+}
+
+#[test]
+fn the_form_of_an_agent_makes_a_service_and_changes_its_parameters() {
+    as_user(CONFIGURATION, async |user| {
+        user.go(&["Create"]).await;
+        user.page.fill("name", "ocf:heartbeat:IPaddr2\n").await;
+        user.page.press("Other parameters").await;
+        user.fails(&[("id", "shop"), ("p:ip", "192.0.2.40"), ("p:cidr_netmask", "99")], "'99' is no netmask").await;
+        user.makes(&[("p:cidr_netmask", "24")], "Create shop", "ip=192.0.2.40 cidr_netmask=24").await;
+        user.go(&["shop"]).await;
+        user.page.press("Other parameters").await;
+        user.fails(&[("p:ip", "192.0.2"), ("p:nic", "eth1"), ("p:cidr_netmask", "")], "'192.0.2' is no address").await;
+        user.fails(&[("p:ip", "")], "The agent needs ip").await;
+        for cluster in [user.cluster, user.twin] {
+            shell(cluster, "pengine configure set shop.params.ip 192.0.2.46");
+        }
+        user.fails(&[("p:ip", "192.0.2.41")], "Somebody else has set '192.0.2.46' in").await;
+        user.makes(&[("p:ip", "192.0.2.41")], "Change shop: cidr_netmask, ip=192.0.2.41, nic=eth1", "ip=192.0.2.41 nic=eth1")
+            .await;
+    });
+}
+
+#[test]
 fn operations_are_added_changed_and_deleted() {
     as_user(CONFIGURATION, async |user| {
         user.go(&["web-ip", "Operations"]).await;
@@ -228,11 +287,13 @@ fn the_cluster_gets_options_defaults_and_maintenance() {
         user.go(&["Options", "Service defaults"]).await;
         user.fails(&[("value:resource-stickiness", "glue")], "glue").await;
         user.makes(&[("value:resource-stickiness", "200")], "resource-stickiness=200", "resource-stickiness=200").await;
-        for (button, words) in
-            [("Put the cluster in maintenance", "maintenance-mode=true"), ("End the maintenance", "maintenance-mode=false")]
-        {
+        for (button, words, verdict) in [
+            ("Put the cluster in maintenance", "maintenance-mode=true", "The cluster leaves all services alone"),
+            ("End the maintenance", "maintenance-mode=false", "Everything is well."),
+        ] {
             user.go(&["Options", button]).await;
             user.applies(words).await;
+            user.page.shows(verdict).await;
         }
     });
 }
@@ -296,6 +357,7 @@ fn fencing_has_settings_levels_and_a_history() {
         user.fails(&[("level1-1", "fence-rack"), ("level2-1", "plug"), ("level2-2", "plug")], "only once").await;
         user.makes(&[("level2-2", "")], "Let fence-rack, or else plug fence alice", "alice: fence-rack plug").await;
         user.go(&["alice", "Fence"]).await;
+        user.page.shows("ends without a proper stop: ").await;
         apply(user.page, "Fence alice").await;
         while user.page.count("//tr[td='alice'][td='reboot'][td='done']").await == 0 {
             user.go(&["Fencing"]).await;

@@ -5,9 +5,10 @@ mod location;
 mod order;
 mod strength;
 
-use axum::extract::State;
+use axum::extract::{Query, State};
 use maud::{Markup, html};
 use pengine::cib::{EditableCib, ElementId, ElementRef};
+use serde::Deserialize;
 
 use super::form::{Extra, Field, Form, Mistake, Section};
 use super::links::{form_path, new_link};
@@ -26,6 +27,9 @@ use crate::session::{Rights, Session};
 pub(super) use colocation::Colocation;
 pub(super) use location::Location;
 pub(super) use order::Order;
+
+/// A longer list gets a filter.
+const FEW: usize = 20;
 
 /// The attributes by which a constraint names resources.
 const REFERENCES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
@@ -53,15 +57,48 @@ fn named(constraint: ElementRef<'_>) -> impl Iterator<Item = &str> {
     REFERENCES.into_iter().filter_map(move |name| constraint.attr(name)).chain(members)
 }
 
-pub(super) async fn list(Visitor(session): Visitor, State(app): State<Shared>) -> Result<Markup, Problem> {
+/// The constraints that the list shows.
+#[derive(Debug, Deserialize)]
+pub(super) struct Filter {
+    /// A part of the id, or of the name of a service or node.
+    #[serde(default)]
+    name: String,
+}
+
+impl Filter {
+    fn takes(&self, constraint: ElementRef<'_>) -> bool {
+        let part = self.name.trim().to_lowercase();
+        named(constraint).chain(constraint.id()).chain(constraint.attr("node")).any(|name| name.to_lowercase().contains(&part))
+    }
+
+    fn form(&self, shown: usize, all: usize) -> Markup {
+        html! {
+            @if all > FEW || !self.name.is_empty() {
+                form.buttons method="get" action=(CONSTRAINTS) role="search" {
+                    input type="search" name="name" value=(self.name) aria-label="Part of a name" placeholder="Service, node or constraint";
+                    button { "Filter" }
+                    @if shown < all { span.soft { (shown) " of " (all) " constraints" } a href=(CONSTRAINTS) { "Show all" } }
+                }
+            }
+        }
+    }
+}
+
+pub(super) async fn list(
+    Visitor(session): Visitor,
+    State(app): State<Shared>,
+    Query(filter): Query<Filter>,
+) -> Result<Markup, Problem> {
     let document = working_copy(&app, &session).await?.text;
     in_background(move || {
         let cib = editable(&document)?;
-        let others: Vec<_> = all(&cib).filter(|at| KINDS.iter().all(|kind| kind.element != at.name())).collect();
+        let shown: Vec<_> = all(&cib).filter(|&constraint| filter.takes(constraint)).collect();
+        let others: Vec<_> = shown.iter().copied().filter(|at| KINDS.iter().all(|kind| kind.element != at.name())).collect();
         let content = html! {
             h1 { "Constraints" }
+            (filter.form(shown.len(), all(&cib).count()))
             @for kind in KINDS {
-                @let found: Vec<_> = all(&cib).filter(|constraint| constraint.name() == kind.element).collect();
+                @let found: Vec<_> = shown.iter().copied().filter(|constraint| constraint.name() == kind.element).collect();
                 h2 { (kind.heading) }
                 p.about { (kind.about) }
                 (sentences(&session, &found))

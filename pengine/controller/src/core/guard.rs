@@ -103,7 +103,7 @@ impl Core {
         let more = errors.len().checked_sub(NAMED).filter(|&more| more > 0).map(|more| format!("and {more} more"));
         let errors: Vec<String> = errors.iter().take(NAMED).map(describe).chain(more).collect();
         let reason = format!(
-            "nothing was changed, because the change has errors: {}. Correct them, or force the change",
+            "nothing was changed, because the change has errors: {}. Correct them. On the command line, --force saves the change anyway",
             errors.join(". ")
         );
         Err(Refusal::Invalid { reason })
