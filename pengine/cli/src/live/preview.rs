@@ -174,7 +174,7 @@ pub(super) fn warning(daemon: &Daemon, change: &Change) -> Result<Option<String>
         .filter(|preview| preview.strands(resource))
         .map(|_| {
             format!(
-                "{resource} can't run on any node after this change; it stays stopped until 'pengine resource clear {resource}'"
+                "{resource} can't run on any node after this change; it stays stopped until 'pengine resource clear {resource}', or until a ban with a lifetime ends"
             )
         }),
         Change::Node { change: NodeChange::Maintenance { on: false }, .. }

@@ -1,6 +1,7 @@
 //! Advice that follows from the facts, and can't be tried on a copy.
 
 use crate::analysis::explain::{Bond, Chain, Fact, Tool, Wait};
+use crate::model::Role;
 
 use super::commands::{cleanup, confirm_off, refresh};
 use super::words::names_text;
@@ -57,8 +58,12 @@ fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
         Fact::ParametersChanged { resource, is_reloaded: false } => {
             vec![format!("to avoid the restart, give {resource} its old parameters back")]
         }
-        Fact::Unmonitored { resource, is_promoted } => {
-            let example = if *is_promoted { "interval=29s role=Promoted" } else { "interval=30s" };
+        Fact::Unmonitored { resource, role } => {
+            let example = match role {
+                Some(Role::Promoted) => "interval=29s role=Promoted",
+                Some(_) => "interval=31s role=Unpromoted",
+                None => "interval=30s",
+            };
             vec![format!(
                 "give {resource} a monitor, such as 'op monitor {example}'; to check it once: {}",
                 refresh(tool, resource)

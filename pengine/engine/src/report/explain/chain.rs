@@ -134,11 +134,10 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         }
         Fact::NotRunning { resource, node: None } => format!("{resource} should run, and doesn't yet"),
         Fact::NotRunning { resource, .. } => format!("{resource} should run on {nodes}, and doesn't yet"),
-        Fact::Unmonitored { resource, is_promoted: true } => {
-            format!(
-                "{resource} has no recurring monitor with role=Promoted, so the cluster would not notice a failure of its primary"
-            )
-        }
+        Fact::Unmonitored { resource, role: Some(role) } => format!(
+            "{resource} has no recurring monitor with role={}, so the cluster would not notice a failure in that role",
+            role.as_str()
+        ),
         Fact::Unmonitored { resource, .. } => format!(
             "{resource} has no recurring monitor, so its state is only the result of its last operation, and the cluster would not notice a failure"
         ),

@@ -2,6 +2,7 @@
 
 use crate::analysis::reason::ReasonNote;
 use crate::cib::Score;
+use crate::model::Role;
 
 use super::super::super::ContributionNote;
 use super::super::{Bond, Dependency, FailureNote, LocationNote, MainCause, NodeObstacle, SettingNote};
@@ -153,8 +154,8 @@ pub enum Fact {
     NotRunning { resource: String, node: Option<String> },
     /// A clone has more instances than `clone-max` allows.
     TooManyInstances { resource: String, most: u32 },
-    /// No recurring monitor would notice a failure of the resource.
-    Unmonitored { resource: String, is_promoted: bool },
+    /// No recurring monitor would notice a failure of the resource. In a promotable clone, that holds for one `role`.
+    Unmonitored { resource: String, role: Option<Role> },
     /// The state of a node.
     Node { node: String, event: NodeEvent },
     /// The health attributes of a node, with their values. `watchers` seem to measure health, and are kept off the node, too.

@@ -242,7 +242,7 @@ impl ExplainContext<'_, '_> {
         let unmonitored = leaves.into_iter().filter(|&leaf| cluster.is_active(leaf) && !self.is_monitored(leaf));
         leads.fallbacks.extend(unmonitored.map(|leaf| Fact::Unmonitored {
             resource: cluster[leaf].xml_id.clone(),
-            is_promoted: cluster[leaf].role == Role::Promoted,
+            role: cluster.is_promotable(leaf).then_some(cluster[leaf].role.max(Role::Unpromoted)),
         }));
     }
 
