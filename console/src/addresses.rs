@@ -1,5 +1,6 @@
 //! Addresses that can't be right: words that are none, and those that something else has already.
 
+use std::collections::BTreeSet;
 use std::net::{IpAddr, Ipv4Addr};
 
 use pengine::cib::{EditableCib, ElementRef};
@@ -37,6 +38,19 @@ pub(crate) fn mistake(service: ElementRef<'_>) -> Option<String> {
         (parameter(service, "cidr_netmask").filter(|mask| !mask.is_empty())?, if own.is_ipv4() { 32 } else { 128 });
     let is_mask = mask.parse::<u8>().is_ok_and(|length| length <= bits) || own.is_ipv4() && mask.parse::<Ipv4Addr>().is_ok();
     (!is_mask).then(|| format!("'{mask}' is no netmask, which is a number up to {bits}"))
+}
+
+/// Why a service must not be in a clone, if it is an address.
+pub(crate) fn against_clone(service: ElementRef<'_>) -> Option<String> {
+    let id =
+        service.id().filter(|_| service.attr("type").is_some_and(|agent| ADDRESSES.contains(&agent) || agent == "IPv6addr"))?;
+    Some(format!("{id} is an address. In a clone, several nodes would answer for it at once"))
+}
+
+/// The same for all addresses that are in a clone.
+pub(crate) fn in_clones(cib: &EditableCib) -> BTreeSet<String> {
+    let clones = cib.section("resources").into_iter().flat_map(|section| section.children_named("clone"));
+    clones.flat_map(ElementRef::descendants).filter_map(against_clone).collect()
 }
 
 /// All primitives of a configuration.

@@ -31,5 +31,7 @@ pub(crate) fn remarks(before: &str, after: &str) -> Vec<String> {
     let known: HashSet<String> = primitives(&before).map(write_xml).collect();
     let changed = primitives(&after).filter(|primitive| !known.contains(&write_xml(*primitive)));
     let of_agents = catalog().remarks(before.root(), after.root()).into_iter().map(|remark| remark.text);
-    changed.take(MOST_ASKED).flat_map(|service| addresses::remarks(&after, service)).chain(of_agents).collect()
+    let cloned = &addresses::in_clones(&after) - &addresses::in_clones(&before);
+    let of_addresses = changed.take(MOST_ASKED).flat_map(|service| addresses::remarks(&after, service));
+    cloned.into_iter().chain(of_addresses).chain(of_agents).collect()
 }

@@ -1,6 +1,6 @@
 //! The configuration that a user works on: the present one with the collected changes in it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use std::sync::PoisonError;
 
 use pengine::cib::{EditableCib, ElementId, ElementRef};
@@ -58,20 +58,43 @@ pub(crate) async fn bring_up_to_date(app: &App, session: &Session) -> Result<(St
             let mut merged = editable(&text)?;
             let begun = editable(&edited.before)?;
             let gone = &resources(&begun) - &resources(&merged);
-            merged.merge(&begun, &editable(xml)?);
+            let (own, present) = (editable(xml)?, merged.clone());
+            merged.merge(&begun, &own);
             // A new group or clone has its members inside, and would bring one back that is gone by now.
             let back: Vec<String> = gone.intersection(&resources(&merged)).cloned().collect();
             if !back.is_empty() {
                 remove(&mut merged, &back).map_err(|error| Problem::Internal(error.to_string()))?;
                 draft.label += &format!(" (without {}, which no longer exists)", back.join(", "));
             }
+            let overwritten = overwritten(&begun, &present, &merged);
+            if !overwritten.is_empty() {
+                draft.label +=
+                    &format!(". This replaces what somebody else has set meanwhile: {}", Vec::from_iter(overwritten).join(", "));
+            }
             *xml = merged.to_xml();
+            if *xml == present.to_xml() {
+                draft.label += ". Nothing is left to do";
+            }
             *edited = Edited { before: text, version: Some(version) };
         }
         before.push(draft.change.clone());
     }
     session.basket.lock().unwrap_or_else(PoisonError::into_inner).update(revision, drafts);
     Ok((present, version))
+}
+
+/// The names of the settings and elements that have changed from `begun` to `present`, and lose that change in `merged`.
+fn overwritten(begun: &EditableCib, present: &EditableCib, merged: &EditableCib) -> BTreeSet<String> {
+    fn attributes(cib: &EditableCib) -> impl Iterator<Item = (ElementRef<'_>, (&str, &str, &str))> {
+        let elements = cib.section("configuration").into_iter().flat_map(ElementRef::descendants);
+        let elements = elements.filter_map(|element| Some((element, element.id()?)));
+        elements.flat_map(|(element, id)| element.attributes().map(move |(name, value)| (element, (id, name, value))))
+    }
+    let kept: HashSet<_> = attributes(begun).chain(attributes(merged)).map(|(_, attribute)| attribute).collect();
+    let lost = attributes(present).filter(|(_, attribute)| !kept.contains(attribute));
+    // A list goes with its entries, which say more.
+    let lost = lost.filter(|(element, _)| element.children_named("nvpair").next().is_none());
+    lost.map(|(element, (id, ..))| element.attr("name").unwrap_or(id).to_owned()).collect()
 }
 
 fn resources(cib: &EditableCib) -> BTreeSet<String> {

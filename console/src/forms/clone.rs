@@ -10,6 +10,7 @@ use super::form::{Field, Form, Layout, Mistake, Section};
 use super::names::{self, name_field, new_id, outermost, sorted};
 use super::pairs::known_field;
 use super::values::Values;
+use crate::addresses;
 use crate::agents;
 use crate::links::CREATE;
 
@@ -49,12 +50,7 @@ impl Subject for NewClone {
 /// Refuses an address among the parts of what runs in a clone.
 pub(super) fn check_content(resource: Option<ElementRef<'_>>, field: &str) -> Result<(), Mistake> {
     let mut parts = resource.into_iter().flat_map(ElementRef::descendants);
-    match parts.find(|part| matches!(part.attr("type"), Some("IPaddr" | "IPaddr2" | "IPv6addr"))).and_then(ElementRef::id) {
-        Some(id) => {
-            Err(Mistake::at(field, format!("{id} is an address. In a clone, several nodes would answer for it at once.")))
-        }
-        None => Ok(()),
-    }
+    parts.find_map(addresses::against_clone).map_or(Ok(()), |reason| Err(Mistake::at(field, reason + ".")))
 }
 
 /// Finds the values that would make the cluster ignore a clone of a resource, or stop it.

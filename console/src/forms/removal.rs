@@ -3,8 +3,8 @@
 use axum::extract::{Path, State};
 use axum::response::Redirect;
 use maud::{Markup, html};
-use pengine::cib::ElementRef;
-use pengine::cib::edit::is_resource;
+use pengine::cib::edit::{Sets, is_resource, pairs_named};
+use pengine::cib::{EditableCib, ElementId, ElementRef, is_true};
 use pengine::crm_language::{element, remove};
 use pengine_control::ResourceStatus;
 
@@ -17,6 +17,16 @@ use crate::layout::token_field;
 use crate::links::{path_below, service_id};
 use crate::problem::Problem;
 use crate::session::{Rights, Session};
+
+const META: &str = "meta_attributes";
+
+/// A meta attribute, and whether a value of it holds a service back.
+type Switch = (&'static str, fn(&str) -> bool);
+const STATES: [Switch; 3] = [
+    ("target-role", |role| role.eq_ignore_ascii_case("stopped")),
+    ("is-managed", |value| !is_true(value)),
+    ("maintenance", is_true),
+];
 
 /// What happens to the resources in a group, clone or bundle that is removed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -58,6 +68,20 @@ pub(super) async fn dissolve(
     plan(&app, &session, &id, Parts::Stay).await
 }
 
+/// A member that leaves a stopped or unmanaged group or clone stays stopped or unmanaged.
+pub(super) fn keep_state(cib: &mut EditableCib, whole: ElementId, member: ElementId) {
+    for (name, is_meant) in STATES {
+        let around = std::iter::successors(Some(cib.element(whole)), |at| at.parent());
+        let value = around
+            .flat_map(|owner| pairs_named(owner, META, name))
+            .filter_map(|pair| pair.attr("value"))
+            .find(|value| is_meant(value));
+        if let Some(value) = value.map(str::to_owned) {
+            Sets::of(cib.tree_mut(), member, META).set(name, Some(&value));
+        }
+    }
+}
+
 /// The daemon stops what runs before it removes it.
 async fn plan(app: &App, session: &Session, id: &str, parts: Parts) -> Result<Redirect, Problem> {
     let copy = working_copy(app, session).await?;
@@ -80,6 +104,11 @@ async fn plan(app: &App, session: &Session, id: &str, parts: Parts) -> Result<Re
     if let Some(level) = cib.section("fencing-topology").into_iter().flat_map(ElementRef::children).find(is_listed) {
         let node = level.attr("target").unwrap_or("some nodes");
         return Err(Problem::Invalid(format!("Nothing was deleted. First take {id} out of the fencing levels of {node}.")));
+    }
+    if parts == Parts::Stay {
+        let (whole, members) = (found.element_id(), found.children().filter(|part| is_resource(part.name())));
+        let members: Vec<ElementId> = members.map(ElementRef::element_id).collect();
+        members.into_iter().for_each(|member| keep_state(&mut cib, whole, member));
     }
     let removed = remove(&mut cib, &all).map_err(|error| Problem::Missing(error.to_string()))?;
     let others: Vec<&str> = removed.iter().map(String::as_str).filter(|other| *other != id).collect();

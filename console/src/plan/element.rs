@@ -127,6 +127,7 @@ pub(super) fn reason(plan: &Plan, action: &ResourceAction) -> Option<String> {
         _ if is_removed => "it is removed".to_owned(),
         _ if is_disabled => "it has been told to stop".to_owned(),
         Some(node) if node.standby => format!("{} is in standby", node.name),
+        _ if plan.goes_on_elsewhere(&action.resource) => "this node gets no instance".to_owned(),
         _ => "no node can run it".to_owned(),
     })
 }
@@ -136,6 +137,7 @@ pub(super) fn time_without(plan: &Plan, resource: &str) -> Option<String> {
     let service = service_id(resource);
     let text = match plan.interruptions.iter().find(|at| at.resource == resource) {
         _ if plan.returning.contains(resource) => "until the removal is done",
+        Some(Interruption { duration_ms: None, .. }) if plan.goes_on_elsewhere(resource) => "other instances go on",
         Some(interruption) => return Some(interruption_text(interruption)),
         None if !plan.losses.fallen.contains(service) => return None,
         None if plan.losses.lost.contains(service) => "it is down, and stays away",

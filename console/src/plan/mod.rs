@@ -121,7 +121,8 @@ impl Plan {
     }
 
     /// The same plan, with what the daemon says will happen.
-    pub(crate) fn with_forecast(self, forecast: Option<Forecast>) -> Self {
+    pub(crate) fn with_forecast(mut self, forecast: Option<Forecast>) -> Self {
+        forecast.iter().for_each(|forecast| self.losses.correct_by(forecast));
         Self { forecast, ..self }
     }
 
@@ -130,6 +131,12 @@ impl Plan {
         let is_about =
             |action: &PlannedAction| matches!(action, PlannedAction::Resource(action) if service_id(&action.resource) == service);
         self.actions().iter().any(is_about) || self.stopping.as_ref().is_some_and(|first| first.changes(service))
+    }
+
+    /// Whether an instance of a service that stops leaves others that run.
+    fn goes_on_elsewhere(&self, instance: &str) -> bool {
+        let mut after = self.report.revised_status.iter().flat_map(ClusterStatus::primitives);
+        after.any(|at| at.active && service_id(&at.name) == service_id(instance))
     }
 
     /// A number that differs if something else happens. The reasons don't count.

@@ -77,6 +77,7 @@ pub(super) fn element(plan: &Plan) -> Markup {
                 }
             }
         }
+        @for service in plan.losses.demoted.iter().take(FEW) { p.verdict.bad { (service) " loses its primary, and this plan promotes no other." } }
         @if !lost.is_empty() {
             p.verdict.bad {
                 (if lost.len() == 1 { "This service stops running, and no node takes it: " } else { "These services stop running, and no node takes them: " })

@@ -215,6 +215,53 @@ fn the_plan_of_a_fencing_says_that_nothing_takes_over_during_maintenance() {
 }
 
 #[test]
+fn the_plan_of_a_fencing_warns_if_no_primary_is_left() {
+    as_user(CONFIGURATION, async |user| {
+        shell(user.cluster, "pengine resource move database bob --promoted --wait; pengine resource clear database");
+        shell(
+            user.cluster,
+            "pengine resource ban database alice --promoted; pengine resource ban database carol --promoted --wait",
+        );
+        user.go(&["bob", "Fence"]).await;
+        user.page.shows("loses its primary, and this plan promotes no other").await;
+    });
+}
+
+#[test]
+fn the_members_of_a_stopped_group_stay_stopped_without_it() {
+    as_user(CONFIGURATION, async |user| {
+        for cluster in [user.cluster, user.twin] {
+            shell(cluster, "pengine resource stop web --wait");
+        }
+        user.go(&["web", "Members"]).await;
+        user.makes(&[("member2", "")], "Give web the members web-ip", "web-server").await;
+        user.go(&["web", "Members", "Take it apart, and keep its services"]).await;
+        user.page.shows("Nothing starts, stops or moves now.").await;
+        user.applies("Take web apart").await;
+        assert_eq!(configuration(user.cluster).matches("target-role=Stopped").count(), 2);
+    });
+}
+
+#[test]
+fn a_plan_that_waits_names_what_has_come_in_its_way() {
+    as_user(CONFIGURATION, async |user| {
+        user.go(&["web-ip"]).await;
+        send(user.page, &[("p:ip", "192.0.2.89")]).await;
+        shell(user.cluster, "pengine configure set web-ip.params.ip 192.0.2.78; pengine resource meta web-ip priority 3");
+        user.go(&["Apply"]).await;
+        user.page.has("//ol[@class='drafts']//strong[substring-after(., 'somebody else has set meanwhile: ')='ip']").await;
+
+        shell(user.cluster, "pengine configure primitive timer Dummy; pengine configure primitive shop IPaddr2 ip=192.0.2.40");
+        shell(user.cluster, "pengine configure group base timer");
+        user.page.open(&user.cluster.url("/forms/clone")).await;
+        send(user.page, &[("service", "base")]).await;
+        shell(user.cluster, "echo 'group base timer shop' | pengine configure load update -");
+        user.go(&["Apply"]).await;
+        user.page.shows("shop is an address. In a clone").await;
+    });
+}
+
+#[test]
 fn a_long_list_of_constraints_has_a_filter() {
     let constraint = |at: usize| format!(r#"<rsc_location id="mail-{at}" rsc="mail" node="carol" score="{at}"/>"#);
     let many = format!("<constraints>{}", (1..=20).map(constraint).collect::<String>());
