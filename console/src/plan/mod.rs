@@ -133,10 +133,11 @@ impl Plan {
         self.actions().iter().any(is_about) || self.stopping.as_ref().is_some_and(|first| first.changes(service))
     }
 
-    /// Whether an instance of a service that stops leaves others that run.
+    /// Whether this is an instance of a clone, and the clone still runs after the plan.
     fn goes_on_elsewhere(&self, instance: &str) -> bool {
         let mut after = self.report.revised_status.iter().flat_map(ClusterStatus::primitives);
-        after.any(|at| at.active && service_id(&at.name) == service_id(instance))
+        let service = service_id(instance);
+        service != instance && after.any(|at| at.active && service_id(&at.name) == service)
     }
 
     /// A number that differs if something else happens. The reasons don't count.
