@@ -47,7 +47,7 @@ pub(crate) fn against_clone(service: ElementRef<'_>) -> Option<String> {
     Some(format!("{id} is an address. In a clone, several nodes would answer for it at once"))
 }
 
-/// The same for all addresses that are in a clone.
+/// That reason for each address that is in a clone.
 pub(crate) fn in_clones(cib: &EditableCib) -> BTreeSet<String> {
     let clones = cib.section("resources").into_iter().flat_map(|section| section.children_named("clone"));
     clones.flat_map(ElementRef::descendants).filter_map(against_clone).collect()

@@ -92,7 +92,7 @@ fn overwritten(begun: &EditableCib, present: &EditableCib, merged: &EditableCib)
     }
     let kept: HashSet<_> = attributes(begun).chain(attributes(merged)).map(|(_, attribute)| attribute).collect();
     let lost = attributes(present).filter(|(_, attribute)| !kept.contains(attribute));
-    // A list goes with its entries, which say more.
+    // The entries of a list have better names than the list.
     let lost = lost.filter(|(element, _)| element.children_named("nvpair").next().is_none());
     lost.map(|(element, (id, ..))| element.attr("name").unwrap_or(id).to_owned()).collect()
 }

@@ -33,7 +33,7 @@ impl Losses {
         }
     }
 
-    /// Takes back what a later transition mends.
+    /// A service is not lost or without a primary if a later transition starts or promotes it.
     pub(super) fn correct_by(&mut self, forecast: &Forecast) {
         let with = |kinds: &[StepKind]| -> BTreeSet<&str> {
             forecast

@@ -30,7 +30,7 @@ impl Plan {
         fenced.into_iter().filter(|name| is_there(name)).collect()
     }
 
-    /// The instances that are active on some nodes. The actions don't name one of a clone that only ends.
+    /// The instances that are active on some nodes. The plan has no action for an instance that only ends with its node.
     pub(super) fn running_on(&self, nodes: &[&str]) -> Vec<&PrimitiveStatus> {
         let services = self.before().into_iter().flat_map(ClusterStatus::primitives);
         services.filter(|service| service.nodes.iter().any(|node| nodes.contains(&node.name.as_str()))).collect()

@@ -4,7 +4,7 @@ use super::{Code, collector::FindingCollector};
 use crate::analysis::fencing::FenceSetup;
 use crate::model::Cluster;
 
-/// For so many devices, a message says why they can't fence the first node.
+/// How many devices a message names, each with its obstacle.
 const NAMED: usize = 2;
 
 pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, setup: &FenceSetup) {

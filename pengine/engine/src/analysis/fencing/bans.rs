@@ -40,7 +40,7 @@ impl Locations {
         Self(found)
     }
 
-    /// The ban of a device from a node, unless something else than a constraint keeps it off.
+    /// Why a node may not use a device. `None` if neither a constraint nor opt-in is the reason.
     pub(super) fn ban(&self, cluster: &Cluster, device: ResourceId, (caller, node): (usize, NodeId)) -> Option<Ban> {
         let constraint = cluster.ancestry(device).find_map(|resource| self.0.get(&(resource, node))).cloned();
         (constraint.is_some() || !cluster.options.symmetric_cluster).then_some(Ban { caller, constraint })

@@ -73,7 +73,7 @@ impl Trial<'_> {
         })
     }
 
-    /// The conditions about the time that have led to the plan, each by the id of the part that has it, and whether it holds now.
+    /// The date conditions that have led to the plan. Each has the id of its constraint or resource, and whether it holds now.
     pub(super) fn dates(&self) -> BTreeSet<(String, bool)> {
         let ((now, document), Some((before, _))) = (self.now, self.before) else { return BTreeSet::new() };
         let sections =

@@ -25,7 +25,7 @@ impl ExplainContext<'_, '_> {
             let schedule = schedule(&changed, &settings);
             let after = ExplainContext::of(&schedule);
             let next = after.resource(&self.run[asked].id).ok().and_then(|asked| after.main_cause(asked));
-            // What runs although it should stop must not be told to run.
+            // If it still runs, its user may want it stopped. Then the remedy must not start it.
             let next = next.filter(|next| is_stopped || discriminant(&next.cause) == discriminant(&found.cause));
             let more =
                 next.map(|next| after.switches(&next)).filter(|more| more.first().is_some_and(|at| !measures.contains(at)));
