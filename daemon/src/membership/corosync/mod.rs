@@ -1,12 +1,14 @@
 //! Corosync: a process group for views and ordered messages, the quorum service, and the list of nodes in its map.
 
 mod event_queue;
+mod map;
 mod node;
 mod nodes;
 mod one_way_link;
 mod own_messages;
 mod quorum_sync;
 mod state;
+mod votes;
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -24,6 +26,7 @@ use self::event_queue::{EventReceiver, event_queue};
 use self::one_way_link::OneWayLinkDetector;
 use self::own_messages::OwnMessages;
 use self::quorum_sync::{GroupEvent, QuorumSync};
+use self::state::StateReader;
 use crate::core::{CorosyncState, NodeList};
 use crate::inbox::Inbox;
 use crate::node::NodeEvent;
@@ -35,6 +38,8 @@ const RELOADING: &str = "config.reload_in_progress";
 const GROUP: &str = "pengine";
 /// After this time without an event, corosync has nothing more to say.
 const QUIET: Duration = Duration::from_secs(2);
+/// How often corosync's state is read without an event. Nothing announces a quorum device, or new votes that keep the quorum.
+const REREAD: Duration = Duration::from_secs(10);
 /// How long to wait before a call is repeated because corosync is busy.
 const PAUSE: Duration = Duration::from_millis(2);
 /// How long corosync may be busy at the start.
@@ -119,11 +124,15 @@ fn retry_for<T>(limit: Duration, mut ask: impl FnMut() -> Result<T, CsError>) ->
     }
 }
 
+fn unreadable(source: CsError) -> CorosyncError {
+    CorosyncError::Refused { what: "read its configuration", source }
+}
+
 impl Corosync {
-    /// Whether corosync answers at once.
+    /// Whether corosync runs, even if it is busy.
     #[must_use]
     pub fn is_running() -> bool {
-        cmap::initialize(cmap::Map::Icmap).is_ok()
+        matches!(cmap::initialize(cmap::Map::Icmap), Ok(_) | Err(CsError::CsErrTryAgain))
     }
 
     /// Asks corosync for the number and the names of this node.
@@ -134,11 +143,14 @@ impl Corosync {
     pub fn find() -> Result<Self, CorosyncError> {
         let map = retry(|| cmap::initialize(cmap::Map::Icmap)).map_err(CorosyncError::Unreachable)?;
         let refused = |source| CorosyncError::Refused { what: "ask for this node's number", source };
-        let id = match cmap::get(&map, "runtime.votequorum.this_node_id").map_err(refused)? {
-            cmap::Data::UInt32(id) => NodeId(id),
-            _ => return Err(refused(CsError::CsErrInvalidParam)),
-        };
-        let (name, host) = nodes::names_of(&map, id);
+        let id = retry(|| map::number(&map, "runtime.votequorum.this_node_id")).map_err(refused)?;
+        let id = id.map(NodeId).ok_or(CorosyncError::Refused {
+            what: "use quorum (set 'provider: corosync_votequorum' in the section 'quorum' of corosync.conf)",
+            source: CsError::CsErrNotExist,
+        })?;
+        let listed = retry(|| nodes::read(&map)).map_err(unreadable)?;
+        let (name, host) =
+            listed.into_iter().find(|node| node.id == Some(id)).map_or((None, None), |node| (node.name, node.host));
         Ok(Self { id, name, host })
     }
 
@@ -186,27 +198,29 @@ impl Corosync {
         retry(|| quorum::trackstart(&count, TrackFlags::Changes))
             .map_err(|source| CorosyncError::Refused { what: "follow quorum", source })?;
         let map = retry(|| cmap::initialize(cmap::Map::Icmap)).map_err(CorosyncError::Unreachable)?;
-        let changes = map.clone();
         // The library mixes up the old and the new value, so the listener reads the key itself.
         let callback =
             cmap::NotifyCallback { notify_fn: Some(|_, _, _, _, _, _, _| push_event(CorosyncEvent::ConfigurationRead)) };
         let kinds = || cmap::TrackType::ADD | cmap::TrackType::MODIFY;
         retry(|| cmap::track_add(&map, RELOADING, kinds(), &callback, 0))
             .map_err(|source| CorosyncError::Refused { what: "follow its list of nodes", source })?;
+        let mut state_reader = retry(|| StateReader::connect(self.id)).map_err(CorosyncError::Unreachable)?;
+        let (node_list, first_state) = retry(|| state_reader.read()).map_err(unreadable)?;
+        state.send_replace(first_state);
         retry(|| cpg::join(&group, GROUP)).map_err(|source| CorosyncError::Refused { what: "join its group", source })?;
 
         let own_messages = OwnMessages::new(self.id, inbox);
         let (events, waiting) = event_queue(own_messages.clone());
-        events.send(CorosyncEvent::ConfigurationRead);
         let (listener, counter, reader) = (group.clone(), events.clone(), events.clone());
         thread::spawn(move || follow(|event| events.send(event), || cpg::dispatch(&listener, DispatchFlags::One)));
         thread::spawn(move || follow(|event| counter.send(event), || quorum::dispatch(&count, DispatchFlags::One)));
-        thread::spawn(move || follow(|event| reader.send(event), || cmap::dispatch(&changes, DispatchFlags::One)));
+        thread::spawn(move || follow(|event| reader.send(event), || cmap::dispatch(&map, DispatchFlags::One)));
         let (parts, outgoing) = mpsc::channel();
         let listener = Listener {
-            map,
+            state_reader,
+            read_at: Instant::now(),
             own_messages: own_messages.clone(),
-            node_list: NodeList::default(),
+            node_list,
             members: BTreeSet::new(),
             state,
             quorum: false,
@@ -269,7 +283,8 @@ fn follow(send: impl Fn(CorosyncEvent) -> bool, mut wait: impl FnMut() -> Result
 
 /// Handles the events of all services.
 struct Listener {
-    map: cmap::Handle,
+    state_reader: StateReader,
+    read_at: Instant,
     own_messages: OwnMessages,
     node_list: NodeList,
     /// The nodes that corosync counts.
@@ -284,15 +299,16 @@ impl Listener {
     fn run(mut self, mut waiting: EventReceiver) {
         let mut sync = QuorumSync::default();
         let mut waits_until = None;
+        self.own_messages.forward(NodeEvent::NodeListChanged(self.node_list.clone()));
         loop {
             let wait = waits_until.map_or(QUIET, |at: Instant| at.saturating_duration_since(Instant::now()));
-            let events = match waiting.take(wait) {
+            let mut events = match waiting.take(wait) {
                 Ok(CorosyncEvent::Group(event)) => sync.handle_group_event(event),
                 Ok(CorosyncEvent::Quorum(quorum, nodes)) => {
                     self.quorum = quorum;
                     self.members.clone_from(&nodes);
                     // The node must know who is pending before it decides with this quorum.
-                    [self.read_state()].into_iter().chain(sync.handle_quorum(quorum, nodes)).collect()
+                    self.read_state().into_iter().chain(sync.handle_quorum(quorum, nodes)).collect()
                 }
                 Ok(CorosyncEvent::Ring(nodes)) => {
                     let above = self
@@ -307,12 +323,9 @@ impl Listener {
                     }
                     Vec::new()
                 }
-                Ok(CorosyncEvent::ConfigurationRead) if matches!(cmap::get(&self.map, RELOADING), Ok(cmap::Data::UInt8(1))) => {
-                    Vec::new()
-                }
                 Ok(CorosyncEvent::ConfigurationRead) => {
-                    self.node_list = nodes::node_list(&self.map);
-                    vec![self.read_state()]
+                    self.state_reader.note_reload();
+                    self.read_state().into_iter().collect()
                 }
                 Ok(CorosyncEvent::Lost(error)) => {
                     return self.own_messages.inbox.send_blocking(NodeEvent::ConnectionLost(error.to_string()));
@@ -327,6 +340,8 @@ impl Listener {
             if sync.is_waiting() {
                 // With a quorum device the quorum may come much later than the view (NODE-44).
                 waits_until.get_or_insert(Instant::now() + Duration::from_millis(self.state.borrow().pause_ms()));
+            } else if self.read_at.elapsed() >= REREAD {
+                events.extend(self.read_state());
             }
             events.into_iter().for_each(|event| self.own_messages.forward(event));
             if !sync.is_waiting() {
@@ -335,10 +350,28 @@ impl Listener {
         }
     }
 
-    /// Reads corosync's state, and returns the event that makes the node look at it.
-    fn read_state(&self) -> NodeEvent {
-        self.state.send_replace(state::read(&self.map, &self.node_list, &self.members));
-        NodeEvent::NodeListChanged(self.node_list.clone())
+    /// Reads corosync's state. If it has changed, returns the event that makes the node look at it.
+    fn read_state(&mut self) -> Option<NodeEvent> {
+        self.read_at = Instant::now();
+        let known = (self.node_list.clone(), self.state.borrow().clone());
+        let mut present = match self.state_reader.read() {
+            Ok(present) => present,
+            Err(error) => {
+                if error != CsError::CsErrTryAgain {
+                    tracing::warn!("corosync's configuration can't be read ({error}), so the last one stays in use");
+                }
+                // Nobody may rely on a watchdog because of votes that may have changed.
+                let has_exclusive_quorum = known.1.has_exclusive_quorum && error == CsError::CsErrTryAgain;
+                (known.0.clone(), CorosyncState { has_exclusive_quorum, ..known.1.clone() })
+            }
+        };
+        present.1.members = self.members.iter().map(NodeId::to_string).collect();
+        if present == known {
+            return None;
+        }
+        self.node_list = present.0;
+        self.state.send_replace(present.1);
+        Some(NodeEvent::NodeListChanged(self.node_list.clone()))
     }
 
     /// Ends corosync, so that the other nodes can continue. Then it ends the daemon in order, with its services.
@@ -369,8 +402,8 @@ fn send_all(mut send: impl FnMut(&[u8]) -> Result<(), CsError>, outgoing: &mpsc:
             match send(&part) {
                 Err(CsError::CsErrTryAgain | CsError::CsErrQueueFull) if own_messages.is_in_group() => thread::sleep(PAUSE),
                 Err(error) if own_messages.is_in_group() => {
-                    tracing::error!("corosync takes no messages any more: {error}");
-                    return;
+                    let reason = format!("corosync takes no messages any more: {error}");
+                    return own_messages.inbox.send_blocking(NodeEvent::ConnectionLost(reason));
                 }
                 Ok(()) | Err(_) => break,
             }

@@ -1,37 +1,26 @@
 //! Reads the list of nodes in corosync's map.
 
+use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use pengine::Cib;
-use rust_corosync::cmap;
+use rust_corosync::{CsError, cmap};
 
-use crate::core::NodeList;
+use super::{RELOADING, map};
 use crate::term::NodeId;
 
 /// The largest number of nodes that corosync supports.
-const MAX_COUNT: u32 = 128;
+const MAX_COUNT: u32 = 384;
 
-fn number(map: &cmap::Handle, key: &str) -> Option<u32> {
-    match cmap::get(map, key) {
-        Ok(cmap::Data::UInt32(number)) => Some(number),
-        _ => None,
-    }
-}
-
-fn text_at(map: &cmap::Handle, index: u32, key: &str) -> Option<String> {
-    match cmap::get(map, &format!("nodelist.node.{index}.{key}")) {
-        Ok(cmap::Data::String(text)) if !text.is_empty() => Some(text),
-        _ => None,
-    }
-}
-
-fn name_at(map: &cmap::Handle, index: u32) -> Option<String> {
-    text_at(map, index, "name")
-}
-
-/// The name of the node's host, if the list has it as the first address.
-fn host_at(map: &cmap::Handle, index: u32) -> Option<String> {
-    text_at(map, index, "ring0_addr").filter(|address| is_name(address))
+/// A node of corosync's list.
+#[derive(Debug)]
+pub(super) struct ListedNode {
+    /// The old transports can make it from the address instead.
+    pub(super) id: Option<NodeId>,
+    pub(super) name: Option<String>,
+    /// The name of its host, if the list has that as the first address.
+    pub(super) host: Option<String>,
+    pub(super) votes: u32,
 }
 
 fn is_name(address: &str) -> bool {
@@ -45,31 +34,31 @@ pub fn configured_name(cib: &Cib, id: NodeId) -> Option<String> {
     node.attr("uname").map(str::to_owned)
 }
 
-fn id_at(map: &cmap::Handle, index: u32) -> Option<NodeId> {
-    number(map, &format!("nodelist.node.{index}.nodeid")).map(NodeId)
-}
-
-/// The name of a node in the list, and the name of its host.
-pub(super) fn names_of(map: &cmap::Handle, id: NodeId) -> (Option<String>, Option<String>) {
-    let index = (0..MAX_COUNT).find(|&index| id_at(map, index) == Some(id));
-    index.map(|index| (name_at(map, index), host_at(map, index))).unwrap_or_default()
-}
-
-/// All nodes of the list.
-pub(super) fn node_list(map: &cmap::Handle) -> NodeList {
-    let indexes = (0..MAX_COUNT).filter_map(|index| Some((index, id_at(map, index)?)));
-    let indexes: Vec<(u32, NodeId)> = indexes.collect();
-    let has_one_vote = |index: u32| number(map, &format!("nodelist.node.{index}.quorum_votes")).is_none_or(|votes| votes == 1);
-    // With any of these options fewer than half of the nodes may have quorum.
-    let others = ["quorum.device.model", "quorum.last_man_standing", "quorum.expected_votes"];
-    NodeList {
-        has_majority_quorum: indexes.iter().all(|&(index, _)| has_one_vote(index))
-            && others.iter().all(|key| cmap::get(map, key).is_err()),
-        nodes: indexes
-            .into_iter()
-            .map(|(index, id)| (id.to_string(), name_at(map, index).or_else(|| host_at(map, index))))
-            .collect(),
+/// All nodes of the list. Its indexes may have gaps.
+pub(super) fn read(map: &cmap::Handle) -> Result<Vec<ListedNode>, CsError> {
+    check_no_reload(map)?;
+    let mut nodes = Vec::new();
+    for index in 0..MAX_COUNT {
+        let key = |name: &str| format!("nodelist.node.{index}.{name}");
+        let (id, address) = (map::number(map, &key("nodeid"))?.map(NodeId), map::text(map, &key("ring0_addr"))?);
+        if id.is_some() || address.is_some() {
+            let (name, votes) = (map::text(map, &key("name"))?, map::number(map, &key("quorum_votes"))?.unwrap_or(1));
+            nodes.push(ListedNode { id, name, host: address.filter(|address| is_name(address)), votes });
+        }
     }
+    check_no_reload(map)?;
+    Ok(nodes)
+}
+
+/// During a reload the list may lack nodes.
+fn check_no_reload(map: &cmap::Handle) -> Result<(), CsError> {
+    if map::number::<u8>(map, RELOADING)? == Some(1) { Err(CsError::CsErrTryAgain) } else { Ok(()) }
+}
+
+/// The names of the nodes. Empty if one has no id, because the cluster would treat a node that the list lacks as powered off.
+pub(super) fn names_by_id(nodes: &[ListedNode]) -> BTreeMap<String, Option<String>> {
+    let entry = |node: &ListedNode| Some((node.id?.to_string(), node.name.clone().or_else(|| node.host.clone())));
+    nodes.iter().map(entry).collect::<Option<_>>().unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -1,38 +1,61 @@
-//! Reads times and the kind of quorum from corosync's map.
+//! Reads corosync's nodes, times and kind of quorum.
 
-use std::collections::BTreeSet;
+use rust_corosync::votequorum::{self, NodeInfoFlags};
+use rust_corosync::{CsError, cmap};
 
-use rust_corosync::cmap;
-
+use super::nodes::{self, ListedNode};
+use super::{map, votes};
 use crate::core::{CorosyncState, NodeList};
 use crate::term::NodeId;
 
 /// The default of `quorum.device.sync_timeout`, in milliseconds.
 const DEVICE_SYNC_MS: u64 = 30_000;
 
-fn text(map: &cmap::Handle, key: &str) -> Option<String> {
-    match cmap::get(map, key).ok()? {
-        cmap::Data::String(text) => Some(text),
-        cmap::Data::UInt8(number) => Some(number.to_string()),
-        cmap::Data::UInt32(number) => Some(number.to_string()),
-        _ => None,
-    }
+/// Asks corosync how it is set up.
+pub(super) struct StateReader {
+    id: NodeId,
+    map: cmap::Handle,
+    votequorum: votequorum::Handle,
+    /// None if corosync has reloaded its configuration since the list was read.
+    listed: Option<Vec<ListedNode>>,
 }
 
-/// What corosync says, with these members.
-pub(super) fn read(map: &cmap::Handle, node_list: &NodeList, members: &BTreeSet<NodeId>) -> CorosyncState {
-    let number = |key: &str| text(map, key)?.parse::<u64>().ok();
-    let is_on = |key: &str| number(key).is_some_and(|value| value != 0);
-    let defaults = CorosyncState::default();
-    let has_device = text(map, "quorum.device.model").is_some();
-    // Corosync ignores `two_node` if there is a quorum device.
-    let has_exclusive_quorum = has_device || (node_list.has_majority_quorum && !is_on("quorum.two_node"));
-    CorosyncState {
-        members: members.iter().map(NodeId::to_string).collect(),
-        token_ms: number("runtime.config.totem.token").unwrap_or(defaults.token_ms),
-        consensus_ms: number("runtime.config.totem.consensus").unwrap_or(defaults.consensus_ms),
-        device_sync_ms: has_device.then(|| number("quorum.device.sync_timeout").unwrap_or(DEVICE_SYNC_MS)),
-        has_exclusive_quorum,
-        cluster_name: text(map, "totem.cluster_name"),
+impl StateReader {
+    pub(super) fn connect(id: NodeId) -> Result<Self, CsError> {
+        let callbacks = votequorum::Callbacks {
+            quorum_notification_fn: None,
+            nodelist_notification_fn: None,
+            expectedvotes_notification_fn: None,
+        };
+        Ok(Self { id, map: cmap::initialize(cmap::Map::Icmap)?, votequorum: votequorum::initialize(&callbacks)?, listed: None })
+    }
+
+    pub(super) fn note_reload(&mut self) {
+        self.listed = None;
+    }
+
+    /// What corosync says now, without its members.
+    pub(super) fn read(&mut self) -> Result<(NodeList, CorosyncState), CsError> {
+        let listed = match &self.listed {
+            Some(listed) => listed,
+            None => self.listed.insert(nodes::read(&self.map)?),
+        };
+        let info = votequorum::get_info(&self.votequorum, self.id.0.into())?;
+        let votes: Vec<u32> = listed.iter().map(|node| node.votes).collect();
+        let node_list = NodeList { nodes: nodes::names_by_id(listed), has_majority_quorum: votes::takes_majority(&info, &votes) };
+        // A device that isn't registered here may still delay the other nodes.
+        let has_device = info.flags.contains(NodeInfoFlags::VOTEQUORUM_INFO_QDEVICE_REGISTERED)
+            || map::text(&self.map, "quorum.device.model")?.is_some();
+        let sync_ms = map::number(&self.map, "quorum.device.sync_timeout")?.unwrap_or(DEVICE_SYNC_MS);
+        let defaults = CorosyncState::default();
+        let state = CorosyncState {
+            token_ms: map::number(&self.map, "runtime.config.totem.token")?.unwrap_or(defaults.token_ms),
+            consensus_ms: map::number(&self.map, "runtime.config.totem.consensus")?.unwrap_or(defaults.consensus_ms),
+            device_sync_ms: has_device.then_some(sync_ms),
+            has_exclusive_quorum: votes::is_exclusive(&info, &votes),
+            cluster_name: map::text(&self.map, "totem.cluster_name")?,
+            ..defaults
+        };
+        Ok((node_list, state))
     }
 }
