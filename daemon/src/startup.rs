@@ -244,6 +244,8 @@ struct OpenedState {
     lock: Lock,
     #[cfg(feature = "corosync")]
     mode: Mode,
+    #[cfg(feature = "corosync")]
+    lineage: cluster::Lineage,
     store: Store,
     archive: Archive,
     file: Option<CibFile>,
@@ -277,11 +279,15 @@ fn open(options: &Options) -> Result<OpenedState, StartError> {
         Mode::Standalone => disk::EMPTY_STANDALONE,
         Mode::Cluster => disk::EMPTY,
     };
+    #[cfg(feature = "corosync")]
+    let lineage = loaded.document.as_deref().map(cluster::Lineage::of_saved).unwrap_or_default();
     let cib = disk::first_configuration(&mut store, loaded.document, file.as_ref(), empty)?;
     Ok(OpenedState {
         lock,
         #[cfg(feature = "corosync")]
         mode,
+        #[cfg(feature = "corosync")]
+        lineage,
         store,
         archive,
         file,
@@ -323,6 +329,7 @@ enum OwnNode {
         corosync: Corosync,
         name: String,
         last_term: Option<LastTerm>,
+        lineage: cluster::Lineage,
         start_state: Option<StartState>,
         state: watch::Sender<CorosyncState>,
     },
@@ -333,12 +340,17 @@ impl OwnNode {
         #[cfg(feature = "corosync")]
         if kept.mode == Mode::Cluster {
             let corosync = Corosync::find()?;
-            let name = options.given_name.clone().or_else(|| corosync.name.clone());
-            // A node that has been part of the cluster keeps its name.
-            let name = name.or_else(|| membership::configured_name(&kept.cib, corosync.id)).or_else(|| corosync.host.clone());
+            let name = corosync.own_name(options.given_name.as_deref(), &kept.store, &kept.cib);
             let name = name.unwrap_or_else(|| options.node.clone());
             let (last_term, state) = (kept.store.term(), watch::Sender::default());
-            return Ok(Self::Cluster { corosync, name, last_term, start_state: start_state()?, state });
+            return Ok(Self::Cluster {
+                corosync,
+                name,
+                last_term,
+                lineage: kept.lineage.clone(),
+                start_state: start_state()?,
+                state,
+            });
         }
         Ok(Self::Alone(Member { name: options.node.clone(), id: membership::node_id(&kept.cib, &options.node) }))
     }
@@ -352,10 +364,11 @@ impl OwnNode {
                 Ok(Box::new(StandaloneNode::new(settings, cib, clock.now())?))
             }
             #[cfg(feature = "corosync")]
-            Self::Cluster { corosync, name, last_term, start_state, state } => {
+            Self::Cluster { corosync, name, last_term, lineage, start_state, state } => {
                 let (node, node_id) = (name.clone(), corosync.id.to_string());
                 let settings = Settings { node, node_id, node_limit, run_id, has_cluster: true };
                 let mut node = cluster::ClusterNode::new(settings, corosync.id, cib, *last_term, clock.now())?;
+                node.set_origin(lineage.clone(), executor::boot());
                 start_state.iter().for_each(|&start_state| node.set_start_state(start_state));
                 Ok(Box::new(membership::CorosyncNode { node, state: state.subscribe() }))
             }

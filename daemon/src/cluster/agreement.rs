@@ -25,10 +25,11 @@ pub struct Agreement {
     pub needs_synchronization: bool,
 }
 
-/// Orders configurations; the greatest one wins. The newest version comes first. For equal versions the later term with quorum
+/// Orders configurations without their lineages; the greatest one wins.
+/// The newest version comes first. For equal versions the later term with quorum
 /// counts, because changes are acknowledged only with quorum. Then follow the later term, the position in it, the version of
 /// the state, and the lowest number of a node.
-fn rank(id: NodeId, join: &Join) -> impl Ord {
+pub(super) fn rank(id: NodeId, join: &Join) -> impl Ord + use<> {
     let configuration = (join.version.admin_epoch, join.version.epoch);
     let term = join.term.map(|term| term.number);
     (configuration, join.configuration_term, term, join.position, join.version.num_updates, Reverse(id))
@@ -82,7 +83,13 @@ impl Agreement {
     /// Derives a term from joins. None if there are no joins.
     #[must_use]
     pub fn of(joins: &BTreeMap<NodeId, Join>) -> Option<Self> {
-        let (&configuration_source, newest) = joins.iter().max_by_key(|&(&id, join)| rank(id, join))?;
+        let (&configuration_source, _) = joins.iter().max_by_key(|&(&id, join)| rank(id, join))?;
+        Self::with_configuration_of(configuration_source, joins)
+    }
+
+    /// The same with the configuration of this node.
+    pub(super) fn with_configuration_of(configuration_source: NodeId, joins: &BTreeMap<NodeId, Join>) -> Option<Self> {
+        let newest = joins.get(&configuration_source)?;
         let live = joins.iter().filter(|(_, join)| join.position.is_some());
         let state_source = live.max_by_key(|&(&id, join)| (knowledge(join), Reverse(id)));
         let knows_the_same = |join: &Join| {

@@ -135,6 +135,23 @@ mod tests {
         assert_eq!(leaving.reliability(Now::default()), Reliability::NothingRuns);
     }
 
+    /// NODE-49: a node that can't read the state of a term doesn't take part in it.
+    #[test]
+    fn a_node_that_cannot_read_the_state_exits() {
+        let (mut node, mut has_exited) = (node("", false), false);
+        let mut events = VecDeque::from([view(true)]);
+        while let Some(event) = events.pop_front() {
+            for effect in node.handle(Now::default(), event) {
+                has_exited |= effect == NodeEffect::Abort;
+                if let NodeEffect::Send(part) = effect {
+                    let damaged = String::from_utf8(part).unwrap().replace("</nodes>", "");
+                    events.push_back(NodeEvent::MessagePart(ID, damaged.into_bytes()));
+                }
+            }
+        }
+        assert!(has_exited && node.term().is_none());
+    }
+
     /// STON-9: a daemon without the watchdog that the cluster relies on leaves, and stays away.
     #[test]
     fn a_node_without_its_watchdog_leaves() {

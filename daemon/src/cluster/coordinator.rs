@@ -7,9 +7,10 @@ use pengine_controller::{Controller, Input, Output};
 
 use super::NodeId;
 use super::save_confirmations::{Enough, SaveConfirmations};
+use super::withdrawals::{WITHDRAWALS, Withdrawals};
 use crate::core::{
     AnyEffect, Core, CoreEffect, CoreEvent, CorosyncState, Member, Membership, NodeList, Now, RequestId, RequestSource,
-    TransitionInput, WorkerReport,
+    SaveDemand, TransitionInput, WorkerReport,
 };
 
 /// Since this version of the protocol, a node with a full disk doesn't mistake its old configuration for a new one at the next
@@ -27,8 +28,10 @@ pub struct Coordinator {
     last_request: u64,
     /// Which nodes have saved the pending configuration.
     save_confirmations: Option<SaveConfirmations>,
-    /// How many nodes must save a change that a person has made.
-    required_saves: Enough,
+    /// How many nodes make a majority, if each quorum is one.
+    majority: Option<usize>,
+    protocol: u32,
+    withdrawals: Withdrawals,
     /// The number of the last report from each node.
     last_reports: BTreeMap<String, u64>,
     effects: Vec<AnyEffect>,
@@ -44,7 +47,9 @@ impl Coordinator {
             requesters: BTreeMap::new(),
             last_request: 0,
             save_confirmations: None,
-            required_saves: Enough::All,
+            majority: None,
+            protocol: super::OLDEST_PROTOCOL,
+            withdrawals: Withdrawals::default(),
             last_reports: BTreeMap::new(),
             effects: Vec::new(),
         }
@@ -81,21 +86,34 @@ impl Coordinator {
         for output in self.controller.step(now, Input::Core(event)) {
             let Output::Core(effect) = output else { continue };
             if let AnyEffect::Released(CoreEffect::Save { version, .. }) = effect {
-                let enough = if self.controller.core().needs_safe_save() { self.required_saves } else { Enough::One };
+                let enough = self.required_saves();
                 self.save_confirmations = Some(SaveConfirmations::new(version, self.names.keys().copied().collect(), enough));
             }
-            self.effects.push(effect);
+            self.effects.extend(self.withdrawals.pass(effect));
         }
     }
 
-    /// Sets the nodes that can be part of the cluster. If all online nodes support it, a change takes effect when more than
-    /// half of these nodes have saved it: any later quorum includes one of them.
+    /// How many nodes must save the present change. Any later majority includes one node of this majority.
+    fn required_saves(&self) -> Enough {
+        match (self.controller.core().save_demand(), self.majority) {
+            (SaveDemand::Prompt, Some(majority)) if self.names.len() > majority => Enough::Majority(majority),
+            (SaveDemand::Prompt, _) => Enough::One,
+            _ if self.protocol < MAJORITY_IS_ENOUGH => Enough::All,
+            (SaveDemand::Lasting, Some(majority)) => Enough::AtLeast(majority),
+            (_, majority) => Enough::Majority(majority.unwrap_or(usize::MAX)),
+        }
+    }
+
+    /// A node's disk no longer has a configuration that was given up.
+    pub fn note_withdrawal(&mut self, from: NodeId, version: Version) {
+        self.effects.extend(self.withdrawals.note(version, from));
+    }
+
+    /// Sets the nodes that can be part of the cluster, and the version of the protocol.
     pub fn set_node_list(&mut self, now: Now, node_list: NodeList, protocol: u32) {
-        self.required_saves = match node_list.has_majority_quorum {
-            _ if protocol < MAJORITY_IS_ENOUGH => Enough::All,
-            true => Enough::Majority(node_list.nodes.len() / 2 + 1),
-            false => Enough::Majority(usize::MAX),
-        };
+        let listed = node_list.nodes.len();
+        self.majority = (node_list.has_majority_quorum && listed > 2).then_some(listed / 2 + 1);
+        self.protocol = protocol;
         self.handle(now, CoreEvent::NodeListChanged(node_list));
     }
 
@@ -143,6 +161,9 @@ impl Coordinator {
         if let Some(outcome) = self.save_confirmations.as_mut().and_then(|confirmations| confirmations.add(from, version, result))
         {
             self.save_confirmations = None;
+            if outcome.is_err() && self.controller.core().needs_safe_save() && self.protocol >= WITHDRAWALS {
+                self.withdrawals.wait_for(version, self.names.keys().copied());
+            }
             self.handle(now, CoreEvent::Saved(version, outcome));
         }
     }

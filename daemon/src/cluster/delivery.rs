@@ -41,6 +41,7 @@ impl ClusterNode {
                 if from == term.coordinator && self.term() == Some(term) {
                     self.requests.coordinator_heard();
                     self.replica.advance();
+                    self.confirm_provisional_changes();
                 }
             }
             // The message is from a term that has ended.
@@ -65,6 +66,7 @@ impl ClusterNode {
     fn handle_supplement(&mut self, term: Term, from: NodeId, supplement: Supplement) {
         match supplement {
             Supplement::Shared(change) if from == term.coordinator => self.replica.apply_shared(&change),
+            Supplement::Withdrawn(version) => self.with_coordinator(|coordinator, _| coordinator.note_withdrawal(from, version)),
             Supplement::Disk(error) => self.with_coordinator(|coordinator, _| coordinator.note_disk(from, error)),
             _ => {}
         }
@@ -119,12 +121,14 @@ impl ClusterNode {
             }
             Message::ReportHandled { node, number } if node == self.settings.node => self.worker.confirm_report(number),
             Message::Save { version, xml } => {
-                self.replica.prepare(version, xml.clone());
-                self.save(version, xml);
+                let lineage = self.replica.next_lineage(&self.node_list);
+                let text = lineage.attach_to(&xml);
+                self.replica.prepare_with(version, xml, lineage);
+                self.save(version, text);
             }
             Message::Adopted(version) => {
                 if let Err(error) = self.replica.adopt(version) {
-                    self.warn(format!("a saved configuration can't be used: {error}"));
+                    return self.give_up_unreadable(&error);
                 }
                 self.forget_start_state();
                 self.check_own_watchdog();

@@ -2,13 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::CibError;
 use pengine_control::Happening;
 
 use super::agreement::{incompatible, outdated};
+use super::lineage::{self, Claim};
 use super::supplement::{Envelope, JoinDetails, Supplement};
 use super::wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 use super::{Agreement, ClusterNode, Coordinator, Join, Message, NodeId, Stage, TermStart, View};
-use crate::core::{Core, HEARTBEAT_MS, JoinedDaemon, ResumeState, SharedState, Takeover, Tickets};
+use crate::core::{Core, HEARTBEAT_MS, JoinedDaemon, ResumeState, SharedState, Takeover, Tickets, name_in_state};
 use crate::node::NodeEffect;
 
 /// A term that is being agreed on.
@@ -27,6 +29,17 @@ pub struct Joining {
 }
 
 impl Joining {
+    fn claim_of(&self, id: NodeId) -> Option<&Claim> {
+        self.details.get(&id)?.claim.as_ref()
+    }
+
+    fn derive_agreement(&self) -> Option<Agreement> {
+        match lineage::winner(&self.joins, |id| self.claim_of(id)) {
+            Some(source) => Agreement::with_configuration_of(source, &self.joins),
+            None => Agreement::of(&self.joins),
+        }
+    }
+
     /// Whether a node has the same state as the one that knows it best.
     fn is_informed(&self, id: NodeId, agreement: &Agreement) -> bool {
         let progress = |id: NodeId| self.joins.get(&id).map(|join| (join.term, join.position));
@@ -53,7 +66,11 @@ impl Joining {
         }
         let daemons = self.joins.iter().map(|(id, join)| {
             let runs_nothing = self.details.get(id).is_some_and(|details| details.runs_nothing);
-            (join.name.clone(), JoinedDaemon { run: join.run.0.clone(), has_watchdog: join.watchdog_ms.is_some(), runs_nothing })
+            let boot = self.details.get(id).and_then(|details| details.boot.clone());
+            (
+                join.name.clone(),
+                JoinedDaemon { boot, run: join.run.0.clone(), has_watchdog: join.watchdog_ms.is_some(), runs_nothing },
+            )
         });
         let ended = self.details.iter().filter_map(|(id, details)| Some((&self.joins.get(id)?.name, &details.ended_fencing)));
         let ended = ended.flat_map(|(caller, commands)| commands.iter().map(|&command| (command, caller.clone())));
@@ -115,6 +132,8 @@ impl ClusterNode {
             runs_nothing: self.worker.runs_nothing(),
             ended_fencing: self.worker.ended_fencing().collect(),
             former_tickets: (*self.replica.tickets() == Tickets::default()).then(|| self.former_tickets.clone()),
+            claim: Some(self.replica.claim(&self.node_list)),
+            boot: self.boot.clone(),
         };
         self.outgoing = Envelope::default();
         self.outgoing.supplement(Supplement::Join(Box::new(details)));
@@ -162,13 +181,15 @@ impl ClusterNode {
             return;
         }
         joining.joins.retain(|id, _| !incompatible.contains(id));
-        let Some(agreement) = Agreement::of(&joining.joins) else { return };
+        let Some(agreement) = joining.derive_agreement() else { return };
         joining.agreement = Some(agreement.clone());
         joining.until_ms = Some(self.now.monotonic_ms + limit_ms);
         if !agreement.needs_synchronization {
             return self.begin_term(&agreement);
         }
-        let names: Vec<&str> = joining.joins.values().map(|join| join.name.as_str()).collect();
+        // A node may come back under a new name. The state under its old name is then outdated, too.
+        let former_names = joining.joins.keys().filter_map(|id| name_in_state(self.replica.document().cib(), &id.to_string()));
+        let names: Vec<&str> = joining.joins.values().map(|join| join.name.as_str()).chain(former_names).collect();
         let configuration = (agreement.configuration_source == self.id).then(|| self.replica.document().configuration());
         let absent = (agreement.state_source.unwrap_or(agreement.configuration_source) == self.id).then(|| {
             // A daemon that starts has no history, except its locks (NODE-37).
@@ -256,9 +277,15 @@ impl ClusterNode {
     fn begin_term(&mut self, agreement: &Agreement) {
         let Stage::Joining(joining) = std::mem::replace(&mut self.stage, Stage::InTerm(agreement.term)) else { return };
         let is_first = self.replica.position().is_none();
-        if agreement.needs_synchronization {
-            self.synchronize(agreement, &joining);
-        } else {
+        if !agreement.needs_synchronization {
+            self.replica.begin_term(agreement);
+        } else if let Err(error) = self.synchronize(agreement, &joining) {
+            // All nodes read the same texts. Those that have the state already must go on, or nobody would be left.
+            if !joining.is_informed(self.id, agreement) {
+                self.stage = Stage::Joining(Joining::default());
+                return self.give_up_unreadable(&error);
+            }
+            self.warn(format!("the state for the joining nodes can't be read ({error}), so this node keeps its own"));
             self.replica.begin_term(agreement);
         }
         self.replica.replace_shared(joining.shared_state(agreement));
@@ -314,24 +341,24 @@ impl ClusterNode {
 
     /// Takes over the configuration and the state of the new term. If this replaces the node's own configuration, that one is
     /// kept aside.
-    fn synchronize(&mut self, agreement: &Agreement, joining: &Joining) {
+    fn synchronize(&mut self, agreement: &Agreement, joining: &Joining) -> Result<(), CibError> {
         let joins: Vec<&Join> = joining.joins.values().collect();
+        let (ours, source) = (self.replica.version(), agreement.configuration_source);
         let is_informed = joining.is_informed(self.id, agreement);
-        match self.replica.begin_synchronized_term(agreement, &joining.term_start, &joins, is_informed) {
-            Ok(None) => {}
-            Ok(Some(before)) => {
-                let ours = joining.joins.get(&self.id).map(|join| join.version).unwrap_or_default();
-                let source_name = joining.joins.get(&agreement.configuration_source).map_or("", |join| join.name.as_str());
-                if ours.epoch > 0 {
-                    let (version, xml) = (ours, before);
-                    self.effects.push(NodeEffect::KeepAside { version, xml });
-                    self.warn(format!(
-                        "the configuration of {source_name} counts; the one of this node, version {ours}, is kept aside"
-                    ));
-                }
-                self.save_present();
-            }
-            Err(error) => self.warn(format!("what was told at the beginning can't be understood: {error}")),
+        let replaced = self.replica.begin_synchronized_term(agreement, &joining.term_start, &joins, is_informed)?;
+        let is_new_lineage =
+            self.replica.replace_lineage(joining.claim_of(source).map(|claim| claim.lineage.clone()).unwrap_or_default());
+        let present = self.replica.version();
+        let is_new =
+            replaced.is_some() || is_new_lineage || (ours.admin_epoch, ours.epoch) != (present.admin_epoch, present.epoch);
+        if let Some(xml) = replaced.filter(|_| ours.epoch > 0) {
+            let source_name = joining.joins.get(&source).map_or("", |join| join.name.as_str());
+            self.effects.push(NodeEffect::KeepAside { version: ours, xml });
+            self.warn(format!("the configuration of {source_name} counts; the one of this node, version {ours}, is kept aside"));
         }
+        if is_new {
+            self.save_present();
+        }
+        Ok(())
     }
 }

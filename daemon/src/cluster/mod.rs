@@ -20,6 +20,7 @@ mod coordinator;
 mod delivery;
 mod heartbeats;
 mod joining;
+mod lineage;
 mod message;
 mod outbox;
 mod replica;
@@ -27,6 +28,7 @@ mod requests;
 mod save_confirmations;
 mod supplement;
 mod wire;
+mod withdrawals;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -35,6 +37,7 @@ use pengine::{Cib, CibError};
 use pengine_control::{Event as ClusterEvent, Happening, Version};
 
 pub use agreement::Agreement;
+pub(crate) use lineage::Lineage;
 pub use message::*;
 pub use replica::Replica;
 pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
@@ -73,6 +76,8 @@ pub struct ClusterNode {
     corosync: Option<CorosyncState>,
     /// What the node says about itself when a term begins.
     details: NodeDetails,
+    /// A text that changes with each boot of the machine.
+    boot: Option<String>,
     /// The tickets that an earlier run of the daemon knew last.
     former_tickets: Tickets,
     /// When the node tries again to save the configuration, in milliseconds.
@@ -138,6 +143,7 @@ impl ClusterNode {
             worker: Worker::new(settings.node.clone()),
             details: NodeDetails { action_limit: settings.node_limit, ..NodeDetails::default() },
             corosync: None,
+            boot: None,
             former_tickets: Tickets::default(),
             save_again_ms: None,
             has_shared_state: false,
@@ -198,6 +204,13 @@ impl ClusterNode {
         self.details.start_state = Some(state);
     }
 
+    /// Sets where the saved configuration comes from, and which boot of the machine this is. Must be called before the first event.
+    #[cfg(any(test, feature = "corosync"))]
+    pub(crate) fn set_origin(&mut self, lineage: Lineage, boot: String) {
+        self.replica.replace_lineage(lineage);
+        self.boot = Some(boot);
+    }
+
     /// The node asks for its start state only until the configuration has it.
     fn forget_start_state(&mut self) {
         self.details.start_state.take_if(|state| state.holds(self.replica.document(), &self.settings.node));
@@ -232,7 +245,22 @@ impl ClusterNode {
 
     /// Saves the present configuration again. The next start uses what was saved last.
     fn save_present(&mut self) {
-        self.save(self.replica.version(), self.replica.document().configuration());
+        self.save(self.replica.version(), self.replica.lineage().attach_to(&self.replica.document().configuration()));
+    }
+
+    fn confirm_provisional_changes(&mut self) {
+        if self.replica.confirm(&self.node_list) {
+            self.save_present();
+        }
+    }
+
+    /// Exits, because this node would otherwise decide from a wrong state when it becomes the coordinator (NODE-49).
+    fn give_up_unreadable(&mut self, error: &CibError) {
+        self.warn(format!(
+            "this node can't read the state of the cluster ({error}), so its daemon exits. Check that 'cibadmin --query' works on \
+             the other nodes, and that all nodes run the same version"
+        ));
+        self.effects.push(NodeEffect::Abort);
     }
 
     fn stop(&mut self, leave_running: bool) {

@@ -6,14 +6,15 @@ use pengine::record::ticket_states;
 use pengine::{Cib, CibError};
 use pengine_control::Version;
 
+use super::lineage::{Claim, Lineage, digest_of};
 use super::{Agreement, Join, LastTerm, Term, TermStart, wire};
-use crate::core::{Document, Draft, SharedChange, SharedState, StateChange, Tickets, version_of};
-use crate::digest::sha256;
+use crate::core::{Authority, Document, Draft, NodeList, SharedChange, SharedState, StateChange, Tickets, version_of};
 
 /// A copy of the document, and the terms that it comes from.
 #[derive(Debug)]
 pub struct Replica {
     document: Document,
+    lineage: Lineage,
     shared: SharedState,
     /// The node's last term.
     term: Option<Term>,
@@ -30,6 +31,8 @@ pub struct Replica {
     /// How many configurations were to be saved, and how many results have come.
     saves_requested: u64,
     saves_finished: u64,
+    /// The configurations that were given up, by the numbers of the saves that take them off the disk.
+    withdrawals: BTreeMap<u64, Version>,
 }
 
 /// A configuration that takes effect when enough nodes have saved it.
@@ -37,6 +40,7 @@ pub struct Replica {
 struct PendingConfiguration {
     version: Version,
     xml: String,
+    lineage: Lineage,
     /// The number of its save request.
     number: u64,
     is_saved: bool,
@@ -53,6 +57,7 @@ impl Replica {
         Ok(Self {
             document: Document::new(cib)?,
             shared: SharedState::default(),
+            lineage: Lineage::default(),
             term,
             position: None,
             configuration_term: configured,
@@ -62,6 +67,7 @@ impl Replica {
             pending: None,
             saves_requested: 0,
             saves_finished: 0,
+            withdrawals: BTreeMap::new(),
         })
     }
 
@@ -78,6 +84,38 @@ impl Replica {
 
     pub(super) fn replace_shared(&mut self, shared: SharedState) {
         self.shared = shared;
+    }
+
+    pub(super) fn lineage(&self) -> &Lineage {
+        &self.lineage
+    }
+
+    /// Returns whether the lineage was another one before.
+    pub(super) fn replace_lineage(&mut self, lineage: Lineage) -> bool {
+        std::mem::replace(&mut self.lineage, lineage) != self.lineage
+    }
+
+    /// The lineage that a change would have now.
+    pub(super) fn next_lineage(&self, node_list: &NodeList) -> Lineage {
+        self.lineage.after_change(&self.document, self.term.map(|term| term.number), self.authority(node_list))
+    }
+
+    /// Confirms provisional changes if the partition has gained full authority. Returns whether it did.
+    pub(super) fn confirm(&mut self, node_list: &NodeList) -> bool {
+        let is_due = self.lineage.is_provisional() && self.pending.is_none() && self.authority(node_list) == Authority::Full;
+        is_due && self.replace_lineage(self.next_lineage(node_list))
+    }
+
+    pub(super) fn claim(&self, node_list: &NodeList) -> Claim {
+        Claim {
+            lineage: self.lineage.clone(),
+            is_in_charge: self.position.is_some() && self.authority(node_list) == Authority::Full,
+            has_resources: self.document.cib().section("resources").is_some_and(|section| section.children().next().is_some()),
+        }
+    }
+
+    fn authority(&self, node_list: &NodeList) -> Authority {
+        Authority::of(&self.document, &self.shared, node_list)
     }
 
     pub(super) fn renew_waits_for_watchdogs(&mut self) {
@@ -131,7 +169,7 @@ impl Replica {
             state_term: self.state_term,
             present_since: self.present_since,
             version: self.version(),
-            digest: sha256(self.document.configuration_section().as_bytes()),
+            digest: digest_of(&self.document),
             state: states.filter(|(node, _)| node == name && self.position.is_some()).map(|(_, state)| state).next(),
             open_commands: Vec::new(),
             watchdog_ms: None,
@@ -228,7 +266,16 @@ impl Replica {
 
     /// Remembers a configuration that takes effect when enough nodes have saved it. It must be the next one to be saved.
     pub fn prepare(&mut self, version: Version, xml: String) {
-        self.pending = Some(PendingConfiguration { version, xml, number: self.saves_requested + 1, is_saved: false });
+        self.prepare_with(version, xml, self.lineage.clone());
+    }
+
+    pub(super) fn prepare_with(&mut self, version: Version, xml: String, lineage: Lineage) {
+        self.pending = Some(PendingConfiguration { version, xml, lineage, number: self.saves_requested + 1, is_saved: false });
+    }
+
+    /// The configuration that the last finished save has taken off the disk.
+    pub(super) fn take_withdrawn(&mut self) -> Option<Version> {
+        self.withdrawals.remove(&self.saves_finished)
     }
 
     /// Counts the result of a save. Returns whether it belongs to the pending configuration.
@@ -246,14 +293,22 @@ impl Replica {
     /// It can't be parsed. This doesn't happen with texts that the daemon wrote.
     pub fn adopt(&mut self, version: Version) -> Result<(), CibError> {
         match self.pending.take().filter(|pending| pending.version == version) {
-            Some(pending) => self.document.adopt(&Draft::read(&pending.xml)?),
+            Some(pending) => self.put_into_effect(pending),
             None => Ok(()),
         }
     }
 
-    /// Gives up the pending configuration. Returns whether this node's disk may have it.
+    fn put_into_effect(&mut self, pending: PendingConfiguration) -> Result<(), CibError> {
+        self.document.adopt(&Draft::read(&pending.xml)?)?;
+        self.lineage = pending.lineage;
+        Ok(())
+    }
+
+    /// Gives up the pending configuration. Returns whether this node's disk may have it. The present one must then be saved next.
     pub fn abandon(&mut self) -> bool {
-        self.pending.take().is_some()
+        let Some(pending) = self.pending.take() else { return false };
+        self.withdrawals.insert(self.saves_requested + 1, pending.version);
+        true
     }
 
     /// Ends a term. If this node has saved the pending configuration, it takes effect, because it may have been acknowledged.
@@ -263,10 +318,10 @@ impl Replica {
     ///
     /// It can't be parsed. This doesn't happen with texts that the daemon wrote.
     pub fn end_term(&mut self) -> Result<bool, CibError> {
-        let Some(pending) = self.pending.take() else { return Ok(false) };
-        if pending.is_saved {
-            self.document.adopt(&Draft::read(&pending.xml)?)?;
+        self.withdrawals.clear();
+        match self.pending.take() {
+            Some(pending) if pending.is_saved => self.put_into_effect(pending).map(|()| false),
+            unsaved => Ok(unsaved.is_some()),
         }
-        Ok(!pending.is_saved)
     }
 }

@@ -7,6 +7,7 @@ use pengine_control::{
 };
 
 use super::supplement::Supplement;
+use super::withdrawals::WITHDRAWALS;
 use super::{ClusterNode, Message};
 use crate::core::{LocalCopy, RequestDetails, RequestId, RequestSource, acls_are_enabled, may_follow};
 use crate::node::NodeEffect;
@@ -245,6 +246,9 @@ impl ClusterNode {
         }
         if self.replica.finish_save(result.is_ok()) && self.term().is_some() {
             self.outgoing.push(Message::Saved(version, result));
+        }
+        if let Some(withdrawn) = self.replica.take_withdrawn().filter(|_| self.protocol >= WITHDRAWALS) {
+            self.outgoing.supplement(Supplement::Withdrawn(withdrawn));
         }
     }
 

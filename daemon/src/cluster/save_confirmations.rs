@@ -13,6 +13,8 @@ pub enum Enough {
     One,
     /// So many. If all have answered, half of them are enough, too: one full disk must not stop all changes (NODE-20).
     Majority(usize),
+    /// So many, and no fewer.
+    AtLeast(usize),
     /// All that are online.
     All,
 }
@@ -53,6 +55,7 @@ impl SaveConfirmations {
         let is_enough = match self.enough {
             Enough::One => self.saved > 0,
             Enough::Majority(majority) => self.saved >= majority || (self.missing.is_empty() && self.saved >= self.failed),
+            Enough::AtLeast(count) => self.saved >= count,
             Enough::All => false,
         };
         if is_enough {

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use pengine_control::Version;
 use serde::de::Error as _;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
+use super::lineage::Claim;
 use super::{Message, NodeId, Term};
 use crate::core::{CallId, NodeDetails, RequestDetails, SharedChange, SharedState, StateChange, Tickets, Work};
 
@@ -22,6 +24,8 @@ pub(super) enum Supplement {
     Request(RequestDetails),
     /// By any node: why it can't save configurations, or that it can again.
     Disk(Option<String>),
+    /// By any node, since version 6: its disk no longer has this configuration, which was given up.
+    Withdrawn(Version),
 }
 
 /// What a node tells before a new term, beside its [`Join`](super::Join).
@@ -36,6 +40,10 @@ pub(super) struct JoinDetails {
     pub(super) ended_fencing: BTreeSet<CallId>,
     /// The tickets that an earlier run of its daemon knew, while this run knows none.
     pub(super) former_tickets: Option<Tickets>,
+    /// Nodes before version 6 of the protocol make none.
+    pub(super) claim: Option<Claim>,
+    /// A text that changes with each boot of the machine.
+    pub(super) boot: Option<String>,
 }
 
 /// The node that reads a batch.

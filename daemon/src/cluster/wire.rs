@@ -8,7 +8,7 @@ use super::supplement::{Envelope, Reader};
 /// The oldest version of the protocol that this program speaks.
 pub const OLDEST_PROTOCOL: u32 = 1;
 /// The newest version of the protocol that this program speaks.
-pub const NEWEST_PROTOCOL: u32 = 5;
+pub const NEWEST_PROTOCOL: u32 = 6;
 
 /// The size of a part.
 const MAX_PART_BYTES: usize = 256 * 1024;

@@ -8,6 +8,7 @@ mod folder;
 mod generations;
 mod instances;
 mod lock;
+mod newest_generation;
 mod previous_mode;
 mod runtime_file;
 mod runtime_writer;
@@ -28,6 +29,7 @@ pub use cib_file::{CibFile, ConfigurationError, EMPTY, EMPTY_STANDALONE, first_c
 pub(crate) use generations::saved_configurations;
 pub use instances::InstanceStore;
 pub use lock::{Lock, LockError};
+pub(crate) use newest_generation::NewestGeneration;
 pub use previous_mode::PreviousMode;
 pub use runtime_file::{RUNTIME_FOLDER, RuntimeFile};
 pub(crate) use runtime_writer::{RuntimeChange, RuntimeWriter};
@@ -127,10 +129,20 @@ impl Disk {
 
 fn save_all(mut store: Store, mut waiting: mpsc::UnboundedReceiver<SaveRequest>, inbox: &Inbox) {
     let mut record = TermRecord::new(store.term());
+    let mut newest = NewestGeneration::default();
     while let Some(what) = waiting.blocking_recv() {
         match what {
             SaveRequest::Configuration(version, xml) => {
                 let saved = store.save(&xml);
+                if newest.must_go_after(version, saved.is_ok())
+                    && let Err(error) = store.remove_newest()
+                {
+                    error!(
+                        "the newest configuration in {} never took effect, and can't be removed ({error}). Remove it before pengined \
+                         starts again on this node",
+                        store.folder().display()
+                    );
+                }
                 let result = record.configuration_saved(saved, |last| store.keep_term(last));
                 let result = result.map_err(|error| not_saved(&error, store.folder()));
                 inbox.send_blocking(NodeEvent::Saved(version, result));

@@ -8,6 +8,8 @@ use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use tracing::warn;
 
 use super::CONFIGURATION;
@@ -92,7 +94,7 @@ impl Store {
         let whole_so_far =
             files.into_iter().map(|(_, path)| path).filter(|path| path.extension().is_some_and(|end| end == "xml"));
         let mut store = Self { generations: whole_so_far.collect(), folder, most, next };
-        let loaded = store.load();
+        let loaded = store.load().map_err(|source| StoreError::Io { folder: store.folder.clone(), source })?;
         if loaded.document.is_none() && !is_first_start {
             return Err(StoreError::NoneWhole { folder: store.folder });
         }
@@ -106,7 +108,7 @@ impl Store {
     }
 
     /// Loads the newest undamaged generation. It is the last one in the list afterwards.
-    fn load(&mut self) -> Loaded {
+    fn load(&mut self) -> io::Result<Loaded> {
         let mut loaded = Loaded::default();
         while let Some(path) = self.generations.back() {
             let reason = match fs::read(path).map(document) {
@@ -115,12 +117,16 @@ impl Store {
                     break;
                 }
                 Ok(None) => "damaged".to_owned(),
+                // The file is probably whole, and an earlier one would silently undo changes.
+                Err(error) if matches!(error.kind(), io::ErrorKind::PermissionDenied | io::ErrorKind::OutOfMemory) => {
+                    return Err(error);
+                }
                 Err(error) => format!("not readable ({error})"),
             };
             loaded.skipped.push(Skipped { path: put_aside(path), reason });
             self.generations.pop_back();
         }
-        loaded
+        Ok(loaded)
     }
 
     /// Saves a configuration. When this returns, it survives a power loss.
@@ -145,6 +151,14 @@ impl Store {
 }
 
 impl Store {
+    /// Removes the newest generation, which needs no free space. The only one stays.
+    pub(super) fn remove_newest(&mut self) -> io::Result<()> {
+        let Some(newest) = self.generations.back().filter(|_| self.generations.len() > 1) else { return Ok(()) };
+        fs::remove_file(newest)?;
+        self.generations.pop_back();
+        fs::File::open(&self.folder)?.sync_all()
+    }
+
     /// Keeps a replaced configuration, and returns its path.
     ///
     /// # Errors
@@ -166,20 +180,36 @@ impl Store {
     ///
     /// What the system said.
     pub fn keep_term(&self, last: LastTerm) -> io::Result<()> {
-        let text = serde_json::to_string(&last)?;
-        folder::write(&self.folder, TERM, &[text.as_bytes(), b"\n"], Durability::Durable).map(drop)
+        self.keep_record(TERM, &last)
     }
 
     /// The last term that was kept. None if it can't be read.
     #[must_use]
     pub fn term(&self) -> Option<LastTerm> {
-        serde_json::from_str(&fs::read_to_string(self.folder.join(TERM)).ok()?).ok()
+        self.record(TERM)
+    }
+
+    /// Reads a small record. The daemon can run without it, so one that can't be read is only reported.
+    pub(crate) fn record<T: DeserializeOwned>(&self, name: &str) -> Option<T> {
+        let path = self.folder.join(name);
+        match fs::read(&path).and_then(|text| Ok(serde_json::from_slice(&text)?)) {
+            Ok(record) => Some(record),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => None,
+            Err(error) => {
+                warn!("{} can't be read, so the daemon starts without it: {error}", path.display());
+                None
+            }
+        }
+    }
+
+    /// Writes a small record. When this returns, it survives a power loss.
+    pub(crate) fn keep_record(&self, name: &str, record: &impl Serialize) -> io::Result<()> {
+        folder::write(&self.folder, name, &[&serde_json::to_vec(record)?, b"\n"], Durability::Durable).map(drop)
     }
 
     /// Keeps the tickets. If that fails, the old ones are removed: they may show a grant that has been revoked.
     pub(crate) fn keep_tickets(&self, tickets: &Tickets) -> io::Result<()> {
-        let text = serde_json::to_vec(tickets)?;
-        folder::write(&self.folder, TICKETS, &[&text, b"\n"], Durability::Durable).map(drop).inspect_err(|_| {
+        self.keep_record(TICKETS, tickets).inspect_err(|_| {
             // There may be none.
             let _ = fs::remove_file(self.folder.join(TICKETS));
         })
@@ -187,7 +217,7 @@ impl Store {
 
     /// The tickets that were kept last. There are none if they can't be read.
     pub(crate) fn tickets(&self) -> Tickets {
-        fs::read(self.folder.join(TICKETS)).ok().and_then(|text| serde_json::from_slice(&text).ok()).unwrap_or_default()
+        self.record(TICKETS).unwrap_or_default()
     }
 }
 

@@ -125,7 +125,7 @@ fn unless_missing(done: io::Result<()>) -> io::Result<()> {
 }
 
 /// A text that changes with each start of the machine, or of the container.
-fn boot() -> String {
+pub(crate) fn boot() -> String {
     let machine = fs::read_to_string("/proc/sys/kernel/random/boot_id").unwrap_or_default();
     let first_process = ProcessInfo::of(1).map_or(0, |info| info.started);
     format!("{} {first_process}\n", machine.trim())

@@ -50,6 +50,8 @@ use crate::node::NodeEvent;
 pub use self::alert::AlertRunner;
 pub use self::own_agents::write_own_agents;
 pub use self::settings::ExecutorSettings;
+#[cfg(feature = "corosync")]
+pub(crate) use folders::boot;
 
 /// Calls agents: a limited number at once, and each for a limited time. It needs a tokio runtime with I/O and time.
 #[derive(Debug)]

@@ -13,7 +13,7 @@ use super::disk::Write;
 use super::site::{Quorum, name};
 use super::trace::Event;
 use super::world::World;
-use crate::cluster::ClusterNode;
+use crate::cluster::{ClusterNode, Lineage};
 use crate::core::{Banishment, CorosyncState, NodeList, Now, RequestId, Settings};
 use crate::node::{Node as _, NodeEffect, NodeEvent, Reliability};
 use crate::term::{NodeId, Term, View};
@@ -114,6 +114,7 @@ impl World {
         let settings = Settings { node: name(node), node_id: node.to_string(), node_limit: 0, run_id, has_cluster: true };
         let cib = Cib::parse(machine.disk.configuration.clone()).unwrap();
         let mut state = ClusterNode::new(settings, NodeId(node), &cib, machine.disk.last_term, self.clock(node)).unwrap();
+        state.set_origin(Lineage::of_saved(&machine.disk.configuration), machine.power_losses.to_string());
         state.restore_instances(machine.started.values().cloned().collect());
         state.restore_tickets(machine.disk.tickets.clone());
         machine.start_state.into_iter().for_each(|start_state| state.set_start_state(start_state));

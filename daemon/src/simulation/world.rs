@@ -23,6 +23,7 @@ const MOST_STEPS: u32 = 20_000;
 #[derive(Debug, Default)]
 pub struct Machine {
     pub is_on: bool,
+    pub(super) power_losses: u32,
     pub disk: Disk,
     pub daemon: Option<Daemon>,
     /// The state in which its next daemon joins.
@@ -132,6 +133,7 @@ impl World {
         self.record(node, Event::PowerLost);
         let machine = self.machine_mut(node);
         machine.is_on = false;
+        machine.power_losses += 1;
         machine.daemon = None;
         machine.disk.close();
         machine.services.clear();

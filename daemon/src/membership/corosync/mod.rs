@@ -6,6 +6,7 @@ mod node;
 mod nodes;
 mod one_way_link;
 mod own_messages;
+mod own_name;
 mod quorum_sync;
 mod state;
 mod votes;

@@ -13,7 +13,7 @@ use super::document::{Draft, version_of};
 use super::known_nodes::{KnownNodes, Reconciliation};
 use super::option::align_renamed_options;
 use super::thresholds::thresholds;
-use super::{Core, CoreEffect, RequestId, RequestSource};
+use super::{Authority, Core, CoreEffect, RequestId, RequestSource};
 
 /// A change that is not saved yet.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -43,6 +43,17 @@ impl ConfigurationChange {
     fn is_by_person(&self) -> bool {
         matches!(self, Self::Command(_))
     }
+}
+
+/// What must hold before a change is acknowledged.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SaveDemand {
+    /// No later partition with quorum can lack it.
+    Lasting,
+    /// It is as safe as the online nodes can make it. Forced changes and Pacemaker's tools ask for no more.
+    BestEffort,
+    /// A stalled disk must not delay it, because an agent or the cluster itself is waiting.
+    Prompt,
 }
 
 /// Changes of the configuration that are not finished.
@@ -94,8 +105,10 @@ impl Core {
     /// Makes a change as soon as the earlier ones are saved. Without quorum, other nodes may change the configuration at the
     /// same time, and only one change would last. So people must force it; agents can't wait (NODE-20).
     pub(super) fn change_configuration(&mut self, pending: PendingChange) {
-        if !self.acts_as_with_quorum() && pending.change.is_by_person() && !pending.source.details.needs_no_quorum {
-            return self.reply_to(pending.request, Reply::Refused(Refusal::NoQuorum));
+        if self.demand_of(&pending) == SaveDemand::Lasting
+            && let Err(refusal) = self.check_authority()
+        {
+            return self.reply_to(pending.request, Reply::Refused(refusal));
         }
         self.configuration.waiting.push_back(pending);
         self.save_next();
@@ -105,9 +118,40 @@ impl Core {
         self.membership.quorum || self.document.has_quorum_policy(&["ignore"])
     }
 
+    fn check_authority(&self) -> Result<(), Refusal> {
+        if !self.membership.quorum {
+            return Err(Refusal::NoQuorum);
+        }
+        if Authority::of(&self.document, &self.shared, &self.node_list) != Authority::TooFewDaemons {
+            return Ok(());
+        }
+        let reason = format!(
+            "pengined runs on only {} of {} nodes, so the others could start later without this change. Start pengined on more \
+             nodes, or use --force and accept that the change may be lost",
+            self.membership.members.len(),
+            self.node_list.nodes.len()
+        );
+        Err(Refusal::NotSaved { reason })
+    }
+
+    fn demand_of(&self, pending: &PendingChange) -> SaveDemand {
+        if !pending.change.is_by_person() {
+            SaveDemand::Prompt
+        } else if pending.source.details.needs_no_quorum || self.document.has_quorum_policy(&["ignore"]) {
+            SaveDemand::BestEffort
+        } else {
+            SaveDemand::Lasting
+        }
+    }
+
+    /// What the change needs that is being saved.
+    pub fn save_demand(&self) -> SaveDemand {
+        self.configuration.current.as_ref().map_or(SaveDemand::Prompt, |(pending, _)| self.demand_of(pending))
+    }
+
     /// Whether the change that is being saved takes effect only if it is on enough disks.
     pub fn needs_safe_save(&self) -> bool {
-        self.configuration.current.as_ref().is_some_and(|(pending, _)| pending.change.is_by_person())
+        self.save_demand() != SaveDemand::Prompt
     }
 
     /// Makes the configured nodes match the nodes of the cluster. That needs quorum: otherwise a node that boots alone would get
@@ -223,6 +267,7 @@ impl Core {
         let thresholds = thresholds(self.document.cib());
         if result.is_ok() {
             self.note_stop_order(&draft.cib);
+            self.retry_with_changed_devices(&draft.cib);
             self.record_state_before(&pending.source);
         }
         let adopted = result.and_then(|()| self.document.adopt(&draft).map_err(|error| error.to_string()));

@@ -80,7 +80,7 @@ impl Core {
         let removed = states.filter(|name| nodes.iter().all(|node| node.name != *name));
         let removed: Vec<StatusChange> = removed.map(|name| StatusChange::NodeRemoved { node: name.to_owned() }).collect();
         let added = nodes.into_iter().filter(|node| !before.contains(&node.name));
-        let added = added.map(|Member { name, id }| StatusChange::NodePending { node: name, id, since: None });
+        let added = added.map(|Member { name, id }| StatusChange::NodePending { node: name, id, since: None, is_unseen: false });
         removed.into_iter().chain(added).for_each(|change| self.share(SharedChange::Status(change)));
     }
 }

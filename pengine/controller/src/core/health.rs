@@ -30,6 +30,7 @@ impl Core {
         problems.retain(|problem| problem.kind != ProblemKind::FailedResource || !is_about(&repeated, problem));
         problems.extend(repeated);
         problems.extend(self.unsupported());
+        problems.extend(self.useless_watchdogs());
         problems.extend(self.unheeded_options());
         problems.extend(self.unsaved_configurations());
         problems.extend(self.nodes_that_cannot_leave());

@@ -7,7 +7,7 @@ use pengine_control::Happening;
 
 use super::known_nodes::configured_nodes;
 use super::shared::{Deadline, SharedChange, StartWait};
-use super::status_change::{QUORUM_PANIC, StatusChange, node_state, node_states};
+use super::status_change::{QUORUM_PANIC, StatusChange, is_down, name_in_state, node_state, node_states};
 use super::{ClusterOption, Core, CorosyncState, Membership, NodeList, StateChange};
 
 /// How long to wait for nodes at the first start, unless `dc-deadtime` is set.
@@ -58,8 +58,10 @@ impl Core {
     fn note_added_nodes(&mut self, before: &NodeList) {
         let added = self.node_list.nodes.iter().filter(|(id, _)| !before.nodes.is_empty() && !before.nodes.contains_key(*id));
         let unseen = added.filter_map(|(id, name)| {
-            let node = name.clone().filter(|name| node_state(self.document.cib(), name).is_none())?;
-            Some(StatusChange::NodePending { node, id: id.clone(), since: None })
+            // A machine that gets a new name or id is as lost as it was.
+            let cib = self.document.cib();
+            let node = name.clone().filter(|name| node_state(cib, name).is_none() && name_in_state(cib, id).is_none())?;
+            Some(StatusChange::NodePending { node, id: id.clone(), since: None, is_unseen: false })
         });
         for change in unseen.collect::<Vec<_>>() {
             self.share(SharedChange::Status(change));
@@ -82,6 +84,7 @@ impl Core {
 
     fn reconcile_nodes(&mut self) {
         self.note_pending_nodes();
+        self.note_watchdog_obstacles();
         self.forget_removed_nodes();
         let unlisted = self.known_cluster_nodes().unlisted(self.document.cib());
         for node in unlisted {
@@ -96,27 +99,31 @@ impl Core {
     }
 
     /// Marks the nodes that have come to corosync without a daemon, and those of them that have gone again (NODE-6). A lost
-    /// node stays lost, and one whose daemon has left in order stays down.
+    /// node stays lost, one that was down is down again, and one that was unseen is unseen again.
     fn note_pending_nodes(&mut self) {
         let Some(corosync) = &self.corosync else { return };
         let cib = self.document.cib();
         let name_of = |id: &String| {
             let configured = configured_nodes(cib).find(|node| node.id() == Some(id)).and_then(|node| node.attr("uname"));
             let listed = || self.node_list.nodes.get(id)?.as_deref();
-            Some((configured.or_else(listed)?.to_owned(), id.clone()))
+            // The configuration follows a new name later than the state does.
+            Some((name_in_state(cib, id).or(configured).or_else(listed)?.to_owned(), id.clone()))
         };
         let counted: BTreeMap<String, String> = corosync.members.iter().filter_map(name_of).collect();
-        let is_down = |state: ElementRef<'_>| state.attr("expected") == Some("down") && !is_pending(state);
         let has_come = |node: &String| match node_state(cib, node) {
             _ if self.membership.has(node) || self.shutdown.has_departed(node) => false,
             None => true,
-            Some(state) => is_down(state) && !self.shared.corosync_members.contains(node),
+            Some(state) => is_down(state) && !is_pending(state) && !self.shared.corosync_members.contains(node),
         };
-        let change = |node: &str, id: &str, since| StatusChange::NodePending { node: node.to_owned(), id: id.to_owned(), since };
+        let change = |node: &str, id: &str, since| {
+            let is_unseen = node_state(cib, node).is_none();
+            StatusChange::NodePending { node: node.to_owned(), id: id.to_owned(), since, is_unseen }
+        };
         let come = counted.iter().filter(|(node, _)| has_come(node)).map(|(node, id)| change(node, id, Some(self.now.epoch_s)));
-        let pending = node_states(cib).filter(|state| is_pending(*state));
-        let pending = pending.filter_map(|state| state.attr("uname").zip(state.id()));
-        let gone = pending.filter(|(_, id)| !corosync.members.contains(*id)).map(|(node, id)| change(node, id, None));
+        let gone = node_states(cib).filter(|state| is_pending(*state)).filter_map(|state| {
+            let (node, id) = (state.attr("uname")?, state.id().filter(|id| !corosync.members.contains(*id))?);
+            Some(if is_down(state) { change(node, id, None) } else { StatusChange::NodeRemoved { node: node.to_owned() } })
+        });
         let changes: Vec<StatusChange> = come.chain(gone).collect();
         let names: BTreeSet<String> = counted.into_keys().collect();
         if names != self.shared.corosync_members {

@@ -4,10 +4,12 @@
 //! saves the present configuration with the target role `Stopped` for such resources. When they have stopped, it makes the real
 //! change and answers the request. Other changes go on meanwhile, and are kept.
 //!
+//! The same holds for a primitive that stays but loses its instances, for example because its clone is deleted.
+//!
 //! Only the coordinator knows of the waiting change. If its term ends, the client learns that the change is uncertain. The resources
 //! are then still configured and stop in order, so the client can safely repeat the change.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 
 use pengine::cib::{EditableCib, ElementRef};
@@ -196,12 +198,10 @@ impl Core {
         }
     }
 
-    /// The primitives that run, and that the cluster would stop because a changed document lacks them.
+    /// The primitives that run, and that the cluster would stop because a changed document lacks them or their instances.
     fn running_and_removed(&self, changed: &Cib) -> Ids {
-        let mut removed = configured_primitives(self.document.cib());
-        for kept in configured_primitives(changed) {
-            removed.remove(kept);
-        }
+        let (mut removed, after) = (shapes(self.document.cib()), shapes(changed));
+        removed.retain(|id, shape| after.get(id) != Some(shape));
         for unsupported in self.document.unsupported() {
             removed.remove(unsupported.resource.as_str());
         }
@@ -209,14 +209,20 @@ impl Core {
             return Ids::new();
         }
         let Ok(changed) = with_state(changed, self.document.cib()) else { return Ids::new() };
+        let active_after = self.active_in(&changed);
+        let misfits = active_after
+            .iter()
+            .filter(|instance| after.get(base_name(&instance.name)).is_some_and(|shape| !shape.fits(instance)));
+        let misfits: BTreeSet<&str> = misfits.map(|instance| base_name(&instance.name)).collect();
+        removed.retain(|id, _| !after.contains_key(id) || misfits.contains(id));
         // With maintenance or `stop-removed-resources=false`, the change wants them to go on running.
-        let left_alone = self.active_in(&changed).into_iter().filter(is_left_alone);
-        for primitive in left_alone {
+        for primitive in active_after.iter().filter(|primitive| is_left_alone(primitive)) {
             removed.remove(base_name(&primitive.name));
         }
         let active = self.active_in(self.document.cib());
-        let running = active.iter().map(|primitive| base_name(&primitive.name));
-        running.chain(self.starting()).filter(|id| removed.contains(id)).map(str::to_owned).collect()
+        let running =
+            active.iter().filter(|primitive| stops_before_removal(&primitive.agent)).map(|primitive| base_name(&primitive.name));
+        running.chain(self.starting()).filter(|id| removed.contains_key(id)).map(str::to_owned).collect()
     }
 
     /// The present document with some primitives told to stop. None if there are none.
@@ -251,6 +257,41 @@ impl Core {
         let is_at_rest = !self.is_busy() && !self.timer.is_due(self.now) && !self.shared.fencing.is_active();
         Progress { steps: self.counters.decisions + self.counters.transitions, is_at_rest }
     }
+}
+
+/// Whether a resource of this agent must stop before it is removed. The stop of a fence device calls nothing, and on a lost node it
+/// would wait for the very fencing that a new device is to do.
+#[must_use]
+pub fn stops_before_removal(agent: &str) -> bool {
+    !agent.starts_with("stonith:")
+}
+
+/// Which instances a primitive has.
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum Shape<'c> {
+    Single,
+    /// With the values of the clone's `globally-unique`, which decides about the names of the instances.
+    Cloned(Vec<&'c str>),
+}
+
+impl Shape<'_> {
+    /// Whether a running instance can go on in this shape.
+    fn fits(&self, instance: &PrimitiveStatus) -> bool {
+        !instance.orphaned && (*self != Self::Single || instance.nodes.len() == 1)
+    }
+}
+
+/// The shapes of all primitives, by their ids.
+fn shapes(cib: &Cib) -> BTreeMap<&str, Shape<'_>> {
+    let mut shapes = BTreeMap::new();
+    for top in cib.section("resources").into_iter().flat_map(ElementRef::children) {
+        let pairs = top.children_named("meta_attributes").flat_map(ElementRef::children);
+        let unique = pairs.filter(|pair| pair.attr("name") == Some("globally-unique")).filter_map(|pair| pair.attr("value"));
+        let shape = if matches!(top.name(), "clone" | "master") { Shape::Cloned(unique.collect()) } else { Shape::Single };
+        let primitives = top.descendants().filter(|element| element.name() == "primitive");
+        shapes.extend(primitives.filter_map(ElementRef::id).map(|id| (id, shape.clone())));
+    }
+    shapes
 }
 
 /// A failed stop makes a primitive unmanaged, too, though nobody has asked for that.

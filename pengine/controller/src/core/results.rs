@@ -92,7 +92,10 @@ impl Core {
         }
     }
 
-    pub(super) fn record(&mut self, operation: Operation, result: CallResult, digests: Digests) {
+    pub(super) fn record(&mut self, mut operation: Operation, result: CallResult, mut digests: Digests) {
+        if operation.is_expected(&result) {
+            self.keep_running_parameters(&mut operation, &mut digests);
+        }
         self.note_arrival(&operation, &result);
         let Operation { node, resource, action, .. } = operation.clone();
         let has_older_nodes = !self.nodes.is_empty() && self.nodes.len() < self.membership.members.len();

@@ -25,8 +25,15 @@ pub enum StatusChange {
     /// parameters of the latter.
     DemotionAsStart { node: String, resource: String },
     /// Corosync counts a node since this time, and its daemon has not joined. Without a time, corosync counts it no longer.
-    NodePending { node: String, id: String, since: Option<i64> },
-    /// A node is no part of the cluster any more.
+    NodePending {
+        node: String,
+        id: String,
+        since: Option<i64>,
+        /// Nobody knows what runs there, so it isn't expected to be down.
+        #[serde(default)]
+        is_unseen: bool,
+    },
+    /// Nothing is known about a node any more: it was removed from the cluster, or is unseen again.
     NodeRemoved { node: String },
     /// Whether the partition had quorum and lost it.
     QuorumPanic(bool),
@@ -54,13 +61,14 @@ impl StatusChange {
                     set(cib, entry, "operation_key", Some(&format!("{resource}_start_0")));
                 }
             }
-            Self::NodePending { node, id, since } => {
+            Self::NodePending { node, id, since, is_unseen } => {
                 let mut section = StatusSection::new(cib, false);
                 let state = section.node_state(node, Some(id)).ok();
                 state.iter().for_each(|&state| section.set_membership(state, false, ORIGIN));
                 section.finish();
                 if let (Some(state), Some(since)) = (state, since) {
                     cib.tree_mut().set(state, "in_ccm", &since.to_string());
+                    set(cib, state, "expected", (!is_unseen).then_some("down"));
                 }
             }
             Self::NodeRemoved { node } => {
@@ -88,6 +96,16 @@ pub(super) fn node_states(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
 /// The state of a node.
 pub(super) fn node_state<'c>(cib: &'c Cib, node: &str) -> Option<ElementRef<'c>> {
     node_states(cib).find(|state| state.attr("uname").is_some_and(|name| name.eq_ignore_ascii_case(node)))
+}
+
+/// The name under which the state has the node with this id.
+pub fn name_in_state<'c>(cib: &'c Cib, id: &str) -> Option<&'c str> {
+    node_states(cib).find(|state| state.id() == Some(id))?.attr("uname")
+}
+
+/// Whether a node has shut down gracefully or was fenced, and has not joined since.
+pub(super) fn is_down(state: ElementRef<'_>) -> bool {
+    state.attr("expected") == Some("down")
 }
 
 /// The histories in the state of a node.

@@ -14,6 +14,7 @@ pub mod held_primaries;
 pub mod interruption;
 pub mod kept_primaries;
 pub mod left_alone;
+mod outdated_parameters;
 pub mod reason;
 pub mod record;
 pub mod resource_settings;

@@ -5,6 +5,8 @@
 
 use std::collections::BTreeMap;
 
+use pengine::cib::write_xml;
+use pengine::{Cib, Snapshot};
 use pengine_control::{DeviceFailure, FailedFencing};
 use serde::{Deserialize, Serialize};
 
@@ -108,6 +110,17 @@ impl Core {
             self.timer.request(self.now, pause, cause);
         }
         pause.is_some()
+    }
+
+    /// Ends all pauses if the next configuration has other devices or levels, because somebody may have repaired the fencing.
+    pub(in crate::core) fn retry_with_changed_devices(&mut self, next: &Cib) {
+        let settings = self.engine_settings();
+        let means = |cib: &Cib| (Snapshot::read(cib, &settings).fence_devices(), cib.section("fencing-topology").map(write_xml));
+        if !self.fencing.failures.0.is_empty() && means(next) != means(self.document.cib()) {
+            for failure in self.fencing.failures.0.values_mut() {
+                failure.not_before = 0;
+            }
+        }
     }
 
     /// Forgets that a node could not be fenced.

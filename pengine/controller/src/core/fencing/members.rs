@@ -106,6 +106,8 @@ impl Core {
             None
         } else if record.unfences() && !self.membership.has(&record.target) {
             Some("it is no longer online")
+        } else if fencing.has_new_boot && !record.unfences() && self.membership.has(&record.target) {
+            Some("it has rebooted and joined again")
         } else {
             // Otherwise two nodes that fence each other and then meet again would both end.
             self.shared.fencing.is_fenced(&record.origin).then_some("the node that wanted it was fenced")

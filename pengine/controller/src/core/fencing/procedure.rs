@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
+use pengine::fencing::WATCHDOG_DEVICE;
 use pengine_control::DeviceFailure;
 use serde::{Deserialize, Serialize};
 
@@ -35,6 +36,9 @@ pub struct Fencing {
     /// The target has joined with a new daemon and without services after the present call had ended. A machine can boot
     /// within corosync's pause, which holds the result back.
     pub(super) has_rebooted: bool,
+    /// The boot of the target that this fencing is about is over: the target has joined from a later one, without services.
+    #[serde(default)]
+    pub(crate) has_new_boot: bool,
     /// The nodes that have failed to call a device, each after the device's id.
     pub(super) failed_callers: BTreeSet<(String, String)>,
     pub(super) failures: Vec<DeviceFailure>,
@@ -120,6 +124,7 @@ impl Fencing {
             activity: Activity::Ready,
             has_struck: false,
             has_rebooted: false,
+            has_new_boot: false,
             failed_callers: BTreeSet::new(),
             failures: Vec::new(),
         }
@@ -160,6 +165,13 @@ impl Fencing {
             self.attempts.push_back(Attempt::of([Step::SelfReset]));
         }
         self.step().cloned()
+    }
+
+    /// Adds those of these attempts whose devices have not failed yet.
+    pub(super) fn add_untried(&mut self, attempts: VecDeque<Attempt>) {
+        let has_failed =
+            |step: &Step| self.failures.iter().any(|failure| failure.device == step.device().unwrap_or(WATCHDOG_DEVICE));
+        self.attempts.extend(attempts.into_iter().filter(|attempt| !attempt.steps.iter().any(has_failed)));
     }
 
     pub(super) fn step(&self) -> Option<&Step> {

@@ -6,9 +6,9 @@
 
 use std::collections::BTreeMap;
 
-use pengine::fencing::{FenceSetup, WATCHDOG_AGENT, WATCHDOG_DEVICE, watchdog_timeout_ms};
+use pengine::fencing::{FenceSetup, WATCHDOG_AGENT, WATCHDOG_DEVICE, WatchdogObstacle, watchdog_timeout_ms};
 use pengine::{Cib, Settings};
-use pengine_control::{Happening, Refusal};
+use pengine_control::{Happening, Problem, ProblemKind, Refusal};
 
 use super::super::shared::Deadline;
 use super::super::status_change::node_states;
@@ -64,6 +64,38 @@ impl Core {
             let value = timeout.map(|ms| ms.to_string());
             self.change_state(StateChange::Attribute { node, name: ATTRIBUTE.to_owned(), value });
         }
+    }
+
+    /// Why corosync's way of counting votes makes a watchdog with this timeout useless (STON-12).
+    fn obstacle_in_corosync(&self, watchdog_ms: u64) -> Option<WatchdogObstacle> {
+        let has_majority = self.node_list.has_majority_quorum && self.node_list.nodes.len() > 2;
+        if !self.corosync.as_ref().map_or(has_majority, |corosync| corosync.has_exclusive_quorum) {
+            return Some(WatchdogObstacle::SharedQuorum);
+        }
+        (watchdog_ms < self.corosync.as_ref()?.device_sync_ms?).then_some(WatchdogObstacle::SlowQuorumDevice)
+    }
+
+    /// Records these obstacles in the state, where all programs can see them before a node is lost.
+    pub(in crate::core) fn note_watchdog_obstacles(&mut self) {
+        for (node, watchdog_ms) in watchdog_timeouts(&self.document) {
+            let value = self.obstacle_in_corosync(watchdog_ms).map(|obstacle| obstacle.name().to_owned());
+            if self.document.attributes(&node).get(WatchdogObstacle::ATTRIBUTE) != value.as_ref() {
+                self.change_state(StateChange::Attribute { node, name: WatchdogObstacle::ATTRIBUTE.to_owned(), value });
+            }
+        }
+    }
+
+    /// The watchdogs that the configuration relies on in vain.
+    pub(in crate::core) fn useless_watchdogs(&self) -> Vec<Problem> {
+        let useless = if self.has_watchdog() { self.fence_setup().useless_watchdogs() } else { Vec::new() };
+        let problems = useless.into_iter().map(|watchdogs| Problem {
+            kind: ProblemKind::Other,
+            subject: String::new(),
+            text: watchdogs.summary(),
+            cause: watchdogs.obstacle.to_string(),
+            remedy: watchdogs.obstacle.remedy().to_owned(),
+        });
+        problems.collect()
     }
 
     /// Fails if a change of the configuration would make the daemon of an online node end.
@@ -152,18 +184,14 @@ impl Core {
     /// After how many milliseconds a lost node is off, or why it may go on (STON-5, STON-12).
     pub(super) fn reset_time_ms(&self, target: &str) -> Result<u64, String> {
         let watchdog_ms = self.watchdog_ms(target)?;
-        if self.document.has_quorum_policy(&["ignore"]) {
-            return Err("with no-quorum-policy=ignore a lost node may start services".to_owned());
+        let ignored = self.document.has_quorum_policy(&["ignore"]).then_some(WatchdogObstacle::IgnoredQuorum);
+        if let Some(obstacle) = ignored.or_else(|| self.obstacle_in_corosync(watchdog_ms)) {
+            return Err(format!("{obstacle}; {}", obstacle.remedy()));
         }
-        let has_majority = self.node_list.has_majority_quorum && self.node_list.nodes.len() > 2;
-        if !(self.membership.quorum && self.corosync.as_ref().map_or(has_majority, |corosync| corosync.has_exclusive_quorum)) {
-            let reason = "a lost node could have quorum: this takes a quorum device, or one vote for each node and no two_node";
-            return Err(reason.to_owned());
+        if !self.membership.quorum {
+            return Err("this partition has no quorum, so a lost node could have it".to_owned());
         }
         let corosync = self.corosync.clone().unwrap_or_default();
-        if corosync.device_sync_ms.is_some_and(|sync_ms| watchdog_ms < sync_ms) {
-            return Err("its timeout is shorter than the sync_timeout of the quorum device: make it longer".to_owned());
-        }
         let least_ms = watchdog_timeout_ms(self.document.cib(), self.now.epoch_s).unwrap_or(0);
         Ok(least_ms.max(2 * watchdog_ms + corosync.connected_ms()))
     }

@@ -9,7 +9,7 @@ use pengine_control::Happening;
 
 use super::super::shared::Deadline;
 use super::super::{AgentCall, CallResult, Command, Core, Purpose, Work};
-use super::attempt::Step;
+use super::attempt::{self, Step};
 use super::procedure::{ASK_AUTOMATIC, Activity, Fencing, IS_AUTOMATIC, has_succeeded, reason_of};
 use super::{UNFENCE, device, key};
 
@@ -62,6 +62,10 @@ impl Core {
         self.delay_fencing(&mut fencing, delay_ms);
         let devices = self.fence_setup();
         while fencing.activity == Activity::Ready {
+            if fencing.attempts.is_empty() && !fencing.record.unfences() {
+                // Somebody may have added a device since the fencing began (STON-20).
+                fencing.add_untried(attempt::plan(&devices, &fencing.record.target, &fencing.record.action));
+            }
             match fencing.next_step() {
                 Some(step) => self.begin_step(&mut fencing, &step, &devices),
                 None if fencing.attempts.is_empty() => return self.fencing_failed(fencing),
@@ -148,6 +152,18 @@ impl Core {
         mixed.finish() % span.saturating_add(1)
     }
 
+    /// Whether the target has booted and joined while a slow device was rebooting it (STON-3). A device that leaves its target cut
+    /// off hits the new boot, too.
+    fn is_back_from_reboot(&self, fencing: &Fencing, call: &AgentCall, caller: &str) -> bool {
+        let target = &fencing.record.target;
+        if !fencing.has_new_boot || !self.membership.has(target) || call.action != "reboot" {
+            return false;
+        }
+        let setup = self.fence_setup();
+        !setup.unfences(&call.resource)
+            && setup.as_called_by(&call.resource, caller, target).is_some_and(|used| !device::stays_off(used.device))
+    }
+
     /// Handles the result of a step, whichever coordinator has commanded it.
     pub(in crate::core) fn handle_fencing_result(&mut self, command: &Command, result: &CallResult) {
         let Work::Fencing { call, is_enough } = &command.work else { return };
@@ -176,7 +192,7 @@ impl Core {
                 // The target may be back before all devices have switched it on.
                 if fencing.strikes_with_next_step() {
                     fencing.has_struck = true;
-                    if !has_rebooted {
+                    if !has_rebooted && !self.is_back_from_reboot(&fencing, call, caller) {
                         self.shut_out(&fencing.record.target);
                     }
                 }

@@ -31,6 +31,9 @@ pub struct SharedFencing {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JoinedDaemon {
     pub run: String,
+    /// A text that changes with each boot of its machine. Version 0.1.0 tells none.
+    #[serde(default)]
+    pub boot: Option<String>,
     pub has_watchdog: bool,
     /// No service ran on its node.
     pub runs_nothing: bool,
@@ -146,7 +149,10 @@ impl SharedFencing {
     pub fn note_joins(&mut self, joined: BTreeMap<String, JoinedDaemon>, ended: &BTreeSet<(CallId, String)>) {
         for fencing in &mut self.active {
             if let Some(daemon) = joined.get(&fencing.record.target) {
-                let is_new_run = self.daemons.get(&fencing.record.target).is_none_or(|known| known.run != daemon.run);
+                let known = self.daemons.get(&fencing.record.target);
+                let is_new_run = known.is_none_or(|known| known.run != daemon.run);
+                let boots = known.and_then(|known| known.boot.as_ref()).zip(daemon.boot.as_ref());
+                fencing.has_new_boot |= boots.is_some_and(|(before, now)| before != now) && daemon.runs_nothing;
                 fencing.note_join_of_target(is_new_run, daemon.runs_nothing, ended);
             }
         }

@@ -22,6 +22,11 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
         let message = "fencing is enabled, but there is no fencing device, so resources don't start";
         collector.note(Code::NoFencing, resources, "", message.to_owned());
     } else {
+        for watchdogs in setup.useless_watchdogs() {
+            let is_option = |name: &str| matches!(name, "fencing-watchdog-timeout" | "stonith-watchdog-timeout");
+            let option = collector.named("nvpair").find(|pair| pair.attribute("name").is_some_and(is_option));
+            collector.note(Code::NoFencing, option.unwrap_or(resources), "value", watchdogs.to_string());
+        }
         let nodes = setup.unfenceable_nodes().collect::<Vec<_>>().join(", ");
         if !nodes.is_empty() {
             let first = setup.unfenceable_nodes().next();

@@ -29,7 +29,7 @@ pub(crate) use levels::level_devices;
 pub use targets::{Delay, DeviceUse};
 #[cfg(feature = "check")]
 pub(crate) use targets::{by_node, listed_nodes};
-pub use watchdog::{WATCHDOG_AGENT, WATCHDOG_DEVICE, watchdog_timeout_ms};
+pub use watchdog::{UselessWatchdogs, WATCHDOG_AGENT, WATCHDOG_DEVICE, WatchdogObstacle, watchdog_timeout_ms};
 
 /// The means of fencing that a configuration has.
 #[derive(Debug)]
@@ -46,6 +46,8 @@ pub struct FenceSetup {
     is_enabled: bool,
     has_watchdog_timeout: bool,
     ignores_quorum: bool,
+    /// What the coordinator has recorded, by the names of nodes in lower case.
+    watchdog_obstacles: BTreeMap<String, WatchdogObstacle>,
 }
 
 /// The nodes that would call the devices for a target. It calls them itself only if it is alone (STON-21).
@@ -83,6 +85,10 @@ impl FenceSetup {
         let devices = instances.into_iter().filter_map(read).collect();
         let members: Vec<String> = nodes.iter().map(|&node| run[node].name.clone()).collect();
         let options = &run.cluster.options;
+        let watchdog_obstacles = nodes.iter().filter_map(|&node| {
+            let obstacle = WatchdogObstacle::named(run[node].attribute(WatchdogObstacle::ATTRIBUTE)?)?;
+            Some((run[node].name.to_ascii_lowercase(), obstacle))
+        });
         Self {
             devices,
             disabled,
@@ -90,6 +96,7 @@ impl FenceSetup {
             levels: Levels::read(run),
             positions: members.iter().map(|name| name.to_ascii_lowercase()).zip(0..).collect(),
             members,
+            watchdog_obstacles: watchdog_obstacles.collect(),
             is_enabled: options.fencing_enabled,
             has_watchdog_timeout: watchdog::timeout_ms(options).is_some(),
             ignores_quorum: options.no_quorum_policy == NoQuorumPolicy::Ignore,
@@ -157,7 +164,9 @@ impl FenceSetup {
             devices.extend(self.disabled.iter().chain(self.devices.keys()).cloned());
         }
         let useless = devices.into_iter().filter(|id| !self.is_watchdog(id) && !self.can_be_called_by(id, target, callers));
-        useless.map(|id| (id.clone(), self.obstacle(&id, target))).collect()
+        let watchdog = self.watchdog_obstacle(target).filter(|_| self.relies_on_watchdog(target));
+        let watchdog = watchdog.map(|obstacle| (WATCHDOG_DEVICE.to_owned(), obstacle.to_string()));
+        useless.map(|id| (id.clone(), self.obstacle(&id, target))).chain(watchdog).collect()
     }
 
     /// Whether a device serves this cluster node, and no other.
@@ -194,6 +203,29 @@ impl FenceSetup {
         limits.peek().is_none() || limits.any(|device| device.general.may_serve(target))
     }
 
+    fn watchdog_obstacle(&self, target: &str) -> Option<WatchdogObstacle> {
+        let recorded = || self.watchdog_obstacles.get(&target.to_ascii_lowercase()).copied();
+        self.ignores_quorum.then_some(WatchdogObstacle::IgnoredQuorum).or_else(recorded)
+    }
+
+    fn relies_on_watchdog(&self, target: &str) -> bool {
+        let is_in_level = || self.levels.of(target).iter().flatten().any(|id| self.is_watchdog(id));
+        self.has_watchdog_timeout && self.watchdog_covers(target) && (self.falls_back_on_watchdog(target) || is_in_level())
+    }
+
+    /// The watchdogs that the configuration relies on in vain, even if only as a last resort.
+    #[must_use]
+    pub fn useless_watchdogs(&self) -> Vec<UselessWatchdogs> {
+        let mut by_obstacle: BTreeMap<WatchdogObstacle, Vec<String>> = BTreeMap::new();
+        for node in self.members.iter().filter(|node| self.is_enabled && self.members.len() > 1 && self.relies_on_watchdog(node))
+        {
+            if let Some(obstacle) = self.watchdog_obstacle(node) {
+                by_obstacle.entry(obstacle).or_default().push(node.clone());
+            }
+        }
+        by_obstacle.into_iter().map(|(obstacle, nodes)| UselessWatchdogs { nodes, obstacle }).collect()
+    }
+
     /// The names of the cluster nodes.
     #[cfg(feature = "check")]
     pub(crate) fn members(&self) -> &[String] {
@@ -216,8 +248,7 @@ impl FenceSetup {
     /// Whether some nodes can fence a target, if each agent succeeds.
     #[must_use]
     pub fn can_be_fenced_by(&self, target: &str, callers: &[&str]) -> bool {
-        // A node that ignores quorum goes on feeding its watchdog (STON-12).
-        let resets = self.has_watchdog_timeout && !self.ignores_quorum && self.watchdog_covers(target);
+        let resets = self.has_watchdog_timeout && self.watchdog_obstacle(target).is_none() && self.watchdog_covers(target);
         let works = |id: &String| if self.is_watchdog(id) { resets } else { self.can_be_called_by(id, target, callers) };
         self.ways(target).iter().any(|way| way.iter().all(works)) || resets && self.falls_back_on_watchdog(target)
     }
@@ -231,7 +262,7 @@ impl FenceSetup {
 
     /// Whether the cluster relies on a node's watchdog, because no device serves the node.
     pub(crate) fn has_only_watchdog(&self, target: &str) -> bool {
-        self.has_watchdog_timeout && self.candidates(target).next().is_none()
+        self.has_watchdog_timeout && self.watchdog_obstacle(target).is_none() && self.candidates(target).next().is_none()
     }
 }
 

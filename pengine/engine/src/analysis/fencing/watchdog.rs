@@ -1,11 +1,89 @@
 //! Nodes that reset themselves by a watchdog (STON-5).
 
+use std::fmt;
+
 use crate::cib::{Cib, NextChange, Options, RuleInput, parse_interval_ms};
 
 /// The agent of devices that stand for the nodes' own watchdogs.
 pub const WATCHDOG_AGENT: &str = "fence_watchdog";
 /// The name of such a device in fencing levels if none is configured.
 pub const WATCHDOG_DEVICE: &str = "watchdog";
+
+/// Why the cluster can't rely on a lost node's watchdog (STON-12).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum WatchdogObstacle {
+    /// A node without quorum goes on.
+    IgnoredQuorum,
+    /// Two partitions can have quorum at once.
+    SharedQuorum,
+    /// The quorum device may take longer to decide than the watchdog waits.
+    SlowQuorumDevice,
+}
+
+impl WatchdogObstacle {
+    /// The transient node attribute in which the coordinator records an obstacle that only corosync shows.
+    pub const ATTRIBUTE: &str = "#watchdog-obstacle";
+
+    /// Its value in that attribute.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::IgnoredQuorum => "ignored-quorum",
+            Self::SharedQuorum => "shared-quorum",
+            Self::SlowQuorumDevice => "slow-quorum-device",
+        }
+    }
+
+    pub(super) fn named(name: &str) -> Option<Self> {
+        [Self::IgnoredQuorum, Self::SharedQuorum, Self::SlowQuorumDevice].into_iter().find(|obstacle| obstacle.name() == name)
+    }
+
+    /// What an administrator can do about it.
+    #[must_use]
+    pub fn remedy(self) -> &'static str {
+        match self {
+            Self::IgnoredQuorum => "choose another no-quorum-policy, or use a fence device instead",
+            Self::SharedQuorum => {
+                "use a fence device instead, or run corosync without two_node, last_man_standing and lowered expected votes \
+                 (corosync-quorumtool shows what is in effect; two nodes then need a quorum device)"
+            }
+            Self::SlowQuorumDevice => "raise the watchdog's timeout, or lower sync_timeout in corosync.conf",
+        }
+    }
+}
+
+impl fmt::Display for WatchdogObstacle {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::IgnoredQuorum => "with no-quorum-policy=ignore a lost node may start services",
+            Self::SharedQuorum => "corosync can give quorum to both sides of a split, so a lost node may keep running",
+            Self::SlowQuorumDevice => "the watchdog's timeout is shorter than the sync_timeout of the quorum device",
+        })
+    }
+}
+
+/// Nodes that are meant to be fenced by their watchdogs, and can't be.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct UselessWatchdogs {
+    /// Their names.
+    pub nodes: Vec<String>,
+    /// Why not.
+    pub obstacle: WatchdogObstacle,
+}
+
+impl UselessWatchdogs {
+    /// What is wrong, without the reason and the remedy.
+    #[must_use]
+    pub fn summary(&self) -> String {
+        format!("watchdog fencing doesn't work for {}", self.nodes.join(", "))
+    }
+}
+
+impl fmt::Display for UselessWatchdogs {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}, because {}. To fix this, {}", self.summary(), self.obstacle, self.obstacle.remedy())
+    }
+}
 
 /// What `fencing-watchdog-timeout` says, in milliseconds: 0 means as short as is safe. `None` if watchdogs don't fence.
 #[must_use]

@@ -96,7 +96,7 @@ impl Bench {
         self.open.retain(|command| nodes.contains(&command.node.as_str()));
         let daemon = |node: &&str| {
             let run = self.runs.get(node).unwrap_or(node).to_string();
-            (node.to_string(), JoinedDaemon { run, has_watchdog: self.watchdog_ms.is_some(), runs_nothing: true })
+            (node.to_string(), JoinedDaemon { run, boot: None, has_watchdog: self.watchdog_ms.is_some(), runs_nothing: true })
         };
         shared.fencing.note_joins(nodes.iter().map(daemon).collect(), &[].into());
         let watchdogs = nodes.iter().filter_map(|node| Some((node.to_string(), self.watchdog_ms?))).collect();

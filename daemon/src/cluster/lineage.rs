@@ -1,0 +1,128 @@
+//! Where a configuration comes from, and which one wins when nodes meet (NODE-26).
+//!
+//! As in Raft, the configuration whose last change was made in the latest term wins. Only changes of a partition with full
+//! [`Authority`] are *confirmed*, and count for that. Others are *provisional*: they survive only if they undo no confirmed change.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::agreement::rank;
+use super::{Join, NodeId};
+use crate::core::{Authority, Document};
+use crate::digest::sha256;
+
+/// The comment around a lineage. It ends a saved configuration, so that a crash can't separate the two.
+const COMMENT: (&str, &str) = ("<!-- lineage ", " -->\n");
+
+/// Where a configuration comes from.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Lineage {
+    /// The term of its last confirmed change. None if it comes from a file, a standalone daemon, or version 0.1.0.
+    term: Option<u64>,
+    provisional: Option<Provisional>,
+}
+
+/// The changes since the last confirmed one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+struct Provisional {
+    /// The epoch and the digest of the configuration before them.
+    base: (u32, String),
+    /// Another partition may have been running when one of them was made.
+    is_contested: bool,
+}
+
+impl Lineage {
+    /// The lineage at the end of a saved configuration. The store's checksum covers it, so it is never damaged.
+    #[cfg(any(test, feature = "corosync"))]
+    pub(crate) fn of_saved(text: &str) -> Self {
+        let comment = text.strip_suffix(COMMENT.1).and_then(|text| text.rsplit_once(COMMENT.0));
+        comment.and_then(|(_, json)| serde_json::from_str(json).ok()).unwrap_or_default()
+    }
+
+    /// A configuration with this lineage, as it is saved.
+    pub(super) fn attach_to(&self, xml: &str) -> String {
+        format!("{xml}{}{}{}", COMMENT.0, serde_json::json!(self), COMMENT.1)
+    }
+
+    pub(super) fn is_provisional(&self) -> bool {
+        self.provisional.is_some()
+    }
+
+    /// The lineage after a partition has changed the configuration of `before` in a term.
+    pub(super) fn after_change(&self, before: &Document, term: Option<u64>, authority: Authority) -> Self {
+        if authority == Authority::Full {
+            // The numbers of terms begin again if all nodes have lost their records.
+            return Self { term: term.max(self.term), provisional: None };
+        }
+        let first = || Provisional { base: (before.version().epoch, digest_of(before)), is_contested: false };
+        let mut provisional = self.provisional.clone().unwrap_or_else(first);
+        provisional.is_contested |= authority == Authority::Contested;
+        Self { term: self.term, provisional: Some(provisional) }
+    }
+}
+
+/// The digest of a document's configuration.
+pub(super) fn digest_of(document: &Document) -> String {
+    sha256(document.configuration_section().as_bytes())
+}
+
+/// What a node says for its configuration before a new term.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Claim {
+    pub(super) lineage: Lineage,
+    /// The node comes straight from a partition with full authority.
+    pub(super) is_in_charge: bool,
+    pub(super) has_resources: bool,
+}
+
+#[derive(Clone, Copy)]
+struct Candidate<'j> {
+    id: NodeId,
+    join: &'j Join,
+    claim: &'j Claim,
+}
+
+impl<'j> Candidate<'j> {
+    /// The epoch and the digest after its last confirmed change.
+    fn confirmed(self) -> (u32, &'j str) {
+        match &self.claim.lineage.provisional {
+            Some(Provisional { base: (epoch, digest), .. }) => (*epoch, digest),
+            None => (self.join.version.epoch, &self.join.digest),
+        }
+    }
+
+    /// Newly installed nodes may have formed a majority by themselves. Their terms must not wipe out the real configuration.
+    fn term(self) -> Option<u64> {
+        self.claim.lineage.term.filter(|_| self.claim.has_resources)
+    }
+
+    fn is_contested(self) -> bool {
+        self.claim.lineage.provisional.as_ref().is_some_and(|provisional| provisional.is_contested)
+    }
+}
+
+/// The node whose configuration wins. None if a node has made no claim: it ranks by versions alone, and all nodes must agree.
+pub(super) fn winner<'j>(joins: &'j BTreeMap<NodeId, Join>, claim_of: impl Fn(NodeId) -> Option<&'j Claim>) -> Option<NodeId> {
+    let candidates = joins.iter().map(|(&id, join)| Some(Candidate { id, join, claim: claim_of(id)? }));
+    let mut candidates: Vec<Candidate<'j>> = candidates.collect::<Option<_>>()?;
+    let admin_epoch = candidates.iter().map(|node| node.join.version.admin_epoch).max()?;
+    candidates.retain(|node| node.join.version.admin_epoch == admin_epoch);
+
+    // A configuration without a term competes by its epoch.
+    let latest = candidates.iter().filter_map(|node| node.term()).max();
+    let newest = candidates.iter().filter(|node| node.term().is_none() || node.term() == latest);
+    let order = |node: &&Candidate<'j>| {
+        (node.confirmed().0, node.claim.lineage.term, node.join.configuration_term, rank(node.id, node.join))
+    };
+    let confirmed = newest.max_by_key(order)?.confirmed();
+    candidates.retain(|node| node.confirmed() == confirmed);
+
+    // What agents wrote on the losing side of a split, such as a ban of the other primary, must not reach the running cluster.
+    if candidates.iter().any(|node| node.claim.is_in_charge) {
+        candidates.retain(|node| node.claim.is_in_charge || !node.is_contested());
+    }
+    let order = |node: &&Candidate<'j>| (node.join.version.epoch, node.claim.lineage.term, rank(node.id, node.join));
+    candidates.iter().max_by_key(order).map(|node| node.id)
+}
