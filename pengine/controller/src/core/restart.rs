@@ -37,7 +37,9 @@ impl Core {
             // A start would end the failure, and with it the recovery.
             let failed = self.active_in(self.document.cib()).into_iter().filter(|instance| instance.failed);
             let failed: BTreeSet<String> = failed.map(|instance| base_name(&instance.name).to_owned()).collect();
-            demoted.retain(|(_, name)| !failed.contains(base_name(name)));
+            if demoted.extract_if(.., |(_, name)| failed.contains(base_name(name))).count() > 0 {
+                self.compared_configuration = None;
+            }
         }
         self.record_as_starts(demoted);
     }

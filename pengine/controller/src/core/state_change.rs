@@ -258,6 +258,9 @@ impl RecordedResult {
                 owner: &operation.owner,
             },
         };
+        if operation.action == "start" || operation.is_probe() {
+            section.forget_partial_digests(history);
+        }
         outcome.record(section, history);
         if failed && !operation.is_probe() && !operation.is_migration() {
             self.count_failure(section, state);

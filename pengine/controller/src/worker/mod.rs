@@ -435,6 +435,13 @@ impl Worker {
             if self.started.is_needless_stop(operation, &result) {
                 result = CallResult { end: CallEnd::Exited, exit_status: 0, reason: String::new(), ..result };
             }
+            if operation.is_reload()
+                && let Some(metadata) = operation.agent().and_then(|agent| self.metadata.get(&agent))
+                && let Some(name) = self.started.missed_by_reload(operation, metadata)
+            {
+                let reason = format!("the agent can no longer reload the parameter {name}, so the resource restarts");
+                result = CallResult { exit_status: 1, reason, ..result };
+            }
             result = self.tolerate(operation, result);
             self.track_instance(operation, &result);
             self.recurring.insert(self.now, operation, &result);

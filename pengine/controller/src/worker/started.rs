@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use pengine::record::parameter_digest;
 use serde::{Deserialize, Serialize};
 
-use crate::core::{AgentClass, CallEnd, CallResult, Operation};
+use crate::core::{AgentClass, AgentMetadata, CallEnd, CallResult, Operation};
 
 /// A parameter of single operations, not of resources.
 const CHECK_LEVEL: &str = "OCF_CHECK_LEVEL";
@@ -156,6 +156,13 @@ impl StartedInstances {
     #[must_use]
     pub fn is_needless_stop(&self, operation: &Operation, result: &CallResult) -> bool {
         operation.action == "stop" && result.end == CallEnd::NotInstalled && !self.instances.contains_key(&operation.resource)
+    }
+
+    /// A parameter that a reload was to change, although the agent can't reload it. The agent was upgraded since the start.
+    pub(super) fn missed_by_reload<'m>(&self, operation: &Operation, metadata: &'m AgentMetadata) -> Option<&'m str> {
+        let started = &self.instances.get(&operation.resource)?.parameters;
+        let fixed = metadata.parameters.iter().filter(|parameter| !metadata.takes_by_reload(parameter));
+        fixed.map(|parameter| parameter.name.as_str()).find(|&name| started.get(name) != operation.parameters.get(name))
     }
 
     /// An operation is about to start. A start may leave something running even if its result is lost.

@@ -241,6 +241,16 @@ impl<'c> StatusSection<'c> {
         }
     }
 
+    /// Removes what an agent's meta-data said about the parameters of the last result. The agent may have been upgraded since.
+    #[doc(hidden)]
+    pub fn forget_partial_digests(&mut self, history: HistoryId) {
+        let last = super::last_entry(self.tree.get(self.histories.element(history)));
+        let Some(last) = last.map(ElementRef::element_id) else { return };
+        for name in ["op-force-restart", "op-restart-digest", "op-secure-params", "op-secure-digest"] {
+            self.tree.unset(last, name);
+        }
+    }
+
     /// Whether the last result in a history has left the instance promoted, or has found it so.
     #[must_use]
     pub fn is_promoted(&self, history: HistoryId) -> bool {
