@@ -9,7 +9,7 @@ use std::time::Instant;
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::record::is_instance;
 use pengine_control::{Change, CibChange, Reply, Request, ResourceChange, ResourceStatus, Version, exit_status};
-use pengine_controller::core::REMOVAL_STEP;
+use pengine_controller::core::{REMOVAL_STEP, stops_before_removal};
 
 use super::super::output::print_message;
 use super::super::{CommandError, status};
@@ -128,7 +128,11 @@ fn removed_and_active(daemon: &Daemon, before: &str, new: &str) -> Result<Vec<Re
     if removed.is_empty() {
         return Ok(Vec::new());
     }
-    let running = daemon.status()?.resources.into_iter().filter(|resource| resource.node.is_some());
+    let running = daemon
+        .status()?
+        .resources
+        .into_iter()
+        .filter(|resource| resource.node.is_some() && stops_before_removal(&resource.agent));
     let as_configured = |resource: ResourceStatus| {
         let id = removed.iter().find(|id| is_instance(&resource.id, id))?;
         Some(ResourceStatus { id: (*id).clone(), ..resource })

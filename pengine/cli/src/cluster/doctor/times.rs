@@ -1,6 +1,7 @@
 //! Checks that corosync, the quorum device, the watchdog, sbd and fencing fit each other (STON-12, STON-14).
 
 use pengine::cib::{NextChange, Options, RuleInput, is_true, parse_interval_ms};
+use pengine::fencing::FenceSetup;
 use pengine::{Cib, Settings, Snapshot};
 
 use super::super::super::real_now;
@@ -11,6 +12,8 @@ pub(super) fn problems(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String
     let mut problems = Vec::new();
     let has_own_watchdog = manager == Manager::Pengined && setup.has_option("--watchdog");
     if has_own_watchdog {
+        let fencing = FenceSetup::read(cib, &Settings { now: real_now(), ..Settings::default() });
+        problems.extend(fencing.useless_watchdogs().iter().map(ToString::to_string));
         problems.extend(of_watchdog(setup));
     }
     if manager == Manager::Pengined {
@@ -24,17 +27,10 @@ pub(super) fn problems(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String
 
 fn of_watchdog(setup: &Setup) -> Vec<String> {
     let mut problems = Vec::new();
-    if setup.text("two-node") == "1" {
-        problems.push("with two_node both nodes keep quorum, so a watchdog can't fence; add a quorum device".to_owned());
-    }
     let Some(watchdog_s) = setup.number("watchdog-s") else {
         problems.push("the watchdog of --watchdog doesn't exist, or doesn't tell its timeout".to_owned());
         return problems;
     };
-    if let Some(sync_ms) = setup.number("sync-timeout-ms").filter(|&sync_ms| watchdog_s * 1000 < sync_ms) {
-        problems
-            .push(format!("the watchdog's timeout ({watchdog_s} s) is below the quorum device's sync_timeout ({sync_ms} ms)"));
-    }
     let pause_ms = setup.number("token-ms").zip(setup.number("consensus-ms")).map(|(token, consensus)| token + consensus);
     if let Some(pause_ms) = pause_ms.filter(|&pause_ms| watchdog_s * 1000 <= pause_ms) {
         problems.push(format!(
@@ -109,17 +105,26 @@ mod tests {
         }
     }
 
-    /// STON-12: a watchdog needs a quorum that only one partition can have.
+    /// STON-12: a watchdog needs a quorum that only one partition can have. The coordinator knows whether it has one.
     #[test]
-    fn a_watchdog_must_fit_the_quorum() {
+    fn an_obstacle_that_the_coordinator_has_recorded_is_named() {
+        let cib = Cib::parse(
+            r##"<cib validate-with="pacemaker-4.0"><configuration><crm_config><cluster_property_set id="options">
+                 <nvpair id="wait" name="fencing-watchdog-timeout" value="-1"/></cluster_property_set></crm_config>
+               <nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes></configuration>
+               <status><node_state id="1" uname="a"><transient_attributes id="1"><instance_attributes id="status-1">
+                 <nvpair id="why" name="#watchdog-obstacle" value="shared-quorum"/>
+               </instance_attributes></transient_attributes></node_state></status></cib>"##,
+        );
+        let found = problems(&Setup::parse("options=--watchdog /dev/watchdog0\nwatchdog-s=30"), &cib.unwrap(), Manager::Pengined);
+        assert!(matches!(&found[..], [only] if only.contains("two_node")), "{found:?}");
+    }
+
+    #[test]
+    fn a_watchdog_must_outlast_corosyncs_pause() {
         assert_finds(
-            "options=--watchdog /dev/watchdog0, watchdog-s=30, token-ms=3000, consensus-ms=3600, sync-timeout-ms=30000",
-            &[
-                ("two-node=1", "two_node"),
-                ("watchdog-s=15", "sync_timeout"),
-                ("token-ms=30000", "consensus"),
-                ("watchdog-s=", "exist"),
-            ],
+            "options=--watchdog /dev/watchdog0, watchdog-s=30, token-ms=3000, consensus-ms=3600",
+            &[("token-ms=30000", "consensus"), ("watchdog-s=", "exist")],
         );
     }
 
