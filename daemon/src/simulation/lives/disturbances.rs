@@ -196,7 +196,6 @@ impl Life {
     fn send(&mut self, change: Change) {
         let (node, is_forced) = (self.node(), !change.is_of_state() && self.chance.u8(..4) == 0);
         self.episode.is_reconfigured |= !change.is_of_state();
-        self.episode.may_lose_changes |= is_forced;
         let text = if let Change::Cib(_) = change { format!("{:?}", self.setup) } else { format!("{change:?}") };
         self.world.record(node, Event::Note(format!("is asked for {text}, forced: {is_forced}")));
         self.world.request_change(node, change, is_forced);

@@ -8,7 +8,7 @@ mod recovery;
 mod setup;
 
 use fastrand::Rng;
-use pengine_control::Reply;
+use pengine_control::{Refusal, Reply};
 
 use super::judge::Judge;
 use super::world::World;
@@ -26,12 +26,14 @@ struct Episode {
     has_maintenance: bool,
     /// Somebody has asked for a change of the configuration, which may keep services from running.
     is_reconfigured: bool,
-    /// Somebody has replaced the configuration, or forced a change that may replace it (NODE-26).
+    /// Somebody has replaced the configuration.
     may_lose_changes: bool,
     /// Attributes whose change has no reply yet, with the node that was asked.
     open_marks: Vec<(u32, RequestId, String)>,
-    /// Attributes whose change was acknowledged, and is on most disks.
+    /// Attributes whose change was acknowledged.
     marks: Vec<String>,
+    /// Attributes whose change was refused as not made.
+    refused_marks: Vec<String>,
 }
 
 struct Life {
@@ -85,17 +87,12 @@ impl Life {
         self.recover();
     }
 
-    /// An acknowledged change is on a disk. That is all that a cluster can promise if few nodes are online.
     fn read_replies(&mut self) {
         for (node, request, mark) in std::mem::take(&mut self.episode.open_marks) {
             match self.world.reply(node, request) {
                 None => self.episode.open_marks.push((node, request, mark)),
-                Some(Reply::Changed { .. }) => {
-                    let disks = self.world.nodes().filter(|&node| self.world.machine(node).disk.configuration.contains(&mark));
-                    if disks.count() * 2 > self.world.nodes().count() {
-                        self.episode.marks.push(mark);
-                    }
-                }
+                Some(Reply::Changed { .. }) => self.episode.marks.push(mark),
+                Some(Reply::Refused(Refusal::NotSaved { .. } | Refusal::NoQuorum)) => self.episode.refused_marks.push(mark),
                 Some(_) => {}
             }
         }

@@ -91,11 +91,13 @@ impl Life {
         Ok(())
     }
 
-    /// A change on most disks lasts, unless two partitions could change the configuration (NODE-20, NODE-26).
+    /// A refused change never takes effect. An acknowledged one lasts, unless a minority can have quorum (NODE-20, NODE-26).
     fn check_marks(&mut self) {
         self.read_replies();
-        let both_can =
-            self.setup.site.quorum != Quorum::Majority || self.setup.policy == "ignore" || self.setup.has_permanent_scores;
+        let both_can = self.setup.site.quorum != Quorum::Majority || self.setup.policy == "ignore";
+        for mark in std::mem::take(&mut self.episode.refused_marks) {
+            assert!(self.world.permanent_attribute(1, &mark).is_none(), "{mark} was refused and is in effect");
+        }
         for mark in std::mem::take(&mut self.episode.marks).iter().filter(|_| !both_can && !self.episode.may_lose_changes) {
             assert!(self.world.permanent_attribute(1, mark).is_some(), "{mark} was acknowledged and is lost");
         }

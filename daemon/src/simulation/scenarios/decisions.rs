@@ -1,31 +1,12 @@
 //! What leads to a decision, and which configuration it uses.
 
-use pengine_control::{Change, Lifetime, NodeChange, Refusal, Reply, ResourceChange, TicketChange};
+use pengine_control::{Change, Lifetime, NodeChange, ResourceChange, TicketChange};
 
 use super::{POWER, mark, whole};
 use crate::simulation::agents::Fault;
 use crate::simulation::site::{Site, xml_of};
 use crate::simulation::tools::{attribute_update, node_change, resource_change, ticket_change};
 use crate::simulation::world::World;
-
-/// NODE-26: the configuration with the highest version wins, also that of a node that joins. NODE-20: without quorum a person
-/// must force a change.
-#[test]
-fn a_joining_node_with_a_higher_version_replaces_the_configuration() {
-    let mut world = Site::of(3).running("property stonith-enabled=false");
-    world.cut(&[3]);
-    world.run_for(20_000);
-    world.change(1, node_change(2, NodeChange::Standby { on: true }));
-    assert_eq!(world.try_change(3, mark(1)), Reply::Refused(Refusal::NoQuorum));
-    for number in 1..=2 {
-        let request = world.request_change(3, mark(number), true);
-        assert!(matches!(world.wait_for_reply(3, request), Reply::Changed { .. }));
-    }
-    world.connect();
-    world.run_for(20_000);
-    assert_eq!(world.permanent_attribute(1, "mark"), Some("2"));
-    assert_eq!(world.permanent_attribute(2, "standby"), None, "configurations are not merged");
-}
 
 /// NODE-28: each of these events interrupts a transition. So the second start belongs to a later one.
 #[test]

@@ -1,12 +1,15 @@
 //! Scripted scenarios: single events in a cluster where nothing else happens.
 
 mod attributes;
+mod configurations;
 mod decisions;
 mod events;
 mod fencing;
 mod growth;
+mod instances;
 mod requests;
 mod tickets;
+mod uncertain_nodes;
 mod watchdogs;
 
 use pengine_control::{Change, Lifetime, NodeChange};

@@ -110,3 +110,15 @@ fn a_short_return_of_a_lost_node_lets_the_wait_begin_anew() {
     assert!(world.calls("db", "start")[1].began_ms > returned_ms + RESET_MS + 20_000);
     check_services(&world);
 }
+
+/// STON-12: the status and the checks say so while both nodes are still well.
+#[test]
+fn a_useless_watchdog_is_named_before_a_node_is_lost() {
+    for (nodes, is_useless) in [(2, true), (3, false)] {
+        let site = Site { watchdog_ms: Some(WATCHDOG_MS), ..Site::of(nodes) };
+        let mut world = site.running("primitive web Dummy\nproperty fencing-watchdog-timeout=-1");
+        assert_eq!(world.health(2).problems.iter().any(|problem| problem.text.contains("watchdog")), is_useless);
+        let setup = pengine::fencing::FenceSetup::read(world.document(2), &pengine::Settings::default());
+        assert_eq!(setup.unfenceable_nodes().next().is_some(), is_useless);
+    }
+}

@@ -1,0 +1,137 @@
+//! Which changes of the configuration last (NODE-20, NODE-26).
+
+use pengine_control::{Change, CibChange, NodeChange, Refusal, Reply};
+
+use super::{POWER, mark};
+use crate::simulation::agents::Fault;
+use crate::simulation::site::{Site, xml_of};
+use crate::simulation::tools::node_change;
+use crate::simulation::world::World;
+
+const UNFENCED: &str = "primitive web Dummy\nproperty stonith-enabled=false";
+
+fn standby() -> Change {
+    node_change(2, NodeChange::Standby { on: true })
+}
+
+fn force(world: &mut World, node: u32, change: Change) {
+    let request = world.request_change(node, change, true);
+    assert!(matches!(world.wait_for_reply(node, request), Reply::Changed { .. }));
+}
+
+/// Three nodes, of which `n3` is cut off and has made three changes.
+fn with_busy_minority() -> World {
+    let mut world = Site::of(3).running(UNFENCED);
+    world.cut(&[3]);
+    world.run_for(20_000);
+    assert_eq!(world.try_change(3, mark(1)), Reply::Refused(Refusal::NoQuorum));
+    (1..=3).for_each(|number| force(&mut world, 3, mark(number)));
+    world
+}
+
+/// Afterwards the nodes know only what is on their disks.
+fn reboot_all(world: &mut World) {
+    world.run_for(1_000);
+    world.nodes().for_each(|node| world.power_off(node));
+    world.mend();
+    world.connect();
+    world.nodes().rev().for_each(|node| world.boot(node));
+    world.run_for(60_000);
+}
+
+/// Whether the standby and a mark are in effect.
+fn changes(world: &World) -> (bool, bool) {
+    (world.permanent_attribute(2, "standby").is_some(), world.permanent_attribute(1, "mark").is_some())
+}
+
+#[test]
+fn a_higher_epoch_without_quorum_undoes_no_confirmed_change() {
+    let mut world = with_busy_minority();
+    world.change(1, standby());
+    reboot_all(&mut world);
+    assert_eq!(changes(&world), (true, false));
+}
+
+#[test]
+fn changes_without_quorum_do_not_reach_a_running_majority() {
+    let mut world = with_busy_minority();
+    world.connect();
+    world.run_for(20_000);
+    assert_eq!(changes(&world), (false, false));
+}
+
+#[test]
+fn changes_without_quorum_last_if_the_others_were_down() {
+    let mut world = with_busy_minority();
+    reboot_all(&mut world);
+    assert_eq!(changes(&world), (false, true));
+}
+
+#[test]
+fn a_higher_admin_epoch_overrides_confirmed_changes() {
+    let mut world = with_busy_minority();
+    world.change(1, standby());
+    let xml = world.document(3).to_xml().replace(r#"admin_epoch="0""#, r#"admin_epoch="1""#);
+    force(&mut world, 3, Change::Cib(CibChange::Replace { xml, base: None }));
+    world.connect();
+    world.run_for(20_000);
+    assert_eq!(changes(&world), (false, true));
+}
+
+#[test]
+fn of_two_nodes_the_one_that_has_fenced_the_other_wins() {
+    let mut world = Site { boot_ms: None, ..Site::of(2) }.running(POWER);
+    world.fault(2, "power", "reboot", Fault::Holds);
+    world.fault(1, "power", "reboot", Fault::Takes(20_000));
+    world.cut(&[2]);
+    world.run_for(12_000);
+    (1..=3).for_each(|number| force(&mut world, 2, mark(number)));
+    world.change(1, standby());
+    world.run_until(60_000, |world| !world.machine(2).is_on);
+    reboot_all(&mut world);
+    assert_eq!(changes(&world), (true, false));
+}
+
+#[test]
+fn a_lone_daemon_takes_only_forced_changes_and_brings_them_along() {
+    let mut world = Site::of(3).running(UNFENCED);
+    [1, 3].into_iter().for_each(|node| world.stop_daemon(node));
+    world.run_for(20_000);
+    assert!(matches!(world.try_change(2, standby()), Reply::Refused(Refusal::NotSaved { .. })));
+    force(&mut world, 2, mark(1));
+    world.stop_daemon(2);
+    for node in [1, 3, 2] {
+        world.run_for(30_000);
+        world.boot(node);
+    }
+    world.run_for(30_000);
+    assert_eq!(changes(&world), (false, true));
+}
+
+#[test]
+fn a_refused_change_is_on_no_disk_when_the_client_hears_of_it() {
+    let mut world = Site::of(3).running(UNFENCED);
+    [1, 2].into_iter().for_each(|node| world.machine_mut(node).disk.is_full = true);
+    let has_change = |world: &World| world.machine(3).disk.configuration.contains("standby");
+    let request = world.request_change(1, standby(), false);
+    world.run_until(1_000, has_change);
+    world.machine_mut(3).disk.is_full = true;
+    assert!(matches!(world.wait_for_reply(1, request), Reply::Refused(Refusal::NotSaved { .. })));
+    assert!(!has_change(&world));
+}
+
+#[test]
+fn newly_installed_nodes_do_not_wipe_out_the_configuration() {
+    let mut world = Site::of(3).running(UNFENCED);
+    (1..=3).for_each(|number| world.change(1, mark(number)));
+    world.run_for(1_000);
+    world.nodes().for_each(|node| world.power_off(node));
+    for node in [1, 2] {
+        world.machine_mut(node).disk.configuration = xml_of("property stonith-enabled=false");
+    }
+    for node in world.nodes() {
+        world.boot(node);
+        world.run_for(30_000);
+    }
+    assert_eq!(changes(&world), (false, true));
+}
