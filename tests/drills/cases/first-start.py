@@ -7,14 +7,15 @@ Rules: NODE-7 (new daemons wait for further nodes), NODE-38 (a node can join in 
 NODE-39 (the coordinator sets dc-version, cluster-infrastructure and cluster-name).
 """
 
-CONFIG = """
+CLUSTER_NAME = "Production-Cluster-East"
+CONFIG = f"""
 node 1: n1
 node 2: n2
 node 3: n3
 primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3"
 primitive web ocf:drill:Trace op monitor interval=5s
 location web-home web 100: n3
-location web-site web rule -inf: #cluster-name ne drill
+location web-site web rule -inf: #cluster-name ne {CLUSTER_NAME}
 """
 
 
@@ -30,7 +31,7 @@ def steps(c):
     c.settle()
     options = {pair.get("name"): pair.get("value") for pair in c.cib("n1").findall("configuration/crm_config//nvpair")}
     c.expect(options.get("dc-version"), "dc-version is not set")
-    for name, value in (("cluster-infrastructure", "corosync"), ("cluster-name", "drill")):
+    for name, value in (("cluster-infrastructure", "corosync"), ("cluster-name", CLUSTER_NAME)):
         c.expect(options.get(name) == value, f"{name} is {options.get(name)} instead of {value}")
 
     c.mark()

@@ -6,8 +6,6 @@ Right result: the cluster no longer lists n3, fences nobody, and runs web.
 Rules: NODE-41 (the cluster forgets a removed node).
 """
 
-import re
-
 CONFIG = """
 node 1: n1
 node 2: n2
@@ -25,7 +23,7 @@ def steps(c):
     c.wait(lambda: not c.runs("n3", "corosync"), "corosync does not end on n3")
     c.power_off("n3")
     with_all = c.read("corosync/corosync.conf")
-    c.write("corosync/corosync.conf", re.sub(r"node \{\s*name: n3[^}]*\}", "", with_all))
+    c.unlist("n3")
     c.run("n1", "corosync-cfgtool -R")
     c.settle()
     c.admin("n1", "configure delete n3")

@@ -40,7 +40,7 @@ def steps(c):
     for node in ("n1", "n2"):
         for command, answer in QUESTIONS.items():
             output = c.run(node, command.format(node=node))
-            members = c.run(node, "corosync-cmapctl -g runtime.members.3.status")
+            members = c.run(node, f"corosync-cmapctl -g runtime.members.{c.dress.node_id('n3')}.status")
             c.expect("joined" in members, f"'{command}' on {node} waits for the new members")
             c.expect(answer.format(node=node) in output, f"'{command}' on {node} answers '{output}'")
     c.wait(lambda: all(c.visible(node, "news") == "1" for node in ("n1", "n2")), "an update is lost", within=90)

@@ -1,6 +1,6 @@
 """Run one drill, and write the verdict to FOLDER/verdict. `check` calls this as process 1 of new namespaces.
 
-Arguments: DRILL_FILE FOLDER [BIN_FOLDER [RELEASED_FOLDER]]. Without BIN_FOLDER the drill runs under Pacemaker.
+Arguments: DRESS DRILL_FILE FOLDER [BIN_FOLDER [RELEASED_FOLDER]]. Without BIN_FOLDER the drill runs under Pacemaker.
 Any exception other than Failed leaves no verdict, which `check` reports as a failure of the rig.
 """
 
@@ -13,8 +13,8 @@ from .cluster import Cluster
 from .drill import Drill
 
 
-def judge(file: Path, folder: Path, programs: Path | None = None, released: Path | None = None) -> str:
-    drill = Drill.read(file)
+def judge(dress: str, file: Path, folder: Path, programs: Path | None = None, released: Path | None = None) -> str:
+    drill = Drill.read(file, dress)
     site.build(folder, drill, programs, released)
     cluster = Cluster(drill, pacemaker=not programs)
     try:
@@ -29,8 +29,8 @@ def judge(file: Path, folder: Path, programs: Path | None = None, released: Path
 
 if os.getpid() != 1:
     sys.exit("the rig must have its own namespaces; start it with `check`")
-paths = [Path(argument) for argument in sys.argv[1:]]
+paths = [Path(argument) for argument in sys.argv[2:]]
 os.chdir(paths[1])
-verdict = judge(*paths)
+verdict = judge(sys.argv[1], *paths)
 Path("verdict").write_text(verdict)
 # When process 1 ends, the kernel ends all other processes of the drill.

@@ -2,7 +2,7 @@
 # launch.sh NAME COMMAND...: run a program on a machine, keep its process number while it runs, and trace its end.
 name=$1
 shift
-node=$(uname -n)
+read -r node </run/drill/name
 ulimit -c 0
 setsid "$@" >>"/srv/$node/$name.log" 2>&1 &
 echo $! >"/run/drill/$name.pid"
