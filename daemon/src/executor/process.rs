@@ -88,7 +88,7 @@ impl Output {
 
 /// Whether a character can be displayed, and be part of an XML document.
 pub(super) fn is_text(letter: char) -> bool {
-    !letter.is_control() && !matches!(letter, '\u{fffe}' | '\u{ffff}')
+    !pengine::cib::storable::is_unprintable(letter)
 }
 
 impl ProgramResult {

@@ -1,5 +1,6 @@
 //! Who sends requests, and for whom.
 
+use pengine::cib::storable::is_unprintable;
 use pengine_control::{Refusal, Request};
 
 use super::access::{Access, look_up_user};
@@ -64,8 +65,7 @@ impl Sender {
 
 /// Refuses names that can't be written into the configuration and the log.
 fn check_name(what: &str, name: &str) -> Result<(), Refusal> {
-    let is_unusable = |character: char| character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}');
-    if name.is_empty() || name.len() > LONGEST_NAME || name.contains(is_unusable) {
+    if name.is_empty() || name.len() > LONGEST_NAME || name.contains(is_unprintable) {
         let reason = format!("this request needs a '{what}': a name of at most {LONGEST_NAME} bytes, in one line");
         return Err(Refusal::Invalid { reason });
     }

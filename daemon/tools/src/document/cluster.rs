@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use pengine::check::{Code, Finding, new_findings};
+use pengine::cib::storable::check_element;
 use pengine::cib::{EditableCib, ElementRef, FEATURE_SET, write_xml};
 use pengine::{Cib, Severity};
 use pengine_control::{Change, CibChange, ClientError, Refusal, Reply, Request, Version};
@@ -37,6 +38,7 @@ impl Session<'_> {
             let before = parse(text)?;
             let mut after = before.clone();
             edit(&mut after)?;
+            check_element(after.root()).map_err(ToolError::unusable)?;
             let (old, new) = (transient_attributes(&before), transient_attributes(&after));
             let is_of_state = configuration_of(&before) == configuration_of(&after);
             if other_state(&before) != other_state(&after) {

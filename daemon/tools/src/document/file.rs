@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use pengine::check::new_structure_findings;
+use pengine::cib::storable::check_element;
 use pengine::cib::write_xml;
 use pengine::{Cib, Severity};
 use pengine_control::{Refusal, Reply, Request};
@@ -37,6 +38,7 @@ impl Session<'_> {
         if old == new {
             return Ok(());
         }
+        check_element(after.root()).map_err(ToolError::unusable)?;
         let findings = if self.is_forced() { Vec::new() } else { new_structure_findings(&old, &new) };
         if let Some(error) = findings.iter().find(|finding| finding.severity == Severity::Error) {
             return Err(ToolError::unusable(format_args!("nothing was changed: {}; --force changes it anyway", error.message)));

@@ -3,6 +3,7 @@
 use annotate_snippets::renderer::{AnsiColor, Style};
 use annotate_snippets::{AnnotationKind, Level, Renderer, Snippet};
 use pengine::cib::Escaped;
+use pengine::cib::storable::is_unprintable;
 use pengine_controller::scenario::{Objection, Verdict};
 use serde_json::json;
 
@@ -110,5 +111,5 @@ pub(super) fn junit(runs: &[Run]) -> String {
 
 /// XML can't hold most control characters, not even escaped.
 fn xml_text(line: &str) -> String {
-    Escaped(&line.replace(|letter: char| letter.is_control() || matches!(letter, '\u{fffe}' | '\u{ffff}'), " ")).to_string()
+    Escaped(&line.replace(is_unprintable, " ")).to_string()
 }

@@ -2,6 +2,7 @@
 
 use pengine::cib::ElementRef;
 use pengine::cib::edit::is_resource;
+use pengine::cib::storable::is_unprintable;
 use pengine::config::CALLER_DEVICE;
 use pengine_control::{AgentRequest, ExtendedRequest, Lifetime, Request};
 
@@ -99,14 +100,10 @@ impl State {
     }
 }
 
-/// XML can't hold most control characters, so a controller with one could not be restored.
+/// XML can't hold most control characters, and a program should learn that its value would change.
 pub(super) fn check_attribute(name: &str, value: Option<&str>) -> Result<(), Error> {
     if name.is_empty() || value.into_iter().chain([name]).any(|text| text.contains(is_unprintable)) {
         return Err(Error::refused("an attribute needs a name, and can't have control characters"));
     }
     Ok(())
-}
-
-pub(super) fn is_unprintable(letter: char) -> bool {
-    letter.is_control() || matches!(letter, '\u{fffe}' | '\u{ffff}')
 }

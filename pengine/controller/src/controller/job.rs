@@ -3,10 +3,10 @@
 use std::fmt;
 use std::time::Duration;
 
+use pengine::cib::storable::is_unprintable;
 use pengine::transition::Work;
 use serde::{Deserialize, Serialize};
 
-use super::event::is_unprintable;
 use crate::core::{AgentCall, CallEnd, CallResult};
 
 /// The beginning of the names of parameters that the cluster adds.

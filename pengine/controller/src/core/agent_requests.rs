@@ -11,6 +11,7 @@ use super::change::{Editor, primitives_below, set_option, set_permanent_attribut
 use super::configuration::{ConfigurationChange, PendingChange};
 use super::document::base_name;
 use super::known_nodes::configured_nodes;
+use super::storable::transient_value;
 use super::{Core, RequestId, RequestSource};
 
 impl Core {
@@ -28,10 +29,11 @@ impl Core {
                 let change = ConfigurationChange::Agent(what);
                 return self.change_configuration(PendingChange { request: Some(request), source: source.clone(), change });
             }
-            AgentRequest::SetAttribute { name, value, node, private, dampening, .. } => {
-                self.update_attribute(&self.node_name(node.as_deref()), &name, value.as_deref(), private, dampening);
-                Ok(AgentAnswer::Done)
-            }
+            AgentRequest::SetAttribute { name, value, node, private, dampening, .. } => transient_value(&name, value.as_deref())
+                .map(|value| {
+                    self.update_attribute(&self.node_name(node.as_deref()), &name, value.as_deref(), private, dampening);
+                    AgentAnswer::Done
+                }),
             AgentRequest::GetOption { name, set } => self.option_values(&name, set.as_deref()),
             AgentRequest::GetUtilization { of, name } => self.utilization(&of, &name),
             AgentRequest::Nodes => Ok(self.node_names()),

@@ -12,6 +12,7 @@ use super::change::{self, ActiveResources};
 use super::document::{Draft, version_of};
 use super::known_nodes::{KnownNodes, Reconciliation};
 use super::option::align_renamed_options;
+use super::storable::check_configuration;
 use super::thresholds::thresholds;
 use super::{Authority, Core, CoreEffect, RequestId, RequestSource};
 
@@ -231,6 +232,7 @@ impl Core {
                 ConfigurationChange::Agent(request) => self.configure_for_agent(cib, request)?,
                 ConfigurationChange::ReconcileNodes => reconciliation = Reconciliation::Present,
             }
+            check_configuration(self.document.cib(), cib)?;
             align_renamed_options(self.document.cib(), cib);
             corrections = self.known_cluster_nodes().reconcile(cib, reconciliation)?;
             self.check_watchdogs(cib)?;

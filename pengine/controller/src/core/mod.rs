@@ -66,6 +66,7 @@ mod state_change;
 mod status;
 mod status_change;
 mod step;
+mod storable;
 mod takeover;
 mod thresholds;
 mod tickets;

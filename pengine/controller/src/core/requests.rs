@@ -11,6 +11,7 @@ use super::change::{Editor, Forget, describe, primitives_below};
 use super::configuration::{ConfigurationChange, PendingChange};
 use super::document::{self, base_name};
 use super::fencing::{HISTORY_SECTION, TERMINATE};
+use super::storable::transient_value;
 use super::{ClusterOption, Core, Document, RequestId, RequestSource, StateChange, unsupported, version_of};
 
 impl Core {
@@ -259,7 +260,11 @@ impl Core {
                 StateChange::Fenced { node }
             }
             Change::Node { node, change: NodeChange::Attribute { name, value, lifetime: Lifetime::Reboot } } => {
-                StateChange::Attribute { node: editor.node_name(node)?, name: name.clone(), value: value.clone() }
+                StateChange::Attribute {
+                    node: editor.node_name(node)?,
+                    name: name.clone(),
+                    value: transient_value(name, value.as_deref())?,
+                }
             }
             Change::Ticket { ticket, change } => self.ticket_change(ticket, change)?,
             _ => return Ok(None),

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use pengine::cib::ElementId;
+use pengine::cib::storable::as_stored;
 use pengine::record::{
     AgentName, Failure, Outcome, StatusSection, TransitionKey, is_instance, last_failure_entry, remembers_failures,
 };
@@ -137,8 +138,10 @@ impl StateChange {
             Self::FailuresForgotten { resource, node } => forget_failures(section, resource, node.as_deref()),
             Self::Attribute { node, name, value } => {
                 let Ok(state) = section.node_state(node, None) else { return };
+                // A coordinator of version 0.1.0 sends any character. The attribute must keep its name when the document is parsed again.
+                let name = as_stored(name);
                 match value {
-                    Some(value) => section.set_transient_attribute(state, name, value),
+                    Some(value) => section.set_transient_attribute(state, &name, &as_stored(value)),
                     None => section.remove_transient_attributes(state, |at| at == name),
                 }
             }

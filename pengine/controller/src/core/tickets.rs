@@ -10,6 +10,7 @@ use pengine_control::{Refusal, TicketChange};
 use serde::{Deserialize, Serialize};
 
 use super::name::RULE;
+use super::storable::check_ticket_attribute;
 use super::{Core, StateChange};
 
 /// Whether this site has a ticket.
@@ -93,6 +94,7 @@ impl Core {
             if name == "id" || !is_id(name) {
                 return Err(invalid(format!("'{name}' can't be the name of a ticket's attribute: {RULE}, and isn't 'id'")));
             }
+            check_ticket_attribute(name, value.as_deref().unwrap_or_default())?;
             let is_switch = matches!(name.as_str(), GRANTED | "standby");
             if let Some(value) = value.as_ref().filter(|value| is_switch && parse_bool(value).is_none()) {
                 return Err(invalid(format!("'{value}' is no value of {name}: it is true or false")));

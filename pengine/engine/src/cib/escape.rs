@@ -2,7 +2,9 @@
 
 use std::fmt;
 
-/// Displays a text as an XML attribute value, with special characters escaped (GRAPH-34).
+use super::storable::{REPLACEMENT, is_forbidden, is_name};
+
+/// Displays a text as an XML attribute value, with special characters escaped (GRAPH-34). Those that XML forbids become U+FFFD.
 #[derive(Debug, Clone, Copy)]
 pub struct Escaped<'t>(pub &'t str);
 
@@ -29,7 +31,8 @@ fn is_special(byte: u8) -> bool {
         let mut special = [false; 256];
         let mut byte = 0;
         while byte < 256 {
-            special[byte] = matches!(byte as u8, b'<' | b'>' | b'&' | b'"' | 0..=0x1f | 0x7f);
+            // U+FFFE and U+FFFF begin with 0xef.
+            special[byte] = matches!(byte as u8, b'<' | b'>' | b'&' | b'"' | 0..=0x1f | 0x7f | 0xef);
             byte += 1;
         }
         special
@@ -39,19 +42,15 @@ fn is_special(byte: u8) -> bool {
 
 #[cold]
 fn write_with_escapes(out: &mut impl fmt::Write, text: &str) -> fmt::Result {
-    let mut rest = text;
-    while let Some(at) = rest.bytes().position(is_special) {
-        out.write_str(&rest[..at])?;
-        match rest.as_bytes()[at] {
-            b'<' => out.write_str("&lt;")?,
-            b'>' => out.write_str("&gt;")?,
-            b'&' => out.write_str("&amp;")?,
-            b'"' => out.write_str("&quot;")?,
-            byte => write!(out, "&#x{byte:02X};")?,
-        }
-        rest = &rest[at + 1..];
-    }
-    out.write_str(rest)
+    text.chars().try_for_each(|letter| match letter {
+        '<' => out.write_str("&lt;"),
+        '>' => out.write_str("&gt;"),
+        '&' => out.write_str("&amp;"),
+        '"' => out.write_str("&quot;"),
+        _ if is_forbidden(letter) => out.write_str(REPLACEMENT),
+        _ if letter.is_ascii_control() => write!(out, "&#x{:02X};", u32::from(letter)),
+        _ => out.write_char(letter),
+    })
 }
 
 /// Writes ` name="value"`, with special characters in the value escaped.
@@ -70,7 +69,7 @@ pub fn write_attribute(out: &mut impl fmt::Write, name: &str, value: &str) -> fm
 /// Turns a text into a valid XML id or element name.
 #[must_use]
 pub fn xml_id(text: &str) -> String {
-    let allowed = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.');
+    let allowed = |c: char| c.is_alphanumeric() && (c.is_ascii() || is_name(&c.to_string())) || matches!(c, '_' | '-' | '.');
     let mut id: String = text.chars().map(|c| if allowed(c) { c } else { '.' }).collect();
     if id.starts_with(|c: char| !(c.is_alphabetic() || c == '_')) {
         id.replace_range(..id.chars().next().map_or(0, char::len_utf8), "_");

@@ -21,6 +21,8 @@ mod scalar;
 mod score;
 mod sets;
 mod setting_table;
+#[doc(hidden)]
+pub mod storable;
 mod ties;
 mod tree;
 mod upgrade;

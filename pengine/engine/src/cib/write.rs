@@ -1,5 +1,6 @@
 //! Writes elements as XML text, indented by two spaces per level (GRAPH-33, GRAPH-34).
 
+use super::storable::{MAX_DEPTH, as_stored};
 use super::{ElementRef, Tree, write_attribute};
 
 /// Writes an element and everything in it, also the comments.
@@ -40,14 +41,15 @@ pub fn write_xml(element: ElementRef<'_>) -> String {
 }
 
 fn indent(text: &mut String, depth: usize) {
-    text.extend(std::iter::repeat_n("  ", depth));
+    // Without a limit, the text of a deep document would grow with the square of its depth.
+    text.extend(std::iter::repeat_n("  ", depth.min(MAX_DEPTH)));
 }
 
 /// Writes each comment on its own.
 pub(super) fn write_comments<'c>(text: &mut String, comments: impl Iterator<Item = &'c str>, depth: usize) {
     for comment in comments {
         indent(text, depth);
-        text.extend(["<!--", comment, "-->\n"]);
+        text.extend(["<!--", &as_stored(comment), "-->\n"]);
     }
 }
 

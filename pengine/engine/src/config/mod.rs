@@ -31,6 +31,7 @@ mod subject;
 use std::time::Duration;
 
 use crate::analysis::check::{Finding, check_parsed};
+use crate::cib::storable::check_element;
 use crate::cib::{Cib, EditableCib, ElementId, ElementRef};
 use crate::crm_language;
 
@@ -92,6 +93,7 @@ impl Config {
         let states: Vec<ElementId> =
             cib.root().children_named("status").flat_map(ElementRef::children).map(ElementRef::element_id).collect();
         states.into_iter().for_each(|state| cib.tree_mut().remove(state));
+        check_element(cib.root()).map_err(|reason| ConfigError::of([reason]))?;
         let text = cib.to_xml();
         let cib = Cib::parse(text.as_str())?;
         Ok(Self { warnings: check_parsed(&text, &cib, 0)?.findings, cib })

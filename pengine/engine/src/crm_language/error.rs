@@ -211,6 +211,8 @@ pub enum Problem {
     DashesInComment,
     #[error("this is no XML element: {message}")]
     NotXml { message: String },
+    #[error("{reason}")]
+    Unstorable { reason: String },
     #[error("<{name}> is no element of a configuration")]
     UnknownElement { name: String },
     #[error("'{id}' can't be an id: an id begins with a letter, and has only letters, digits, '_', '-' and '.'")]

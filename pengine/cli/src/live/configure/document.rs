@@ -4,6 +4,7 @@ use std::path::Path;
 
 use pengine::Cib;
 use pengine::check::check;
+use pengine::cib::storable::check_element;
 use pengine::cib::{EditableCib, write_xml};
 use pengine::crm_language::{WriteOptions, is_language, put_nodes_online, write};
 use pengine::simulate::{SessionOptions, simulate};
@@ -82,6 +83,7 @@ impl<'d> Document<'d> {
         edit: &EditArgs,
         named: &[String],
     ) -> Result<(), CommandError> {
+        check_element(cib.root()).map_err(|problem| CommandError::new(status::UNUSABLE, problem))?;
         match self {
             Self::File(_) if edit.change.is_dry_run() => self.show_plan(cib, version, edit),
             Self::File(path) if Source::of(path).is_compressed() => {

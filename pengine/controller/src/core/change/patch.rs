@@ -1,6 +1,7 @@
 //! Changes of the document itself: a new configuration, or changes of single elements.
 
 use pengine::Cib;
+use pengine::cib::storable::check_element;
 use pengine::cib::{ElementId, ElementRef};
 use pengine_control::Refusal;
 
@@ -38,6 +39,8 @@ pub(super) fn apply(editor: &mut Editor<'_>, xml: &str) -> Result<(), Refusal> {
     // The parser needs a whole document. The element around the patch changes only the column in errors.
     let wrapped = Cib::parse(format!("<cib validate-with=\"none\">{xml}</cib>"));
     let patch = wrapped.map_err(|error| invalid(format!("that is no patch: {error}")))?;
+    // `modify` calls itself for each level.
+    check_element(patch.root()).map_err(|problem| invalid(problem.to_string()))?;
     let mut steps: Vec<ElementRef<'_>> = Vec::new();
     for element in patch.root().children().filter(|element| element.name() != "status") {
         match element.name() {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::StatusSection;
+use crate::cib::storable::{as_stored, check_name};
 use crate::cib::{Cib, ElementId, ElementRef};
 
 /// Tickets by their names, each with its attributes.
@@ -34,13 +35,17 @@ pub fn known_tickets(cib: &Cib) -> TicketStates {
 impl StatusSection<'_> {
     /// Sets or removes an attribute of a ticket. The ticket need not exist or be used by a constraint (SIM-63).
     pub fn set_ticket(&mut self, ticket: &str, name: &str, value: Option<&str>) {
+        // Version 0.1.0 accepted such names, and may have saved or sent one.
+        if check_name(name).is_err() {
+            return;
+        }
         let status = self.status();
         let tickets = self.tree.get(status).child("tickets").map(ElementRef::element_id);
         let tickets = tickets.unwrap_or_else(|| self.tree.add_child(status, "tickets"));
         let state = self.ticket_states(ticket).first().copied();
         let state = state.unwrap_or_else(|| self.tree.add_child_with(tickets, "ticket_state", &[("id", ticket)]));
         match value {
-            Some(value) => self.tree.set(state, name, value),
+            Some(value) => self.tree.set(state, name, &as_stored(value)),
             None => self.tree.unset(state, name),
         }
         self.status_changed();

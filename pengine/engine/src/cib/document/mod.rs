@@ -10,6 +10,7 @@ use std::sync::OnceLock;
 use roxmltree::{Document, ParsingOptions};
 use rustc_hash::{FxBuildHasher, FxHashMap};
 
+use super::storable::with_repaired_status;
 use super::upgrade::{Schema, upgrade};
 use super::write::write_comments;
 use super::{ElementId, ElementRef, FEATURE_SET, Tree, compare_versions, write_xml};
@@ -41,7 +42,11 @@ pub(crate) fn parse_document(text: &str) -> Result<Document<'_>, CibError> {
 pub(crate) fn parse_tree(text: String) -> Result<(Tree, ElementId), CibError> {
     let (mut tree, root) = match Tree::from_ordinary_text(&text) {
         Some(read) => read,
-        None => Tree::from_document(&parse_document(&text)?),
+        None => match parse_document(&text) {
+            Ok(document) => Tree::from_document(&document),
+            // A repaired text needs no second repair, so this ends.
+            Err(error) => return parse_tree(with_repaired_status(&text).ok_or(error)?),
+        },
     };
     tree.adopt_text(text);
     Ok((tree, root))

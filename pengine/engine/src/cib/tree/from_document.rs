@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::comments::CommentPlace;
 use super::{ElementId, Span, Tree, index};
+use crate::cib::storable::check_name;
 
 impl Tree {
     /// Copies the elements of a parsed document, and returns the tree with its root. The tree is complete only when it has the text of the
@@ -55,6 +56,11 @@ impl Copier<'_> {
         self.tree.elements[id].position = index(node.range().start);
         let start = self.tree.attributes.len();
         for attribute in node.attributes() {
+            // The tree has no prefixes. Without them, `a:id` beside `id` would be written as the same attribute twice.
+            let is_ambiguous = || node.attributes().filter(|other| other.name() == attribute.name()).nth(1).is_some();
+            if attribute.namespace().is_some() && (check_name(attribute.name()).is_err() || is_ambiguous()) {
+                continue;
+            }
             let (name, value) = (self.tree.names.store(attribute.name()), self.span(attribute.value()));
             let attribute = self.tree.new_attribute(name, value);
             self.tree.attributes.push(attribute);

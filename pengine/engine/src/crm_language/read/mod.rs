@@ -24,6 +24,7 @@ use super::command::CommandKind;
 use super::dialect::Dialect;
 use super::error::{Failure, Problem};
 use super::words::{CommandText, Word};
+use crate::cib::storable::check_element;
 use crate::cib::{ElementId, Tree};
 use attribute_list::KEYWORDS;
 use reader::CommandReader;
@@ -94,5 +95,7 @@ pub(super) fn read_command(
     let mut reader = CommandReader::new(&words, draft, language, comments, warnings);
     let element = reader.command(kind)?;
     let members = reader.finish()?;
+    check_element(draft.get(element))
+        .map_err(|reason| Failure::new(Problem::Unstorable { reason: reason.to_string() }, span.clone()))?;
     Ok(Command { kind, element, members, words, span })
 }
