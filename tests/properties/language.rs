@@ -14,7 +14,7 @@ fn text() -> impl Strategy<Value = String> {
         prop_oneof![Just('"'), Just('\\'), Just('\''), Just(' '), Just('#'), Just('='), any::<char>()],
         0..8,
     )
-    .prop_map(|letters| letters.into_iter().filter(|letter| !letter.is_control()).collect())
+    .prop_map(|letters| letters.into_iter().filter(|letter| !pengine::cib::storable::is_unprintable(*letter)).collect())
 }
 
 proptest! {

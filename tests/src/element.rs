@@ -67,7 +67,7 @@ impl Element {
     fn write(&self, arrangement: Arrangement, xml: &mut String) {
         xml.extend(["<", self.name]);
         for (name, value) in arrangement.of(&self.attributes) {
-            xml.extend([" ", name, "='", value, "'"]);
+            xml.extend([" ", name, "='", &pengine::cib::Escaped(value).to_string().replace('\'', "&apos;"), "'"]);
         }
         xml.push('>');
         let as_written = Arrangement::default();

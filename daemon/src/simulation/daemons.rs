@@ -10,13 +10,13 @@ use serde_json::{Value, json};
 use super::agents::Executor;
 use super::corosync::{Group, Heard, Sent};
 use super::disk::Write;
-use super::site::{Quorum, name};
+use super::site::{Quorum, name, node_id};
 use super::trace::Event;
 use super::world::World;
 use crate::cluster::{ClusterNode, Lineage};
 use crate::core::{Banishment, CorosyncState, NodeList, Now, RequestId, Settings};
 use crate::node::{Node as _, NodeEffect, NodeEvent, Reliability};
-use crate::term::{NodeId, Term, View};
+use crate::term::{Term, View};
 use crate::worker::InstanceChange;
 
 /// Documents are compared after so many decisions of a term. Those that differ once will always differ.
@@ -111,9 +111,10 @@ impl World {
         self.last_number += 1;
         let (run, machine) = (self.last_number, self.machine(node));
         let run_id = format!("run-{run}");
-        let settings = Settings { node: name(node), node_id: node.to_string(), node_limit: 0, run_id, has_cluster: true };
+        let settings =
+            Settings { node: name(node), node_id: node_id(node).to_string(), node_limit: 0, run_id, has_cluster: true };
         let cib = Cib::parse(machine.disk.configuration.clone()).unwrap();
-        let mut state = ClusterNode::new(settings, NodeId(node), &cib, machine.disk.last_term, self.clock(node)).unwrap();
+        let mut state = ClusterNode::new(settings, node_id(node), &cib, machine.disk.last_term, self.clock(node)).unwrap();
         state.set_origin(Lineage::of_saved(&machine.disk.configuration), machine.power_losses.to_string());
         state.restore_instances(machine.started.values().cloned().collect());
         state.restore_tickets(machine.disk.tickets.clone());
@@ -199,7 +200,7 @@ impl World {
 
     fn corosync_state(&self, members: &BTreeSet<u32>) -> CorosyncState {
         CorosyncState {
-            members: members.iter().map(u32::to_string).collect(),
+            members: members.iter().map(|&member| node_id(member).to_string()).collect(),
             token_ms: self.site.token_ms,
             consensus_ms: self.site.consensus_ms(),
             device_sync_ms: if let Quorum::Device(sync_ms) = self.site.quorum { Some(sync_ms) } else { None },
@@ -213,7 +214,7 @@ impl World {
         for (&node, &run) in group {
             let Some(daemon) = self.daemon_mut(node).filter(|daemon| daemon.run == run) else { continue };
             match heard {
-                Heard::Message(from, part) => self.post(node, NodeEvent::MessagePart(NodeId(*from), part.clone())),
+                Heard::Message(from, part) => self.post(node, NodeEvent::MessagePart(node_id(*from), part.clone())),
                 Heard::Members(members) => self.tell_members(node, members),
                 Heard::Quorum(quorum) if daemon.has_quorum == Some(*quorum) => {}
                 Heard::Quorum(quorum) => {
@@ -227,7 +228,7 @@ impl World {
                         self.tell_members(node, &self.corosync.members(node));
                     }
                     self.record(node, Event::View(members.iter().copied().collect(), *quorum));
-                    let members = members.iter().copied().map(NodeId).collect();
+                    let members = members.iter().copied().map(node_id).collect();
                     self.post(node, NodeEvent::ViewChanged(View { members, quorum: *quorum }));
                 }
             }
@@ -242,7 +243,7 @@ impl World {
     }
 
     fn node_list(&self) -> NodeList {
-        let nodes = self.nodes().map(|node| (node.to_string(), Some(name(node)))).collect();
+        let nodes = self.nodes().map(|node| (node_id(node).to_string(), Some(name(node)))).collect();
         NodeList { nodes, has_majority_quorum: self.site.quorum == Quorum::Majority }
     }
 
@@ -298,7 +299,7 @@ impl World {
     fn compare_document(&mut self, node: u32) {
         let state = &self.daemon(node).unwrap().node;
         let (Some(term), Some(position)) = (state.term(), state.replica().position()) else { return };
-        assert_eq!(state.is_coordinator(), term.coordinator == NodeId(node), "who decides in {term:?}");
+        assert_eq!(state.is_coordinator(), term.coordinator == node_id(node), "who decides in {term:?}");
         // Writing the documents of a large cluster would take most of a test's time.
         if position % COMPARED == COMPARED / 4 && self.site.nodes <= 7 {
             let mut hasher = DefaultHasher::new();

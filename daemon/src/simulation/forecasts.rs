@@ -11,7 +11,7 @@ use pengine_control::{
 use pengine_controller::completion::{Expectation, Judgement};
 
 use super::agents::Fault;
-use super::site::{Site, name, number};
+use super::site::{Site, name, number, with_real_names};
 use super::tools::{node_change, replacement, resource_change};
 use super::trace::Call;
 use super::world::World;
@@ -61,6 +61,7 @@ impl Service {
 
     fn lines(&self, all: &[Self]) -> Vec<String> {
         let Self { id, kind, size, home, .. } = self;
+        let home = name(*home);
         let meta = if *kind == Kind::Migrating { "meta allow-migrate=true" } else { "" };
         let monitor = if *kind == Kind::Promotable { "" } else { "op monitor interval=60s" };
         let mut lines: Vec<String> = self
@@ -69,13 +70,13 @@ impl Service {
             .map(|primitive| format!("primitive {primitive} Dummy params size={size} {meta} {monitor}"))
             .collect();
         lines.push(match kind {
-            Kind::Group => format!("group {id} {id}a {id}b\nlocation {id}-home {id} 50: n{home}"),
+            Kind::Group => format!("group {id} {id}a {id}b\nlocation {id}-home {id} 50: {home}"),
             Kind::Clone => format!("clone {id} {id}a meta interleave=true"),
             Kind::Promotable => format!(
                 "clone {id} {id}a meta promotable=true notify=true\nlocation {id}-any {id} rule $role=Promoted 500: defined #uname\n\
-                 location {id}-home {id} role=Promoted 50: n{home}"
+                 location {id}-home {id} role=Promoted 50: {home}"
             ),
-            _ => format!("location {id}-home {id} 50: n{home}"),
+            _ => format!("location {id}-home {id} 50: {home}"),
         });
         if let Some((other, is_with)) =
             self.needs.as_ref().and_then(|(id, is_with)| Some((all.iter().find(|other| other.id == *id)?, is_with)))
@@ -312,8 +313,10 @@ fn planned(forecast: &Forecast) -> Vec<Work> {
 #[test]
 fn each_change_does_what_its_dry_run_says() {
     pengine_testing::lives::all_end_well(CLUSTERS, |seed| {
-        let mut trial = Trial::new(seed);
-        (0..CHANGES).for_each(|_| trial.play());
+        with_real_names(|| {
+            let mut trial = Trial::new(seed);
+            (0..CHANGES).for_each(|_| trial.play());
+        })
     });
 }
 

@@ -1,9 +1,13 @@
 //! What a world is made of.
 
+use std::cell::Cell;
+
 use pengine::Cib;
 use pengine::crm_language;
+use pengine_testing::unclean::{NODE_IDS, NODE_NAMES};
 
 use super::world::World;
+use crate::term::NodeId;
 
 /// How corosync finds a quorum.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,7 +23,7 @@ pub enum Quorum {
 /// The machines of a cluster, and the settings of their corosync.
 #[derive(Debug, Clone, Copy)]
 pub struct Site {
-    /// The nodes are `n1`, `n2` and so on, with the numbers 1, 2 and so on.
+    /// The nodes are `n1`, `n2` and so on, with the numbers 1, 2 and so on. [`with_real_names`] gives them other names and ids.
     pub nodes: u32,
     pub token_ms: u64,
     pub quorum: Quorum,
@@ -70,12 +74,31 @@ pub fn xml_of(configuration: &str) -> String {
     Cib::parse(cib.to_xml()).unwrap().to_xml()
 }
 
+thread_local! {
+    /// Changes and configurations name nodes before there is a world that could know this.
+    static HAS_REAL_NAMES: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Plays with the names and ids of a real site. The trace still says `n1`.
+pub fn with_real_names<T>(play: impl FnOnce() -> T) -> T {
+    HAS_REAL_NAMES.set(true);
+    let result = play();
+    HAS_REAL_NAMES.set(false);
+    result
+}
+
 /// The name of a node.
 pub fn name(node: u32) -> String {
-    format!("n{node}")
+    if HAS_REAL_NAMES.get() { NODE_NAMES[node as usize - 1].to_owned() } else { format!("n{node}") }
+}
+
+/// The id that corosync has for a node.
+pub fn node_id(node: u32) -> NodeId {
+    NodeId(if HAS_REAL_NAMES.get() { NODE_IDS[node as usize - 1] } else { node })
 }
 
 /// The number of a node.
 pub fn number(name: &str) -> u32 {
-    name.trim_start_matches('n').parse().unwrap()
+    let real = (1..).zip(NODE_NAMES).find(|(_, real)| *real == name);
+    real.map_or_else(|| name.trim_start_matches('n').parse().unwrap(), |(number, _)| number)
 }

@@ -6,12 +6,14 @@ use std::fmt::Debug;
 use std::time::Duration;
 
 use fastrand::Rng;
-use pengine::config::{Config, Monitor, Node, Promotion, Resource, Score, promote, promoted, secs};
+use pengine::config::{Config, Fencing, Monitor, Node, Promotion, Resource, Score, promote, promoted, secs};
 use pengine::transition::Work;
 use pengine_controller::{Change, Controller, Event, Job, Outcome, Time};
+use pengine_testing::unclean::{NODE_NAMES, OUTPUT, VALUE};
 
-use crate::world::{Machines, NODES, three, vm};
+use crate::world::{Machines, vm};
 
+const NODES: [&str; 3] = [NODE_NAMES[0], NODE_NAMES[3], NODE_NAMES[4]];
 /// How many lives there are, unless `PENGINE_LIVES` says another number.
 const LIVES: u64 = 16;
 const DISTURBANCES: usize = 10;
@@ -33,11 +35,13 @@ impl Life {
     fn new(seed: u64) -> Self {
         let mut chance = Rng::with_seed(seed);
         let disk = vm("disk").promotable(Promotion::Anywhere);
-        let config = three()
+        let config = Config::builder()
+            .nodes(NODES)
+            .fencing(Fencing::ByCaller)
             .resources([
                 if chance.bool() { disk.notified() } else { disk },
                 Resource::group("site", [vm("address"), vm("web")]),
-                vm("db"),
+                vm("db").parameter("note", VALUE),
             ])
             .resources([vm("vm1").live_migration(), vm("vm2").monitor(Monitor::every(secs(7)).failure_threshold(2)), vm("vm3")])
             .colocate("db", promoted("disk"), Score::MUST)
@@ -87,7 +91,7 @@ impl Life {
         let work = job.work();
         let is_fencing = matches!(work, Work::Fence { .. });
         let fails = self.has_faults && self.chance.u8(..if is_fencing { 4 } else { 60 }) == 0;
-        let outcome = if fails { Outcome::failed("by chance") } else { self.machines.carry_out(work) };
+        let outcome = if fails { Outcome::failed(OUTPUT) } else { self.machines.carry_out(work) };
         self.machines.log.extend(fails.then(|| format!("{work} fails")));
         let is_off = is_fencing && !fails;
         let _ = self.both(|cluster, now| cluster.finish(now, job.id(), outcome.clone()));

@@ -13,6 +13,7 @@ mod resource;
 use std::fmt;
 use std::ops::Range;
 
+use pengine_testing::unclean::{NODE_IDS, VALUE};
 use pengine_tests::{Arrangement, Element};
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -246,7 +247,7 @@ impl RandomCluster {
     pub fn to_xml_arranged(&self, arrangement: Arrangement) -> String {
         let coordinator = self.members.iter().position(|&state| state == NodeState::Online).unwrap_or(0);
         let cib = Element::bag("cib").with("crm_feature_set", "3.20.5").with("validate-with", "pacemaker-4.0");
-        let cib = cib.with("epoch", 1).with("num_updates", 0).with("admin_epoch", 0).with("dc-uuid", coordinator + 1);
+        let cib = cib.with("epoch", 1).with("num_updates", 0).with("admin_epoch", 0).with("dc-uuid", NODE_IDS[coordinator]);
         let cib = cib.with("have-quorum", u8::from(self.options.has_quorum)).with("no-quorum-panic", 1);
         cib.holding([self.configuration(), self.status()]).to_xml(arrangement)
     }
@@ -300,8 +301,12 @@ impl RandomCluster {
         });
         let leaves = self.members.get(node) == Some(&NodeState::ShuttingDown);
         let shutdown = leaves.then(|| ("shutdown".to_owned(), "1700000000".to_owned()));
-        let id = if self.link(node).is_some() { self.node_name(node) } else { (node + 1).to_string() };
-        let attributes = Element::set("instance_attributes", &format!("status-{id}"), failures.chain(promotable).chain(shutdown));
+        let id = if self.link(node).is_some() { self.node_name(node) } else { NODE_IDS[node].to_string() };
+        let attributes = Element::set(
+            "instance_attributes",
+            &format!("status-{id}"),
+            failures.chain(promotable).chain(shutdown).chain([("note".to_owned(), VALUE.to_owned())]),
+        );
         let histories = known.iter().filter_map(|(part, history)| history.resource(part));
         let lrm = Element::new("lrm").with("id", &id).holding([Element::new("lrm_resources").holding(histories)]);
         state.holding([Element::new("transient_attributes").with("id", id).holding(attributes), lrm])

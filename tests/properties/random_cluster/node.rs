@@ -1,5 +1,6 @@
 //! Nodes and their states.
 
+use pengine_testing::unclean::{NODE_IDS, NODE_NAMES};
 use pengine_tests::Element;
 use proptest::prelude::*;
 
@@ -35,7 +36,8 @@ pub fn node_state() -> impl Strategy<Value = NodeState> {
 
 /// The name of a cluster node by its number, which begins at 0.
 pub fn member_name(number: usize) -> String {
-    format!("n{}", number + 1)
+    // Ids of elements begin with it, so it needs a letter first.
+    format!("Site-{}", NODE_NAMES[number])
 }
 
 /// The state of a remote node, guest or bundle node.
@@ -109,7 +111,7 @@ impl NodeState {
 
     /// The entry in the configuration.
     pub fn node(self, number: usize) -> Element {
-        let (id, name) = (number + 1, member_name(number));
+        let (id, name) = (NODE_IDS[number], member_name(number));
         let attribute = match self {
             NodeState::Standby => Some(("standby", "on")),
             NodeState::Maintenance => Some(("maintenance", "on")),
@@ -130,7 +132,7 @@ impl NodeState {
             NodeState::Lost => (false, "offline", "down", "member"),
             NodeState::ControllerLost => (true, "offline", "member", "member"),
         };
-        let state = Element::new("node_state").with("id", number + 1).with("uname", member_name(number));
+        let state = Element::new("node_state").with("id", NODE_IDS[number]).with("uname", member_name(number));
         state.with("in_ccm", member).with("crmd", controller).with("join", join).with("expected", expected)
     }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use pengine::cib::storable::as_stored;
 use pengine_control::{AgentAnswer, AgentRequest, Lifetime, Reply, Request};
 
 use crate::simulation::trace::{Call, Entry, Event};
@@ -37,7 +38,7 @@ impl Values {
         if let Request::Agent(AgentRequest::SetAttribute { name, value: Some(text), private, dampening, .. }) = request
             && (*private || dampening.is_some())
         {
-            self.values.insert((node, name.clone()), Value { text: text.clone(), is_private: *private });
+            self.values.insert((node, name.clone()), Value { text: as_stored(text).into_owned(), is_private: *private });
         }
     }
 

@@ -1,6 +1,7 @@
 //! What happens to a cluster in a life.
 
 use pengine_control::{Change, Dampening, ExtendedRequest, Lifetime, NodeChange, Request, ResourceChange};
+use pengine_testing::unclean::{OUTPUT, VALUE};
 
 use super::Life;
 use super::setup::{Fencing, TICKET, pick};
@@ -204,17 +205,17 @@ impl Life {
     /// Makes a change that must last if the cluster acknowledges it.
     fn mark(&mut self, node: u32) {
         let mark = format!("mark-{}", self.world.now);
-        let change = NodeChange::Attribute { name: mark.clone(), value: Some("1".to_owned()), lifetime: Lifetime::Forever };
+        let change = NodeChange::Attribute { name: mark.clone(), value: Some(VALUE.to_owned()), lifetime: Lifetime::Forever };
         let request = self.world.request_change(node, node_change(1, change), false);
         self.episode.open_marks.push((node, request, mark));
     }
 
     /// Sets a private or a dampened attribute, as an agent does.
     fn set_attribute(&mut self, node: u32) {
-        let value = self.world.now.to_string();
+        let value = format!("{}{VALUE}{OUTPUT}", self.world.now);
         let (name, dampening) =
             pick(&mut self.chance, &[("note", None), ("load", Some(Dampening { delay_ms: 15_000, anew: false }))]);
-        self.world.record(node, Event::Note(format!("sets {name}={value}")));
+        self.world.record(node, Event::Note(format!("sets {name}={value:?}")));
         let update = attribute_update(name, Some(&value), Lifetime::Reboot, dampening.is_none(), dampening);
         self.world.request(node, Request::Agent(update));
     }

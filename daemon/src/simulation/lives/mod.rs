@@ -11,6 +11,7 @@ use fastrand::Rng;
 use pengine_control::{Refusal, Reply};
 
 use super::judge::Judge;
+use super::site::with_real_names;
 use super::world::World;
 use crate::core::RequestId;
 use setup::{Setup, pick};
@@ -101,15 +102,17 @@ impl Life {
 
 /// Plays a life, and returns its world.
 fn live(seed: u64) -> World {
-    let mut life = Life::new(seed);
-    life.world.title = format!("PENGINE_SEED={seed}: {:?}", life.setup);
-    life.begin();
-    life.play_episode();
-    // Some faults show only in a cluster with a past. Short lives are cheaper, so most have none.
-    if seed.is_multiple_of(5) {
+    with_real_names(|| {
+        let mut life = Life::new(seed);
+        life.world.title = format!("PENGINE_SEED={seed}: {:?}", life.setup);
+        life.begin();
         life.play_episode();
-    }
-    life.world
+        // Some faults show only in a cluster with a past. Short lives are cheaper, so most have none.
+        if seed.is_multiple_of(5) {
+            life.play_episode();
+        }
+        life.world
+    })
 }
 
 /// NODE-1: nothing is active or promoted twice. NODE-24: no healthy service restarts without a cause. NODE-31: each owed

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::record::ticket_states;
 use pengine_control::{ClusterStatus, Reply, TransitionState};
+use pengine_testing::unclean::VALUE;
 
 use super::Life;
 use super::setup::TICKET;
@@ -99,7 +100,7 @@ impl Life {
             assert!(self.world.permanent_attribute(1, &mark).is_none(), "{mark} was refused and is in effect");
         }
         for mark in std::mem::take(&mut self.episode.marks).iter().filter(|_| !both_can && !self.episode.may_lose_changes) {
-            assert!(self.world.permanent_attribute(1, mark).is_some(), "{mark} was acknowledged and is lost");
+            assert!(self.world.permanent_attribute(1, mark) == Some(VALUE), "{mark} was acknowledged and is lost");
         }
     }
 

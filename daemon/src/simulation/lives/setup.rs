@@ -3,7 +3,7 @@
 use fastrand::Rng;
 
 use crate::simulation::judge::Rules;
-use crate::simulation::site::{Quorum, Site};
+use crate::simulation::site::{Quorum, Site, name};
 
 pub const TICKET: &str = "here";
 const FAILURE_TIMEOUT_S: u64 = 60;
@@ -111,7 +111,7 @@ impl Setup {
             lines.push("location vm-connected vm rule -inf: not_defined pingd or pingd lte 0".to_owned());
         }
         if self.has("mail") {
-            lines.push("primitive mail Dummy op monitor interval=30s\nlocation mail-home mail 50: n2".to_owned());
+            lines.push(format!("primitive mail Dummy op monitor interval=30s\nlocation mail-home mail 50: {}", name(2)));
             lines.push(format!("rsc_ticket mail-here {TICKET}: mail loss-policy=stop"));
         }
         let fencing = match self.fencing {
@@ -135,7 +135,7 @@ impl Setup {
                 device("power", "fence_power"),
                 device("left", "fence_supply"),
                 device("right", "fence_supply"),
-                "fencing_topology pattern:n.* power left,right".to_owned(),
+                "fencing_topology pattern:.*[.].* power left,right".to_owned(),
             ],
             Fencing::Storage => vec![device("power", "fence_storage") + " meta provides=unfencing"],
             Fencing::Watchdog => vec!["primitive power stonith:fence_watchdog".to_owned()],
