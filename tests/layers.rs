@@ -63,6 +63,7 @@ const DAEMON: &[&str] = &[
     "digest",
     "term",
     "memory",
+    "time_zone",
     "core",
     "alerts",
     "worker",

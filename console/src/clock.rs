@@ -2,7 +2,7 @@
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use jiff::Timestamp;
+use pengine_host::time_zone::local_zone;
 
 /// The time in seconds since the epoch.
 pub(crate) fn now() -> i64 {
@@ -10,7 +10,7 @@ pub(crate) fn now() -> i64 {
     i64::try_from(since.as_secs()).unwrap_or(i64::MAX)
 }
 
-/// A time for people.
+/// A time for people, in the zone of the console's machine.
 pub(crate) fn time_text(seconds: i64) -> String {
-    Timestamp::from_second(seconds).map(|time| time.strftime("%Y-%m-%d %H:%M:%S UTC").to_string()).unwrap_or_default()
+    local_zone().format(seconds, "%F %T %Z")
 }

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
+use pengine::cib::TimeZone;
 use pengine_control::{Event as ClusterEvent, Reply, Version};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep_until};
@@ -123,6 +124,8 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
             is_stopping: false,
             ended: None,
         };
+        let mut zone = crate::time_zone::follow();
+        running.set_time_zone(&zone.borrow_and_update());
         let mut waiting = Vec::with_capacity(BATCH);
         loop {
             let due = running.next_due();
@@ -130,6 +133,7 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
             tokio::select! {
                 biased;
                 signal = signals.next() => running.handle_signal(signal),
+                Ok(()) = zone.changed() => running.set_time_zone(&zone.borrow_and_update()),
                 1.. = running.parts.receiver.inputs.recv_many(&mut waiting, BATCH) => waiting.drain(..).for_each(|input| running.handle_input(input)),
                 () = until(due) => {}
             }
@@ -165,6 +169,10 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
     fn next_due(&self) -> Option<Instant> {
         let deadline = self.parts.node.deadline().map(|deadline| self.parts.clock.at(deadline));
         [deadline, self.next_keep_alive, self.parts.watchdog.as_ref().map(Watchdog::due)].into_iter().flatten().min()
+    }
+
+    fn set_time_zone(&mut self, zone: &TimeZone) {
+        self.parts.node.set_time_zone(self.parts.clock.now(), zone);
     }
 
     /// Stops the watchdog. If the others may be waiting for a reset, it goes on.

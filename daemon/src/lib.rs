@@ -52,6 +52,7 @@ pub mod standalone;
 pub mod startup;
 #[doc(hidden)]
 pub mod term;
+mod time_zone;
 #[doc(hidden)]
 pub mod tools;
 #[doc(hidden)]

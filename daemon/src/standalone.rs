@@ -1,5 +1,6 @@
 //! A node without a cluster. It makes the decisions, and carries them out itself.
 
+use pengine::cib::TimeZone;
 use pengine::record::ticket_states;
 use pengine::{Cib, CibError};
 use pengine_control::{Event as ClusterEvent, Happening, Reply};
@@ -123,6 +124,10 @@ impl Node for StandaloneNode {
 
     /// No other node needs to know it.
     fn set_watchdog_timeout(&mut self, _: u64) {}
+
+    fn set_time_zone(&mut self, now: Now, zone: &TimeZone) {
+        self.controller.core_mut().set_time_zone(now, zone);
+    }
 
     fn reliability(&self, _: Now) -> Reliability {
         if self.controller.workers().all(Worker::runs_nothing) { Reliability::NothingRuns } else { Reliability::Connected }

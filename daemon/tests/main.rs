@@ -23,6 +23,8 @@ mod recovery;
 mod service;
 mod simulation;
 mod support;
+mod texts;
+mod time_zones;
 mod tools;
 mod web_service;
 mod wire_format;

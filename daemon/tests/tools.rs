@@ -74,7 +74,7 @@ impl Node {
     /// A command with the environment of an agent of the resource `db`.
     fn command(&self, program: impl AsRef<Path>) -> Command {
         let mut command = Command::new(program.as_ref());
-        command.env_clear().env("PATH", format!("{}:/usr/sbin:/usr/bin:/sbin:/bin", self.path().display()));
+        command.env_clear().env("TZ", "UTC").env("PATH", format!("{}:/usr/sbin:/usr/bin:/sbin:/bin", self.path().display()));
         command.env("HA_SBIN_DIR", self.path()).env(SOCKET_VARIABLE, self.path().join("socket")).env("SHELL", "/bin/bash");
         command.env("HA_RSCTMP", self.path()).env("OCF_ROOT", "/usr/lib/ocf").env("OCF_RESOURCE_INSTANCE", "db");
         command

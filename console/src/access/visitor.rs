@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
-use axum::extract::{Form, FromRequest, FromRequestParts, Request};
+use axum::extract::{Form, FromRequest, FromRequestParts, RawForm, Request};
 use axum::http::header::ACCEPT;
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Method, StatusCode};
 use axum::response::{IntoResponse, Redirect, Response};
+use pengine::cib::storable::check_characters;
 use serde::de::DeserializeOwned;
 
 use super::Access;
@@ -72,8 +73,15 @@ impl<F: DeserializeOwned + WithToken, S: HasAccess> FromRequest<Arc<S>> for Post
     async fn from_request(request: Request, state: &Arc<S>) -> Result<Self, Response> {
         let (mut parts, body) = request.into_parts();
         let Visitor(session) = Visitor::from_request_parts(&mut parts, state).await?;
-        let Form(form) =
-            Form::<F>::from_request(Request::from_parts(parts, body), state).await.map_err(IntoResponse::into_response)?;
+        let RawForm(bytes) =
+            RawForm::from_request(Request::from_parts(parts.clone(), body), state).await.map_err(IntoResponse::into_response)?;
+        // The writer of XML would replace such characters silently, even in a password.
+        form_urlencoded::parse(&bytes)
+            .try_for_each(|(name, value)| check_characters(&name, &value))
+            .map_err(|problem| Problem::Invalid(problem.to_string()).into_response())?;
+        let Form(form) = Form::<F>::from_request(Request::from_parts(parts, bytes.into()), state)
+            .await
+            .map_err(IntoResponse::into_response)?;
         if *form.token() != session.token {
             return Err(Problem::WrongToken.into_response());
         }

@@ -12,11 +12,13 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use pengine::Cib;
+use pengine::cib::EditableCib;
 use pengine_control::{
     Change, Client, ClientError, ExtendedRequest, Forecast, Reply, ReplyDetails, Request, RequestOptions, SavedConfiguration,
     Version,
 };
 use pengine_host::pacemaker::live_cib;
+use pengine_host::time_zone::{local_zone, record_zone, with_assumed_zone};
 use pengine_practice::Controls;
 use tokio::sync::{Mutex as AsyncMutex, watch};
 
@@ -276,7 +278,9 @@ fn ask_pacemaker(request: &Request) -> Result<Reply, Problem> {
         Request::OnBehalf { request, .. } => ask_pacemaker(request),
         Request::Cib { .. } => {
             let xml = live_cib().map_err(|error| Problem::Unreachable(error.to_string()))?;
-            Ok(Reply::Cib { xml, version: Version::default() })
+            let mut cib = EditableCib::parse(&xml).map_err(|error| Problem::Internal(error.to_string()))?;
+            record_zone(&mut cib, &local_zone());
+            Ok(Reply::Cib { xml: cib.to_xml(), version: Version::default() })
         }
         Request::Outcome { changes } if changes.is_empty() => ask_pacemaker(&Request::Cib { section: None }),
         _ => Err(Problem::Forbidden(
@@ -288,7 +292,7 @@ fn ask_pacemaker(request: &Request) -> Result<Reply, Problem> {
 fn pacemaker_view(moment: u64, known: Option<&View>) -> Result<View, Problem> {
     let read_at = now();
     let text = live_cib().map_err(|error| Problem::Unreachable(error.to_string()))?;
-    let cib = Cib::parse(text).map_err(|error| Problem::Internal(error.to_string()))?;
+    let cib = Cib::parse(text).map(with_assumed_zone).map_err(|error| Problem::Internal(error.to_string()))?;
     let (status, mut health) = state(&cib);
     match known.filter(|known| known.status.version == status.version) {
         Some(known) => health = known.health.clone(),

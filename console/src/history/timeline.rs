@@ -53,7 +53,7 @@ pub(super) fn element(entries: &[Entry], present: Option<&Places>, filter: &str)
                     ul.legend {
                         @for kind in KINDS { li { span aria-hidden="true" { (sign(kind)) } (name(kind)) } }
                         li { "★ promoted" }
-                        li { "Times are in UTC, and not to scale." }
+                        li { "Times are in the time zone of the console's machine, and not to scale." }
                     }
                     details { summary { "The timeline as text" } (picture.text(&lanes)) }
                 }

@@ -6,6 +6,7 @@ use std::time::UNIX_EPOCH;
 use pengine::Cib;
 use pengine::simulate::EffectiveTime;
 use pengine_host::pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, UnreadableFolder, newest_inputs};
+use pengine_host::time_zone::with_assumed_zone;
 
 use crate::clock::now;
 use crate::problem::Problem;
@@ -33,7 +34,7 @@ pub(super) fn newest(folder: Option<PathBuf>) -> Result<Vec<SavedInput>, Problem
 }
 
 pub(crate) fn parse(text: String) -> Result<Cib, Problem> {
-    Cib::parse(text).map_err(|error| Problem::Internal(error.to_string()))
+    Cib::parse(text).map(with_assumed_zone).map_err(|error| Problem::Internal(error.to_string()))
 }
 
 /// When the cluster decided. Old inputs don't say it, but their files have a time.

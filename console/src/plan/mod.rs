@@ -8,13 +8,14 @@ mod warnings;
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
-use pengine::cib::{EditableCib, ElementId, ElementRef, format_utc};
+use pengine::cib::{EditableCib, ElementId, ElementRef};
 use pengine::interruption::{Interruption, interruptions};
 use pengine::report::document::{ClusterStatus, NodeVerb, PlannedAction, SimulationReport};
 use pengine::simulate::{Injections, SessionOptions, simulate_report};
 use pengine::transition::Transition;
 use pengine::{Cib, Settings, Snapshot};
 use pengine_control::Forecast;
+use pengine_host::time_zone::with_assumed_zone;
 
 use crate::clock::now;
 use crate::links::service_id;
@@ -88,7 +89,7 @@ impl Plan {
             execute: true,
             transition: true,
             injections,
-            datetime: (time == PlannedFor::Now).then(|| format_utc(now())),
+            datetime: (time == PlannedFor::Now).then(|| cib.zone_or_utc().text_with_offset(now())),
             real_now: now(),
             ..SessionOptions::default()
         };
@@ -170,7 +171,7 @@ impl Plan {
 }
 
 fn parse(document: &str) -> Result<Cib, Problem> {
-    Cib::parse(document).map_err(|error| Problem::Internal(error.to_string()))
+    Cib::parse(document).map(with_assumed_zone).map_err(|error| Problem::Internal(error.to_string()))
 }
 
 /// Whether the cluster can do nothing, because its configuration has no fence device. The engine also counts a deleted one as long as its

@@ -9,6 +9,7 @@ use pengine_control::{Change, Request, ResourceChange};
 use pengine_controller::core::base_name;
 use pengine_controller::simulated_agents::{Agents, duration};
 use pengine_controller::{Controller, Error, Event, Job, JobId, Message, Outcome, Time};
+use pengine_host::time_zone::local_zone;
 use pengined::core::{Now, RequestId, RequestSource, Settings, TransitionInput};
 
 use crate::agents;
@@ -85,6 +86,8 @@ impl PracticeCluster {
             records: Vec::new(),
             recorded: None,
         };
+        // This event names nothing that could be unknown.
+        let _ = cluster.controller.handle(time(now), pengine_controller::Event::TimeZone(local_zone()));
         cluster.report_members(now);
         cluster.record_configuration();
         Ok(cluster)

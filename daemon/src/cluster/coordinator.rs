@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use pengine::cib::TimeZone;
 use pengine_control::{Request, Version};
 use pengine_controller::{Controller, Input, Output};
 
@@ -65,6 +66,11 @@ impl Coordinator {
     #[must_use]
     pub fn deadline(&self) -> Option<u64> {
         self.controller.deadline()
+    }
+
+    /// Sets the time zone for rules.
+    pub(super) fn set_time_zone(&mut self, now: Now, zone: &TimeZone) {
+        self.controller.core_mut().set_time_zone(now, zone);
     }
 
     /// Takes the core's effects.

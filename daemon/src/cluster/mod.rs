@@ -33,6 +33,7 @@ mod withdrawals;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use pengine::cib::TimeZone;
 use pengine::{Cib, CibError};
 use pengine_control::{Event as ClusterEvent, Happening, Version};
 
@@ -352,6 +353,13 @@ impl Node for ClusterNode {
 
     fn set_watchdog_timeout(&mut self, watchdog_ms: u64) {
         self.watchdog_ms = Some(watchdog_ms);
+    }
+
+    fn set_time_zone(&mut self, now: Now, zone: &TimeZone) {
+        self.replica.set_time_zone(zone);
+        if let Some(coordinator) = &mut self.coordinator {
+            coordinator.set_time_zone(now, zone);
+        }
     }
 
     fn reliability(&self, now: Now) -> Reliability {

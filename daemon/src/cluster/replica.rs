@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use pengine::cib::TimeZone;
 use pengine::record::ticket_states;
 use pengine::{Cib, CibError};
 use pengine_control::Version;
@@ -131,6 +132,11 @@ impl Replica {
         self.document.set_time(epoch_s);
     }
 
+    /// Sets the time zone of this machine.
+    pub(super) fn set_time_zone(&mut self, zone: &TimeZone) {
+        self.document.set_time_zone(zone);
+    }
+
     /// Whether a configuration waits to take effect.
     pub(super) fn has_pending_configuration(&self) -> bool {
         self.pending.is_some()
@@ -211,6 +217,9 @@ impl Replica {
         let states: Vec<String> = absent.chain(joins.iter().filter_map(|join| join.state.as_ref())).cloned().collect();
         let ours = || before.configuration();
         self.document = Document::assemble(&term_start.configuration.clone().unwrap_or_else(ours), &states)?;
+        if let Some(zone) = before.cib().time_zone() {
+            self.set_time_zone(&zone);
+        }
         if !is_informed {
             self.position = None;
         }

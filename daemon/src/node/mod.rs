@@ -4,6 +4,7 @@ pub use crate::former_paths::node::*;
 
 mod shutdown_timeout;
 
+use pengine::cib::TimeZone;
 use pengine_control::{Event as ClusterEvent, Reply, Request, Version};
 
 use crate::alerts::Alert;
@@ -120,6 +121,9 @@ pub trait Node: Send {
     /// Sets after how many milliseconds a watchdog resets the machine. Must be called before the first event.
     fn set_watchdog_timeout(&mut self, watchdog_ms: u64);
 
+    /// Sets the time zone of the machine, before the first event and whenever it changes. That may change [`Node::deadline`].
+    fn set_time_zone(&mut self, _now: Now, _zone: &TimeZone) {}
+
     /// Whether other nodes can rely on this one.
     fn reliability(&self, now: Now) -> Reliability;
 
@@ -153,6 +157,10 @@ impl Node for Box<dyn Node> {
 
     fn set_watchdog_timeout(&mut self, watchdog_ms: u64) {
         self.as_mut().set_watchdog_timeout(watchdog_ms);
+    }
+
+    fn set_time_zone(&mut self, now: Now, zone: &TimeZone) {
+        self.as_mut().set_time_zone(now, zone);
     }
 
     fn reliability(&self, now: Now) -> Reliability {

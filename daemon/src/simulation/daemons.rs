@@ -98,7 +98,7 @@ impl World {
         1_700_000_000 + i64::try_from(self.now / 1000).unwrap()
     }
 
-    fn clock(&self, node: u32) -> Now {
+    pub(super) fn clock(&self, node: u32) -> Now {
         Now { monotonic_ms: self.now + skew_ms(node), epoch_s: self.epoch_s() }
     }
 

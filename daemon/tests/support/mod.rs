@@ -1,7 +1,7 @@
 //! A daemon as an ordinary process in its own folder, and the services that it runs.
 
 use std::fs::{self, File};
-use std::os::unix::process::ExitStatusExt;
+use std::os::unix::process::{CommandExt, ExitStatusExt};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 
@@ -73,6 +73,13 @@ impl Home {
     /// What all daemons in this folder wrote to standard error.
     pub fn log(&self) -> String {
         fs::read_to_string(self.folder.path().join("log")).unwrap_or_default()
+    }
+
+    /// One of Pacemaker's tools, for the daemon of this folder.
+    pub fn tool(&self, name: &str) -> Command {
+        let mut command = Command::new(PROGRAM);
+        command.arg0(name).env(pengine_control::SOCKET_VARIABLE, self.socket());
+        command
     }
 
     /// Starts a daemon.

@@ -6,6 +6,7 @@ use clap::{ArgAction, Parser};
 use pengine::report::monitor::{Form, Section, Selection, View};
 use pengine::{Cib, Settings, Snapshot};
 use pengine_host::monitor::{CrmMon, Monitor, Source, Way, refusal};
+use pengine_host::time_zone::local_zone;
 
 use super::session::Session;
 use super::stonith_admin::history::{self, Entry, Progress};
@@ -85,7 +86,8 @@ impl Monitor for Tool {
     }
 
     fn text(view: &ToolView, cib: String, now: i64) -> Result<String, String> {
-        let cib = Cib::parse(cib).map_err(|error| error.to_string())?;
+        let mut cib = Cib::parse(cib).map_err(|error| error.to_string())?;
+        cib.set_time_zone(&local_zone());
         let text =
             Snapshot::read(&cib, &Settings { now, ..Settings::default() }).monitor_selected(&view.usual, &view.selection, now);
         let target = view.selection.node.as_deref().unwrap_or("*");

@@ -4,8 +4,9 @@ use std::path::Path;
 
 use clap::Parser;
 use pengine::Cib;
-use pengine::cib::{ElementRef, IdScope, NextChange, RuleInput, Tree, parse_epoch_seconds, rule_passes};
+use pengine::cib::{ElementRef, IdScope, NextChange, RuleInput, Tree, parse_configured_time, rule_passes};
 use pengine_control::exit_status;
+use pengine_host::time_zone::with_assumed_zone;
 
 use super::document::{parse, read};
 use super::session::{Session, ToolError, real_now};
@@ -60,14 +61,15 @@ impl Verdict {
 impl Tool for CrmRule {
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
         let no_date = |text| ToolError::usage(format_args!("'{text}' is not a date like '2026-11-24 15:30:00Z'"));
-        let now = self
-            .date
-            .as_ref()
-            .map_or(Ok(real_now()), |text| parse_epoch_seconds(text, real_now()).ok_or_else(|| no_date(text)))?;
-        let cib = match self.xml_text {
-            Some(text) => parse(if text == "-" { read(Path::new("-"))? } else { text })?,
+        let mut cib = match self.xml_text {
+            Some(text) => with_assumed_zone(parse(if text == "-" { read(Path::new("-"))? } else { text })?),
             None => session.cib()?,
         };
+        let now = match &self.date {
+            Some(text) => cib.zone_or_utc().parse_time(text, real_now()).ok_or_else(|| no_date(text))?,
+            None => real_now(),
+        };
+        cib.note_given_time(self.date.as_deref());
         let (mut out, mut last) = (String::new(), 0);
         for id in &self.rule {
             let rule = cib.root().descendants().find(|element| element.name() == "rule" && element.id() == Some(id));
@@ -102,7 +104,7 @@ fn verdict(cib: &Cib, rule: ElementRef<'_>, now: i64) -> Verdict {
     tree.set(alone, "id", rule.id().unwrap_or_default());
     tree.add_copy(Some(alone), date);
     let input = RuleInput { now, ..RuleInput::default() };
-    match date.attr("start").and_then(|start| parse_epoch_seconds(start, now)) {
+    match date.attr("start").and_then(|start| parse_configured_time(start, now, &cib.zone_or_utc())) {
         _ if rule_passes(tree.get(alone), IdScope { cib, own: None }, &input, &mut NextChange::default()) => Verdict::InEffect,
         _ if date.attr("operation") == Some("date_spec") => Verdict::Between,
         Some(start) if start >= now && date.attr("operation") != Some("lt") => Verdict::NotYet,

@@ -154,8 +154,8 @@ impl AuditArgs {
 pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandError> {
     let source = args.input.source(socket);
     args.output.iter().try_for_each(|output| source.refuse_as_output(output))?;
-    let cib = source.parse_excerpt(source.read_text()?)?;
-    let settings = answer::settings(&source, &cib, args.set_datetime.as_deref());
+    let mut cib = source.parse_excerpt(source.read_text()?)?;
+    let settings = answer::settings(&source, &mut cib, args.set_datetime.as_deref());
     let audit = Audit::begin_with(&cib, &settings, &args.premises()).map_err(|error| {
         let status = if args.premises() == Premises::default() { status::UNUSABLE } else { status::USAGE };
         CommandError::new(status, format_args!("{}: {error}", source.name()))

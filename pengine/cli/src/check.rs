@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use annotate_snippets::{Annotation, AnnotationKind, Level, Renderer, Snippet};
 use clap::Args;
 use pengine::Severity;
-use pengine::check::{Code, Finding, Findings, Place, check, check_language, unmonitored};
+use pengine::check::{Code, Finding, Findings, Place, check_language, check_parsed, unmonitored};
 use pengine::crm_language::is_language;
 use pengine::simulate::EffectiveTime;
 
@@ -71,7 +71,7 @@ pub(super) fn run(args: &CheckArgs, socket: &SocketArg) -> Result<u8, CommandErr
         let refused = |errors: Vec<_>| unreadable(source.language_failure(&text, &errors));
         check_language(&text, now).map_err(refused)?
     } else {
-        check(&text, now).map_err(|error| CommandError::new(status::SOFTWARE, error))?
+        check_parsed(&text, &cib, now).map_err(|error| CommandError::new(status::SOFTWARE, error))?
     };
     write(match args.output_as {
         Format::Text => text_report(&text, &source.name(), &found, if args.all { usize::MAX } else { SHOWN_OF_A_KIND }),

@@ -10,6 +10,7 @@ use pengine::cib::EditableCib;
 use pengine::crm_language::{LanguageError, is_language, parse, put_nodes_online};
 use pengine::{Cib, CibError};
 use pengine_host::files::ReadError;
+use pengine_host::time_zone::with_assumed_zone;
 
 use super::output::print_message;
 use super::pasted::{ForeignText, is_lone_configuration, tidy, whole_cib};
@@ -161,13 +162,13 @@ impl Source {
         } else if is_lone_configuration(&text) || ForeignText::of(&text).is_some() {
             self.parse_editable(&text)?
         } else {
-            return Cib::parse(text).map_err(|error| self.failure(error));
+            return Cib::parse(text).map(with_assumed_zone).map_err(|error| self.failure(error));
         };
         put_nodes_online(&mut cib);
         if cib.section("nodes").is_none_or(|nodes| nodes.children().next().is_none()) {
             without_nodes();
         }
-        Cib::parse(cib.to_xml()).map_err(|error| self.failure(error))
+        Cib::parse(cib.to_xml()).map(with_assumed_zone).map_err(|error| self.failure(error))
     }
 
     /// Parses a text of any form as it is, without a state.

@@ -70,8 +70,9 @@ pub(super) fn run(args: &ReportArgs, socket: &SocketArg) -> Result<u8, CommandEr
 }
 
 /// Schedules and simulates a CIB, and makes the page.
-fn page(source: &Source, text: &str, cib: Cib, datetime: Option<&str>) -> Result<String, CommandError> {
+fn page(source: &Source, text: &str, mut cib: Cib, datetime: Option<&str>) -> Result<String, CommandError> {
     let internal_error = |error: &dyn std::fmt::Display| CommandError::new(status::SOFTWARE, error);
+    cib.note_given_time(datetime);
     let now = EffectiveTime::of(&cib, datetime, real_now()).now;
     let sanitized = source.may_be_sanitized();
     let settings = Settings { now, sanitized, keep_causes: true, ..Settings::default() };

@@ -2,9 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::tz::TimeZone;
 use pengine::CibError;
-use pengine::cib::{EditableCib, ElementRef};
+use pengine::cib::{EditableCib, ElementRef, TimeZone, format_utc};
 use pengine::crm_language::{ChangeKind, CommandChange, difference};
 use pengine_control::SavedConfiguration;
 use serde::Serialize;
@@ -49,10 +48,8 @@ impl Entry {
     fn between(before: EditableCib, after: EditableCib, number: u32) -> Self {
         let [written, user, program, node] = ["cib-last-written", "update-user", "update-client", "update-origin"]
             .map(|name| after.root().attr(name).map(str::to_owned));
-        let read = |text: &str| jiff::fmt::strtime::parse("%a %b %e %H:%M:%S %Y", text).and_then(|time| time.to_datetime()).ok();
-        let date = written.as_deref().and_then(read);
-        let time = date.map(|date| date.strftime("%Y-%m-%d %H:%M:%SZ").to_string()).or(written);
-        let seconds = date.and_then(|date| TimeZone::UTC.to_timestamp(date).ok()).map(|time| time.as_second());
+        let seconds = written.as_deref().and_then(|text| TimeZone::default().read_date_text(text));
+        let time = seconds.map(format_utc).or(written);
         Self { number, time, seconds, user, program, node, changes: difference(&before, &after), before, after }
     }
 

@@ -8,4 +8,6 @@ mod lives;
 mod members;
 mod same_as_xml;
 mod situations;
+mod texts;
+mod time_zones;
 mod world;

@@ -30,7 +30,7 @@ pub use analysis::{audit, comparison, explain, interruption, record};
 pub use analysis::{
     blocked::{BlockedChange, Blocker},
     held_primaries::Hold,
-    kept_primaries::KeptPrimaries,
+    kept_primaries::{KeptPrimaries, is_of_pengined},
     left_alone::{LeftAlone, Objection},
     resource_settings::ResourceSettings,
 };

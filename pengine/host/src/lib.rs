@@ -7,5 +7,7 @@ pub mod files;
 #[cfg(feature = "monitor")]
 pub mod monitor;
 pub mod pacemaker;
+#[doc(hidden)]
+pub mod time_zone;
 #[cfg(feature = "users")]
 pub mod users;

@@ -3,7 +3,7 @@
 use std::io::Write as _;
 use std::time::Duration;
 
-use pengine::cib::{NextChange, Options, RuleInput};
+use pengine::cib::{NextChange, Options, RuleInput, TimeZone};
 use pengine::report::{Chunk, Page};
 use pengine::{Cib, CibError, Problem, Schedule, Settings, Severity, Snapshot};
 use pengine_host::pacemaker::{CrmSimulate, CrmSimulateError, Series};
@@ -63,8 +63,9 @@ impl Decision {
 }
 
 /// Lets pengine's engine decide.
-pub fn by_engine(text: &str, now: i64, transition_id: u32) -> Result<Decision, Undecided> {
-    let cib = Cib::parse(text)?;
+pub fn by_engine(text: &str, now: i64, zone: &TimeZone, transition_id: u32) -> Result<Decision, Undecided> {
+    let mut cib = Cib::parse(text)?;
+    cib.set_time_zone(zone);
     if cib.is_too_new() {
         return Err(Undecided::TooNew(cib.root().attr("crm_feature_set").unwrap_or_default().to_owned()));
     }
@@ -127,6 +128,14 @@ mod tests {
     use super::*;
 
     #[test]
+    fn rules_use_the_zone() {
+        let cib = "<cib validate-with='pacemaker-4.0'><configuration><crm_config><cluster_property_set id='a'><rule id='b'>\
+            <date_expression id='c' operation='lt' end='1970-01-01 06:00'/></rule></cluster_property_set></crm_config></configuration></cib>";
+        let decide = |zone| by_engine(cib, 0, &zone, 1).is_ok_and(|decision| decision.graph.contains("recheck-by=\"1800\""));
+        assert!("IST-5:30".parse().is_ok_and(decide));
+    }
+
+    #[test]
     fn a_graph_gets_its_number() {
         assert_eq!(
             numbered("<transition_graph transition_id=\"0\" a=\"\"/>", 12),
@@ -137,6 +146,6 @@ mod tests {
     #[test]
     fn a_newer_pacemaker_decides_itself() {
         let cib = "<cib validate-with=\"pacemaker-4.0\" crm_feature_set=\"99.0\"><configuration/></cib>";
-        assert!(matches!(by_engine(cib, 0, 1), Err(Undecided::TooNew(version)) if version == "99.0"));
+        assert!(matches!(by_engine(cib, 0, &TimeZone::default(), 1), Err(Undecided::TooNew(version)) if version == "99.0"));
     }
 }

@@ -11,6 +11,7 @@ use std::path::Path;
 
 use pengine::Severity;
 use pengine_host::pacemaker::Series;
+use pengine_host::time_zone::local_zone;
 use rustix::process::{Resource, Rlimit, nice, setrlimit};
 
 use self::answer::Answer;
@@ -38,7 +39,7 @@ pub enum SelfTestError {
 
 /// Plans for a tiny cluster.
 pub fn self_test() -> Result<(), SelfTestError> {
-    let decision = by_engine(TINY_CLUSTER, now(), 1)?;
+    let decision = by_engine(TINY_CLUSTER, now(), &local_zone(), 1)?;
     if decision.graph.contains("operation_key=\"web_start_0\"") { Ok(()) } else { Err(SelfTestError::WrongPlan) }
 }
 
@@ -78,16 +79,16 @@ fn answer(job: Job, options: &ServiceOptions) -> io::Result<()> {
     let (Some(request), Some(cib)) = (Envelope::read(&text), cib(&text)) else {
         return reply(&Outcome::Unreadable("the request has no CIB".to_owned()), &[]);
     };
-    let now = now();
+    let (now, zone) = (now(), local_zone());
     let decision = match decider {
-        Decider::Engine => by_engine(cib, now, transition),
+        Decider::Engine => by_engine(cib, now, &zone, transition),
         Decider::Original => by_original(cib, transition, options.original_time()),
     };
     let decision = match decision {
         Ok(decision) => decision,
         Err(reason) => return reply(&Outcome::Undecided(reason.to_string()), &[]),
     };
-    let input = Input { cib, now, series: decision.series, maximum: decision.most_inputs };
+    let input = Input { cib, now, zone, series: decision.series, maximum: decision.most_inputs };
     let saving = input.prepare(&options.folder, previous).unwrap_or_else(|error| {
         log(
             Level::Error,

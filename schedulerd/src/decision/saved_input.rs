@@ -9,9 +9,10 @@ use std::hash::{DefaultHasher, Hasher as _};
 use std::io;
 use std::path::Path;
 
-use pengine::cib::EditableCib;
+use pengine::cib::{EditableCib, TimeZone};
 use pengine_host::files::{Durability, NewFile};
 use pengine_host::pacemaker::Series;
+use pengine_host::time_zone::record_zone;
 use rustix::fs::{FallocateFlags, fallocate};
 use rustix::io::Errno;
 
@@ -41,12 +42,14 @@ pub enum Saving {
 }
 
 /// An input that has to be saved.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 pub struct Input<'a> {
     /// The CIB as it came.
     pub cib: &'a str,
     /// When it was scheduled, in seconds since the epoch.
     pub now: i64,
+    /// The time zone of its rules.
+    pub zone: TimeZone,
     /// What was wrong.
     pub series: Series,
     /// How many files the series has at most. A negative number means any number.
@@ -62,6 +65,7 @@ impl Input<'_> {
         }
         let mut hasher = DefaultHasher::new();
         hasher.write(self.cib.as_bytes());
+        hasher.write(self.zone.to_string().as_bytes());
         let hash = hasher.finish();
         if let Some(previous) = previous.filter(|previous| previous.hash == hash) {
             return Ok(Saving::Done(previous));
@@ -95,12 +99,13 @@ impl Input<'_> {
         draft.write_parts(&[&packed], Durability::Visible)
     }
 
-    /// Returns the CIB with the time of the decision, so that a later simulation decides the same (SVC-35). It comes in one line, but people
+    /// Returns the CIB with the time and zone of the decision, so that a later simulation decides the same (SVC-35). It comes in one line, but people
     /// read these files.
     fn dated(&self) -> String {
         let Ok(mut cib) = EditableCib::parse(self.cib) else { return self.dated_as_is() };
         let root = cib.root().element_id();
         cib.tree_mut().set(root, EXECUTION_DATE, &self.now.to_string());
+        record_zone(&mut cib, &self.zone);
         cib.to_xml()
     }
 
@@ -120,7 +125,7 @@ mod tests {
     use super::*;
 
     fn input(cib: &str) -> Input<'_> {
-        Input { cib, now: 7, series: Series::Warning, maximum: None }
+        Input { cib, now: 7, zone: TimeZone::default(), series: Series::Warning, maximum: None }
     }
 
     fn save(input: Input<'_>, folder: &Path, previous: Option<SavedInput>) -> SavedInput {
@@ -157,7 +162,10 @@ mod tests {
     #[test]
     fn the_time_of_the_decision_is_saved() {
         let cib = "<cib validate-with=\"none\" execution-date=\"123\"><status/></cib>";
-        assert_eq!(input(cib).dated(), "<cib validate-with=\"none\" execution-date=\"7\">\n  <status/>\n</cib>\n");
+        assert_eq!(
+            input(cib).dated(),
+            "<cib validate-with=\"none\" execution-date=\"7\">\n  <status pengine-time-zone=\"UTC0\"/>\n</cib>\n"
+        );
         assert_eq!(input("<cib x=\"\"/>").dated(), "<cib execution-date=\"7\" x=\"\"/>");
     }
 

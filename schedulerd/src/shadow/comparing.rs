@@ -9,6 +9,7 @@ use pengine::comparison::compare;
 use pengine::simulate::EffectiveTime;
 use pengine::{Cib, Settings, schedule};
 use pengine_host::pacemaker::CrmSimulate;
+use pengine_host::time_zone::with_assumed_zone;
 
 use crate::record::{Verdict, now};
 
@@ -28,7 +29,7 @@ fn comparison(path: &Path) -> Result<Verdict, Box<dyn Error>> {
     // `crm_simulate` needs a file that the scheduler doesn't replace meanwhile.
     let mut copy = tempfile::Builder::new().suffix(".xml").tempfile()?;
     copy.write_all(text.as_bytes())?;
-    let cib = Cib::parse(text)?;
+    let cib = with_assumed_zone(Cib::parse(text)?);
     let settings = Settings { now: EffectiveTime::of(&cib, None, now()).now, ..Settings::default() };
     let ours = schedule(&cib, &settings).transition();
     let program = CrmSimulate::find().ok_or("'crm_simulate' is not installed (Debian: pacemaker-cli-utils)")?;

@@ -53,6 +53,7 @@ fn inputs_are_saved_once() {
         while !Path::new(&files[2]).exists() {}
         let saved = pengine_host::files::read(Path::new(&files[2])).unwrap();
         assert!(saved.contains(" execution-date=\"") && saved.contains("id=\"r1\""));
+        assert!(saved.contains(" pengine-time-zone=\"UTC0\""));
     });
 }
 

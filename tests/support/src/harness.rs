@@ -6,6 +6,7 @@ use std::env;
 use std::ffi::OsString;
 use std::fs::{self, File};
 use std::num::NonZeroUsize;
+use std::os::unix::process::CommandExt;
 use std::path::Path;
 use std::process::{Command, ExitCode, Stdio};
 use std::thread::available_parallelism;
@@ -81,6 +82,11 @@ pub fn run(Harness { tests_per_processor, slow, in_threads }: Harness) -> ExitCo
         && flag == ONE_TEST
     {
         return run_here(name, Path::new(reason_file));
+    }
+    // Expected outputs have their times in UTC. Only a new program can safely get another environment.
+    if env::var_os("TZ").is_none_or(|zone| zone != "UTC") {
+        let error = Command::new(env::current_exe().unwrap()).args(env::args_os().skip(1)).env("TZ", "UTC").exec();
+        panic!("can't run the tests in UTC: {error}");
     }
     let mut arguments = Arguments::from_args();
     let threads = env::var("RUST_TEST_THREADS").ok().and_then(|text| text.parse().ok());

@@ -1,5 +1,6 @@
 //! A node that also learns what [`NodeEvent`] can't say about corosync.
 
+use pengine::cib::TimeZone;
 use tokio::sync::watch;
 
 use crate::cluster::ClusterNode;
@@ -29,6 +30,10 @@ impl Node for CorosyncNode {
 
     fn set_watchdog_timeout(&mut self, watchdog_ms: u64) {
         self.node.set_watchdog_timeout(watchdog_ms);
+    }
+
+    fn set_time_zone(&mut self, now: Now, zone: &TimeZone) {
+        self.node.set_time_zone(now, zone);
     }
 
     fn reliability(&self, now: Now) -> Reliability {

@@ -9,6 +9,7 @@ mod growth;
 mod instances;
 mod requests;
 mod tickets;
+mod time_zones;
 mod uncertain_nodes;
 mod watchdogs;
 

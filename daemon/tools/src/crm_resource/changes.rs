@@ -8,6 +8,7 @@ use pengine::cib::edit::{Move, MoveKind, MoveLimits, moves};
 use pengine::record::remembers_failures;
 use pengine_control::{Change, ExtendedRequest, ResourceChange};
 use pengine_controller::core::change::{ban_origin, move_with_limits, present_nodes, primitives_below};
+use pengine_host::time_zone::with_assumed_zone;
 
 use super::CrmResource;
 use super::parameters::element;
@@ -59,11 +60,12 @@ impl CrmResource {
             });
             let ids: Option<BTreeSet<&str>> = family.map(|family| family.filter_map(ElementRef::id).collect());
             let is_meant = |found: &Move<'_>, node: &String| found.is_on(node) || self.force && found.kind == MoveKind::Prefer;
+            let zoned = with_assumed_zone(cib.clone());
             let found = moves(cib.root()).filter(|found| {
                 ids.as_ref().is_none_or(|ids| ids.contains(found.resource))
                     && self.node.as_ref().is_none_or(|node| is_meant(found, node))
                     && (!self.promoted || matches!(found.element.attr("role"), Some("Promoted" | "Master")))
-                    && (!self.expired || found.element.child("rule").is_some_and(|rule| has_expired(cib, rule, real_now())))
+                    && (!self.expired || found.element.child("rule").is_some_and(|rule| has_expired(&zoned, rule, real_now())))
             });
             let found: Vec<_> = found.map(|found| found.element.element_id()).collect();
             found.into_iter().for_each(|constraint| cib.tree_mut().remove(constraint));

@@ -15,6 +15,7 @@ use pengine::Cib;
 use pengine::cib::ElementRef;
 use pengine_control::Version;
 use pengine_controller::core::parse_noting_schema;
+use pengine_host::time_zone::with_assumed_zone;
 
 use super::session::{Session, ToolError};
 
@@ -65,6 +66,7 @@ impl Session<'_> {
             Some(path) => read(path)?,
             None => self.cluster_cib()?.0,
         })
+        .map(with_assumed_zone)
     }
 
     /// Changes the document.

@@ -5,6 +5,7 @@ use std::path::Path;
 
 use pengine::report::Chunk;
 use pengine::report::document::SimulationReport;
+use pengine_host::time_zone::local_zone;
 
 use super::super::output::NewFile;
 use super::super::{CommandError, status};
@@ -99,7 +100,7 @@ impl<'a> OutputWriter<'a> {
     fn document(&self, report: &SimulationReport) -> Result<String, CommandError> {
         match self.format {
             Format::Json => report.to_json().map_err(|error| CommandError::new(status::SOFTWARE, error)),
-            _ => Ok(report.to_xml(self.request)),
+            _ => Ok(report.to_xml_in(self.request, &local_zone())),
         }
     }
 }

@@ -1,8 +1,8 @@
 //! What the caller tells a controller.
 
-use pengine::cib::ElementRef;
 use pengine::cib::edit::is_resource;
 use pengine::cib::storable::is_unprintable;
+use pengine::cib::{ElementRef, TimeZone};
 use pengine::config::CALLER_DEVICE;
 use pengine_control::{AgentRequest, ExtendedRequest, Lifetime, Request};
 
@@ -35,6 +35,8 @@ pub enum Event {
     Failed { resource: String, node: String },
     /// A node wants to leave. Its resources move away, and then [`Notice::MayLeave`](super::Notice::MayLeave) follows.
     Leaving { node: String },
+    /// Rules with dates and hours use this time zone from now on. Before the first such event, they use UTC.
+    TimeZone(TimeZone),
 }
 
 impl Event {
@@ -56,6 +58,7 @@ impl State {
             Event::Members { online, quorum } => return self.set_members(&online, quorum),
             // The next poll does what is due.
             Event::Tick => {}
+            Event::TimeZone(zone) => self.core.set_time_zone(self.clock.now(), &zone),
             Event::PromotionScore { resource, node, score } => {
                 self.check_primitive(base_name(&resource))?;
                 let score = score.map_or_else(|| "-INFINITY".to_owned(), |score| score.to_string());

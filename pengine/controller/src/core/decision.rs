@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use pengine::cib::unheeded_options;
+use pengine::cib::{TimeZone, unheeded_options};
 use pengine::transition::precautions::premature_monitors;
 use pengine::transition::{GraphAction, Transition};
 use pengine::{Cib, KeptPrimaries, NodeMembership, NodeState, Settings, Severity};
@@ -14,7 +14,7 @@ use super::independence::{BusyResource, independent_part, without_actions};
 use super::input_writer::InputWriter;
 use super::load::Limits;
 use super::precedence::probes_before_demotions;
-use super::{ClusterOption, Core, NO_TRANSITION, TransitionInput, removed_order, unsupported};
+use super::{ClusterOption, Core, NO_TRANSITION, Now, TransitionInput, removed_order, unsupported};
 
 /// How often to decide even if nothing happens, in seconds, unless `cluster-recheck-interval` is set.
 const RECHECK_S: i64 = 15 * 60;
@@ -28,6 +28,17 @@ impl Core {
             membership: self.membership.members.iter().map(member).collect(),
             transition_id: self.transitions.count() + 1,
             ..Settings::default()
+        }
+    }
+
+    /// Sets the time zone for rules, and decides again if it has changed.
+    pub fn set_time_zone(&mut self, now: Now, zone: &TimeZone) {
+        let has_changed = self.document.cib().zone_or_utc() != *zone;
+        self.document.set_time_zone(zone);
+        // The first decision waits for the members.
+        if has_changed && self.counters.decisions > 0 {
+            self.now = now;
+            self.request_decision("the time zone changed");
         }
     }
 
@@ -155,7 +166,9 @@ impl Core {
 
     fn plan_next_check(&mut self, asked_for: Option<i64>) {
         let latest = self.recheck_interval_s().map(|interval| self.now.epoch_s + interval);
-        if let Some(at) = asked_for.into_iter().chain(latest).min() {
+        // When the clocks change, dates without an offset move with them (CIB-72).
+        let clock_change = self.document.cib().zone_or_utc().next_change(self.now.epoch_s);
+        if let Some(at) = asked_for.into_iter().chain(latest).chain(clock_change).min() {
             self.timer.check_at(self.now, at);
         }
     }

@@ -3,9 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
-use jiff::Timestamp;
 use pengine::TextPart;
-use pengine::cib::{ElementId, ElementRef, Escaped, write_xml};
+use pengine::cib::{ElementId, ElementRef, Escaped, TimeZone, write_xml};
 use pengine::record::{StatusSection, TicketStates, is_instance, ticket_states};
 use pengine::{Cib, CibError, Planner, Schedule, Settings};
 use pengine_control::Version;
@@ -107,6 +106,12 @@ impl Document {
     /// Sets the time for the rules of options, in seconds since the epoch.
     pub fn set_time(&mut self, epoch_s: i64) {
         self.options.set_time(&self.cib, epoch_s);
+    }
+
+    /// Sets the time zone for rules. It is not replicated: each node has that of its machine, and the coordinator's applies.
+    pub fn set_time_zone(&mut self, zone: &TimeZone) {
+        self.cib.set_time_zone(zone);
+        self.options = OptionValues::read(&self.cib, self.options.epoch_s());
     }
 
     /// Creates a document from a configuration and the states of nodes, all as text.
@@ -390,9 +395,9 @@ impl Draft {
 
     /// Records in the document who made the change, at which node, and when. Without an author it was the daemon itself.
     pub fn sign(&mut self, author: Option<&Author>, node: &str, epoch_s: i64) {
-        let time = Timestamp::from_second(epoch_s).ok().map(|time| time.strftime("%a %b %e %H:%M:%S %Y").to_string());
+        let time = TimeZone::default().date_text(epoch_s);
         let client = author.map_or(DAEMON, |author| author.client.as_str());
-        let values = [time.as_deref(), Some(node), Some(client), author.map(|author| author.user.as_str())];
+        let values = [Some(time.as_str()), Some(node), Some(client), author.map(|author| author.user.as_str())];
         let root = self.cib.root().element_id();
         for (name, value) in LAST_CHANGE.into_iter().zip(values) {
             match value {

@@ -1,7 +1,7 @@
 //! The settings of an operation, from the `op` element, its meta-attributes and `op_defaults` (ACT-14 to ACT-23).
 
 use crate::cib::{
-    Agent, ElementRef, IdScope, NameValues, NextChange, RuleInput, parse_epoch_seconds, parse_time_ms, parse_timeout_ms,
+    Agent, ElementRef, IdScope, NameValues, NextChange, RuleInput, parse_configured_time, parse_time_ms, parse_timeout_ms,
     read_sets,
 };
 use crate::model::{
@@ -183,7 +183,7 @@ impl OperationReader<'_, '_> {
             return;
         }
         let now = self.run.cluster.now;
-        let origin = meta.get("interval-origin").and_then(|text| parse_epoch_seconds(text, now));
+        let origin = meta.get("interval-origin").and_then(|text| parse_configured_time(text, now, &self.run.cib.zone_or_utc()));
         if let (Some(origin), true) = (origin, self.key.interval > 0) {
             let interval = crate::cib::ms_to_seconds(self.key.interval).max(1);
             let since = now.saturating_sub(origin) % interval;

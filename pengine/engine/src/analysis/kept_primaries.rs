@@ -87,7 +87,7 @@ impl KeptPrimaries {
         let mut kept = with_bans(&with_bans(cib, &passed_over, BAN_PREFIX)?, &rivals, HOLD_PREFIX)?;
         read_first(&mut kept, &surplus);
         leave_alone(&mut kept, &holds, HOLD_PREFIX);
-        Some(Self { cib: Cib::parse(kept.to_xml()).ok()?, passed_over, holds })
+        Some(Self { cib: Cib::parse(kept.to_xml()).ok()?.with_given_time_of(cib), passed_over, holds })
     }
 
     /// The nodes where promotions have failed, by primitive.
@@ -144,7 +144,9 @@ fn with_bans_for_failed_stops(cib: &Cib, settings: &Settings) -> Option<Cib> {
     let mut histories = node_states(cib).flat_map(ElementRef::descendants).filter(|at| at.name() == "lrm_resource");
     let places = histories.any(has_failed_stop).then(|| started_again(&schedule(cib, settings).run.cluster));
     let places = places.filter(|places| !places.is_empty())?;
-    Cib::parse(with_bans_of_role(cib, &places, STOP_PREFIX, "Started")?.to_xml()).ok()
+    Cib::parse(with_bans_of_role(cib, &places, STOP_PREFIX, "Started")?.to_xml())
+        .ok()
+        .map(|banned| banned.with_given_time_of(cib))
 }
 
 /// The nodes with failed promotions whose ban keeps a primary on its node, and the demotions that remain with these bans.
@@ -160,7 +162,8 @@ fn nodes_to_pass_over(
         nodes.retain(|node| !demoted.contains(node));
         !nodes.is_disjoint(promoted)
     });
-    let banned = (!failed.is_empty()).then(|| Cib::parse(with_bans(cib, &failed, BAN_PREFIX)?.to_xml()).ok());
+    let banned = (!failed.is_empty())
+        .then(|| Cib::parse(with_bans(cib, &failed, BAN_PREFIX)?.to_xml()).ok().map(|banned| banned.with_given_time_of(cib)));
     let Some(banned) = banned.flatten() else { return Default::default() };
     let plan = schedule(&banned, settings).transition();
     let (still_promoted, still_demoted) = (planned(&plan, "promote"), planned(&plan, "demote"));
@@ -194,7 +197,8 @@ fn read_first(cib: &mut Cib, nodes: &BTreeSet<&str>) {
 }
 
 /// Whether the document comes from a cluster of pengined. The daemon signs the node states that it writes.
-pub(crate) fn is_of_pengined(cib: &Cib) -> bool {
+#[must_use]
+pub fn is_of_pengined(cib: &Cib) -> bool {
     node_states(cib).any(|state| state.attr("crm-debug-origin") == Some("pengined"))
 }
 

@@ -29,7 +29,7 @@ mod upgrade;
 mod version;
 mod write;
 
-pub use datetime::{format_utc, parse_epoch_seconds};
+pub use datetime::{TimeZone, TimeZoneError, format_utc, parse_epoch_seconds};
 pub use document::{Cib, CibError};
 pub use editable::EditableCib;
 pub use escape::{Escaped, xml_id};
@@ -44,6 +44,10 @@ pub(crate) use tree::{Change, Watch};
 pub use tree::{ElementId, ElementRef, Tree};
 pub use version::FEATURE_SET;
 pub use write::write_xml;
+
+// Only the programs of this project need these.
+#[doc(hidden)]
+pub use {datetime::parse_configured_time, document::TIME_ZONE};
 
 // Programs that use the library don't need these items. They stay public, because earlier versions had them.
 #[doc(hidden)]

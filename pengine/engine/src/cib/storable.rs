@@ -48,12 +48,25 @@ pub fn as_stored(text: &str) -> Cow<'_, str> {
 ///
 /// It has a forbidden character, or is too long.
 pub fn check_value(place: &str, value: &str) -> Result<(), Unstorable> {
-    let place = || place.chars().take(100).collect();
-    match value.chars().find(|&letter| is_forbidden(letter)) {
-        Some(letter) => Err(Unstorable::Character { place: place(), letter }),
-        None if value.len() > MAX_VALUE_BYTES => Err(Unstorable::TooLong { place: place() }),
-        None => Ok(()),
+    if value.len() > MAX_VALUE_BYTES {
+        Err(Unstorable::TooLong { place: shortened(place) })
+    } else {
+        check_characters(place, value)
     }
+}
+
+/// The same for a text of any length.
+///
+/// # Errors
+///
+/// It has a forbidden character.
+pub fn check_characters(place: &str, text: &str) -> Result<(), Unstorable> {
+    let forbidden = text.chars().find(|&letter| is_forbidden(letter));
+    forbidden.map_or(Ok(()), |letter| Err(Unstorable::Character { place: shortened(place), letter }))
+}
+
+fn shortened(place: &str) -> String {
+    place.chars().take(100).collect()
 }
 
 /// Checks the name of an XML attribute.

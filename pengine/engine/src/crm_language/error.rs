@@ -285,6 +285,7 @@ impl Problem {
             Self::UnknownResource { .. } | Self::UnknownTemplate { .. } | Self::UnknownReference { .. } => ErrorKind::Reference,
             Self::InOtherContainer { .. } | Self::NotContainable { .. } | Self::DuplicateOperation { .. } => ErrorKind::Conflict,
             Self::IdInUse { .. }
+            | Self::Unstorable { .. }
             | Self::UnusableName { .. }
             | Self::UnknownAttribute { .. }
             | Self::InvalidValue { .. }

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use crate::cib::{ElementRef, parse_integer};
+use crate::cib::{ElementRef, TimeZone, parse_integer};
 use crate::model::{NodeId, PrintedKey, ResourceId, SchedulerState};
 use crate::read::history::{CountedFailures, FailCount, update_fail_count};
 
@@ -55,7 +55,7 @@ pub fn fail_counts(page: &mut Page, run: &mut SchedulerState<'_>) {
             let threshold = run[*resource].migration_threshold.value();
             let mut text = format!("{name}: migration-threshold={threshold} fail-count={}", failures.count);
             if failures.last > 0 {
-                let _ = write!(text, " last-failure='{}'", date_text(failures.last));
+                let _ = write!(text, " last-failure='{}'", run.cib.zone_or_utc().date_text(failures.last));
             }
             page.item(text);
         }
@@ -83,12 +83,12 @@ pub fn failed_actions(page: &mut Page, run: &SchedulerState<'_>) {
     page.blank();
     page.begin("Failed Resource Actions");
     for (entry, key, node) in failures {
-        page.item(failed_action_text(entry, key, &run[node].name));
+        page.item(failed_action_text(entry, key, &run[node].name, &run.cib.zone_or_utc()));
     }
     page.end();
 }
 
-fn failed_action_text(entry: ElementRef<'_>, key: &str, node: &str) -> String {
+fn failed_action_text(entry: ElementRef<'_>, key: &str, node: &str, zone: &TimeZone) -> String {
     let number = |name| entry.attr(name).and_then(parse_integer).unwrap_or(0);
     let (status, call) = (number("rc-code"), entry.attr("call-id").unwrap_or("unknown"));
     let execution = execution_text(number("op-status").max(0));
@@ -98,7 +98,7 @@ fn failed_action_text(entry: ElementRef<'_>, key: &str, node: &str) -> String {
         let _ = write!(text, ", exitreason='{reason}'");
     }
     if let Some(seconds) = present("last-rc-change").and_then(parse_integer) {
-        let _ = write!(text, ", last-rc-change='{}'", date_text(seconds));
+        let _ = write!(text, ", last-rc-change='{}'", zone.date_text(seconds));
     }
     for (name, label) in [("queue-time", "queued"), ("exec-time", "exec")] {
         if let Some(time) = present(name) {
@@ -108,18 +108,15 @@ fn failed_action_text(entry: ElementRef<'_>, key: &str, node: &str) -> String {
     text
 }
 
-/// Formats a time in UTC, like `Thu Oct 26 14:23:49 2017`.
-pub(super) fn date_text(seconds: i64) -> String {
-    match jiff::Timestamp::from_second(seconds) {
-        Ok(time) => time.strftime("%a %b %e %H:%M:%S %Y").to_string(),
-        Err(_) => seconds.to_string(),
-    }
+/// Formats a time for a report that doesn't know the cluster's zone, like `Thu Oct 26 14:23:49 2017 UTC`.
+pub(super) fn utc_text(seconds: i64) -> String {
+    TimeZone::default().date_text(seconds) + " UTC"
 }
 
 #[cfg(test)]
 mod tests {
     #[test]
     fn dates_are_written_in_utc() {
-        assert_eq!(super::date_text(1_509_027_829), "Thu Oct 26 14:23:49 2017");
+        assert_eq!(super::utc_text(1_509_027_829), "Thu Oct 26 14:23:49 2017 UTC");
     }
 }

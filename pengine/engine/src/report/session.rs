@@ -154,6 +154,7 @@ fn run_phases(
     presenter: &mut impl Presenter,
     shortcuts: Shortcuts<'_>,
 ) -> Result<Session, SimulateError> {
+    cib.note_given_time(options.datetime.as_deref());
     cib.notes().iter().for_each(|note| presenter.note(note));
     let settings_now = settings(time, options, options.sanitized);
     let mut snapshot = Snapshot::read(&cib, &settings_now);

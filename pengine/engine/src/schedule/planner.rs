@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 use super::partial::ComponentSet;
 use super::{Baseline, Configuration, Excerpt, Missing, Schedule, Snapshot, TRIES};
 use crate::base::limits::Limits;
-use crate::cib::{Cib, ElementId, ElementRef, Watch};
+use crate::cib::{Cib, ElementId, ElementRef, TimeZone, Watch};
 use crate::model::Settings;
 use crate::plan::known_histories::has_rules;
 
@@ -146,6 +146,7 @@ fn plan_components<'c>(
 struct RootContent {
     attributes: [Option<String>; 4],
     sections: Vec<ElementId>,
+    zone: Option<TimeZone>,
 }
 
 impl RootContent {
@@ -154,6 +155,7 @@ impl RootContent {
         Self {
             attributes: ["crm_feature_set", "no-quorum-panic", "have-quorum", "dc-uuid"]
                 .map(|name| cib.root().attr(name).map(str::to_owned)),
+            zone: cib.time_zone(),
             sections: sections.map(ElementRef::element_id).collect(),
         }
     }

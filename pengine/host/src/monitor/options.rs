@@ -7,6 +7,7 @@ use std::time::Duration;
 use clap::{ArgAction, Parser, ValueEnum};
 
 use crate::monitor::{Monitor, Repetition, Way};
+use crate::time_zone::local_zone;
 
 use super::sections::{Choices, apply_choices};
 use pengine::Settings;
@@ -152,7 +153,8 @@ impl Monitor for CrmMon {
     }
 
     fn text(view: &View, cib: String, now: i64) -> Result<String, String> {
-        let cib = Cib::parse(cib).map_err(|error| error.to_string())?;
+        let mut cib = Cib::parse(cib).map_err(|error| error.to_string())?;
+        cib.set_time_zone(&local_zone());
         let settings = Settings { now, ..Settings::default() };
         Ok(Snapshot::read(&cib, &settings).monitor(view, now))
     }

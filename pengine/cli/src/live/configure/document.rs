@@ -9,6 +9,7 @@ use pengine::cib::{EditableCib, write_xml};
 use pengine::crm_language::{WriteOptions, is_language, put_nodes_online, write};
 use pengine::simulate::{SessionOptions, simulate};
 use pengine_control::{Change, CibChange, Version};
+use pengine_host::time_zone::with_assumed_zone;
 
 use super::super::super::input::Source;
 use super::super::super::output::{NewFile, print_message, print_stdout, write_chunks};
@@ -61,7 +62,7 @@ impl<'d> Document<'d> {
                 }
                 let xml = cib.to_xml();
                 print_findings(&check(&xml, real_now()).map(|found| found.findings).unwrap_or_default());
-                let cib = Cib::parse(xml).map_err(|error| CommandError::new(status::SOFTWARE, error))?;
+                let cib = Cib::parse(xml).map(with_assumed_zone).map_err(|error| CommandError::new(status::SOFTWARE, error))?;
                 let options = SessionOptions { process: true, execute: true, real_now: real_now(), ..SessionOptions::default() };
                 let session = simulate(cib, &options).map_err(|error| CommandError::new(status::SOFTWARE, error))?;
                 write_chunks(&session.output).map_err(|error| CommandError::new(status::CANNOT_WRITE, error))

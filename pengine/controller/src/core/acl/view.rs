@@ -9,8 +9,16 @@ use super::comparison::children;
 use super::rights::Table;
 
 /// Attributes that a document needs and that reveal nothing about the cluster.
-const FORM: [&str; 7] =
-    ["validate-with", crate::core::own_schema::OWN_SCHEMA, "crm_feature_set", "admin_epoch", "epoch", "num_updates", "id"];
+const FORM: [&str; 8] = [
+    "validate-with",
+    crate::core::own_schema::OWN_SCHEMA,
+    "crm_feature_set",
+    "admin_epoch",
+    "epoch",
+    "num_updates",
+    "id",
+    pengine::cib::TIME_ZONE,
+];
 
 /// Digests of parameters.
 const DIGESTS: [&str; 3] = ["op-digest", "op-restart-digest", "op-secure-digest"];

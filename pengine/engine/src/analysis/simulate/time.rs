@@ -1,6 +1,6 @@
 //! The time for which the scheduler plans.
 
-use crate::cib::{Cib, parse_epoch_seconds, parse_integer};
+use crate::cib::{Cib, parse_integer};
 
 /// The effective time and where it comes from (SIM-40).
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -27,7 +27,7 @@ impl EffectiveTime {
     #[must_use]
     pub fn of(cib: &Cib, given: Option<&str>, real_now: i64) -> Self {
         if let Some(text) = given {
-            let now = parse_epoch_seconds(text, real_now).unwrap_or(real_now);
+            let now = cib.zone_or_utc().parse_time(text, real_now).unwrap_or(real_now);
             return Self { now, source: TimeSource::Given(text.to_owned()) };
         }
         match cib.root().attr("execution-date").and_then(parse_integer) {

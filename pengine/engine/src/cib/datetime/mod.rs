@@ -1,14 +1,24 @@
 //! Dates and times in a CIB (CIB-69 to CIB-74).
 
 mod parse;
+mod zone;
 
 use jiff::ToSpan;
 use jiff::civil::{Date, ISOWeekDate};
 
-/// Parses a date with an optional time, and returns seconds since the epoch. A time without a date is on the day of `now`.
+pub use zone::{TimeZone, TimeZoneError};
+
+/// Parses a date with an optional time, and returns seconds since the epoch. A time without a date is on the day of `now`, and one
+/// without an offset is in UTC.
 #[must_use]
 pub fn parse_epoch_seconds(text: &str, now: i64) -> Option<i64> {
-    DateTime::parse(text, now).map(DateTime::epoch_seconds)
+    parse_configured_time(text, now, &TimeZone::default())
+}
+
+/// The same for a time in the configuration of a cluster in this zone (CIB-72).
+#[must_use]
+pub fn parse_configured_time(text: &str, now: i64, zone: &TimeZone) -> Option<i64> {
+    DateTime::parse(text, now, zone).map(DateTime::epoch_seconds)
 }
 
 /// Formats seconds since the epoch as `YYYY-MM-DD HH:MM:SSZ`.
@@ -36,12 +46,24 @@ pub(super) struct DateTime {
     second: i64,
     /// The number of seconds that the time is ahead of UTC.
     offset: i64,
+    /// The text had no offset, so it is that of the time zone.
+    is_local: bool,
 }
 
 impl DateTime {
     pub(super) fn from_epoch(seconds: i64) -> Self {
         let (year, day_of_year) = from_day_number(seconds.div_euclid(DAY) + EPOCH_DAY);
-        Self { year, day_of_year, second: seconds.rem_euclid(DAY), offset: 0 }
+        Self { year, day_of_year, second: seconds.rem_euclid(DAY), offset: 0, is_local: false }
+    }
+
+    /// Returns a time as the clocks show it that are so many seconds ahead of UTC.
+    pub(super) fn with_offset(seconds: i64, offset: i64) -> Self {
+        Self { offset, ..Self::from_epoch(seconds.saturating_add(offset)) }
+    }
+
+    /// Returns the offset, unless it comes from the time zone.
+    pub(super) fn own_offset(self) -> Option<i64> {
+        (!self.is_local).then_some(self.offset)
     }
 
     pub(super) fn epoch_seconds(self) -> i64 {
@@ -157,7 +179,7 @@ mod tests {
     use super::*;
 
     fn at(text: &str) -> DateTime {
-        DateTime::parse(text, 0).unwrap()
+        DateTime::parse(text, 0, &TimeZone::default()).unwrap()
     }
 
     #[test]

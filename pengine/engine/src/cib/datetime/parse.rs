@@ -2,34 +2,37 @@
 
 use jiff::civil::{ISOWeekDate, Weekday};
 
-use super::{DAY, DateTime, LAST_YEAR, calendar_date, days_before};
+use super::{DAY, DateTime, LAST_YEAR, TimeZone, calendar_date, days_before};
 
 impl DateTime {
     /// Parses a date with an optional time. A time without a date is on the day of `now`.
-    pub(in crate::cib) fn parse(text: &str, now: i64) -> Option<Self> {
+    pub(in crate::cib) fn parse(text: &str, now: i64, zone: &TimeZone) -> Option<Self> {
+        let local_offset = i64::from(zone.offset_at(now));
         let text = text.trim_start();
         let is_time_only = text.starts_with('T') || text.as_bytes().get(2) == Some(&b':');
         if is_time_only {
-            let today = Self { second: 0, ..Self::from_epoch(now) };
-            return today.at_time(text.strip_prefix('T').unwrap_or(text));
+            let today = Self { second: 0, ..Self::with_offset(now, local_offset) };
+            return today.at_time(text.strip_prefix('T').unwrap_or(text), local_offset);
         }
         if is_epoch(text) {
             return Some(Self::from_epoch(0));
         }
         let (year, day_of_year) = read_date(text)?;
-        let date = Self { year, day_of_year, second: 0, offset: 0 };
+        let date = Self { year, day_of_year, second: 0, offset: 0, is_local: false };
         let rest = text.trim_start_matches(|next: char| next.is_ascii_digit() || next == '-' || next == 'W');
         match rest.strip_prefix(['T', ' ']) {
-            Some(time) => date.at_time(time),
+            Some(time) => date.at_time(time, local_offset),
             None => Some(date),
         }
     }
 
     /// Adds the time of day and the offset from UTC to a date.
-    fn at_time(self, text: &str) -> Option<Self> {
+    fn at_time(self, text: &str, local_offset: i64) -> Option<Self> {
         let second = read_time_of_day(text)?;
         let date = self.add_days(second / DAY);
-        Some(Self { second: second % DAY, offset: read_offset(text)?, ..date })
+        let is_local = !text.contains(['Z', ' ', '+', '-']);
+        let offset = if is_local { local_offset } else { read_offset(text)? };
+        Some(Self { second: second % DAY, offset, is_local, ..date })
     }
 }
 
@@ -114,8 +117,7 @@ fn read_clock(text: &str) -> Option<(i64, i64, i64)> {
     Some((hours, minutes, part(&mut rest)))
 }
 
-/// Parses the offset from UTC, and returns seconds (CIB-72). Without an offset, Pacemaker uses the local time zone. This library doesn't
-/// read the environment, so it uses UTC.
+/// Parses the offset from UTC, and returns seconds (CIB-72).
 fn read_offset(text: &str) -> Option<i64> {
     let Some(start) = text.find([' ', '+', '-']).filter(|_| !text.contains('Z')) else { return Some(0) };
     let zone = text.get(start..).unwrap_or_default().trim_start();

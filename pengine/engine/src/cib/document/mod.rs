@@ -2,6 +2,7 @@
 
 mod error;
 mod open_element;
+mod time_zone;
 
 use std::cmp::Ordering;
 use std::hash::BuildHasher;
@@ -16,6 +17,7 @@ use super::write::write_comments;
 use super::{ElementId, ElementRef, FEATURE_SET, Tree, compare_versions, write_xml};
 pub use error::CibError;
 use open_element::line_and_column;
+pub use time_zone::TIME_ZONE;
 
 /// Far more than any real document has, so that a hostile one can't fill the memory.
 const MAX_NODES: u32 = 20_000_000;
@@ -30,6 +32,8 @@ pub struct Cib {
     sections: Sections,
     /// Built on first use, because few documents refer to elements by id.
     ids: OnceLock<IdIndex>,
+    /// The offset from UTC of the time that a user asks about, in seconds.
+    pub(super) given_offset: Option<i64>,
 }
 
 /// Parses an XML text that has no document type declaration.
@@ -72,7 +76,8 @@ pub(super) fn check_root(root: ElementRef<'_>) -> Result<Schema, CibError> {
 impl Cib {
     /// Makes this a copy of another CIB. The memory is used again, which is much faster than new memory.
     pub(crate) fn copy_from(&mut self, source: &Self) {
-        let Self { tree, root, notes, upgraded_from, sections, ids } = source;
+        let Self { tree, root, notes, upgraded_from, sections, ids, given_offset } = source;
+        self.given_offset = *given_offset;
         self.upgraded_from.clone_from(upgraded_from);
         self.tree.clone_from(tree);
         self.root = *root;
@@ -103,7 +108,7 @@ impl Cib {
     /// Makes a CIB of a tree that has the newest schema.
     pub(crate) fn of_tree(tree: Tree, root: ElementId) -> Self {
         let sections = Sections::of(tree.get(root));
-        Self { tree, root, notes: Vec::new(), upgraded_from: None, sections, ids: OnceLock::new() }
+        Self { tree, root, notes: Vec::new(), upgraded_from: None, sections, ids: OnceLock::new(), given_offset: None }
     }
 
     /// Returns the schema of the text that was parsed, if that was an older one.

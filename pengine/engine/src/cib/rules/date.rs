@@ -1,17 +1,30 @@
 //! Evaluates `date_expression`: conditions on the time (CIB-61 to CIB-67).
 
 use super::NextChange;
-use crate::cib::{DateTime, ElementRef, leading_integer};
+use crate::cib::{DateTime, ElementRef, TimeZone, leading_integer};
+
+/// How rules read the time.
+pub(super) struct LocalClock {
+    pub(super) zone: TimeZone,
+    /// The offset of the time that a user asks about. It takes precedence for a `date_spec` (CIB-65).
+    pub(super) given_offset: Option<i64>,
+}
+
+impl LocalClock {
+    fn time(&self, now: i64) -> DateTime {
+        DateTime::with_offset(now, self.given_offset.unwrap_or_else(|| self.zone.offset_at(now).into()))
+    }
+}
 
 /// Whether a `date_expression` passes. Notes in `change` when the result will change (CIB-67).
-pub(super) fn passes(condition: ElementRef<'_>, now: i64, change: &mut NextChange) -> bool {
-    evaluate(condition, now, change).unwrap_or(false)
+pub(super) fn passes(condition: ElementRef<'_>, clock: &LocalClock, now: i64, change: &mut NextChange) -> bool {
+    evaluate(condition, clock, now, change).unwrap_or(false)
 }
 
 /// Evaluates a date expression. Returns `None` if it is invalid.
-fn evaluate(condition: ElementRef<'_>, now: i64, change: &mut NextChange) -> Option<bool> {
+fn evaluate(condition: ElementRef<'_>, clock: &LocalClock, now: i64, change: &mut NextChange) -> Option<bool> {
     let read = |name| match condition.attr(name) {
-        Some(text) => DateTime::parse(text, now).map(Some),
+        Some(text) => DateTime::parse(text, now, &clock.zone).map(Some),
         None => Some(None),
     };
     let (start, end) = (read("start")?, read("end")?);
@@ -42,7 +55,7 @@ fn evaluate(condition: ElementRef<'_>, now: i64, change: &mut NextChange) -> Opt
         }
         Some(passes)
     } else if operation.eq_ignore_ascii_case("date_spec") {
-        Some(spec_matches(condition.child("date_spec")?, time))
+        Some(spec_matches(condition.child("date_spec")?, clock.time(now)))
     } else {
         None
     }

@@ -7,6 +7,7 @@ use crate::base::limits::Limits;
 
 use super::{ElementRef, IdScope, NameValues, parse_interval_ms};
 
+use date::LocalClock;
 pub use expression::expand_submatches;
 
 /// The values that a rule can use. Missing values are undefined (CIB-38).
@@ -84,8 +85,8 @@ pub fn rule_passes(rule: ElementRef<'_>, scope: IdScope<'_>, input: &RuleInput<'
 
 /// Whether a `date_expression` passes at a time.
 #[cfg(feature = "configure")]
-pub(crate) fn date_passes(condition: ElementRef<'_>, now: i64) -> bool {
-    date::passes(condition, now, &mut NextChange::default())
+pub(crate) fn date_passes(condition: ElementRef<'_>, zone: super::TimeZone, now: i64) -> bool {
+    date::passes(condition, &LocalClock { zone, given_offset: None }, now, &mut NextChange::default())
 }
 
 /// The state while one rule is evaluated.
@@ -133,7 +134,10 @@ impl Evaluation<'_> {
             "rule" => self.rule_passes(condition, depth + 1),
             _ if condition.id().is_none() => false,
             "expression" => expression::passes(condition, self.input),
-            "date_expression" => date::passes(condition, self.input.now, &mut self.change),
+            "date_expression" => {
+                let clock = LocalClock { zone: self.scope.cib.zone_or_utc(), given_offset: self.scope.cib.given_offset };
+                date::passes(condition, &clock, self.input.now, &mut self.change)
+            }
             "rsc_expression" => agent_matches(condition, self.input.agent.unwrap_or_default()),
             "op_expression" => operation_matches(condition, self.input.operation),
             _ => false,

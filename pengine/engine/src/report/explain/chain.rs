@@ -6,7 +6,7 @@ use rustc_hash::FxBuildHasher;
 use crate::analysis::explain::{Bond, Chain, Dependency, Effect, Fact, MainCause, NodeEvent, Reach, Rule, Wait};
 use crate::cib::Score;
 use crate::model::Role;
-use crate::report::failures::date_text;
+use crate::report::failures::utc_text;
 use crate::report::passage::{Item, Passage, PassageKind};
 
 use super::cause::cause_text;
@@ -56,7 +56,7 @@ impl Chain {
         lines.extend(self.rules.iter().map(|rule| rule_text(rule, &self.fact)));
         if let Fact::Failure { failure, .. } = &self.fact {
             lines.extend(
-                failure.expires.map(|time| format!("the cluster forgets the failure at {} (failure-timeout)", date_text(time))),
+                failure.expires.map(|time| format!("the cluster forgets the failure at {} (failure-timeout)", utc_text(time))),
             );
         }
         lines

@@ -7,7 +7,7 @@ use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::Score;
 use crate::cib::edit::MoveKind;
 use crate::report::exit_text::{execution_text, exit_text, operation_name};
-use crate::report::failures::date_text;
+use crate::report::failures::utc_text;
 
 use super::words::{condition_text, contribution_text, source_text};
 
@@ -48,7 +48,7 @@ pub(super) fn failure_clause(failure: &FailureNote, place: Option<(&str, &str)>)
         None => ("failed", Some(execution_text(failure.execution).to_lowercase())),
     };
     let reason = failure.reason.as_ref().map(|reason| format!("\"{reason}\""));
-    let details: Vec<String> = [failure.at.map(date_text), result, reason].into_iter().flatten().collect();
+    let details: Vec<String> = [failure.at.map(utc_text), result, reason].into_iter().flatten().collect();
     format!("{what} {verb}{node} ({})", details.join(", "))
 }
 
@@ -86,7 +86,7 @@ fn failed_text(count: Score, threshold: Score, failure: Option<&FailureNote>) ->
         () if threshold.is_infinite() || count == Score::ZERO => String::new(),
         () => format!("; fail count {count}, and migration-threshold allows fewer than {threshold}"),
     };
-    let expiry = failure.and_then(|failure| failure.expires).map(|time| format!("; forgotten at {}", date_text(time)));
+    let expiry = failure.and_then(|failure| failure.expires).map(|time| format!("; forgotten at {}", utc_text(time)));
     format!("{what}{limit}{}", expiry.unwrap_or_default())
 }
 

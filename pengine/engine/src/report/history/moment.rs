@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 
-use crate::cib::{Cib, ElementRef, parse_integer};
+use crate::cib::{Cib, ElementRef, TimeZone, parse_integer};
 use crate::model::{Cluster, PrintedKey, ResourceId, Settings};
 use crate::read::history::matching::base_name;
 use crate::report::document::{FailedAction, NodeStatus, NodeVerb, PlannedAction, ReasonNote, Verb};
@@ -41,6 +41,8 @@ pub struct Moment {
     pub(super) request: Option<Requested>,
     pub(super) records: Records,
     pub(super) settings: Settings,
+    /// The zone of the plan. The text of the input may lack it.
+    pub(super) zone: TimeZone,
     /// The configured primitives, by their names in records.
     primitives: BTreeMap<String, Primitive>,
     /// What is planned for each primitive on each node.
@@ -145,6 +147,7 @@ impl Moment {
             author: Author { user: text("update-user"), client: text("update-client"), node: text("update-origin") },
             request: Requested::of(cib),
             records,
+            zone: cib.zone_or_utc(),
             settings: settings.clone(),
             primitives,
             operations: BTreeMap::new(),

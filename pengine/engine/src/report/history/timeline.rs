@@ -85,7 +85,7 @@ impl Timeline {
         let changed = old.as_ref().filter(|_| before.is_some_and(|before| !before.has_configuration_of(now)));
         let configuration = changed.and_then(|old| Some(difference(old.configuration()?, new.configuration()?)));
         let causes = causes(before, now, configuration.unwrap_or_default());
-        let facts = new.for_planning().map(|cib| Facts::of(&cib, now, planned, &causes)).unwrap_or_default();
+        let facts = new.for_planning(now).map(|cib| Facts::of(&cib, now, planned, &causes)).unwrap_or_default();
         let inquiry = Inquiry {
             timeline: self,
             at,

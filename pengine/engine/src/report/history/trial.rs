@@ -32,8 +32,9 @@ impl<'r> Document<'r> {
         self.whole.get_or_init(|| EditableCib::parse(&(self.read)(self.at)?).ok()).as_ref()
     }
 
-    pub(super) fn for_planning(&self) -> Option<Cib> {
-        Cib::parse((self.read)(self.at)?).ok()
+    /// The input with the time zone of a moment.
+    pub(super) fn for_planning(&self, moment: &Moment) -> Option<Cib> {
+        parse_for((self.read)(self.at)?, moment)
     }
 
     /// The input without what `pengined` has added only for planning.
@@ -45,6 +46,12 @@ impl<'r> Document<'r> {
         };
         self.configuration.get_or_init(cleaned).as_ref()
     }
+}
+
+fn parse_for(text: String, moment: &Moment) -> Option<Cib> {
+    let mut cib = Cib::parse(text).ok()?;
+    cib.set_time_zone(&moment.zone);
+    Some(cib)
 }
 
 /// A plan whose causes are wanted.
@@ -80,13 +87,13 @@ impl Trial<'_> {
             document.configuration().and_then(|cib| cib.section("configuration")).into_iter().flat_map(ElementRef::children);
         let turned = sections.flat_map(ElementRef::children).flat_map(|part| {
             part.descendants().filter(|at| at.name() == "date_expression").filter_map(move |date| {
-                let [held, holds] = [before.time, now.time].map(|time| date_passes(date, time));
+                let [held, holds] = [before, now].map(|moment| date_passes(date, moment.zone.clone(), moment.time));
                 (held != holds).then_some((part.id()?.to_owned(), holds))
             })
         });
         let turned: BTreeSet<(String, bool)> = turned.collect();
         let matters = || {
-            let earlier = document.for_planning().map(|cib| Moment::of(&cib, &before.settings));
+            let earlier = document.for_planning(before).map(|cib| Moment::of(&cib, &before.settings));
             earlier.is_some_and(|earlier| !self.planned.iter().all(|change| earlier.has_planned(change)))
         };
         if !turned.is_empty() && matters() { turned } else { BTreeSet::new() }
@@ -139,7 +146,7 @@ impl Trial<'_> {
 fn plan_after((moment, document): (&Moment, &Document<'_>), change: impl Fn(&mut EditableCib)) -> Option<Moment> {
     let mut cib = document.whole()?.clone();
     change(&mut cib);
-    Some(Moment::of(&Cib::parse(cib.to_xml()).ok()?, &moment.settings))
+    Some(Moment::of(&parse_for(cib.to_xml(), moment)?, &moment.settings))
 }
 
 /// The candidates that matter alone. If they only matter together, all of them.

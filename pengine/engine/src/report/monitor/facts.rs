@@ -1,10 +1,10 @@
 //! Collects the data that `crm_mon` shows in addition to nodes and resources.
 
-use crate::cib::{ElementRef, Score, parse_integer};
+use crate::analysis::kept_primaries::is_of_pengined;
+use crate::cib::{ElementRef, Score, TimeZone, parse_integer};
 use crate::model::{Cluster, ResourceId, Role, SchedulerState, parse_key_interval};
 use crate::read::history::{CountedFailures, FailCount, update_fail_count};
 use crate::report::exit_text;
-use crate::report::failures::date_text;
 
 /// The cluster as a whole.
 pub(in crate::report) struct Summary<'r> {
@@ -14,7 +14,7 @@ pub(in crate::report) struct Summary<'r> {
     pub has_quorum: bool,
     pub now: String,
     /// The time of the last change of the configuration, and the user, program and node that made it.
-    pub changed: [&'r str; 4],
+    pub changed: [String; 4],
 }
 
 impl<'r> Summary<'r> {
@@ -22,12 +22,16 @@ impl<'r> Summary<'r> {
         let cluster = &run.cluster;
         let root = |name| run.cib.root().attr(name).unwrap_or_default();
         let stack = Some(cluster.options.text("cluster-infrastructure")).filter(|stack| !stack.is_empty());
+        let (zone, written) = (run.cib.zone_or_utc(), root("cib-last-written"));
+        // Pacemaker records this time in the local zone, and pengined in UTC.
+        let in_utc = TimeZone::default().read_date_text(written).filter(|_| is_of_pengined(run.cib));
+        let written = in_utc.map_or_else(|| written.to_owned(), |time| zone.date_text(time));
         Self {
             stack: stack.unwrap_or("unknown"),
             dc: cluster.dc.map(|dc| (&*cluster[dc].name, &*cluster[dc].id, cluster.options.text("dc-version"))),
             has_quorum: cluster.has_quorum,
-            now: date_text(now),
-            changed: [root("cib-last-written"), root("update-user"), root("update-client"), root("update-origin")],
+            now: zone.date_text(now),
+            changed: [written.as_str(), root("update-user"), root("update-client"), root("update-origin")].map(str::to_owned),
         }
     }
 }
@@ -115,7 +119,7 @@ pub(in crate::report) fn histories(run: &mut SchedulerState<'_>) -> Vec<NodeHist
 pub(in crate::report) fn last_granted(run: &SchedulerState<'_>, ticket: &str) -> Option<String> {
     let states = run.cib.section("status")?.child("tickets")?;
     let state = states.children().find(|state| state.id() == Some(ticket))?;
-    state.attr("last-granted").and_then(parse_integer).filter(|&time| time > 0).map(date_text)
+    state.attr("last-granted").and_then(parse_integer).filter(|&time| time > 0).map(|time| run.cib.zone_or_utc().date_text(time))
 }
 
 /// A constraint that bans a resource from a node, or makes it avoid the node.

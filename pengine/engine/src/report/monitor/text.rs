@@ -4,10 +4,10 @@ use std::fmt::Write;
 
 use super::facts::{NodeHistory, OperationEntry, ResourceHistory, Summary, bans, histories, last_granted};
 use super::{Section, Selection, View};
-use crate::cib::{ElementRef, NoQuorumPolicy, Score, parse_integer, whole_minutes_text};
+use crate::cib::{ElementRef, NoQuorumPolicy, Score, TimeZone, parse_integer, whole_minutes_text};
 use crate::model::{Cluster, PrintedKey, SchedulerState};
 use crate::report::exit_text::execution_text;
-use crate::report::failures::{date_text, shown_failures};
+use crate::report::failures::shown_failures;
 use crate::report::page::{Chunk, Page};
 use crate::report::resources::{InstanceCounts, ResourceList, count_instances};
 use crate::report::{attributes, exit_text, nodes, resources};
@@ -37,7 +37,7 @@ pub(super) fn write(run: &mut SchedulerState<'_>, view: &View, selection: &Selec
     if view.has(Section::Operations) || view.has(Section::Failcounts) {
         let mut histories = histories(run);
         histories.retain(|history| selection.has_node(&history.node));
-        sections.push(section(|page| operations(page, &histories, view)));
+        sections.push(section(|page| operations(page, &histories, view, &run.cib.zone_or_utc())));
     }
     if view.has(Section::Failures) {
         sections.push(section(|page| failures(page, run)));
@@ -125,7 +125,7 @@ fn options(page: &mut Page, cluster: &Cluster) {
 }
 
 /// Writes the operations with the fail counts, or only the fail counts.
-fn operations(page: &mut Page, histories: &[NodeHistory], view: &View) {
+fn operations(page: &mut Page, histories: &[NodeHistory], view: &View, zone: &TimeZone) {
     let with_operations = view.has(Section::Operations);
     page.begin(if with_operations { "Operations" } else { "Migration Summary" });
     let is_shown = |history: &&ResourceHistory| {
@@ -144,12 +144,12 @@ fn operations(page: &mut Page, histories: &[NodeHistory], view: &View) {
                 // Writing into a string can't fail.
                 let _ = write!(line, " fail-count={}", count.value());
                 if history.failures.last > 0 {
-                    let _ = write!(line, " last-failure='{}'", date_text(history.failures.last));
+                    let _ = write!(line, " last-failure='{}'", zone.date_text(history.failures.last));
                 }
             }
             if with_operations {
                 page.begin(line);
-                history.operations.iter().for_each(|operation| page.item(operation_line(operation, view.timing)));
+                history.operations.iter().for_each(|operation| page.item(operation_line(operation, view.timing, zone)));
                 page.end();
             } else {
                 page.item(line);
@@ -160,14 +160,14 @@ fn operations(page: &mut Page, histories: &[NodeHistory], view: &View) {
     page.end();
 }
 
-fn operation_line(operation: &OperationEntry, timing: bool) -> String {
+fn operation_line(operation: &OperationEntry, timing: bool, zone: &TimeZone) -> String {
     let mut line = format!("({}) {}", operation.call, operation.task);
     let mut details = Vec::new();
     if operation.interval_ms > 0 {
         details.push(format!("interval=\"{}ms\"", operation.interval_ms));
     }
     if timing {
-        details.extend(operation.changed.map(|time| format!("last-rc-change=\"{}\"", date_text(time))));
+        details.extend(operation.changed.map(|time| format!("last-rc-change=\"{}\"", zone.date_text(time))));
         details.extend(operation.execution_ms.map(|time| format!("exec-time=\"{time}ms\"")));
         details.extend(operation.queue_ms.map(|time| format!("queue-time=\"{time}ms\"")));
         details.push(format!("rc={} ({})", operation.exit_status, operation.exit_text()));
@@ -185,12 +185,12 @@ fn failures(page: &mut Page, run: &SchedulerState<'_>) {
     }
     page.begin("Failed Resource Actions");
     for (entry, key, node) in failures {
-        page.item(failure_line(entry, key, &run[node].name));
+        page.item(failure_line(entry, key, &run[node].name, &run.cib.zone_or_utc()));
     }
     page.end();
 }
 
-fn failure_line(entry: ElementRef<'_>, key: &str, node: &str) -> String {
+fn failure_line(entry: ElementRef<'_>, key: &str, node: &str, zone: &TimeZone) -> String {
     let number = |name| entry.attr(name).and_then(parse_integer);
     let action = PrintedKey::parse(key).map_or_else(
         || key.to_owned(),
@@ -208,7 +208,7 @@ fn failure_line(entry: ElementRef<'_>, key: &str, node: &str) -> String {
     };
     let mut line = format!("{action} on {node} {outcome}");
     if let Some(time) = number("last-rc-change") {
-        line += &format!(" at {}", date_text(time));
+        line += &format!(" at {}", zone.date_text(time));
     }
     if let Some(time) = number("exec-time").and_then(|time| u64::try_from(time).ok()).filter(|&time| time > 0) {
         line += &format!(" after {}", time_text(time));

@@ -2,7 +2,7 @@
 
 use super::Remarks;
 use crate::actions::{can_fence, operation_settings};
-use crate::cib::{ElementRef, parse_integer};
+use crate::cib::{ElementRef, TimeZone, parse_integer};
 use crate::model::{ActionKey, FailedOperation, OnFail, PrintedKey, SchedulerState, Task};
 use crate::report::exit_text;
 use crate::report::failed_probes::is_masked_probe;
@@ -40,7 +40,7 @@ fn add_failure(remarks: &mut Remarks, run: &mut SchedulerState<'_>, failed: Fail
     let what = if task == Task::Monitor && interval == 0 { "probe" } else { name };
     let reason = entry.attr("exit-reason").filter(|reason| !reason.is_empty());
     let result = exit_text(status).to_owned() + &reason.map_or_else(String::new, |reason| format!(": {reason}"));
-    let time = time_text(entry);
+    let time = time_text(entry, &run.cib.zone_or_utc());
     if is_ignored {
         remarks.warn(format!("Pretending failed {what} ({result}) of {} on {node} at {time} succeeded | {id}", resource.id));
         return;
@@ -67,8 +67,7 @@ fn add_failure(remarks: &mut Remarks, run: &mut SchedulerState<'_>, failed: Fail
 }
 
 /// When a result was first seen, like `Oct 26 14:23:49 2017`.
-fn time_text(entry: ElementRef<'_>) -> String {
+fn time_text(entry: ElementRef<'_>, zone: &TimeZone) -> String {
     let seconds = entry.attr("last-rc-change").and_then(parse_integer).filter(|&seconds| seconds > 0);
-    let time = seconds.and_then(|seconds| jiff::Timestamp::from_second(seconds).ok());
-    time.map_or_else(|| "unknown_time".to_owned(), |time| time.strftime("%b %e %H:%M:%S %Y").to_string())
+    seconds.map_or_else(|| "unknown_time".to_owned(), |time| zone.format(time, "%b %e %H:%M:%S %Y"))
 }

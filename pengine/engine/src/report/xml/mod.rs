@@ -5,7 +5,7 @@ mod status;
 mod writer;
 
 use crate::analysis::simulate::TicketChange;
-use crate::cib::xml_id;
+use crate::cib::{TimeZone, xml_id};
 use crate::report::document::outcome::{
     NodeAction, NodeChange, NodeVerb, PlannedAction, ResourceAction, ScoreEntry, Step, UtilizationEntry, Values,
 };
@@ -23,15 +23,22 @@ impl SimulationReport {
     /// The report as XML text. `request` is the command line of the program.
     #[must_use]
     pub fn to_xml(&self, request: &str) -> String {
+        self.to_xml_in(request, &TimeZone::default())
+    }
+
+    /// The same with the times in this zone.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_xml_in(&self, request: &str, zone: &TimeZone) -> String {
         let mut document = Document::default();
         let root = Element::new("pacemaker-result").with("api-version", API_VERSION).with("request", request);
-        document.nest(root, |document| self.write_sections(document));
+        document.nest(root, |document| self.write_sections(document, zone));
         document.finish()
     }
 
-    fn write_sections(&self, document: &mut Document) {
+    fn write_sections(&self, document: &mut Document, zone: &TimeZone) {
         if let Some(status) = &self.current_status {
-            document.nest(Element::new("cluster_status"), |document| status::write(document, status));
+            document.nest(Element::new("cluster_status"), |document| status::write(document, status, zone));
         }
         if let Some(steps) = &self.modifications {
             write_modifications(document, steps);
@@ -46,7 +53,7 @@ impl SimulationReport {
             });
         }
         if let Some(status) = &self.revised_status {
-            document.nest(Element::new("revised_cluster_status"), |document| status::write(document, status));
+            document.nest(Element::new("revised_cluster_status"), |document| status::write(document, status, zone));
         }
         if let Some(timings) = &self.timings {
             document.nest(Element::new("timings"), |document| {

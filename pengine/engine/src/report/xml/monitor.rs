@@ -4,11 +4,10 @@ use rustc_hash::FxHashMap;
 
 use super::writer::{Document, Element};
 use super::{API_VERSION, status, write_exit_status};
-use crate::cib::{NoQuorumPolicy, parse_interval_ms};
+use crate::cib::{NoQuorumPolicy, TimeZone, parse_interval_ms};
 use crate::model::{Cluster, SchedulerState};
 use crate::report::document::ExitStatus;
 use crate::report::document::status::{ClusterStatus, PrimitiveStatus};
-use crate::report::failures::date_text;
 use crate::report::monitor::facts::{Ban, NodeHistory, OperationEntry, ResourceHistory, Summary, bans, last_granted};
 use crate::report::monitor::{Form, Section, Selection, View};
 use crate::report::resources::{count_instances, listed};
@@ -84,12 +83,12 @@ fn sections(
     }
     if has(Section::Operations) || has(Section::Failcounts) {
         document.nest(Element::new("node_history"), |document| {
-            histories.iter().for_each(|node| history(document, node, has(Section::Operations)));
+            histories.iter().for_each(|node| history(document, node, has(Section::Operations), &run.cib.zone_or_utc()));
         });
     }
     if let Some(failed) = status.failed_actions.as_ref().filter(|failed| has(Section::Failures) && !failed.is_empty()) {
         document.nest(Element::new("failures"), |document| {
-            failed.iter().for_each(|failed| document.empty(status::failure(failed)));
+            failed.iter().for_each(|failed| document.empty(status::failure(failed, &run.cib.zone_or_utc())));
         });
     }
     if has(Section::Tickets) && !cluster.tickets.is_empty() {
@@ -174,7 +173,7 @@ fn nodes(document: &mut Document, status: &ClusterStatus, selection: &Selection,
     });
 }
 
-fn history(document: &mut Document, node: &NodeHistory, with_operations: bool) {
+fn history(document: &mut Document, node: &NodeHistory, with_operations: bool, zone: &TimeZone) {
     let is_shown = |history: &&ResourceHistory| {
         if with_operations { !history.operations.is_empty() } else { history.failures.count > 0 }
     };
@@ -191,15 +190,15 @@ fn history(document: &mut Document, node: &NodeHistory, with_operations: bool) {
                 .with("removed", false)
                 .with("migration-threshold", history.migration_threshold.value())
                 .with_some("fail-count", (failures.count > 0).then_some(failures.count))
-                .with_some("last-failure", (failures.count > 0 && failures.last > 0).then(|| date_text(failures.last)));
+                .with_some("last-failure", (failures.count > 0 && failures.last > 0).then(|| zone.date_text(failures.last)));
             document.nest(element, |document| {
-                history.operations.iter().filter(|_| with_operations).for_each(|at| document.empty(operation(at)));
+                history.operations.iter().filter(|_| with_operations).for_each(|at| document.empty(operation(at, zone)));
             });
         }
     });
 }
 
-fn operation(operation: &OperationEntry) -> Element<'static> {
+fn operation(operation: &OperationEntry, zone: &TimeZone) -> Element<'static> {
     let ms = |time: Option<i64>| time.map(|time| format!("{time}ms"));
     Element::new("operation_history")
         .with("call", operation.call)
@@ -207,7 +206,7 @@ fn operation(operation: &OperationEntry) -> Element<'static> {
         .with("rc", operation.exit_status)
         .with("rc_text", operation.exit_text())
         .with_some("interval", (operation.interval_ms > 0).then(|| format!("{}ms", operation.interval_ms)))
-        .with_some("last-rc-change", operation.changed.map(date_text))
+        .with_some("last-rc-change", operation.changed.map(|time| zone.date_text(time)))
         .with_some("exec-time", ms(operation.execution_ms))
         .with_some("queue-time", ms(operation.queue_ms))
 }

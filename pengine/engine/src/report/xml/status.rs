@@ -1,11 +1,10 @@
 //! Shows the state of a cluster as XML.
 
-use crate::cib::format_utc;
+use crate::cib::TimeZone;
 use crate::report::document::status::{
     BundleStatus, ClusterStatus, CollectiveStatus, FailedAction, NodeAttributes, NodeFailCounts, NodeStatus, NodeType,
     PrimitiveStatus, ResourceStatus,
 };
-use crate::report::failures::date_text;
 use crate::report::nodes::Health;
 use crate::report::resources::PendingState;
 
@@ -15,7 +14,7 @@ use super::writer::{Document, Element};
 const UNKNOWN_FEATURE_SET: &str = "<3.15.1";
 
 /// Writes the sections of a status.
-pub(super) fn write(document: &mut Document, status: &ClusterStatus) {
+pub(super) fn write(document: &mut Document, status: &ClusterStatus, zone: &TimeZone) {
     document.nest(Element::new("nodes"), |document| status.nodes.iter().for_each(|at| document.empty(node(at))));
     let mut resources = status.with_connections().peekable();
     if resources.peek().is_some() {
@@ -25,10 +24,10 @@ pub(super) fn write(document: &mut Document, status: &ClusterStatus) {
         document.nest(Element::new("node_attributes"), |document| nodes.iter().for_each(|at| attributes(document, at)));
     }
     if let Some(nodes) = status.fail_counts.as_ref().filter(|_| status.nodes.iter().any(|node| node.online)) {
-        document.nest(Element::new("node_history"), |document| nodes.iter().for_each(|at| fail_counts(document, at)));
+        document.nest(Element::new("node_history"), |document| nodes.iter().for_each(|at| fail_counts(document, at, zone)));
     }
     if let Some(failed) = status.failed_actions.as_ref().filter(|failed| !failed.is_empty()) {
-        document.nest(Element::new("failures"), |document| failed.iter().for_each(|at| document.empty(failure(at))));
+        document.nest(Element::new("failures"), |document| failed.iter().for_each(|at| document.empty(failure(at, zone))));
     }
 }
 
@@ -157,7 +156,7 @@ pub(super) fn attributes(document: &mut Document, node: &NodeAttributes) {
     });
 }
 
-fn fail_counts(document: &mut Document, node: &NodeFailCounts) {
+fn fail_counts(document: &mut Document, node: &NodeFailCounts, zone: &TimeZone) {
     document.nest(Element::new("node").with("name", &node.node), |document| {
         for failure in &node.failures {
             let element = Element::new("resource_history")
@@ -167,13 +166,13 @@ fn fail_counts(document: &mut Document, node: &NodeFailCounts) {
                 .with("removed", false)
                 .with("migration-threshold", failure.migration_threshold.value())
                 .with("fail-count", failure.fail_count.value())
-                .with_some("last-failure", failure.last_failure.map(date_text));
+                .with_some("last-failure", failure.last_failure.map(|time| zone.date_text(time)));
             document.empty(element);
         }
     });
 }
 
-pub(super) fn failure(failed: &FailedAction) -> Element<'static> {
+pub(super) fn failure(failed: &FailedAction, zone: &TimeZone) -> Element<'static> {
     let element = Element::new("failure")
         .with(if failed.has_key { "op_key" } else { "id" }, &failed.key)
         .with("node", &failed.node)
@@ -184,7 +183,7 @@ pub(super) fn failure(failed: &FailedAction) -> Element<'static> {
         .with("status", &failed.execution_status);
     let Some(changed) = failed.last_change.filter(|&time| time > 0) else { return element };
     element
-        .with("last-rc-change", format_utc(changed))
+        .with("last-rc-change", zone.text_with_offset(changed))
         .with_some("queued", failed.queue_time_ms)
         .with_some("exec", failed.execution_time_ms)
         .with("interval", failed.interval_ms)

@@ -59,5 +59,5 @@ pub(super) fn copy_with(cib: &Cib, pieces: impl Iterator<Item = ElementId>) -> C
             tree.add_copy(Some(list), piece);
         }
     }
-    Cib::of_tree(tree, root)
+    Cib::of_tree(tree, root).with_given_time_of(cib)
 }
