@@ -135,3 +135,20 @@ fn newly_installed_nodes_do_not_wipe_out_the_configuration() {
     }
     assert_eq!(changes(&world), (false, true));
 }
+
+#[test]
+fn one_node_of_two_takes_changes_only_if_it_ran_last() {
+    let mut world = Site::of(2).running(POWER);
+    world.stop_daemon(1);
+    world.run_for(10_000);
+    world.change(2, standby());
+    world.stop_daemon(2);
+    world.run_for(10_000);
+    world.boot(1);
+    world.run_for(30_000);
+    assert!(matches!(world.try_change(1, mark(1)), Reply::Refused(Refusal::NotSaved { .. })));
+    (1..=3).for_each(|number| force(&mut world, 1, mark(number)));
+    world.boot(2);
+    world.run_for(30_000);
+    assert_eq!(changes(&world), (true, false));
+}

@@ -1,6 +1,7 @@
 //! Whether a partition can promise that a change of the configuration will last (NODE-20, NODE-26).
 
 use super::known_nodes::configured_nodes;
+use super::membership::is_pending;
 use super::status_change::{is_down, node_state};
 use super::{ClusterOption, Document, NodeList, SharedState};
 
@@ -29,8 +30,13 @@ impl Authority {
         if listed > 2 && (node_list.has_majority_quorum || 2 * online.len() <= shared.corosync_members.len()) {
             return Self::TooFewDaemons;
         }
-        let mut absent = configured_nodes(cib).filter(|node| online.iter().all(|member| node.id() != Some(&member.id)));
-        let all_are_down = absent.all(|node| node.attr("uname").and_then(|name| node_state(cib, name)).is_some_and(is_down));
+        let absent = configured_nodes(cib).filter(|node| online.iter().all(|member| node.id() != Some(&member.id)));
+        let states: Vec<_> = absent.map(|node| node_state(cib, node.attr("uname")?)).collect();
+        // Such a node may have run alone, and may have changes that this partition lacks.
+        if states.iter().flatten().any(|&state| is_pending(state) && !is_down(state)) {
+            return Self::TooFewDaemons;
+        }
+        let all_are_down = states.iter().all(|state| state.is_some_and(is_down));
         if all_are_down || document.is_off(ClusterOption::FencingEnabled) { Self::Full } else { Self::Contested }
     }
 }

@@ -127,7 +127,7 @@ impl Core {
             return Ok(());
         }
         let reason = format!(
-            "pengined runs on only {} of {} nodes, so the others could start later without this change. Start pengined on more \
+            "pengined runs on only {} of {} nodes, so the configuration of the others could replace this one later. Start pengined on more \
              nodes, or use --force and accept that the change may be lost",
             self.membership.members.len(),
             self.node_list.nodes.len()
