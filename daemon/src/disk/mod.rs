@@ -10,6 +10,8 @@ mod instances;
 mod lock;
 mod newest_generation;
 mod previous_mode;
+#[cfg(test)]
+mod released_state;
 mod runtime_file;
 mod runtime_writer;
 mod store;

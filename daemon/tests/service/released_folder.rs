@@ -1,4 +1,4 @@
-//! The state folder of the last release still opens. That of the first release has a test in `src/disk/`.
+//! The state directory of a released standalone daemon still opens. Those of the other releases have tests in `src/disk/`.
 
 use std::fs;
 use std::process::Command;
@@ -11,7 +11,7 @@ use crate::support::{Home, is_idle};
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/service/state-of-160d11f");
 
 #[test]
-fn a_folder_of_the_last_release_is_read_whole() {
+fn a_folder_of_a_release_is_read_whole() {
     let home = Home::new("");
     assert!(Command::new("cp").args(["-R", FOLDER]).arg(home.state()).status().unwrap().success());
     let mut daemon = home.start_bare(&["--standalone"], &[]);

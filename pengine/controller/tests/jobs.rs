@@ -165,3 +165,17 @@ fn a_restored_controller_keeps_its_timers_by_another_clock() {
     assert_eq!(world.after(Event::members(NODES, true)), NOTHING);
     assert!(world.cluster.status().nodes[2].standby);
 }
+
+/// The release saved these bytes with `vm` running on `a`, and `c` in standby.
+#[test]
+fn the_bytes_of_a_release_give_their_configuration() {
+    let saved = include_bytes!("saved-by-684e2a44.bin");
+    let mut world = World::running(three().resource(vm("vm")));
+    assert_eq!(Controller::restore(saved, world.now).unwrap_err(), Error::OtherVersion);
+
+    world.cluster = Controller::new(&Controller::saved_config(saved).unwrap(), world.now).unwrap();
+    assert_eq!(world.after(Event::members(NODES, true)), NOTHING);
+    assert!(world.cluster.status().nodes[2].standby);
+    world.change(Change::standby("a", true));
+    assert_eq!(world.machines.nodes_of("vm"), ["b"]);
+}
