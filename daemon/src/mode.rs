@@ -60,7 +60,8 @@ impl Mode {
         let evidence = Evidence {
             standalone_option: options.is_standalone,
             knows_clusters: cfg!(feature = "corosync"),
-            has_corosync: configuration.exists() || (may_run && runs_corosync()),
+            // A file that can't be examined may exist, and then acting alone could cause a split brain.
+            has_corosync: configuration.try_exists().unwrap_or(true) || (may_run && runs_corosync()),
             previous_mode: PreviousMode::of(&options.state),
             configuration,
         };

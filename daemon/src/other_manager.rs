@@ -1,26 +1,37 @@
 //! Finds a running Pacemaker. Two cluster managers would undo each other's changes.
 
-use std::fs;
+use std::{fs, io};
+
+const TABLE: &str = "/proc/net/unix";
 
 /// The names of sockets that Pacemaker's daemons listen on. That of its scheduler is left out, because `pengine-schedulerd`
 /// has it, too.
 const SOCKETS: [&str; 6] = ["pacemakerd", "crmd", "lrmd", "cib_rw", "attrd", "stonith-ng"];
 
-/// Pacemaker runs on this machine.
+/// Pacemaker runs on this machine, or may run.
 #[derive(Debug, thiserror::Error)]
-#[error(
-    "Pacemaker is running on this machine (it listens on the socket '{socket}'), and two cluster managers would undo each \
-     other's changes; stop it first with 'systemctl disable --now pacemaker'"
-)]
-pub(crate) struct PacemakerRuns {
-    socket: &'static str,
+pub(crate) enum OtherManagerError {
+    #[error(
+        "Pacemaker is running on this machine (it listens on the socket '{0}'), and two cluster managers would undo each \
+         other's changes; stop it first with 'systemctl disable --now pacemaker'"
+    )]
+    Runs(&'static str),
+    #[error("can't check whether Pacemaker is running, because {TABLE} can't be read: {0}")]
+    Unknown(io::Error),
 }
 
 /// Fails if Pacemaker runs. Sockets tell that better than processes: those of containers with their own network aren't listed.
-pub(crate) fn check() -> Result<(), PacemakerRuns> {
-    // Names of sockets may have any bytes.
-    let table = fs::read("/proc/net/unix").unwrap_or_default();
-    find(&String::from_utf8_lossy(&table)).map_or(Ok(()), |socket| Err(PacemakerRuns { socket }))
+pub(crate) fn check() -> Result<(), OtherManagerError> {
+    check_table(fs::read(TABLE))
+}
+
+fn check_table(table: io::Result<Vec<u8>>) -> Result<(), OtherManagerError> {
+    match table {
+        // Names of sockets may have any bytes.
+        Ok(table) => find(&String::from_utf8_lossy(&table)).map_or(Ok(()), |socket| Err(OtherManagerError::Runs(socket))),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        Err(error) => Err(OtherManagerError::Unknown(error)),
+    }
 }
 
 fn find(table: &str) -> Option<&'static str> {
@@ -33,7 +44,13 @@ fn find(table: &str) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
-    use super::find;
+    use super::*;
+
+    #[test]
+    fn an_unreadable_table_is_not_an_empty_one() {
+        assert!(check_table(Err(io::ErrorKind::PermissionDenied.into())).is_err());
+        assert!(check_table(Err(io::ErrorKind::NotFound.into())).is_ok());
+    }
 
     #[test]
     fn only_sockets_of_pacemaker_count() {

@@ -54,7 +54,7 @@ enum StartError {
     #[error(transparent)]
     Mode(#[from] ModeError),
     #[error(transparent)]
-    Pacemaker(#[from] other_manager::PacemakerRuns),
+    Pacemaker(#[from] other_manager::OtherManagerError),
     #[error(transparent)]
     Lock(#[from] disk::LockError),
     #[error(transparent)]
@@ -416,6 +416,7 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
     node.restore_instances(started);
     let mut watchdog = options.watchdog.as_deref().map(Watchdog::find).transpose()?;
     if let Some(watchdog) = &watchdog {
+        watchdog.check_driver().map_err(StartError::io("can't rely on the watchdog"))?;
         node.set_watchdog_timeout(watchdog.timeout_ms());
     }
     let (tickets, kept) = RuntimeFile::<Tickets>::open(&agents, "tickets").map_err(StartError::io("can't keep tickets"))?;

@@ -1,8 +1,8 @@
 //! Keeps the inputs of transitions in compressed files, so that decisions can be simulated later: `pengine simulate -x FILE`.
 
 use std::collections::VecDeque;
+use std::io;
 use std::path::{Path, PathBuf};
-use std::{fs, io};
 
 use pengine_host::files::{GzipPacker, TextPart};
 use rustix::fs::statvfs;
@@ -86,7 +86,7 @@ impl Archive {
     fn rotate(&mut self) -> io::Result<()> {
         while self.inputs.len() > self.most {
             let Some(oldest) = self.inputs.pop_front() else { break };
-            fs::remove_file(oldest)?;
+            folder::remove(&oldest)?;
         }
         Ok(())
     }
@@ -115,6 +115,14 @@ mod tests {
         assert_eq!(pengine_host::files::read(&path).unwrap(), "<cib epoch=\"7\"/>");
         Archive::open(state.path(), 1).unwrap();
         assert_eq!(names(state.path()), ["pe-input-000004-transition-1.xml.gz"]);
+    }
+
+    #[test]
+    fn an_administrator_may_delete_inputs() {
+        let state = tempfile::tempdir().unwrap();
+        let mut archive = Archive::open(state.path(), 1).unwrap();
+        std::fs::remove_file(archive.keep(1, "<cib/>").unwrap().unwrap()).unwrap();
+        assert!(archive.keep(2, "<cib/>").unwrap().is_some());
     }
 
     #[test]

@@ -56,3 +56,11 @@ pub(super) fn write(folder: &Path, name: &str, contents: &[&[u8]], durability: D
     NewFile::with_mode(&path, 0o600)?.write_parts(contents, durability)?;
     Ok(path)
 }
+
+/// Removes a file, unless it is gone already.
+pub(super) fn remove(file: &Path) -> io::Result<()> {
+    match fs::remove_file(file) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        result => result,
+    }
+}

@@ -1,10 +1,11 @@
 //! Reads all saved configurations, beside the thread that writes them.
 
-use std::fs;
 use std::path::Path;
+use std::{fs, io};
 
 use pengine::Cib;
 use pengine_control::{SavedConfiguration, Version};
+use tracing::warn;
 
 use super::folder;
 use super::store::{PREFIX, document};
@@ -13,9 +14,9 @@ use crate::core::version_of;
 /// The configurations in a store's folder that have taken effect up to a version, the oldest first.
 pub(crate) fn saved_configurations(store: &Path, newest: Version) -> Vec<SavedConfiguration> {
     let epochs = |version: Version| (version.admin_epoch, version.epoch);
-    let files = folder::numbered(store, PREFIX).unwrap_or_default();
+    let files = readable(store, folder::numbered(store, PREFIX)).unwrap_or_default();
     let mut found: Vec<SavedConfiguration> = Vec::new();
-    for xml in files.into_iter().filter_map(|(_, path)| document(fs::read(path).ok()?)) {
+    for xml in files.into_iter().filter_map(|(_, path)| document(readable(&path, fs::read(&path))?)) {
         let Ok(version) = Cib::parse(xml.as_str()).map(|cib| version_of(&cib)) else { continue };
         // A node saves its present configuration again when it gives up a newer one.
         found.retain(|earlier| epochs(earlier.version) < epochs(version));
@@ -23,6 +24,16 @@ pub(crate) fn saved_configurations(store: &Path, newest: Version) -> Vec<SavedCo
     }
     found.retain(|saved| epochs(saved.version) <= epochs(newest));
     found
+}
+
+/// Logs why the history has a gap. A missing file is no error, because the writer removes old ones meanwhile.
+fn readable<T>(path: &Path, result: io::Result<T>) -> Option<T> {
+    if let Err(error) = &result
+        && error.kind() != io::ErrorKind::NotFound
+    {
+        warn!("the history of the configuration is incomplete, because {} can't be read: {error}", path.display());
+    }
+    result.ok()
 }
 
 #[cfg(test)]

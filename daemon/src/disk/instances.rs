@@ -43,13 +43,10 @@ impl InstanceStore {
     pub fn keep(&self, change: &InstanceChange) {
         let (resource, result) = match change {
             InstanceChange::Started(instance) => (&instance.resource, self.write(instance)),
-            InstanceChange::Stopped(resource) => (resource, fs::remove_file(self.folder.join(file_name(resource)))),
+            InstanceChange::Stopped(resource) => (resource, folder::remove(&self.folder.join(file_name(resource)))),
         };
-        match result {
-            Err(error) if error.kind() != io::ErrorKind::NotFound => {
-                warn!("what {resource} was started with can't be kept for the next run of the daemon: {error}");
-            }
-            _ => {}
+        if let Err(error) = result {
+            warn!("what {resource} was started with can't be kept for the next run of the daemon: {error}");
         }
     }
 

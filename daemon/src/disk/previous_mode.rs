@@ -25,10 +25,11 @@ impl PreviousMode {
         // A daemon may have saved a first configuration and then found no cluster. The folder of tools shows that it did manage
         // something.
         let has_worked = state.join("tools").is_dir();
-        match () {
-            () if configuration.join(TERM).exists() => Self::Cluster,
-            () if has_generations && has_worked => Self::Standalone,
-            () => Self::None,
+        match configuration.join(TERM).try_exists() {
+            Ok(true) => Self::Cluster,
+            // Only a term that is known to be missing allows the daemon to act alone.
+            Ok(false) if has_generations && has_worked => Self::Standalone,
+            _ => Self::None,
         }
     }
 }
@@ -56,6 +57,10 @@ mod tests {
         );
         fs::create_dir(state.path().join("tools")).unwrap();
         assert_eq!(PreviousMode::of(state.path()), PreviousMode::Standalone);
+        let unreadable = store.folder().join(TERM);
+        std::os::unix::fs::symlink(TERM, &unreadable).unwrap();
+        assert_eq!(PreviousMode::of(state.path()), PreviousMode::None);
+        fs::remove_file(unreadable).unwrap();
         let term = Term { number: 1, coordinator: NodeId(1), origin: 1 };
         store.keep_term(LastTerm { term, quorate: None }).unwrap();
         assert_eq!(PreviousMode::of(state.path()), PreviousMode::Cluster);

@@ -49,8 +49,9 @@ impl<T: Serialize + DeserializeOwned + Default> RuntimeFile<T> {
         let kept = text.and_then(|text| folder::write(&self.folder, &self.file(), &[&text], Durability::Visible));
         if let Err(error) = kept {
             warn!("{} can't be kept for the next run of the daemon: {error}", self.what);
-            // There may be none.
-            let _ = fs::remove_file(self.folder.join(self.file()));
+            if let Err(error) = folder::remove(&self.folder.join(self.file())) {
+                warn!("the next run of the daemon may use outdated {}, because they can't be removed: {error}", self.what);
+            }
         }
     }
 

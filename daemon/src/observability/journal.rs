@@ -44,7 +44,8 @@ struct Entry(Vec<u8>);
 impl Entry {
     /// With its length before it, a value may have several lines.
     fn add(&mut self, name: &str, value: &str) {
-        let value = value.as_bytes().get(..LONGEST_VALUE).unwrap_or(value.as_bytes());
+        // journalctl hides a value that ends in the middle of a character.
+        let value = (0..=LONGEST_VALUE.min(value.len())).rev().find_map(|end| value.get(..end)).unwrap_or_default().as_bytes();
         for part in [name.as_bytes(), b"\n", &(value.len() as u64).to_le_bytes(), value, b"\n"] {
             self.0.extend_from_slice(part);
         }
@@ -61,5 +62,17 @@ impl Visit for Entry {
 
     fn record_debug(&mut self, field: &Field, value: &dyn Debug) {
         self.record_str(field, &format!("{value:?}"));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_value_is_cut_between_characters() {
+        let mut entry = Entry::default();
+        entry.add("MESSAGE", &"€".repeat(LONGEST_VALUE));
+        assert!(entry.0.len() < LONGEST_VALUE + 20 && entry.0.ends_with("€\n".as_bytes()));
     }
 }

@@ -7,7 +7,10 @@ use std::os::unix::ffi::OsStrExt;
 use std::os::unix::net::{SocketAddr, UnixDatagram};
 use std::time::Duration;
 
-use tracing::debug;
+use tracing::{debug, warn};
+
+/// How long to wait for room in the manager's queue, which all services share.
+const READY_TIME: Duration = Duration::from_secs(5);
 
 /// Tells the service manager, if there is one.
 #[derive(Debug)]
@@ -21,7 +24,9 @@ impl Notifier {
     #[must_use]
     pub fn from_environment() -> Self {
         let socket = std::env::var_os("NOTIFY_SOCKET");
-        let manager = socket.and_then(|name| connect(&name).inspect_err(|error| debug!("{}: {error}", name.display())).ok());
+        let manager = socket.and_then(|name| {
+            connect(&name).inspect_err(|error| warn!("NOTIFY_SOCKET={} can't be used: {error}", name.display())).ok()
+        });
         let number = |name| std::env::var(name).ok().and_then(|text| text.parse::<u64>().ok());
         Self { manager, watchdog: keep_alive(number("WATCHDOG_USEC"), number("WATCHDOG_PID")) }
     }
@@ -40,7 +45,15 @@ impl Notifier {
 
     /// The daemon is ready.
     pub fn ready(&self) {
-        self.send("READY=1");
+        let Some((_, manager)) = &self.manager else { return };
+        // This is said only once, and the manager stops a daemon that doesn't say it. So it has a socket that waits.
+        let sent = UnixDatagram::unbound().and_then(|socket| {
+            socket.set_write_timeout(Some(READY_TIME))?;
+            socket.send_to_addr(b"READY=1", manager)
+        });
+        if let Err(error) = sent {
+            warn!("the service manager can't be told that pengined is ready, and may stop it: {error}");
+        }
     }
 
     /// The daemon is ending.
@@ -50,7 +63,8 @@ impl Notifier {
 
     /// What the daemon is doing, in one line.
     pub fn status(&self, line: &str) {
-        self.send(&format!("STATUS={line}"));
+        // The manager would read a second line as another message.
+        self.send(&format!("STATUS={}", line.replace(char::is_control, " ")));
     }
 
     /// The event loop is running.
@@ -92,7 +106,7 @@ mod tests {
     fn words_to(name: &OsStr, manager: &UnixDatagram) -> Vec<String> {
         let notifier = Notifier { manager: Some(connect(name).unwrap()), watchdog: None };
         notifier.ready();
-        notifier.status("2 of 5 actions done");
+        notifier.status("2 of 5\nactions done");
         notifier.alive();
         notifier.stopping();
         (0..4)
@@ -119,6 +133,23 @@ mod tests {
         let name = format!("pengined-test-{}", std::process::id());
         let manager = UnixDatagram::bind_addr(&SocketAddr::from_abstract_name(&name).unwrap()).unwrap();
         assert_eq!(words_to(OsStr::new(&format!("@{name}")), &manager), SAID);
+    }
+
+    #[test]
+    fn readiness_waits_for_a_busy_manager() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("notify");
+        let manager = UnixDatagram::bind(&path).unwrap();
+        let (socket, address) = connect(path.as_os_str()).unwrap();
+        while socket.send_to_addr(b"STATUS=", &address).is_ok() {}
+        let daemon = std::thread::spawn(|| Notifier { manager: Some((socket, address)), watchdog: None }.ready());
+        std::thread::sleep(Duration::from_millis(50));
+        let mut last = [0; 7];
+        manager.set_nonblocking(true).unwrap();
+        while manager.recv(&mut last).is_ok() {}
+        daemon.join().unwrap();
+        while manager.recv(&mut last).is_ok() {}
+        assert_eq!(&last, b"READY=1");
     }
 
     #[test]

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use tokio::time::Instant;
-use tracing::error;
+use tracing::{error, info, warn};
 
 /// The folder where the kernel describes watchdogs.
 const KNOWN: &str = "/sys/class/watchdog";
@@ -17,6 +17,18 @@ const KNOWN: &str = "/sys/class/watchdog";
 const FIRST: (&str, &str) = ("watchdog", "watchdog0");
 /// The shortest usable timeout. A daemon may need some time to find the other nodes after a change.
 const SHORTEST: Duration = Duration::from_secs(15);
+/// `WDIOF_MAGICCLOSE` of `linux/watchdog.h`.
+const MAGIC_CLOSE: u32 = 0x100;
+
+/// What closing the device does.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Closing {
+    StopsOnRequest,
+    NeverStops,
+    AlwaysStops,
+    /// Older kernels don't show the options of a driver.
+    Unknown,
+}
 
 /// Why there is no watchdog.
 #[derive(Debug, thiserror::Error)]
@@ -54,6 +66,8 @@ pub enum WatchdogError {
 #[derive(Debug)]
 pub struct Watchdog {
     path: PathBuf,
+    /// Its directory in sysfs.
+    description: PathBuf,
     /// None until it is started.
     device: Option<File>,
     timeout: Duration,
@@ -78,18 +92,61 @@ impl Watchdog {
     }
 
     fn find_known(path: &Path, known: &Path) -> Result<Self, WatchdogError> {
-        if !path.exists() {
-            return Err(WatchdogError::Missing(path.to_owned()));
-        }
-        let name = path.file_name().unwrap_or_default();
-        let told = known.join(if name == FIRST.0 { FIRST.1.as_ref() } else { name }).join("timeout");
+        // A link, such as one from a udev rule, has another name than the kernel's.
+        let device = path.canonicalize().map_err(|source| match source.kind() {
+            io::ErrorKind::NotFound => WatchdogError::Missing(path.to_owned()),
+            _ => WatchdogError::Taken { path: path.to_owned(), source },
+        })?;
+        let name = device.file_name().unwrap_or_default();
+        let description = known.join(if name == FIRST.0 { FIRST.1.as_ref() } else { name });
+        let told = description.join("timeout");
         let seconds = fs::read_to_string(&told).map_err(|error| error.to_string());
         let seconds = seconds.and_then(|text| text.trim().parse().map_err(|_| format!("'{}' is no number", text.trim())));
         let timeout = Duration::from_secs(seconds.map_err(|reason| WatchdogError::Unknown { path: told, reason })?);
         if timeout < SHORTEST {
             return Err(WatchdogError::TooShort { path: path.to_owned(), timeout });
         }
-        Ok(Self { path: path.to_owned(), device: None, timeout, due: Instant::now() })
+        Ok(Self { path: path.to_owned(), description, device: None, timeout, due: Instant::now() })
+    }
+
+    /// Refuses a watchdog that wouldn't reset the node after the daemon is killed, because the other nodes rely on that.
+    pub(crate) fn check_driver(&self) -> io::Result<()> {
+        let path = self.path.display();
+        match self.closing()? {
+            Closing::StopsOnRequest => {}
+            Closing::NeverStops => warn!(
+                "the watchdog {path} can't be stopped, so it resets this node even after a graceful shutdown of pengined. To \
+                 avoid that, use a driver that supports magic close, and load it with nowayout=0"
+            ),
+            Closing::AlwaysStops => {
+                return Err(io::Error::other(format!(
+                    "the driver of {path} doesn't support magic close, so it would not reset this node if pengined is killed. Load \
+                     it with nowayout=1, or use another watchdog"
+                )));
+            }
+            Closing::Unknown => info!("the kernel doesn't show whether {path} supports magic close; check that with 'wdctl'"),
+        }
+        Ok(())
+    }
+
+    fn closing(&self) -> io::Result<Closing> {
+        Ok(match (self.flags("nowayout")?, self.flags("options")?) {
+            (Some(1..), _) => Closing::NeverStops,
+            (_, Some(options)) if options & MAGIC_CLOSE == 0 => Closing::AlwaysStops,
+            (_, Some(_)) => Closing::StopsOnRequest,
+            (_, None) => Closing::Unknown,
+        })
+    }
+
+    /// A hexadecimal number from sysfs. None if the kernel has no such file.
+    fn flags(&self, name: &str) -> io::Result<Option<u32>> {
+        let file = self.description.join(name);
+        let parse = |text: String| u32::from_str_radix(text.trim().trim_start_matches("0x"), 16).map_err(io::Error::other);
+        match fs::read_to_string(&file).and_then(parse) {
+            Ok(flags) => Ok(Some(flags)),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            Err(error) => Err(io::Error::other(format!("{} can't be read: {error}", file.display()))),
+        }
     }
 
     /// Starts it, unless this daemon has done so.
@@ -124,6 +181,10 @@ impl Watchdog {
     /// Stops the watchdog.
     pub fn stop(mut self) {
         self.write(b"V");
+        if matches!(self.closing(), Ok(Closing::NeverStops)) {
+            let seconds = self.timeout.as_secs();
+            error!("the watchdog has nowayout set. It resets this node in {seconds} s, unless pengined starts again");
+        }
     }
 
     fn write(&mut self, word: &[u8]) {
@@ -144,6 +205,33 @@ mod tests {
         fs::write(folder.join("watchdog0/timeout"), seconds).unwrap();
         fs::write(folder.join("watchdog"), "").unwrap();
         Watchdog::find_known(&folder.join("watchdog"), folder)
+    }
+
+    #[test]
+    fn one_that_stops_when_the_daemon_is_killed_is_refused() {
+        let folder = tempfile::tempdir().unwrap();
+        let watchdog = start(folder.path(), "60").unwrap();
+        assert_eq!(watchdog.closing().unwrap(), Closing::Unknown);
+        for (nowayout, options, closing, is_accepted) in [
+            ("0\n", "0x8180\n", Some(Closing::StopsOnRequest), true),
+            ("1\n", "0x8180\n", Some(Closing::NeverStops), true),
+            ("1\n", "0x8080\n", Some(Closing::NeverStops), true),
+            ("0\n", "0x8080\n", Some(Closing::AlwaysStops), false),
+            ("0\n", "", None, false),
+        ] {
+            fs::write(folder.path().join("watchdog0/nowayout"), nowayout).unwrap();
+            fs::write(folder.path().join("watchdog0/options"), options).unwrap();
+            assert_eq!((watchdog.closing().ok(), watchdog.check_driver().is_ok()), (closing, is_accepted));
+        }
+    }
+
+    #[test]
+    fn a_link_has_the_timeout_of_its_device() {
+        let folder = tempfile::tempdir().unwrap();
+        start(folder.path(), "60").unwrap();
+        let link = folder.path().join("cluster-watchdog");
+        std::os::unix::fs::symlink("watchdog", &link).unwrap();
+        assert_eq!(Watchdog::find_known(&link, folder.path()).unwrap().timeout_ms(), 60_000);
     }
 
     #[tokio::test]

@@ -117,6 +117,9 @@ impl Manager {
             return Ok(path);
         }
         self.states.lock().unwrap().insert(unit.to_owned(), state);
+        if self.states.lock().unwrap().contains_key("signal gets lost") {
+            return Ok(path);
+        }
         Self::job_removed(emitter, 0, unit_path("another"), "other.service", "failed").await?;
         Self::job_removed(emitter, self.jobs, path.clone(), unit, result).await?;
         Ok(path)
@@ -140,6 +143,12 @@ impl Manager {
     }
 
     async fn load_unit(&self, name: &str, #[zbus(connection)] connection: &Connection) -> fdo::Result<OwnedObjectPath> {
+        if name.contains("@.") {
+            return Err(fdo::Error::InvalidArgs(format!("Unit name {name} is missing the instance name.")));
+        }
+        if self.states.lock().unwrap().remove("overloaded").is_some() {
+            return Err(fdo::Error::LimitsExceeded("too many pending replies".to_owned()));
+        }
         let path = unit_path(name);
         let (folder, additions) = (self.units.join(format!("{name}.d")), Arc::clone(&self.additions));
         let unit = Unit { name: name.to_owned(), states: Arc::clone(&self.states), folder, additions };
@@ -214,7 +223,7 @@ impl Unit {
     fn active_state(&self) -> String {
         let mut states = self.states.lock().unwrap();
         match states.get_mut(&self.name) {
-            Some(state) if *state == "activating" => std::mem::replace(state, "active").to_owned(),
+            Some(state) if ["activating", "newly-invented"].contains(state) => std::mem::replace(state, "active").to_owned(),
             Some(state) => (*state).to_owned(),
             None => "inactive".to_owned(),
         }
@@ -312,6 +321,8 @@ async fn units_are_started_watched_and_stopped() {
     bench.expect(&web, "reload", 0).await;
     let set = |state| states.lock().unwrap().insert("web.service".to_owned(), state);
     set("activating");
+    bench.expect(&web, "monitor", 0).await;
+    set("newly-invented");
     bench.expect(&web, "monitor", 0).await;
     set("failed");
     let failed = bench.expect(&web, "monitor", 7).await;
@@ -473,4 +484,55 @@ async fn a_bus_that_went_away_is_connected_to_again() {
     states.lock().unwrap().insert("web.service".to_owned(), "active");
     bench.expect(&web, "stop", 0).await;
     assert_eq!(states.lock().unwrap()["web.service"], "inactive");
+}
+
+#[test]
+async fn a_unit_with_an_invalid_name_is_not_installed_and_stops() {
+    needs::programs(&["dbus-daemon"]);
+    let bus = Bus::new();
+    let (_systemd, _) = systemd(&bus).await;
+    let (mut bench, web) = (bench_on(&bus), Resource::new("web", "systemd:web@"));
+    assert_eq!(bench.run(&web, "monitor").await.end, CallEnd::NotInstalled);
+    bench.expect(&web, "stop", 0).await;
+}
+
+#[test]
+async fn a_stop_waits_for_an_overloaded_bus() {
+    needs::programs(&["dbus-daemon"]);
+    let bus = Bus::new();
+    let (_systemd, states) = systemd(&bus).await;
+    let (mut bench, web) = (bench_on(&bus), Resource::new("web", "systemd:web"));
+    bench.expect(&web, "start", 0).await;
+    states.lock().unwrap().insert("overloaded".to_owned(), "once");
+    bench.expect(&web, "stop", 0).await;
+}
+
+#[test]
+async fn a_lost_signal_is_noticed_among_those_of_other_jobs() {
+    needs::programs(&["dbus-daemon"]);
+    let bus = Bus::new();
+    let (systemd, states) = systemd(&bus).await;
+    let (mut bench, web) = (bench_on(&bus), Resource::new("web", "systemd:web"));
+    states.lock().unwrap().insert("signal gets lost".to_owned(), "yes");
+    let emitter = SignalEmitter::new(&systemd, "/org/freedesktop/systemd1").unwrap();
+    let other_jobs = tokio::spawn(async move {
+        loop {
+            Manager::job_removed(&emitter, 0, job_path(0), "other.service", "done").await.unwrap();
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+    });
+    bench.expect(&web.within(Duration::from_secs(60)), "stop", 0).await;
+    other_jobs.abort();
+}
+
+#[test]
+async fn monitors_do_not_reload_systemd_for_a_drop_in_that_cannot_be_written() {
+    needs::programs(&["dbus-daemon"]);
+    let bus = Bus::new();
+    let (_systemd, states) = systemd(&bus).await;
+    let (mut bench, web) = (bench_on(&bus), Resource::new("web", "systemd:web"));
+    fs::write(bus.units.path().join("web.service.d"), "in the way").unwrap();
+    states.lock().unwrap().insert("web.service".to_owned(), "active");
+    bench.expect(&web.repeated(), "monitor", 0).await;
+    assert_eq!(bus.reloads(), 0);
 }

@@ -14,6 +14,9 @@ use zbus::{Connection, DBusError as _};
 const BOOTED: &str = "/run/systemd/system";
 /// The errors of the bus while it restarts, or while systemd hasn't connected to it again.
 const ABSENCES: [&str; 7] = ["ServiceUnknown", "NameHasNoOwner", "NoReply", "Disconnected", "Timeout", "TimedOut", "Spawn."];
+/// The system bus allows each connection only so many open calls: see `max_replies_per_connection` in dbus-daemon(1).
+const OVERLOAD: &str = "LimitsExceeded";
+pub(super) const NO_SUCH_UNIT: &str = "org.freedesktop.systemd1.NoSuchUnit";
 
 #[zbus::proxy(
     interface = "org.freedesktop.systemd1.Manager",
@@ -97,10 +100,16 @@ impl Bus {
         ManagerProxy::builder(&self.connection().await?).cache_properties(CacheProperties::No).build().await
     }
 
-    /// Finds a unit. Systemd knows a unit of any name, even without a file.
+    /// Finds a unit. Systemd knows a unit of any valid name, even without a file.
     pub(super) async fn unit(&self, name: &str) -> zbus::Result<UnitProxy<'static>> {
         let manager = self.manager().await?;
-        let path = manager.load_unit(name).await?;
+        let path = match manager.load_unit(name).await {
+            // Nothing can run under an invalid name, such as that of a template. A failed stop would get the node fenced.
+            Err(zbus::Error::MethodError(error, detail, reply)) if error.ends_with(".InvalidArgs") => {
+                return Err(zbus::Error::MethodError(NO_SUCH_UNIT.try_into()?, detail, reply));
+            }
+            path => path?,
+        };
         self.exists.store(true, Ordering::Relaxed);
         UnitProxy::builder(manager.inner().connection()).path(path)?.cache_properties(CacheProperties::No).build().await
     }
@@ -145,7 +154,15 @@ impl Bus {
         if is_absence(error) || !matches!(error, zbus::Error::MethodError(..) | zbus::Error::FDO(_)) {
             *self.connection.lock().await = None;
         }
-        is_absence(error) && self.exists.load(Ordering::Relaxed)
+        (is_absence(error) || is_overload(error)) && self.exists.load(Ordering::Relaxed)
+    }
+}
+
+fn is_overload(error: &zbus::Error) -> bool {
+    match error {
+        zbus::Error::MethodError(name, ..) => name.ends_with(OVERLOAD),
+        zbus::Error::FDO(error) => error.name().ends_with(OVERLOAD),
+        _ => false,
     }
 }
 

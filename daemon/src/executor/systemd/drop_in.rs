@@ -4,6 +4,7 @@
 use std::path::PathBuf;
 use std::{fs, io};
 
+use pengine_host::files::{Durability, NewFile};
 use tracing::warn;
 
 use super::bus::Bus;
@@ -41,13 +42,20 @@ impl DropIns {
         // Systemd reads the files of an unused unit whenever it is asked about it. So most starts need no reload.
         let unit = bus.unit(name).await?;
         let is_known = unit.drop_in_paths().await?.iter().any(|path| path.ends_with(NAME));
-        if !is_known || unit.need_daemon_reload().await? { bus.reload().await } else { Ok(()) }
+        // No reload helps if the file could not be written, and each monitor would ask for another one.
+        if (!is_known && self.has(name)) || unit.need_daemon_reload().await? { bus.reload().await } else { Ok(()) }
     }
 
     /// Removes the drop-in file of a unit that has stopped. That stop has succeeded whatever happens here.
     pub(super) async fn remove(&self, bus: &Bus, name: &str) {
         let folder = self.of(name);
-        let removed = [NAME, OLD_NAME].map(|file| fs::remove_file(folder.join(file)).is_ok());
+        let removed = [NAME, OLD_NAME].map(|file| match fs::remove_file(folder.join(file)) {
+            Err(error) if error.kind() != io::ErrorKind::NotFound => {
+                warn!("{} can't be removed, so systemd won't restart {name}: {error}", folder.join(file).display());
+                false
+            }
+            result => result.is_ok(),
+        });
         // The folder may have files of others.
         let _ = fs::remove_dir(folder);
         let tell = async { if bus.unit(name).await?.need_daemon_reload().await? { bus.reload().await } else { Ok(()) } };
@@ -63,7 +71,8 @@ impl DropIns {
         fs::create_dir_all(&folder)?;
         // There may be none.
         let _ = fs::remove_file(folder.join(OLD_NAME));
-        fs::write(folder.join(NAME), text)
+        // A full disk must not leave an empty file, which would never be written again.
+        NewFile::with_mode(&folder.join(NAME), 0o644)?.write_parts(&[text.as_bytes()], Durability::Visible)
     }
 
     fn of(&self, unit: &str) -> PathBuf {

@@ -11,7 +11,7 @@ use std::time::Duration;
 use pengine_host::agents::unit_name;
 use tokio::time::timeout;
 
-use self::bus::Bus;
+use self::bus::{Bus, NO_SUCH_UNIT};
 use self::drop_in::DropIns;
 use self::unit::{POLL_INTERVAL, Unit, not_installed};
 use super::call_limits::CallLimits;
@@ -104,8 +104,8 @@ fn of_error(unit: &str, call: &AgentCall, error: &zbus::Error) -> CallOutcome {
     };
     match (name, error) {
         // A unit that systemd doesn't know isn't running.
-        ("org.freedesktop.systemd1.NoSuchUnit", _) if call.action == "stop" => CallOutcome::exited(ocf_status::FINE, ""),
-        ("org.freedesktop.systemd1.NoSuchUnit", _) => not_installed(unit),
+        (NO_SUCH_UNIT, _) if call.action == "stop" => CallOutcome::exited(ocf_status::FINE, ""),
+        (NO_SUCH_UNIT, _) => not_installed(unit),
         // A bus without systemd may still have a file that says how to start it.
         ("org.freedesktop.DBus.Error.ServiceUnknown", _) => CallOutcome::not_installed("there is no systemd on the bus"),
         (name, _) if name.starts_with("org.freedesktop.DBus.Error.Spawn.") => {

@@ -5,11 +5,11 @@ use std::io;
 use std::time::Duration;
 
 use futures_lite::StreamExt as _;
-use tokio::time::{sleep, timeout};
+use tokio::time::{Instant, sleep, timeout_at};
 use zbus::zvariant::OwnedObjectPath;
 
 use super::super::outcome::{CallOutcome, ocf_status};
-use super::bus::{Bus, UnitProxy};
+use super::bus::{Bus, NO_SUCH_UNIT, UnitProxy};
 use super::drop_in::DAEMON_UNIT;
 
 /// How often to check a unit that is starting or stopping.
@@ -131,7 +131,7 @@ impl<'a> Unit<'a> {
         }
         let processes = match self.bus.manager().await?.get_unit_processes(name).await {
             // Systemd forgets a unit that has nothing left.
-            Err(zbus::Error::MethodError(error, ..)) if error.ends_with(".NoSuchUnit") => return Ok(None),
+            Err(zbus::Error::MethodError(error, ..)) if error.as_str() == NO_SUCH_UNIT => return Ok(None),
             processes => processes?,
         };
         let numbers: Vec<String> = processes.iter().map(|(_, number, _)| number.to_string()).collect();
@@ -155,14 +155,19 @@ impl<'a> Unit<'a> {
             manager.stop_unit(self.name, "ignore-dependencies").await?;
         }
         let mut is_gone = false;
+        // The signals of other jobs must not put the check off.
+        let mut next_check = Instant::now() + JOB_INTERVAL;
         let result = loop {
-            match timeout(JOB_INTERVAL, removed_jobs.next()).await {
+            match timeout_at(next_check, removed_jobs.next()).await {
                 Ok(Some(removed)) if removed.args()?.job == job => break Some(removed.args()?.result),
                 Ok(Some(_)) => {}
                 Ok(None) => return Err(zbus::Error::InputOutput(io::Error::from(io::ErrorKind::BrokenPipe).into())),
                 // The signal may be on its way when the job is first missed.
                 Err(_) if is_gone => break None,
-                Err(_) => is_gone = unit.job().await?.1 != job,
+                Err(_) => {
+                    is_gone = unit.job().await?.1 != job;
+                    next_check = Instant::now() + JOB_INTERVAL;
+                }
             }
         };
         self.job = None;
@@ -186,9 +191,10 @@ async fn settled_state(unit: &UnitProxy<'static>) -> zbus::Result<State> {
     loop {
         match unit.active_state().await?.as_str() {
             "active" | "reloading" | "refreshing" => return Ok(State::Active),
-            "activating" | "deactivating" => sleep(POLL_INTERVAL).await,
             "failed" => return Ok(State::Failed),
-            _ => return Ok(State::Inactive),
+            "inactive" | "maintenance" => return Ok(State::Inactive),
+            // Newer versions of systemd add states, and an unknown one doesn't prove that the unit has stopped.
+            _ => sleep(POLL_INTERVAL).await,
         }
     }
 }
