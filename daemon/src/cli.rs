@@ -99,6 +99,10 @@ pub struct Cli {
     #[arg(long, value_name = "FILE")]
     pub(crate) import: Option<PathBuf>,
 
+    /// Print what would keep this node from running the configuration in this file, and start nothing
+    #[arg(long, value_name = "FILE", conflicts_with = "import")]
+    pub(crate) check: Option<PathBuf>,
+
     /// Print the manual page, and start nothing
     #[arg(long, exclusive = true)]
     pub(crate) manual: bool,

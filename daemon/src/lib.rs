@@ -42,6 +42,7 @@ pub mod node;
 #[doc(hidden)]
 pub mod observability;
 mod other_manager;
+mod preflight;
 #[doc(hidden)]
 pub mod server;
 #[cfg(test)]

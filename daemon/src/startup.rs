@@ -1,7 +1,7 @@
 //! Starts the daemon: creates its parts, runs the event loop, and closes the parts.
 
 use std::ffi::OsString;
-use std::io;
+use std::io::{self, Write as _};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -33,6 +33,7 @@ use crate::mode::{Mode, ModeError};
 use crate::node::{Node, Reliability};
 use crate::observability::{Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError};
 use crate::other_manager;
+use crate::preflight;
 use crate::server::Server;
 use crate::standalone::StandaloneNode;
 use crate::term::LastTerm;
@@ -119,8 +120,11 @@ fn run_daemon(cli: Cli) -> Result<ExitCode, StartError> {
         clap_mangen::Man::new(Cli::command()).section("8").render(&mut io::stdout()).map_err(StartError::io("can't write"))?;
         return Ok(ExitCode::SUCCESS);
     }
-    let import = cli.import.clone();
+    let (import, check) = (cli.import.clone(), cli.check.clone());
     let options = cli.options(&ProcessContext::of_process())?;
+    if let Some(file) = check {
+        return print_obstacles(&options, file);
+    }
     if let Some(file) = import {
         let _lock = Lock::take(&options.state)?;
         let (mut store, _) = Store::open(&options.state, options.generations)?;
@@ -134,6 +138,15 @@ fn run_daemon(cli: Cli) -> Result<ExitCode, StartError> {
     // After a normal end everything is closed. Otherwise nothing is waited for.
     runtime.shutdown_background();
     ended
+}
+
+fn print_obstacles(options: &Options, file: PathBuf) -> Result<ExitCode, StartError> {
+    let found = preflight::obstacles(options, &CibFile::read_at(&file)?, Clock::start().now().epoch_s);
+    let found = found.map_err(|source| disk::ConfigurationError::NoCib { place: file, source })?;
+    for obstacle in &found {
+        writeln!(io::stdout(), "{obstacle}").map_err(StartError::io("can't write"))?;
+    }
+    Ok(ExitCode::from(if found.is_empty() { 0 } else { exit_status::FAILED }))
 }
 
 /// The parts of the daemon.

@@ -16,6 +16,7 @@ mod life;
 mod old_clients;
 mod options;
 mod parameters;
+mod preflight;
 mod problems;
 mod promptness;
 mod real_cluster;

@@ -8,9 +8,12 @@ use std::process::Command;
 use pengine_testing::needs;
 use tempfile::TempDir;
 
-/// A script in place of ssh and corosync-cfgtool. It finds the folder of a machine by name.
+/// A script in place of ssh and corosync-cfgtool. It finds the folder of a machine by name, and has a talkative login shell.
 const SSH: &str = r#"#!/bin/sh
-exec sh -c "$(echo "$5" | sed "s,ROOT/alice,ROOT/$4,g; s,corosync-cfgtool -R,touch 'ROOT/$4/reloaded',")"
+while [ "$1" != -- ]; do shift; done
+echo 'Note: production'
+trap 'echo Goodbye' EXIT
+sh -c "$(echo "$3" | sed "s,ROOT/alice,ROOT/$2,g; s,corosync-cfgtool -R,touch ROOT/$2/reloaded,")"
 "#;
 
 struct Machines(TempDir);
@@ -31,6 +34,12 @@ impl Machines {
         let path = self.0.path().join(name);
         fs::write(&path, text).unwrap();
         fs::set_permissions(&path, fs::Permissions::from_mode(0o755)).unwrap();
+    }
+
+    /// Gives a machine a corosync.conf, and no key.
+    fn configure(&self, machine: &str, text: &[u8]) {
+        fs::create_dir(self.folder(machine)).unwrap();
+        fs::write(self.folder(machine).join("corosync.conf"), text).unwrap();
     }
 
     fn folder(&self, machine: &str) -> PathBuf {
@@ -93,6 +102,7 @@ fn a_machine_joins_a_cluster() {
     assert!(here.contains("ring0_addr: 192.0.2.1") && here.contains("nodeid: 3") && !here.contains("two_node"), "{here}");
     assert_eq!([configuration(&bob), configuration(&carol)], [here.clone(), here]);
     assert!(bob.join("reloaded").exists());
+    assert_eq!(fs::read(carol.join("authkey")).unwrap().len(), 256);
     let (status, text) = machines.run(&["join", "bob"]);
     assert!(status == Some(64) && text.contains("--address 192.0.2.1"), "{text}");
     let (status, text) = machines.run_as("dave", &["join", "bob", "--address", "192.0.2.1"]);
@@ -190,4 +200,107 @@ fn unreachable_machines_are_named() {
     assert!(status == Some(65) && text.contains("pengine cluster init"), "{text}");
     let (status, text) = machines.run(&["join", "nobody"]);
     assert!(status == Some(102) && text.contains("nobody"), "{text}");
+}
+
+#[test]
+fn a_join_changes_only_the_lines_that_it_must() {
+    let file = |version: u32, votes: u32, more: &str| {
+        format!(
+            "# Ask Ann first {{\ntotem {{\n\tversion:\t2\n\tconfig_version: {version}\n}}\n\n\
+             nodelist {{\n\tnode {{\n\t\t# rack 4\n\t\tring0_addr: bob\n\t\tnodeid: 65535\n\t}}\n\n{more}}}\n\n\
+             quorum {{\n\texpected_votes: {votes}\n\ttwo_node: 0\n\tauto_tie_breaker: 1\n}}\n"
+        )
+    };
+    let machines = Machines::new();
+    machines.configure("bob", file(7, 1, "").as_bytes());
+    let (status, text) = machines.run(&["join", "bob"]);
+    assert_eq!(status, Some(0), "{text}");
+    let alice = "\tnode {\n\t\tring0_addr: alice\n\t\tname: alice\n\t\tnodeid: 1\n\t}\n";
+    assert_eq!(configuration(&machines.folder("bob")), file(8, 2, alice));
+}
+
+#[test]
+fn a_configuration_without_nodes_is_not_joined() {
+    let machines = Machines::new();
+    machines.configure("bob", b"totem {\n version: 2\n}\n");
+    let (status, text) = machines.run(&["join", "bob"]);
+    assert!(status == Some(78) && text.contains("lists no nodes"), "{text}");
+}
+
+#[test]
+fn a_key_in_the_configuration_stays_secret() {
+    let machines = Machines::new();
+    machines.configure("bob", b"totem {\n key: secret\n}\nnodelist {\n node {\n ring0_addr: bob\n }\n}\n");
+    assert_eq!(machines.run(&["join", "bob"]).0, Some(0));
+    assert_eq!(fs::metadata(machines.folder("bob/corosync.conf")).unwrap().permissions().mode() & 0o777, 0o600);
+}
+
+#[test]
+fn a_configuration_in_another_encoding_is_not_taken_for_missing() {
+    let machines = Machines::new();
+    machines.configure("alice", b"# M\xfcnchen\nnodelist {\n node {\n ring0_addr: alice\n }\n}\n");
+    let (status, text) = machines.run(&["init", "alice", "bob"]);
+    assert!(status == Some(64) && text.contains("--force"), "{text}");
+}
+
+#[test]
+fn nodes_may_differ_only_in_their_domains() {
+    let machines = Machines::new();
+    assert_eq!(machines.run_as("db.east.example", &["init", "DB.East.example", "DB.West.example"]).0, Some(0));
+    assert_eq!(machines.run_as("DB.East.example", &["propagate"]).1, "Copied corosync.conf and authkey to DB.West.example\n");
+    assert_eq!(machines.run_as("DB", &["propagate"]).0, Some(64));
+}
+
+#[test]
+fn a_login_that_interferes_is_noticed() {
+    let machines = Machines::new();
+    assert_eq!(machines.run(&["init", "alice", "bob"]).0, Some(0));
+    let reading = fs::read_to_string(machines.folder("ssh")).unwrap().replace("echo 'Note: production'", "read -r answer");
+    for (ssh, words) in
+        [(reading.as_str(), "by ssh: the file arrived incomplete"), ("#!/bin/sh\necho Log in as admin\n", "forced command")]
+    {
+        machines.program("ssh", ssh);
+        let (status, text) = machines.run(&["propagate"]);
+        assert!(status == Some(102) && text.contains(words) && !machines.folder("bob/authkey").exists(), "{text}");
+    }
+}
+
+/// Alice and bob, where a stand-in for Pacemaker runs with this resource.
+fn under_pacemaker(resource: &str) -> Machines {
+    let machines = Machines::new();
+    assert_eq!(machines.run(&["init", "alice", "bob"]).0, Some(0));
+    machines
+        .program("systemctl", "#!/bin/sh\ncase $* in *LoadState*) echo loaded ;; is-active*pacemaker*) echo active ;; esac\n");
+    machines.program("corosync-cmapctl", "#!/bin/sh\n");
+    let cib = format!(
+        r#"<cib validate-with="pacemaker-3.9"><configuration><crm_config/><nodes><node id="1" uname="alice"/><node id="2" uname="bob"/>
+           </nodes><resources>{resource}</resources><constraints/></configuration></cib>"#
+    );
+    machines.program("cibadmin", &format!("#!/bin/sh\necho '{cib}'\n"));
+    machines
+}
+
+#[test]
+fn adopt_shows_each_daemon_the_configuration_as_pacemaker_has_it() {
+    let machines = under_pacemaker(r#"<primitive id="check" class="nagios" type="check_tcp"/>"#);
+    for (daemon, words) in [
+        (r#"grep -q nagios "$2" && case $* in *bob) echo not here; exit 1 ;; esac"#, "* bob: not here"),
+        ("echo unexpected argument >&2; exit 64", "* alice, bob: 'pengined --check' fails (unexpected argument)"),
+    ] {
+        machines.program("pengined", &format!("#!/bin/sh\n{daemon}\n"));
+        let (status, text) = machines.run(&["adopt", "--dry-run"]);
+        assert!(status == Some(1) && text.contains(words), "{text}");
+    }
+}
+
+#[test]
+fn the_doctor_needs_no_program_for_a_watchdog() {
+    for (agent, expected) in [("fence_watchdog", 0), ("fence_other", 1)] {
+        let machines = under_pacemaker(&format!(r#"<primitive id="device" class="stonith" type="{agent}"/>"#));
+        for missing in ["pengine", agent] {
+            machines.program(missing, "#!/bin/sh\nexit 127\n");
+        }
+        let (status, text) = machines.run(&["doctor"]);
+        assert_eq!(status, Some(expected), "{text}");
+    }
 }

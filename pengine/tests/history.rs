@@ -270,3 +270,17 @@ fn the_installed_pacemaker_is_compared() {
     stand_in_for_crm_simulate(folder.path());
     expect("compare.txt", &history(folder.path(), &["--compare"]));
 }
+
+#[test]
+fn a_user_who_may_not_read_the_inputs_is_told_who_may() {
+    pengine_testing::needs::root();
+    pengine_testing::needs::programs(&["setpriv"]);
+    let folder = tempfile::tempdir().unwrap();
+    fs::set_permissions(folder.path(), Permissions::from_mode(0o700)).unwrap();
+    // The user may be unable to reach the program by its full path.
+    let programs = Path::new(env!("CARGO_BIN_EXE_pengine")).parent().unwrap();
+    let words = ["--reuid=65534", "./pengine", "history", "--dir"];
+    let output = Command::new("setpriv").current_dir(programs).args(words).arg(folder.path()).output().unwrap();
+    let text = String::from_utf8_lossy(&output.stderr);
+    assert!(text.contains("as root") && !text.contains("haclient"), "{text}");
+}

@@ -105,8 +105,13 @@ impl CibFile {
     ///
     /// [`ConfigurationError::Unreadable`] and [`ConfigurationError::Invalid`].
     pub fn read(&self) -> Result<String, ConfigurationError> {
-        let unreadable = |source| ConfigurationError::Unreadable { file: self.file.clone(), source };
-        let text = pengine_host::files::read(&self.file).map_err(unreadable)?;
+        Self::read_at(&self.file)
+    }
+
+    /// The same for a file that belongs to no store.
+    pub(crate) fn read_at(file: &Path) -> Result<String, ConfigurationError> {
+        let unreadable = |source| ConfigurationError::Unreadable { file: file.to_owned(), source };
+        let text = pengine_host::files::read(file).map_err(unreadable)?;
         if !is_language(&text) {
             return Ok(text);
         }
@@ -114,7 +119,7 @@ impl CibFile {
             Ok((cib, _)) => Ok(cib.to_xml()),
             Err(errors) => {
                 let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
-                Err(ConfigurationError::Invalid { file: self.file.clone(), errors: errors.join("; ") })
+                Err(ConfigurationError::Invalid { file: file.to_owned(), errors: errors.join("; ") })
             }
         }
     }

@@ -50,6 +50,7 @@ use crate::node::NodeEvent;
 pub use self::alert::AlertRunner;
 pub use self::own_agents::write_own_agents;
 pub use self::settings::ExecutorSettings;
+pub(crate) use self::stonith::why_no_fence_agent;
 #[cfg(feature = "corosync")]
 pub(crate) use folders::boot;
 

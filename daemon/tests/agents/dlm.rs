@@ -14,9 +14,13 @@ fn the_lock_manager_needs_our_fence_program_and_never_leaves_lockspaces_behind()
     let namespace = Namespace::with_processes();
     let folder = tempfile::tempdir().unwrap();
     let programs = folder.path().display();
-    for program in ["modprobe", "mountpoint", "dlm_tool"] {
+    for program in ["modprobe", "mountpoint"] {
         symlink("/bin/true", folder.path().join(program)).unwrap();
     }
+    let stand_in = |name: &str, script: &str| {
+        namespace.run(&format!("cd {programs} && printf '#!/bin/sh\\n{script}' >{name} && chmod +x {name}")).unwrap()
+    };
+    stand_in("dlm_tool", "echo stateful_merge_wait=0");
     fs::create_dir(folder.path().join("real")).unwrap();
     fs::copy("/bin/sleep", folder.path().join("real/dlm_controld")).unwrap();
     let daemon = format!("#!/bin/sh\n{programs}/real/dlm_controld 600 >/dev/null 2>&1 &\nsleep 0.2\n");
@@ -26,9 +30,26 @@ fn the_lock_manager_needs_our_fence_program_and_never_leaves_lockspaces_behind()
     let agent = |action: &str| namespace.run(&format!("PATH={programs}:$PATH {AGENT} {action} 2>&1; echo $?")).unwrap();
 
     assert_eq!(agent("start"), "ocf-exit-reason:/etc/dlm/dlm.conf lacks the line 'fence_all /usr/sbin/pengine_dlm_fence'\n5\n");
-    namespace.run("echo 'fence_all /usr/sbin/pengine_dlm_fence' >/etc/dlm/dlm.conf").unwrap();
+    stand_in("crm_attribute", "echo false");
+    for (configuration, refusal) in [
+        ("fence_all /usr/sbin/dlm_stonith", "can only ask Pacemaker"),
+        ("fence_all /usr/sbin/pengine_dlm_fence\nenable_fencing=0", "remove enable_fencing=0"),
+        ("fence_all /usr/sbin/pengine_dlm_fence", "set fencing-enabled=true"),
+    ] {
+        namespace.run(&format!("echo '{configuration}' >/etc/dlm/dlm.conf")).unwrap();
+        assert!(agent("start").contains(refusal), "{configuration}");
+    }
+    stand_in("crm_attribute", "exit 105");
     let life = ["monitor", "start", "monitor", "stop", "monitor"].map(agent);
     assert_eq!(life, ["7\n", "0\n", "0\n", "0\n", "7\n"]);
+
+    assert_eq!(agent("start"), "0\n");
+    for (script, reason) in [("echo stateful_merge_wait=1", "stateful merge"), ("exit 1", "doesn't answer")] {
+        stand_in("dlm_tool", script);
+        let answer = agent("monitor");
+        assert!(answer.contains(reason) && answer.ends_with("\n1\n"), "{answer}");
+    }
+    assert_eq!(agent("stop"), "0\n");
 
     // The failed stop gets the node fenced.
     namespace.run("mkdir /sys/kernel/dlm/shared").unwrap();

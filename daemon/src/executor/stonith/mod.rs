@@ -17,7 +17,7 @@ use options::{Device, OFF};
 pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
     let settings = &context.settings;
     let is_own = call.agent.name == WATCHDOG_AGENT;
-    let is_there = || is_own || program(settings, &call.agent, String::new()).is_some();
+    let is_there = || why_no_fence_agent(settings, &call.agent).is_none();
     let is_probe = call.action == "monitor" && call.interval_ms == 0 && is_there();
     match call.action.as_str() {
         // A device doesn't run anywhere. After a stop it just isn't used any more.
@@ -158,14 +158,22 @@ impl DeviceCall<'_> {
         let Self { settings, call, limits, .. } = self;
         let device = self.device(action);
         let Some(program) = program(settings, &call.agent, device.options()) else {
-            return ProgramResult::NotFound(plugins::advice(&call.agent.name).unwrap_or_else(|| missing(settings, &call.agent)));
+            return ProgramResult::NotFound(missing(settings, &call.agent));
         };
         let time = device.timeout().unwrap_or_else(|| Duration::from_millis(call.timeout_ms.into()));
         device.run(&program, time, limits).await
     }
 }
 
+/// Why this node can't call a fence agent, if it can't.
+pub(crate) fn why_no_fence_agent(settings: &ExecutorSettings, agent: &Agent) -> Option<String> {
+    (agent.name != WATCHDOG_AGENT && settings.program(agent).is_none()).then(|| missing(settings, agent))
+}
+
 fn missing(settings: &ExecutorSettings, agent: &Agent) -> String {
+    if let Some(advice) = plugins::advice(&agent.name) {
+        return advice;
+    }
     let directories: Vec<String> = settings.search_path.iter().map(|directory| directory.display().to_string()).collect();
     format!("there is no fence agent {} in {}", agent.name, directories.join(":"))
 }

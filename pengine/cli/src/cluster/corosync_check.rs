@@ -17,7 +17,8 @@ pub(super) fn command(configuration: &Path, key: &Path) -> String {
     // Corosync looks for the key at another path, so the copy that it checks names the path of this key.
     format!(
         "PATH=$PATH:/usr/sbin:/sbin; ! command -v corosync >/dev/null || \
-         {{ {{ cat {configuration} && echo 'totem {{' && echo '  keyfile: '{key} && echo '}}'; }} >{copy} && \
+         {{ cp -p {configuration} {copy} && \
+         if [ -e {key} ]; then echo; echo 'totem {{'; echo '  keyfile: '{key}; echo '}}'; fi >>{copy} && \
          if corosync -t -c {copy} >&2; then rm -f {copy}; else rm -f {copy}; exit {REFUSED}; fi; }}"
     )
 }

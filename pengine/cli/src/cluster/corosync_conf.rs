@@ -1,4 +1,4 @@
-//! Reads and writes corosync.conf: sections with names and values.
+//! Reads and writes corosync.conf: sections with names and values. Lines that aren't changed stay as they were read.
 
 use std::fmt;
 
@@ -8,12 +8,17 @@ use super::node::{MAX_LINKS, Node};
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct Section {
     entries: Vec<Entry>,
+    /// The lines that open and close it, if it was read from a file.
+    braces: Option<(String, String)>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Entry {
-    Value(String, String),
+    /// A name and a value, with the line that they were read from.
+    Value(String, String, Option<String>),
     Section(String, Section),
+    /// A comment or an empty line.
+    Remark(String),
 }
 
 /// An error in corosync.conf.
@@ -28,7 +33,8 @@ impl Section {
     /// Makes the configuration of a new cluster.
     pub(super) fn new(cluster: &str, nodes: &[Node]) -> Self {
         let section = |values: &[(&str, &str)]| Self {
-            entries: values.iter().map(|(name, value)| Entry::Value((*name).to_owned(), (*value).to_owned())).collect(),
+            entries: values.iter().map(|(name, value)| Entry::Value((*name).to_owned(), (*value).to_owned(), None)).collect(),
+            braces: None,
         };
         let totem = [
             ("version", "2"),
@@ -52,23 +58,22 @@ impl Section {
 
     /// Parses the text of a file.
     pub(super) fn parse(text: &str) -> Result<Self, ParseError> {
-        let mut open = vec![(String::new(), Self::default())];
-        for (number, line) in (1..).zip(text.lines()) {
-            let line = line.trim();
+        let mut open = vec![("", Self::default())];
+        for (number, whole) in (1..).zip(text.lines()) {
+            let line = whole.trim();
             let error = || ParseError { line: number, text: line.to_owned() };
-            if line.is_empty() || line.starts_with('#') {
+            let entry = if line.is_empty() || line.starts_with('#') {
+                Entry::Remark(whole.to_owned())
+            } else if line.ends_with('{') {
+                open.push((whole, Self::default()));
                 continue;
-            }
-            if let Some(name) = line.strip_suffix('{') {
-                open.push((name.trim().to_owned(), Self::default()));
-                continue;
-            }
-            let entry = if line == "}" && open.len() > 1 {
-                let (name, section) = open.pop().ok_or_else(error)?;
-                Entry::Section(name, section)
+            } else if line == "}" && open.len() > 1 {
+                let (first, section) = open.pop().ok_or_else(error)?;
+                let name = first.trim().trim_end_matches('{').trim_end();
+                Entry::Section(name.to_owned(), Self { braces: Some((first.to_owned(), whole.to_owned())), ..section })
             } else {
                 let (name, value) = line.split_once(':').ok_or_else(error)?;
-                Entry::Value(name.trim().to_owned(), value.trim().to_owned())
+                Entry::Value(name.trim().to_owned(), value.trim().to_owned(), Some(whole.to_owned()))
             };
             open.last_mut().ok_or_else(error)?.1.entries.push(entry);
         }
@@ -113,14 +118,10 @@ impl Section {
 
     /// A line end in a value would begin a new entry, so it becomes a blank.
     fn set_value(&mut self, name: &str, value: &str) {
-        let value = value.replace(char::is_control, " ");
-        let known = self.entries.iter_mut().find_map(|entry| match entry {
-            Entry::Value(known, old) if known == name => Some(old),
-            _ => None,
-        });
-        match known {
-            Some(old) => *old = value,
-            None => self.entries.push(Entry::Value(name.to_owned(), value)),
+        let new = Entry::Value(name.to_owned(), value.replace(char::is_control, " "), None);
+        match self.entries.iter_mut().find(|entry| matches!(entry, Entry::Value(known, ..) if known == name)) {
+            Some(old) => *old = new,
+            None => self.entries.push(new),
         }
     }
 
@@ -144,16 +145,38 @@ impl Section {
 
     fn value(&self, wanted: &str) -> Option<&str> {
         self.entries.iter().find_map(|entry| match entry {
-            Entry::Value(name, value) if name == wanted => Some(value.as_str()),
+            Entry::Value(name, value, _) if name == wanted => Some(value.as_str()),
             _ => None,
         })
     }
 
-    /// Returns the nodes of the cluster. A node without a name is named after its first address.
+    fn number(&self, name: &str) -> Option<u64> {
+        self.value(name)?.parse().ok()
+    }
+
+    /// Whether an option of the quorum section, such as `two_node`, is switched on.
+    pub(super) fn has_quorum_flag(&self, name: &str) -> bool {
+        self.section("quorum").and_then(|quorum| quorum.number(name)).is_some_and(|flag| flag != 0)
+    }
+
+    /// Whether the secret key is in the configuration itself.
+    pub(super) fn contains_key(&self) -> bool {
+        self.sections("totem").any(|totem| totem.value("key").is_some())
+    }
+
+    pub(super) fn id_of(&self, name: &str) -> Option<&str> {
+        self.node_section(name)?.value("nodeid")
+    }
+
+    fn node_section(&self, name: &str) -> Option<&Self> {
+        self.node_sections().find(|node| name_of(node) == Some(name))
+    }
+
+    /// Returns the nodes of the cluster.
     pub(super) fn nodes(&self) -> Vec<Node> {
         let node = |node: &Self| {
             let addresses: Vec<String> = links(node).map(|(_, address)| address.to_owned()).collect();
-            let name = node.value("name").or(addresses.first().map(String::as_str))?.to_owned();
+            let name = name_of(node)?.to_owned();
             (!addresses.is_empty()).then_some(Node { name, addresses })
         };
         self.node_sections().filter_map(node).collect()
@@ -172,8 +195,10 @@ impl Section {
 
     /// Adds a node with the next free id and an address for each link.
     pub(super) fn add_node(&mut self, node: &Node) {
-        let ids = self.node_sections().filter_map(|node| node.value("nodeid")?.parse::<u32>().ok());
-        let id = ids.max().unwrap_or(0) + 1;
+        let ids: Vec<u64> = self.node_sections().filter_map(|node| node.number("nodeid")).collect();
+        // The ids of knet have 16 bits.
+        let (next, limit) = (ids.iter().max().map_or(1, |id| id.saturating_add(1)), u64::from(u16::MAX));
+        let id = (next..=limit).chain(1..=limit).find(|id| !ids.contains(id)).unwrap_or(next);
         let known: Vec<usize> =
             self.node_sections().next().map(|node| links(node).map(|(link, _)| link).collect()).unwrap_or_default();
         let links = if known.is_empty() { (0..node.addresses.len()).collect() } else { known };
@@ -181,51 +206,70 @@ impl Section {
             links.into_iter().zip(&node.addresses).map(|(link, address)| (format!("ring{link}_addr"), address.clone()));
         let others = [("name", node.name.clone()), ("nodeid", id.to_string())];
         let values = addresses.chain(others.map(|(name, value)| (name.to_owned(), value)));
-        let entries = values.map(|(name, value)| Entry::Value(name, value)).collect();
+        let entries = values.map(|(name, value)| Entry::Value(name, value, None)).collect();
         if let Some(list) = self.section_mut("nodelist") {
-            list.entries.push(Entry::Section("node".to_owned(), Self { entries }));
+            list.entries.push(Entry::Section("node".to_owned(), Self { entries, braces: None }));
         }
         self.update_quorum(1);
+        self.raise_version();
     }
 
-    /// Removes a node. Returns whether it was there.
-    pub(super) fn remove_node(&mut self, name: &str) -> bool {
-        let is_meant = |entry: &Entry| matches!(entry, Entry::Section(_, node) if node.value("name").or(node.value("ring0_addr")) == Some(name));
-        let Some(list) = self.section_mut("nodelist").filter(|list| list.entries.iter().any(is_meant)) else { return false };
-        list.entries.retain(|entry| !is_meant(entry));
-        self.update_quorum(-1);
-        true
+    /// Removes a node with its votes.
+    pub(super) fn remove_node(&mut self, name: &str) {
+        let Some(node) = self.node_section(name) else { return };
+        let votes: u32 = node.value("quorum_votes").and_then(|votes| votes.parse().ok()).unwrap_or(1);
+        if let Some(list) = self.section_mut("nodelist") {
+            list.entries.retain(|entry| !matches!(entry, Entry::Section(_, node) if name_of(node) == Some(name)));
+        }
+        self.update_quorum(-i64::from(votes));
+        self.raise_version();
     }
 
-    /// Adapts the quorum section to so many more nodes. A cluster of two nodes needs `two_node` to go on when one fails.
-    fn update_quorum(&mut self, more: i32) {
-        // Corosync refuses `two_node` beside a quorum device.
-        let has_two_nodes =
-            self.nodes().len() == 2 && self.section("quorum").is_none_or(|quorum| quorum.section("device").is_none());
+    /// Adapts the quorum section to so many more votes. A cluster of two nodes needs `two_node` to go on when one fails.
+    fn update_quorum(&mut self, more: i64) {
+        let (has_two_nodes, had_flag) = (self.nodes().len() == 2, self.has_quorum_flag("two_node"));
+        let has_tie_breaker = self.has_quorum_flag("auto_tie_breaker");
         let Some(quorum) = self.section_mut("quorum") else { return };
-        quorum.entries.retain(|entry| !matches!(entry, Entry::Value(name, _) if name == "two_node"));
-        if has_two_nodes {
-            quorum.entries.push(Entry::Value("two_node".to_owned(), "1".to_owned()));
+        // A tie breaker or a quorum device already decides between two nodes, and excludes `two_node`.
+        if has_two_nodes && !has_tie_breaker && quorum.section("device").is_none() {
+            quorum.set_value("two_node", "1");
+        } else if had_flag {
+            quorum.entries.retain(|entry| !matches!(entry, Entry::Value(name, ..) if name == "two_node"));
         }
-        for entry in &mut quorum.entries {
-            if let Entry::Value(name, value) = entry
-                && name == "expected_votes"
-                && let Ok(votes) = value.parse::<u32>()
-            {
-                *value = votes.saturating_add_signed(more).to_string();
-            }
+        if let Some(votes) = quorum.number("expected_votes") {
+            quorum.set_value("expected_votes", &votes.saturating_add_signed(more).max(1).to_string());
         }
     }
 
-    fn write(&self, f: &mut fmt::Formatter<'_>, depth: usize) -> fmt::Result {
-        let indent = "  ".repeat(depth);
+    /// With `config_version`, corosync keeps a node with an outdated file from joining. 0 switches that off.
+    fn raise_version(&mut self) {
+        if let Some(totem) = self.section_mut("totem")
+            && let Some(version @ 1..) = totem.number("config_version")
+        {
+            totem.set_value("config_version", &version.saturating_add(1).to_string());
+        }
+    }
+
+    /// One level of indentation in the file that was read.
+    fn indentation(&self) -> Option<&str> {
+        self.section("totem")?.entries.iter().find_map(|entry| match entry {
+            Entry::Value(_, _, Some(line)) => line.strip_suffix(line.trim_start()),
+            _ => None,
+        })
+    }
+
+    fn write(&self, f: &mut fmt::Formatter<'_>, level: &str, depth: usize) -> fmt::Result {
+        let indent = level.repeat(depth);
         for entry in &self.entries {
             match entry {
-                Entry::Value(name, value) => writeln!(f, "{indent}{name}: {value}")?,
+                Entry::Remark(line) | Entry::Value(_, _, Some(line)) => writeln!(f, "{line}")?,
+                Entry::Value(name, value, None) => writeln!(f, "{indent}{name}: {value}")?,
                 Entry::Section(name, section) => {
-                    writeln!(f, "{indent}{name} {{")?;
-                    section.write(f, depth + 1)?;
-                    writeln!(f, "{indent}}}")?;
+                    let (first, last) =
+                        section.braces.clone().unwrap_or_else(|| (format!("{indent}{name} {{"), format!("{indent}}}")));
+                    writeln!(f, "{first}")?;
+                    section.write(f, level, depth + 1)?;
+                    writeln!(f, "{last}")?;
                 }
             }
         }
@@ -235,8 +279,13 @@ impl Section {
 
 impl fmt::Display for Section {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.write(f, 0)
+        self.write(f, self.indentation().unwrap_or("  "), 0)
     }
+}
+
+/// A node without a name is named after its first address.
+fn name_of(node: &Section) -> Option<&str> {
+    node.value("name").or_else(|| links(node).next().map(|(_, address)| address))
 }
 
 /// Returns the number of each link of a node, with the node's address there.
@@ -258,8 +307,9 @@ mod tests {
         let pair = Section::new("web", &[node("alice=192.0.2.1"), node("bob")]);
         let text = pair.to_string();
         assert!(text.contains("  two_node: 1\n") && text.contains("    nodeid: 2\n"), "{text}");
-        assert_eq!(Section::parse(&text), Ok(pair.clone()));
-        assert_eq!(pair.nodes(), [node("alice=192.0.2.1"), node("bob=bob")]);
+        let read = Section::parse(&text).unwrap();
+        assert_eq!(read.to_string(), text);
+        assert_eq!(read.nodes(), [node("alice=192.0.2.1"), node("bob=bob")]);
     }
 
     #[test]
@@ -283,6 +333,15 @@ mod tests {
         let text = all.to_string();
         assert!(text.contains("expected_votes: 3\n"), "{text}");
         assert!(text.contains("    ring0_addr: b0\n    ring2_addr: b2\n    name: b\n"), "{text}");
+    }
+
+    #[test]
+    fn a_removed_node_takes_all_its_votes_along() {
+        let mut all = Section::new("web", &[node("a"), node("b"), node("c")]);
+        all.set_of_node("c", "quorum_votes", "3");
+        all.set("quorum", "expected_votes", "5");
+        all.remove_node("c");
+        assert!(all.to_string().contains("expected_votes: 2\n") && all.has_quorum_flag("two_node"), "{all}");
     }
 
     #[test]

@@ -3,13 +3,14 @@
 //! New files first lie beside the current ones. They replace them when corosync has accepted them on all machines.
 
 use std::fs::{self, File};
-use std::io::Read as _;
+use std::io::{ErrorKind, Read as _};
 use std::path::{Path, PathBuf};
 
 use pengine_host::files::{Durability, NewFile};
 
 use super::super::{CommandError, status};
 use super::corosync_check::{self, quote};
+use super::corosync_conf::Section;
 use super::machine::Machine;
 
 const CONFIGURATION: &str = "corosync.conf";
@@ -25,7 +26,8 @@ pub(super) struct Files {
 impl Files {
     /// Returns each file with its name, permissions and content. A cluster without encryption may have no key.
     fn each(&self) -> impl Iterator<Item = (&'static str, u32, &[u8])> {
-        let files = [(KEY, 0o400, self.key.as_slice()), (CONFIGURATION, 0o644, self.configuration.as_bytes())];
+        let mode = if Section::parse(&self.configuration).is_ok_and(|all| all.contains_key()) { 0o600 } else { 0o644 };
+        let files = [(KEY, 0o400, self.key.as_slice()), (CONFIGURATION, mode, self.configuration.as_bytes())];
         files.into_iter().filter(|(name, _, contents)| *name != KEY || !contents.is_empty())
     }
 }
@@ -40,7 +42,10 @@ pub(super) fn new_key() -> Result<Vec<u8>, CommandError> {
 
 /// Returns the host name of this machine.
 pub(super) fn host_name() -> Result<String, CommandError> {
-    let name = fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default().trim().to_owned();
+    let name = fs::read_to_string("/proc/sys/kernel/hostname").map_err(|error| {
+        CommandError::new(status::USAGE, format_args!("can't read the host name: {error}; name this machine's node with --here"))
+    })?;
+    let name = name.trim().to_owned();
     if name.is_empty() {
         return Err(CommandError::new(status::USAGE, "this machine has no host name; name its node with --here"));
     }
@@ -57,28 +62,30 @@ pub(super) struct Folder<'a> {
 
 impl Folder<'_> {
     /// Reads the current configuration, if there is one.
-    pub(super) fn current_configuration(&self) -> Option<String> {
-        fs::read_to_string(self.path(CONFIGURATION)).ok()
+    pub(super) fn current_configuration(&self) -> Result<Option<String>, CommandError> {
+        Ok(self.read_if_present(CONFIGURATION)?.map(|bytes| String::from_utf8_lossy(&bytes).into_owned()))
     }
 
-    /// Reads the current files.
+    /// Reads the current files. The key may be missing: corosync's check tells whether the configuration needs it.
     pub(super) fn read(&self) -> Result<Files, CommandError> {
-        let read = |name: &str| match self.address {
-            Some(_) => self.run(&format!("cat {}", self.quoted(name)), b""),
-            None => fs::read(self.path(name)).map_err(|error| {
-                let problem = format!("can't read {}: {error}; 'pengine cluster init' creates it", self.path(name).display());
-                CommandError::new(status::UNREADABLE, problem)
-            }),
-        };
-        let configuration = read(CONFIGURATION)?;
-        Ok(Files { configuration: String::from_utf8_lossy(&configuration).into_owned(), key: read(KEY)? })
+        let configuration = self.current_configuration()?.ok_or_else(|| {
+            let path = self.path(CONFIGURATION);
+            let problem = format!("{} has no {}; 'pengine cluster init' creates it", self.machine(), path.display());
+            CommandError::new(if self.address.is_some() { status::DISCONNECTED } else { status::UNREADABLE }, problem)
+        })?;
+        Ok(Files { configuration, key: self.read_if_present(KEY)?.unwrap_or_default() })
     }
 
-    /// The same on this machine, where the key may be missing.
-    pub(super) fn read_with_any_key(&self) -> Result<Files, CommandError> {
-        match self.current_configuration().filter(|_| !self.path(KEY).exists()) {
-            Some(configuration) => Ok(Files { configuration, key: Vec::new() }),
-            None => self.read(),
+    fn read_if_present(&self, name: &str) -> Result<Option<Vec<u8>>, CommandError> {
+        if self.address.is_some() {
+            let contents = self.run(&format!("[ ! -e {0} ] || cat {0}", self.quoted(name)), b"")?;
+            return Ok((!contents.is_empty()).then_some(contents));
+        }
+        let path = self.path(name);
+        match fs::read(&path) {
+            Ok(contents) => Ok(Some(contents)),
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+            Err(error) => Err(CommandError::new(status::UNREADABLE, format_args!("can't read {}: {error}", path.display()))),
         }
     }
 
@@ -97,7 +104,10 @@ impl Folder<'_> {
                 continue;
             }
             let (directory, new_path) = (quote(&self.directory.display().to_string()), quote(&new_path.display().to_string()));
-            self.run(&format!("umask 077 && mkdir -p {directory} && cat >{new_path} && chmod {mode:o} {new_path}"), contents)?;
+            // A login script may have consumed a part of the input.
+            let is_whole = format!("[ $(wc -c <{new_path}) = {} ] || ! echo the file arrived incomplete >&2", contents.len());
+            let write = format!("umask 077 && mkdir -p {directory} && cat >{new_path} && chmod {mode:o} {new_path}");
+            self.run(&format!("{write} && {{ {is_whole}; }}"), contents)?;
         }
         Ok(())
     }

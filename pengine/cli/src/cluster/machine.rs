@@ -1,9 +1,18 @@
 //! Runs shell commands on this machine, and by ssh on others.
 
-use std::io::Write as _;
+use std::io::{self, Write as _};
 use std::process::{Command, Output, Stdio};
+use std::thread;
 
 use super::super::{CommandError, status};
+use super::corosync_check::quote;
+
+/// No prompt, no terminal that would alter the bytes of a key, and no endless wait for a machine that is off or goes off.
+const SSH_OPTIONS: [&str; 5] =
+    ["BatchMode=yes", "RequestTTY=no", "RemoteCommand=none", "ConnectTimeout=20", "ServerAliveInterval=20"];
+/// These words frame a command's output, because ssh also passes on what the login shell prints.
+const BEGIN: &str = "pengine-output-begins";
+const END: &str = "pengine-output-ends";
 
 /// A machine of the cluster.
 #[derive(Debug, Clone, Copy)]
@@ -31,7 +40,13 @@ impl Machine<'_> {
     }
 
     pub(super) fn result(&self, command: &str, Output { status, stdout, stderr }: Output) -> Result<Vec<u8>, CommandError> {
-        if status.success() { Ok(stdout) } else { Err(self.failure(command, String::from_utf8_lossy(&stderr).trim())) }
+        if status.success() {
+            return Ok(stdout);
+        }
+        match String::from_utf8_lossy(&stderr).trim() {
+            "" => Err(self.failure(command, &format!("it printed no error ({status})"))),
+            reason => Err(self.failure(command, reason)),
+        }
     }
 
     fn failure(&self, command: &str, reason: &str) -> CommandError {
@@ -45,26 +60,43 @@ impl Machine<'_> {
 
     /// Runs a command in a shell on the machine.
     pub(super) fn shell(&self, command: &str, input: &[u8]) -> Result<Output, CommandError> {
-        let mut program = match self.address {
-            Some(address) => {
-                let mut ssh = Command::new("ssh");
-                ssh.args(["-o", "BatchMode=yes", "--", address, command]);
-                ssh
-            }
-            None => {
-                let mut shell = Command::new("sh");
-                shell.args(["-c", command]);
-                shell
-            }
+        let failed = |error: io::Error| self.failure(command, &error.to_string());
+        let Some(address) = self.address else {
+            return output_of(Command::new("sh").args(["-c", command]), input).map_err(failed);
         };
-        let mut run = || {
-            let mut child = program.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
-            if let Some(mut stdin) = child.stdin.take() {
-                // A command that doesn't read its input prints the reason.
-                let _ = stdin.write_all(input);
+        let script = format!("printf {BEGIN}; ( {command} ); status=$?; printf {END}; exit $status");
+        let mut ssh = Command::new("ssh");
+        ssh.args(SSH_OPTIONS.iter().flat_map(|option| ["-o", option])).args([
+            "--",
+            address,
+            &format!("sh -c {}", quote(&script)),
+        ]);
+        let output = output_of(&mut ssh, input).map_err(failed)?;
+        let stdout = match framed(&output.stdout) {
+            Some(inner) => inner.to_vec(),
+            None if output.status.success() && !output.stdout.is_empty() => {
+                return Err(self.failure(command, "something else answered. Check the login shell and any forced command there"));
             }
-            child.wait_with_output()
+            None => Vec::new(),
         };
-        run().map_err(|error| self.failure(command, &error.to_string()))
+        Ok(Output { stdout, ..output })
     }
+}
+
+fn framed(output: &[u8]) -> Option<&[u8]> {
+    let begin = output.windows(BEGIN.len()).position(|window| window == BEGIN.as_bytes())?;
+    let end = output.windows(END.len()).rposition(|window| window == END.as_bytes())?;
+    output.get(begin + BEGIN.len()..end)
+}
+
+fn output_of(program: &mut Command, input: &[u8]) -> io::Result<Output> {
+    let mut child = program.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
+    // The program may fill its output pipe before it has read all input.
+    thread::scope(|scope| {
+        if let Some(mut stdin) = child.stdin.take() {
+            // A command that doesn't read its input prints the reason, so the result isn't needed.
+            thread::Builder::new().spawn_scoped(scope, move || stdin.write_all(input))?;
+        }
+        child.wait_with_output()
+    })
 }

@@ -60,7 +60,7 @@ pub(super) struct ClusterArgs {
     /// The folder of corosync's configuration, on all nodes
     #[arg(long, global = true, value_name = "DIR", default_value = DIRECTORY)]
     directory: PathBuf,
-    /// This machine's name in the cluster [default: its host name]
+    /// This machine's name in the cluster [default: the node with its host name or its address]
     #[arg(long, global = true, value_name = "NAME")]
     here: Option<String>,
 }
@@ -114,20 +114,21 @@ impl ClusterArgs {
             ClusterCommand::Init { name, force, nodes } => self.init(name, nodes, *force),
             ClusterCommand::Join { member, address, force } => self.join(member, address, *force),
             ClusterCommand::Remove { node } => self.remove(node, socket),
-            ClusterCommand::Adopt => Handover::new(Kind::Adopt, &self.members(&self.nodes()?)?)?.run(self.dry_run),
-            ClusterCommand::HandBack => Handover::new(Kind::HandBack, &self.members(&self.nodes()?)?)?.run(self.dry_run),
+            ClusterCommand::Adopt => self.with_members(|members| Handover::new(Kind::Adopt, members)?.run(self.dry_run)),
+            ClusterCommand::HandBack => self.with_members(|members| Handover::new(Kind::HandBack, members)?.run(self.dry_run)),
             ClusterCommand::RestartDaemon => {
-                let (name, machine) =
-                    (Manager::Pengined.node_name(Machine { address: None }).or_else(|_| self.here())?, Machine { address: None });
+                let machine = Machine { address: None };
+                // After an interrupted restart there may be no daemon to ask.
+                let name = Manager::Pengined.node_name(machine).or_else(|_| self.listed_name())?;
                 Handover::new(Kind::RestartDaemon, &[Member { name: &name, machine }])?.run(self.dry_run)
             }
-            ClusterCommand::Doctor => return doctor::run(&self.members(&self.nodes()?)?),
+            ClusterCommand::Doctor => return self.with_members(doctor::run),
             ClusterCommand::Propagate => {
                 let files = self.folder(None).read()?;
                 let nodes = parse(&files)?.nodes();
-                self.check_contains_this_machine(&nodes)?;
+                let own = self.own_node(&nodes)?;
                 self.folder(None).check_current()?;
-                self.install(&files, &self.others(&nodes)?)
+                self.install(&files, &self.others(&nodes, own))
             }
         }?;
         Ok(0)
@@ -135,9 +136,9 @@ impl ClusterArgs {
 
     fn init(&self, name: &str, nodes: &[Node], is_forced: bool) -> Result<(), CommandError> {
         node::check(nodes).map_err(usage)?;
-        self.check_contains_this_machine(nodes)?;
+        self.own_node(nodes)?;
         let folder = self.folder(None);
-        if !is_forced && folder.current_configuration().is_some_and(|text| is_in_use(&text)) {
+        if !is_forced && folder.current_configuration()?.is_some_and(|text| is_in_use(&text)) {
             return Err(self.already_in_cluster());
         }
         let files = Files { configuration: Section::new(name, nodes).to_string(), key: files::new_key()? };
@@ -150,11 +151,12 @@ impl ClusterArgs {
         print_line(&format!("Next: 'pengine cluster propagate{option}'; then restart corosync, and start pengined, on all nodes"))
     }
 
-    /// Fails if this machine is not one of the nodes.
-    fn check_contains_this_machine(&self, nodes: &[Node]) -> Result<(), CommandError> {
+    /// This machine's node. Like corosync, this tries the host name first, and then the addresses.
+    fn own_node<'a>(&self, nodes: &'a [Node]) -> Result<&'a Node, CommandError> {
         let here = self.here()?;
-        if nodes.iter().any(|node| node.is_host(&here)) {
-            return Ok(());
+        let by_address = || if self.here.is_none() { node::with_local_address(nodes) } else { None };
+        if let Some(node) = node::of_host(nodes, &here).or_else(by_address) {
+            return Ok(node);
         }
         let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
         let problem = format!("this machine is '{here}', which is none of {}: name its node with --here", names.join(", "));
@@ -173,13 +175,17 @@ impl ClusterArgs {
         let is_other_cluster = |text: &String| {
             is_in_use(text) && !Section::parse(text).is_ok_and(|current| current.is_of_same_cluster(&configuration))
         };
-        if !is_forced && self.folder(None).current_configuration().as_ref().is_some_and(is_other_cluster) {
+        if !is_forced && self.folder(None).current_configuration()?.as_ref().is_some_and(is_other_cluster) {
             return Err(self.already_in_cluster());
         }
         let name = self.here()?;
         let addresses = if addresses.is_empty() { vec![name.clone()] } else { addresses.to_vec() };
         let node = Node::new(&name, addresses).map_err(usage)?;
         let nodes = configuration.nodes();
+        if nodes.is_empty() {
+            let problem = format_args!("corosync.conf on {member} lists no nodes; add a nodelist with all of them there first");
+            return Err(CommandError::new(status::UNUSABLE, problem));
+        }
         if is_member(&node, &nodes, member)? {
             self.install(&files, &[self.folder(None)])?;
         } else {
@@ -187,7 +193,7 @@ impl ClusterArgs {
             configuration.add_node(&node);
             let files = Files { configuration: configuration.to_string(), ..files };
             let mut folders = vec![self.folder(None)];
-            folders.extend(self.others(&nodes)?);
+            folders.extend(self.others(&nodes, &node));
             self.install(&files, &folders)?;
             if self.dry_run {
                 print_line(&format!("Would reload the configuration of corosync on {member}"))?;
@@ -199,21 +205,29 @@ impl ClusterArgs {
     }
 
     fn remove(&self, name: &str, socket: &SocketArg) -> Result<(), CommandError> {
-        let files = self.folder(None).read_with_any_key()?;
+        let files = self.folder(None).read()?;
         let mut configuration = parse(&files)?;
-        let is_listed = configuration.remove_node(name);
-        let nodes = configuration.nodes();
-        if !is_listed {
-            let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
-            let problem =
-                format_args!("corosync's list has no node '{name}', only {}; see 'pengine configure delete'", names.join(", "));
-            return Err(CommandError::new(status::CANNOT_CREATE, problem));
-        }
+        let before = configuration.nodes();
+        let (listed, name) = &both_names(&configuration, name, socket)?;
         node_removal::refuse_running_node(socket, name)?;
-        self.check_contains_this_machine(&nodes)?;
+        let own = self.own_node(&before)?;
+        if own.name == *listed {
+            return Err(CommandError::new(
+                status::USAGE,
+                format_args!("this machine is {name}; run the command on another node"),
+            ));
+        }
+        configuration.remove_node(listed);
+        let nodes = configuration.nodes();
         let mut folders = vec![self.folder(None)];
-        folders.extend(self.others(&nodes)?);
+        folders.extend(self.others(&nodes, own));
         self.install(&Files { configuration: configuration.to_string(), ..files }, &folders)?;
+        if configuration.has_quorum_flag("two_node") {
+            print_line(
+                "Two nodes remain, so corosync.conf gets two_node. Watchdog fencing doesn't work with that setting: if the cluster \
+                 relies on it, add a fence device, or replace two_node by a quorum device",
+            )?;
+        }
         if self.dry_run {
             return print_line(&format!("Would reload the configuration of corosync, and remove {name} from the cluster's"));
         }
@@ -228,17 +242,31 @@ impl ClusterArgs {
 
     /// The nodes in corosync's list. A machine that is alone has only itself.
     fn nodes(&self) -> Result<Vec<Node>, CommandError> {
-        match self.folder(None).current_configuration().filter(|text| is_in_use(text)) {
+        match self.folder(None).current_configuration()?.filter(|text| is_in_use(text)) {
             Some(configuration) => Ok(parse(&Files { configuration, key: Vec::new() })?.nodes()),
             None => Ok(vec![Node::new(&self.here()?, Vec::new()).map_err(usage)?]),
         }
     }
 
-    fn members<'a>(&self, nodes: &'a [Node]) -> Result<Vec<Member<'a>>, CommandError> {
-        self.check_contains_this_machine(nodes)?;
-        let here = self.here()?;
-        let machine = |node: &'a Node| Machine { address: Some(node.address()).filter(|_| !node.is_host(&here)) };
-        Ok(nodes.iter().map(|node| Member { name: &node.name, machine: machine(node) }).collect())
+    /// Does something with all machines, under the names that the cluster has for them.
+    fn with_members<T>(&self, work: impl FnOnce(&[Member<'_>]) -> Result<T, CommandError>) -> Result<T, CommandError> {
+        let nodes = self.nodes()?;
+        let own = self.own_node(&nodes)?;
+        let mut named = Vec::new();
+        for node in &nodes {
+            let machine = Machine { address: (node != own).then(|| node.address()) };
+            // The work itself reports a machine that can't be reached.
+            let host = if node.is_nameless() { machine.text("uname -n").ok() } else { None };
+            named.push((host.unwrap_or_else(|| node.name.clone()), machine));
+        }
+        work(&named.iter().map(|(name, machine)| Member { name: name.trim(), machine: *machine }).collect::<Vec<_>>())
+    }
+
+    /// The name with which the daemon starts on this machine.
+    fn listed_name(&self) -> Result<String, CommandError> {
+        let nodes = self.nodes()?;
+        let own = self.own_node(&nodes)?;
+        if own.is_nameless() { self.here() } else { Ok(own.name.clone()) }
     }
 
     /// Returns the name of this machine in the cluster.
@@ -251,9 +279,8 @@ impl ClusterArgs {
     }
 
     /// Returns the folders of all other nodes.
-    fn others<'a>(&'a self, nodes: &'a [Node]) -> Result<Vec<Folder<'a>>, CommandError> {
-        let here = self.here()?;
-        Ok(nodes.iter().filter(|node| !node.is_host(&here)).map(|node| self.folder(Some(node.address()))).collect())
+    fn others<'a>(&'a self, nodes: &'a [Node], own: &Node) -> Vec<Folder<'a>> {
+        nodes.iter().filter(|node| *node != own).map(|node| self.folder(Some(node.address()))).collect()
     }
 
     /// Installs files in all folders. If corosync refuses them on one machine, nothing changes on any.
@@ -273,13 +300,34 @@ impl ClusterArgs {
             return Err(failure);
         }
         folders.iter().try_for_each(|folder| {
-            folder.activate()?;
+            folder.activate().map_err(|error| {
+                let next = "The nodes may now have different files. Fix this, and run 'pengine cluster propagate'";
+                CommandError::new(error.status, format_args!("{}. {next}", error.message))
+            })?;
             match folder.address {
                 None => print_line(&format!("Wrote {directory}/corosync.conf and {directory}/authkey")),
                 Some(address) => print_line(&format!("Copied corosync.conf and authkey to {address}")),
             }
         })
     }
+}
+
+/// A node's names in corosync's list and in the cluster, given one of them. They differ if the node uses its host name.
+fn both_names(configuration: &Section, name: &str, socket: &SocketArg) -> Result<(String, String), CommandError> {
+    let (nodes, in_cluster) = (configuration.nodes(), node_removal::ids_and_names(socket));
+    let name_in_cluster = |node: &Node| {
+        let entry = in_cluster.iter().flatten().find(|(id, _)| configuration.id_of(&node.name) == Some(id));
+        entry.map_or(&node.name, |(_, name)| name).clone()
+    };
+    let listed = nodes.iter().find(|node| node.name.eq_ignore_ascii_case(name));
+    let Some(node) = listed.or_else(|| nodes.iter().find(|node| name_in_cluster(node).eq_ignore_ascii_case(name))) else {
+        let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
+        let problem =
+            format_args!("corosync's list has no node '{name}', only {}; see 'pengine configure delete'", names.join(", "));
+        return Err(CommandError::new(status::CANNOT_CREATE, problem));
+    };
+    let names = (node.name.clone(), name_in_cluster(node));
+    in_cluster.map(|_| names)
 }
 
 fn print_line(line: &str) -> Result<(), CommandError> {
@@ -309,12 +357,14 @@ fn is_in_use(text: &str) -> bool {
 fn is_member(node: &Node, nodes: &[Node], member: &str) -> Result<bool, CommandError> {
     let Node { name, addresses } = node;
     let shares_address = |other: &Node| addresses.iter().any(|address| other.addresses.contains(address));
-    let problem = match nodes.iter().find(|other| other.name == *name || shares_address(other)) {
+    let problem = match nodes.iter().find(|other| other.name.eq_ignore_ascii_case(name) || shares_address(other)) {
         None => return Ok(false),
-        Some(known) if known.name == *name && addresses.iter().all(|address| known.addresses.contains(address)) => {
+        Some(known)
+            if known.name.eq_ignore_ascii_case(name) && addresses.iter().all(|address| known.addresses.contains(address)) =>
+        {
             return Ok(true);
         }
-        Some(known) if known.name == *name => format!(
+        Some(known) if known.name.eq_ignore_ascii_case(name) => format!(
             "the cluster of {member} already has a node '{name}' with the address {0}: if that is this machine, add --address {0}; if \
              not, choose another name with --here",
             known.addresses.join(",")

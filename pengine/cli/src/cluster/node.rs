@@ -1,5 +1,6 @@
 //! Nodes as the command line and corosync.conf describe them.
 
+use std::net::{IpAddr, UdpSocket};
 use std::str::FromStr;
 
 /// The maximum number of links in corosync.
@@ -74,17 +75,37 @@ impl Node {
 
     /// Whether this host name is the node's. As in corosync, the domain doesn't matter.
     pub(super) fn is_host(&self, host: &str) -> bool {
-        self.name == host || without_domain(&self.name) == without_domain(host)
+        without_domain(&self.name).eq_ignore_ascii_case(without_domain(host))
+    }
+
+    /// Whether corosync's list has only an IP address for the node. The cluster then uses its host name.
+    pub(super) fn is_nameless(&self) -> bool {
+        self.name.parse::<IpAddr>().is_ok()
     }
 
     /// Whether the node has only loopback addresses, so that no other machine can reach it.
     pub(super) fn is_unreachable(&self) -> bool {
-        let is_loopback = |address: &str| match address.parse::<std::net::IpAddr>() {
+        let is_loopback = |address: &str| match address.parse::<IpAddr>() {
             Ok(address) => address.is_loopback(),
             Err(_) => address == "localhost",
         };
         self.addresses.iter().all(|address| is_loopback(address))
     }
+}
+
+/// The node that a host name stands for. Names that differ only in their domains need an exact match.
+pub(super) fn of_host<'a>(nodes: &'a [Node], host: &str) -> Option<&'a Node> {
+    nodes.iter().find(|node| node.name.eq_ignore_ascii_case(host)).or_else(|| only(nodes, |node| node.is_host(host)))
+}
+
+/// The node whose address this machine has. With `ip_nonlocal_bind` each address can be bound, and then there is no answer.
+pub(super) fn with_local_address(nodes: &[Node]) -> Option<&Node> {
+    only(nodes, |node| UdpSocket::bind((node.address(), 0)).is_ok())
+}
+
+fn only(nodes: &[Node], is_wanted: impl Fn(&Node) -> bool) -> Option<&Node> {
+    let mut found = nodes.iter().filter(|node| is_wanted(node));
+    found.next().filter(|_| found.next().is_none())
 }
 
 /// Checks that names and addresses are unique, and that each node has an address for each link.
@@ -96,7 +117,7 @@ pub(super) fn check(nodes: &[Node]) -> Result<(), NodeError> {
             return Err(NodeError::SameLink(node.name.clone(), address.clone()));
         }
         for other in nodes.iter().take(at) {
-            if node.name == other.name {
+            if node.name.eq_ignore_ascii_case(&other.name) {
                 return Err(NodeError::SameName(node.name.clone()));
             }
             if let Some(address) = node.addresses.iter().find(|address| other.addresses.contains(address)) {
@@ -113,7 +134,7 @@ pub(super) fn check(nodes: &[Node]) -> Result<(), NodeError> {
 
 /// Removes the domain from a host name. An IP address stays as it is.
 fn without_domain(name: &str) -> &str {
-    if name.parse::<std::net::IpAddr>().is_ok() {
+    if name.parse::<IpAddr>().is_ok() {
         return name;
     }
     name.split('.').next().unwrap_or(name)

@@ -35,11 +35,6 @@ corosync_value() { corosync-cmapctl -g "$1" | sed -n 's/.* = //p'; }
 echo "corosync-files=$(cat /etc/corosync/corosync.conf /etc/corosync/authkey | sha256sum)"
 echo "token-ms=$(corosync_value runtime.config.totem.token)"
 echo "consensus-ms=$(corosync_value runtime.config.totem.consensus)"
-echo "two-node=$(corosync_value quorum.two_node)"
-if [ -n "$(corosync_value quorum.device.model)" ]; then
-  sync=$(corosync_value quorum.device.sync_timeout)
-  echo "sync-timeout-ms=${sync:-30000}"
-fi
 
 sbd_setting() { setting "$1" /etc/default/sbd /etc/sysconfig/sbd; }
 disks=$(sbd_setting SBD_DEVICE)

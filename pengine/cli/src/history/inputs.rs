@@ -54,7 +54,7 @@ fn of_this_machine() -> Result<Vec<FoundInput>, CommandError> {
 
 fn unreadable(path: &Path, error: &io::Error) -> CommandError {
     let is_refused = error.kind() == ErrorKind::PermissionDenied && path.is_dir();
-    let advice = if is_refused { "; root and the group 'haclient' may read it" } else { "" };
+    let advice = if is_refused { "; saved inputs can contain passwords, so run this command as root" } else { "" };
     CommandError::new(status::UNREADABLE, format_args!("{}: {error}{advice}", path.display()))
 }
 

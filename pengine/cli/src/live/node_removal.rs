@@ -32,6 +32,13 @@ pub(crate) fn refuse_running_node(socket: &SocketArg, name: &str) -> Result<(), 
     Err(CommandError::new(exit_status::FAILED, format_args!("nothing was changed: {problem}")))
 }
 
+/// The id and the name of each node of the running cluster.
+pub(crate) fn ids_and_names(socket: &SocketArg) -> Result<Vec<(String, String)>, CommandError> {
+    let cib = Cib::parse(daemon_at(socket).cib_text(None)?.0).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+    let nodes = cib.section("nodes").into_iter().flat_map(|nodes| nodes.children());
+    Ok(nodes.filter_map(|node| Some((node.id()?.to_owned(), node.attr("uname")?.to_owned()))).collect())
+}
+
 /// Removes a node from the configuration of the running cluster, with its constraints and fencing levels.
 pub(crate) fn remove_node(socket: &SocketArg, name: &str) -> Result<(), CommandError> {
     let daemon = daemon_at(socket);

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::agent::{AgentClass, STORED_SECRET};
 use pengine::cib::ElementRef;
-use pengine::fencing::FenceSetup;
+use pengine::fencing::{FenceSetup, WATCHDOG_AGENT};
 use pengine::{Cib, FenceDevice, Settings};
 use pengine_controller::core::base_name;
 use pengine_host::agents::{SECRETS_FOLDER, agent_of, unit_name};
@@ -32,6 +32,10 @@ pub(super) fn problems(member: Member<'_>, cib: &Cib) -> Result<Vec<String>, Com
 
 fn of_agent(resource: ElementRef<'_>) -> Tests {
     let Some(agent) = agent_of(resource) else { return Tests::new() };
+    // The cluster manager handles such a device itself.
+    if agent.class == AgentClass::Stonith && agent.type_name == WATCHDOG_AGENT {
+        return Tests::new();
+    }
     if agent.class != AgentClass::Systemd {
         let test = format!("pengine agent show {}", quote(&agent.to_string()));
         return [(format!("the agent {agent} is missing or doesn't work, so its resources can't run there"), test)].into();
@@ -81,6 +85,7 @@ fn of_devices(cib: &Cib, caller: &str) -> Tests {
         let usable = setup.candidates(target).filter_map(|id| setup.as_called_by(id, caller, target));
         devices.extend(usable.map(|used| (&used.device.id, used.device)));
     }
+    devices.retain(|_, device| device.agent != WATCHDOG_AGENT);
     devices.values().map(|device| (format!("the fence device {} doesn't answer", device.id), monitor(device))).collect()
 }
 

@@ -36,8 +36,12 @@ impl Manager {
 
     /// The CIB of the running cluster.
     pub(in crate::cluster) fn cib(self, machine: Machine<'_>) -> Result<Cib, CommandError> {
-        parse_noting_schema(self.tools(machine, "cibadmin --query")?)
-            .map_err(|error| CommandError::new(status::UNREADABLE, error))
+        parse_noting_schema(self.cib_text(machine)?).map_err(|error| CommandError::new(status::UNREADABLE, error))
+    }
+
+    /// The same as text. It still has what an upgrade of the schema drops.
+    pub(super) fn cib_text(self, machine: Machine<'_>) -> Result<String, CommandError> {
+        self.tools(machine, "cibadmin --query")
     }
 
     /// The name that a machine has in the running cluster.

@@ -7,6 +7,7 @@ mod obstacles;
 mod record;
 mod state;
 
+use std::collections::BTreeMap;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -74,7 +75,7 @@ impl<'a> Handover<'a> {
             return print_line(&self.steps());
         }
         let steps = || {
-            let frozen = match self.record.frozen().filter(|_| goes_on) {
+            let frozen = match self.record.frozen()?.filter(|_| goes_on) {
                 Some(frozen) => frozen,
                 None => self.freeze()?,
             };
@@ -102,7 +103,7 @@ impl<'a> Handover<'a> {
 
     /// Whether an earlier run has begun to swap the managers, and its maintenance still holds.
     fn may_go_on(&self) -> Result<bool, CommandError> {
-        if self.record.frozen().is_none() || !self.is_restart() && self.runs_everywhere(self.from) {
+        if self.record.frozen()?.is_none() || !self.is_restart() && self.runs_everywhere(self.from) {
             return Ok(false);
         }
         for (member, setup) in &self.members {
@@ -133,13 +134,7 @@ impl<'a> Handover<'a> {
             let cib = self.from.cib(HERE)?;
             found.extend(self.unrest(&cib).map(|unrest| format!("the cluster isn't quiet: {unrest}")));
             if !self.is_restart() {
-                found.extend(obstacles::in_configuration(&cib, self.to));
-            }
-            for (member, _) in self.members.iter().filter(|(_, setup)| !self.is_restart() && setup.is_installed(self.to.unit())) {
-                let refusal = self.to.file_of(member.machine, &cib).err();
-                found.extend(
-                    refusal.map(|error| format!("{}: Pacemaker refuses the configuration: {}", member.name, error.message)),
-                );
+                found.extend(self.refusals(&cib)?);
             }
         }
         if found.is_empty() {
@@ -149,6 +144,22 @@ impl<'a> Handover<'a> {
             status::INCOMPLETE,
             format_args!("nothing was changed, because of this:\n  * {}", found.join("\n  * ")),
         ))
+    }
+
+    /// Asks the next manager on each node what it has against the configuration. Each answer appears once, with its nodes.
+    fn refusals(&self, cib: &Cib) -> Result<Vec<String>, CommandError> {
+        let mut nodes_of: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+        let xml = self.from.cib_text(HERE)?;
+        for (member, setup) in self.members.iter().filter(|(_, setup)| setup.is_installed(self.to.unit())) {
+            let refusals = match self.to {
+                Manager::Pengined => obstacles::for_pengined(*member, setup, &xml)?,
+                Manager::Pacemaker => obstacles::for_pacemaker(member.machine, cib),
+            };
+            for refusal in refusals {
+                nodes_of.entry(refusal).or_default().push(member.name);
+            }
+        }
+        Ok(nodes_of.iter().map(|(refusal, nodes)| format!("{}: {refusal}", nodes.join(", "))).collect())
     }
 
     fn steps(&self) -> String {
@@ -226,7 +237,7 @@ impl<'a> Handover<'a> {
         let (to, work) = (self.to.unit(), state::work_after_maintenance(cib));
         let end = format!("crm_attribute --name {MAINTENANCE} --delete");
         let by_hand = if self.to == Manager::Pengined { format!("pengine property {MAINTENANCE}=false") } else { end.clone() };
-        if !self.record.owns_maintenance() {
+        if !self.record.owns_maintenance()? {
             Record::clear()?;
             return print_line(&format!("{to} runs. The cluster was in maintenance before, and stays so until '{by_hand}'"));
         }

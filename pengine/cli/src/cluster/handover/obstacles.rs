@@ -2,28 +2,36 @@
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
-use pengine_controller::core::unsupported_resources;
 
+use super::super::super::CommandError;
+use super::super::corosync_check::quote;
+use super::super::machine::{Machine, Member};
 use super::super::setup::Setup;
 use super::Manager;
 
-/// The classes of agents that only Pacemaker has.
-const OTHER_CLASSES: [&str; 2] = ["nagios", "upstart"];
+/// Asks the daemon of a node, with the options that its unit will give it.
+pub(super) fn for_pengined(member: Member<'_>, setup: &Setup, xml: &str) -> Result<Vec<String>, CommandError> {
+    let name = if setup.has_option("--node") { Vec::new() } else { vec!["--node", member.name] };
+    let options: Vec<String> = setup.text("options").split_whitespace().chain(name).map(quote).collect();
+    let output = member.machine.shell(&format!("pengined --check /dev/stdin {}", options.join(" ")), xml.as_bytes())?;
+    let mut found: Vec<String> = String::from_utf8_lossy(&output.stdout).lines().map(str::to_owned).collect();
+    if found.is_empty() && !output.status.success() {
+        let errors = String::from_utf8_lossy(&output.stderr);
+        found.push(format!(
+            "'pengined --check' fails ({}). It needs version 0.1.1 or later, and valid options in /etc/default/pengined",
+            errors.lines().next().unwrap_or("it printed no error")
+        ));
+    }
+    Ok(found)
+}
 
-pub(super) fn in_configuration(cib: &Cib, next: Manager) -> Vec<String> {
+pub(super) fn for_pacemaker(machine: Machine<'_>, cib: &Cib) -> Vec<String> {
     let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-    let of_agent = resources.filter_map(|resource| {
-        let (id, class) = (resource.id()?, resource.attr("class")?);
-        match next {
-            Manager::Pengined => {
-                OTHER_CLASSES.contains(&class).then(|| format!("{id}: pengined has no agents of the class {class}"))
-            }
-            Manager::Pacemaker => (resource.attr("provider") == Some("pengine") || class == "heartbeat")
-                .then(|| format!("{id}: only pengined has its agent; give it another one")),
-        }
-    });
-    let unsupported = if next == Manager::Pengined { unsupported_resources(cib) } else { Vec::new() };
-    unsupported.iter().map(|at| format!("{}: {}", at.resource, at.reason())).chain(of_agent).collect()
+    let ours =
+        resources.filter(|resource| resource.attr("provider") == Some("pengine") || resource.attr("class") == Some("heartbeat"));
+    let of_agents = ours.filter_map(ElementRef::id).map(|id| format!("{id}: only pengined has its agent; give it another one"));
+    let refusal = Manager::Pacemaker.file_of(machine, cib).err();
+    of_agents.chain(refusal.map(|error| format!("Pacemaker refuses the configuration: {}", error.message))).collect()
 }
 
 pub(super) fn on_machine(setup: &Setup, next: Manager) -> Vec<String> {

@@ -1,7 +1,7 @@
 //! What an interrupted handover needs to go on, in files on the machine where it was begun.
 
 use std::path::PathBuf;
-use std::{fs, io};
+use std::{fmt, fs, io};
 
 use pengine::Cib;
 use pengine_host::files::{Durability, NewFile};
@@ -19,16 +19,20 @@ const OWN_MAINTENANCE: &str = "maintenance";
 pub(super) struct Record(pub(super) &'static str);
 
 impl Record {
-    pub(super) fn frozen(self) -> Option<Cib> {
-        Cib::parse(fs::read_to_string(self.path(FROZEN)).ok()?).ok()
+    pub(super) fn frozen(self) -> Result<Option<Cib>, CommandError> {
+        match fs::read_to_string(self.path(FROZEN)) {
+            Ok(text) => Cib::parse(text).map(Some).map_err(cannot_read),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            Err(error) => Err(cannot_read(error)),
+        }
     }
 
     pub(super) fn keep_frozen(self, cib: &Cib) -> Result<(), CommandError> {
         self.write(FROZEN, &cib.to_xml())
     }
 
-    pub(super) fn owns_maintenance(self) -> bool {
-        self.path(OWN_MAINTENANCE).exists()
+    pub(super) fn owns_maintenance(self) -> Result<bool, CommandError> {
+        self.path(OWN_MAINTENANCE).try_exists().map_err(cannot_read)
     }
 
     pub(super) fn keep_own_maintenance(self) -> Result<(), CommandError> {
@@ -54,6 +58,10 @@ impl Record {
     fn path(self, ending: &str) -> PathBuf {
         PathBuf::from(format!("{FOLDER}/{}.{ending}", self.0))
     }
+}
+
+fn cannot_read(error: impl fmt::Display) -> CommandError {
+    CommandError::new(status::UNREADABLE, format_args!("can't read the record of an unfinished handover in {FOLDER}: {error}"))
 }
 
 fn cannot_write(error: &io::Error) -> CommandError {
