@@ -8,6 +8,8 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
+from dress import ZONE, Dress
+
 HERE = Path(__file__).resolve().parent
 CHECKOUT = HERE.parent.parent
 
@@ -19,7 +21,8 @@ class Failure(Exception):
 class Site:
     """The first machine has the address 192.0.2.1, the second 192.0.2.2."""
 
-    def __init__(self, folder: Path, packages: Path, released: Path | None) -> None:
+    def __init__(self, folder: Path, packages: Path, released: Path | None, dress: Dress) -> None:
+        self.dress = dress
         self.shared = folder / "shared"
         self.has_release = released is not None
         self._folder = folder
@@ -46,22 +49,33 @@ class Site:
             text=True,
             timeout=900,
         )
+        result.stdout = self.dress.take_off(result.stdout)
         self.expect(not (check and result.returncode), f"{words} exits with {result.returncode}: {result.stdout}")
         return result
 
     def attempt(self, name: str, command: str) -> subprocess.CompletedProcess[str]:
-        return self.machines("in", name, "bash", "-ec", command, check=False)
+        return self.machines("in", name, "bash", "-ec", self.dress.put_on(command), check=False)
 
     def run(self, name: str, command: str) -> str:
         print(f"{time.strftime('%T')} {name}$ {command}", flush=True)
-        output = self.machines("in", name, "bash", "-ec", command).stdout.strip()
+        output = self.machines("in", name, "bash", "-ec", self.dress.put_on(command)).stdout.strip()
         print(output, flush=True)
         return output
 
-    def boot(self, *names: str, packages: str = "new") -> None:
-        """Boot new machines that reach each other by ssh, and install the packages."""
+    def write(self, name: str, text: str) -> None:
+        """Write a file in /shared."""
+        (self.shared / name).write_text(self.dress.put_on(text))
+
+    def boot(self, *names: str, packages: str = "new", named_as_nodes: bool = False) -> None:
+        """Boot new machines that reach each other by ssh, and install the packages.
+
+        Their host names differ from the names of their nodes, unless `named_as_nodes` is set.
+        """
         for name in names:
-            self.machines("up", name)
+            host = self.dress.node_name(name) if named_as_nodes else self.dress.host_name(name)
+            self.machines("up", name, host, "Etc/UTC" if self.dress.is_plain else ZONE)
+            if not self.dress.is_plain:
+                self.run(name, f"uname -n | grep -x {host}; date +%z | grep 30$; echo 'echo Welcome' >/root/.bashrc")
             self.run(name, "install /shared/fence_note /usr/sbin")
             self.run(name, f"dpkg --install /shared/{packages}/*.deb")
             self.run(name, "[ -e /shared/key ] || ssh-keygen -q -N '' -t ed25519 -f /shared/key")
@@ -91,7 +105,7 @@ class Site:
 
     def fenced(self) -> list[str]:
         file = self.shared / "fenced"
-        return file.read_text().split() if file.exists() else []
+        return self.dress.take_off(file.read_text()).split() if file.exists() else []
 
     def follow_guide(self, heading: str, *names: str, only: slice = slice(None)) -> None:
         """Run the commands of a section of the guide for a cluster on these machines."""

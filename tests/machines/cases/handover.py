@@ -27,7 +27,8 @@ location needs-mark unit rule -inf: not_defined mark
 rsc_defaults resource-stickiness=10
 op_defaults timeout=90s
 """
-PSQL = "psql -XqAt 'host=192.0.2.8 user=postgres connect_timeout=2'"
+TIMEOUTS = "connect_timeout=2 tcp_user_timeout=5000 keepalives_idle=1 keepalives_interval=1"
+PSQL = f"psql -XqAt 'host=192.0.2.8 user=postgres {TIMEOUTS}'"
 CLIENT = f"""while sleep 0.1; do echo 'insert into rows values (gen_random_uuid()) returning id;'; done |
 {PSQL} -v ON_ERROR_STOP=1 >>/shared/acknowledged"""
 PROCESSES = (
@@ -36,22 +37,21 @@ PROCESSES = (
 SCHEMA = "cibadmin --query | grep --only-matching 'validate-with=[^ ]*'"
 
 
-def install_database(site):
-    (site.shared / "settings.conf").write_text(SETTINGS)
-    for number, name in enumerate(BOTH, 1):
+def install_database(site, names, settings=""):
+    (site.shared / "settings.conf").write_text(SETTINGS + settings)
+    for number, name in enumerate(names, 1):
         own = "".join(f"host replication all 192.0.2.{last}/32 reject\n" for last in (8, number))
         (site.shared / "hba.conf").write_text(
             f"local all all trust\n{own}host all,replication all 192.0.2.0/24 trust\n"
         )
-        (site.shared / "own.conf").write_text(
-            f"primary_conninfo = 'host=192.0.2.8 user=postgres application_name={name}'\n"
-        )
+        site.write("own.conf", f"primary_conninfo = 'host=192.0.2.8 user=postgres application_name={name}'\n")
         site.run(name, "install -d -o postgres /var/lib/database; cp /shared/{own,hba}.conf /var/lib/database")
         site.run(name, "cp /shared/units/fork.service /etc/systemd/system; systemctl daemon-reload")
     site.run("alice", f"{AS_POSTGRES}/initdb --no-sync --wal-segsize=1 {DATA}")
     site.run("alice", f"echo 'create table rows (id uuid)' | ({AS_POSTGRES}/postgres --single -D {DATA} postgres)")
     site.run("alice", f"cat /shared/settings.conf >>{DATA}/postgresql.conf; cp -a {DATA} /shared/data")
-    site.run("bob", f"cp -a /shared/data {DATA}; install -o postgres /dev/null {DATA}/standby.signal")
+    for name in names[1:]:
+        site.run(name, f"cp -a /shared/data {DATA}; install -o postgres /dev/null {DATA}/standby.signal")
 
 
 def start_pacemaker(site):
@@ -59,9 +59,7 @@ def start_pacemaker(site):
     for name in BOTH:
         site.run(name, "systemctl restart corosync; systemctl enable --now pacemaker")
     site.wait_for("alice", "crm_mon -1 | grep 'Online: . alice bob'")
-    (site.shared / "cluster.crm").write_text(
-        CONFIG.format(bin=site.run("alice", "echo /usr/lib/postgresql/*/bin"), data=DATA)
-    )
+    site.write("cluster.crm", CONFIG.format(bin=site.run("alice", "echo /usr/lib/postgresql/*/bin"), data=DATA))
     site.run("alice", "crm_attribute --node alice --name master-db --lifetime forever --update 1")
     site.run(
         "alice", "cibadmin --query >/tmp/cib.xml; pengine configure -x /tmp/cib.xml load update /shared/cluster.crm"
@@ -90,18 +88,20 @@ def steps(site):
         site.expect(not any(word in status for word in ["Stopped", "Failed", "maintenance"]), status)
 
     site.boot(*BOTH)
-    install_database(site)
+    install_database(site, BOTH)
     start_pacemaker(site)
     (site.shared / "client").write_text(CLIENT)
     site.run("bob", "touch /shared/acknowledged; systemd-run --unit client bash /shared/client")
     before, schema = [site.run(name, PROCESSES) for name in BOTH], site.run("alice", SCHEMA)
 
+    plugin = '<primitive id="old" class="stonith" type="external/sbd">{}</primitive>'
     remote = '<primitive id="far" class="ocf" provider="pacemaker" type="remote">{}</primitive>'
     stopped = '<meta_attributes id="m"><nvpair id="n" name="target-role" value="Stopped"/></meta_attributes>'
-    site.run("alice", f"cibadmin --create --scope resources --xml-text '{remote.format(stopped)}'")
-    refusal = site.attempt("alice", "pengine cluster adopt")
-    site.expect(refusal.returncode == 1 and "far: pengined doesn't support remote" in refusal.stdout, str(refusal))
-    site.run("alice", f"cibadmin --delete --xml-text '{remote.format('')}'; crm_resource --wait")
+    for resource, words in [(remote, "far: pengined doesn't support remote"), (plugin, "use fence_sbd")]:
+        site.run("alice", f"cibadmin --create --scope resources --xml-text '{resource.format(stopped)}'")
+        refusal = site.attempt("alice", "pengine cluster adopt")
+        site.expect(refusal.returncode == 1 and words in refusal.stdout, str(refusal))
+        site.run("alice", f"cibadmin --delete --xml-text '{resource.format('')}'; crm_resource --wait")
 
     site.run("alice", "pengine cluster adopt --dry-run; systemctl is-active pacemaker")
     # This interrupts the command after its first step on the other machine.

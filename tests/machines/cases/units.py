@@ -103,7 +103,7 @@ def sbd(site):
 
 
 def steps(site):
-    site.boot(M)
+    site.boot(M, named_as_nodes=True)
     (site.shared / "units/storage.service").write_text(STORAGE)
     site.run(M, "cp -r /shared/units/* /etc/systemd/system; systemctl daemon-reload")
     site.run(M, "systemctl add-wants resource-agents-deps.target storage.service")
