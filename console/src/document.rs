@@ -10,7 +10,7 @@ use pengine_control::{Change, CibChange, Reply, Request, Version};
 use crate::app::App;
 use crate::cluster::off_topic;
 use crate::problem::Problem;
-use crate::session::{Draft, Edited, Session, User};
+use crate::session::{Draft, Edited, Rights, Session, User};
 
 /// A configuration to work on, with the version that it comes from.
 #[derive(Debug)]
@@ -28,6 +28,14 @@ pub(crate) async fn working_copy(app: &App, session: &Session) -> Result<Working
     };
     let text = if changes.is_empty() { text } else { outcome(app, &session.user, changes).await? };
     Ok(WorkingCopy { text, version })
+}
+
+/// The same for a form that was sent. The answers to it could tell a user who may only look what a hidden value is.
+pub(crate) async fn copy_to_change(app: &App, session: &Session) -> Result<WorkingCopy, Problem> {
+    if session.user.rights == Rights::Look {
+        return Err(Problem::Forbidden("You may look, but not change anything."));
+    }
+    working_copy(app, session).await
 }
 
 /// The CIB after some changes. Nothing is changed.

@@ -8,7 +8,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use maud::{Markup, html};
 use pengine::cib::EditableCib;
-use pengine::crm_language::{CommandChange, LanguageError, LoadMode, LoadOptions, WriteOptions, difference, load, write};
+use pengine::crm_language::{CommandChange, LanguageError, LoadMode, LoadOptions, WriteOptions, difference, load, write_hiding};
 use pengine_control::Version;
 
 use crate::access::{Posted, Visitor};
@@ -16,7 +16,7 @@ use crate::agents;
 use crate::app::Shared;
 use crate::change::{changed_lines, collect};
 use crate::cluster::in_background;
-use crate::document::{editable, remove_empty_lists, replacement, working_copy};
+use crate::document::{copy_to_change, editable, remove_empty_lists, replacement, working_copy};
 use crate::fields::Fields;
 use crate::findings::{self, new_findings};
 use crate::layout::{page, token_field};
@@ -30,13 +30,17 @@ pub(crate) fn routes() -> Router<Shared> {
 
 async fn show(Visitor(session): Visitor, State(app): State<Shared>) -> Result<Markup, Problem> {
     let copy = working_copy(&app, &session).await?;
-    let text = text_of(&session, editable(&copy.text)?);
-    Ok(editor(&session, (copy.version, &text), &text, &html! {}, Origin::Cluster))
+    in_background(move || {
+        let text = text_of(&session, editable(&copy.text)?);
+        Ok(editor(&session, (copy.version, &text), &text, &html! {}, Origin::Cluster))
+    })
+    .await?
 }
 
 fn text_of(session: &Session, mut cib: EditableCib) -> String {
     remove_empty_lists(&mut cib);
-    write(&cib, &WriteOptions { hides_passwords: session.user.rights == Rights::Look, ..WriteOptions::default() })
+    let secrets = (session.user.rights == Rights::Look).then(|| agents::catalog().secret_names([cib.root()]));
+    write_hiding(&cib, &WriteOptions::default(), secrets.as_ref())
 }
 
 /// Where the text of the editor comes from.
@@ -107,7 +111,7 @@ fn language_errors(errors: &[LanguageError]) -> Markup {
 }
 
 async fn check_text(State(app): State<Shared>, Posted(session, fields): Posted<Fields>) -> Result<Markup, Problem> {
-    let document = working_copy(&app, &session).await?.text;
+    let document = copy_to_change(&app, &session).await?.text;
     in_background(move || {
         Ok(match read(&document, fields.get("text"))? {
             Err(errors) => language_errors(&errors),
@@ -121,7 +125,7 @@ async fn check_text(State(app): State<Shared>, Posted(session, fields): Posted<F
 }
 
 async fn submit(State(app): State<Shared>, Posted(session, fields): Posted<Fields>) -> Result<Response, Problem> {
-    let copy = working_copy(&app, &session).await?;
+    let copy = copy_to_change(&app, &session).await?;
     in_background(move || {
         let (text, base) = (fields.get("text"), fields.get("base"));
         let seen: Version = fields.get("version").parse().unwrap_or_default();

@@ -40,7 +40,7 @@ impl Fields {
 
 /// Spaces around a value are a slip of the user, except in a password. There the user could not see that they are gone.
 fn as_meant<'v>(name: &str, value: &'v str) -> &'v str {
-    if pengine::agent::Secrecy::of(name, false).is_hidden() { value } else { value.trim() }
+    if pengine::agent::SecretNames::default().hides(name) { value } else { value.trim() }
 }
 
 /// Tells the user that somebody else has given a field this value while the form was open.

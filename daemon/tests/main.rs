@@ -21,6 +21,7 @@ mod problems;
 mod promptness;
 mod real_cluster;
 mod recovery;
+mod secrets;
 mod service;
 mod simulation;
 mod support;

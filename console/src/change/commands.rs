@@ -2,10 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::agent::{HIDDEN_VALUE, Secrecy};
+use pengine::agent::SecretNames;
 use pengine::cib::edit::is_resource;
 use pengine::cib::{EditableCib, ElementRef};
-use pengine::crm_language::{ChangeKind, LoadMode, LoadOptions, WriteOptions, difference, load, remove, set_value, write};
+use pengine::crm_language::{
+    ChangeKind, LoadMode, LoadOptions, WriteOptions, difference, load, remove, set_value, write, write_hiding,
+};
 use pengine::pengine_command;
 use pengine_control::{Change, CibChange, NodeChange, ResourceChange};
 
@@ -77,11 +79,12 @@ impl Command {
         }
     }
 
-    fn text(&self) -> String {
+    fn text(&self, secrets: &SecretNames) -> String {
         let configure = |words: Vec<&str>| pengine_command(&[&["configure"], &words[..]].concat());
         match self {
-            Self::Set(path, Some(_)) if Secrecy::of(path, false).is_hidden() => configure(vec!["set", path, HIDDEN_VALUE]),
-            Self::Set(path, Some(value)) => configure(vec!["set", path, value]),
+            Self::Set(path, Some(value)) => {
+                configure(vec!["set", path, secrets.shown(path.split_once(".params.").map_or(path, |(_, name)| name), value)])
+            }
             Self::Set(path, None) => configure(vec!["unset", path]),
             Self::Define(text) if text.starts_with("property ") => pengine_command(&text.split(' ').collect::<Vec<_>>()),
             Self::Define(text) => configure(text.split(' ').collect()),
@@ -100,8 +103,12 @@ fn between(before: &EditableCib, after: &EditableCib) -> Option<Vec<String>> {
     };
     let values = values(before, after);
     let (short, long) = if values.len() == 1 { (values, Vec::new()) } else { (Vec::new(), values) };
-    let (line, text) = elements(before, after);
-    [short, line, text, long].into_iter().find(is_equal).map(|commands| commands.iter().map(Command::text).collect())
+    let secrets = agents::catalog().secret_names([before.root(), after.root()]);
+    let (line, text) = elements(before, after, &secrets);
+    [short, line, text, long]
+        .into_iter()
+        .find(is_equal)
+        .map(|commands| commands.iter().map(|command| command.text(&secrets)).collect())
 }
 
 /// The configuration as text, without the lists that have lost their last pair.
@@ -147,7 +154,7 @@ fn is_plain(text: &str) -> bool {
 }
 
 /// The commands that define each element that differs: as one line if that is possible, and as a text.
-fn elements(before: &EditableCib, after: &EditableCib) -> (Vec<Command>, Vec<Command>) {
+fn elements(before: &EditableCib, after: &EditableCib, secrets: &SecretNames) -> (Vec<Command>, Vec<Command>) {
     let changes = difference(before, after);
     if changes.len() > MOST_ELEMENTS {
         return (Vec::new(), Vec::new());
@@ -157,8 +164,8 @@ fn elements(before: &EditableCib, after: &EditableCib) -> (Vec<Command>, Vec<Com
         meant.map(|change| change.element.rsplit(' ').next().unwrap_or_default().to_owned()).collect()
     };
     let (removed, defined) = (ids(true), ids(false));
-    let [text, shown] =
-        [false, true].map(|hides_passwords| write(after, &WriteOptions { ids: Some(&defined), hides_passwords, dialect: None }));
+    let [text, shown] = [None, Some(secrets)]
+        .map(|secrets| write_hiding(after, &WriteOptions { ids: Some(&defined), ..WriteOptions::default() }, secrets));
     let line = text.replace(" \\\n\t", " ").trim_end().to_owned();
     // The command would give a primitive without operations those that its agent advises.
     let is_short = text == shown && line.split(' ').all(is_plain) && (!line.starts_with("primitive ") || line.contains(" op "));

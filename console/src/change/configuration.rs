@@ -2,7 +2,9 @@
 
 use maud::{Markup, html};
 use pengine::cib::EditableCib;
-use pengine::crm_language::{CommandChange, difference};
+use pengine::crm_language::{CommandChange, difference_hiding};
+
+use crate::agents;
 
 /// How many changed elements are shown.
 const SHOWN: usize = 30;
@@ -10,7 +12,10 @@ const SHOWN: usize = 30;
 /// The changed lines. Without any, this is empty.
 pub(super) fn difference_element(before: &str, after: &str) -> Markup {
     let parse = |text: &str| EditableCib::parse(text).ok();
-    let changes = parse(before).zip(parse(after)).map(|(before, after)| difference(&before, &after)).unwrap_or_default();
+    let changes = parse(before)
+        .zip(parse(after))
+        .map(|(before, after)| difference_hiding(&before, &after, &agents::catalog().secret_names([before.root(), after.root()])))
+        .unwrap_or_default();
     html! { @if !changes.is_empty() { details { summary { "What changes in the configuration" } (changed_lines(&changes)) } } }
 }
 

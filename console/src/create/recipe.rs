@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use pengine::agent::Secrecy;
+use pengine::agent::SecretNames;
 use pengine::crm_language::quote_word;
 
 use crate::fields::Fields;
@@ -165,7 +165,7 @@ impl Recipe {
             value: value.to_owned(),
             hint,
             is_needed: value.is_empty(),
-            is_secret: Secrecy::of(name, false).is_hidden(),
+            is_secret: SecretNames::default().hides(name),
         };
         let (each, all): (Vec<&Question>, Vec<&Question>) =
             self.fields.iter().partition(|(name, ..)| self.is_for_each_node && !name.starts_with("all-"));

@@ -27,7 +27,7 @@ use crate::access::{Posted, Visitor};
 use crate::app::Shared;
 use crate::change::offer;
 use crate::cluster::in_background;
-use crate::document::{editable, replacement, working_copy};
+use crate::document::{copy_to_change, editable, replacement, working_copy};
 use crate::fields::Fields;
 use crate::links::{CONSTRAINTS, FENCING, OPTIONS};
 use crate::problem::Problem;
@@ -112,7 +112,7 @@ async fn submit(
     Path(address): Path<Address>,
     Posted(session, fields): Posted<Fields>,
 ) -> Result<Response, Problem> {
-    let copy = working_copy(&app, &session).await?;
+    let copy = copy_to_change(&app, &session).await?;
     let (form, values, draft) = in_background(move || {
         let mut cib = editable(&copy.text)?;
         let subject = address.subject(&cib)?;

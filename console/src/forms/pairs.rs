@@ -1,6 +1,6 @@
 //! Lists of names and values: meta attributes, capacities, attributes of nodes, and the options and defaults of the cluster.
 
-use pengine::agent::Secrecy;
+use pengine::agent::SecretNames;
 use pengine::cib::edit::Sets;
 use pengine::cib::{
     Accepts, CLONE_ATTRIBUTES, EditableCib, ElementId, ElementRef, FENCE_PARAMETERS, KnownOption, META_ATTRIBUTES, OTHER_OPTIONS,
@@ -159,7 +159,7 @@ pub(super) fn known_field(field: &str, name: &str, value: Option<&str>, known: &
 }
 
 fn is_secret(name: &str) -> bool {
-    Secrecy::of(name, false).is_hidden()
+    SecretNames::default().hides(name)
 }
 
 fn present_field(name: &str, pair: ElementRef<'_>, known: Option<&KnownOption>) -> Field {

@@ -6,11 +6,12 @@ use serde::Deserialize;
 
 use super::PATH;
 use crate::access::WithToken;
+use crate::agents;
 use crate::app::App;
 use crate::change::changed_lines;
 use crate::clock::time_text;
 use crate::cluster::in_background;
-use crate::document::{editable, replacement, working_copy};
+use crate::document::{copy_to_change, editable, replacement};
 use crate::layout::token_field;
 use crate::problem::Problem;
 use crate::session::{Draft, Rights, Secret, Session};
@@ -35,15 +36,12 @@ impl WithToken for Undo {
 impl Undo {
     /// The change that takes the chosen one back, or the reason why there is none.
     pub(super) async fn draft(&self, app: &App, session: &Session) -> Result<Result<Draft, String>, Problem> {
-        if session.user.rights == Rights::Look {
-            return Err(Problem::Forbidden("You may look, but not change anything."));
-        }
+        let copy = copy_to_change(app, session).await?;
         let number = self.number;
-        let log = entries(app).await?;
+        let log = entries(app, session).await?;
         let Some(at) = log.iter().rposition(|entry| entry.number == number) else {
             return Ok(Err(format!("Change {number} can't be undone, because this node no longer has it.")));
         };
-        let copy = working_copy(app, session).await?;
         in_background(move || {
             let (entry, present) = (&log[at], editable(&copy.text)?);
             Ok(match entry.check_undo(&log, &present) {
@@ -58,9 +56,15 @@ impl Undo {
 }
 
 /// The changes that the node knows, the oldest first.
-async fn entries(app: &App) -> Result<Vec<Entry>, Problem> {
+async fn entries(app: &App, session: &Session) -> Result<Vec<Entry>, Problem> {
     let saved = app.cluster.saved_configurations().await?;
-    in_background(move || configuration_log::entries(&saved)).await?.map_err(|error| Problem::Internal(error.to_string()))
+    let (present, _) = app.cluster.document(&session.user).await?;
+    in_background(move || {
+        let present = editable(&present)?;
+        configuration_log::entries(&saved, |saved| agents::catalog().secret_names(saved).with_history(present.root()))
+            .map_err(|error| Problem::Internal(error.to_string()))
+    })
+    .await?
 }
 
 /// The list, the newest first. Pacemaker doesn't hand out its earlier configurations.
@@ -68,7 +72,7 @@ pub(super) async fn element(app: &App, session: &Session) -> Markup {
     if !app.cluster.is_changeable() {
         return html! {};
     }
-    let entries = entries(app).await;
+    let entries = entries(app, session).await;
     html! {
         section {
             h2 { "Changes of the configuration" }

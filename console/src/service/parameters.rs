@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Redirect, Response};
 use maud::{Markup, html};
-use pengine::agent::{AgentMetadata, AgentParameter, Secrecy, ValueType};
+use pengine::agent::{AgentMetadata, AgentParameter, SecretNames, ValueType};
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::crm_language::{element, set_value};
 
@@ -15,7 +15,7 @@ use crate::agents;
 use crate::app::Shared;
 use crate::change::offer;
 use crate::cluster::in_background;
-use crate::document::{editable, replacement, working_copy};
+use crate::document::{copy_to_change, editable, replacement};
 use crate::fields::{Fields, contested};
 use crate::layout::{page, token_field};
 use crate::links::service_path;
@@ -38,18 +38,19 @@ pub(super) fn form(session: &Session, definition: ElementRef<'_>, typed: Option<
     let agent = pengine_host::agents::agent_of(definition);
     let metadata = agent.as_ref().map(agents::metadata);
     let known = metadata.as_ref().and_then(|metadata| metadata.as_ref().ok());
+    let secrets = secrets(definition, known);
     let id = definition.id().unwrap_or_default();
     html! {
         @if let Some(agent) = &agent { p { "Agent: " code { (agent) } @if let Some(known) = known { ". " (known.summary) } } }
         @if let Some(Err(problem)) = &metadata { p.soft { (problem) "." } }
         @if session.user.rights == Rights::Look {
-            dl { @for (name, value) in &set { dt { (name) } dd { (shown(known, name, value)) } } }
+            dl { @for (name, value) in &set { dt { (name) } dd { @if secrets.hides(name) { "(hidden)" } @else { (value) } } } }
         } @else {
             form method="post" action={ (service_path(id)) "/parameters" } {
                 (token_field(session))
                 @for (name, value) in &set {
                     @let changed = typed.get(name).filter(|&typed| seen.get(name) != Some(typed));
-                    (changed_field(name, value, changed.unwrap_or(value), parameter(known, name)))
+                    (changed_field(name, value, changed.unwrap_or(value), parameter(known, name), &secrets))
                 }
                 @if let Some(known) = known {
                     details {
@@ -74,25 +75,23 @@ fn parameter<'m>(known: Option<&'m AgentMetadata>, name: &str) -> Option<&'m Age
     known.and_then(|known| known.parameters.iter().find(|parameter| parameter.name == name))
 }
 
-/// A value for somebody who may only look. Secrets are hidden.
-fn shown<'v>(known: Option<&AgentMetadata>, name: &str, value: &'v str) -> &'v str {
-    if is_secret(name, parameter(known, name)) { "(hidden)" } else { value }
-}
-
-fn is_secret(name: &str, parameter: Option<&AgentParameter>) -> bool {
-    Secrecy::of(name, parameter.is_some_and(|parameter| parameter.private)).is_hidden()
+/// The secret parameters of a resource. Its history knows them even if its agent isn't installed on this machine.
+fn secrets(definition: ElementRef<'_>, known: Option<&AgentMetadata>) -> SecretNames {
+    let cib = std::iter::successors(Some(definition), |element| element.parent()).last().unwrap_or(definition);
+    SecretNames::default().with_agent(known).with_history(cib)
 }
 
 /// A field for a parameter. An empty one means the default of the agent; an empty secret stays as it is.
 pub(crate) fn field(name: &str, value: &str, parameter: Option<&AgentParameter>) -> Markup {
-    changed_field(name, value, value, parameter)
+    let marked = parameter.is_some_and(|parameter| parameter.private).then_some(name);
+    changed_field(name, value, value, parameter, &SecretNames::default().with_marked(marked))
 }
 
 /// The same with a value that is typed, and not saved yet.
-fn changed_field(name: &str, old: &str, value: &str, parameter: Option<&AgentParameter>) -> Markup {
+fn changed_field(name: &str, old: &str, value: &str, parameter: Option<&AgentParameter>, secrets: &SecretNames) -> Markup {
     let field = format!("{PREFIX}{name}");
     let default = parameter.and_then(|parameter| parameter.default.as_deref()).filter(|default| !default.is_empty());
-    let is_secret = is_secret(name, parameter);
+    let is_secret = secrets.hides(name);
     let choices: Vec<&str> = match parameter.map(|parameter| &parameter.value) {
         Some(ValueType::Choice(choices)) => choices.iter().map(String::as_str).collect(),
         Some(ValueType::Boolean) => vec!["true", "false"],
@@ -129,7 +128,7 @@ pub(super) async fn change(
     Path(id): Path<String>,
     Posted(session, fields): Posted<Fields>,
 ) -> Result<Response, Problem> {
-    let copy = working_copy(&app, &session).await?;
+    let copy = copy_to_change(&app, &session).await?;
     let document = copy.text.clone();
     let mut cib = editable(&document)?;
     let agent = element(&cib, &id).and_then(pengine_host::agents::agent_of);
@@ -179,6 +178,7 @@ fn set_parameters(
 ) -> Result<Vec<String>, String> {
     let mistake = |cib: &EditableCib| element(cib, id).and_then(addresses::mistake);
     let old_mistake = mistake(cib);
+    let secrets = element(cib, id).map(|definition| secrets(definition, known)).unwrap_or_default();
     let mut changed = Vec::new();
     for (name, new) in fields.with_prefix(PREFIX) {
         let old = old_value(fields, name);
@@ -188,13 +188,13 @@ fn set_parameters(
         }
         let present = element(cib, id).and_then(|definition| values(definition).get(name).copied()).unwrap_or_default();
         if old.is_some_and(|old| old != present) && present != new {
-            return Err(contested(name, present));
+            return Err(contested(name, secrets.shown(name, present)));
         }
         if new.is_empty() && known.zip(parameter(known, name)).is_some_and(|(known, parameter)| known.is_needed(parameter)) {
             return Err(format!("The agent needs {name}."));
         }
         set_value(cib, &format!("{id}.params.{name}"), (!new.is_empty()).then_some(new)).map_err(|error| format!("{error}."))?;
-        changed.push(change_text(name, new, old.is_none()));
+        changed.push(change_text(name, new, old.is_none() || secrets.hides(name)));
     }
     mistake(cib).filter(|new| Some(new) != old_mistake.as_ref()).map_or(Ok(changed), |mistake| Err(format!("{mistake}.")))
 }

@@ -60,7 +60,8 @@ fn the_cluster_keeps_its_configurations_and_decisions() {
     let change = Change::Node { node: "alice".to_owned(), change: NodeChange::Standby { on: true } };
     client.ask(&Request::Change { change, dry_run: false }).unwrap();
     let (_, details) = client.ask_with(&ExtendedRequest::Configurations, &RequestOptions::default()).unwrap();
-    let log = pengine_controller::configuration_log::entries(&details.configurations).unwrap();
+    let log = pengine_controller::configuration_log::entries(&details.configurations, |_| pengine::agent::SecretNames::default())
+        .unwrap();
     assert_eq!(log.last().unwrap().summary(), "changed node alice");
     assert!(std::fs::read_dir(hint.split_once("pengine history ").unwrap().1).unwrap().count() > 0);
 }

@@ -8,11 +8,11 @@ use std::io::{self, Read as _, Seek as _, SeekFrom};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use pengine::agent::SecretValues;
 use tokio::time::timeout;
 use tracing::{debug, error, info, warn};
 
 use super::process::{Tail, is_text};
-use super::secrets::Secrets;
 use super::settings::ExecutorSettings;
 use super::{folders, reason};
 use crate::core::AgentCall;
@@ -46,7 +46,7 @@ const LEVELS: [(&str, Level); 7] = [
 #[derive(Debug)]
 pub(super) struct AgentLog<'a> {
     call: &'a AgentCall,
-    secrets: &'a Secrets,
+    secrets: &'a SecretValues,
     path: PathBuf,
     read: u64,
     /// The level of the present entry, which may have several lines.
@@ -69,7 +69,7 @@ pub(super) fn prepare(settings: &ExecutorSettings) -> io::Result<()> {
 }
 
 impl<'a> AgentLog<'a> {
-    pub(super) fn new(settings: &ExecutorSettings, call: &'a AgentCall, secrets: &'a Secrets) -> Self {
+    pub(super) fn new(settings: &ExecutorSettings, call: &'a AgentCall, secrets: &'a SecretValues) -> Self {
         let path = folder(settings).join(call.id.0.to_string());
         Self { call, secrets, path, read: 0, level: Level::Info, text: Tail::default() }
     }
@@ -112,8 +112,7 @@ impl<'a> AgentLog<'a> {
         let entry = entry(line);
         let (level, words) = entry.unwrap_or((self.level, line));
         self.level = level;
-        let words: String = words.trim_end().chars().filter(|&letter| is_text(letter)).collect();
-        let words = self.secrets.hide(&words);
+        let words: String = self.secrets.hide(words).trim_end().chars().filter(|&letter| is_text(letter)).collect();
         let AgentCall { resource, action, .. } = self.call;
         match level {
             Level::Error => error!(resource, action, "{action} of {resource}: {words}"),

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use jiff::ZonedDateTime;
 use jiff::fmt::strtime;
+use pengine::agent::{SecretNames, SecretValues};
 use pengine_control::{AgentRequest, Lifetime, Request};
 use pengine_host::users::User;
 use rustix::process::geteuid;
@@ -103,7 +104,8 @@ impl AlertRunner {
         tokio::spawn(async move {
             // Nobody closes the semaphore, so it always returns a place in the end.
             let place = places.acquire_owned().await;
-            let failure = failure(program.run_as(user.as_ref(), &CallLimits::time(limits)).await, limits);
+            let secrets = SecretValues::of(&alert.variables, &SecretNames::default());
+            let failure = failure(program.run_as(user.as_ref(), &CallLimits::time(limits)).await, limits, &secrets);
             if let Some(failure) = &failure {
                 let user = user.map_or_else(String::new, |user| format!(" (run as {})", user.name));
                 warn!(alert = alert.id, "{}{user}: {failure}", alert.path);
@@ -156,7 +158,7 @@ fn timestamp(format: &str, at: &ZonedDateTime, alert: &str) -> String {
 }
 
 /// Why a call failed. None if it succeeded.
-fn failure(result: ProgramResult, limit: Duration) -> Option<String> {
+fn failure(result: ProgramResult, limit: Duration, secrets: &SecretValues) -> Option<String> {
     let (what, output) = match result {
         ProgramResult::Exited(0, _) => return None,
         ProgramResult::Exited(status, output) => (format!("failed with exit status {status}"), output),
@@ -167,7 +169,7 @@ fn failure(result: ProgramResult, limit: Duration) -> Option<String> {
             return Some(reason);
         }
     };
-    let said = output.end(MAX_LOGGED);
+    let said = output.end(MAX_LOGGED, secrets);
     Some(if said.trim().is_empty() { what } else { format!("{what}; it had said: {}", said.trim()) })
 }
 

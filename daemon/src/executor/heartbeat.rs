@@ -1,5 +1,7 @@
 //! Scripts of Heartbeat 1. They get positional arguments, then the action.
 
+use pengine::agent::SecretValues;
+
 use super::Context;
 use super::call_limits::CallLimits;
 use super::environment;
@@ -7,7 +9,7 @@ use super::outcome::{CallOutcome, ocf_status};
 use super::process::{Output, Program};
 use crate::core::AgentCall;
 
-pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
+pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretValues, limits: &CallLimits) -> CallOutcome {
     let settings = &context.settings;
     let Some(path) = settings.program(&call.agent) else {
         let path = settings.legacy_directory.join(&call.agent.name);
@@ -26,7 +28,7 @@ pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits
         input: String::new(),
         grace: settings.grace,
     };
-    CallOutcome::of_program(program.run(limits).await, |status, output| match action {
+    CallOutcome::of_program(program.run(limits).await, secrets, |status, output| match action {
         "status" => state(output),
         _ if status == 0 => ocf_status::FINE,
         _ => ocf_status::FAILED,

@@ -1,5 +1,7 @@
 //! Init scripts, as the Linux Standard Base defines them.
 
+use pengine::agent::SecretValues;
+
 use super::Context;
 use super::call_limits::CallLimits;
 use super::environment;
@@ -25,7 +27,8 @@ pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits
         input: String::new(),
         grace: settings.grace,
     };
-    CallOutcome::of_program(program.run(limits).await, |status, _| meaning(argument, status))
+    // An init script gets no parameters.
+    CallOutcome::of_program(program.run(limits).await, &SecretValues::default(), |status, _| meaning(argument, status))
 }
 
 /// An exit status in OCF's terms.

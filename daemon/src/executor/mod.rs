@@ -33,6 +33,7 @@ use std::io;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use pengine::agent::SecretValues;
 use tokio::sync::{Mutex, watch};
 use tokio::time::{sleep, timeout};
 
@@ -41,7 +42,6 @@ use self::concurrency::{ConcurrencyLimits, PLACE_TIME, Permit};
 use self::metadata::MetadataCache;
 use self::orphans::Orphans;
 use self::outcome::{CallOutcome, ocf_status};
-use self::secrets::Secrets;
 use self::systemd::Systemd;
 use crate::core::{AgentCall, AgentClass, CallEnd, CallId, CallResult};
 use crate::inbox::Inbox;
@@ -191,7 +191,7 @@ impl Context {
             Err(reason) => return CallOutcome::exited(ocf_status::WRONG_ARGUMENTS, reason),
         };
         let limits = CallLimits::new(Duration::from_millis(call.timeout_ms.into()), cancelled);
-        self.run(&call, &secrets, &limits).await.without(&secrets)
+        self.run(&call, &secrets, &limits).await
     }
 
     /// Waits until a call may run.
@@ -204,14 +204,14 @@ impl Context {
         self.limits.acquire(call).await
     }
 
-    async fn run(&self, call: &AgentCall, secrets: &Secrets, limits: &CallLimits) -> CallOutcome {
+    async fn run(&self, call: &AgentCall, secrets: &SecretValues, limits: &CallLimits) -> CallOutcome {
         match call.agent.class {
             AgentClass::Ocf => ocf::run(self, call, secrets, limits).await,
             AgentClass::Lsb => lsb::run(self, call, limits).await,
             AgentClass::Systemd => self.systemd.run(call, limits).await,
             AgentClass::Service => service::run(self, call, limits).await,
-            AgentClass::Heartbeat => heartbeat::run(self, call, limits).await,
-            AgentClass::Stonith => stonith::run(self, call, limits).await,
+            AgentClass::Heartbeat => heartbeat::run(self, call, secrets, limits).await,
+            AgentClass::Stonith => stonith::run(self, call, secrets, limits).await,
         }
     }
 }

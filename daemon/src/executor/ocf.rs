@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use pengine::agent::SecretValues;
 use pengine_host::agents::DEFAULT_PROVIDER;
 
 use super::Context;
@@ -10,7 +11,6 @@ use super::call_limits::CallLimits;
 use super::environment;
 use super::outcome::CallOutcome;
 use super::process::Program;
-use super::secrets::Secrets;
 use super::settings::ExecutorSettings;
 use crate::core::{Agent, AgentCall, RELOAD_AGENT};
 
@@ -22,7 +22,7 @@ pub(super) struct Place {
     pub(super) root: PathBuf,
 }
 
-pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &Secrets, limits: &CallLimits) -> CallOutcome {
+pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretValues, limits: &CallLimits) -> CallOutcome {
     let settings = &context.settings;
     let Some(place) = find(settings, &call.agent) else {
         return CallOutcome::not_installed(missing(settings, &call.agent));
@@ -35,7 +35,7 @@ pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &Secrets, 
     let log = AgentLog::new(settings, call, secrets);
     environment::log_to(&mut program.environment, &log);
     let (result, logged) = log.follow(program.run(limits)).await;
-    CallOutcome::of_program(result.with_log(&logged), |status, _| status)
+    CallOutcome::of_program(result.with_log(&logged), secrets, |status, _| status)
 }
 
 /// Finds an agent.

@@ -1,9 +1,11 @@
 //! The result of a call without its times.
 
+use pengine::agent::SecretValues;
+
 use super::process::{Output, ProgramResult};
 use super::process_tree::Unfinished;
 use super::reason;
-use super::secrets::Secrets;
+use super::secrets::hide_in_process;
 use crate::core::{CallEnd, CallResult};
 
 /// Exit statuses in OCF's terms.
@@ -55,27 +57,23 @@ impl CallOutcome {
         Self { end: CallEnd::Error, ..Self::exited(ocf_status::FAILED, reason) }
     }
 
-    /// Takes secrets out of all texts.
-    pub(super) fn without(self, secrets: &Secrets) -> Self {
-        let unfinished = self.unfinished.into_iter().map(|process| secrets.hide_in_process(process)).collect();
-        Self { reason: secrets.hide(&self.reason), output: secrets.hide(&self.output), unfinished, ..self }
-    }
-
-    /// The outcome of a program. `meaning` translates its exit status.
-    pub(super) fn of_program(result: ProgramResult, meaning: impl FnOnce(i32, &Output) -> i32) -> Self {
+    /// The outcome of a program. `meaning` translates its exit status, and sees the output as it is. The texts of the outcome
+    /// are for people, so they have no secrets.
+    pub(super) fn of_program(result: ProgramResult, secrets: &SecretValues, meaning: impl FnOnce(i32, &Output) -> i32) -> Self {
         match result {
             ProgramResult::Exited(status, output) => {
                 let exit_status = meaning(status, &output);
-                let reason = reason::of_exit(exit_status, &output);
-                Self { output: output.end(CallResult::MAX_OUTPUT), ..Self::exited(exit_status, reason) }
+                let reason = reason::of_exit(exit_status, &output, secrets);
+                Self { output: output.end(CallResult::MAX_OUTPUT, secrets), ..Self::exited(exit_status, reason) }
             }
-            ProgramResult::Killed(signal, output) => {
-                Self { output: output.end(CallResult::MAX_OUTPUT), ..Self::error(format!("the agent died of signal {signal}")) }
-            }
+            ProgramResult::Killed(signal, output) => Self {
+                output: output.end(CallResult::MAX_OUTPUT, secrets),
+                ..Self::error(format!("the agent died of signal {signal}"))
+            },
             ProgramResult::Ended(end, output, unfinished) => Self {
-                unfinished,
-                output: output.end(CallResult::MAX_OUTPUT),
-                reason: reason::of_agent(&output.stderr).unwrap_or_default(),
+                unfinished: unfinished.into_iter().map(|process| hide_in_process(secrets, process)).collect(),
+                output: output.end(CallResult::MAX_OUTPUT, secrets),
+                reason: reason::of_agent(&output.stderr, secrets).unwrap_or_default(),
                 ..Self::ended(end)
             },
             ProgramResult::NotFound(reason) => Self::not_installed(reason),

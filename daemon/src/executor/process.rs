@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
 
+use pengine::agent::SecretValues;
 use pengine_host::users::User;
 use rustix::process::Pid;
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWriteExt as _};
@@ -73,13 +74,13 @@ pub(super) struct Output {
 }
 
 impl Output {
-    /// The last `most` bytes of both streams, one after the other, without control characters.
-    pub(super) fn end(&self, most: usize) -> String {
-        let mut all = self.stdout.clone();
+    /// The last `most` bytes of both streams, one after the other, without secrets and control characters.
+    pub(super) fn end(&self, most: usize, secrets: &SecretValues) -> String {
+        let mut all = secrets.hide(&self.stdout);
         if !all.is_empty() && !all.ends_with('\n') {
             all.push('\n');
         }
-        all.push_str(&self.stderr);
+        all.push_str(&secrets.hide(&self.stderr));
         all.retain(|letter| is_text(letter) || matches!(letter, '\n' | '\t'));
         let first = (all.len().saturating_sub(most)..).find(|&first| all.is_char_boundary(first)).unwrap_or(0);
         all.split_off(first)
@@ -295,12 +296,13 @@ mod tests {
 
     #[test]
     fn the_end_of_both_streams_is_kept() {
+        let none = &SecretValues::default();
         let output = |stdout: &str, stderr: &str| Output { stdout: stdout.to_owned(), stderr: stderr.to_owned() };
-        assert_eq!(output("out", "err").end(100), "out\nerr");
-        assert_eq!(output("", "err").end(100), "err");
-        assert_eq!(output("out\n", "").end(100), "out\n");
-        assert_eq!(output("a\u{1b}[1mb\0\tc\r\n", "").end(100), "a[1mb\tc\n");
-        assert_eq!(output("out\n", "äöü").end(5), "öü", "a letter is kept whole or not at all");
+        assert_eq!(output("out", "err").end(100, none), "out\nerr");
+        assert_eq!(output("", "err").end(100, none), "err");
+        assert_eq!(output("out\n", "").end(100, none), "out\n");
+        assert_eq!(output("a\u{1b}[1mb\0\tc\r\n", "").end(100, none), "a[1mb\tc\n");
+        assert_eq!(output("out\n", "äöü").end(5, none), "öü", "a letter is kept whole or not at all");
     }
 
     #[test]

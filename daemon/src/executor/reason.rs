@@ -1,5 +1,7 @@
 //! Finds out from an agent's output why a call failed.
 
+use pengine::agent::SecretValues;
+
 use super::outcome::ocf_status;
 use super::process::{Output, is_text};
 
@@ -13,38 +15,42 @@ const USAGE: &str = "Please use '-h' for usage";
 const LONGEST: usize = 400;
 
 /// Why a program failed, from its exit status in OCF's terms. Empty if it didn't fail.
-pub(super) fn of_exit(exit_status: i32, output: &Output) -> String {
+pub(super) fn of_exit(exit_status: i32, output: &Output, secrets: &SecretValues) -> String {
     match exit_status {
         ocf_status::FINE => String::new(),
         // This is a failure only if another state was expected. Then the agent's reason explains it.
-        ocf_status::NOT_RUNNING | ocf_status::PROMOTED => of_agent(&output.stderr).unwrap_or_default(),
-        _ => of_agent(&output.stderr)
-            .or_else(|| last_words(&output.stderr))
-            .or_else(|| last_words(&output.stdout))
+        ocf_status::NOT_RUNNING | ocf_status::PROMOTED => of_agent(&output.stderr, secrets).unwrap_or_default(),
+        _ => of_agent(&output.stderr, secrets)
+            .or_else(|| last_words(&output.stderr, secrets))
+            .or_else(|| last_words(&output.stdout, secrets))
             .unwrap_or_default(),
     }
 }
 
 /// The last reason that an agent gave.
-pub(super) fn of_agent(stderr: &str) -> Option<String> {
-    stderr.lines().rev().find_map(|line| line.strip_prefix(MARK)).map(shown)
+pub(super) fn of_agent(stderr: &str, secrets: &SecretValues) -> Option<String> {
+    stderr.lines().rev().find_map(|line| line.strip_prefix(MARK)).map(|line| shown(line, secrets))
 }
 
 /// The last error in a text, or else its last line.
-fn last_words(text: &str) -> Option<String> {
+fn last_words(text: &str, secrets: &SecretValues) -> Option<String> {
     let mut errors = text.lines().rev().filter_map(|line| line.split_once(ERROR).map(|(_, error)| error));
     let error = errors.find(|error| error.trim() != USAGE);
-    error.or_else(|| text.lines().rev().find(|line| !line.trim().is_empty())).map(shown)
+    error.or_else(|| text.lines().rev().find(|line| !line.trim().is_empty())).map(|line| shown(line, secrets))
 }
 
-/// A line for messages: without control characters, and not too long.
-fn shown(line: &str) -> String {
-    line.trim().chars().filter(|&letter| is_text(letter)).take(LONGEST).collect()
+/// A line for messages: without secrets and control characters, and not too long.
+fn shown(line: &str, secrets: &SecretValues) -> String {
+    secrets.hide(line).trim().chars().filter(|&letter| is_text(letter)).take(LONGEST).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn of_exit(exit_status: i32, output: &Output) -> String {
+        super::of_exit(exit_status, output, &SecretValues::default())
+    }
 
     fn output(stdout: &str, stderr: &str) -> Output {
         Output { stdout: stdout.to_owned(), stderr: stderr.to_owned() }

@@ -2,34 +2,29 @@
 //! Pacemaker's `cibsecret` writes. The daemon gives it to the agent, and to nobody else. It also keeps private parameters out
 //! of its messages.
 
-use pengine::agent::{HIDDEN_VALUE, STORED_SECRET, Secrecy};
+use pengine::agent::{STORED_SECRET, SecretNames, SecretValues};
 use pengine_host::agents::SecretFiles;
 
 use super::process_tree::Unfinished;
 use super::settings::ExecutorSettings;
 use crate::core::{AgentCall, AgentMetadata, base_name};
 
-/// The secret and the private values in the parameters of a call.
-#[derive(Debug, Default)]
-pub(super) struct Secrets(Vec<String>);
-
 /// Puts the secrets into the parameters of a call. The error names all that can't be used.
 pub(super) fn reveal(
     settings: &ExecutorSettings,
     call: &mut AgentCall,
     metadata: Option<&AgentMetadata>,
-) -> Result<Secrets, String> {
-    let (mut secrets, mut unusable) = (Secrets::default(), Vec::new());
+) -> Result<SecretValues, String> {
+    let (mut stored, mut unusable) = (Vec::new(), Vec::new());
     // All instances of a resource have the same secrets.
     let resource = base_name(&call.resource).to_owned();
     call.parameters.retain(|name, value| {
         if value != STORED_SECRET {
-            secrets.0.extend(is_private(name, metadata).then(|| value.clone()));
             return true;
         }
         match SecretFiles::of(&settings.secrets, &resource, name).and_then(|files| files.read()) {
             Ok(secret) => {
-                secrets.0.push(secret.clone());
+                stored.push(name.clone());
                 *value = secret;
                 true
             }
@@ -39,17 +34,9 @@ pub(super) fn reveal(
             }
         }
     });
-    // Texts are handled line by line.
-    secrets.0 = secrets
-        .0
-        .iter()
-        .flat_map(|secret| secret.lines())
-        .map(str::trim)
-        .filter(|line| !line.is_empty())
-        .map(str::to_owned)
-        .collect();
-    // A secret may be part of another one, so long ones are replaced first.
-    secrets.0.sort_by_key(|secret| std::cmp::Reverse(secret.len()));
+    let private = metadata.into_iter().flat_map(|metadata| &metadata.parameters).filter(|parameter| parameter.private);
+    let marked = private.map(|parameter| &parameter.name).chain(&stored).map(String::as_str);
+    let secrets = SecretValues::of(&call.parameters, &SecretNames::default().with_marked(marked));
     if unusable.is_empty() {
         return Ok(secrets);
     }
@@ -62,24 +49,12 @@ pub(super) fn reveal(
     Ok(secrets)
 }
 
-fn is_private(name: &str, metadata: Option<&AgentMetadata>) -> bool {
-    let is_marked = metadata.and_then(|metadata| metadata.parameter(name)).is_some_and(|parameter| parameter.private);
-    Secrecy::of(name, is_marked) == Secrecy::Secret
-}
-
-impl Secrets {
-    /// Replaces the secrets in a text. Agents may print their parameters.
-    pub(super) fn hide(&self, text: &str) -> String {
-        self.0.iter().fold(text.to_owned(), |text, secret| text.replace(secret, HIDDEN_VALUE))
+/// Leaves only the program of a command line if there are secrets. Its arguments may have them in any encoding.
+pub(super) fn hide_in_process(secrets: &SecretValues, unfinished: Unfinished) -> Unfinished {
+    if secrets.is_empty() {
+        return unfinished;
     }
-
-    /// Leaves only the program of a command line if there are secrets. Its arguments may have them in any encoding.
-    pub(super) fn hide_in_process(&self, unfinished: Unfinished) -> Unfinished {
-        if self.0.is_empty() {
-            return unfinished;
-        }
-        let first = self.hide(unfinished.words.first().map_or("", String::as_str));
-        // A process can put its whole command line into the first word.
-        Unfinished { words: first.split_whitespace().take(1).map(str::to_owned).collect(), ..unfinished }
-    }
+    let first = secrets.hide(unfinished.words.first().map_or("", String::as_str));
+    // A process can put its whole command line into the first word.
+    Unfinished { words: first.split_whitespace().take(1).map(str::to_owned).collect(), ..unfinished }
 }

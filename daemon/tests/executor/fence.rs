@@ -201,3 +201,10 @@ async fn fencing_waits_for_no_other_agents() {
         assert_eq!(bench.end(call).await.end, CallEnd::Cancelled);
     }
 }
+
+#[test]
+async fn a_password_may_be_part_of_the_name_of_a_plug() {
+    let (mut bench, device) = device("echo redhat-1");
+    let device = device.with("password", "redhat").with(AgentCall::TARGET, "alice").with(AgentCall::TARGET_PORT, "redhat-1");
+    assert_eq!(bench.expect(&device, "list", 0).await.output, "redhat-1");
+}

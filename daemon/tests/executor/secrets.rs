@@ -81,3 +81,12 @@ async fn private_parameters_and_logs_stay_private() {
     assert_eq!(failed.reason, "alice ****** ******");
     assert!(failed.output.contains("drwx------ .pengined-") && !failed.output.contains("x4711"), "{failed:?}");
 }
+
+#[test]
+async fn a_secret_is_hidden_before_a_reason_is_shortened_or_filtered() {
+    let mut bench = bench();
+    for password in ["long".repeat(200), "with\ttab".to_owned(), "exit".to_owned()] {
+        let resource = Resource::new("web", "ocf:test:Login").with("password", password);
+        assert_eq!(bench.expect(&resource, "monitor", 1).await.reason, "no login with ******");
+    }
+}

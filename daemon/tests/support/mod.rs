@@ -13,6 +13,15 @@ use tempfile::TempDir;
 
 pub const PROGRAM: &str = env!("CARGO_BIN_EXE_pengined");
 
+/// The program `pengine`, which belongs to another package.
+pub fn pengine() -> PathBuf {
+    let program = Path::new(PROGRAM).with_file_name("pengine");
+    if !program.exists() {
+        pengine_testing::needs::not_installed("pengine: cargo build --package pengine");
+    }
+    program
+}
+
 /// A configuration of services that run one after the other, each with a monitor.
 pub fn cib_of(services: &[&str]) -> String {
     let primitives: String = services.iter().map(|id| primitive(id, "")).collect();

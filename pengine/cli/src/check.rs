@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use annotate_snippets::{Annotation, AnnotationKind, Level, Renderer, Snippet};
 use clap::Args;
 use pengine::Severity;
+use pengine::agent::SourceText;
 use pengine::check::{Code, Finding, Findings, Place, check_language, check_parsed, unmonitored};
 use pengine::crm_language::is_language;
 use pengine::simulate::EffectiveTime;
@@ -121,6 +122,7 @@ fn text_report(text: &str, name: &str, found: &Findings, most: usize) -> String 
         return format!("{name}: nothing found\n");
     }
     let renderer = if wants_colour() { Renderer::styled() } else { Renderer::plain() };
+    let text = &SourceText::new(text);
     let mut report = String::new();
     let mut counts: BTreeMap<Code, usize> = BTreeMap::new();
     for finding in &found.findings {
@@ -142,12 +144,10 @@ fn text_report(text: &str, name: &str, found: &Findings, most: usize) -> String 
     report
 }
 
-fn render(renderer: &Renderer, text: &str, name: &str, finding: &Finding) -> String {
+fn render(renderer: &Renderer, text: &SourceText<'_>, name: &str, finding: &Finding) -> String {
     let level = if finding.severity == Severity::Error { Level::ERROR } else { Level::WARNING };
     let snippet = |place: &Place, kind: AnnotationKind, label: Option<&str>| {
-        let lines = lines_around(text, &place.span);
-        let span = place.span.start - lines.start..place.span.end - lines.start;
-        let source = text.get(lines).unwrap_or_default().to_owned();
+        let (source, span) = lines_around(text, &place.span);
         let annotation: Annotation<'_> = kind.span(span).label(label.map(str::to_owned));
         Snippet::source(source).path(name.to_owned()).line_start(place.line as usize).annotation(annotation)
     };

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use annotate_snippets::{AnnotationKind, Level, Renderer, Snippet};
+use pengine::agent::SourceText;
 use pengine::crm_language::LanguageError;
 
 use super::output::{print_stderr, wants_colour_on_stderr};
@@ -10,6 +11,7 @@ use super::{CommandError, status};
 
 /// Prints errors, and returns the error that ends the program. `name` is that of the file.
 pub(super) fn report(text: &str, name: &str, errors: &[LanguageError]) -> CommandError {
+    let text = &SourceText::new(text);
     errors.iter().for_each(|error| print_stderr(&render(text, name, error, Level::ERROR)));
     let count = if errors.len() == 1 { "an error".to_owned() } else { format!("{} errors", errors.len()) };
     CommandError::new(status::UNREADABLE, format_args!("{name} has {count}"))
@@ -17,13 +19,12 @@ pub(super) fn report(text: &str, name: &str, errors: &[LanguageError]) -> Comman
 
 /// Prints warnings.
 pub(super) fn warn(text: &str, name: &str, warnings: &[LanguageError]) {
+    let text = &SourceText::new(text);
     warnings.iter().for_each(|warning| print_stderr(&render(text, name, warning, Level::WARNING)));
 }
 
-fn render(text: &str, name: &str, error: &LanguageError, level: Level<'_>) -> String {
-    let lines = lines_around(text, &error.span);
-    let span = error.span.start - lines.start..error.span.end - lines.start;
-    let source = text.get(lines).unwrap_or_default();
+fn render(text: &SourceText<'_>, name: &str, error: &LanguageError, level: Level<'_>) -> String {
+    let (source, span) = lines_around(text, &error.span);
     let snippet =
         Snippet::source(source).path(name).line_start(error.line as usize).annotation(AnnotationKind::Primary.span(span));
     let mut group = level.primary_title(error.problem.to_string()).element(snippet);
@@ -34,9 +35,10 @@ fn render(text: &str, name: &str, error: &LanguageError, level: Level<'_>) -> St
     renderer.render(&[group])
 }
 
-/// Extends a span to whole lines.
-pub(super) fn lines_around(text: &str, span: &Range<usize>) -> Range<usize> {
+/// The whole lines around a span without their secrets, and where the span is in them.
+pub(super) fn lines_around(source: &SourceText<'_>, span: &Range<usize>) -> (String, Range<usize>) {
+    let text = source.original();
     let start = text.get(..span.start).and_then(|before| before.rfind('\n')).map_or(0, |at| at + 1);
     let end = text.get(span.end..).and_then(|after| after.find('\n')).map_or(text.len(), |at| span.end + at);
-    start..end
+    (source.quote(start..end), source.quote(start..span.start).len()..source.quote(start..span.end).len())
 }

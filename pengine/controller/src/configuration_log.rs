@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::CibError;
+use pengine::agent::SecretNames;
 use pengine::cib::{EditableCib, ElementRef, TimeZone, format_utc};
-use pengine::crm_language::{ChangeKind, CommandChange, difference};
+use pengine::crm_language::{ChangeKind, CommandChange, difference, difference_hiding};
 use pengine_control::SavedConfiguration;
 use serde::Serialize;
 
@@ -45,12 +46,12 @@ pub struct LaterChange {
 }
 
 impl Entry {
-    fn between(before: EditableCib, after: EditableCib, number: u32) -> Self {
+    fn between(before: EditableCib, after: EditableCib, number: u32, secrets: &SecretNames) -> Self {
         let [written, user, program, node] = ["cib-last-written", "update-user", "update-client", "update-origin"]
             .map(|name| after.root().attr(name).map(str::to_owned));
         let seconds = written.as_deref().and_then(|text| TimeZone::default().read_date_text(text));
         let time = seconds.map(format_utc).or(written);
-        Self { number, time, seconds, user, program, node, changes: difference(&before, &after), before, after }
+        Self { number, time, seconds, user, program, node, changes: difference_hiding(&before, &after, secrets), before, after }
     }
 
     /// What it did, as a sentence without subject.
@@ -114,16 +115,21 @@ fn values(cib: &EditableCib) -> BTreeMap<&str, &str> {
     elements.filter(|element| element.name() == "nvpair").filter_map(|pair| pair.id().zip(pair.attr("value"))).collect()
 }
 
-/// The changes between configurations, the oldest first. The stops before a removal are part of it.
+/// The changes between configurations, the oldest first. The stops before a removal are part of it. `secrets` tells which
+/// parameters of the configurations are secret.
 ///
 /// # Errors
 ///
 /// A configuration can't be read.
-pub fn entries(configurations: &[SavedConfiguration]) -> Result<Vec<Entry>, CibError> {
+pub fn entries(
+    configurations: &[SavedConfiguration],
+    secrets: impl FnOnce(Vec<ElementRef<'_>>) -> SecretNames,
+) -> Result<Vec<Entry>, CibError> {
     let mut saved = Vec::new();
     for configuration in configurations {
         saved.push((configuration.version.epoch, EditableCib::parse(&configuration.xml)?));
     }
+    let secrets = secrets(saved.iter().map(|(_, cib)| cib.root()).collect());
     let client = |cib: &EditableCib| cib.root().attr("update-client").unwrap_or_default().to_owned();
     let mut entries = Vec::new();
     let mut saved = saved.into_iter().peekable();
@@ -133,7 +139,7 @@ pub fn entries(configurations: &[SavedConfiguration]) -> Result<Vec<Entry>, CibE
         let goes_on =
             |(_, next): &(u32, EditableCib)| next.root().attr("update-user") == user && is_part_of_removal(&after, next);
         if !(client(&after).ends_with(REMOVAL_STEP) && saved.peek().is_some_and(goes_on)) {
-            entries.push(Entry::between(std::mem::replace(&mut before, after.clone()), after, number));
+            entries.push(Entry::between(std::mem::replace(&mut before, after.clone()), after, number, &secrets));
         }
     }
     Ok(entries)
@@ -161,7 +167,7 @@ mod tests {
                 pengine::crm_language::parse(&text).unwrap().0.to_xml(),
             )
         });
-        let (log, present) = (entries(&saved).unwrap(), EditableCib::parse(&saved[3].xml).unwrap());
+        let (log, present) = (entries(&saved, |_| SecretNames::default()).unwrap(), EditableCib::parse(&saved[3].xml).unwrap());
         assert_eq!(log[0].check_undo(&log, &present).unwrap_err().to_string(), "change 3 concerns primitive web, too");
     }
 
@@ -173,7 +179,7 @@ mod tests {
             SavedConfiguration::new(Version { epoch, ..Version::default() }, cib.to_xml())
         };
         let saved = [(1, "first"), (2, "second"), (3, "third")].map(with_password);
-        let (log, present) = (entries(&saved).unwrap(), EditableCib::parse(&saved[2].xml).unwrap());
+        let (log, present) = (entries(&saved, |_| SecretNames::default()).unwrap(), EditableCib::parse(&saved[2].xml).unwrap());
         assert!(log[0].check_undo(&log, &present).unwrap_err().to_string().contains("passwd"));
         assert!(log[1].check_undo(&log, &present).is_ok());
         assert!(log[1].undone(&present).to_xml().contains("second"));

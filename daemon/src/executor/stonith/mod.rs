@@ -5,6 +5,8 @@ mod plugins;
 
 use std::time::Duration;
 
+use pengine::agent::SecretValues;
+
 use super::Context;
 use super::call_limits::CallLimits;
 use super::environment;
@@ -14,7 +16,7 @@ use super::settings::ExecutorSettings;
 use crate::core::{ASK_AUTOMATIC, Agent, AgentAction, AgentCall, AgentMetadata, CallEnd, IS_AUTOMATIC, WATCHDOG_AGENT, lists};
 use options::{Device, OFF};
 
-pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
+pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretValues, limits: &CallLimits) -> CallOutcome {
     let settings = &context.settings;
     let is_own = call.agent.name == WATCHDOG_AGENT;
     let is_there = || why_no_fence_agent(settings, &call.agent).is_none();
@@ -37,7 +39,7 @@ pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits
         return CallOutcome::exited(ocf_status::FINE, "");
     }
     let metadata = context.metadata.get(settings, &call.agent).await;
-    let device_call = DeviceCall { settings, call, metadata: metadata.as_ref(), limits };
+    let device_call = DeviceCall { settings, call, metadata: metadata.as_ref(), secrets, limits };
     let outcome = match call.action.as_str() {
         // A device is started when it can be reached.
         "start" => device_call.act("monitor").await,
@@ -58,14 +60,14 @@ fn has_succeeded(outcome: &CallOutcome) -> bool {
     (outcome.end, outcome.exit_status) == (CallEnd::Exited, ocf_status::FINE)
 }
 
-/// A success with this output.
+/// A success with an output that the cluster reads as data. No secret is hidden in it: a password may be part of a machine's name.
 fn answer(output: &str) -> CallOutcome {
     CallOutcome { output: output.to_owned(), ..CallOutcome::exited(ocf_status::FINE, "") }
 }
 
 /// The outcome of an action in OCF's terms.
-fn outcome_of(action: &str, result: ProgramResult) -> CallOutcome {
-    CallOutcome::of_program(only_standard_output(result), |status, _| match status {
+fn outcome_of(action: &str, result: ProgramResult, secrets: &SecretValues) -> CallOutcome {
+    CallOutcome::of_program(only_standard_output(result), secrets, |status, _| match status {
         0 => ocf_status::FINE,
         OFF if action == "status" => ocf_status::NOT_RUNNING,
         _ => ocf_status::FAILED,
@@ -77,6 +79,7 @@ struct DeviceCall<'a> {
     settings: &'a ExecutorSettings,
     call: &'a AgentCall,
     metadata: Option<&'a AgentMetadata>,
+    secrets: &'a SecretValues,
     limits: &'a CallLimits,
 }
 
@@ -135,7 +138,7 @@ impl DeviceCall<'_> {
             if let Some((_, list)) = known.get(&self.call.resource).filter(|(asked_with, _)| *asked_with == options) {
                 return answer(if lists(list, port) { port } else { "" });
             }
-            let failure = outcome_of("list", result);
+            let failure = outcome_of("list", result, self.secrets);
             if is_list_wanted || matches!(failure.end, CallEnd::Cancelled | CallEnd::NotInstalled) {
                 return failure;
             }
@@ -151,7 +154,7 @@ impl DeviceCall<'_> {
 
     /// Calls the agent for an action.
     async fn act(&self, action: &str) -> CallOutcome {
-        outcome_of(action, self.call_agent(action).await)
+        outcome_of(action, self.call_agent(action).await, self.secrets)
     }
 
     async fn call_agent(&self, action: &str) -> ProgramResult {

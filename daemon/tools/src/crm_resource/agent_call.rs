@@ -5,9 +5,9 @@ use std::io::ErrorKind;
 use std::process::Command;
 use std::time::Duration;
 
-use pengine::agent::{AgentClass, AgentName};
+use pengine::agent::{AgentClass, AgentName, SecretNames, SecretValues};
 use pengine::cib::FEATURE_SET;
-use pengine_host::agents::{AgentFolders, EXIT_REASON_MARK, ocf_variables, unit_name};
+use pengine_host::agents::{AgentCatalog, AgentFolders, EXIT_REASON_MARK, ocf_variables, unit_name};
 use pengine_host::pacemaker::output_for;
 
 use crate::session::ToolError;
@@ -23,6 +23,8 @@ pub(crate) struct AgentCall {
     pub(crate) resource: String,
     pub(crate) parameters: BTreeMap<String, String>,
     pub(crate) timeout: Duration,
+    /// The parameters that are secret even if the agent doesn't mark them.
+    pub(crate) secrets: SecretNames,
 }
 
 /// How a call has ended.
@@ -32,6 +34,7 @@ pub(crate) struct Ended {
     pub(crate) status: u8,
     pub(crate) out: String,
     pub(crate) err: String,
+    reason: Option<String>,
 }
 
 impl AgentCall {
@@ -76,15 +79,19 @@ impl AgentCall {
             (Some(1..=3), AgentClass::Systemd | AgentClass::Service | AgentClass::Lsb) if action == "monitor" => NOT_RUNNING,
             _ => 1,
         };
-        let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-        Ok(Ended { status, out: text(&output.stdout), err: text(&output.stderr) })
+        let [out, err] = [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));
+        // If the agent prints no meta-data, the usual names of passwords still apply.
+        let names = self.secrets.clone().with_agent(AgentCatalog::new().metadata(&self.agent).ok().as_deref());
+        let secrets = SecretValues::of(&self.parameters, &names);
+        let reason = err.lines().rev().find_map(|line| line.strip_prefix(EXIT_REASON_MARK)).map(|reason| secrets.hide(reason));
+        Ok(Ended { status, out: secrets.hide(&out), err: secrets.hide(&err), reason })
     }
 }
 
 impl Ended {
     /// Why the agent has failed, in its own words.
     pub(crate) fn reason(&self) -> Option<&str> {
-        self.err.lines().rev().find_map(|line| line.strip_prefix(EXIT_REASON_MARK))
+        self.reason.as_deref()
     }
 
     /// The status and the output as XML.

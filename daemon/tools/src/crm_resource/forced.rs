@@ -5,7 +5,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use clap::Args;
-use pengine::agent::{AgentName, STORED_SECRET};
+use pengine::agent::{AgentName, STORED_SECRET, SecretNames};
 use pengine::cib::parse_interval_ms;
 use pengine::report::exit_text;
 use pengine::{Cib, Settings, Snapshot};
@@ -85,7 +85,13 @@ impl CrmResource {
             Some(_) if args.validate.is_none() => return Err(ToolError::usage("--class is for --validate")),
             Some(_) => {
                 let agent = agent_name([&args.class, &args.provider, &args.agent].map(Option::as_ref))?;
-                AgentCall { agent, resource: "validation".to_owned(), parameters: BTreeMap::new(), timeout: TIMEOUT }
+                AgentCall {
+                    agent,
+                    resource: "validation".to_owned(),
+                    parameters: BTreeMap::new(),
+                    timeout: TIMEOUT,
+                    secrets: SecretNames::default(),
+                }
             }
             None => self.configured_call(session, action)?,
         };
@@ -127,14 +133,22 @@ impl CrmResource {
         }
         let agent = agent_name(["class", "provider", "type"].map(|part| settings.meta.get(part)))?;
         let mut parameters = settings.parameters;
+        let mut secrets = SecretNames::default();
         for (parameter, value) in parameters.iter_mut().filter(|(_, value)| *value == STORED_SECRET) {
+            secrets = secrets.with_marked([parameter.as_str()]);
             *value = SecretFiles::of(Path::new(SECRETS_FOLDER), &settings.id, parameter)
                 .and_then(|files| files.read())
                 .map_err(ToolError::failed)?;
         }
         let meta = settings.meta.into_iter().chain([("on_node".to_owned(), node)]);
         parameters.extend(meta.map(|(name, value)| (format!("CRM_meta_{name}"), value)));
-        Ok(AgentCall { agent, timeout: configured_timeout(&cib, &settings.id, action), resource: settings.id, parameters })
+        Ok(AgentCall {
+            agent,
+            timeout: configured_timeout(&cib, &settings.id, action),
+            resource: settings.id,
+            parameters,
+            secrets,
+        })
     }
 }
 

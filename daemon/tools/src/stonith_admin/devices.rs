@@ -78,7 +78,14 @@ fn validate(
     is_xml: bool,
 ) -> Result<String, ToolError> {
     let name = agent.type_name.clone();
-    let ended = AgentCall { agent, resource: "validation".to_owned(), parameters, timeout }.run("validate-all")?;
+    let ended = AgentCall {
+        agent,
+        resource: "validation".to_owned(),
+        parameters,
+        timeout,
+        secrets: pengine::agent::SecretNames::default(),
+    }
+    .run("validate-all")?;
     let is_valid = ended.status == 0;
     let out = if is_xml {
         xml::element("validate", &[("agent", &name), ("valid", &is_valid.to_string())], &ended.element())

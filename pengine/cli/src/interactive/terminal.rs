@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
 use clap::CommandFactory as _;
-use pengine::agent::Secrecy;
+use pengine::agent::SecretNames;
 use rustyline::error::ReadlineError;
 use rustyline::history::DefaultHistory;
 use rustyline::{CompletionType, Config, Editor};
@@ -81,7 +81,7 @@ fn prompt(session: &Session) -> String {
 
 /// Whether a command sets a password, so that it must not be stored.
 fn has_password(command: &str) -> bool {
-    command.split_whitespace().any(|word| Secrecy::of(word, false).is_hidden())
+    command.split(|letter: char| letter.is_whitespace() || "=\"'".contains(letter)).any(|word| SecretNames::default().hides(word))
 }
 
 /// The file of the history in the user's state folder. Only the user can read it.
@@ -101,6 +101,7 @@ mod tests {
     fn commands_with_passwords_are_not_remembered() {
         assert!(super::has_password("primitive off fence_ipmilan Password=x"));
         assert!(super::has_password("set off.passwd x"));
+        assert!(super::has_password("primitive off fence_apc_snmp community=x"));
         assert!(!super::has_password("resource stop web"));
     }
 }

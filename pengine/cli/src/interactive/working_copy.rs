@@ -7,7 +7,8 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
 use pengine::cib::EditableCib;
-use pengine::crm_language::{WriteOptions, write};
+use pengine::crm_language::{WriteOptions, write_hiding};
+use pengine_host::agents::AgentCatalog;
 use tempfile::{Builder, TempDir};
 
 use super::super::output::NewFile;
@@ -100,8 +101,9 @@ struct Shown {
 
 /// The commands that make a configuration.
 fn commands(cib: &EditableCib) -> Vec<Shown> {
-    let texts = |hides_passwords| {
-        let text = write(cib, &WriteOptions { hides_passwords, ..WriteOptions::default() });
+    let secrets = AgentCatalog::new().secret_names([cib.root()]);
+    let texts = |secrets| {
+        let text = write_hiding(cib, &WriteOptions::default(), secrets);
         let mut commands = vec![String::new()];
         for line in text.lines() {
             if let Some(command) = commands.last_mut() {
@@ -114,5 +116,5 @@ fn commands(cib: &EditableCib) -> Vec<Shown> {
         }
         commands
     };
-    texts(false).into_iter().zip(texts(true)).map(|(text, safe)| Shown { text, safe }).collect()
+    texts(None).into_iter().zip(texts(Some(&secrets))).map(|(text, safe)| Shown { text, safe }).collect()
 }

@@ -2,6 +2,7 @@
 
 use annotate_snippets::renderer::{AnsiColor, Style};
 use annotate_snippets::{AnnotationKind, Level, Renderer, Snippet};
+use pengine::agent::SourceText;
 use pengine::cib::Escaped;
 use pengine::cib::storable::is_unprintable;
 use pengine_controller::scenario::{Objection, Verdict};
@@ -27,10 +28,10 @@ impl Run {
     fn details(&self, renderer: &Renderer) -> String {
         let level = if self.grade() == Grade::Failed { Level::ERROR.with_name("failed") } else { Level::ERROR };
         let unreadable = self.verdict.as_ref().err().map(|message| format!("error: {message}"));
+        let text = SourceText::new(&self.text);
         let paragraphs = self.objections().iter().flat_map(|objection| {
-            let lines = lines_around(&self.text, &objection.span);
-            let span = objection.span.start - lines.start..objection.span.end - lines.start;
-            let source = Snippet::source(self.text.get(lines).unwrap_or_default()).path(&self.name);
+            let (lines, span) = lines_around(&text, &objection.span);
+            let source = Snippet::source(lines).path(&self.name);
             let snippet = source.line_start(self.line_of(objection)).annotation(AnnotationKind::Primary.span(span));
             let place = renderer.render(&[level.clone().primary_title(&objection.message).element(snippet)]);
             [place].into_iter().chain(objection.causes.iter().cloned())

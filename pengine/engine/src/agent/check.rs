@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::{AgentMetadata, AgentName, ValueType};
+use super::{AgentMetadata, AgentName, SecretNames, ValueType};
 use crate::base::spelling::{nearest, suggestion};
 
 /// Something wrong with the parameters of a resource.
@@ -93,6 +93,7 @@ pub fn check<'p>(metadata: &AgentMetadata, parameters: impl IntoIterator<Item = 
         }
         // The value of a secret is in a file.
         if !value.is_empty() && value != super::STORED_SECRET && !known.value.accepts(value) {
+            let value = SecretNames::default().with_agent(Some(metadata)).shown(name, value);
             let (value, expected) = (value.to_owned(), known.value.clone());
             findings.push(AgentFinding::WrongValue { parameter: parameter(), value, expected });
         }

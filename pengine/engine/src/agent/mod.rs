@@ -22,7 +22,7 @@ pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, Value
 pub use name::{AgentClass, AgentName, AgentNameError};
 pub use parse::MetadataError;
 #[doc(hidden)]
-pub use secret::{HIDDEN_VALUE, STORED_SECRET, Secrecy};
+pub use secret::{HIDDEN_VALUE, STORED_SECRET, SecretNames, SecretValues, SourceText};
 pub use time::ActionTime;
 
 #[cfg(feature = "check")]

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::{WriteOptions, write};
+use super::{WriteOptions, write_hiding};
+use crate::agent::SecretNames;
 use crate::cib::EditableCib;
 
 /// A command that only one of two configurations has, or that differs.
@@ -34,8 +35,13 @@ pub enum ChangeKind {
 /// Compares two configurations. The changes are in the order of the elements' names. Stars stand for passwords.
 #[must_use]
 pub fn difference(first: &EditableCib, second: &EditableCib) -> Vec<CommandChange> {
-    let options = WriteOptions { hides_passwords: true, ..WriteOptions::default() };
-    let texts = [first, second].map(|cib| write(cib, &options));
+    difference_hiding(first, second, &SecretNames::default().with_history(first.root()).with_history(second.root()))
+}
+
+/// Like [`difference`], for a caller that knows which parameters are secret.
+#[must_use]
+pub fn difference_hiding(first: &EditableCib, second: &EditableCib, secrets: &SecretNames) -> Vec<CommandChange> {
+    let texts = [first, second].map(|cib| write_hiding(cib, &WriteOptions::default(), Some(secrets)));
     let [mut old, new] = [0, 1].map(|at| commands(&texts[at]));
     let mut changes = Vec::new();
     for (element, lines) in &new {

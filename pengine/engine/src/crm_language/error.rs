@@ -3,7 +3,16 @@
 use std::fmt;
 use std::ops::Range;
 
+use crate::agent::SecretNames;
 use crate::base::spelling::suggestion;
+
+/// A word as a message quotes it. A misplaced word may be a parameter with its password.
+fn shown(word: &str) -> String {
+    match word.split_once('=') {
+        Some((name, value)) if !value.is_empty() => format!("{name}={}", SecretNames::default().shown(name, value)),
+        _ => word.to_owned(),
+    }
+}
 
 /// An error or a warning about a text, with its place.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -154,19 +163,19 @@ impl fmt::Display for Choice {
 pub enum Problem {
     #[error("the quotation mark {mark} is not closed in this line")]
     OpenQuote { mark: char },
-    #[error("there is no command '{word}'{}", suggestion(nearest.as_deref()))]
+    #[error("there is no command '{shown}'{}", suggestion(nearest.as_deref()), shown = shown(word))]
     UnknownCommand { word: String, nearest: Option<String> },
     #[error("this is a command of the shell, not of the configuration: leave out '{word}'")]
     ShellCommand { word: String },
     #[error("here is missing {0}")]
     Missing(Expected),
-    #[error("'{word}' has no meaning here{}", suggestion(nearest.as_deref()))]
+    #[error("'{shown}' has no meaning here{}", suggestion(nearest.as_deref()), shown = shown(word))]
     UnexpectedWord { word: String, nearest: Option<String> },
-    #[error("'{word}' is no {choice}; use {}", known.join(", "))]
+    #[error("'{shown}' is no {choice}; use {}", known.join(", "), shown = shown(word))]
     NoSuchChoice { choice: Choice, word: String, known: Vec<&'static str> },
-    #[error("'{word}' has a blank beside the equals sign; write name=value")]
+    #[error("'{shown}' has a blank beside the equals sign; write name=value", shown = shown(word))]
     BlankBesideEquals { word: String },
-    #[error("'{word}' is no type of an agent; write it as class:provider:type, class:type or type")]
+    #[error("'{shown}' is no type of an agent; write it as class:provider:type, class:type or type", shown = shown(word))]
     InvalidType { word: String },
     #[error("'{value}' has a blank, which values in rules can't have")]
     BlankInValue { value: String },
@@ -175,7 +184,7 @@ pub enum Problem {
     /// The id of a set of options lacks its colon.
     #[error("'{word}' is read as the id of the set; write '{word}:', or crmsh reads a name without a value")]
     IdWithoutColon { word: String },
-    #[error("'{word}' is no command; if it belongs to the command before, that line needs a backslash at its end")]
+    #[error("'{shown}' is no command; if it belongs to the command before, that line needs a backslash at its end", shown = shown(word))]
     MissingBackslash { word: String },
     #[error("a shell gives '{letter}' a meaning here; write one command on each line, with plain values or between apostrophes")]
     ShellSyntax { letter: char },
@@ -215,7 +224,7 @@ pub enum Problem {
     Unstorable { reason: String },
     #[error("<{name}> is no element of a configuration")]
     UnknownElement { name: String },
-    #[error("'{id}' can't be an id: an id begins with a letter, and has only letters, digits, '_', '-' and '.'")]
+    #[error("'{}' can't be an id: an id begins with a letter, and has only letters, digits, '_', '-' and '.'", shown(id))]
     InvalidId { id: String },
     #[error("'{id}' is given twice; the first time in line {first_line}")]
     Duplicate { id: String, first_line: u32 },

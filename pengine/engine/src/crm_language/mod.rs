@@ -24,7 +24,6 @@ pub mod draft;
 mod edit;
 mod error;
 mod load;
-mod passwords;
 #[doc(hidden)]
 pub mod pasted;
 mod prompts;
@@ -37,12 +36,16 @@ mod words;
 mod write;
 
 pub use dialect::Dialect;
+#[doc(hidden)]
+pub use difference::difference_hiding;
 pub use difference::{ChangeKind, CommandChange, difference};
 pub use document::{is_language, parse, put_nodes_online};
 pub use edit::{EditError, element, remove, rename, set_value, value};
 pub use error::{Choice, ErrorKind, Expected, LanguageError, Problem};
 pub use load::{LoadMode, LoadOptions, load};
 pub use words::quote_word;
+#[doc(hidden)]
+pub use write::write_hiding;
 pub use write::{WriteOptions, write};
 
 use crate::base::spelling;

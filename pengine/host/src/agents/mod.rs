@@ -9,6 +9,8 @@ mod call;
 mod catalog;
 mod folders;
 #[cfg(feature = "catalog")]
+mod private;
+#[cfg(feature = "catalog")]
 mod remarks;
 mod secrets;
 #[cfg(test)]

@@ -2,10 +2,10 @@
 
 use std::path::Path;
 
-use pengine::agent::{HIDDEN_VALUE, Secrecy};
+use pengine::agent::{HIDDEN_VALUE, SecretNames};
 use pengine::cib::edit::is_resource;
 use pengine::cib::{EditableCib, ElementId, ElementRef, write_xml};
-use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, element, load, remove, write};
+use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, element, load, remove, write, write_hiding};
 use pengine_host::agents::AgentCatalog;
 use serde_json::json;
 
@@ -107,21 +107,22 @@ impl ShowArgs {
             _ => (false, self.ids.as_slice()),
         };
         let ids = &super::selectors::expand(&cib, ids)[..];
-        let options = |ids| WriteOptions { ids, hides_passwords: true, dialect: None };
+        let options = |ids| WriteOptions { ids, ..WriteOptions::default() };
+        let secrets = AgentCatalog::new().secret_names([cib.root()]);
         let unknown: Vec<&str> = ids
             .iter()
             .filter(|id| write(&cib, &options(Some(std::slice::from_ref(*id)))).is_empty())
             .map(String::as_str)
             .collect();
         if is_xml {
-            hide_secrets(&mut cib);
+            hide_secrets(&mut cib, &secrets);
             let xml = match ids {
                 [] => cib.section("configuration").map(write_xml).unwrap_or_default(),
                 ids => ids.iter().filter_map(|id| element(&cib, id)).map(write_xml).collect(),
             };
             daemon.show(|_| xml.clone(), &json!({ "xml": xml }))?;
         } else {
-            let text = write(&cib, &options(Some(ids).filter(|ids| !ids.is_empty())));
+            let text = write_hiding(&cib, &options(Some(ids).filter(|ids| !ids.is_empty())), Some(&secrets));
             daemon.show(|_| text.clone(), &json!({ "text": text }))?;
         }
         if unknown.is_empty() {
@@ -131,8 +132,8 @@ impl ShowArgs {
     }
 }
 
-fn hide_secrets(cib: &mut EditableCib) {
-    let is_secret = |pair: &ElementRef<'_>| pair.attr("name").is_some_and(|name| Secrecy::of(name, false).is_hidden());
+fn hide_secrets(cib: &mut EditableCib, names: &SecretNames) {
+    let is_secret = |pair: &ElementRef<'_>| pair.attr("name").is_some_and(|name| names.hides(name));
     let pairs = cib.root().descendants().filter(|element| element.name() == "nvpair" && element.attr("value").is_some());
     let secrets: Vec<ElementId> = pairs.filter(is_secret).map(ElementRef::element_id).collect();
     secrets.into_iter().for_each(|pair| cib.tree_mut().set(pair, "value", HIDDEN_VALUE));

@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 
 use clap::Args;
-use pengine::crm_language::{CommandChange, difference};
+use pengine::cib::ElementRef;
+use pengine::crm_language::{CommandChange, difference_hiding};
 use pengine_control::{ExtendedRequest, RequestOptions, exit_status};
 use pengine_controller::configuration_log::{self, Entry};
+use pengine_host::agents::AgentCatalog;
 
 use super::super::super::output::print_stderr;
 use super::super::super::{CommandError, status};
@@ -29,7 +31,9 @@ pub(super) struct UndoArgs {
 /// The changes that the node knows, the oldest first.
 fn entries(daemon: &Daemon) -> Result<Vec<Entry>, CommandError> {
     let (_, details) = daemon.send_extended(&ExtendedRequest::Configurations, &RequestOptions::default())?;
-    configuration_log::entries(&details.configurations).map_err(|error| CommandError::new(status::UNREADABLE, error))
+    let (present, _) = daemon.configuration()?;
+    let secrets = |saved: Vec<ElementRef<'_>>| AgentCatalog::new().secret_names(saved).with_history(present.root());
+    configuration_log::entries(&details.configurations, secrets).map_err(|error| CommandError::new(status::UNREADABLE, error))
 }
 
 fn find(entries: &[Entry], number: Option<u32>) -> Result<&Entry, CommandError> {
@@ -96,7 +100,7 @@ impl UndoArgs {
             "This takes back change {}, which {}:\n{}",
             entry.number,
             entry.summary(),
-            lines(&difference(&present, &undone))
+            lines(&difference_hiding(&present, &undone, &AgentCatalog::new().secret_names([present.root(), undone.root()])))
         ));
         if !self.edit.change.is_dry_run() {
             let plan = self.edit.change.plan(daemon, &super::document::replacement(&undone, version).into())?;

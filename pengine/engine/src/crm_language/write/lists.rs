@@ -1,8 +1,8 @@
 //! Writes lists of attributes, rules and values (LANG-65, LANG-66, LANG-68).
 
 use super::Writer;
+use crate::agent::HIDDEN_VALUE;
 use crate::cib::ElementRef;
-use crate::crm_language::passwords::{HIDDEN_PASSWORD, is_password};
 use crate::crm_language::scores::short_score;
 use crate::crm_language::words::quote;
 
@@ -47,7 +47,7 @@ impl Writer<'_> {
         let name = name.unwrap_or_default();
         let shared = pair.id().filter(|id| self.referenced.contains(id)).map_or_else(String::new, |id| format!("${id}:"));
         match pair.attr("value") {
-            Some(_) if self.hides_passwords && is_password(name) => format!("{name}=\"{HIDDEN_PASSWORD}\""),
+            Some(_) if self.secrets.is_some_and(|secrets| secrets.hides(name)) => format!("{name}=\"{HIDDEN_VALUE}\""),
             Some(text) if name == "target-role" => format!("{shared}{name}={}", value(self.dialect.role(text))),
             Some(text) => format!("{shared}{}={}", self.name(name), value(text)),
             None => format!("{shared}{name}"),

@@ -13,6 +13,7 @@ use super::command::CommandKind;
 use super::dialect::Dialect;
 use super::load::{elements, id_of};
 use super::words::quote_word;
+use crate::agent::SecretNames;
 use crate::cib::{EditableCib, ElementId, ElementRef};
 
 /// How a configuration is written.
@@ -30,6 +31,13 @@ pub struct WriteOptions<'w> {
 /// of inner elements that nothing refers to.
 #[must_use]
 pub fn write(cib: &EditableCib, options: &WriteOptions<'_>) -> String {
+    let secrets = options.hides_passwords.then(|| SecretNames::default().with_history(cib.root()));
+    write_hiding(cib, options, secrets.as_ref())
+}
+
+/// Like [`write()`], but `secrets` alone says which values are hidden.
+#[must_use]
+pub fn write_hiding(cib: &EditableCib, options: &WriteOptions<'_>, secrets: Option<&SecretNames>) -> String {
     let dialect = options.dialect.unwrap_or_else(|| Dialect::of_schema(cib.schema()));
     let mut cib = cib.clone();
     remove_defaults(&mut cib);
@@ -37,8 +45,7 @@ pub fn write(cib: &EditableCib, options: &WriteOptions<'_>) -> String {
     found.sort_by_key(|&(kind, element)| (kind.rank(), sort_key(kind, element)));
     let configuration = cib.section("configuration").into_iter().flat_map(ElementRef::descendants);
     let referenced: FxHashSet<&str> = configuration.filter_map(|element| element.attr("id-ref")).collect();
-    let writer =
-        Writer { cib: &cib, is_draft: false, dialect, hides_passwords: options.hides_passwords, referenced: &referenced };
+    let writer = Writer { cib: &cib, is_draft: false, dialect, secrets, referenced: &referenced };
     let is_wanted = |kind, element: ElementRef<'_>| {
         options.ids.is_none_or(|ids| {
             ids.iter().any(|id| id == id_of(kind, element) || Some(id.as_str()) == element.id() || id == kind.word())
@@ -69,7 +76,7 @@ pub(super) fn xml_command(element: ElementRef<'_>) -> String {
 
 fn with_draft_writer<T>(work: impl FnOnce(Writer<'_>) -> T) -> T {
     let (cib, referenced) = (&EditableCib::empty(""), &FxHashSet::default());
-    work(Writer { cib, dialect: Dialect::default(), hides_passwords: false, is_draft: true, referenced })
+    work(Writer { cib, dialect: Dialect::default(), secrets: None, is_draft: true, referenced })
 }
 
 /// Gives each part of a command a line.
@@ -86,7 +93,8 @@ fn sort_key(kind: CommandKind, element: ElementRef<'_>) -> String {
 struct Writer<'w> {
     cib: &'w EditableCib,
     dialect: Dialect,
-    hides_passwords: bool,
+    /// The parameters whose values are hidden.
+    secrets: Option<&'w SecretNames>,
     /// The element lacks its defaults, so its text can't be read again for a check. Names are quoted, and agents stay as they are.
     is_draft: bool,
     /// The ids that something refers to.
@@ -97,20 +105,20 @@ impl Writer<'_> {
     /// Writes an element with its comments: as a command, or as XML if the command would not give the same element (LANG-73).
     fn command(&self, kind: CommandKind, element: ElementRef<'_>) -> String {
         let comments: Vec<&str> = same::comments_in(element).collect();
-        let text = self.text(kind, element, false);
+        let text = self.text(kind, element, None);
         let can_be_said = comments.iter().all(|comment| !comment.contains('\n'));
         let mut written: String = comments.iter().filter(|_| can_be_said).map(|text| format!("{}\n", comment(text))).collect();
         let is_same = can_be_said && !has_dotted_id(kind, element) && self.gives(&text, kind, element);
         written.push_str(&match is_same {
-            true if self.hides_passwords => self.text(kind, element, true),
+            true if self.secrets.is_some() => self.text(kind, element, self.secrets),
             true => text,
             false => self.xml(kind, element, can_be_said),
         });
         written
     }
 
-    fn text(&self, kind: CommandKind, element: ElementRef<'_>, hides_passwords: bool) -> String {
-        let writer = Writer { hides_passwords, ..*self };
+    fn text(&self, kind: CommandKind, element: ElementRef<'_>, secrets: Option<&SecretNames>) -> String {
+        let writer = Writer { secrets, ..*self };
         lines(&writer.parts(kind, element))
     }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::ops::Range;
 
+use crate::agent::SourceText;
 use crate::analysis::check::{Code, Finding, Findings};
 use crate::cib::Escaped;
 
@@ -17,6 +18,7 @@ pub(super) fn section(text: &str, found: &Findings) -> String {
     if found.findings.is_empty() {
         return page + "<p>Nothing was found.</p>\n</section>\n";
     }
+    let text = &SourceText::new(text);
     let mut kinds: BTreeMap<Code, Vec<&Finding>> = BTreeMap::new();
     found.findings.iter().for_each(|finding| kinds.entry(finding.code).or_default().push(finding));
     let mut kinds: Vec<(Code, Vec<&Finding>)> = kinds.into_iter().collect();
@@ -35,7 +37,7 @@ pub(super) fn section(text: &str, found: &Findings) -> String {
     page + "</section>\n"
 }
 
-fn list(page: &mut String, text: &str, findings: &[&Finding]) {
+fn list(page: &mut String, text: &SourceText<'_>, findings: &[&Finding]) {
     page.push_str("<ul>\n");
     for finding in findings {
         let (message, place) = (Escaped(&finding.message), &finding.place);
@@ -46,14 +48,15 @@ fn list(page: &mut String, text: &str, findings: &[&Finding]) {
 }
 
 /// Returns the line of a finding. Of a long line, only the part around the finding: some files have all their text in one line.
-fn source(text: &str, span: &Range<usize>) -> String {
+fn source(source: &SourceText<'_>, span: &Range<usize>) -> String {
+    let text = source.original();
     let at = boundary(text, span.start);
     let start = boundary(text, at.saturating_sub(SHOWN_AROUND));
     let end = (at + SHOWN_AROUND..text.len()).find(|&end| text.is_char_boundary(end)).unwrap_or(text.len());
-    let (before, after) = (&text[start..at], &text[at..end]);
-    let before = before.rsplit_once('\n').map_or_else(|| cut(start > 0) + before, |(_, before)| before.to_owned());
-    let after = after.split_once('\n').map_or_else(|| after.to_owned() + &cut(end < text.len()), |(after, _)| after.to_owned());
-    (before + &after).trim().to_owned()
+    let line_start = text[start..at].rfind('\n').map(|newline| start + newline + 1);
+    let line_end = text[at..end].find('\n').map(|newline| at + newline);
+    let quoted = source.quote(line_start.unwrap_or(start)..line_end.unwrap_or(end));
+    (cut(line_start.is_none() && start > 0) + &quoted + &cut(line_end.is_none() && end < text.len())).trim().to_owned()
 }
 
 /// Returns the last position up to `at` where the text can be cut.

@@ -1,0 +1,35 @@
+//! Hides secrets in what an agent prints.
+
+use std::cmp::Reverse;
+
+use super::{HIDDEN_VALUE, Secrecy, SecretNames};
+
+/// The secret values among the parameters of a call.
+#[derive(Debug, Default)]
+pub struct SecretValues(Vec<String>);
+
+impl SecretValues {
+    /// Finds them by the names of the parameters.
+    #[must_use]
+    pub fn of<'p>(parameters: impl IntoIterator<Item = (&'p String, &'p String)>, names: &SecretNames) -> Self {
+        let secrets = parameters.into_iter().filter(|(name, _)| names.secrecy(name) == Secrecy::Secret);
+        // Logs are handled line by line.
+        let lines = secrets.flat_map(|(_, value)| value.lines()).map(str::trim).filter(|line| !line.is_empty());
+        let mut lines: Vec<String> = lines.map(str::to_owned).collect();
+        // A secret may be part of another one, so long ones are replaced first.
+        lines.sort_by_key(|line| Reverse(line.len()));
+        Self(lines)
+    }
+
+    /// Whether the call has no secrets.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Replaces the secrets in a text. Do this before the text is shortened or filtered, or a part of a secret may remain.
+    #[must_use]
+    pub fn hide(&self, text: &str) -> String {
+        self.0.iter().fold(text.to_owned(), |text, secret| text.replace(secret, HIDDEN_VALUE))
+    }
+}

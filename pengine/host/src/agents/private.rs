@@ -1,0 +1,34 @@
+//! Finds out which parameters the agents of a configuration mark as private.
+
+use std::collections::HashSet;
+
+use pengine::agent::SecretNames;
+use pengine::cib::ElementRef;
+
+use super::{AgentCatalog, agent_of};
+
+impl AgentCatalog {
+    /// The secret parameters of some CIBs. Calls take time, so an agent is asked only if no operation history has its marks.
+    #[doc(hidden)]
+    pub fn secret_names<'c>(&self, cibs: impl IntoIterator<Item = ElementRef<'c>>) -> SecretNames {
+        let (mut names, mut configured, mut recorded) = (SecretNames::default(), HashSet::new(), HashSet::new());
+        for cib in cibs {
+            names = names.with_history(cib);
+            for element in cib.descendants() {
+                match element.name() {
+                    "primitive" if element.child("instance_attributes").is_some() => configured.extend(agent_of(element)),
+                    "template" => configured.extend(agent_of(element)),
+                    "lrm_resource" if element.children().any(is_start) => recorded.extend(agent_of(element)),
+                    _ => {}
+                }
+            }
+        }
+        // If an agent can't be asked on this machine, the usual names of passwords still apply.
+        configured.difference(&recorded).fold(names, |names, agent| names.with_agent(self.metadata(agent).ok().as_deref()))
+    }
+}
+
+/// Whether an entry is a successful start. After that the agent's meta-data were certainly read.
+fn is_start(entry: ElementRef<'_>) -> bool {
+    entry.attr("operation") == Some("start") && entry.attr("rc-code") == Some("0")
+}
