@@ -119,3 +119,19 @@ async fn pacemakers_sample_agent_works() {
     assert!(content(&told).await.ends_with(": Node 'bob' is now 'lost'\n"));
     runner.close().await;
 }
+
+#[test]
+async fn an_agent_that_hangs_delays_no_other_alert_or_recipient() {
+    let folder = folder();
+    // It hangs until the test removes the folder.
+    let agent = script(folder.path(), r#"while [ -n "$hangs" -a -e "$0" ]; do sleep 1; done; echo x >"$CRM_alert_recipient""#);
+    let [first, second] = ["first", "second"].map(|name| folder.path().join(name));
+    let to = |file: &Path, hangs| alert(&agent, &[("CRM_alert_recipient", file.to_str().unwrap()), ("hangs", hangs)]);
+    let mut runner = runner(folder.path());
+    for _ in 0..1100 {
+        runner.call(Alert { timeout_ms: u32::MAX, ..to(&first, "yes") });
+    }
+    runner.call(Alert { id: "other".to_owned(), ..to(&first, "") });
+    runner.call(to(&second, ""));
+    tokio::time::timeout(pengine_testing::PATIENCE, async { (content(&first).await, content(&second).await) }).await.unwrap();
+}

@@ -15,6 +15,7 @@ mod first_run;
 mod life;
 mod old_clients;
 mod options;
+mod other_users;
 mod parameters;
 mod preflight;
 mod problems;

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 use std::fs::{self, Permissions};
+use std::io::Read as _;
 use std::os::unix::fs::{PermissionsExt, symlink};
 use std::os::unix::process::CommandExt;
 use std::path::Path;
-use std::process::{Command, Output};
+use std::process::{Command, Output, Stdio};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, JoinHandle};
 
@@ -253,5 +254,24 @@ fn users_may_do_what_their_groups_may() {
     let (status, _, err) = text(&output);
     assert_eq!(status, Some(77));
     assert!(err.starts_with("crm_node: you are not allowed to use the daemon's socket at "), "{err}");
+    node.end();
+}
+
+#[test]
+fn idle_connections_of_one_user_keep_nobody_else_out() {
+    needs::root();
+    needs::file("/usr/bin/python3");
+    let group = group_id("daemon").unwrap_or_else(|| needs::not_offered("the group 'daemon'"));
+    let node = Node::start(None, Some("daemon"));
+    let script = "import socket, sys\nheld = [socket.socket(socket.AF_UNIX) for _ in range(300)]\n\
+                  for one in held: one.connect(sys.argv[1])\nprint(flush=True)\nsys.stdin.read()";
+    let mut holder = Command::new("/usr/bin/python3");
+    holder.args(["-c", script]).arg(node.path().join("socket")).uid(61_234).gid(group);
+    let mut holder = holder.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    holder.stdout.take().unwrap().read_exact(&mut [0]).unwrap();
+    let ask = |user| text(&node.command(node.path().join("crm_node")).arg("-n").uid(user).gid(group).output().unwrap());
+    assert_eq!([ask(0).1, ask(61_235).1], ["alice\n"; 2]);
+    pengine_testing::wait_for("refusal", || ask(61_234).2.contains("64 of them are yours").then_some(()));
+    holder.wait().unwrap();
     node.end();
 }

@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 use std::fs::{self, File};
 use std::io;
 use std::os::unix::fs::MetadataExt as _;
+use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 
 use pengine_host::files::{Durability, NewFile, folder_of};
@@ -82,8 +83,10 @@ pub(super) fn change<T>(path: &Path, change: impl FnOnce(&mut Vec<Account>) -> T
     let unwritable = |error| FileError::Unwritable { path: path.to_owned(), error };
     let folder = folder_of(path);
     fs::create_dir_all(folder).map_err(unwritable)?;
-    // The lock ends when this file is closed.
-    let lock = File::open(folder).map_err(unwritable)?;
+    // The lock ends when this file is closed. Whoever could read the file could hold it.
+    let mut name = path.as_os_str().to_owned();
+    name.push(".lock");
+    let lock = File::options().append(true).create(true).mode(0o600).open(name).map_err(unwritable)?;
     flock(&lock, FlockOperation::LockExclusive).map_err(|error| unwritable(error.into()))?;
     let mut accounts = read(path)?;
     let result = change(&mut accounts);
@@ -132,6 +135,9 @@ mod tests {
     fn changes_at_once_lose_nothing() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("users");
+        // Each user who can read the directory can lock it.
+        let directory = File::open(folder.path()).unwrap();
+        flock(&directory, FlockOperation::LockExclusive).unwrap();
         std::thread::scope(|scope| {
             for number in 0..8 {
                 let path = &path;

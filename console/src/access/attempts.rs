@@ -1,7 +1,7 @@
 //! Slows down those who guess passwords.
 
-use std::collections::HashMap;
-use std::net::{IpAddr, Ipv6Addr};
+use std::collections::{HashMap, HashSet};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -17,22 +17,26 @@ const LONGEST_NAME: usize = 64;
 enum Source {
     /// The name that was given, also if there is no such account.
     Account(String),
-    /// An address. Whoever has an address of IPv6 has a whole network of them, so the network counts.
+    /// An account at an address from which it has logged in before. Those who guess elsewhere can't keep its user out.
+    Familiar(String, IpAddr),
+    /// An address.
     Address(IpAddr),
 }
 
-impl Source {
-    fn of_address(address: IpAddr) -> Self {
-        Self::Address(match address.to_canonical() {
-            IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & !u128::from(u64::MAX)).into(),
-            address @ IpAddr::V4(_) => address,
-        })
+/// The address that limits apply to. Whoever has an IPv6 or loopback address has a whole network of them.
+pub(crate) fn origin(address: IpAddr) -> IpAddr {
+    match address.to_canonical() {
+        address if address.is_loopback() => Ipv4Addr::LOCALHOST.into(),
+        IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & !u128::from(u64::MAX)).into(),
+        address @ IpAddr::V4(_) => address,
     }
+}
 
+impl Source {
     /// The time until the next attempt. Many people can share an address, and nobody should be kept out for long because others guess.
     fn wait(&self, failures: u32) -> Duration {
         let (free, longest) = match self {
-            Self::Account(_) => (4, 60),
+            Self::Account(_) | Self::Familiar(..) => (4, 60),
             Self::Address(_) => (15, 600),
         };
         let doublings = failures.saturating_sub(free);
@@ -54,13 +58,19 @@ struct Failures {
 
 /// The failed attempts.
 #[derive(Debug, Default)]
-pub(super) struct Attempts(Mutex<HashMap<Source, Failures>>);
+pub(super) struct Attempts {
+    failures: Mutex<HashMap<Source, Failures>>,
+    familiar: Mutex<HashSet<Source>>,
+}
 
 impl Attempts {
     /// Begins an attempt, or returns how long it has to wait. It counts as failed until it succeeds, so many at once don't help.
     pub(super) fn begin(&self, name: &str, address: IpAddr, now: Instant) -> Result<Attempt, Duration> {
-        let mut table = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let sources = [Source::Account(name.chars().take(LONGEST_NAME).collect()), Source::of_address(address)];
+        let mut table = self.failures.lock().unwrap_or_else(PoisonError::into_inner);
+        let (name, address) = (name.chars().take(LONGEST_NAME).collect::<String>(), origin(address));
+        let familiar =
+            self.familiar.lock().unwrap_or_else(PoisonError::into_inner).get(&Source::Familiar(name.clone(), address)).cloned();
+        let sources = [familiar.unwrap_or(Source::Account(name)), Source::Address(address)];
         let next = sources.iter().filter_map(|source| table.get(source)).map(|failures| failures.next).max();
         if let Some(wait) = next.map(|next| next.saturating_duration_since(now)).filter(|wait| !wait.is_zero()) {
             // A rounded time never ends too early.
@@ -79,8 +89,14 @@ impl Attempts {
 
     /// Forgets the failures of the account, and this attempt of the address: others may be guessing from there.
     pub(super) fn succeeded(&self, Attempt([account, address]): &Attempt) {
-        let mut table = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut table = self.failures.lock().unwrap_or_else(PoisonError::into_inner);
         table.remove(account);
+        let mut familiar = self.familiar.lock().unwrap_or_else(PoisonError::into_inner);
+        if let (Source::Account(name), Source::Address(address)) = (account, address)
+            && familiar.len() < MOST_ENTRIES
+        {
+            familiar.insert(Source::Familiar(name.clone(), *address));
+        }
         if let Some(failures) = table.get_mut(address) {
             failures.count = failures.count.saturating_sub(1);
         }
@@ -168,8 +184,16 @@ mod tests {
             let address = Ipv6Addr::from_bits((number as u128) << 64).into();
             attempts.begin(&"x".repeat(number % 1000), address, now).ok();
         }
-        let table = attempts.0.lock().unwrap();
+        let table = attempts.failures.lock().unwrap();
         assert!(table.len() <= MOST_ENTRIES);
         assert!(table.keys().all(|source| !matches!(source, Source::Account(name) if name.len() > LONGEST_NAME)));
+    }
+
+    #[test]
+    fn guesses_elsewhere_do_not_keep_a_user_out_at_a_familiar_address() {
+        let (attempts, now) = (Attempts::default(), Instant::now());
+        attempts.succeeded(&attempts.begin("alice", address(1), now).unwrap());
+        let tries = |last| (0..10).filter(|_| attempts.begin("alice", address(last), now).is_ok()).count();
+        assert_eq!([2, 3, 1].map(tries), [5, 0, 5]);
     }
 }

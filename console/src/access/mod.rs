@@ -23,6 +23,7 @@ use rustix::process::geteuid;
 pub(crate) use accounts::Accounts;
 use accounts::LoggedIn;
 use attempts::Attempts;
+pub(crate) use attempts::origin;
 pub(crate) use cookie::cookie_name;
 pub(crate) use pages::routes;
 use sessions::{Sessions, Use};

@@ -13,10 +13,14 @@ use rustix::net::sockopt::set_tcp_user_timeout;
 use tokio::net::TcpStream;
 use tower_service::Service;
 
+use crate::access::origin;
+
 /// So many connections can be open.
 const MOST: usize = 512;
-/// So many can come from one address. Those of this machine can come from a proxy, and so from many people.
+/// So many can come from one address.
 const MOST_OF_ADDRESS: usize = 64;
+/// Those of this machine can come from a proxy, and so from many people.
+const MOST_LOCAL: usize = MOST - MOST_OF_ADDRESS;
 /// A connection ends if the other side takes nothing for so long.
 const LONGEST_SILENCE: Duration = Duration::from_secs(60);
 
@@ -30,7 +34,7 @@ impl Limited {
         let mut counts = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let is_full = counts.values().sum::<usize>() >= MOST;
         let of_address = counts.get(&address).copied().unwrap_or_default();
-        if is_full || of_address >= MOST_OF_ADDRESS && !address.is_loopback() {
+        if is_full || of_address >= if address.is_loopback() { MOST_LOCAL } else { MOST_OF_ADDRESS } {
             return None;
         }
         counts.insert(address, of_address + 1);
@@ -67,7 +71,7 @@ impl<S> Accept<TcpStream, S> for Limited {
             let milliseconds = u32::try_from(LONGEST_SILENCE.as_millis()).unwrap_or(u32::MAX);
             set_tcp_user_timeout(&stream, milliseconds)?;
             stream.set_nodelay(true)?;
-            let place = self.place(stream.peer_addr()?.ip().to_canonical());
+            let place = self.place(origin(stream.peer_addr()?.ip()));
             place.ok_or_else(|| io::Error::other("too many connections are open"))
         };
         ready(prepare().map(|place| (stream, Placed { service, _place: Arc::new(place) })))
@@ -115,8 +119,9 @@ mod tests {
     #[test]
     fn all_places_can_be_taken() {
         let (limited, local) = (Limited::default(), IpAddr::from([127, 0, 0, 1]));
-        let _places: Vec<Place> = (0..MOST).map(|_| limited.place(local).unwrap()).collect();
+        let _places: Vec<Place> = (0..MOST_LOCAL).map(|_| limited.place(local).unwrap()).collect();
         assert!(limited.place(local).is_none());
+        let _others: Vec<Place> = (MOST_LOCAL..MOST).map(|_| limited.place([192, 0, 2, 1].into()).unwrap()).collect();
         assert!(limited.place([192, 0, 2, 2].into()).is_none());
     }
 }

@@ -1,8 +1,8 @@
 //! The lock against a second daemon on the same state folder.
 
-use std::fs::{File, OpenOptions};
+use std::fs::{self, File, OpenOptions, Permissions};
 use std::io::{self, Read, Seek, Write};
-use std::os::unix::fs::OpenOptionsExt;
+use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 
 use rustix::fs::{FlockOperation, flock};
@@ -59,20 +59,68 @@ impl Lock {
         let path = state.join("lock");
         let failure = |source| LockError::Io { path: path.clone(), source };
         folder::create(state, Access::Everybody).map_err(failure)?;
-        let options = OpenOptions::new().read(true).write(true).create(true).truncate(false).mode(0o644).to_owned();
-        let mut file = options.open(&path).map_err(failure)?;
-        match flock(&file, FlockOperation::NonBlockingLockExclusive) {
-            Ok(()) => {
-                // The lock works without the number, too, for example on a full disk.
-                if let Err(error) = sign(&mut file) {
-                    warn!("the number of this process can't be written into {}: {error}", path.display());
-                }
-                Ok(Self { file })
-            }
-            Err(Errno::WOULDBLOCK) => Err(LockError::Held { folder: state.to_owned(), pid: holder(&mut file) }),
-            Err(error) => Err(failure(error.into())),
+        let mut file = open(&path).map_err(failure)?;
+        if !try_lock(&file, &path).map_err(failure)? {
+            let replacement = if is_held_by_strangers(&file, &path) { replace(&file, &path).map_err(failure)? } else { None };
+            file = replacement.ok_or_else(|| LockError::Held { folder: state.to_owned(), pid: holder(&mut file) })?;
         }
+        // The lock works without the number, too, for example on a full disk.
+        if let Err(error) = sign(&mut file) {
+            warn!("the number of this process can't be written into {}: {error}", path.display());
+        }
+        Ok(Self { file })
     }
+}
+
+/// Opens a lock file, and closes it to other users: whoever can read a file can lock it.
+fn open(path: &Path) -> io::Result<File> {
+    let file = OpenOptions::new().read(true).write(true).create(true).truncate(false).mode(0o600).open(path)?;
+    if let Err(error) = file.set_permissions(Permissions::from_mode(0o600)) {
+        warn!("{} can't be closed to other users: {error}", path.display());
+    }
+    Ok(file)
+}
+
+/// Returns false if somebody else has the lock, or has replaced the file.
+fn try_lock(file: &File, path: &Path) -> io::Result<bool> {
+    match flock(file, FlockOperation::NonBlockingLockExclusive) {
+        Ok(()) => is_at(file, path),
+        Err(Errno::WOULDBLOCK) => Ok(false),
+        Err(error) => Err(error.into()),
+    }
+}
+
+fn is_at(file: &File, path: &Path) -> io::Result<bool> {
+    Ok(file.metadata()?.ino() == fs::metadata(path)?.ino())
+}
+
+/// Whether only users who can't be running a daemon here have the lock. They may have opened the file of version 0.1.0, which all could
+/// read. If no holder is visible, it is taken for a daemon.
+fn is_held_by_strangers(file: &File, path: &Path) -> bool {
+    let (Ok(own), Ok(path)) = (file.metadata(), fs::canonicalize(path)) else { return false };
+    // Processes and their descriptors disappear while they are listed.
+    let entries = |folder: PathBuf| fs::read_dir(folder).into_iter().flatten().flatten();
+    let holds = |process: &PathBuf| {
+        let mut open = entries(process.join("fd")).filter(|entry| fs::read_link(entry.path()).is_ok_and(|target| target == path));
+        open.any(|entry| {
+            fs::read_to_string(process.join("fdinfo").join(entry.file_name())).is_ok_and(|info| info.contains("FLOCK"))
+        })
+    };
+    let holders: Vec<PathBuf> = entries("/proc".into()).map(|process| process.path()).filter(holds).collect();
+    let is_stranger = |process| fs::metadata(process).is_ok_and(|process| ![0, own.uid()].contains(&process.uid()));
+    !holders.is_empty() && holders.iter().all(is_stranger)
+}
+
+/// Puts a new, locked file in the place of the old one. None if another daemon does that first.
+fn replace(old: &File, path: &Path) -> io::Result<Option<File>> {
+    let draft = path.with_extension("new");
+    let new = open(&draft)?;
+    if !try_lock(&new, &draft)? || !is_at(old, path)? {
+        return Ok(None);
+    }
+    fs::rename(draft, path)?;
+    warn!("{} was replaced, because another user had locked it", path.display());
+    Ok(Some(new))
 }
 
 /// Writes the number of this process into the file.
@@ -91,8 +139,6 @@ fn holder(file: &mut File) -> Option<u32> {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use std::os::unix::fs::PermissionsExt;
-
     use super::*;
     use crate::disk::Store;
 

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use jiff::ZonedDateTime;
@@ -23,10 +22,12 @@ use crate::alerts::Alert;
 use crate::core::{CallEnd, FAILED_ALERT};
 use crate::inbox::Inbox;
 
-/// How many agents run at once.
-const MAX_AT_ONCE: usize = 16;
-/// How many calls may wait. Further ones are dropped.
+/// How many agents run at once for one recipient of an alert.
+const MAX_AT_ONCE: usize = 8;
+/// How many calls may wait for one recipient of an alert. Further ones are dropped.
 const MAX_WAITING: usize = 1_000;
+/// The variable with the recipient.
+const RECIPIENT: &str = "CRM_alert_recipient";
 /// How long the daemon waits at its end for agents that still run.
 const LAST_WAIT: Duration = Duration::from_secs(5);
 /// Agents run as the first of these users that exists, if the daemon is root. They need no rights in the cluster.
@@ -40,11 +41,27 @@ pub struct AlertRunner {
     common: BTreeMap<String, OsString>,
     grace: Duration,
     user: Option<User>,
-    places: Arc<Semaphore>,
-    /// How many calls have not ended.
-    open: Arc<AtomicUsize>,
+    /// By alert and recipient, so that an agent that hangs delays no other one.
+    queues: BTreeMap<(String, Option<String>), Queue>,
     sequence: u64,
     failures: Option<Arc<Failures>>,
+}
+
+/// The calls for one recipient of an alert.
+#[derive(Debug)]
+struct Queue {
+    places: Arc<Semaphore>,
+}
+
+impl Queue {
+    fn new() -> Self {
+        Self { places: Arc::new(Semaphore::new(MAX_AT_ONCE)) }
+    }
+
+    /// Each call has one reference to the places while it waits or runs.
+    fn open_calls(&self) -> usize {
+        Arc::strong_count(&self.places) - 1
+    }
 }
 
 /// Tells the cluster when an alert begins or ceases to fail, so that its status shows that.
@@ -81,8 +98,7 @@ impl AlertRunner {
             (pengine_control::SOCKET_VARIABLE.to_owned(), settings.socket.clone().into()),
         ]);
         common.extend(settings.tools.clone().map(|tools| ("HA_SBIN_DIR".to_owned(), tools.into())));
-        let (places, open) = (Arc::new(Semaphore::new(MAX_AT_ONCE)), Arc::default());
-        Self { common, grace: settings.grace, user, places, open, sequence: 0, failures: None }
+        Self { common, grace: settings.grace, user, queues: BTreeMap::new(), sequence: 0, failures: None }
     }
 
     /// The same runner, which tells the cluster about failures.
@@ -93,14 +109,14 @@ impl AlertRunner {
     /// Calls an agent as soon as the limit allows it. Errors are logged.
     pub fn call(&mut self, alert: Alert) {
         self.sequence += 1;
-        if self.open.load(Ordering::Relaxed) >= MAX_AT_ONCE + MAX_WAITING {
-            warn!(alert = alert.id, "an alert is left out: {MAX_WAITING} others wait already");
+        let (program, limits) = (self.program(&alert, &ZonedDateTime::now()), Duration::from_millis(alert.timeout_ms.into()));
+        self.queues.retain(|_, queue| queue.open_calls() > 0);
+        let queue = self.queues.entry((alert.id.clone(), alert.variables.get(RECIPIENT).cloned())).or_insert_with(Queue::new);
+        if queue.open_calls() >= MAX_AT_ONCE + MAX_WAITING {
+            warn!(alert = alert.id, "an alert is dropped, because {MAX_WAITING} others are waiting for the same recipient");
             return;
         }
-        let (program, limits) = (self.program(&alert, &ZonedDateTime::now()), Duration::from_millis(alert.timeout_ms.into()));
-        let (places, open, user) = (Arc::clone(&self.places), Arc::clone(&self.open), self.user.clone());
-        let failures = self.failures.clone();
-        open.fetch_add(1, Ordering::Relaxed);
+        let (places, user, failures) = (Arc::clone(&queue.places), self.user.clone(), self.failures.clone());
         tokio::spawn(async move {
             // Nobody closes the semaphore, so it always returns a place in the end.
             let place = places.acquire_owned().await;
@@ -111,7 +127,6 @@ impl AlertRunner {
                 warn!(alert = alert.id, "{}{user}: {failure}", alert.path);
             }
             drop(place);
-            open.fetch_sub(1, Ordering::Relaxed);
             if let Some(failures) = failures {
                 // The program's output is only in the log, because it may have secrets.
                 failures.note(&alert.id, failure.map(|_| format!("the log of pengined says why {} failed", alert.path))).await;
@@ -139,8 +154,16 @@ impl AlertRunner {
     pub async fn close(self) {
         let all = u32::try_from(MAX_AT_ONCE).unwrap_or(u32::MAX);
         // The semaphore is fair, so all places are free only when nobody waits.
-        if timeout(LAST_WAIT, self.places.acquire_many(all)).await.is_err() {
-            warn!("{} alert agents have not ended, and are not waited for", self.open.load(Ordering::Relaxed));
+        let ended = async {
+            for queue in self.queues.values() {
+                drop(queue.places.acquire_many(all).await);
+            }
+        };
+        if timeout(LAST_WAIT, ended).await.is_err() {
+            warn!(
+                "{} alert agents have not ended, and are not waited for",
+                self.queues.values().map(Queue::open_calls).sum::<usize>()
+            );
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Counters and gauges for Prometheus, over HTTP on a port of the loopback interface.
 
+use std::collections::VecDeque;
 use std::convert::Infallible;
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
@@ -14,6 +15,7 @@ use hyper::{Method, Request, Response, StatusCode};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use pengine_control::Reply;
 use tokio::net::TcpListener;
+use tokio::task::JoinHandle;
 use tracing::{debug, warn};
 
 use crate::inbox::Inbox;
@@ -23,6 +25,9 @@ const TEXT: &str = "text/plain; version=0.0.4; charset=utf-8";
 
 /// How long to wait after the system refused a connection.
 const PAUSE: Duration = Duration::from_millis(100);
+
+/// How many connections may be open. Each user of the machine can connect, and agents need file descriptors, too.
+const MAX_CONNECTIONS: usize = 32;
 
 /// Listens for programs that collect metrics.
 #[derive(Debug)]
@@ -52,22 +57,30 @@ impl Metrics {
 
     /// Answers until it is dropped.
     pub async fn serve(self, inbox: Inbox) {
+        let mut open = VecDeque::<JoinHandle<()>>::new();
         loop {
             match self.listener.accept().await {
                 Ok((stream, _)) => {
+                    open.retain(|connection| !connection.is_finished());
+                    // The oldest one makes room, so that idle connections can't keep a collector out.
+                    if open.len() >= MAX_CONNECTIONS
+                        && let Some(oldest) = open.pop_front()
+                    {
+                        oldest.abort();
+                        let _ = oldest.await;
+                    }
                     let inbox = inbox.clone();
                     let service = service_fn(move |request| answer(inbox.clone(), request));
                     let connection = http1::Builder::new()
-                        // A connection ends after its first answer, or if a header takes too long. So connections can't pile
-                        // up.
+                        // A connection ends after its first answer, or if a header takes too long.
                         .timer(TokioTimer::new())
                         .keep_alive(false)
                         .serve_connection(TokioIo::new(stream), service);
-                    tokio::spawn(async move {
+                    open.push_back(tokio::spawn(async move {
                         if let Err(error) = connection.await {
                             debug!("a connection for metrics broke: {error}");
                         }
-                    });
+                    }));
                 }
                 Err(error) => {
                     warn!("a connection for metrics can't be accepted: {error}");
@@ -130,5 +143,19 @@ mod tests {
         );
         assert!(ask(address, "GET /").await.starts_with("HTTP/1.1 404 "));
         assert!(ask(address, "POST /metrics").await.starts_with("HTTP/1.1 405 "));
+    }
+
+    #[tokio::test]
+    async fn idle_connections_make_room_for_new_ones() {
+        let metrics = Metrics::bind(0).await.unwrap();
+        let address = metrics.address().unwrap();
+        tokio::spawn(metrics.serve(Inbox::new().0));
+        let mut idle = Vec::new();
+        for _ in 0..MAX_CONNECTIONS {
+            idle.push(TcpStream::connect(address).await.unwrap());
+        }
+        assert!(ask(address, "GET /").await.starts_with("HTTP/1.1 404 "));
+        idle[0].write_all(b"GET / HTTP/1.1\r\n\r\n").await.unwrap();
+        assert!(idle[0].read_u8().await.is_err());
     }
 }

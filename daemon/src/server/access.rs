@@ -60,10 +60,15 @@ impl Policy {
         Ok(Self { own_user: geteuid().as_raw(), group: id(group)?, read_group: id(read_group)? })
     }
 
+    /// Whether a user is root or the daemon's own.
+    pub(super) fn is_privileged(&self, user: u32) -> bool {
+        user == 0 || user == self.own_user
+    }
+
     /// What a peer may do.
     pub(super) fn access(&self, peer: &Peer) -> Access {
         let is_member = |group: Option<u32>| group.is_some_and(|group| peer.groups.contains(&group));
-        if peer.user == 0 || peer.user == self.own_user || is_member(self.group) {
+        if self.is_privileged(peer.user) || is_member(self.group) {
             Access::Write
         } else if is_member(self.read_group) {
             Access::Read
@@ -74,7 +79,7 @@ impl Policy {
 
     /// A peer as the sender of requests. Access control lists don't limit root and the daemon's own user.
     pub(super) fn sender(&self, peer: &Peer) -> Sender {
-        let may_be_limited = peer.user != 0 && peer.user != self.own_user;
+        let may_be_limited = !self.is_privileged(peer.user);
         let limited = may_be_limited.then(|| peer.names.clone());
         Sender { access: self.access(peer), user: peer.names.user.clone(), limited }
     }
@@ -90,6 +95,11 @@ impl Policy {
 }
 
 impl Peer {
+    /// Root needs no groups. So agents' tools work while the directory service hangs, which may itself be a resource of the cluster.
+    pub(super) fn root() -> Self {
+        Self { user: 0, groups: Vec::new(), names: Requester { user: "root".to_owned(), groups: Vec::new() } }
+    }
+
     /// Looks up all groups of a peer's user. This can be slow if the users are on another machine.
     pub(super) fn look_up(credentials: UCred) -> Self {
         let (user, group) = (credentials.uid(), credentials.gid());

@@ -52,7 +52,7 @@ impl Connection {
                 let sender = policy.sender(&peer);
                 tracing::debug!(?peer, access = ?sender.access, "a connection");
                 match sender.access {
-                    Access::Nothing => timeout(UNAUTHORIZED_TIME, refuse(stream)).await.unwrap_or(Ok(())),
+                    Access::Nothing => refuse(stream, Refusal::NotAllowed).await,
                     Access::Read | Access::Write => self.answer(stream, &sender).await,
                 }
             }
@@ -144,14 +144,17 @@ impl Connection {
 /// Who is at the other end.
 async fn peer(stream: &UnixStream) -> io::Result<Peer> {
     let credentials = stream.peer_cred()?;
+    if credentials.uid() == 0 {
+        return Ok(Peer::root());
+    }
     tokio::task::spawn_blocking(move || Peer::look_up(credentials)).await.map_err(io::Error::other)
 }
 
 /// Reads a request before the refusal, because the peer reads the answer only after it has asked.
-pub(super) async fn refuse(stream: UnixStream) -> io::Result<()> {
+pub(super) async fn refuse(stream: UnixStream, refusal: Refusal) -> io::Result<()> {
     let (input, mut output) = stream.into_split();
-    Lines::new(input, LONGEST_UNAUTHORIZED_LINE).next().await?;
-    send(&mut output, &Reply::Refused(Refusal::NotAllowed)).await
+    timeout(UNAUTHORIZED_TIME, Lines::new(input, LONGEST_UNAUTHORIZED_LINE).next()).await??;
+    send(&mut output, &Reply::Refused(refusal)).await
 }
 
 /// A request, and the name of the program that has sent it.

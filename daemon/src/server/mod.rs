@@ -3,6 +3,7 @@
 mod access;
 mod connection;
 mod lines;
+mod places;
 mod sender;
 mod socket;
 
@@ -18,13 +19,17 @@ use tokio::task::JoinSet;
 use crate::inbox::Inbox;
 use access::Policy;
 use connection::Connection;
+use places::Places;
 use socket::Socket;
 
 pub use access::NoSuchGroup;
 pub use socket::BindError;
 
-/// How many connections there may be at once. Further ones wait.
-const MAX_CONNECTIONS: usize = 256;
+/// How many connections root and the daemon's own user may have at once. Further ones wait, because they may be those of agents.
+const MAX_PRIVILEGED: usize = 256;
+
+/// How many connections beyond a user's limit may wait for their refusal.
+const MAX_REFUSED: usize = 16;
 
 /// How long connections may continue when the daemon ends, so that they can finish their answers.
 const CLOSE_TIME: Duration = Duration::from_secs(1);
@@ -83,24 +88,39 @@ impl Server {
 
     /// Answers until `stop` is done. Then the socket is removed.
     pub async fn serve(self, inbox: Inbox, stop: impl Future<Output = ()>) {
-        let permits = Arc::new(Semaphore::new(MAX_CONNECTIONS));
+        let permits = Arc::new(Semaphore::new(MAX_PRIVILEGED));
         let (closing, closed) = watch::channel(());
-        let mut connections = JoinSet::new();
+        let (mut connections, mut refused, mut places) = (JoinSet::new(), JoinSet::new(), Places::default());
         tokio::pin!(stop);
         loop {
             let accepted = tokio::select! {
                 accepted = self.accept(&permits) => accepted,
                 () = &mut stop => break,
                 Some(_) = connections.join_next() => continue,
+                Some(_) = refused.join_next() => continue,
             };
             match accepted {
-                Ok((stream, permit)) => {
-                    let connection = Connection { inbox: inbox.clone(), store: self.store.clone(), closing: closed.clone() };
-                    let policy = self.policy.clone();
-                    connections.spawn(async move {
-                        connection.serve(stream, policy).await;
-                        drop(permit);
-                    });
+                Ok((stream, user, permit)) => {
+                    let place = if self.policy.is_privileged(user) {
+                        Ok((Some(permit), None))
+                    } else {
+                        places.take(user).map(|place| (None, Some(place)))
+                    };
+                    match place {
+                        Ok(place) => {
+                            let connection =
+                                Connection { inbox: inbox.clone(), store: self.store.clone(), closing: closed.clone() };
+                            let policy = self.policy.clone();
+                            connections.spawn(async move {
+                                connection.serve(stream, policy).await;
+                                drop(place);
+                            });
+                        }
+                        Err(refusal) if refused.len() < MAX_REFUSED => {
+                            refused.spawn(connection::refuse(stream, refusal));
+                        }
+                        Err(refusal) => tracing::debug!(user, "a connection is closed without an answer: {refusal}"),
+                    }
                 }
                 Err(error) => {
                     tracing::warn!(%error, "can't accept a connection");
@@ -116,11 +136,12 @@ impl Server {
         }
     }
 
-    /// Accepts the next connection, as soon as the limit allows it.
-    async fn accept(&self, permits: &Arc<Semaphore>) -> std::io::Result<(UnixStream, OwnedSemaphorePermit)> {
+    /// Accepts the next connection, as soon as there is a place for a privileged one. Returns the id of its user, too.
+    async fn accept(&self, permits: &Arc<Semaphore>) -> std::io::Result<(UnixStream, u32, OwnedSemaphorePermit)> {
         let permit = permits.clone().acquire_owned().await.map_err(std::io::Error::other)?;
         let (stream, _) = self.socket.listener().accept().await?;
-        Ok((stream, permit))
+        let user = stream.peer_cred()?.uid();
+        Ok((stream, user, permit))
     }
 }
 

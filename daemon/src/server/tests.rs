@@ -198,7 +198,7 @@ async fn a_peer_follows_and_asks_for_others() {
 #[tokio::test]
 async fn strangers_are_refused_whatever_they_ask() {
     let (mut ours, theirs) = UnixStream::pair().unwrap();
-    let refusal = tokio::spawn(connection::refuse(theirs));
+    let refusal = tokio::spawn(connection::refuse(theirs, Refusal::NotAllowed));
     ours.write_all(b"{\"request\":\"status\"}\n").await.unwrap();
     let mut said = String::new();
     ours.read_to_string(&mut said).await.unwrap();
