@@ -188,7 +188,12 @@ impl Core {
     fn save_next(&mut self) {
         while let Some(pending) = self.configuration.take_next() {
             let check = |draft: Draft| {
-                pending.source.limited.iter().try_for_each(|requester| self.check_draft(requester, &draft))?;
+                if let Some(requester) = &pending.source.limited {
+                    self.check_draft(requester, &draft)?;
+                    if self.raises_version(&pending) {
+                        self.check_new_version(requester, &draft)?;
+                    }
+                }
                 self.check_findings(&pending, &draft).map(|()| draft)
             };
             match self.draft(&pending.change).and_then(check) {

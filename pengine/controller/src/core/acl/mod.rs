@@ -3,6 +3,7 @@
 //! The lists name parts of the document. So every request is judged by the parts that it shows or changes.
 
 mod comparison;
+mod digests;
 mod rights;
 #[cfg(test)]
 mod tests;
@@ -12,7 +13,7 @@ use std::fmt;
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
-use pengine_control::{AgentRequest, Change, CibChange, Lifetime, Refusal, Reply, Request};
+use pengine_control::{AgentRequest, Change, CibChange, ExtendedRequest, Lifetime, Refusal, Reply, Request};
 use serde::{Deserialize, Serialize};
 
 use super::configuration::ConfigurationChange;
@@ -57,6 +58,9 @@ impl Core {
         let Some(requester) = &source.limited else { return self.answer(request, source, what) };
         let (judged, what) = match Rights::of(self.document.cib(), requester) {
             Ok(None) => (Ok(Permitted::Fully), what),
+            Ok(Some(rights)) if source.details.extended.as_deref() == Some(&ExtendedRequest::Configurations) => {
+                (self.check_saved_configurations(requester, &rights), what)
+            }
             Ok(Some(rights)) => {
                 let what = self.with_hidden(&rights, what);
                 (self.check_request(requester, &rights, &what), what)
@@ -106,8 +110,16 @@ impl Core {
         let mut table = rights.table(after)?;
         // A permission may depend on what the user can change. A trial must not show more than the document does now.
         comparison::keep_hidden(before, &rights.table(before)?, after, &mut table);
-        let part = view::readable(after, &table).ok_or_else(|| forbidden(requester, READ_ANYTHING))?;
+        let part = view::readable(after, before, &table).ok_or_else(|| forbidden(requester, READ_ANYTHING))?;
         Ok(Permitted::PartOf(Box::new(part)))
+    }
+
+    fn check_saved_configurations(&self, requester: &Requester, rights: &Rights) -> Result<Permitted, Refusal> {
+        let cib = self.document.cib();
+        if rights.table(cib)?.reads_all(cib) {
+            return Ok(Permitted::Fully);
+        }
+        Err(forbidden(requester, "see earlier configurations: that needs the right to read everything"))
     }
 
     fn check_request(&mut self, requester: &Requester, rights: &Rights, what: &Request) -> Result<Permitted, Refusal> {
@@ -117,7 +129,7 @@ impl Core {
             if is_allowed { Ok(Permitted::Fully) } else { Err(forbidden(requester, what)) }
         };
         match what {
-            Request::Cib { .. } => match view::readable(cib, &table) {
+            Request::Cib { .. } => match view::readable(cib, cib, &table) {
                 Some(cib) => Ok(Permitted::PartOf(Box::new(cib))),
                 None => needs(false, READ_ANYTHING),
             },
@@ -169,13 +181,26 @@ impl Core {
     }
 
     fn check_states(&self, requester: &Requester, states: &[super::StateChange]) -> Result<(), Refusal> {
-        states.iter().try_for_each(|state| allow(self.document.cib(), &self.document.with(state), requester))
+        states.iter().try_for_each(|state| allow_change(self.document.cib(), &self.document.with(state), requester))
     }
 
     /// Fails if a user may not make the configuration of a draft.
     pub(super) fn check_draft(&self, requester: &Requester, draft: &Draft) -> Result<(), Refusal> {
         let after = self.document.with_draft(draft).map_err(|error| Refusal::Invalid { reason: error.to_string() })?;
-        allow(self.document.cib(), &after, requester)
+        allow_change(self.document.cib(), &after, requester)
+    }
+
+    /// Fails if a user may not raise the version without another change. The version is in the attributes of the root.
+    pub(super) fn check_new_version(&self, requester: &Requester, draft: &Draft) -> Result<(), Refusal> {
+        let (cib, no_rights) = (self.document.cib(), Table::default());
+        let after = self.document.with_draft(draft).map_err(|error| Refusal::Invalid { reason: error.to_string() })?;
+        let changes_an_element = comparison::forbidden(cib, &no_rights, &after, &no_rights).is_some();
+        match Rights::of(cib, requester)? {
+            Some(rights) if !changes_an_element && !rights.table(cib)?.may_write(cib.root().element_id()) => {
+                Err(forbidden(requester, "raise the version: that needs the right to write <cib>"))
+            }
+            _ => Ok(()),
+        }
     }
 }
 
@@ -198,6 +223,15 @@ fn allow(before: &Cib, after: &Cib, requester: &Requester) -> Result<(), Refusal
     let tables = (rights.table(before)?, rights.table(after)?);
     let element = comparison::forbidden(before, &tables.0, after, &tables.1);
     element.map_or(Ok(()), |element| Err(forbidden(requester, &format!("change {element}"))))
+}
+
+/// The same for a request that takes effect. Even if no element differs, it may push real changes out of the saved configurations and inputs.
+fn allow_change(before: &Cib, after: &Cib, requester: &Requester) -> Result<(), Refusal> {
+    allow(before, after, requester)?;
+    match Rights::of(before, requester)? {
+        Some(rights) if rights.are_read_only() => Err(forbidden(requester, "change anything")),
+        _ => Ok(()),
+    }
 }
 
 /// A refusal without names that the user may not know.

@@ -52,6 +52,11 @@ pub fn are_enabled(cib: &Cib) -> bool {
 }
 
 impl Rights {
+    /// Whether no permission gives the right to write.
+    pub(super) fn are_read_only(&self) -> bool {
+        self.0.iter().all(|permission| permission.right != Right::Write)
+    }
+
     /// The rights of a user. None if the lists don't limit them.
     pub(super) fn of(cib: &Cib, requester: &Requester) -> Result<Option<Self>, Refusal> {
         if UNLIMITED_USERS.contains(&requester.user.as_str()) || !are_enabled(cib) {

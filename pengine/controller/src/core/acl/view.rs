@@ -6,6 +6,7 @@ use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef};
 
 use super::comparison::children;
+use super::digests;
 use super::rights::Table;
 
 /// Attributes that a document needs and that reveal nothing about the cluster.
@@ -20,9 +21,6 @@ const FORM: [&str; 8] = [
     pengine::cib::TIME_ZONE,
 ];
 
-/// Digests of parameters.
-const DIGESTS: [&str; 3] = ["op-digest", "op-restart-digest", "op-secure-digest"];
-
 /// The elements that a user may read, and those around them.
 fn shown(cib: &Cib, table: &Table) -> HashSet<ElementId> {
     let mut shown: HashSet<ElementId> = HashSet::new();
@@ -35,8 +33,8 @@ fn shown(cib: &Cib, table: &Table) -> HashSet<ElementId> {
 }
 
 /// The part of a document that a user may read. The elements around readable ones keep only their ids. None if nothing is
-/// readable.
-pub(super) fn readable(cib: &Cib, table: &Table) -> Option<Cib> {
+/// readable. `cib` is the `present` document, or what some changes would make of it.
+pub(super) fn readable(cib: &Cib, present: &Cib, table: &Table) -> Option<Cib> {
     let shown = shown(cib, table);
     if shown.is_empty() {
         return None;
@@ -44,15 +42,15 @@ pub(super) fn readable(cib: &Cib, table: &Table) -> Option<Cib> {
     let mut view = cib.clone();
     let elements: Vec<ElementRef<'_>> = cib.root().descendants().collect();
     let is_gone = |element: &ElementRef<'_>| !shown.contains(&element.element_id());
-    let (tree, hides_some) = (view.tree_mut(), !table.reads_all(cib));
+    if !table.reads_all(cib) {
+        digests::withhold(&mut view, cib, present, table);
+    }
+    let tree = view.tree_mut();
     for element in &elements {
         let id = element.element_id();
         let is_top_of_gone = is_gone(element) && element.parent().is_some_and(|parent| !is_gone(&parent));
         if is_top_of_gone {
             tree.remove(id);
-        } else if element.name() == "lrm_rsc_op" && hides_some {
-            // With a digest and all other parameters, a user could find a hidden one by trying values.
-            DIGESTS.iter().for_each(|name| tree.unset(id, name));
         } else if !is_gone(element) && !table.may_read(id) {
             let hidden = element.attributes().filter(|(name, _)| !FORM.contains(name));
             hidden.for_each(|(name, _)| tree.unset(id, name));

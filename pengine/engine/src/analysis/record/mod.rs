@@ -12,12 +12,15 @@ mod tickets;
 
 pub use crate::actions::digest::parameter_digest;
 pub use crate::cib::is_instance;
+#[doc(hidden)]
+pub use crate::read::history::digests::WITHHELD;
 pub use failure::{Failure, last_failure_entry, remembers_failures};
 pub use histories::{History, HistoryId};
 pub(crate) use last_entry::LAST_ENTRY;
 #[doc(hidden)]
 pub use last_entry::{has_failed_stop, last_entry};
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
-pub(crate) use section::OUTDATED;
+#[doc(hidden)]
+pub use section::OUTDATED;
 pub use section::{AgentName, StateError, StatusSection};
 pub use tickets::{TicketStates, known_tickets, ticket_states};

@@ -8,7 +8,7 @@ use super::configured_nodes::ConfiguredNodes;
 use super::histories::{Histories, HistoryId, lists};
 
 /// A value for digests that matches no parameters.
-pub(crate) const OUTDATED: &str = "outdated";
+pub const OUTDATED: &str = "outdated";
 
 /// A status section with an index that every change updates.
 #[derive(Debug)]

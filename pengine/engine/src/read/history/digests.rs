@@ -7,6 +7,9 @@ use crate::cib::NameValues;
 use crate::model::{ActionKey, DigestedParameters, Digests, NodeId, ResourceId, SchedulerState};
 use crate::read::history::entry::HistoryEntry;
 
+/// Stands for a digest that access control lists keep from a user. That user may not see all parameters, so they count as unchanged.
+pub const WITHHELD: &str = "withheld";
+
 /// The result of comparing digests (HIST-85).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DigestComparison {
@@ -41,7 +44,7 @@ pub fn compare_digests(
     let comparison = match entry.digest {
         _ if restart_differs => DigestComparison::Restart,
         None => DigestComparison::Unknown,
-        Some(digest) if digest == digests.all.digest => DigestComparison::Match,
+        Some(digest) if digest == digests.all.digest || digest == WITHHELD => DigestComparison::Match,
         Some(_) if digests.needs_restart => DigestComparison::Restart,
         Some(_) => DigestComparison::Changed,
     };
