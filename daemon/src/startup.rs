@@ -368,7 +368,7 @@ impl OwnNode {
         Ok(Self::Alone(Member { name: options.node.clone(), id: membership::node_id(&kept.cib, &options.node) }))
     }
 
-    fn node(&self, node_limit: usize, cib: &Cib, clock: &Clock) -> Result<Box<dyn Node>, CibError> {
+    fn node(&self, node_limit: usize, cib: &Cib, clock: &Clock) -> Result<Box<dyn Node>, StartError> {
         let run_id = uuid::Uuid::new_v4().to_string();
         match self {
             Self::Alone(Member { name, id }) => {
@@ -381,7 +381,7 @@ impl OwnNode {
                 let (node, node_id) = (name.clone(), corosync.id.to_string());
                 let settings = Settings { node, node_id, node_limit, run_id, has_cluster: true };
                 let mut node = cluster::ClusterNode::new(settings, corosync.id, cib, *last_term, clock.now())?;
-                node.set_origin(lineage.clone(), executor::boot());
+                node.set_origin(lineage.clone(), executor::boot().map_err(StartError::io("can't identify the present boot"))?);
                 start_state.iter().for_each(|&start_state| node.set_start_state(start_state));
                 Ok(Box::new(membership::CorosyncNode { node, state: state.subscribe() }))
             }

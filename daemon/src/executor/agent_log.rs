@@ -87,7 +87,10 @@ impl<'a> AgentLog<'a> {
             let news = self.news(done.is_ok());
             news.iter().flat_map(|news| news.lines()).for_each(|line| self.pass_on(line));
             if let Ok(done) = done {
-                if !news.is_err_and(|error| error.kind() == io::ErrorKind::NotFound) {
+                if !news.as_ref().is_err_and(|error| error.kind() == io::ErrorKind::NotFound) {
+                    if let Err(error) = news {
+                        warn!(resource = self.call.resource, "the agent's log {} can't be read: {error}", self.path.display());
+                    }
                     let _ = fs::remove_file(&self.path);
                 }
                 return (done, self.text.text());

@@ -89,7 +89,7 @@ impl AlertRunner {
     /// Alert agents have the same search path as other agents, and find the daemon's tools.
     #[must_use]
     pub fn new(settings: &ExecutorSettings) -> Self {
-        let user = if geteuid().is_root() { unprivileged() } else { None };
+        let user = geteuid().is_root().then(unprivileged);
         let home = user.as_ref().map_or_else(|| settings.home.clone(), |user| user.home.clone());
         let mut common = BTreeMap::from([
             ("PATH".to_owned(), settings.path()),
@@ -168,8 +168,9 @@ impl AlertRunner {
     }
 }
 
-fn unprivileged() -> Option<User> {
-    USERS.into_iter().find_map(User::named)
+/// Alert agents must not run as root, even if no user can be looked up.
+fn unprivileged() -> User {
+    USERS.into_iter().find_map(User::named).unwrap_or_else(User::nobody)
 }
 
 /// The time in the format of an agent. If the format can't be used, the seconds since the epoch.

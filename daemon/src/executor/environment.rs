@@ -129,7 +129,8 @@ mod tests {
     fn an_ocf_agent_gets_its_parameters_and_what_it_is() {
         let mut settings = ExecutorSettings::new("/state".into(), "/socket".into());
         settings.tools = Some("/tools".into());
-        let parameters = [("ip", "192.0.2.1"), ("CRM_meta_on-fail", "fence"), ("OCF_CHECK_LEVEL", "10"), ("a.b c", "d")];
+        let parameters =
+            [("ip", "192.0.2.1"), ("CRM_meta_on-fail", "fence"), ("OCF_CHECK_LEVEL", "10"), ("a-b", "c"), ("a_b", "d")];
         let call = AgentCall {
             id: CallId(1),
             resource: "vip:0".to_owned(),
@@ -149,7 +150,8 @@ mod tests {
             ("OCF_RESKEY_CRM_meta_on_fail", "fence"),
             ("OCF_RESKEY_CRM_meta_interval", "10000"),
             ("OCF_RESKEY_CRM_meta_timeout", "20000"),
-            ("OCF_RESKEY_a_b_c", "d"),
+            ("OCF_RESKEY_a-b", "c"),
+            ("OCF_RESKEY_a_b", "d"),
             ("OCF_CHECK_LEVEL", "10"),
             ("HA_SBIN_DIR", "/tools"),
             ("PENGINE_SOCKET", "/socket"),

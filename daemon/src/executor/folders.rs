@@ -52,9 +52,10 @@ pub(super) fn prepare(settings: &ExecutorSettings) -> io::Result<()> {
 
 /// Prepares the agents' state folder. Files from before a reboot are removed, because agents would believe them.
 fn prepare_state(state: &Path) -> io::Result<()> {
-    let (mark, boot) = (state.join("boot"), boot());
+    let (mark, boot) = (state.join("boot"), boot()?);
+    let marked = read_if_present(&mark)?;
     let directories = ["run", "lock", "lib"].map(|name| state.join(name));
-    if fs::read_to_string(&mark).is_ok_and(|before| before != boot) {
+    if marked.as_ref().is_some_and(|before| *before != boot) {
         // The daemon's records of running services are beside them, and nothing runs any more. A link is not followed.
         let others = [OWN_MARKS, FORMER_MARKS, "instances", RUNTIME_FOLDER].map(|name| state.join(name));
         for directory in directories.iter().chain(&others) {
@@ -66,7 +67,7 @@ fn prepare_state(state: &Path) -> io::Result<()> {
     for directory in &directories {
         fs::create_dir_all(directory)?;
     }
-    if fs::read_to_string(&mark).is_ok_and(|before| before == boot) {
+    if marked.as_ref() == Some(&boot) {
         return Ok(());
     }
     // A half-written mark would look like that of an earlier boot, and everything would be removed.
@@ -120,15 +121,24 @@ fn take_over(old: &Path, renamed: &Path, new: &Path) -> io::Result<()> {
     chown(new, Some(found.uid()), Some(found.gid()))
 }
 
+fn read_if_present(path: &Path) -> io::Result<Option<String>> {
+    match fs::read(path) {
+        Ok(bytes) => Ok(Some(String::from_utf8_lossy(&bytes).into_owned())),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        Err(error) => Err(io::Error::new(error.kind(), format!("{}: {error}", path.display()))),
+    }
+}
+
 fn unless_missing(done: io::Result<()>) -> io::Result<()> {
     done.or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
 }
 
 /// A text that changes with each start of the machine, or of the container.
-pub(crate) fn boot() -> String {
-    let machine = fs::read_to_string("/proc/sys/kernel/random/boot_id").unwrap_or_default();
+/// A wrong text would remove the records of running services.
+pub(crate) fn boot() -> io::Result<String> {
+    let machine = read_if_present(Path::new("/proc/sys/kernel/random/boot_id"))?.unwrap_or_default();
     let first_process = ProcessInfo::of(1).map_or(0, |info| info.started);
-    format!("{} {first_process}\n", machine.trim())
+    Ok(format!("{} {first_process}\n", machine.trim()))
 }
 
 #[cfg(test)]
@@ -193,5 +203,12 @@ mod tests {
             fs::File::create_new(marks.join(uuid::Uuid::new_v4().to_string())).unwrap();
         }
         assert_eq!(fs::read_dir(&marks).unwrap().count(), 2);
+    }
+
+    #[test]
+    fn a_mark_of_the_boot_that_can_not_be_read_is_an_error() {
+        let state = tempfile::tempdir().unwrap();
+        symlink("boot", state.path().join("boot")).unwrap();
+        assert!(prepare_state(state.path()).is_err());
     }
 }

@@ -37,7 +37,9 @@ impl ProcessInfo {
     }
 
     fn read(path: &str) -> Option<Self> {
-        let text = fs::read_to_string(path).ok()?;
+        let bytes = fs::read(path).ok()?;
+        // The kernel cuts a name after 15 bytes, even within a character.
+        let text = String::from_utf8_lossy(&bytes);
         // The fields after the name. The name may have anything in it.
         let fields: Vec<&str> = text.rsplit_once(')')?.1.split_whitespace().collect();
         Some(Self {
@@ -48,5 +50,17 @@ impl ProcessInfo {
             started: fields.get(19)?.parse().ok()?,
             has_normal_scheduling: fields.get(38).is_none_or(|&policy| policy == "0"),
         })
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_that_is_cut_within_a_character_hides_no_process() {
+        let thread = std::thread::Builder::new().name("ä".repeat(8)).spawn(ProcessInfo::of_this_thread);
+        assert!(thread.unwrap().join().unwrap().is_some());
     }
 }

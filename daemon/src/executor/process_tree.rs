@@ -3,7 +3,7 @@
 use std::time::Duration;
 use std::{fmt, fs};
 
-use rustix::process::{Pid, Signal, kill_process, kill_process_group};
+use rustix::process::{Pid, Signal, kill_process, kill_process_group, test_kill_process_group};
 use tokio::time::{Instant, sleep};
 
 use super::process_info::ProcessInfo;
@@ -80,7 +80,9 @@ impl ProcessTree {
         }
         // More may have started since, even from a process that has ended.
         self.find_members();
-        if !self.members.is_empty() {
+        // The members are unknown if /proc can't be read, for example for lack of file descriptors.
+        let has_group = Pid::from_raw(self.leader).is_some_and(|leader| test_kill_process_group(leader).is_ok());
+        if has_group || !self.members.is_empty() {
             self.signal(Signal::KILL);
         }
     }

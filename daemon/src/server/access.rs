@@ -1,5 +1,7 @@
 //! What a peer may do. This depends on its user.
 
+use std::io;
+
 use pengine_host::users::{self, User, groups_of};
 use rustix::process::geteuid;
 use tokio::net::unix::UCred;
@@ -101,22 +103,22 @@ impl Peer {
     }
 
     /// Looks up all groups of a peer's user. This can be slow if the users are on another machine.
-    pub(super) fn look_up(credentials: UCred) -> Self {
+    pub(super) fn look_up(credentials: UCred) -> io::Result<Self> {
         let (user, group) = (credentials.uid(), credentials.gid());
-        let name = User::with_id(user).map(|user| user.name);
+        let name = User::try_with_id(user)?.map(|user| user.name);
         let groups = groups_of(name.as_deref(), group);
-        let names = Requester { user: name.unwrap_or_else(|| user.to_string()), groups: group_names(&groups) };
-        Self { user, groups, names }
+        let names = Requester { user: name.unwrap_or_else(|| user.to_string()), groups: group_names(&groups)? };
+        Ok(Self { user, groups, names })
     }
 }
 
 /// Looks up a user by name, with all their groups. A user whom the system doesn't know has none. This can be slow, too.
-pub(super) fn look_up_user(name: &str) -> Requester {
-    match User::named(name) {
+pub(super) fn look_up_user(name: &str) -> io::Result<Requester> {
+    Ok(match User::try_named(name)? {
         // The system may know the user by a name in another case.
-        Some(user) => Requester { groups: group_names(&groups_of(Some(&user.name), user.group)), user: user.name },
+        Some(user) => Requester { groups: group_names(&groups_of(Some(&user.name), user.group))?, user: user.name },
         None => Requester { user: name.to_owned(), groups: Vec::new() },
-    }
+    })
 }
 
 /// The group of Pacemaker's clients, if the machine has it, and it isn't meant to only read. A daemon of an ordinary user can't give it the socket.
@@ -124,8 +126,9 @@ pub(super) fn usual_group(read_group: Option<&str>) -> Option<&'static str> {
     Some("haclient").filter(|&name| read_group != Some(name) && geteuid().is_root() && users::group_id(name).is_some())
 }
 
-fn group_names(groups: &[u32]) -> Vec<String> {
-    groups.iter().copied().filter_map(users::group_name).collect()
+/// A group must not be left out because of an error: its access control list may deny something.
+fn group_names(groups: &[u32]) -> io::Result<Vec<String>> {
+    groups.iter().filter_map(|&group| users::try_group_name(group).transpose()).collect()
 }
 
 fn group_id(name: &str) -> Result<u32, NoSuchGroup> {

@@ -17,7 +17,7 @@ use tokio::time::timeout;
 
 use super::access::{Access, Peer, Policy};
 use super::lines::{Line, Lines};
-use super::sender::Sender;
+use super::sender::{Sender, unknown_user};
 use crate::core::{RequestDetails, RequestSource};
 use crate::disk::saved_configurations;
 use crate::inbox::Inbox;
@@ -56,7 +56,7 @@ impl Connection {
                     Access::Read | Access::Write => self.answer(stream, &sender).await,
                 }
             }
-            Err(error) => Err(error),
+            Err(error) => refuse(stream, unknown_user(&error)).await,
         };
         if let Err(error) = result {
             tracing::debug!(%error, "a connection broke");
@@ -147,7 +147,7 @@ async fn peer(stream: &UnixStream) -> io::Result<Peer> {
     if credentials.uid() == 0 {
         return Ok(Peer::root());
     }
-    tokio::task::spawn_blocking(move || Peer::look_up(credentials)).await.map_err(io::Error::other)
+    tokio::task::spawn_blocking(move || Peer::look_up(credentials)).await?
 }
 
 /// Reads a request before the refusal, because the peer reads the answer only after it has asked.

@@ -1,5 +1,7 @@
 //! Who sends requests, and for whom.
 
+use std::io;
+
 use pengine::cib::storable::is_unprintable;
 use pengine_control::{Refusal, Request};
 
@@ -55,12 +57,17 @@ impl Sender {
             Some(own) => own.clone(),
             None => {
                 let user = tokio::task::spawn_blocking(move || look_up_user(&user)).await;
-                user.map_err(|error| Refusal::Invalid { reason: format!("the user can't be looked up: {error}") })?
+                user.map_err(io::Error::from).and_then(|user| user).map_err(|error| unknown_user(&error))?
             }
         };
         let author = Author::new(&requester.user, &client);
         Ok((RequestSource::new(Some(requester), author), *request))
     }
+}
+
+/// The refusal for a user whose look-up has failed.
+pub(super) fn unknown_user(error: &io::Error) -> Refusal {
+    Refusal::Invalid { reason: format!("the user can't be looked up: {error}") }
 }
 
 /// Refuses names that can't be written into the configuration and the log.

@@ -88,3 +88,12 @@ async fn legacy_scripts_get_their_parameters_by_position() {
     assert!(failed.reason.starts_with("usage: "), "{failed:?}");
     bench.expect(&wrong, "promote", 3).await;
 }
+
+#[test]
+async fn an_agent_that_can_not_be_examined_is_not_taken_for_missing() {
+    let mut bench = Bench::new();
+    let agent = bench.script("ocf/resource.d/test/Other", "#!/bin/sh").with_file_name("Loop");
+    std::os::unix::fs::symlink(&agent, &agent).unwrap();
+    let probe = bench.run(&Resource::new("it", "ocf:test:Loop"), "monitor").await;
+    assert_eq!(probe.end, CallEnd::Error, "{probe:?}");
+}

@@ -3,13 +3,15 @@
 //! All other system calls go through `rustix`. This module uses `nix`, because `rustix` can't ask the system's user database, and
 //! can't hold the credentials of a process from another PID namespace, whose number is 0.
 //!
-//! A look-up can be slow if the users are on another machine. One that fails finds nobody.
+//! A look-up can be slow if the users are on another machine. One that fails finds nobody, so whatever a missing user or group
+//! would allow needs the functions that return errors.
 
 use std::ffi::CString;
 use std::io::{self, IoSliceMut};
 use std::os::fd::{AsFd, AsRawFd as _};
 use std::path::PathBuf;
 
+use nix::errno::Errno;
 use nix::sys::socket::{ControlMessageOwned, MsgFlags, UnixAddr, UnixCredentials, getsockopt, recvmsg, sockopt};
 use nix::unistd::{self, Gid, Group, Uid, getgrouplist};
 
@@ -31,13 +33,32 @@ impl User {
     /// The user with this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
-        unistd::User::from_name(name).ok()?.map(Self::of)
+        Self::try_named(name).ok()?
     }
 
     /// The user with this number.
     #[must_use]
     pub fn with_id(id: u32) -> Option<Self> {
-        unistd::User::from_uid(Uid::from_raw(id)).ok()?.map(Self::of)
+        Self::try_with_id(id).ok()?
+    }
+
+    /// Like [`Self::named`], but a look-up that fails is an error.
+    #[doc(hidden)]
+    pub fn try_named(name: &str) -> io::Result<Option<Self>> {
+        Ok(found(unistd::User::from_name(name))?.map(Self::of))
+    }
+
+    /// Like [`Self::with_id`], but a look-up that fails is an error.
+    #[doc(hidden)]
+    pub fn try_with_id(id: u32) -> io::Result<Option<Self>> {
+        Ok(found(unistd::User::from_uid(Uid::from_raw(id)))?.map(Self::of))
+    }
+
+    /// The user without rights, with the ids that Linux reserves for it. This needs no look-up.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn nobody() -> Self {
+        Self { name: "nobody".to_owned(), id: 65_534, group: 65_534, home: "/".into() }
     }
 
     fn of(user: unistd::User) -> Self {
@@ -65,7 +86,21 @@ pub fn group_id(name: &str) -> Option<u32> {
 /// The name of the group with this number.
 #[must_use]
 pub fn group_name(id: u32) -> Option<String> {
-    Group::from_gid(Gid::from_raw(id)).ok()?.map(|group| group.name)
+    try_group_name(id).ok()?
+}
+
+/// Like [`group_name`], but a look-up that fails is an error.
+#[doc(hidden)]
+pub fn try_group_name(id: u32) -> io::Result<Option<String>> {
+    Ok(found(Group::from_gid(Gid::from_raw(id)))?.map(|group| group.name))
+}
+
+/// Some name services answer with an error if there is no such entry; see getpwnam(3).
+fn found<T>(answer: nix::Result<Option<T>>) -> io::Result<Option<T>> {
+    match answer {
+        Err(Errno::ENOENT | Errno::ESRCH) => Ok(None),
+        answer => Ok(answer?),
+    }
 }
 
 /// The process that has opened the other end of a Unix socket. Its number is 0 if it isn't visible from here.
@@ -101,4 +136,15 @@ pub fn receive_datagram(socket: &impl AsFd, buffer: &mut [u8]) -> io::Result<Dat
     });
     let address = message.address.as_ref().and_then(UnixAddr::as_abstract).map(<[u8]>::to_vec);
     Ok(Datagram { size: message.bytes, sender, address })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_failed_look_up_is_not_a_missing_entry() {
+        assert!(matches!(found::<()>(Err(Errno::ENOENT)), Ok(None)));
+        assert!(found::<()>(Err(Errno::EIO)).is_err());
+    }
 }

@@ -61,9 +61,10 @@ impl AgentFolders {
     ///
     /// # Errors
     ///
-    /// The service isn't installed.
+    /// The service isn't installed, or its file can't be read.
     pub fn service_summary(&self, service: Agent<'_>) -> Result<String, MetadataError> {
-        let text = fs::read(self.find(service).ok_or(MetadataError::NotInstalled)?).unwrap_or_default();
+        let text = fs::read(self.find(service).ok_or(MetadataError::NotInstalled)?)
+            .map_err(|error| MetadataError::CannotRun(error.to_string()))?;
         let text = String::from_utf8_lossy(&text);
         let mut summaries = text
             .lines()
@@ -101,6 +102,10 @@ pub fn ocf_variables(agent: Agent<'_>, resource: &str, parameters: &BTreeMap<Str
         ("OCF_CHECK_LEVEL", parameters.get("OCF_CHECK_LEVEL").map(String::as_str)),
     ];
     let fixed = fixed.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?.to_owned())));
-    let variable = |name: &str| format!("OCF_RESKEY_{}", name.replace(|letter: char| !letter.is_ascii_alphanumeric(), "_"));
+    let variable = |name: &str| {
+        // Parameters keep their names, as far as the name of a variable can (EXEC-17).
+        let is_replaced = |letter: char| letter == '=' || name.starts_with("CRM_meta_") && !letter.is_ascii_alphanumeric();
+        format!("OCF_RESKEY_{}", name.replace(is_replaced, "_"))
+    };
     fixed.chain(parameters.iter().map(|(name, value)| (variable(name), value.clone()))).collect()
 }

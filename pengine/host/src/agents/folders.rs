@@ -1,6 +1,7 @@
 //! Where the agents of this machine are.
 
 use std::fs;
+use std::io::ErrorKind;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
@@ -130,8 +131,6 @@ impl AgentFolders {
     #[must_use]
     pub fn locate(&self, agent: Agent<'_>) -> Option<PathBuf> {
         let name = plain_name(agent.type_name)?;
-        let first_file =
-            |folders: &[PathBuf], below: &Path| folders.iter().map(|folder| folder.join(below)).find(|path| path.is_file());
         let script = |folders: &[PathBuf]| first_file(folders, Path::new(name));
         match agent.class {
             Class::Ocf => {
@@ -171,6 +170,16 @@ impl AgentFolders {
 pub fn unit_name(name: &str) -> String {
     let has_kind = name.rsplit_once('.').is_some_and(|(_, kind)| UNIT_KINDS.contains(&kind));
     if has_kind { name.to_owned() } else { format!("{name}.service") }
+}
+
+/// The first file at this path below some folders, or else the first such path that can't be examined. A call of it fails with the
+/// reason. "Not installed" would tell the cluster that the resource isn't running.
+fn first_file(folders: &[PathBuf], below: &Path) -> Option<PathBuf> {
+    let paths = || folders.iter().map(|folder| folder.join(below));
+    let is_missing = |kind| matches!(kind, ErrorKind::NotFound | ErrorKind::NotADirectory | ErrorKind::InvalidFilename);
+    paths()
+        .find(|path| path.is_file())
+        .or_else(|| paths().find(|path| fs::metadata(path).is_err_and(|error| !is_missing(error.kind()))))
 }
 
 fn is_hidden(name: &str) -> bool {

@@ -82,7 +82,7 @@ impl NewFile {
     fn named_by_user(path: &Path, mode: Option<u32>) -> io::Result<Self> {
         // A symbolic link stays; its target is replaced.
         let target = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-        let present = fs::metadata(&target).ok();
+        let present = metadata_if_present(&target)?;
         if present.as_ref().is_some_and(|present| !present.is_file()) {
             let file = OpenOptions::new().write(true).open(&target)?;
             return Ok(Self { target, draft: None, file });
@@ -107,7 +107,7 @@ impl NewFile {
     ///
     /// If this process may not do that.
     pub fn keep_owner(&self) -> io::Result<()> {
-        let Ok(old) = fs::metadata(&self.target) else { return Ok(()) };
+        let Some(old) = metadata_if_present(&self.target)? else { return Ok(()) };
         let new = self.file.metadata()?;
         if (old.uid(), old.gid()) == (new.uid(), new.gid()) {
             Ok(())
@@ -230,6 +230,13 @@ pub fn replace_by_link(path: &Path, link: impl FnOnce(&Path) -> io::Result<()>) 
     fs::rename(&draft, path)
 }
 
+fn metadata_if_present(path: &Path) -> io::Result<Option<fs::Metadata>> {
+    match fs::metadata(path) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        found => found.map(Some),
+    }
+}
+
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
@@ -256,5 +263,13 @@ mod tests {
         assert_eq!(count(), 2);
         remove_drafts(folder.path()).unwrap();
         assert_eq!((count(), fs::read_to_string(&path).unwrap()), (1, "old".to_owned()));
+    }
+
+    #[test]
+    fn a_file_that_can_not_be_examined_is_not_replaced() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("loop");
+        std::os::unix::fs::symlink(&path, &path).unwrap();
+        assert!(NewFile::create(&path).is_err());
     }
 }

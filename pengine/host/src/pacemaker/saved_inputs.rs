@@ -122,7 +122,7 @@ pub struct UnreadableFolder {
 /// A folder can't be read, and no other one has inputs.
 pub fn newest_inputs(folders: &[PathBuf]) -> Result<Vec<SavedInput>, UnreadableFolder> {
     let (mut newest, mut refused) = (None, None);
-    for folder in folders.iter().filter(|folder| folder.exists()) {
+    for folder in folders {
         match saved_inputs(folder) {
             Ok(inputs) => {
                 let time = inputs.iter().filter_map(SavedInput::modified).max();
@@ -130,6 +130,7 @@ pub fn newest_inputs(folders: &[PathBuf]) -> Result<Vec<SavedInput>, UnreadableF
                     newest = Some((time, inputs));
                 }
             }
+            Err(error) if error.kind() == io::ErrorKind::NotFound => {}
             Err(error) => refused = Some(UnreadableFolder { folder: folder.clone(), error }),
         }
     }
