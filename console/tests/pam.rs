@@ -29,7 +29,9 @@ fn members_of_the_groups_log_in_with_their_own_passwords() {
     let passwords = write("passwords", "ann:secret:pengine-console\nben:secret:pengine-console\ncat:secret:pengine-console\n");
     let module = libraries.join("pam_wrapper/pam_matrix.so");
     let rule = |kind: &str| format!("{kind} required {} passdb={}\n", module.display(), passwords.display());
-    let services = write("services/pengine-console", &(rule("auth") + &rule("account")));
+    let only_local =
+        format!("account required {} quiet rhost = 127.0.0.1\n", libraries.join("security/pam_succeed_if.so").display());
+    let services = write("services/pengine-console", &(rule("auth") + &rule("account") + &only_local));
     let users =
         write("passwd", &["ann:x:7001", "ben:x:7002", "cat:x:7003"].map(|user| format!("{user}:7009::/:/bin/sh\n")).concat());
     let groups = write("group", "all:x:7009:\nchangers:x:7010:ann\nreaders:x:7011:ben\n");
@@ -45,4 +47,7 @@ fn members_of_the_groups_log_in_with_their_own_passwords() {
     assert_eq!(status("ben", "secret"), 303, "{}", console.log());
     assert_eq!(status("ann", "wrong"), 401);
     assert_eq!(status("cat", "secret"), 401, "this user is in no group that may log in");
+    write("passwords", "ben:secret:another-service\n");
+    assert_eq!(status("ben", "secret"), 401);
+    assert!(console.log().contains("The PAM service pengine-console has refused"), "{}", console.log());
 }

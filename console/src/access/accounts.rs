@@ -1,6 +1,7 @@
 //! Checks names and passwords.
 
 use std::fs;
+use std::net::IpAddr;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -15,8 +16,11 @@ use super::password;
 use super::system::{self, Groups};
 use crate::session::{Secret, User};
 
-/// So many passwords are checked at once: each hash needs 19 MB and a processor. PAM mostly waits.
-const MOST_CHECKS: usize = if cfg!(feature = "pam") { 8 } else { 2 };
+/// So many passwords are checked at once: each hash needs 19 MB and a processor.
+const MOST_CHECKS: usize = 2;
+/// PAM mostly waits. It has its own queue, so that the accounts of the file work while a directory service hangs.
+#[cfg(feature = "pam")]
+const MOST_SYSTEM_CHECKS: usize = 32;
 
 /// A failure is answered after this time, so the time doesn't tell its cause. PAM takes up to three seconds.
 const TIME_OF_FAILURE: Duration = Duration::from_millis(if cfg!(feature = "pam") { 4000 } else { 500 });
@@ -27,6 +31,8 @@ pub(crate) struct Accounts {
     file: PathBuf,
     #[cfg(feature = "pam")]
     groups: Option<Groups>,
+    #[cfg(feature = "pam")]
+    system_checks: Arc<Semaphore>,
     checks: Arc<Semaphore>,
     /// Tells the version of the file that was read last.
     version: Mutex<Option<Version>>,
@@ -50,6 +56,8 @@ impl Accounts {
             file,
             #[cfg(feature = "pam")]
             groups: None,
+            #[cfg(feature = "pam")]
+            system_checks: Arc::new(Semaphore::new(MOST_SYSTEM_CHECKS)),
             checks: Arc::new(Semaphore::new(MOST_CHECKS)),
             version: Mutex::default(),
         }
@@ -78,22 +86,19 @@ impl Accounts {
     }
 
     /// The user with this name and password.
-    pub(super) async fn check(&self, name: &str, password: Secret) -> Option<LoggedIn> {
+    #[cfg_attr(not(feature = "pam"), expect(unused_variables, reason = "only PAM needs the address"))]
+    pub(super) async fn check(&self, name: &str, password: Secret, address: IpAddr) -> Option<LoggedIn> {
         let failure = Instant::now() + TIME_OF_FAILURE;
-        // The semaphore is never closed.
-        let permit = self.checks.clone().acquire_owned().await.ok()?;
-        let (file, name) = (self.file.clone(), name.to_owned());
+        let (file, given_name, given_password) = (self.file.clone(), name.to_owned(), password.clone());
+        let user = in_turn(&self.checks, move || in_file(&file, &given_name, &given_password)).await;
         #[cfg(feature = "pam")]
-        let groups = self.groups.clone();
-        let check = tokio::task::spawn_blocking(move || {
-            let _permit = permit;
-            let user = in_file(&file, &name, &password);
-            #[cfg(feature = "pam")]
-            let user =
-                user.or_else(|| Some(LoggedIn { user: system::check(&name, &password, groups.as_ref()?)?, account: None }));
-            user
-        });
-        let user = check.await.ok().flatten();
+        let user = match (user, self.groups.clone(), name.to_owned()) {
+            (None, Some(groups), name) => {
+                let user = in_turn(&self.system_checks, move || system::check(&name, &password, address, &groups)).await;
+                user.map(|user| LoggedIn { user, account: None })
+            }
+            (user, ..) => user,
+        };
         if user.is_none() {
             tokio::time::sleep_until(failure).await;
         }
@@ -110,6 +115,17 @@ impl Accounts {
         *known = version;
         Some(read(&self.file))
     }
+}
+
+/// Runs a check as soon as it gets a place. It keeps the place even if its client has gone.
+async fn in_turn<T: Send + 'static>(places: &Arc<Semaphore>, check: impl FnOnce() -> Option<T> + Send + 'static) -> Option<T> {
+    // The semaphore is never closed.
+    let place = Arc::clone(places).acquire_owned().await.ok()?;
+    let check = tokio::task::spawn_blocking(move || {
+        let _place = place;
+        check()
+    });
+    check.await.ok().flatten()
 }
 
 /// Reads the file. Without a usable one, nobody has an account there.

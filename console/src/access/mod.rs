@@ -106,7 +106,7 @@ impl Access {
     async fn log_in(&self, name: &str, password: Secret, address: IpAddr) -> Result<Secret, Denial> {
         let attempt = self.attempts.begin(name, address, Instant::now()).map_err(Denial::Wait)?;
         let accounts = self.entrance.get().map(|entrance| &entrance.accounts).ok_or(Denial::Wrong)?;
-        let logged_in = accounts.check(name, password).await.ok_or(Denial::Wrong)?;
+        let logged_in = accounts.check(name, password, address).await.ok_or(Denial::Wrong)?;
         self.attempts.succeeded(&attempt);
         Ok(self.begin(logged_in))
     }

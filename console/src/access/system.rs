@@ -2,8 +2,10 @@
 
 use std::ffi::{OsStr, OsString};
 use std::fmt;
+use std::net::IpAddr;
 
-use nonstick::{AuthnFlags, ConversationAdapter, ErrorCode, Transaction as _, TransactionBuilder};
+use nonstick::items::{Items as _, ItemsMut as _};
+use nonstick::{AuthnFlags, ConversationAdapter, ErrorCode, PamShared as _, Transaction as _, TransactionBuilder};
 use pengine_host::users::{User as SystemUser, group_id, groups_of};
 
 use crate::session::{Rights, Secret, User};
@@ -43,14 +45,30 @@ impl Groups {
 }
 
 /// The user of the system with this name and password, if a group gives rights.
-pub(super) fn check(name: &str, password: &Secret, groups: &Groups) -> Option<User> {
-    let rights = groups.rights(name)?;
+pub(super) fn check(name: &str, password: &Secret, address: IpAddr, groups: &Groups) -> Option<User> {
+    // Strangers must not be able to lock other accounts of the system by wrong passwords.
+    groups.rights(name)?;
+    match authenticate(name, password, address) {
+        Ok(name) => Some(User { rights: groups.rights(&name)?, name }),
+        Err(ErrorCode::AuthenticationError | ErrorCode::UserUnknown) => None,
+        Err(error) => {
+            tracing::warn!("The PAM service {SERVICE} has refused a log-in from {address}: {error}");
+            None
+        }
+    }
+}
+
+/// Returns the name of the user whom PAM has admitted. A module may have mapped the given name to another one.
+fn authenticate(name: &str, password: &Secret, address: IpAddr) -> Result<String, ErrorCode> {
     let answers = Answers { name, password }.into_conversation();
-    let mut transaction = TransactionBuilder::new_with_service(SERVICE).username(name).build(answers).ok()?;
+    let mut transaction = TransactionBuilder::new_with_service(SERVICE).username(name).build(answers)?;
+    transaction.items_mut().set_remote_host(Some(address.to_canonical().to_string().as_ref()))?;
     let flags = AuthnFlags::SILENT | AuthnFlags::DISALLOW_NULL_AUTHTOK;
-    // Accounts that have expired or are locked fail in the second step.
-    transaction.authenticate(flags).and_then(|()| transaction.account_management(flags)).ok()?;
-    Some(User { name: name.to_owned(), rights })
+    transaction.authenticate(flags)?;
+    // Accounts that have expired or are locked fail in this step.
+    transaction.account_management(flags)?;
+    let admitted = transaction.items().user()?;
+    admitted.and_then(|name| name.into_string().ok()).ok_or(ErrorCode::UserUnknown)
 }
 
 /// Answers the questions of PAM.
@@ -95,6 +113,6 @@ mod tests {
 
     #[test]
     fn a_user_without_a_group_can_not_log_in() {
-        assert_eq!(check("root", &Secret::of("password"), &groups("no-such-group", None)), None);
+        assert_eq!(check("root", &Secret::of("password"), [127, 0, 0, 1].into(), &groups("no-such-group", None)), None);
     }
 }
