@@ -276,3 +276,10 @@ fn long_chains_of_groups_and_clones_do_not_overflow_the_stack() {
         assert_eq!(actions_with_little_stack(&resources, &ties), LONG * actions);
     }
 }
+
+#[test]
+fn deep_nesting_is_refused_by_the_checks() {
+    let text = cluster(&("<group id='g'>".repeat(200) + &"</group>".repeat(200)), "", "");
+    let found = pengine::check::check(&text, REAL_NOW).unwrap().findings;
+    assert!(found.len() == 1 && found[0].message.contains("more than 100 levels"), "{found:?}");
+}

@@ -86,6 +86,7 @@ fn bad_archives_get_a_clear_answer() {
         "tar -cf whole.tar report/oak report/elm; head -c $(($(grep -abo -m1 report/elm whole.tar | cut -d: -f1 | head -1) + 100)) whole.tar >cut.tar
          echo text | gzip >text.gz; printf 'PK\\003\\004' >report.zip; echo log >log; tar -czf logs.tgz log
          head -c 1M /dev/zero | gzip >part; cat $(yes part | head -101) >pe-input-0.gz; tar -cf inner.tar pe-input-0.gz report
+         mkdir many; for number in $(seq 400); do cp part many/pe-input-$number.gz; done; tar -czf many.tgz many
          truncate -s 5G huge; tar -cf - huge | head -c 9999 | gzip >huge.tgz",
     );
     for (name, words, status) in [
@@ -94,6 +95,7 @@ fn bad_archives_get_a_clear_answer() {
         ("report.zip", "this is a ZIP archive; unpack it", 65),
         ("logs.tgz", "has no saved inputs", 105),
         ("inner.tar", "pe-input-0.gz: this has more than 100 MiB", 65),
+        ("many.tgz", "more than 1000 times its size", 65),
         ("huge.tgz", "more than 4096 MiB when unpacked", 65),
     ] {
         let text = history(&folder.path().join(name), &[]);

@@ -307,3 +307,16 @@ fn nothing_to_test_is_no_success() {
         assert_eq!(pengine(folder.path(), &words).0, expected, "{words:?}");
     }
 }
+
+#[test]
+fn what_would_take_too_long_is_refused() {
+    let nodes: Vec<String> = (0..5000).map(|number| format!("n{number}")).collect();
+    all_end_with(
+        65,
+        &[
+            (&format!("cluster excerpt.crm; nodes {}; expect a on n1", nodes.join(" ")), 2, "at most 256 nodes"),
+            ("cluster web.crm; wait 8760h; expect web on alice", 2, "more than 2000000 steps"),
+            ("cluster /dev/zero; expect web on alice", 1, "more than 500 MiB"),
+        ],
+    );
+}

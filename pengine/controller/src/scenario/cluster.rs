@@ -18,6 +18,8 @@ use crate::simulated_agents::{self, Agents, Place, place_of};
 
 /// How often the time goes on for one line at most.
 pub(super) const MAX_STEPS: usize = 2_000_000;
+/// After so many steps with nothing but monitors, their pace tells how many steps the rest of a wait takes.
+const SAMPLE_STEPS: usize = 10_000;
 /// How often one event may lead to the same action.
 pub(super) const MAX_REPEATS: usize = 100;
 /// The reason that a failing agent gives.
@@ -122,7 +124,16 @@ impl Cluster {
         let end = self.now + least;
         let first = self.diary.actions.len();
         let (mut repeats, mut counted) = (BTreeMap::<String, usize>::new(), first);
-        for _ in 0..MAX_STEPS {
+        let (mut sample_start, mut actions_before) = (self.now, first);
+        for step in 1..=MAX_STEPS {
+            if step.is_multiple_of(SAMPLE_STEPS) {
+                let samples_left = u32::try_from((MAX_STEPS - step) / SAMPLE_STEPS).unwrap_or(u32::MAX);
+                let reach = self.now.since(sample_start).saturating_mul(samples_left);
+                if counted == actions_before && self.now < end && end.since(self.now) > reach {
+                    return Err(Unrest::TooLong);
+                }
+                (sample_start, actions_before) = (self.now, counted);
+            }
             self.begin_jobs();
             let is_waiting = self.now < end;
             for (at, action) in self.diary.actions.iter().enumerate().skip(counted).filter(|_| !is_waiting) {

@@ -15,6 +15,9 @@ use crate::controller::Change;
 /// A cluster ignores what these findings are about. A scenario would go on as if the change had been made.
 const IGNORED: [Code; 4] = [Code::UnknownNode, Code::UnknownOption, Code::UnknownMetaAttribute, Code::MisplacedSetting];
 
+/// How many nodes a scenario may have. Its time grows with their square.
+const MAX_NODES: usize = 256;
+
 fn mistake(message: impl ToString, word: Word<'_>) -> Objection {
     Mistake::Configuration(message.to_string()).at(word.span())
 }
@@ -28,6 +31,9 @@ fn first_error(cib: &mut EditableCib, text: &str, mode: LoadMode) -> Option<Lang
 pub(super) fn first_configuration(file: Word<'_>, nodes: &[Word<'_>], files: &dyn Files) -> Result<Cib, Objection> {
     let cib = files.cluster(file.text).map_err(|message| mistake(message, file))?;
     let mut cib = EditableCib::parse(&cib.to_xml()).map_err(|error| mistake(error, file))?;
+    if cib.section("nodes").map_or(0, |section| section.children().count()) + nodes.len() > MAX_NODES {
+        return Err(Mistake::TooManyNodes(MAX_NODES).at(nodes.last().unwrap_or(&file).span()));
+    }
     for &node in nodes {
         let error = first_error(&mut cib, &format!("node {}", quote_word(node.text)), LoadMode::Add);
         error.map_or(Ok(()), |error| Err(mistake(error.problem, node)))?;

@@ -54,6 +54,8 @@ pub(super) enum Mistake {
     UnusedAttribute { name: String, hint: String },
     #[error("the configuration has no nodes; name them in the next line, such as 'nodes alice bob'")]
     NoNodes,
+    #[error("a scenario can have at most {0} nodes; test the configuration with fewer of them")]
+    TooManyNodes(usize),
     #[error("{0} is not in a promotable clone")]
     NotPromotable(String),
     #[error("{0} is off; 'join {0}' brings it back")]

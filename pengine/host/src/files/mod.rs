@@ -12,7 +12,7 @@ mod new_file;
 mod packing;
 
 use std::fs::File;
-use std::io::Read;
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 pub use error::ReadError;
@@ -20,6 +20,9 @@ pub use gzip::GzipPacker;
 pub use new_file::{Durability, NewFile, folder_of, remove_drafts, replace_by_link};
 pub use packing::{Packing, pack_bzip2};
 pub use pengine::TextPart;
+
+/// The limit for a regular file.
+const LARGEST_FILE_MIB: usize = 1024;
 
 /// Whether a file is compressed, according to its name.
 #[must_use]
@@ -40,23 +43,45 @@ pub fn plain_name(name: &str) -> Option<&str> {
 ///
 /// [`ReadError`].
 pub fn read(path: &Path) -> Result<String, ReadError> {
-    let mut file = File::open(path).map_err(|error| other_ending(path).unwrap_or(ReadError::Io(error)))?;
+    let file = File::open(path).map_err(|error| other_ending(path).unwrap_or(ReadError::Io(error)))?;
     let metadata = file.metadata()?;
     if metadata.is_dir() {
         return Err(ReadError::Folder);
     }
-    // A program that reads a CIB often adds to it, so there is a little more room.
-    let size = usize::try_from(metadata.len()).unwrap_or(0);
-    let mut bytes = Vec::with_capacity(size + size / 8);
-    file.read_to_end(&mut bytes)?;
-    text_of_file(path, bytes, packing::LARGEST_MIB)
+    let bytes = if metadata.is_file() {
+        if metadata.len() > (LARGEST_FILE_MIB as u64) << 20 {
+            return Err(too_large(LARGEST_FILE_MIB));
+        }
+        // A program that reads a CIB often adds to it, so there is a little more room.
+        let size = usize::try_from(metadata.len()).unwrap_or(0);
+        read_at_most(file, LARGEST_FILE_MIB, size + size / 8)?
+    } else {
+        read_at_most(file, packing::LARGEST_MIB, 0)?
+    };
+    text_of_file(path, bytes, |packing, packed| packing.unpack_at_most(packed, packing::LARGEST_MIB))
 }
 
-/// Converts the content of a file with this name to text. Unpacked, it may have `largest_mib`.
-pub(crate) fn text_of_file(name: &Path, bytes: Vec<u8>, largest_mib: usize) -> Result<String, ReadError> {
+/// A device or a pipe may never end.
+fn read_at_most(stream: impl Read, mib: usize, capacity: usize) -> Result<Vec<u8>, ReadError> {
+    let mut bytes = Vec::with_capacity(capacity);
+    let length = stream.take(((mib as u64) << 20) + 1).read_to_end(&mut bytes)?;
+    if length > mib << 20 { Err(too_large(mib)) } else { Ok(bytes) }
+}
+
+fn too_large(mib: usize) -> ReadError {
+    io::Error::new(io::ErrorKind::FileTooLarge, format!("this has more than {mib} MiB, which is too large for a configuration"))
+        .into()
+}
+
+/// Converts the content of a file with this name to text.
+pub(crate) fn text_of_file(
+    name: &Path,
+    bytes: Vec<u8>,
+    unpack: impl FnOnce(Packing, &[u8]) -> Result<Vec<u8>, ReadError>,
+) -> Result<String, ReadError> {
     match (Packing::of_name(name), Packing::of_content(&bytes)) {
         (None, None) => text(bytes),
-        (Some(named), Some(packing)) if named == packing => text(packing.unpack_at_most(&bytes, largest_mib)?),
+        (Some(named), Some(packing)) if named == packing => text(unpack(packing, &bytes)?),
         (_, Some(packing)) => Err(ReadError::NamedWrongly(packing)),
         // Another cause, such as an empty file, says more than the name.
         (Some(named), None) => text(bytes).and(Err(ReadError::NotPacked(named))),
@@ -68,10 +93,8 @@ pub(crate) fn text_of_file(name: &Path, bytes: Vec<u8>, largest_mib: usize) -> R
 /// # Errors
 ///
 /// [`ReadError`].
-pub fn read_stream(mut stream: impl Read) -> Result<String, ReadError> {
-    let mut bytes = Vec::new();
-    stream.read_to_end(&mut bytes)?;
-    text(bytes)
+pub fn read_stream(stream: impl Read) -> Result<String, ReadError> {
+    text(read_at_most(stream, packing::LARGEST_MIB, 0)?)
 }
 
 /// Converts the bytes of a CIB to text. Their encoding is UTF-8, or the one that a byte order mark or the XML declaration names.

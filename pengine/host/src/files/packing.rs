@@ -71,15 +71,20 @@ impl Packing {
 
     /// Unpacks a file.
     pub(super) fn unpack_at_most(self, packed: &[u8], mib: usize) -> Result<Vec<u8>, ReadError> {
-        let unpacked = self.unpacker(packed);
-        let (mut bytes, limit) = (Vec::new(), mib << 20);
-        unpacked.take(limit as u64 + 1).read_to_end(&mut bytes).map_err(|error| ReadError::Damaged { packing: self, error })?;
+        let mut bytes = Vec::new();
+        self.unpack_into(&mut bytes, packed, mib).map(|()| bytes)
+    }
+
+    /// The same into an empty buffer. After an error it has what was unpacked until then.
+    pub(crate) fn unpack_into(self, bytes: &mut Vec<u8>, packed: &[u8], mib: usize) -> Result<(), ReadError> {
+        let (unpacked, limit) = (self.unpacker(packed), mib << 20);
+        unpacked.take(limit as u64 + 1).read_to_end(bytes).map_err(|error| ReadError::Damaged { packing: self, error })?;
         if bytes.len() > limit {
             let reason =
                 format!("this has more than {mib} MiB when it is unpacked; if it really is a CIB, unpack it with '{self} -d'");
             return Err(io::Error::new(io::ErrorKind::FileTooLarge, reason).into());
         }
-        Ok(bytes)
+        Ok(())
     }
 }
 

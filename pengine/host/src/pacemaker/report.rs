@@ -5,16 +5,48 @@
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::time::SystemTime;
 
 use crate::files::archive::{self, Limits};
-use crate::files::{self, ReadError};
+use crate::files::{self, Packing, ReadError};
 use crate::pacemaker::{SavedInput, saved_inputs};
 
 const LIMITS: Limits = Limits { unpacked_mib: 4096, kept_mib: 500 };
 
 /// The limit for one unpacked input. It is lower than for a single file, because each processor core may unpack one.
 const LARGEST_INPUT_MIB: usize = 100;
+
+/// The packed inputs of an archive may have this many times its size, plus one largest input. A fixed limit would refuse the reports of
+/// large clusters, or let a tiny archive take minutes.
+const LARGEST_RATIO: u64 = 1000;
+
+/// The file of an input in an archive.
+#[derive(Debug)]
+struct Archived {
+    bytes: Vec<u8>,
+    /// How many more bytes the inputs of the archive may have when they are unpacked.
+    allowance: Arc<AtomicU64>,
+    /// Whether the allowance was enough for this one. An input may be read several times, but is counted once.
+    fits: OnceLock<bool>,
+}
+
+impl Archived {
+    fn unpack(&self, packing: Packing) -> Result<Vec<u8>, ReadError> {
+        let mut unpacked = Vec::new();
+        let result = packing.unpack_into(&mut unpacked, &self.bytes, LARGEST_INPUT_MIB);
+        let spend = |left: u64| left.checked_sub(unpacked.len() as u64);
+        if *self.fits.get_or_init(|| self.allowance.fetch_update(Ordering::Relaxed, Ordering::Relaxed, spend).is_ok()) {
+            return result.map(|()| unpacked);
+        }
+        let reason = format!(
+            "the inputs of this archive have more than {LARGEST_RATIO} times its size when unpacked; if that is right, unpack it with \
+             'tar -xf', and name the folder"
+        );
+        Err(io::Error::new(io::ErrorKind::FileTooLarge, reason).into())
+    }
+}
 
 /// A saved input on the disk or in an archive.
 #[derive(Debug)]
@@ -25,7 +57,7 @@ pub struct FoundInput {
     /// When its file was written.
     pub modified: Option<SystemTime>,
     /// The file, if it comes from an archive.
-    content: Option<Vec<u8>>,
+    content: Option<Archived>,
 }
 
 impl From<SavedInput> for FoundInput {
@@ -42,7 +74,7 @@ impl FoundInput {
     /// [`ReadError`].
     pub fn text(&self) -> Result<String, ReadError> {
         match &self.content {
-            Some(content) => files::text_of_file(&self.input.path, content.clone(), LARGEST_INPUT_MIB),
+            Some(content) => files::text_of_file(&self.input.path, content.bytes.clone(), |packing, _| content.unpack(packing)),
             None => files::read(&self.input.path),
         }
     }
@@ -95,10 +127,15 @@ impl Report {
     /// # Errors
     ///
     /// It has more than 4 GiB when it is unpacked, or its inputs have more than 500 MiB ([`io::ErrorKind::FileTooLarge`]).
-    pub fn of_archive(mut stream: impl Read, name: &Path) -> io::Result<Self> {
+    pub fn of_archive(stream: impl Read, name: &Path) -> io::Result<Self> {
+        let mut stream = stream.take(u64::MAX);
         let members = archive::read(&mut stream, name, LIMITS, |path| SavedInput::of(path).is_some())?;
+        let size = u64::MAX - stream.limit();
+        let allowance =
+            Arc::new(AtomicU64::new(size.saturating_mul(LARGEST_RATIO).saturating_add((LARGEST_INPUT_MIB as u64) << 20)));
         let inputs = members.wanted.into_iter().filter_map(|member| {
-            Some(FoundInput { input: SavedInput::of(&member.path)?, modified: member.modified, content: Some(member.content) })
+            let content = Archived { bytes: member.content, allowance: Arc::clone(&allowance), fits: OnceLock::new() };
+            Some(FoundInput { input: SavedInput::of(&member.path)?, modified: member.modified, content: Some(content) })
         });
         Ok(Self { inputs: inputs.collect(), unreadable: members.damaged }.sorted())
     }

@@ -74,6 +74,9 @@ pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibErro
     let text = without_status(text, cib);
     let document = parse_document(&text)?;
     let mut collector = FindingCollector::new(&document);
+    if structure::refuses_depth(&mut collector) {
+        return Ok(collector.finish());
+    }
     if cib.is_too_new() {
         return Ok(check_newer(collector));
     }
@@ -127,6 +130,9 @@ fn without_status<'t>(text: &'t str, cib: &Cib) -> Cow<'t, str> {
 pub fn check_structure(text: &str) -> Result<Findings, CibError> {
     let document = parse_document(text)?;
     let mut collector = FindingCollector::new(&document);
+    if structure::refuses_depth(&mut collector) {
+        return Ok(collector.finish());
+    }
     structure::check(&mut collector);
     if collector.follows_modern_schema() {
         attributes::check(&mut collector);

@@ -44,6 +44,20 @@ const CHILDREN: &[(&[&str], &str)] = &[
 /// The sections that each configuration has.
 const SECTIONS: [&str; 4] = ["crm_config", "nodes", "resources", "constraints"];
 
+/// How deeply elements may be nested. Many checks look at all elements around or inside another one, which takes quadratic time.
+const MAX_DEPTH: usize = 100;
+
+/// Notes an error if the configuration is nested too deeply to be checked.
+pub(super) fn refuses_depth(collector: &mut FindingCollector<'_>) -> bool {
+    // The ancestors include the element itself and the document.
+    let Some(element) = collector.configuration().find(|element| element.ancestors().nth(MAX_DEPTH + 1).is_some()) else {
+        return false;
+    };
+    let message = format!("elements are nested more than {MAX_DEPTH} levels deep, so nothing else was checked");
+    collector.note(Code::MisplacedElement, element, "id", message);
+    true
+}
+
 pub(super) fn check(collector: &mut FindingCollector<'_>) {
     if collector.follows_no_schema() {
         return;
