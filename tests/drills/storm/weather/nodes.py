@@ -1,0 +1,89 @@
+"""The judge of nodes: was there a cause for each fencing, and for each exit of a daemon?"""
+
+from collections.abc import Iterator
+
+from .causes import ECHO, LAG, Causes
+from .changes import possible_values
+from .history import Span
+from .plan import HEAD_START
+
+
+def needless_losses(causes: Causes) -> Iterator[str]:
+    for call in causes.history.find(subject="fence"):
+        if not may_be_fenced(causes, call.node, call.what.split()[-1], call.begin):
+            yield f"[fenced] no cause for {call}"
+    for run in causes.history.find(subject="daemon", what="runs"):
+        if run.result.isdigit() and not may_exit(causes, run):
+            yield f"[daemon] the daemon of {run.node} exits by itself with {run.result} at {run.end:.2f}"
+
+
+def may_be_fenced(causes: Causes, caller: str, node: str, time: float) -> bool:
+    if not causes.history.find(caller, "daemon", "runs", time - LAG, time):
+        return False
+    decided = time - LAG / 2 - (HEAD_START if len(causes.nodes) == 2 and node == "n1" else 0)
+    for run in causes.history.find(node, "daemon", "runs", time, time):
+        if causes.joined(run) < decided:
+            return member_may_be_fenced(causes, node, decided, time)
+    return absentee_may_be_fenced(causes, caller, node, time)
+
+
+def member_may_be_fenced(causes: Causes, node: str, decided: float, time: float) -> bool:
+    """A fencing is about one boot, so what happened before the last one is no cause."""
+    find = causes.history.find
+    boot = find(node, "machine", "boots", until=time)[-1].begin
+    since = max(boot, causes.busy_since(decided))
+    unfinished = [call for call in find(".*", "fence", f".* {node}", boot, time - 0.01) if call.result != "done"]
+    blows = causes.blows(node, boot if unfinished else since, time)
+    return bool(
+        any(blow.subject != "fault" or causes.is_cut_off(node, blow.begin, time) for blow in blows)
+        or find(node, "fault", "fencing.*", time - ECHO, time)
+        or causes.failures(node, ".*", "stop", boot, time)
+    )
+
+
+def absentee_may_be_fenced(causes: Causes, caller: str, node: str, time: float) -> bool:
+    """A node is safe once the caller has seen it fenced or shut down, until something new happens to it."""
+    find = causes.history.find
+
+    def caller_knows(since: float) -> bool:
+        runs = find(caller, "daemon", "runs", since=time, until=since)
+        return any(causes.joined(run) < since for run in runs) and not causes.is_cut_off(caller, since, time)
+
+    safe = [causes.calm] if caller_knows(causes.calm) else []
+    for call in find(subject="fence", what=f".* {node}", until=time):
+        if call.result == "done" and call.end < time - 2:
+            own = call.node == caller and find(caller, "daemon", "runs", since=time, until=call.begin)
+            # A caller that is lost may not have told the others. They then call the device again.
+            told = causes.undisturbed(call.node, call.begin, call.end + causes.regroup) and caller_knows(call.begin)
+            if told or (own and len(causes.nodes) == 2):
+                safe.append(call.begin)
+    for run in find(node, "daemon", "runs", until=time):
+        if run.result == "0" and causes.joined(run) < run.end < time and caller_knows(run.end):
+            # In maintenance it leaves its services behind.
+            if "true" in possible_values(causes, "maintenance", run.begin, run.end):
+                safe = [moment for moment in safe if moment > run.end]
+            elif not causes.blows(node, run.end - ECHO, run.end) and not causes.failures(
+                node, ".*", "stop", run.begin, time
+            ):
+                safe.append(run.end)
+    return bool(
+        not safe
+        or any(blow.begin >= max(safe) or blow.what == "runs" for blow in causes.blows(node, max(safe), time))
+        or find(node, "fault", "fencing.*", time - LAG, time)
+        or causes.failures(node, ".*", "stop", max(safe), time)
+    )
+
+
+def may_exit(causes: Causes, run: Span) -> bool:
+    find = causes.history.find
+    if run.result in ("101", "134", "139"):  # a panic, SIGABRT or SIGSEGV
+        return False
+    if not find(run.node, "corosync", "runs", since=run.end + 1, until=run.begin):
+        return True
+    if run.result == "100":  # it has heard that it was fenced, which is wrong if the device has rebooted it since
+        boot = find(run.node, "machine", "boots", until=run.end)[-1].begin
+        return any(call.begin > boot for call in find(".*", "fence", f".* {run.node}", until=run.end))
+    if run.result == "1":  # it has found that the others went on without it
+        return bool(find(run.node, "fault", "freeze.*", run.end - causes.regroup, run.end))
+    signal = {"0": "TERM", "143": "TERM", "137": "KILL"}.get(run.result)
+    return bool(signal and find(run.node, "daemon", f"gets {signal}", run.begin, run.end))

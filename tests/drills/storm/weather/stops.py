@@ -1,0 +1,108 @@
+"""The judge of interruptions: was there a cause for each stop, demotion and migration?
+
+A cause must concern the running instance or something that it needs. It is used up once the instance has started anew.
+"""
+
+from collections.abc import Iterator
+
+from .causes import ECHO, LAG, Causes
+from .changes import possible_values
+from .history import Span
+from .plan import GROUP, NEEDS, SERVICES
+
+
+def needless_stops(causes: Causes) -> Iterator[str]:
+    find = causes.history.find
+    for stop in find(what="stop|migrate_to|demote", since=causes.calm):
+        role = "primary" if stop.what == "demote" else "runs"
+        for run in find(stop.node, stop.subject, role, stop.begin, stop.begin):
+            if not may_stop(causes, run, earliest_decision(causes, run, stop.begin), stop.begin):
+                yield f"[stopped] no cause for {stop}"
+
+
+def earliest_decision(causes: Causes, run: Span, time: float) -> float:
+    """A plan is given up when its cause is gone. But an action waits for a frozen daemon, and for the one before it."""
+    find, since = causes.history.find, time - LAG
+    delays = find(".*", "fault", "freeze.*", since, time) + find(
+        run.node, run.subject, "(?!runs|primary).*", since, time
+    )
+    return max(
+        run.begin,
+        min([time, *(delay.begin for delay in delays if delay.end <= time and delay.end - delay.begin > 1)]) - LAG,
+    )
+
+
+def may_stop(causes: Causes, run: Span, since: float, time: float) -> bool:
+    """The stop was decided between `since` and `time`."""
+    reasons = (must_leave_node, has_failed, is_changed, is_wanted_elsewhere, loses_support)
+    return any(reason(causes, run, since, time) for reason in reasons)
+
+
+def must_leave_node(causes: Causes, run: Span, since: float, time: float) -> bool:
+    """If the instance starts there again, the reason to leave must have passed by then."""
+    find, node = causes.history.find, run.node
+    daemon = find(node, "daemon", "runs", until=time)[-1]
+    starts = find(node, run.subject, "start", time, daemon.end)
+    back = next((start.begin for start in starts if start.begin > time), None)
+    standby = f"standby:{node}"
+    if find(node, "daemon", "gets TERM", daemon.begin, time) and not back:
+        return True
+    if "true" in possible_values(causes, standby, since, time) and (
+        not back or "false" in possible_values(causes, standby, time, back)
+    ):
+        return True
+    if (
+        not causes.freezes
+        and causes.may_lack_quorum(node, since, time)
+        and (not back or may_regain_quorum(causes, time, back))
+    ):
+        return True
+    is_adopted = daemon.begin > run.begin and causes.joined(daemon) > causes.busy_since(time)
+    return is_adopted or bool(causes.failures(node, ".*", "stop", daemon.begin, time))
+
+
+def may_regain_quorum(causes: Causes, since: float, until: float) -> bool:
+    find = causes.history.find
+    healed = [fault.end for fault in find(subject="fault", what="(network|freeze).*")]
+    started = [run.begin for run in find(subject="corosync", what="runs")]
+    return any(since - causes.regroup < moment < until for moment in healed + started)
+
+
+def has_failed(causes: Causes, run: Span, since: float, time: float) -> bool:
+    find = causes.history.find
+    migrations = find(".*", run.subject, r"migrate_\w+", run.begin - LAG, time - 0.01)
+    # A service that can't start takes along what it must run with.
+    partners = "|".join(GROUP) if run.subject in GROUP else "app" if run.what == "primary" else run.subject
+    return bool(
+        causes.failures(run.node, run.subject, ".*", run.begin, time - 0.01)
+        or causes.failures(run.node, partners, "start", run.begin, time)
+        or any(step.result != "done" or causes.away(step.node, step.begin, time) for step in migrations)
+    )
+
+
+def is_changed(causes: Causes, run: Span, since: float, time: float) -> bool:
+    if run.subject not in SERVICES:
+        return "false" in possible_values(causes, f"exists:{run.subject}", since, time)
+    uses = causes.history.find(run.node, run.subject, "uses .*", until=time)
+    used = {span.what.rpartition("size=")[2] for span in uses[-1:]}
+    return bool(possible_values(causes, f"size:{run.subject}", since, time) - used)
+
+
+def is_wanted_elsewhere(causes: Causes, run: Span, since: float, time: float) -> bool:
+    name = "site" if run.subject in GROUP else run.subject
+    places = possible_values(causes, f"place:{name}", since, time)
+    if not causes.sticky and name in causes.homes:
+        places.add(causes.homes[name])
+    return any(causes.history.find(node, "daemon", "runs", since, time) for node in places - {run.node})
+
+
+def loses_support(causes: Causes, run: Span, since: float, time: float) -> bool:
+    for service, needed, role, together in NEEDS:
+        if service == run.subject:
+            steady = causes.history.find(run.node if together else ".*", needed, role, since=time, until=run.begin)
+            return not steady or any(
+                may_stop(causes, other, since, time)
+                or (other.node != run.node and causes.blows(other.node, since - ECHO, time))
+                for other in steady
+            )
+    return False
