@@ -1,14 +1,18 @@
 #!/usr/bin/env python3
-"""Writes code that uses each public item of a release, so that it stops compiling when one of them changes.
+"""Adds code that uses each public item of a release, so that it stops compiling when one of them changes.
+
+The code for earlier releases stays, and is not repeated.
 
 Usage: generate.py FOLDER, where FOLDER has rustdoc's JSON of each library of the release. docs/testing.md has the commands.
 """
 
 import json
+import re
 import sys
 from collections import defaultdict, deque
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
@@ -35,6 +39,9 @@ PRELUDE |= {"Send", "String", "Sync", "Vec"}
 UNPINNED_TRAITS = {"Freeze", "StructuralPartialEq", "TrivialClone", "UnsafeUnpin", "RefUnwindSafe", "Unpin", "UnwindSafe", "Drop"}
 # Code that names these paths needs a feature.
 FEATURES = {f"pengined::membership::{name}": "corosync" for name in ("Corosync", "Outgoing", "configured_name")}
+# Stands for a type that the release doesn't offer by name. Code that needs it is left out.
+HIDDEN = "<hidden>"
+HEAD = "//! Uses each public item of the released `{}`. `generate.py` writes this file.\n\nuse crate::{{Is, type_of}};\n"
 
 
 class Library:
@@ -43,34 +50,44 @@ class Library:
     def __init__(self, path: Path) -> None:
         self.json: Json = json.loads(path.read_text())
         self.name = path.stem
-        self.exports = list(self._exports())
+        self.numbers = {(entry["kind"], *entry["path"]): int(number) for number, entry in self.json["paths"].items() if number in self.json["index"]}
 
     def item(self, number: int) -> Json:
         item: Json = self.json["index"][str(number)]
         return item
 
     def definition(self, number: int) -> tuple[str, ...]:
-        return tuple(self.json["paths"][str(number)]["path"])
+        return tuple(self.json["paths"].get(str(number), {"path": [self.name, HIDDEN]})["path"])
 
-    def _exports(self) -> Iterator[tuple[str, int]]:
-        """Each public path with the number of its item, short paths first."""
-        modules = deque([(self.name, self.json["root"])])
+    def origin(self, number: int, libraries: dict[str, "Library"]) -> tuple["Library", int]:
+        """The library that defines an item, and the item's number there."""
+        entry = self.json["paths"].get(str(number))
+        if entry and (home := libraries.get(entry["path"][0])) and (key := (entry["kind"], *entry["path"])) in home.numbers:
+            return home, home.numbers[key]
+        return self, number
+
+    def exports(self, libraries: dict[str, "Library"]) -> Iterator[tuple[str, "Library", int]]:
+        """Each public path with the origin of its item, short paths first."""
+        modules = deque([(self.name, self, self.json["root"])])
         while modules:
-            prefix, module = modules.popleft()
-            for number in self.item(module)["inner"]["module"]["items"]:
-                item = self.item(number)
+            prefix, library, module = modules.popleft()
+            for number in library.item(module)["inner"]["module"]["items"]:
+                item = library.item(number)
                 use = item["inner"].get("use")
+                home, target = library.origin(use["id"] if use else number, libraries)
                 if use and use["is_glob"]:
-                    modules.appendleft((prefix, use["id"]))
+                    modules.appendleft((prefix, home, target))
                     continue
-                name, target = (use["name"], use["id"]) if use else (item["name"], number)
-                yield f"{prefix}::{name}", target
-                if "module" in self.json["index"].get(str(target), {}).get("inner", {}):
-                    modules.append((f"{prefix}::{name}", target))
+                path = f"{prefix}::{(use or item)['name']}"
+                yield path, home, target
+                if "module" in home.json["index"].get(str(target), {}).get("inner", {}):
+                    modules.append((path, home, target))
 
 
 def foreign_path(definition: tuple[str, ...]) -> str:
     crate, name = definition[0], definition[-1]
+    if crate.startswith("pengine"):
+        return HIDDEN
     is_standard = crate in ("std", "core", "alloc")
     if is_standard and name in PRELUDE:
         return name
@@ -252,7 +269,7 @@ def match_arm(syntax: Syntax, path: str, item: Json) -> str:
     else:
         pattern = f"{path} {{ {', '.join(names)} }}" if content else path
     types = [syntax.type(member["inner"]["struct_field"]) for member in fields]
-    checks = [f"let _: Is<{given}> = type_of({name}); " for name, given in zip(names, types, strict=True)]
+    checks = [f"let _: Is<{given}> = type_of({name}); " for name, given in zip(names, types, strict=True) if HIDDEN not in given]
     return f"{pattern} => {{ {''.join(checks)}}}"
 
 
@@ -266,7 +283,7 @@ def pin_shape(syntax: Syntax, path: str, item: Json) -> str:
     else:
         variants = map(syntax.library.item, content["variants"])
         arms = [match_arm(syntax, f"{path}::{variant['name']}", variant) for variant in variants]
-        arms += ["_ => {}"] if "non_exhaustive" in item["attrs"] else []
+        arms += ["_ => {}"] if "non_exhaustive" in item["attrs"] or content["has_stripped_variants"] else []
     body = "".join(f"\n    {arm}" for arm in arms)
     return anonymous(f"{generics.function(f'value: &{syntax.self_type}', '')} {{ match value {{{body}\n}} }}")
 
@@ -289,7 +306,8 @@ def pin_impls(syntax: Syntax, numbers: list[int]) -> Iterator[str]:
         if trait:
             types = tuple(f"{name} = {inner.type(content['type'])}" for name, kind, content in members if kind == "assoc_type")
             bound = replace(inner, elided="'static").path(trait, types)
-            traits[generics.function(f"value: {inner.self_type}", " -> impl {}")].append(bound)
+            if HIDDEN not in bound:
+                traits[generics.function(f"value: {inner.self_type}", " -> impl {}")].append(bound)
             continue
         for name, kind, content in members:
             path = f"<{inner.self_type}>::{name}"
@@ -345,31 +363,37 @@ def pin_item(syntax: Syntax, path: str, item: Json) -> Iterator[str]:
             yield f"use {path} as _;"
 
 
-def program(library: Library, public: PublicPaths) -> Iterator[str]:
-    yield f"//! Uses each public item of the released `{library.name}`. `generate.py` writes this file.\n\nuse crate::{{Is, type_of}};"
-    for path, number in sorted(library.exports):
-        is_own = str(number) in library.json["index"]
-        if is_own and public[library.definition(number)] == path:
-            pins = list(pin_item(Syntax(library, public), path, library.item(number)))
-        else:
-            pins = [f"use {path} as _;"]
-        yield ""
-        for pin in pins:
-            yield from (f'#[cfg(feature = "{feature}")]' for gated, feature in FEATURES.items() if gated in pin)
-            yield pin
+def pins(path: str, home: Library, number: int, public: PublicPaths) -> Iterator[str]:
+    """An item is pinned whole under its first path. Its other paths only have to exist."""
+    if str(number) in home.json["index"] and public[home.definition(number)] == path:
+        found = list(pin_item(Syntax(home, public), path, home.item(number)))
+    else:
+        found = [f"use {path} as _;"]
+    for pin in found:
+        if HIDDEN not in pin:
+            yield "".join(f'#[cfg(feature = "{feature}")]\n' for gated, feature in FEATURES.items() if gated in pin) + pin
 
 
 def main() -> None:
     if len(sys.argv) != 2:
         sys.exit(__doc__)
-    libraries = [Library(path) for path in sorted(Path(sys.argv[1]).glob("pengine*.json"))]
+    libraries = {path.stem: Library(path) for path in sorted(Path(sys.argv[1]).glob("pengine*.json"))}
+    exports = {name: list(library.exports(libraries)) for name, library in libraries.items()}
+    source = Path(__file__).parent / "src"
+    earlier = "".join(file.read_text() for file in source.glob("*.rs"))
+    # An item keeps the path that earlier releases pinned it by, so that an unchanged pin has the same text.
+    pinned = set(re.findall(r"(?:value: &|= |type_of\(&)(pengine[\w:]+)", earlier))
     public: PublicPaths = {}
-    for library in libraries:
-        for path, number in library.exports:
-            if str(number) in library.json["index"]:
-                public.setdefault(library.definition(number), path)
-    for library in libraries:
-        (Path(__file__).parent / "src" / f"{library.name}.rs").write_text("\n".join(program(library, public)) + "\n")
+    for path, home, number in sorted(chain(*exports.values()), key=lambda export: export[0] not in pinned):
+        if str(number) in home.json["index"]:
+            public.setdefault(home.definition(number), path)
+    for name, paths in exports.items():
+        file = source / f"{name}.rs"
+        text = file.read_text() if file.exists() else HEAD.format(name)
+        for export in sorted(paths, key=lambda export: export[0]):
+            if new := [pin for pin in pins(*export, public) if pin not in earlier]:
+                text += "\n" * (not new[0].startswith("use ")) + "\n".join(new) + "\n"
+        file.write_text(text)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-//! Uses each public item of the release 160d11f as a program of that time could.
+//! Uses each public item of the releases 160d11f and 684e2a44 as a program of their time could.
 //!
 //! If this crate doesn't compile, a change breaks such programs. Take the change back; don't edit the generated modules.
 // Nothing here is ever called, and released items may be deprecated.
@@ -19,16 +19,28 @@ mod pengine;
 #[rustfmt::skip]
 mod pengine_agents;
 #[rustfmt::skip]
+mod pengine_cli;
+#[rustfmt::skip]
 mod pengine_console;
 #[rustfmt::skip]
 mod pengine_control;
 #[rustfmt::skip]
+mod pengine_controller;
+#[rustfmt::skip]
+mod pengine_convert;
+#[rustfmt::skip]
+mod pengine_engine;
+#[rustfmt::skip]
 mod pengine_files;
+#[rustfmt::skip]
+mod pengine_host;
 #[rustfmt::skip]
 mod pengine_monitor;
 #[rustfmt::skip]
 mod pengine_pacemaker;
 #[rustfmt::skip]
 mod pengine_practice;
+#[rustfmt::skip]
+mod pengine_tools;
 #[rustfmt::skip]
 mod pengined;

@@ -2038,3 +2038,870 @@ const _: fn(&pengine::transition::Transition, &str) -> bool = <pengine::transiti
 const _: fn(&pengine::transition::Transition) -> String = <pengine::transition::Transition>::to_xml;
 const _: () = { fn pin(a0: &pengine::transition::Transition, a1: &mut (impl std::fmt::Write)) -> std::fmt::Result { <pengine::transition::Transition>::write_xml(a0, a1) } };
 const _: () = { fn pin(value: pengine::transition::Transition) -> impl Clone + Default + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: for<'this> fn(&'this pengine::Cib) -> Option<&'this str> = <pengine::Cib>::upgraded_from;
+
+const _: () = { fn pin(value: pengine::config::ConfigError) -> impl From<pengine::CibError> { value } };
+
+const _: () = { fn pin(a0: impl Into<String>, a1: pengine::NodeState) -> pengine::NodeMembership { <pengine::NodeMembership>::new(a0, a1) } };
+
+const _: () = { fn pin(value: &pengine::NodeState) { match value {
+    pengine::NodeState::Online => { }
+    pengine::NodeState::Lost => { }
+    pengine::NodeState::Off => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::NodeState) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug + std::hash::Hash { value } };
+
+const _: () = { fn pin(value: &pengine::audit::Assumption) { match value {
+    pengine::audit::Assumption::NoLiveState => { }
+    pengine::audit::Assumption::PromotionScores(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::AgentAttributes(f0) => { let _: Is<Vec<(String, String)>> = type_of(f0); }
+    pengine::audit::Assumption::UnsetAttributes(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::Tickets(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::FencingWorks => { }
+    pengine::audit::Assumption::LostNodesAreOff => { }
+    pengine::audit::Assumption::Quorum { needed, nodes } => { let _: Is<usize> = type_of(needed); let _: Is<usize> = type_of(nodes); }
+    pengine::audit::Assumption::QuorumDevice => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::audit::Assumption) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display { value } };
+
+const _: fn(&pengine::audit::Audit, pengine::audit::AuditReport) -> pengine::audit::Verdict = <pengine::audit::Audit>::verdict;
+const _: fn(&pengine::Cib, &pengine::Settings, &pengine::audit::Premises) -> std::result::Result<pengine::audit::Audit, pengine::simulate::SimulateError> = <pengine::audit::Audit>::begin_with;
+const _: fn(&pengine::audit::Audit, &pengine::audit::AuditReport, i64) -> String = <pengine::audit::Audit>::metrics;
+
+const _: () = { fn pin(value: &pengine::audit::Cause) { match value {
+    pengine::audit::Cause::NoNodes => { }
+    pengine::audit::Cause::NoNodeLeft => { }
+    pengine::audit::Cause::NoFenceDevice => { }
+    pengine::audit::Cause::NoQuorum { left, needed, .. } => { let _: Is<usize> = type_of(left); let _: Is<usize> = type_of(needed); }
+    pengine::audit::Cause::Unfenced { node, devices, .. } => { let _: Is<String> = type_of(node); let _: Is<Vec<(String, String)>> = type_of(devices); }
+    pengine::audit::Cause::Unnoticed { service, only_promoted, .. } => { let _: Is<String> = type_of(service); let _: Is<bool> = type_of(only_promoted); }
+    pengine::audit::Cause::Stuck { behind, has_failed, .. } => { let _: Is<String> = type_of(behind); let _: Is<bool> = type_of(has_failed); }
+    pengine::audit::Cause::Decision(f0) => { let _: Is<Vec<pengine::explain::Chain>> = type_of(f0); }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::audit::Cause) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display { value } };
+
+const _: () = { fn pin(value: &pengine::audit::Caveat) { match value {
+    pengine::audit::Caveat::Unfenceable(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Caveat::Unmonitored(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Caveat::Obstacles { node, devices, .. } => { let _: Is<String> = type_of(node); let _: Is<Vec<(String, String)>> = type_of(devices); }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::audit::Caveat) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display { value } };
+
+const _: () = { fn pin(value: &pengine::audit::Premises) { match value {
+    pengine::audit::Premises { .. } => { }
+} } };
+const _: fn(pengine::audit::Premises, &str) -> pengine::audit::Premises = <pengine::audit::Premises>::node;
+const _: fn(pengine::audit::Premises, Option<&str>, &str, &str) -> pengine::audit::Premises = <pengine::audit::Premises>::attribute;
+const _: fn(pengine::audit::Premises) -> pengine::audit::Premises = <pengine::audit::Premises>::working_fencing;
+const _: fn(pengine::audit::Premises, usize) -> pengine::audit::Premises = <pengine::audit::Premises>::quorum;
+const _: () = { fn pin(value: pengine::audit::Premises) -> impl Clone + Default + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::audit::StuckPlan) { match value {
+    pengine::audit::StuckPlan { scenario, causes, .. } => { let _: Is<pengine::audit::Scenario> = type_of(scenario); let _: Is<Vec<pengine::audit::Cause>> = type_of(causes); }
+} } };
+const _: () = { fn pin(value: pengine::audit::StuckPlan) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::audit::Verdict) { match value {
+    pengine::audit::Verdict { sound, anything_runs, report, unpromoted, idle_causes, weak_points, stuck_plans, warnings, without_fencing, assumptions, .. } => { let _: Is<bool> = type_of(sound); let _: Is<bool> = type_of(anything_runs); let _: Is<pengine::audit::AuditReport> = type_of(report); let _: Is<Vec<String>> = type_of(unpromoted); let _: Is<Vec<pengine::audit::Cause>> = type_of(idle_causes); let _: Is<Vec<pengine::audit::WeakPoint>> = type_of(weak_points); let _: Is<Vec<pengine::audit::StuckPlan>> = type_of(stuck_plans); let _: Is<Vec<pengine::audit::Caveat>> = type_of(warnings); let _: Is<bool> = type_of(without_fencing); let _: Is<Vec<pengine::audit::Assumption>> = type_of(assumptions); }
+} } };
+const _: fn(&pengine::audit::Verdict) -> String = <pengine::audit::Verdict>::headline;
+const _: fn(&pengine::audit::Verdict) -> String = <pengine::audit::Verdict>::to_text;
+const _: fn(&pengine::audit::Verdict) -> String = <pengine::audit::Verdict>::to_full_text;
+const _: fn(&pengine::audit::Verdict) -> serde_json::Result<String> = <pengine::audit::Verdict>::to_json;
+const _: () = { fn pin(value: pengine::audit::Verdict) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::audit::WeakPoint) { match value {
+    pengine::audit::WeakPoint { scenario, lost, demoted, causes, .. } => { let _: Is<pengine::audit::Scenario> = type_of(scenario); let _: Is<Vec<String>> = type_of(lost); let _: Is<Vec<String>> = type_of(demoted); let _: Is<Vec<pengine::audit::Cause>> = type_of(causes); }
+} } };
+const _: fn(&pengine::audit::WeakPoint) -> String = <pengine::audit::WeakPoint>::to_text;
+const _: () = { fn pin(value: pengine::audit::WeakPoint) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: fn(&str, &str, i64) -> Vec<pengine::check::Finding> = pengine::check::new_findings;
+
+const _: fn(&mut pengine::cib::EditableCib, &pengine::cib::EditableCib, &pengine::cib::EditableCib) = <pengine::cib::EditableCib>::merge;
+
+const _: () = { fn pin() { let _: Is<pengine::cib::Score> = type_of(&<pengine::cib::Score>::MUST); } };
+const _: () = { fn pin() { let _: Is<pengine::cib::Score> = type_of(&<pengine::cib::Score>::NEVER); } };
+const _: () = { fn pin(value: pengine::cib::Score) -> impl Clone + Copy + Default + Eq + From<i32> + Ord + PartialEq + PartialOrd + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display + std::hash::Hash + std::ops::Add<Output = pengine::cib::Score> + std::ops::AddAssign + std::ops::Neg<Output = pengine::cib::Score> { value } };
+use pengine::config as _;
+
+const _: () = { fn pin(value: &pengine::config::Attribute) { match value {
+    pengine::config::Attribute { .. } => { }
+} } };
+const _: fn(pengine::config::Attribute) -> pengine::config::Rule = <pengine::config::Attribute>::is_set;
+const _: fn(pengine::config::Attribute) -> pengine::config::Rule = <pengine::config::Attribute>::is_unset;
+const _: () = { fn pin(a0: pengine::config::Attribute, a1: impl std::string::ToString) -> pengine::config::Rule { <pengine::config::Attribute>::is(a0, a1) } };
+const _: () = { fn pin(a0: pengine::config::Attribute, a1: impl std::string::ToString) -> pengine::config::Rule { <pengine::config::Attribute>::is_not(a0, a1) } };
+const _: fn(pengine::config::Attribute, i64) -> pengine::config::Rule = <pengine::config::Attribute>::at_least;
+const _: fn(pengine::config::Attribute, i64) -> pengine::config::Rule = <pengine::config::Attribute>::less_than;
+const _: () = { fn pin(value: pengine::config::Attribute) -> impl Clone + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::ClusterState) { match value {
+    pengine::config::ClusterState { .. } => { }
+} } };
+const _: fn(pengine::config::ClusterState, bool) -> pengine::config::ClusterState = <pengine::config::ClusterState>::quorum;
+const _: fn(pengine::config::ClusterState, &str, pengine::NodeState) -> pengine::config::ClusterState = <pengine::config::ClusterState>::node;
+const _: fn(pengine::config::ClusterState, &str, &str) -> pengine::config::ClusterState = <pengine::config::ClusterState>::running;
+const _: fn(pengine::config::ClusterState, &str, &str) -> pengine::config::ClusterState = <pengine::config::ClusterState>::promoted;
+const _: () = { fn pin(a0: pengine::config::ClusterState, a1: &str, a2: &str, a3: impl std::string::ToString) -> pengine::config::ClusterState { <pengine::config::ClusterState>::attribute(a0, a1, a2, a3) } };
+const _: fn(pengine::config::ClusterState, &str, &str, u32) -> pengine::config::ClusterState = <pengine::config::ClusterState>::promotion_score;
+const _: fn(pengine::config::ClusterState, &str) -> pengine::config::ClusterState = <pengine::config::ClusterState>::ticket;
+const _: () = { fn pin(value: pengine::config::ClusterState) -> impl Clone + Default + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::Colocation) { match value {
+    pengine::config::Colocation { .. } => { }
+} } };
+const _: () = { fn pin(a0: impl Into<pengine::config::Subject>, a1: impl Into<pengine::config::Subject>, a2: impl Into<pengine::cib::Score>) -> pengine::config::Colocation { <pengine::config::Colocation>::new(a0, a1, a2) } };
+const _: () = { fn pin(a0: impl std::iter::IntoIterator<Item = pengine::config::Set>, a1: impl Into<pengine::cib::Score>) -> pengine::config::Colocation { <pengine::config::Colocation>::sets(a0, a1) } };
+const _: fn(pengine::config::Colocation, &str) -> pengine::config::Colocation = <pengine::config::Colocation>::by_attribute;
+const _: fn(pengine::config::Colocation, &str) -> pengine::config::Colocation = <pengine::config::Colocation>::id;
+const _: () = { fn pin(value: pengine::config::Colocation) -> impl Clone + Send + Sync + std::fmt::Debug { value } };
+const _: () = { fn pin(value: pengine::config::Constraint) -> impl From<pengine::config::Colocation> { value } };
+
+const _: () = { fn pin(value: &pengine::config::Config) { match value {
+    pengine::config::Config { .. } => { }
+} } };
+const _: fn(&pengine::config::Config, &pengine::config::ClusterState) -> std::result::Result<pengine::Cib, pengine::config::ConfigError> = <pengine::config::Config>::in_state;
+const _: fn() -> pengine::config::ConfigBuilder = <pengine::config::Config>::builder;
+const _: fn(&pengine::Cib) -> std::result::Result<pengine::config::Config, pengine::config::ConfigError> = <pengine::config::Config>::from_cib;
+const _: fn(&str) -> std::result::Result<pengine::config::Config, pengine::config::ConfigError> = <pengine::config::Config>::from_crm;
+const _: for<'this> fn(&'this pengine::config::Config) -> &'this pengine::Cib = <pengine::config::Config>::cib;
+const _: for<'this> fn(&'this pengine::config::Config) -> &'this [pengine::check::Finding] = <pengine::config::Config>::warnings;
+const _: () = { fn pin(value: pengine::config::Config) -> impl Clone + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::ConfigBuilder) { match value {
+    pengine::config::ConfigBuilder { .. } => { }
+} } };
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: impl Into<pengine::config::Node>) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::node(a0, a1) } };
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: impl std::iter::IntoIterator<Item = impl Into<pengine::config::Node>>) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::nodes(a0, a1) } };
+const _: fn(pengine::config::ConfigBuilder, pengine::config::Fencing) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::fencing;
+const _: fn(pengine::config::ConfigBuilder, &str, u8, &[&str]) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::fencing_level;
+const _: fn(pengine::config::ConfigBuilder, pengine::config::Resource) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::resource;
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: impl std::iter::IntoIterator<Item = pengine::config::Resource>) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::resources(a0, a1) } };
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: impl Into<pengine::config::Constraint>) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::constraint(a0, a1) } };
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: impl Into<pengine::config::Subject>, a2: &str, a3: impl Into<pengine::cib::Score>) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::prefer(a0, a1, a2, a3) } };
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: impl Into<pengine::config::Subject>, a2: impl Into<pengine::config::Subject>, a3: impl Into<pengine::cib::Score>) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::colocate(a0, a1, a2, a3) } };
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: impl Into<pengine::config::Step>, a2: impl Into<pengine::config::Step>) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::order(a0, a1, a2) } };
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: impl Into<pengine::cib::Score>) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::stickiness(a0, a1) } };
+const _: fn(pengine::config::ConfigBuilder, std::time::Duration) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::timeout;
+const _: fn(pengine::config::ConfigBuilder, std::time::Duration) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::fencing_timeout;
+const _: fn(pengine::config::ConfigBuilder, pengine::config::NoQuorum) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::without_quorum;
+const _: fn(pengine::config::ConfigBuilder, pengine::config::Strategy) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::strategy;
+const _: fn(pengine::config::ConfigBuilder, std::time::Duration) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::wait_for_nodes;
+const _: fn(pengine::config::ConfigBuilder, u32) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::max_jobs;
+const _: fn(pengine::config::ConfigBuilder, u32) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::max_jobs_per_node;
+const _: fn(pengine::config::ConfigBuilder, u32) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::max_migrations;
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: impl Into<String>, a2: impl std::string::ToString) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::option(a0, a1, a2) } };
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: impl Into<String>) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::remove(a0, a1) } };
+const _: fn(pengine::config::ConfigBuilder) -> std::result::Result<pengine::config::Config, pengine::config::ConfigError> = <pengine::config::ConfigBuilder>::build;
+const _: fn(&pengine::config::ConfigBuilder, &pengine::Cib) -> std::result::Result<pengine::config::Config, pengine::config::ConfigError> = <pengine::config::ConfigBuilder>::update;
+const _: () = { fn pin(value: pengine::config::ConfigBuilder) -> impl Clone + Default + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::ConfigError) { match value {
+    pengine::config::ConfigError { problems, .. } => { let _: Is<Vec<String>> = type_of(problems); }
+} } };
+const _: () = { fn pin(value: pengine::config::ConfigError) -> impl Clone + Eq + From<pengine::CibError> + PartialEq + Send + Sync + std::error::Error + std::fmt::Debug + std::fmt::Display { value } };
+
+const _: () = { fn pin(value: &pengine::config::Constraint) { match value {
+    pengine::config::Constraint { .. } => { }
+} } };
+const _: () = { fn pin(value: pengine::config::Constraint) -> impl Clone + From<pengine::config::Colocation> + From<pengine::config::Location> + From<pengine::config::Order> + From<pengine::config::Ticket> + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::Fencing) { match value {
+    pengine::config::Fencing::ByCaller => { }
+    pengine::config::Fencing::ByDevices => { }
+    pengine::config::Fencing::Off => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::config::Fencing) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::Location) { match value {
+    pengine::config::Location { .. } => { }
+} } };
+const _: () = { fn pin(a0: impl Into<pengine::config::Subject>, a1: &str, a2: impl Into<pengine::cib::Score>) -> pengine::config::Location { <pengine::config::Location>::node(a0, a1, a2) } };
+const _: () = { fn pin(a0: impl Into<pengine::config::Subject>, a1: pengine::config::Rule, a2: impl Into<pengine::cib::Score>) -> pengine::config::Location { <pengine::config::Location>::rule(a0, a1, a2) } };
+const _: fn(pengine::config::Location, &str) -> pengine::config::Location = <pengine::config::Location>::id;
+const _: () = { fn pin(value: pengine::config::Location) -> impl Clone + Send + Sync + std::fmt::Debug { value } };
+const _: () = { fn pin(value: pengine::config::Constraint) -> impl From<pengine::config::Location> { value } };
+
+const _: () = { fn pin(value: &pengine::config::Monitor) { match value {
+    pengine::config::Monitor { .. } => { }
+} } };
+const _: fn(std::time::Duration) -> pengine::config::Monitor = <pengine::config::Monitor>::every;
+const _: fn(pengine::config::Monitor, std::time::Duration) -> pengine::config::Monitor = <pengine::config::Monitor>::timeout;
+const _: fn(pengine::config::Monitor, pengine::config::OnFail) -> pengine::config::Monitor = <pengine::config::Monitor>::on_fail;
+const _: fn(pengine::config::Monitor, u32) -> pengine::config::Monitor = <pengine::config::Monitor>::failure_threshold;
+const _: () = { fn pin(value: pengine::config::Monitor) -> impl Clone + From<std::time::Duration> + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::NoQuorum) { match value {
+    pengine::config::NoQuorum::Stop => { }
+    pengine::config::NoQuorum::Freeze => { }
+    pengine::config::NoQuorum::Demote => { }
+    pengine::config::NoQuorum::Ignore => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::config::NoQuorum) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::Node) { match value {
+    pengine::config::Node { .. } => { }
+} } };
+const _: () = { fn pin(a0: impl Into<String>) -> pengine::config::Node { <pengine::config::Node>::new(a0) } };
+const _: () = { fn pin(a0: pengine::config::Node, a1: impl Into<String>, a2: impl std::string::ToString) -> pengine::config::Node { <pengine::config::Node>::attribute(a0, a1, a2) } };
+const _: () = { fn pin(a0: pengine::config::Node, a1: impl Into<String>, a2: u32) -> pengine::config::Node { <pengine::config::Node>::capacity(a0, a1, a2) } };
+const _: fn(pengine::config::Node) -> pengine::config::Node = <pengine::config::Node>::standby;
+const _: () = { fn pin(value: pengine::config::Node) -> impl Clone + From<&'static str> + From<String> + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::OnFail) { match value {
+    pengine::config::OnFail::Restart => { }
+    pengine::config::OnFail::Stop => { }
+    pengine::config::OnFail::Block => { }
+    pengine::config::OnFail::Ignore => { }
+    pengine::config::OnFail::Standby => { }
+    pengine::config::OnFail::Fence => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::config::OnFail) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::Operation) { match value {
+    pengine::config::Operation::Start => { }
+    pengine::config::Operation::Stop => { }
+    pengine::config::Operation::Promote => { }
+    pengine::config::Operation::Demote => { }
+    pengine::config::Operation::Migrate => { }
+    pengine::config::Operation::Notify => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::config::Operation) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::Order) { match value {
+    pengine::config::Order { .. } => { }
+} } };
+const _: () = { fn pin(a0: impl Into<pengine::config::Step>, a1: impl Into<pengine::config::Step>) -> pengine::config::Order { <pengine::config::Order>::new(a0, a1) } };
+const _: () = { fn pin(a0: impl std::iter::IntoIterator<Item = pengine::config::Set>) -> pengine::config::Order { <pengine::config::Order>::sets(a0) } };
+const _: fn(pengine::config::Order) -> pengine::config::Order = <pengine::config::Order>::optional;
+const _: fn(pengine::config::Order) -> pengine::config::Order = <pengine::config::Order>::serialized;
+const _: fn(pengine::config::Order) -> pengine::config::Order = <pengine::config::Order>::one_way;
+const _: fn(pengine::config::Order, &str) -> pengine::config::Order = <pengine::config::Order>::id;
+const _: () = { fn pin(value: pengine::config::Order) -> impl Clone + Send + Sync + std::fmt::Debug { value } };
+const _: () = { fn pin(value: pengine::config::Constraint) -> impl From<pengine::config::Order> { value } };
+
+const _: () = { fn pin(value: &pengine::config::Promotion) { match value {
+    pengine::config::Promotion::Anywhere => { }
+    pengine::config::Promotion::ByScore => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::config::Promotion) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::Resource) { match value {
+    pengine::config::Resource { .. } => { }
+} } };
+const _: () = { fn pin(a0: impl Into<String>) -> pengine::config::Resource { <pengine::config::Resource>::new(a0) } };
+const _: () = { fn pin(a0: impl Into<String>, a1: impl std::iter::IntoIterator<Item = pengine::config::Resource>) -> pengine::config::Resource { <pengine::config::Resource>::group(a0, a1) } };
+const _: fn(pengine::config::Resource, &str) -> pengine::config::Resource = <pengine::config::Resource>::kind;
+const _: fn(pengine::config::Resource, pengine::agent::AgentName) -> pengine::config::Resource = <pengine::config::Resource>::agent;
+const _: () = { fn pin(a0: pengine::config::Resource, a1: impl Into<String>, a2: impl std::string::ToString) -> pengine::config::Resource { <pengine::config::Resource>::parameter(a0, a1, a2) } };
+const _: () = { fn pin(a0: pengine::config::Resource, a1: impl Into<String>, a2: u32) -> pengine::config::Resource { <pengine::config::Resource>::needs(a0, a1, a2) } };
+const _: () = { fn pin(a0: pengine::config::Resource, a1: impl Into<pengine::config::Monitor>) -> pengine::config::Resource { <pengine::config::Resource>::monitor(a0, a1) } };
+const _: fn(pengine::config::Resource, std::time::Duration) -> pengine::config::Resource = <pengine::config::Resource>::timeout;
+const _: fn(pengine::config::Resource, pengine::config::Operation, std::time::Duration) -> pengine::config::Resource = <pengine::config::Resource>::timeout_of;
+const _: fn(pengine::config::Resource) -> pengine::config::Resource = <pengine::config::Resource>::live_migration;
+const _: () = { fn pin(a0: pengine::config::Resource, a1: impl Into<pengine::cib::Score>) -> pengine::config::Resource { <pengine::config::Resource>::stickiness(a0, a1) } };
+const _: fn(pengine::config::Resource, i32) -> pengine::config::Resource = <pengine::config::Resource>::priority;
+const _: fn(pengine::config::Resource, u32) -> pengine::config::Resource = <pengine::config::Resource>::move_after_failures;
+const _: fn(pengine::config::Resource, std::time::Duration) -> pengine::config::Resource = <pengine::config::Resource>::forget_failures_after;
+const _: fn(pengine::config::Resource) -> pengine::config::Resource = <pengine::config::Resource>::stopped;
+const _: () = { fn pin(a0: pengine::config::Resource, a1: impl Into<String>, a2: impl std::string::ToString) -> pengine::config::Resource { <pengine::config::Resource>::meta(a0, a1, a2) } };
+const _: fn(pengine::config::Resource) -> pengine::config::Resource = <pengine::config::Resource>::cloned;
+const _: fn(pengine::config::Resource, u32) -> pengine::config::Resource = <pengine::config::Resource>::instances;
+const _: fn(pengine::config::Resource, pengine::config::Promotion) -> pengine::config::Resource = <pengine::config::Resource>::promotable;
+const _: fn(pengine::config::Resource, u32) -> pengine::config::Resource = <pengine::config::Resource>::promoted_instances;
+const _: fn(pengine::config::Resource) -> pengine::config::Resource = <pengine::config::Resource>::notified;
+const _: () = { fn pin(a0: pengine::config::Resource, a1: impl Into<String>, a2: impl std::string::ToString) -> pengine::config::Resource { <pengine::config::Resource>::clone_meta(a0, a1, a2) } };
+const _: () = { fn pin(value: pengine::config::Resource) -> impl Clone + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::Rule) { match value {
+    pengine::config::Rule { .. } => { }
+} } };
+const _: fn(pengine::config::Rule, pengine::config::Rule) -> pengine::config::Rule = <pengine::config::Rule>::and;
+const _: fn(pengine::config::Rule, pengine::config::Rule) -> pengine::config::Rule = <pengine::config::Rule>::or;
+const _: () = { fn pin(value: pengine::config::Rule) -> impl Clone + Send + Sync + std::fmt::Debug { value } };
+use pengine::config::Score as _;
+
+const _: () = { fn pin(value: &pengine::config::Set) { match value {
+    pengine::config::Set { .. } => { }
+} } };
+const _: () = { fn pin(a0: impl std::iter::IntoIterator<Item = impl std::string::ToString>) -> pengine::config::Set { <pengine::config::Set>::new(a0) } };
+const _: fn(pengine::config::Set) -> pengine::config::Set = <pengine::config::Set>::independent;
+const _: fn(pengine::config::Set) -> pengine::config::Set = <pengine::config::Set>::any;
+const _: fn(pengine::config::Set) -> pengine::config::Set = <pengine::config::Set>::promoted;
+const _: () = { fn pin(value: pengine::config::Set) -> impl Clone + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::Step) { match value {
+    pengine::config::Step { .. } => { }
+} } };
+const _: () = { fn pin(value: pengine::config::Step) -> impl Clone + From<&'static str> + From<String> + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::Strategy) { match value {
+    pengine::config::Strategy::Balanced => { }
+    pengine::config::Strategy::FewestResources => { }
+    pengine::config::Strategy::Packed => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::config::Strategy) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::Subject) { match value {
+    pengine::config::Subject { .. } => { }
+} } };
+const _: () = { fn pin(value: pengine::config::Subject) -> impl Clone + From<&'static str> + From<String> + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::Ticket) { match value {
+    pengine::config::Ticket { .. } => { }
+} } };
+const _: () = { fn pin(a0: impl Into<pengine::config::Subject>, a1: &str) -> pengine::config::Ticket { <pengine::config::Ticket>::new(a0, a1) } };
+const _: fn(pengine::config::Ticket, pengine::config::TicketLoss) -> pengine::config::Ticket = <pengine::config::Ticket>::on_loss;
+const _: fn(pengine::config::Ticket, &str) -> pengine::config::Ticket = <pengine::config::Ticket>::id;
+const _: () = { fn pin(value: pengine::config::Ticket) -> impl Clone + Send + Sync + std::fmt::Debug { value } };
+const _: () = { fn pin(value: pengine::config::Constraint) -> impl From<pengine::config::Ticket> { value } };
+
+const _: () = { fn pin(value: &pengine::config::TicketLoss) { match value {
+    pengine::config::TicketLoss::Stop => { }
+    pengine::config::TicketLoss::Demote => { }
+    pengine::config::TicketLoss::Freeze => { }
+    pengine::config::TicketLoss::Fence => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::config::TicketLoss) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(a0: impl Into<String>) -> pengine::config::Attribute { pengine::config::attribute(a0) } };
+
+const _: () = { fn pin(a0: impl Into<String>) -> pengine::config::Step { pengine::config::demote(a0) } };
+
+const _: () = { fn pin(a0: impl Into<String>) -> pengine::config::Step { pengine::config::promote(a0) } };
+
+const _: () = { fn pin(a0: impl Into<String>) -> pengine::config::Subject { pengine::config::promoted(a0) } };
+
+const _: fn(u64) -> std::time::Duration = pengine::config::secs;
+const _: () = { const fn pin(a0: u64) -> std::time::Duration { pengine::config::secs(a0) } };
+
+const _: () = { fn pin(a0: impl Into<String>) -> pengine::config::Step { pengine::config::start(a0) } };
+
+const _: () = { fn pin(a0: impl Into<String>) -> pengine::config::Step { pengine::config::stop(a0) } };
+
+const _: () = { fn pin(a0: impl Into<String>) -> pengine::config::Subject { pengine::config::unpromoted(a0) } };
+use pengine::controller as _;
+
+const _: () = { fn pin(value: &pengine::controller::Change) { match value {
+    pengine::controller::Change { .. } => { }
+} } };
+const _: fn(pengine::config::ConfigBuilder) -> pengine::controller::Change = <pengine::controller::Change>::update;
+const _: fn(&str) -> pengine::controller::Change = <pengine::controller::Change>::remove;
+const _: fn(pengine::config::Config) -> pengine::controller::Change = <pengine::controller::Change>::replace;
+const _: fn(&str, bool) -> pengine::controller::Change = <pengine::controller::Change>::standby;
+const _: fn(&str, bool) -> pengine::controller::Change = <pengine::controller::Change>::maintenance;
+const _: fn(&str, &str, Option<&str>) -> pengine::controller::Change = <pengine::controller::Change>::attribute;
+const _: fn(&str) -> pengine::controller::Change = <pengine::controller::Change>::fence;
+const _: fn(&str) -> pengine::controller::Change = <pengine::controller::Change>::confirm_off;
+const _: fn(&str) -> pengine::controller::Change = <pengine::controller::Change>::start;
+const _: fn(&str) -> pengine::controller::Change = <pengine::controller::Change>::stop;
+const _: fn(&str) -> pengine::controller::Change = <pengine::controller::Change>::restart;
+const _: fn(&str, &str) -> pengine::controller::Change = <pengine::controller::Change>::move_to;
+const _: fn(&str, &str) -> pengine::controller::Change = <pengine::controller::Change>::ban;
+const _: fn(&str) -> pengine::controller::Change = <pengine::controller::Change>::clear_moves;
+const _: fn(&str) -> pengine::controller::Change = <pengine::controller::Change>::cleanup;
+const _: fn(&str) -> pengine::controller::Change = <pengine::controller::Change>::refresh;
+const _: fn(&str, bool) -> pengine::controller::Change = <pengine::controller::Change>::manage;
+const _: fn(&str, bool) -> pengine::controller::Change = <pengine::controller::Change>::ticket;
+const _: () = { fn pin(value: pengine::controller::Change) -> impl Clone + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Controller) { match value {
+    pengine::controller::Controller { .. } => { }
+} } };
+const _: fn(&mut pengine::controller::Controller, pengine::controller::Time, pengine::controller::Change) -> std::result::Result<(), pengine::controller::Error> = <pengine::controller::Controller>::apply;
+const _: fn(&pengine::controller::Controller) -> bool = <pengine::controller::Controller>::has_waiting_change;
+const _: fn(&pengine::controller::Controller, &pengine::controller::Change) -> std::result::Result<pengine::controller::Preview, pengine::controller::Error> = <pengine::controller::Controller>::preview;
+const _: fn(&pengine::controller::Controller) -> Vec<u8> = <pengine::controller::Controller>::save;
+const _: fn(&[u8], pengine::controller::Time) -> std::result::Result<pengine::controller::Controller, pengine::controller::Error> = <pengine::controller::Controller>::restore;
+const _: fn(&[u8]) -> std::result::Result<pengine::config::Config, pengine::controller::Error> = <pengine::controller::Controller>::saved_config;
+const _: fn(&pengine::controller::Controller) -> pengine::controller::Status = <pengine::controller::Controller>::status;
+const _: fn(&pengine::config::Config, pengine::controller::Time) -> std::result::Result<pengine::controller::Controller, pengine::controller::Error> = <pengine::controller::Controller>::new;
+const _: fn(&mut pengine::controller::Controller, pengine::controller::Time, pengine::controller::Event) -> std::result::Result<(), pengine::controller::Error> = <pengine::controller::Controller>::handle;
+const _: fn(&mut pengine::controller::Controller) -> Option<pengine::controller::Job> = <pengine::controller::Controller>::poll_job;
+const _: fn(&mut pengine::controller::Controller, pengine::controller::Time, pengine::controller::JobId, pengine::controller::Outcome) -> std::result::Result<(), pengine::controller::Error> = <pengine::controller::Controller>::finish;
+const _: fn(&pengine::controller::Controller) -> Option<pengine::controller::Time> = <pengine::controller::Controller>::poll_timeout;
+const _: fn(&mut pengine::controller::Controller) -> Option<pengine::controller::Notice> = <pengine::controller::Controller>::poll_notice;
+const _: () = { fn pin<'this>(a0: &'this pengine::controller::Controller) -> impl Iterator<Item = &'this pengine::controller::Job> { <pengine::controller::Controller>::open_jobs(a0) } };
+const _: fn(&pengine::controller::Controller) -> bool = <pengine::controller::Controller>::is_settled;
+const _: fn(&pengine::controller::Controller, &str) -> std::result::Result<pengine::explain::Diagnosis, pengine::controller::Error> = <pengine::controller::Controller>::explain;
+const _: for<'this> fn(&'this pengine::controller::Controller) -> &'this pengine::Cib = <pengine::controller::Controller>::cib;
+const _: () = { fn pin(value: pengine::controller::Controller) -> impl Clone + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Error) { match value {
+    pengine::controller::Error::UnknownNode(f0) => { let _: Is<String> = type_of(f0); }
+    pengine::controller::Error::UnknownResource(f0) => { let _: Is<String> = type_of(f0); }
+    pengine::controller::Error::UnknownTicket(f0) => { let _: Is<String> = type_of(f0); }
+    pengine::controller::Error::Offline(f0) => { let _: Is<String> = type_of(f0); }
+    pengine::controller::Error::UnknownJob(f0) => { let _: Is<pengine::controller::JobId> = type_of(f0); }
+    pengine::controller::Error::ClosedJob(f0) => { let _: Is<pengine::controller::JobId> = type_of(f0); }
+    pengine::controller::Error::WrongOutcome(f0) => { let _: Is<pengine::controller::JobId> = type_of(f0); }
+    pengine::controller::Error::Config(f0) => { let _: Is<pengine::config::ConfigError> = type_of(f0); }
+    pengine::controller::Error::Refused(f0) => { let _: Is<String> = type_of(f0); }
+    pengine::controller::Error::Damaged => { }
+    pengine::controller::Error::OtherVersion => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::controller::Error) -> impl Clone + Eq + From<pengine::config::ConfigError> + PartialEq + Send + Sync + std::error::Error + std::fmt::Debug + std::fmt::Display { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Event) { match value {
+    pengine::controller::Event::Members { online, quorum } => { let _: Is<Vec<String>> = type_of(online); let _: Is<bool> = type_of(quorum); }
+    pengine::controller::Event::Tick => { }
+    pengine::controller::Event::PromotionScore { resource, node, score } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<Option<u32>> = type_of(score); }
+    pengine::controller::Event::Attribute { node, name, value } => { let _: Is<String> = type_of(node); let _: Is<String> = type_of(name); let _: Is<Option<String>> = type_of(value); }
+    pengine::controller::Event::Failed { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::controller::Event::Leaving { node } => { let _: Is<String> = type_of(node); }
+    _ => {}
+} } };
+const _: () = { fn pin(a0: impl std::iter::IntoIterator<Item = impl std::string::ToString>, a1: bool) -> pengine::controller::Event { <pengine::controller::Event>::members(a0, a1) } };
+const _: fn(&str, &str, Option<u32>) -> pengine::controller::Event = <pengine::controller::Event>::promotion_score;
+const _: () = { fn pin(value: pengine::controller::Event) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Instance) { match value {
+    pengine::controller::Instance { node, promoted, failed, .. } => { let _: Is<String> = type_of(node); let _: Is<bool> = type_of(promoted); let _: Is<bool> = type_of(failed); }
+} } };
+const _: () = { fn pin(value: pengine::controller::Instance) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Job) { match value {
+    pengine::controller::Job { .. } => { }
+} } };
+const _: fn(&pengine::controller::Job) -> pengine::controller::JobId = <pengine::controller::Job>::id;
+const _: for<'this> fn(&'this pengine::controller::Job) -> &'this pengine::controller::Work = <pengine::controller::Job>::work;
+const _: fn(&pengine::controller::Job) -> std::time::Duration = <pengine::controller::Job>::timeout;
+const _: for<'this> fn(&'this pengine::controller::Job) -> &'this str = <pengine::controller::Job>::kind;
+const _: () = { fn pin<'this>(a0: &'this pengine::controller::Job) -> impl Iterator<Item = (&'this str, &'this str)> { <pengine::controller::Job>::parameters(a0) } };
+const _: for<'this> fn(&'this pengine::controller::Job, &str) -> Option<&'this str> = <pengine::controller::Job>::parameter;
+const _: () = { fn pin<'this>(a0: &'this pengine::controller::Job) -> impl Iterator<Item = &'this str> { <pengine::controller::Job>::notified_of(a0) } };
+const _: for<'this> fn(&'this pengine::controller::Job, &str) -> Option<&'this str> = <pengine::controller::Job>::meta;
+const _: for<'this> fn(&'this pengine::controller::Job) -> &'this str = <pengine::controller::Job>::action;
+const _: () = { fn pin(value: pengine::controller::Job) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Job) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::controller::JobId) { match value {
+    pengine::controller::JobId { .. } => { }
+} } };
+const _: () = { fn pin(value: pengine::controller::JobId) -> impl Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display + std::hash::Hash { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::JobId) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::controller::NodeStatus) { match value {
+    pengine::controller::NodeStatus { name, state, standby, maintenance, .. } => { let _: Is<String> = type_of(name); let _: Is<pengine::NodeState> = type_of(state); let _: Is<bool> = type_of(standby); let _: Is<bool> = type_of(maintenance); }
+} } };
+const _: () = { fn pin(value: pengine::controller::NodeStatus) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Notice) { match value {
+    pengine::controller::Notice::Failed { work, reason, .. } => { let _: Is<pengine::controller::Work> = type_of(work); let _: Is<String> = type_of(reason); }
+    pengine::controller::Notice::JobClosed { job, .. } => { let _: Is<pengine::controller::Job> = type_of(job); }
+    pengine::controller::Notice::MayLeave { node, .. } => { let _: Is<String> = type_of(node); }
+    pengine::controller::Notice::ChangeRefused { reason, .. } => { let _: Is<String> = type_of(reason); }
+    pengine::controller::Notice::Warning { text, .. } => { let _: Is<String> = type_of(text); }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::controller::Notice) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Notice) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Outcome) { match value {
+    pengine::controller::Outcome::Done => { }
+    pengine::controller::Outcome::Running => { }
+    pengine::controller::Outcome::Promoted => { }
+    pengine::controller::Outcome::Stopped => { }
+    pengine::controller::Outcome::Failed(f0) => { let _: Is<String> = type_of(f0); }
+    pengine::controller::Outcome::Unavailable(f0) => { let _: Is<String> = type_of(f0); }
+    pengine::controller::Outcome::TimedOut => { }
+    _ => {}
+} } };
+const _: () = { fn pin(a0: impl std::string::ToString) -> pengine::controller::Outcome { <pengine::controller::Outcome>::failed(a0) } };
+const _: () = { fn pin(value: pengine::controller::Outcome) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Outcome) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Preview) { match value {
+    pengine::controller::Preview { work, status, .. } => { let _: Is<Vec<pengine::controller::Work>> = type_of(work); let _: Is<pengine::controller::Status> = type_of(status); }
+} } };
+const _: () = { fn pin(value: pengine::controller::Preview) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Problem) { match value {
+    pengine::controller::Problem { subject, text, cause, .. } => { let _: Is<Option<String>> = type_of(subject); let _: Is<String> = type_of(text); let _: Is<Option<String>> = type_of(cause); }
+} } };
+const _: () = { fn pin(value: pengine::controller::Problem) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug + std::fmt::Display { value } };
+
+const _: () = { fn pin(value: &pengine::controller::ResourceStatus) { match value {
+    pengine::controller::ResourceStatus { name, instances, .. } => { let _: Is<String> = type_of(name); let _: Is<Vec<pengine::controller::Instance>> = type_of(instances); }
+} } };
+const _: () = { fn pin(value: pengine::controller::ResourceStatus) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Status) { match value {
+    pengine::controller::Status { quorum, nodes, resources, problems, notes, .. } => { let _: Is<bool> = type_of(quorum); let _: Is<Vec<pengine::controller::NodeStatus>> = type_of(nodes); let _: Is<Vec<pengine::controller::ResourceStatus>> = type_of(resources); let _: Is<Vec<pengine::controller::Problem>> = type_of(problems); let _: Is<Vec<pengine::controller::Problem>> = type_of(notes); }
+} } };
+const _: for<'this> fn(&'this pengine::controller::Status, &str) -> Vec<&'this str> = <pengine::controller::Status>::running_on;
+const _: for<'this> fn(&'this pengine::controller::Status, &str) -> Vec<&'this str> = <pengine::controller::Status>::promoted_on;
+const _: () = { fn pin(value: pengine::controller::Status) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Time) { match value {
+    pengine::controller::Time { .. } => { }
+} } };
+const _: fn(std::time::Duration, std::time::SystemTime) -> pengine::controller::Time = <pengine::controller::Time>::new;
+const _: fn(u64) -> pengine::controller::Time = <pengine::controller::Time>::from_secs;
+const _: fn(pengine::controller::Time, pengine::controller::Time) -> std::time::Duration = <pengine::controller::Time>::since;
+const _: () = { fn pin(value: pengine::controller::Time) -> impl Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + std::fmt::Debug + std::hash::Hash + std::ops::Add<std::time::Duration, Output = pengine::controller::Time> + std::ops::AddAssign<std::time::Duration> { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Work) { match value {
+    pengine::controller::Work::Monitor { resource, node, interval, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<Option<std::time::Duration>> = type_of(interval); }
+    pengine::controller::Work::Start { resource, node, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::controller::Work::Stop { resource, node, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::controller::Work::Promote { resource, node, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::controller::Work::Demote { resource, node, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::controller::Work::MigrateTo { resource, node, target, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<String> = type_of(target); }
+    pengine::controller::Work::MigrateFrom { resource, node, source, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<String> = type_of(source); }
+    pengine::controller::Work::Reload { resource, node, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::controller::Work::Notify { resource, node, operation, is_done, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<String> = type_of(operation); let _: Is<bool> = type_of(is_done); }
+    pengine::controller::Work::Fence { node, reboot, .. } => { let _: Is<String> = type_of(node); let _: Is<bool> = type_of(reboot); }
+    pengine::controller::Work::Unfence { node, .. } => { let _: Is<String> = type_of(node); }
+    pengine::controller::Work::Other { resource, node, operation, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<String> = type_of(operation); }
+    _ => {}
+} } };
+const _: for<'this> fn(&'this pengine::controller::Work) -> Option<&'this str> = <pengine::controller::Work>::resource;
+const _: for<'this> fn(&'this pengine::controller::Work) -> &'this str = <pengine::controller::Work>::node;
+const _: () = { fn pin(value: pengine::controller::Work) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display + std::hash::Hash { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Work) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::crm_language::Problem) { match value {
+    pengine::crm_language::Problem::OpenQuote { mark } => { let _: Is<char> = type_of(mark); }
+    pengine::crm_language::Problem::UnknownCommand { word, nearest } => { let _: Is<String> = type_of(word); let _: Is<Option<String>> = type_of(nearest); }
+    pengine::crm_language::Problem::ShellCommand { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::Missing(f0) => { let _: Is<pengine::crm_language::Expected> = type_of(f0); }
+    pengine::crm_language::Problem::UnexpectedWord { word, nearest } => { let _: Is<String> = type_of(word); let _: Is<Option<String>> = type_of(nearest); }
+    pengine::crm_language::Problem::NoSuchChoice { choice, word, known } => { let _: Is<pengine::crm_language::Choice> = type_of(choice); let _: Is<String> = type_of(word); let _: Is<Vec<&'static str>> = type_of(known); }
+    pengine::crm_language::Problem::BlankBesideEquals { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::InvalidType { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::BlankInValue { value } => { let _: Is<String> = type_of(value); }
+    pengine::crm_language::Problem::MissingColon { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::IdWithoutColon { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::MissingBackslash { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::ShellSyntax { letter } => { let _: Is<char> = type_of(letter); }
+    pengine::crm_language::Problem::NoOptionValue { name } => { let _: Is<String> = type_of(name); }
+    pengine::crm_language::Problem::UnknownOperation { name, nearest } => { let _: Is<String> = type_of(name); let _: Is<Option<String>> = type_of(nearest); }
+    pengine::crm_language::Problem::CommentBehindCommand => { }
+    pengine::crm_language::Problem::MixedRule => { }
+    pengine::crm_language::Problem::IncompleteDateRange => { }
+    pengine::crm_language::Problem::NotLast { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::LateOperationAttribute { name } => { let _: Is<String> = type_of(name); }
+    pengine::crm_language::Problem::NoInterval { operation } => { let _: Is<String> = type_of(operation); }
+    pengine::crm_language::Problem::NestedSet => { }
+    pengine::crm_language::Problem::EmptySet => { }
+    pengine::crm_language::Problem::OpenBracket(f0) => { let _: Is<char> = type_of(f0); }
+    pengine::crm_language::Problem::WrongBracket { open, close } => { let _: Is<char> = type_of(open); let _: Is<char> = type_of(close); }
+    pengine::crm_language::Problem::StrayBracket { close } => { let _: Is<char> = type_of(close); }
+    pengine::crm_language::Problem::AttributeWithoutType => { }
+    pengine::crm_language::Problem::DashesInComment => { }
+    pengine::crm_language::Problem::NotXml { message } => { let _: Is<String> = type_of(message); }
+    pengine::crm_language::Problem::UnknownElement { name } => { let _: Is<String> = type_of(name); }
+    pengine::crm_language::Problem::InvalidId { id } => { let _: Is<String> = type_of(id); }
+    pengine::crm_language::Problem::Duplicate { id, first_line } => { let _: Is<String> = type_of(id); let _: Is<u32> = type_of(first_line); }
+    pengine::crm_language::Problem::Exists { id } => { let _: Is<String> = type_of(id); }
+    pengine::crm_language::Problem::DuplicateMember { id } => { let _: Is<String> = type_of(id); }
+    pengine::crm_language::Problem::UnknownResource { id, nearest } => { let _: Is<String> = type_of(id); let _: Is<Option<String>> = type_of(nearest); }
+    pengine::crm_language::Problem::UnknownTemplate { id, nearest } => { let _: Is<String> = type_of(id); let _: Is<Option<String>> = type_of(nearest); }
+    pengine::crm_language::Problem::UnknownReference { id } => { let _: Is<String> = type_of(id); }
+    pengine::crm_language::Problem::InOtherContainer { id, container } => { let _: Is<String> = type_of(id); let _: Is<String> = type_of(container); }
+    pengine::crm_language::Problem::NotContainable { id, container } => { let _: Is<String> = type_of(id); let _: Is<&'static str> = type_of(container); }
+    pengine::crm_language::Problem::DuplicateOperation { resource, operation } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(operation); }
+    pengine::crm_language::Problem::IdInUse { id } => { let _: Is<String> = type_of(id); }
+    pengine::crm_language::Problem::UnusableName { name, id } => { let _: Is<String> = type_of(name); let _: Is<String> = type_of(id); }
+    pengine::crm_language::Problem::UnknownAttribute { element, attribute } => { let _: Is<String> = type_of(element); let _: Is<String> = type_of(attribute); }
+    pengine::crm_language::Problem::InvalidValue { attribute, value, known } => { let _: Is<String> = type_of(attribute); let _: Is<String> = type_of(value); let _: Is<Vec<&'static str>> = type_of(known); }
+    pengine::crm_language::Problem::InvalidScore { score } => { let _: Is<String> = type_of(score); }
+    pengine::crm_language::Problem::HiddenPassword => { }
+    pengine::crm_language::Problem::ScatteredOperations => { }
+    pengine::crm_language::Problem::EmptyContainer => { }
+    pengine::crm_language::Problem::OldUser => { }
+    pengine::crm_language::Problem::SuspiciousName { word, keyword } => { let _: Is<String> = type_of(word); let _: Is<String> = type_of(keyword); }
+    pengine::crm_language::Problem::LateDescription => { }
+    pengine::crm_language::Problem::UnknownNode { name, nearest } => { let _: Is<String> = type_of(name); let _: Is<Option<String>> = type_of(nearest); }
+    pengine::crm_language::Problem::TypographicQuotes => { }
+    pengine::crm_language::Problem::MonitorOnce => { }
+    pengine::crm_language::Problem::MetaAmongParameters { name } => { let _: Is<String> = type_of(name); }
+    _ => {}
+} } };
+
+const _: () = { fn pin(value: pengine::crm_mon::CrmMon) -> impl Clone + Send + Sync + clap::Args + clap::CommandFactory + clap::FromArgMatches + clap::Parser + pengine_host::monitor::Monitor<View = pengine::report::monitor::View> + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::explain::Bond) { match value {
+    pengine::explain::Bond::Group { id } => { let _: Is<String> = type_of(id); }
+    pengine::explain::Bond::Colocation { id, role } => { let _: Is<String> = type_of(id); let _: Is<Option<pengine::report::document::Role>> = type_of(role); }
+    pengine::explain::Bond::Order => { }
+    pengine::explain::Bond::Ordered { id } => { let _: Is<String> = type_of(id); }
+    pengine::explain::Bond::Set { id, members } => { let _: Is<String> = type_of(id); let _: Is<Vec<String>> = type_of(members); }
+    pengine::explain::Bond::Preferred { id } => { let _: Is<String> = type_of(id); }
+    pengine::explain::Bond::Apart { id } => { let _: Is<String> = type_of(id); }
+    pengine::explain::Bond::Followed { id } => { let _: Is<String> = type_of(id); }
+    pengine::explain::Bond::Node { node } => { let _: Is<String> = type_of(node); }
+    pengine::explain::Bond::Parts { id } => { let _: Is<String> = type_of(id); }
+    pengine::explain::Bond::Load => { }
+    _ => {}
+} } };
+
+const _: () = { fn pin(value: &pengine::explain::Chain) { match value {
+    pengine::explain::Chain { fact, rules, path, .. } => { let _: Is<pengine::explain::Fact> = type_of(fact); let _: Is<Vec<pengine::explain::Rule>> = type_of(rules); let _: Is<Vec<pengine::explain::Dependency>> = type_of(path); }
+} } };
+const _: fn(&pengine::explain::Chain) -> bool = <pengine::explain::Chain>::is_remark;
+const _: fn(&[pengine::explain::Chain]) -> Vec<String> = <pengine::explain::Chain>::summaries;
+const _: fn(&[pengine::explain::Chain]) -> String = <pengine::explain::Chain>::brief;
+const _: fn(&pengine::explain::Chain) -> Vec<String> = <pengine::explain::Chain>::consequences;
+const _: () = { fn pin(value: pengine::explain::Chain) -> impl Clone + Eq + From<pengine::explain::Fact> + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::explain::DeviceObstacle) { match value {
+    pengine::explain::DeviceObstacle { device, reason, .. } => { let _: Is<String> = type_of(device); let _: Is<String> = type_of(reason); }
+} } };
+const _: () = { fn pin(value: pengine::explain::DeviceObstacle) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::explain::Diagnosis) { match value {
+    pengine::explain::Diagnosis { explanation, chains, waits, tool, answer, companions, later, hints, .. } => { let _: Is<pengine::explain::Explanation> = type_of(explanation); let _: Is<Vec<pengine::explain::Chain>> = type_of(chains); let _: Is<Vec<pengine::explain::Wait>> = type_of(waits); let _: Is<pengine::explain::Tool> = type_of(tool); let _: Is<Option<pengine::explain::Answer>> = type_of(answer); let _: Is<Vec<pengine::explain::Companion>> = type_of(companions); let _: Is<Vec<pengine::explain::LaterAction>> = type_of(later); let _: Is<Vec<pengine::explain::Hint>> = type_of(hints); }
+} } };
+
+const _: () = { fn pin(value: &pengine::explain::Effect) { match value {
+    pengine::explain::Effect::Ignore => { }
+    pengine::explain::Effect::Demote => { }
+    pengine::explain::Effect::Restart => { }
+    pengine::explain::Effect::Reconnect => { }
+    pengine::explain::Effect::RestartContainer => { }
+    pengine::explain::Effect::Ban => { }
+    pengine::explain::Effect::Block => { }
+    pengine::explain::Effect::Stop => { }
+    pengine::explain::Effect::StopOthers => { }
+    pengine::explain::Effect::Standby => { }
+    pengine::explain::Effect::Fence => { }
+    pengine::explain::Effect::NoFencing => { }
+    pengine::explain::Effect::CountHealth => { }
+    pengine::explain::Effect::Remember => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::explain::Effect) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::explain::Fact) { match value {
+    pengine::explain::Fact::Failure { resource, node, failure, count, forbids, is_over, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<pengine::explain::FailureNote> = type_of(failure); let _: Is<pengine::cib::Score> = type_of(count); let _: Is<Option<pengine::explain::Reach>> = type_of(forbids); let _: Is<bool> = type_of(is_over); }
+    pengine::explain::Fact::ActiveOnSeveral { resource, nodes, is_assumed } => { let _: Is<String> = type_of(resource); let _: Is<Vec<String>> = type_of(nodes); let _: Is<bool> = type_of(is_assumed); }
+    pengine::explain::Fact::ParametersUnknown { resource } => { let _: Is<String> = type_of(resource); }
+    pengine::explain::Fact::RestartRequested { resource } => { let _: Is<String> = type_of(resource); }
+    pengine::explain::Fact::ParametersChanged { resource, is_reloaded } => { let _: Is<String> = type_of(resource); let _: Is<bool> = type_of(is_reloaded); }
+    pengine::explain::Fact::AgentChanged { resource } => { let _: Is<String> = type_of(resource); }
+    pengine::explain::Fact::Unfinished { resource, node, operation } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<String> = type_of(operation); }
+    pengine::explain::Fact::NoRecord { resource, nodes } => { let _: Is<String> = type_of(resource); let _: Is<Vec<String>> = type_of(nodes); }
+    pengine::explain::Fact::NotRunning { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<Option<String>> = type_of(node); }
+    pengine::explain::Fact::TooManyInstances { resource, most } => { let _: Is<String> = type_of(resource); let _: Is<u32> = type_of(most); }
+    pengine::explain::Fact::Unmonitored { resource, role } => { let _: Is<String> = type_of(resource); let _: Is<Option<pengine::report::document::Role>> = type_of(role); }
+    pengine::explain::Fact::Node { node, event } => { let _: Is<String> = type_of(node); let _: Is<pengine::explain::NodeEvent> = type_of(event); }
+    pengine::explain::Fact::Health { node, attributes, watchers, .. } => { let _: Is<String> = type_of(node); let _: Is<Vec<(String, String)>> = type_of(attributes); let _: Is<Vec<String>> = type_of(watchers); }
+    pengine::explain::Fact::Ticket { ticket, standby } => { let _: Is<String> = type_of(ticket); let _: Is<bool> = type_of(standby); }
+    pengine::explain::Fact::Location { resource, node, by, for_promotion, rather, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<pengine::explain::LocationNote> = type_of(by); let _: Is<bool> = type_of(for_promotion); let _: Is<Option<(String, pengine::explain::LocationNote)>> = type_of(rather); }
+    pengine::explain::Fact::NotAllowed { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::explain::Fact::Colocation { resource, node, with, by } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<String> = type_of(with); let _: Is<pengine::explain::Bond> = type_of(by); }
+    pengine::explain::Fact::NoNodeApart { resource, with, spared, by } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(with); let _: Is<String> = type_of(spared); let _: Is<pengine::explain::Bond> = type_of(by); }
+    pengine::explain::Fact::PromotionScore { resource, node, score, rival } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<Option<pengine::cib::Score>> = type_of(score); let _: Is<Option<(String, pengine::cib::Score)>> = type_of(rival); }
+    pengine::explain::Fact::NoPrimary { resource } => { let _: Is<String> = type_of(resource); }
+    pengine::explain::Fact::Stickiness { resource, node, members, sum, against, limit, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<usize> = type_of(members); let _: Is<pengine::cib::Score> = type_of(sum); let _: Is<pengine::explain::ContributionNote> = type_of(against); let _: Is<i64> = type_of(limit); }
+    pengine::explain::Fact::Obstacle { resource, at } => { let _: Is<String> = type_of(resource); let _: Is<pengine::explain::NodeObstacle> = type_of(at); }
+    pengine::explain::Fact::Decision { cause } => { let _: Is<pengine::explain::MainCause> = type_of(cause); }
+    pengine::explain::Fact::Planned { action, reason } => { let _: Is<String> = type_of(action); let _: Is<pengine::report::document::ReasonNote> = type_of(reason); }
+    _ => {}
+} } };
+const _: for<'this> fn(&'this pengine::explain::Fact) -> &'this str = <pengine::explain::Fact>::subject;
+const _: () = { fn pin(value: pengine::explain::Fact) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin(value: pengine::explain::Chain) -> impl From<pengine::explain::Fact> { value } };
+
+const _: () = { fn pin(value: &pengine::explain::FailureNote) { match value {
+    pengine::explain::FailureNote { operation, interval_ms, status, execution, timeout_ms, reason, at, is_fatal, expires, .. } => { let _: Is<String> = type_of(operation); let _: Is<u32> = type_of(interval_ms); let _: Is<i64> = type_of(status); let _: Is<i64> = type_of(execution); let _: Is<Option<u32>> = type_of(timeout_ms); let _: Is<Option<String>> = type_of(reason); let _: Is<Option<i64>> = type_of(at); let _: Is<bool> = type_of(is_fatal); let _: Is<Option<i64>> = type_of(expires); }
+} } };
+
+const _: () = { fn pin(value: &pengine::explain::LaterAction) { match value {
+    pengine::explain::LaterAction { first, then, constraint, group, .. } => { let _: Is<pengine::explain::ActionNote> = type_of(first); let _: Is<pengine::explain::ActionNote> = type_of(then); let _: Is<Option<String>> = type_of(constraint); let _: Is<Option<String>> = type_of(group); }
+} } };
+
+const _: () = { fn pin(value: &pengine::explain::MainCause) { match value {
+    pengine::explain::MainCause::NoFenceDevice => { }
+    pengine::explain::MainCause::MaintenanceMode => { }
+    pengine::explain::MainCause::StopAllResources => { }
+    pengine::explain::MainCause::NoQuorum { policy } => { let _: Is<String> = type_of(policy); }
+    pengine::explain::MainCause::Blocked { resource, failure, is_fencing_off } => { let _: Is<String> = type_of(resource); let _: Is<Option<pengine::explain::FailureNote>> = type_of(failure); let _: Is<bool> = type_of(is_fencing_off); }
+    pengine::explain::MainCause::ActiveOnSeveral { resource, nodes } => { let _: Is<String> = type_of(resource); let _: Is<Vec<String>> = type_of(nodes); }
+    pengine::explain::MainCause::NodeMaintenance { node } => { let _: Is<String> = type_of(node); }
+    pengine::explain::MainCause::NotManaged { resource, setting } => { let _: Is<String> = type_of(resource); let _: Is<Option<pengine::explain::SettingNote>> = type_of(setting); }
+    pengine::explain::MainCause::Held { resource, primary, node, dependent, is_blocked } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(primary); let _: Is<String> = type_of(node); let _: Is<String> = type_of(dependent); let _: Is<bool> = type_of(is_blocked); }
+    pengine::explain::MainCause::TargetRole { resource, setting } => { let _: Is<String> = type_of(resource); let _: Is<Option<pengine::explain::SettingNote>> = type_of(setting); }
+    pengine::explain::MainCause::Removed { resource } => { let _: Is<String> = type_of(resource); }
+    pengine::explain::MainCause::NotAllowed { resource } => { let _: Is<String> = type_of(resource); }
+    pengine::explain::MainCause::KeptOff { resource, has_place, nodes } => { let _: Is<String> = type_of(resource); let _: Is<bool> = type_of(has_place); let _: Is<Vec<pengine::explain::NodeObstacle>> = type_of(nodes); }
+    pengine::explain::MainCause::FailedWhereForbidden { resource, node, constraint, failure } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<String> = type_of(constraint); let _: Is<pengine::explain::FailureNote> = type_of(failure); }
+    pengine::explain::MainCause::NotPromoted { resource, nodes } => { let _: Is<String> = type_of(resource); let _: Is<Vec<pengine::explain::PromotionNote>> = type_of(nodes); }
+    pengine::explain::MainCause::Promoted { resource, nodes } => { let _: Is<String> = type_of(resource); let _: Is<Vec<pengine::explain::PromotionNote>> = type_of(nodes); }
+    pengine::explain::MainCause::Scores { link } => { let _: Is<pengine::explain::PlacementLink> = type_of(link); }
+    _ => {}
+} } };
+
+const _: () = { fn pin(value: &pengine::explain::Measure) { match value {
+    pengine::explain::Measure::Change { change } => { let _: Is<pengine::explain::Change> = type_of(change); }
+    pengine::explain::Measure::SetOption { name, value } => { let _: Is<String> = type_of(name); let _: Is<String> = type_of(value); }
+    pengine::explain::Measure::SetDefault { name, value } => { let _: Is<String> = type_of(name); let _: Is<String> = type_of(value); }
+    pengine::explain::Measure::SetMeta { resource, name, value } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(name); let _: Is<String> = type_of(value); }
+    pengine::explain::Measure::ActivateTicket { ticket } => { let _: Is<String> = type_of(ticket); }
+    pengine::explain::Measure::SetPriorities { priorities } => { let _: Is<Vec<(String, i32)>> = type_of(priorities); }
+    pengine::explain::Measure::StopChecks { constraint, cleanup } => { let _: Is<String> = type_of(constraint); let _: Is<pengine::explain::Change> = type_of(cleanup); }
+    pengine::explain::Measure::SetPromotionScore { resource, node, score } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<pengine::cib::Score> = type_of(score); }
+    pengine::explain::Measure::Several { measures } => { let _: Is<Vec<pengine::explain::Measure>> = type_of(measures); }
+    _ => {}
+} } };
+
+const _: () = { fn pin(value: &pengine::explain::NodeDiagnosis) { match value {
+    pengine::explain::NodeDiagnosis { format, node, condition, is_member, is_fenced, chains, waits, parts, tool, .. } => { let _: Is<u32> = type_of(format); let _: Is<String> = type_of(node); let _: Is<pengine::explain::NodeCondition> = type_of(condition); let _: Is<bool> = type_of(is_member); let _: Is<bool> = type_of(is_fenced); let _: Is<Vec<pengine::explain::Chain>> = type_of(chains); let _: Is<Vec<pengine::explain::Wait>> = type_of(waits); let _: Is<Vec<pengine::explain::Part>> = type_of(parts); let _: Is<pengine::explain::Tool> = type_of(tool); }
+} } };
+const _: fn(&pengine::explain::NodeDiagnosis) -> String = <pengine::explain::NodeDiagnosis>::to_text;
+const _: fn(&pengine::explain::NodeDiagnosis) -> serde_json::Result<String> = <pengine::explain::NodeDiagnosis>::to_json;
+const _: () = { fn pin(value: pengine::explain::NodeDiagnosis) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::explain::NodeEvent) { match value {
+    pengine::explain::NodeEvent::Lost => { }
+    pengine::explain::NodeEvent::ManagerGone => { }
+    pengine::explain::NodeEvent::NeverSeen => { }
+    pengine::explain::NodeEvent::LeftWithResources => { }
+    pengine::explain::NodeEvent::JoinTimedOut => { }
+    pengine::explain::NodeEvent::Refused => { }
+    pengine::explain::NodeEvent::FencingRequested => { }
+    pengine::explain::NodeEvent::Offline => { }
+    pengine::explain::NodeEvent::Joining => { }
+    pengine::explain::NodeEvent::ShuttingDown => { }
+    pengine::explain::NodeEvent::Standby => { }
+    pengine::explain::NodeEvent::Maintenance => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::explain::NodeEvent) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::explain::PromotionNote) { match value {
+    pengine::explain::PromotionNote { node, next_role, condition, agent_score, locations, failure, ticket, preferences, total, .. } => { let _: Is<String> = type_of(node); let _: Is<Option<pengine::report::document::Role>> = type_of(next_role); let _: Is<pengine::explain::NodeCondition> = type_of(condition); let _: Is<Option<pengine::cib::Score>> = type_of(agent_score); let _: Is<Vec<pengine::explain::LocationNote>> = type_of(locations); let _: Is<Option<pengine::explain::FailureNote>> = type_of(failure); let _: Is<Option<String>> = type_of(ticket); let _: Is<Vec<pengine::explain::ContributionNote>> = type_of(preferences); let _: Is<Option<pengine::cib::Score>> = type_of(total); }
+} } };
+
+const _: () = { fn pin(value: &pengine::explain::Reach) { match value {
+    pengine::explain::Reach::Node => { }
+    pengine::explain::Reach::Cluster => { }
+} } };
+const _: () = { fn pin(value: pengine::explain::Reach) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::explain::Rule) { match value {
+    pengine::explain::Rule { setting, effect, .. } => { let _: Is<pengine::explain::SettingNote> = type_of(setting); let _: Is<pengine::explain::Effect> = type_of(effect); }
+} } };
+const _: () = { fn pin(value: pengine::explain::Rule) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::explain::SettingPlace) { match value {
+    pengine::explain::SettingPlace::Resource { id } => { let _: Is<String> = type_of(id); }
+    pengine::explain::SettingPlace::Template { id } => { let _: Is<String> = type_of(id); }
+    pengine::explain::SettingPlace::Defaults => { }
+    pengine::explain::SettingPlace::Operation { name } => { let _: Is<String> = type_of(name); }
+    pengine::explain::SettingPlace::OperationDefaults => { }
+    pengine::explain::SettingPlace::Constraint { id } => { let _: Is<String> = type_of(id); }
+    pengine::explain::SettingPlace::Options => { }
+    pengine::explain::SettingPlace::Default => { }
+    _ => {}
+} } };
+
+const _: () = { fn pin<'n>(value: &pengine::explain::Subject<'n>) { match value {
+    pengine::explain::Subject::Plan => { }
+    pengine::explain::Subject::Resource(f0) => { let _: Is<&'n str> = type_of(f0); }
+    pengine::explain::Subject::Node(f0) => { let _: Is<&'n str> = type_of(f0); }
+    _ => {}
+} } };
+const _: () = { fn pin<'n>(value: pengine::explain::Subject<'n>) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::explain::Tool) { match value {
+    pengine::explain::Tool::Pengine => { }
+    pengine::explain::Tool::Pcs => { }
+    pengine::explain::Tool::Crm => { }
+    _ => {}
+} } };
+const _: fn(&pengine::Cib) -> pengine::explain::Tool = <pengine::explain::Tool>::of;
+const _: () = { fn pin(value: pengine::explain::Tool) -> impl Clone + Copy + Default + Eq + PartialEq + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::explain::Wait) { match value {
+    pengine::explain::Wait::Fencing { node, obstacles, .. } => { let _: Is<String> = type_of(node); let _: Is<Option<Vec<pengine::explain::DeviceObstacle>>> = type_of(obstacles); }
+    pengine::explain::Wait::Probes { nodes } => { let _: Is<Vec<String>> = type_of(nodes); }
+    pengine::explain::Wait::InTheWay { resource, change, by, .. } => { let _: Is<String> = type_of(resource); let _: Is<&'static str> = type_of(change); let _: Is<String> = type_of(by); }
+    pengine::explain::Wait::UnorderedStop { constraint, first, then } => { let _: Is<String> = type_of(constraint); let _: Is<String> = type_of(first); let _: Is<String> = type_of(then); }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::explain::Wait) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: fn(&pengine::Cib, &pengine::Settings, &[pengine::explain::Subject<'_>]) -> std::result::Result<Vec<Vec<pengine::explain::Chain>>, pengine::explain::Unknown> = pengine::explain::chains;
+
+const _: fn(&pengine::Cib, &pengine::Settings, &str) -> std::result::Result<pengine::explain::NodeDiagnosis, pengine::explain::Unknown> = pengine::explain::diagnose_node;
+
+const _: () = { fn pin(value: &pengine::history::Decision) { match value {
+    pengine::history::Decision { input, time, .. } => { let _: Is<String> = type_of(input); let _: Is<i64> = type_of(time); }
+} } };
+const _: () = { fn pin<'this>(a0: &'this pengine::history::Decision) -> impl Iterator<Item = &'this pengine::history::PlannedChange> { <pengine::history::Decision>::changes(a0) } };
+const _: fn(&pengine::history::Decision) -> String = <pengine::history::Decision>::to_line;
+const _: () = { fn pin(value: pengine::history::Decision) -> impl Clone + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::history::DecisionDetails) { match value {
+    pengine::history::DecisionDetails { .. } => { }
+} } };
+const _: fn(String, pengine::history::Decision, Vec<pengine::explain::Explanation>) -> pengine::history::DecisionDetails = <pengine::history::DecisionDetails>::of;
+const _: () = { fn pin(a0: &pengine::history::DecisionDetails, a1: impl std::ops::Fn(i64) -> String) -> String { <pengine::history::DecisionDetails>::to_text(a0, a1) } };
+const _: fn(&pengine::history::DecisionDetails) -> serde_json::Result<String> = <pengine::history::DecisionDetails>::to_json;
+const _: () = { fn pin(value: pengine::history::DecisionDetails) -> impl Clone + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::history::Decisions) { match value {
+    pengine::history::Decisions { .. } => { }
+} } };
+const _: fn(Vec<pengine::history::Decision>) -> pengine::history::Decisions = <pengine::history::Decisions>::of;
+const _: () = { fn pin(a0: &pengine::history::Decisions, a1: impl std::ops::Fn(i64) -> String) -> String { <pengine::history::Decisions>::to_text(a0, a1) } };
+const _: fn(&pengine::history::Decisions) -> serde_json::Result<String> = <pengine::history::Decisions>::to_json;
+const _: () = { fn pin(value: pengine::history::Decisions) -> impl Clone + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: for<'this> fn(&'this pengine::history::Moment) -> Option<&'this str> = <pengine::history::Moment>::coordinator;
+const _: () = { fn pin<'this>(a0: &'this pengine::history::Moment) -> impl Iterator<Item = &'this str> { <pengine::history::Moment>::node_names(a0) } };
+
+const _: () = { fn pin(value: &pengine::history::Requested) { match value {
+    pengine::history::Requested { what, author, .. } => { let _: Is<String> = type_of(what); let _: Is<pengine::history::Author> = type_of(author); }
+} } };
+const _: () = { fn pin(value: pengine::history::Requested) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin<'s>(value: &pengine::history::Selection<'s>) { match value {
+    pengine::history::Selection { resource, node, .. } => { let _: Is<Option<&'s str>> = type_of(resource); let _: Is<Option<&'s str>> = type_of(node); }
+} } };
+const _: () = { fn pin<'s>(value: pengine::history::Selection<'s>) -> impl Clone + Copy + Default + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::history::Timeline) { match value {
+    pengine::history::Timeline { .. } => { }
+} } };
+const _: () = { fn pin(a0: impl std::iter::IntoIterator<Item = (String, pengine::history::Moment)>) -> pengine::history::Timeline { <pengine::history::Timeline>::of(a0) } };
+const _: () = { fn pin(a0: &pengine::history::Timeline, a1: usize, a2: pengine::history::Selection<'_>, a3: impl std::ops::Fn(usize) -> Option<String>) -> Option<pengine::history::Decision> { <pengine::history::Timeline>::news(a0, a1, a2, a3) } };
+const _: () = { fn pin(a0: &pengine::history::Timeline, a1: usize, a2: impl std::ops::Fn(usize) -> Option<String>) -> Option<pengine::history::Decision> { <pengine::history::Timeline>::decision(a0, a1, a2) } };
+const _: () = { fn pin(value: pengine::history::Timeline) -> impl Clone + Send + Sync + std::fmt::Debug { value } };
+use pengine::petgraph as _;
+
+const _: () = { fn pin<'c>() { let _: fn(&pengine::record::StatusSection<'c>, pengine::record::HistoryId) -> bool = <pengine::record::StatusSection<'c>>::is_promoted; } };
+
+const _: () = { fn pin(value: &pengine::transition::Action) { match value {
+    pengine::transition::Action::Work(f0) => { let _: Is<pengine::controller::Work> = type_of(f0); }
+    pengine::transition::Action::CancelMonitor { resource, node, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::transition::Action::ForgetFailures { resource, node, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::transition::Action::ForgetHistory { resource, node, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::transition::Action::Shutdown { node, .. } => { let _: Is<String> = type_of(node); }
+    pengine::transition::Action::Milestone { name, .. } => { let _: Is<String> = type_of(name); }
+    pengine::transition::Action::Impossible { name, .. } => { let _: Is<String> = type_of(name); }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::transition::Action) -> impl Clone + Eq + PartialEq + Send + Sync + std::fmt::Debug + std::fmt::Display + std::hash::Hash { value } };
+
+const _: fn(&pengine::transition::GraphAction) -> pengine::transition::Action = <pengine::transition::GraphAction>::to_action;
+
+const _: fn(&pengine::transition::Transition) -> petgraph::DiGraph<pengine::transition::Action, ()> = <pengine::transition::Transition>::to_graph;
+use pengine::transition::Work as _;

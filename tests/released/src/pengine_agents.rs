@@ -37,3 +37,11 @@ const _: () = { fn pin(value: &pengine_agents::MetadataError) { match value {
     _ => {}
 } } };
 const _: () = { fn pin(value: pengine_agents::MetadataError) -> impl Clone + Eq + PartialEq + Send + Sync + std::error::Error + std::fmt::Debug + std::fmt::Display { value } };
+
+const _: () = { fn pin<'a>(value: pengine_agents::Agent<'a>) -> impl Clone + Copy + Eq + From<&'a pengine::agent::AgentName> + PartialEq + Send + Sync + std::fmt::Debug + std::hash::Hash { value } };
+
+const _: fn() -> pengine_agents::AgentFolders = <pengine_agents::AgentFolders>::usual;
+const _: fn(&pengine_agents::AgentFolders, pengine_agents::Agent<'_>) -> Option<std::path::PathBuf> = <pengine_agents::AgentFolders>::locate;
+const _: for<'this> fn(&'this pengine_agents::AgentFolders, &std::path::Path) -> Option<&'this std::path::Path> = <pengine_agents::AgentFolders>::ocf_root_for;
+
+const _: () = { fn pin(value: pengine_agents::Class) -> impl Clone + Copy + Eq + From<pengine::agent::AgentClass> + PartialEq + Send + Sync + std::fmt::Debug + std::hash::Hash { value } };

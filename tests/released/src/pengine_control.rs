@@ -308,3 +308,87 @@ const _: () = { fn pin() { let _: Is<u8> = type_of(&pengine_control::exit_status
 const _: () = { fn pin() { let _: Is<u8> = type_of(&pengine_control::exit_status::NO_SUCH); } };
 
 const _: () = { fn pin() { let _: Is<u8> = type_of(&pengine_control::exit_status::USAGE); } };
+
+const _: () = { fn pin(a0: &mut pengine_control::Client, a1: &(impl serde::Serialize), a2: &pengine_control::RequestOptions) -> std::result::Result<(pengine_control::Reply, pengine_control::ReplyDetails), pengine_control::ClientError> { <pengine_control::Client>::ask_with(a0, a1, a2) } };
+const _: fn(&mut pengine_control::Client, &pengine_control::ExtendedRequest) -> std::result::Result<pengine_control::Reply, pengine_control::ClientError> = <pengine_control::Client>::ask_extended;
+
+const _: () = { fn pin(value: &pengine_control::ExtendedRequest) { match value {
+    pengine_control::ExtendedRequest::Refresh { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<Option<String>> = type_of(node); }
+    pengine_control::ExtendedRequest::TryRefresh { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<Option<String>> = type_of(node); }
+    pengine_control::ExtendedRequest::RestartOn { resource, node, dry_run } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<bool> = type_of(dry_run); }
+    pengine_control::ExtendedRequest::Configurations => { }
+    pengine_control::ExtendedRequest::FailResource { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<Option<String>> = type_of(node); }
+    pengine_control::ExtendedRequest::SetMatchingAttributes { pattern, value, node, lifetime } => { let _: Is<String> = type_of(pattern); let _: Is<Option<String>> = type_of(value); let _: Is<Option<String>> = type_of(node); let _: Is<pengine_control::Lifetime> = type_of(lifetime); }
+    pengine_control::ExtendedRequest::ReleaseAttributes => { }
+    pengine_control::ExtendedRequest::AwaitCluster => { }
+    pengine_control::ExtendedRequest::Fence { node, action, enough_since, timeout_s, delay_s, client } => { let _: Is<String> = type_of(node); let _: Is<pengine_control::FenceAction> = type_of(action); let _: Is<Option<i64>> = type_of(enough_since); let _: Is<Option<u32>> = type_of(timeout_s); let _: Is<i32> = type_of(delay_s); let _: Is<String> = type_of(client); }
+    pengine_control::ExtendedRequest::ClearFencingHistory { node } => { let _: Is<Option<String>> = type_of(node); }
+    _ => {}
+} } };
+const _: fn(&pengine_control::ExtendedRequest) -> pengine_control::Request = <pengine_control::ExtendedRequest>::with_same_rights;
+const _: () = { fn pin(value: pengine_control::ExtendedRequest) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine_control::ExtendedRequest) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine_control::FenceAction) { match value {
+    pengine_control::FenceAction::Off => { }
+    pengine_control::FenceAction::Reboot => { }
+    pengine_control::FenceAction::On => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine_control::FenceAction) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine_control::FenceAction) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine_control::Forecast) { match value {
+    pengine_control::Forecast { actions, summary, problems, assumptions, held_back, same_configuration, .. } => { let _: Is<Vec<pengine_control::Step>> = type_of(actions); let _: Is<Vec<pengine_control::Step>> = type_of(summary); let _: Is<Vec<pengine_control::Problem>> = type_of(problems); let _: Is<Vec<String>> = type_of(assumptions); let _: Is<Vec<String>> = type_of(held_back); let _: Is<bool> = type_of(same_configuration); }
+} } };
+const _: fn(Vec<pengine_control::Step>, Vec<pengine_control::Problem>, Vec<String>) -> pengine_control::Forecast = <pengine_control::Forecast>::new;
+const _: () = { fn pin(value: pengine_control::Forecast) -> impl Clone + Default + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine_control::Forecast) -> impl serde::Deserialize<'de> where pengine_control::Forecast: Default { value } };
+
+const _: () = { fn pin(value: &pengine_control::ReplyDetails) { match value {
+    pengine_control::ReplyDetails { forecast, notes, configurations, .. } => { let _: Is<Option<pengine_control::Forecast>> = type_of(forecast); let _: Is<Vec<pengine_control::Problem>> = type_of(notes); let _: Is<Vec<pengine_control::SavedConfiguration>> = type_of(configurations); }
+} } };
+const _: () = { fn pin(value: pengine_control::ReplyDetails) -> impl Clone + Default + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine_control::ReplyDetails) -> impl serde::Deserialize<'de> where pengine_control::ReplyDetails: Default { value } };
+
+const _: () = { fn pin(value: &pengine_control::RequestOptions) { match value {
+    pengine_control::RequestOptions { force, without_quorum, lenient, forecast, program, .. } => { let _: Is<bool> = type_of(force); let _: Is<bool> = type_of(without_quorum); let _: Is<bool> = type_of(lenient); let _: Is<bool> = type_of(forecast); let _: Is<Option<String>> = type_of(program); }
+} } };
+const _: () = { fn pin(value: pengine_control::RequestOptions) -> impl Clone + Default + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine_control::RequestOptions) -> impl serde::Deserialize<'de> where pengine_control::RequestOptions: Default { value } };
+
+const _: () = { fn pin(value: &pengine_control::SavedConfiguration) { match value {
+    pengine_control::SavedConfiguration { version, xml, .. } => { let _: Is<pengine_control::Version> = type_of(version); let _: Is<String> = type_of(xml); }
+} } };
+const _: fn(pengine_control::Version, String) -> pengine_control::SavedConfiguration = <pengine_control::SavedConfiguration>::new;
+const _: () = { fn pin(value: pengine_control::SavedConfiguration) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine_control::SavedConfiguration) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine_control::Step) { match value {
+    pengine_control::Step { action, resource, node, target, .. } => { let _: Is<pengine_control::StepKind> = type_of(action); let _: Is<Option<String>> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<Option<String>> = type_of(target); }
+} } };
+const _: fn(pengine_control::StepKind, Option<&str>, &str) -> pengine_control::Step = <pengine_control::Step>::new;
+const _: fn(pengine_control::Step, &str) -> pengine_control::Step = <pengine_control::Step>::to;
+const _: () = { fn pin(value: pengine_control::Step) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display { value } };
+const _: () = { fn pin<'de>(value: pengine_control::Step) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine_control::StepKind) { match value {
+    pengine_control::StepKind::Start => { }
+    pengine_control::StepKind::Stop => { }
+    pengine_control::StepKind::Promote => { }
+    pengine_control::StepKind::Demote => { }
+    pengine_control::StepKind::Migrate => { }
+    pengine_control::StepKind::Reload => { }
+    pengine_control::StepKind::Fence => { }
+    pengine_control::StepKind::Unfence => { }
+    pengine_control::StepKind::Restart => { }
+    pengine_control::StepKind::Move => { }
+    pengine_control::StepKind::Other => { }
+    _ => {}
+} } };
+const _: fn(pengine_control::StepKind) -> &'static str = <pengine_control::StepKind>::as_str;
+const _: fn(pengine_control::StepKind) -> bool = <pengine_control::StepKind>::interrupts;
+const _: () = { fn pin(value: pengine_control::StepKind) -> impl Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + serde::Serialize + std::fmt::Debug + std::hash::Hash { value } };
+const _: () = { fn pin<'de>(value: pengine_control::StepKind) -> impl serde::Deserialize<'de> { value } };
+
+const _: fn() -> Option<&'static str> = pengine_control::copy_variable;

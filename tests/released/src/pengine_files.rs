@@ -60,3 +60,10 @@ const _: fn(&std::path::Path) -> std::result::Result<String, pengine_files::Read
 const _: () = { fn pin(a0: impl std::io::Read) -> std::result::Result<String, pengine_files::ReadError> { pengine_files::read_stream(a0) } };
 
 const _: fn(Vec<u8>) -> std::result::Result<String, pengine_files::ReadError> = pengine_files::text;
+
+const _: fn(&std::path::Path) -> std::io::Result<pengine_files::NewFile> = <pengine_files::NewFile>::in_place;
+const _: fn(&pengine_files::NewFile) -> bool = <pengine_files::NewFile>::has_draft;
+const _: fn(&std::path::Path, u32) -> std::io::Result<pengine_files::NewFile> = <pengine_files::NewFile>::with_mode;
+const _: fn(&pengine_files::NewFile) -> std::io::Result<()> = <pengine_files::NewFile>::keep_owner;
+const _: for<'this> fn(&'this pengine_files::NewFile) -> &'this std::fs::File = <pengine_files::NewFile>::as_file;
+const _: fn(pengine_files::NewFile, &[&[u8]], pengine_host::files::Durability) -> std::io::Result<()> = <pengine_files::NewFile>::write_parts;

@@ -44,3 +44,7 @@ const _: () = { fn pin<M>(a0: &M, a1: &[std::ffi::OsString], a2: &pengine_monito
 const _: () = { fn pin<M>(a0: &M, a1: &[std::ffi::OsString], a2: &pengine_monitor::Source) -> std::result::Result<String, pengine_monitor::MonitorError> where M: pengine_monitor::Monitor { pengine_monitor::run::<M>(a0, a1, a2) } };
 
 const _: fn(&str) -> String = pengine_monitor::screen;
+use pengine_monitor::Monitor as _;
+use pengine_monitor::answer as _;
+use pengine_monitor::refusal as _;
+use pengine_monitor::run as _;

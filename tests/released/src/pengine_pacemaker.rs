@@ -60,3 +60,8 @@ const _: fn(&[std::path::PathBuf]) -> std::result::Result<Vec<pengine_pacemaker:
 const _: fn(&mut std::process::Command, std::time::Duration) -> std::io::Result<std::process::Output> = pengine_pacemaker::output;
 
 const _: fn(&std::path::Path) -> std::io::Result<Vec<pengine_pacemaker::SavedInput>> = pengine_pacemaker::saved_inputs;
+
+const _: fn(&pengine_pacemaker::CrmSimulate, String, std::time::Duration) -> std::result::Result<String, pengine_pacemaker::CrmSimulateError> = <pengine_pacemaker::CrmSimulate>::graph_of_text;
+
+const _: fn(&pengine_pacemaker::SavedInput) -> String = <pengine_pacemaker::SavedInput>::short_name;
+const _: () = { fn pin(value: pengine_host::pacemaker::FoundInput) -> impl From<pengine_pacemaker::SavedInput> { value } };
