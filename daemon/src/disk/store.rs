@@ -8,6 +8,7 @@ use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use pengine::{Cib, CibError};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tracing::warn;
@@ -112,6 +113,10 @@ impl Store {
         let mut loaded = Loaded::default();
         while let Some(path) = self.generations.back() {
             let reason = match fs::read(path).map(document) {
+                // Version 0.1.0 saved a change with a control character before it refused it.
+                Ok(Some(text)) if text.contains("<cib ") && matches!(Cib::parse(text.as_str()), Err(CibError::NotXml { .. })) => {
+                    "not well-formed XML".to_owned()
+                }
                 Ok(Some(text)) => {
                     loaded.document = Some(text);
                     break;
@@ -277,6 +282,17 @@ mod tests {
         assert!(files.is_empty());
         let files = folder::numbered(&state.path().join("configuration"), PREFIX).unwrap();
         files.iter().map(|(_, path)| path.file_name().unwrap().to_str().unwrap().to_owned()).collect()
+    }
+
+    #[test]
+    fn a_refused_change_with_a_control_character_is_skipped() {
+        let state = tempfile::tempdir().unwrap();
+        let cib = |id: &str| format!(r#"<cib validate-with="none"><configuration id="{id}"/></cib>"#);
+        let (mut store, _) = Store::open(state.path(), 10).unwrap();
+        store.save(&cib("good")).unwrap();
+        store.save(&cib("&#x1B;")).unwrap();
+        let (_, loaded) = Store::open(state.path(), 10).unwrap();
+        assert_eq!((loaded.document, loaded.skipped.len()), (Some(cib("good")), 1));
     }
 
     #[test]

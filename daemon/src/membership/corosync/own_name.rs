@@ -1,6 +1,6 @@
 //! Chooses the name of this node (NODE-42).
 //!
-//! Version 0.1.0 could not read long names in corosync's list, and used the short host name instead. Constraints and fence devices
+//! Version 0.1.0 could not read long names in corosync's list, and used the host name instead. Constraints and fence devices
 //! of such a cluster have that name, so the node keeps it until an administrator gives it another one.
 
 use pengine::Cib;
