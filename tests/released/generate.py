@@ -23,6 +23,8 @@ PublicPaths = dict[tuple[str, ...], str]
 # Rustdoc names foreign items by their private modules. Most are public in the crate's root, or in the first module of `std`.
 FOREIGN_MODULES = {
     "std::sync::mpsc": "std::sync::mpsc",
+    "std::os::fd": "std::os::fd",
+    "petgraph::graph_impl": "pengine::petgraph::graph",
     "std::os::unix::net": "std::os::unix::net",
     "tokio::sync::mpsc": "tokio::sync::mpsc",
     "tokio::sync::oneshot": "tokio::sync::oneshot",

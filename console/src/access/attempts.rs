@@ -159,8 +159,7 @@ mod tests {
 
     #[test]
     fn a_network_of_ipv6_counts_as_one_address() {
-        let [first, second, other] =
-            ["2001:db8::1", "2001:db8::2", "2001:db8:0:1::1"].map(|text| Source::of_address(text.parse().unwrap()));
+        let [first, second, other] = ["2001:db8::1", "2001:db8::2", "2001:db8:0:1::1"].map(|text| origin(text.parse().unwrap()));
         assert_eq!(first, second);
         assert_ne!(first, other);
     }

@@ -2903,5 +2903,5 @@ const _: () = { fn pin(value: pengine::transition::Action) -> impl Clone + Eq + 
 
 const _: fn(&pengine::transition::GraphAction) -> pengine::transition::Action = <pengine::transition::GraphAction>::to_action;
 
-const _: fn(&pengine::transition::Transition) -> petgraph::DiGraph<pengine::transition::Action, ()> = <pengine::transition::Transition>::to_graph;
+const _: fn(&pengine::transition::Transition) -> pengine::petgraph::graph::DiGraph<pengine::transition::Action, ()> = <pengine::transition::Transition>::to_graph;
 use pengine::transition::Work as _;

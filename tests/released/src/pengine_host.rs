@@ -188,6 +188,6 @@ const _: fn(u32) -> Option<String> = pengine_host::users::group_name;
 
 const _: fn(Option<&str>, u32) -> Vec<u32> = pengine_host::users::groups_of;
 
-const _: () = { fn pin(a0: &(impl std::os::AsFd)) -> Option<i32> { pengine_host::users::peer_process(a0) } };
+const _: () = { fn pin(a0: &(impl std::os::fd::AsFd)) -> Option<i32> { pengine_host::users::peer_process(a0) } };
 
-const _: () = { fn pin(a0: &(impl std::os::AsFd), a1: &mut [u8]) -> std::io::Result<pengine_host::users::Datagram> { pengine_host::users::receive_datagram(a0, a1) } };
+const _: () = { fn pin(a0: &(impl std::os::fd::AsFd), a1: &mut [u8]) -> std::io::Result<pengine_host::users::Datagram> { pengine_host::users::receive_datagram(a0, a1) } };

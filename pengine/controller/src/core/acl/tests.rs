@@ -226,7 +226,7 @@ fn a_trial_shows_nothing_new() {
     let rights = Rights::of(&Cib::parse(acls).unwrap(), &requester("ivan")).unwrap().unwrap();
     let mut table = rights.table(&after).unwrap();
     comparison::keep_hidden(&before, &rights.table(&before).unwrap(), &after, &mut table);
-    let part = view::readable(&after, &table).unwrap().to_xml();
+    let part = view::readable(&after, &before, &table).unwrap().to_xml();
     assert!(part.contains("open") && part.contains("other") && !part.contains("secret"), "{part}");
 }
 
