@@ -20,7 +20,7 @@ impl CrmResource {
     pub(super) fn move_or_ban(&self, session: &mut Session<'_>, resource: String) -> Result<(), ToolError> {
         let node = self.node.clone();
         let change = if self.move_it { ResourceChange::Move { node } } else { ResourceChange::Ban { node } };
-        let until = self.lifetime.map(|ms| real_now() + i64::from(ms / 1000));
+        let until = self.lifetime.map(|time| real_now().saturating_add_unsigned(time.as_secs()));
         let limits = MoveLimits { is_of_primary: self.promoted, until };
         if limits == MoveLimits::default() && session.is_for_agent() {
             return session.change(Change::Resource { resource, change }).map(drop);

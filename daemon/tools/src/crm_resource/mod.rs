@@ -35,8 +35,8 @@ pub(super) struct CrmResource {
     #[arg(long, alias = "master")]
     promoted: bool,
     /// Let a move or a ban end after this time, such as PT30M
-    #[arg(short = 'u', long, value_name = "DURATION", value_parser = duration_ms)]
-    lifetime: Option<u32>,
+    #[arg(short = 'u', long, value_name = "DURATION", value_parser = pengine_host::duration::parse_lifetime)]
+    lifetime: Option<Duration>,
 
     /// Print a parameter, or a meta-attribute or utilization attribute
     #[arg(short, long, value_name = "NAME", group = "task")]

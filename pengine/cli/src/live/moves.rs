@@ -10,7 +10,7 @@ use pengine::{Cib, KeptPrimaries, Settings, pengine_command};
 use pengine_control::{Change, CibChange, ClientError, Reply, Request, ResourceChange, Step, exit_status};
 use pengine_controller::core::base_name;
 use pengine_controller::core::change::{ban_origin, move_with_limits};
-use pengine_host::duration::parse_duration;
+use pengine_host::duration::parse_lifetime;
 
 use super::super::{CommandError, real_now, status};
 use super::change::{ChangeArgs, Submission};
@@ -26,7 +26,7 @@ pub(super) struct BanArgs {
     #[arg(long, alias = "master")]
     promoted: bool,
     /// Let the constraint end after this time, such as 30min or 2h
-    #[arg(long, value_name = "TIME", value_parser = parse_duration)]
+    #[arg(long, value_name = "TIME", value_parser = parse_lifetime)]
     lifetime: Option<Duration>,
     /// Don't ask for confirmation, even if the resource can't run on any node afterwards
     #[arg(long)]
