@@ -67,7 +67,7 @@ class Causes:
         for moment in sorted(moment for span in spans for moment in (span.begin, span.end)):
             if time < moment < time + self.regroup:
                 time = moment
-        return time + self.regroup
+        return time + 2 * self.regroup  # the first round may end without a node that was late
 
     def is_cut_off(self, node: str, since: float, until: float) -> bool:
         """May corosync have been without this node? It notices neither a fault nor its end at once."""

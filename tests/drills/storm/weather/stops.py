@@ -6,7 +6,7 @@ A cause must concern the running instance or something that it needs. It is used
 from collections.abc import Iterator
 
 from .causes import ECHO, LAG, Causes
-from .changes import possible_values
+from .changes import changes_of, possible_values
 from .history import Span
 from .plan import GROUP, NEEDS, SERVICES
 
@@ -65,7 +65,7 @@ def may_regain_quorum(causes: Causes, since: float, until: float) -> bool:
     find = causes.history.find
     healed = [fault.end for fault in find(subject="fault", what="(network|freeze).*")]
     started = [run.begin for run in find(subject="corosync", what="runs")]
-    return any(since - causes.regroup < moment < until for moment in healed + started)
+    return any(moment < until and causes.regrouped(moment) > since for moment in healed + started)
 
 
 def has_failed(causes: Causes, run: Span, since: float, time: float) -> bool:
@@ -82,7 +82,10 @@ def has_failed(causes: Causes, run: Span, since: float, time: float) -> bool:
 
 def is_changed(causes: Causes, run: Span, since: float, time: float) -> bool:
     if run.subject not in SERVICES:
-        return "false" in possible_values(causes, f"exists:{run.subject}", since, time)
+        # A removal stops the service first, and can still be refused afterwards.
+        key = f"exists:{run.subject}"
+        refused = [change for change in changes_of(causes, key) if change.refused and change.value == "false"]
+        return "false" in possible_values(causes, key, since, time) or any(change.begin < time for change in refused)
     uses = causes.history.find(run.node, run.subject, "uses .*", until=time)
     used = {span.what.rpartition("size=")[2] for span in uses[-1:]}
     return bool(possible_values(causes, f"size:{run.subject}", since, time) - used)
