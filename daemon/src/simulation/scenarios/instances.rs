@@ -1,9 +1,11 @@
 //! Changes that running instances have to follow.
 
+use pengine_control::{Reply, ResourceChange};
+
 use super::POWER;
 use crate::simulation::agents::Fault;
 use crate::simulation::site::Site;
-use crate::simulation::tools::replacement;
+use crate::simulation::tools::{replacement, resource_change};
 use crate::simulation::world::World;
 
 /// The nodes where a resource has had an action since a call.
@@ -62,4 +64,24 @@ fn instances_that_a_change_takes_away_stop_after_their_dependents() {
         assert!(stop.is_none_or(|stop| stop.resource == "vm"), "{changed}: {stop:?}");
         assert_eq!(world.active("vm").len(), 1, "{changed}");
     }
+}
+
+/// EXEC-18: the parameters of a start must not outlive their correction if the agent can do nothing with them.
+#[test]
+fn corrected_parameters_reach_the_agent_after_a_failed_stop_and_a_cleanup() {
+    let configuration = |path| format!("primitive web Dummy params path={path}\nproperty stonith-enabled=false");
+    let mut world = Site::of(1).running(&configuration("typo"));
+    ["stop", "probe"].into_iter().for_each(|action| world.fault(1, "web", action, Fault::Exits(1)));
+    world.change(1, replacement(&configuration("good")));
+    world.run_for(5_000);
+    world.change(1, resource_change("web", ResourceChange::Cleanup { node: None }));
+    world.run_for(5_000);
+    assert_eq!(world.all_calls.iter().rfind(|call| call.action == "probe").unwrap().parameter("path"), Some("good"));
+}
+
+#[test]
+fn a_parameter_that_fits_in_no_environment_is_refused() {
+    let mut world = Site::of(1).running(POWER);
+    let change = replacement(&format!("{POWER}primitive web Dummy params path={}", "x".repeat(200_000)));
+    assert!(matches!(world.try_change(1, change), Reply::Refused(refusal) if refusal.to_string().contains("127 KiB")));
 }

@@ -2,11 +2,21 @@
 
 use pengine::Cib;
 use pengine::cib::storable::{Unstorable, as_stored, check_element, check_name, check_value};
-use pengine::cib::write_xml;
+use pengine::cib::{ElementRef, write_xml};
 use pengine_control::Refusal;
 
 /// A configuration travels to the other nodes in one message, and they drop messages of more than 256 MiB.
 const MAX_CONFIGURATION_MIB: usize = 64;
+
+/// Linux runs no program with an environment variable of 128 KiB. Even the stop would fail, and get one node after the other fenced.
+const MAX_PARAMETER_KIB: usize = 127;
+
+/// The names of the parameters and meta-attributes that no agent can get.
+fn oversized_parameters(cib: &Cib) -> impl Iterator<Item = &str> {
+    let sections = ["resources", "rsc_defaults", "op_defaults"].into_iter().filter_map(|name| cib.section(name));
+    let is_oversized = |pair: &ElementRef<'_>| pair.attr("value").is_some_and(|value| value.len() > MAX_PARAMETER_KIB << 10);
+    sections.flat_map(ElementRef::descendants).filter(is_oversized).filter_map(|pair| pair.attr("name"))
+}
 
 /// Checks a changed configuration. One that was beyond a limit before can still be changed.
 pub(super) fn check_configuration(before: &Cib, after: &Cib) -> Result<(), Refusal> {
@@ -14,6 +24,12 @@ pub(super) fn check_configuration(before: &Cib, after: &Cib) -> Result<(), Refus
         && check_element(before.root()).err().as_ref() != Some(&problem)
     {
         return Err(refusal(problem));
+    }
+    if let Some(name) = oversized_parameters(after).find(|name| oversized_parameters(before).all(|known| known != *name)) {
+        let reason = format!(
+            "'{name}' is longer than {MAX_PARAMETER_KIB} KiB, so no agent could be run with it; keep such data in a file"
+        );
+        return Err(Refusal::Invalid { reason });
     }
     let size = |cib: &Cib| cib.root().child("configuration").map_or(0, |section| write_xml(section).len());
     let new_size = size(after);

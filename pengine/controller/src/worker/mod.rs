@@ -416,7 +416,9 @@ impl Worker {
     fn probe_as_started_ended(&mut self, command: Command, adapted: Operation, result: CallResult) {
         self.track_instance(&adapted, &result);
         let runs = result.end != CallEnd::NotInstalled && !matches!(result.exit_status, 5 | 7);
-        if runs {
+        if self.started.has_useless_parameters(&adapted, &result) {
+            self.effects.extend(self.started.forget(&adapted.resource).map(WorkerEffect::KeepInstance));
+        } else if runs {
             let command = Command { work: Work::Operation(Box::new(adapted)), ..command };
             return self.report(ReportSource::Command(command), result);
         }

@@ -3,7 +3,7 @@
 //!
 //! They are kept when the daemon ends, but not after a reboot, when nothing runs any more.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::record::parameter_digest;
 use serde::{Deserialize, Serialize};
@@ -107,6 +107,8 @@ pub struct StartedInstances {
     instances: BTreeMap<String, StartedInstance>,
     /// The transition that started each instance, if this run of the daemon did.
     transitions: BTreeMap<String, (u32, String)>,
+    /// The instances whose stop has failed with these parameters.
+    unstoppable: BTreeSet<String>,
 }
 
 impl StartedInstances {
@@ -114,7 +116,7 @@ impl StartedInstances {
     #[must_use]
     pub fn new(instances: Vec<StartedInstance>) -> Self {
         let instances = instances.into_iter().map(|instance| (instance.resource.clone(), instance)).collect();
-        Self { instances, transitions: BTreeMap::new() }
+        Self { instances, ..Self::default() }
     }
 
     /// All of them.
@@ -133,6 +135,7 @@ impl StartedInstances {
     /// Forgets an instance that doesn't run any more.
     pub fn forget(&mut self, resource: &str) -> Option<InstanceChange> {
         self.transitions.remove(resource);
+        self.unstoppable.remove(resource);
         self.instances.remove(resource).map(|_| InstanceChange::Stopped(resource.to_owned()))
     }
 
@@ -165,6 +168,12 @@ impl StartedInstances {
         fixed.map(|parameter| parameter.name.as_str()).find(|&name| started.get(name) != operation.parameters.get(name))
     }
 
+    /// Whether the agent can neither stop nor probe an instance with the parameters of its start. A probe follows a failed stop only
+    /// after a cleanup, so an administrator has dealt with the instance, and the corrected parameters must get their turn.
+    pub(super) fn has_useless_parameters(&self, probe: &Operation, result: &CallResult) -> bool {
+        self.unstoppable.contains(&probe.resource) && probe.is_failure(result)
+    }
+
     /// An operation is about to start. A start may leave something running even if its result is lost.
     pub fn operation_started(&mut self, operation: &Operation) -> Option<InstanceChange> {
         if operation.class.eq_ignore_ascii_case(AgentClass::Stonith.as_str()) {
@@ -195,6 +204,10 @@ impl StartedInstances {
             // The agent did not run.
             ("start" | "migrate_from", None) if result.end == CallEnd::NotInstalled => self.forget(&operation.resource),
             ("stop", Some(0)) => self.forget(&operation.resource),
+            ("stop", _) => {
+                self.unstoppable.insert(operation.resource.clone());
+                None
+            }
             ("reload" | "reload-agent", Some(0)) => self.keep(StartedInstance::of(operation)),
             ("monitor", Some(7)) if operation.is_probe() => self.forget(&operation.resource),
             // Somebody else has started it, or a daemon that kept no record.
