@@ -65,6 +65,16 @@ impl Entry {
         let named = self.changes.iter().take(NAMED).map(|change| format!("{} {}", verb(change.kind), self.name(&change.element)));
         let more = self.changes.len().checked_sub(NAMED).filter(|&more| more > 0).map(|more| format!("and {more} more"));
         let parts: Vec<String> = named.chain(more).collect();
+        if parts.is_empty()
+            && self
+                .before
+                .root()
+                .attr("admin_epoch")
+                .zip(self.after.root().attr("admin_epoch"))
+                .is_some_and(|(old, new)| old != new)
+        {
+            return "raised admin_epoch".to_owned();
+        }
         if parts.is_empty() { "changed only secrets, or what the language doesn't show".to_owned() } else { parts.join(", ") }
     }
 

@@ -1,11 +1,12 @@
 //! Which changes of the configuration last (NODE-20, NODE-26).
 
-use pengine_control::{Change, CibChange, NodeChange, Refusal, Reply};
+use pengine_control::{Change, CibChange, NodeChange, Refusal, Reply, Request};
+use pengine_controller::completion::Expectation;
 
 use super::{POWER, mark};
 use crate::simulation::agents::Fault;
 use crate::simulation::site::{Site, xml_of};
-use crate::simulation::tools::node_change;
+use crate::simulation::tools::{node_change, replacement};
 use crate::simulation::world::World;
 
 const UNFENCED: &str = "primitive web Dummy\nproperty stonith-enabled=false";
@@ -151,4 +152,27 @@ fn one_node_of_two_takes_changes_only_if_it_ran_last() {
     world.boot(2);
     world.run_for(30_000);
     assert_eq!(changes(&world), (true, false));
+}
+
+#[test]
+fn a_dry_run_and_a_wait_admit_that_quorum_is_missing() {
+    let mut world = with_busy_minority();
+    let change = replacement(&format!("{UNFENCED}\nprimitive new Dummy"));
+    let plan = world.ask(3, Request::Change { change: change.clone(), dry_run: true });
+    assert!(matches!(&plan, Reply::Plan { text } if text.contains("--force")), "{plan:?}");
+    let expectation = Expectation::new(change.clone(), world.status(3), world.health(3).problems, None);
+    force(&mut world, 3, change);
+    world.run_for(5_000);
+    let (status, problems) = (world.status(3), world.health(3).problems);
+    let mut sections = |name: &str| Ok::<_, ()>(world.document(3).section(name).map(pengine::cib::write_xml).unwrap_or_default());
+    assert!(expectation.judge(&status, &problems, &mut sections).unwrap().miss.is_some());
+}
+
+#[test]
+fn a_removal_that_cannot_be_saved_says_that_its_resource_stays_stopped() {
+    let mut world = Site::of(3).running(UNFENCED);
+    let request = world.request_change(1, replacement("property stonith-enabled=false"), false);
+    world.run_until(1_000, |world| world.is_calling("web", "stop"));
+    world.nodes().for_each(|node| world.machine_mut(node).disk.is_full = true);
+    assert!(matches!(world.wait_for_reply(1, request), Reply::Refused(refusal) if refusal.to_string().contains("stay stopped")));
 }

@@ -139,12 +139,29 @@ impl Expectation {
         if miss.is_none() {
             miss = missed_start(sections, &(&self.held_back | &repeated), status)?;
         }
+        if miss.is_none() && !status.have_quorum {
+            miss =
+                self.new_and_stopped(status, sections)?.map(|id| format!("{id} does not run, and this partition has no quorum"));
+        }
         for change in changes {
             if miss.is_none() {
                 miss = missed_goal(sections, change, &self.before, status)?;
             }
         }
         Ok(Judgement { miss: miss.map(Miss::State), warnings })
+    }
+
+    /// A primitive that the change has added, and that should run but doesn't.
+    fn new_and_stopped<'s, E>(&self, status: &'s ClusterStatus, sections: Sections<'_, E>) -> Result<Option<&'s str>, E> {
+        let running = status.resources.iter().filter(|resource| resource.role != "Stopped");
+        let excused: BTreeSet<&str> =
+            self.before.resources.iter().chain(running).map(|resource| base_name(&resource.id)).collect();
+        for id in status.resources.iter().map(|resource| base_name(&resource.id)).filter(|id| !excused.contains(id)) {
+            if !is_told_to_stop(sections, id)? {
+                return Ok(Some(id));
+            }
+        }
+        Ok(None)
     }
 
     fn is_due_to_change(&self, problem: &Problem) -> bool {

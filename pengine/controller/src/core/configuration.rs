@@ -12,6 +12,7 @@ use super::change::{self, ActiveResources};
 use super::document::{Draft, version_of};
 use super::known_nodes::{KnownNodes, Reconciliation};
 use super::option::align_renamed_options;
+use super::removal::configured_primitives;
 use super::storable::check_configuration;
 use super::thresholds::thresholds;
 use super::{Authority, Core, CoreEffect, RequestId, RequestSource};
@@ -119,7 +120,7 @@ impl Core {
         self.membership.quorum || self.document.has_quorum_policy(&["ignore"])
     }
 
-    fn check_authority(&self) -> Result<(), Refusal> {
+    pub(super) fn check_authority(&self) -> Result<(), Refusal> {
         if !self.membership.quorum {
             return Err(Refusal::NoQuorum);
         }
@@ -299,6 +300,13 @@ impl Core {
                 self.document.abandon(version);
                 self.abandon_removal(version, &reason);
                 self.emit(CoreEffect::Abandoned(version));
+                let reason = if configured_primitives(self.document.cib()).is_subset(&configured_primitives(&draft.cib)) {
+                    reason
+                } else {
+                    format!(
+                        "{reason}. Resources that were already stopped for this removal stay stopped; repeat it, or start them again"
+                    )
+                };
                 self.reply_to(pending.request, Reply::Refused(Refusal::NotSaved { reason }));
             }
         }

@@ -51,6 +51,10 @@ impl Core {
         let known = self.health().problems;
         let mut problems = rehearsal.core.health().problems;
         problems.retain(|problem| problem.kind == ProblemKind::BlockedResource || !known.contains(problem));
+        // The rehearsal has repeated the attempt many times, which says nothing about the real cluster.
+        for problem in problems.iter_mut().filter(|problem| problem.kind == ProblemKind::FailedFencing) {
+            problem.text = format!("{} has to be fenced, and that would fail", problem.subject);
+        }
         let mut forecast = Forecast::new(actions, problems, assumptions);
         let (before, after) = (self.document.cib(), rehearsal.core.document.cib());
         let blocked = forecast.problems.iter().filter(|problem| problem.kind == ProblemKind::BlockedResource);
@@ -58,6 +62,11 @@ impl Core {
             with_new_orders(before, after, blocked.map(|problem| base_name(&problem.subject)).collect(), &self.engine_settings());
         forecast.same_configuration =
             before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
+        if !forecast.same_configuration && self.check_authority().is_err() && !self.document.has_quorum_policy(&["ignore"]) {
+            forecast
+                .assumptions
+                .push("you use --force. Too few nodes are online to confirm the change, so it may be lost later".to_owned());
+        }
         Ok(forecast)
     }
 

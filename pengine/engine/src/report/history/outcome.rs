@@ -147,8 +147,9 @@ pub(super) fn progress(planner: &Moment, later: &Moment, name: &str, (operation,
     let ended = Progress::Ended(if new.state == State::Succeeded { Outcome::Done } else { Outcome::Failed });
     let place = |wanted| planner.operations(name, node).iter().position(|planned| *planned == wanted);
     match new.operation {
-        // A reload is recorded as a start.
+        // A reload is recorded as a start, and that of a primary as a promotion.
         Some(Operation::Start) if operation == Operation::Reload => ended,
+        Some(Operation::Promote) if operation == Operation::Reload && place(Operation::Promote).is_none() => ended,
         Some(last) if last == operation => ended,
         // Only the last operation has a record. It came after those that the plan has before it.
         Some(last) => match place(last).zip(place(operation)) {
