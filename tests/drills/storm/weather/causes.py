@@ -1,5 +1,6 @@
 """What the faults of a storm may have done to the nodes. The judges look here for the cause of an action."""
 
+import functools
 import math
 import re
 
@@ -21,6 +22,7 @@ class Causes:
         # Corosync adds 0.65 s to the token for each node after the second. Its consensus takes 1.2 tokens more.
         self.regroup = 2.2 * (TOKEN + 0.65 * (len(self.nodes) - 2)) + 2
         self.calm = min((span.begin for span in history.find(subject="storm")), default=history.now)
+        self.has_no_rival = functools.cache(self._has_no_rival)
 
     def failures(self, node: str, service: str, action: str, since: float, until: float) -> list[Span]:
         """Actions that have failed, or may have timed out."""
@@ -99,16 +101,37 @@ class Causes:
         ]
         return node in present and 2 * len(present) > len(self.nodes)
 
-    def has_no_rival(self, node: str, time: float) -> bool:
-        """Did no other daemon ever run apart from this node's, up to their next meeting?"""
-        find = self.history.find
-        others = [run for run in find(subject="daemon", what="runs") if run.node != node]
-        meeting = min((self.joined(run) for run in others if self.joined(run) > time), default=math.inf)
-        return not find(".*", "fault", "(network|freeze|disk).*", until=meeting) and all(
-            find(node, "daemon", "runs", since=min(run.end, meeting + 1), until=max(run.begin, self.calm))
-            for run in others
-            if run.begin < meeting
+    def _has_no_rival(self, node: str, time: float) -> bool:
+        """Between this node's last majority and its next one, could no other partition get a better configuration?"""
+        find, second = self.history.find, int(time)
+        before, after = range(second, int(self.calm), -1), range(second + 1, int(self.history.now))
+        since = next((moment for moment in before if self.can_confirm(node, moment - 1, moment)), int(self.calm))
+        until = next((moment for moment in after if self.can_confirm(node, moment, moment + 1)), after.stop)
+        # One of two nodes confirms its changes only when it knows that the other one is down.
+        is_known_down = any(call.result == "done" for call in find(".*", "fence", f".* {node}", since, until)) or any(
+            run.result == "0" and run.end < until and self.can_confirm(node, run.end - 1, run.end - 1)
+            for run in find(node, "daemon", "runs", since, until)
         )
+        majority = 1 if len(self.nodes) == 2 and is_known_down else len(self.nodes) // 2 + 1
+        has_won = len(self.nodes) == 2 and any(
+            call.result == "done"
+            and find(node, "daemon", "runs", since=max(time, call.end + 1), until=min(time, call.begin))
+            for call in find(node, "fence", ".*", since, until)
+        )
+        for moment in range(since, until):
+            running = {run.node for run in find(subject="daemon", what="runs", since=moment, until=moment + 1)}
+            is_alone = node not in running or self.is_cut_off(node, moment, moment)
+            is_alone |= len(self.nodes) > 2 and self.may_lack_quorum(node, moment, moment)
+            apart = [other for other in running - {node} if is_alone or self.is_cut_off(other, moment, moment)]
+            if len(apart) >= majority or (not has_won and any(self.is_changing(other, moment) for other in apart)):
+                return False
+        return not find(node, "fault", "disk.*", since, until)
+
+    def is_changing(self, node: str, time: float) -> bool:
+        """May this node be making a change?"""
+        find = self.history.find
+        programs = [span.what.split()[2] for span in find(node, "sets", until=time + 1)]
+        return any(find(node, name, "runs", time, time + 1) and not find(node, name, "refused") for name in programs)
 
     def busy_since(self, time: float) -> float:
         """The last moment of rest before this time. By then the cluster had reacted to all that it could."""

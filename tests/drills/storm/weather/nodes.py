@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from .causes import ECHO, LAG, Causes
 from .changes import possible_values
 from .history import Span
-from .plan import HEAD_START
+from .plan import HEAD_START, TOKEN
 
 
 def needless_losses(causes: Causes) -> Iterator[str]:
@@ -32,8 +32,10 @@ def member_may_be_fenced(causes: Causes, node: str, decided: float, time: float)
     find = causes.history.find
     boot = find(node, "machine", "boots", until=time)[-1].begin
     since = max(boot, causes.busy_since(decided))
-    unfinished = [call for call in find(".*", "fence", f".* {node}", boot, time - 0.01) if call.result != "done"]
+    unfinished = [call for call in find(".*", "fence", f".* {node}", since, time - 0.01) if call.result != "done"]
     blows = causes.blows(node, boot if unfinished else since, time)
+    # Corosync notices no fault before its token has timed out.
+    blows = [blow for blow in blows if blow.subject != "fault" or blow.begin + TOKEN < time]
     return bool(
         any(blow.subject != "fault" or causes.is_cut_off(node, blow.begin, time) for blow in blows)
         or find(node, "fault", "fencing.*", time - ECHO, time)

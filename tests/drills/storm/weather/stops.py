@@ -47,6 +47,9 @@ def must_leave_node(causes: Causes, run: Span, since: float, time: float) -> boo
     standby = f"standby:{node}"
     if find(node, "daemon", "gets TERM", daemon.begin, time) and not back:
         return True
+    is_adopted = daemon.begin > run.begin and causes.joined(daemon) > causes.busy_since(time)
+    if back and not is_adopted and is_singled_out(causes, run, since, back):
+        return False
     if "true" in possible_values(causes, standby, since, time) and (
         not back or "false" in possible_values(causes, standby, time, back)
     ):
@@ -57,8 +60,16 @@ def must_leave_node(causes: Causes, run: Span, since: float, time: float) -> boo
         and (not back or may_regain_quorum(causes, time, back))
     ):
         return True
-    is_adopted = daemon.begin > run.begin and causes.joined(daemon) > causes.busy_since(time)
-    return is_adopted or bool(causes.failures(node, ".*", "stop", daemon.begin, time))
+    # After a failed stop the node waits to be fenced, and gets nothing back.
+    return is_adopted or (not back and bool(causes.failures(node, ".*", "stop", daemon.begin, time)))
+
+
+def is_singled_out(causes: Causes, run: Span, since: float, until: float) -> bool:
+    """A reason to leave a node holds for all its services. So one that nothing needs would have begun to leave, too."""
+    find, needed = causes.history.find, {need[1] for need in NEEDS}
+    others = "|".join(service for service in SERVICES if service != run.subject)
+    staying = [other for other in find(run.node, others, "runs", until, since) if other.subject not in needed]
+    return bool(staying) and not find(run.node, others, "stop|demote|migrate_to", since, until)
 
 
 def may_regain_quorum(causes: Causes, since: float, until: float) -> bool:
