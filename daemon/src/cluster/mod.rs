@@ -38,6 +38,7 @@ use pengine::{Cib, CibError};
 use pengine_control::{Event as ClusterEvent, Happening, Version};
 
 pub use agreement::Agreement;
+#[cfg(any(test, feature = "corosync"))]
 pub(crate) use lineage::Lineage;
 pub use message::*;
 pub use replica::Replica;
