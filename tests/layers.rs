@@ -81,6 +81,7 @@ const DAEMON: &[&str] = &[
     "cli",
     "mode",
     "other_manager",
+    "preflight",
     "startup",
     "simulation",
     "lib",

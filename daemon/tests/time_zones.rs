@@ -76,7 +76,7 @@ fn the_daemon_follows_the_zone_and_saves_it_with_its_inputs() {
     assert!(!starts_backup(home.tool("crm_simulate").arg("--xml-file").arg(first).env("TZ", "America/New_York")));
 }
 
-/// CIB-65, CIB-70, CIB-72
+/// Rules are read in the time zone of the machine (CIB-65, CIB-70, CIB-72).
 fn check_plans(simulate: impl Fn(&Home) -> Command) {
     let at_nine = ("operation='date_spec'", "<date_spec id='spec' hours='9'/>");
     let on_monday = ("operation='date_spec'", "<date_spec id='spec' weekdays='1'/>");

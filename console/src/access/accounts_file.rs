@@ -128,7 +128,9 @@ mod tests {
         change(&path, |all| all.extend(accounts.clone())).unwrap();
         assert_eq!(read(&path).unwrap(), accounts);
         assert_eq!(fs::metadata(&path).unwrap().mode() & 0o777, 0o600);
-        assert_eq!(fs::read_dir(folder.path().join("new")).unwrap().count(), 1, "no temporary file stays");
+        let mut names: Vec<_> = fs::read_dir(folder.path().join("new")).unwrap().map(|entry| entry.unwrap().file_name()).collect();
+        names.sort();
+        assert_eq!(names, ["users", "users.lock"], "no temporary file stays");
     }
 
     #[test]

@@ -26,7 +26,7 @@ fn runs(world: &World) -> bool {
     !world.machines.nodes_of("web").is_empty()
 }
 
-/// CIB-65
+/// Dates in rules are local times (CIB-65).
 #[test]
 fn the_zone_outlasts_saving_and_changes_and_a_new_one_applies_at_once() {
     let mut world = banned("date spec hours=1", SPRING - 1800);
@@ -37,7 +37,7 @@ fn the_zone_outlasts_saving_and_changes_and_a_new_one_applies_at_once() {
     assert!(runs(&world));
 }
 
-/// CIB-72
+/// The time of the next plan allows for daylight saving time (CIB-72).
 #[test]
 fn a_ban_ends_on_time_after_the_clocks_have_changed() {
     let mut world = banned("date lt 2024-03-31T04:00:00", SPRING - 1800);
