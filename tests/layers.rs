@@ -47,8 +47,9 @@ const ENGINE: &[&str] = &[
 /// The layers of `pengine/controller/src`.
 const CONTROLLER: &[&str] = &[
     "xpath",
-    "core",
+    "verdict",
     "completion",
+    "core",
     "configuration_log",
     "alerts",
     "worker",

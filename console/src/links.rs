@@ -23,12 +23,7 @@ pub(crate) fn service_path(id: &str) -> String {
 }
 
 /// The id of a service, without the number of an instance.
-pub(crate) fn service_id(instance: &str) -> &str {
-    match instance.rsplit_once(':') {
-        Some((service, number)) if !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit()) => service,
-        _ => instance,
-    }
-}
+pub(crate) use pengine::base_name as service_id;
 
 /// The page of a node.
 pub(crate) fn node_path(name: &str) -> String {

@@ -25,7 +25,7 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(name): 
     let column = column.ok_or_else(|| Problem::Missing(format!("There is no node '{name}'.")))?;
     let node = &board.nodes[column];
     let here = board.services.iter().flat_map(|service| {
-        service.places.iter().filter(|(at, _)| *at == column).map(move |(_, place)| (service.id.as_str(), place.state.as_str()))
+        service.places.iter().filter(|(at, _)| *at == column).map(move |(_, place)| (service.id.as_str(), place.word(node)))
     });
     let here: Vec<(&str, &str)> = here.collect();
     // The board tells only that an offline node is offline.
@@ -42,6 +42,9 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(name): 
         div.heading { h1 { (name) } (node.condition.badge()) }
         p.lead {
             "The node is " strong { (node.condition.as_str()) } "."
+            @if node.condition == Condition::Unclean {
+                " Its services may or may not be running. No other node takes them over until it is fenced."
+            }
             @if node.is_coordinator { " It is the coordinator: it decides for the cluster." }
             @if node.condition == Condition::Offline {
                 @if is_resting { " It will be in standby when it comes back." }

@@ -69,7 +69,7 @@ impl Questions {
     pub(crate) fn about(&self, user: &User, view: &View) -> Option<Arc<Question>> {
         let status = &view.status;
         let is_busy = matches!(status.transition.state, TransitionState::Running | TransitionState::Aborting);
-        if is_busy || view.health.local_copy.is_some() || status.resources.iter().any(|service| service.pending.is_some()) {
+        if is_busy || view.local_copy.is_some() || status.resources.iter().any(|service| service.pending.is_some()) {
             return None;
         }
         let mut questions = self.0.lock().unwrap_or_else(PoisonError::into_inner);

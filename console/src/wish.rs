@@ -6,13 +6,11 @@ use maud::{Markup, html};
 use pengine::Cib;
 use pengine::cib::edit::{MoveKind, moves};
 use pengine::explain::{self, Measure};
-use pengine::pengine_command;
-use pengine_control::{Change, NodeChange, Problem, ProblemKind, ResourceChange};
+use pengine_control::{Change, NodeChange, ResourceChange};
+use pengine_controller::verdict::Remedy;
 use serde::{Deserialize, Serialize};
 
-use crate::cluster::View;
 use crate::layout::token_field;
-use crate::links::service_id;
 use crate::session::{Rights, Session};
 
 /// A change of a node or a resource.
@@ -75,32 +73,14 @@ impl Wish {
         })
     }
 
-    /// The wish that helps against a problem of the cluster, if the console has one.
-    pub(crate) fn against(problem: &Problem, view: &View) -> Option<Self> {
-        let Problem { kind, subject, remedy, .. } = problem;
-        // Nothing has to be done, as for a node that is being fenced, or the console only shows this cluster.
-        if remedy.is_empty() {
-            return None;
-        }
-        let is_online = || view.status.nodes.iter().any(|node| node.name == *subject && node.online);
-        // The remedy may be about another service, which is in the way.
-        let meant = |verb| {
-            let mut services = view.status.resources.iter().map(|resource| service_id(&resource.id));
-            services.find(|service| *remedy == pengine_command(&["resource", verb, service]))
-        };
-        Some(match kind {
-            ProblemKind::BlockedResource if meant("manage").is_some() => Self::new(Action::Manage, meant("manage")?),
-            ProblemKind::BlockedResource if meant("cleanup").is_some() => Self::new(Action::Cleanup, meant("cleanup")?),
-            ProblemKind::BlockedResource if !remedy.starts_with("pengine ") => return None,
-            ProblemKind::UncleanNode => Self::new(Action::ConfirmOff, subject),
-            ProblemKind::FailedFencing if !is_online() => Self::new(Action::ConfirmOff, subject),
-            ProblemKind::BlockedResource
-            | ProblemKind::FailedResource
-            | ProblemKind::NotInstalled
-            | ProblemKind::RepeatedActions => Self::new(Action::Cleanup, service_id(subject)),
-            ProblemKind::StoppedResource | ProblemKind::Other if view.outline.is_banned(subject) => {
-                Self::new(Action::Clear, subject)
-            }
+    /// The wish that carries out the remedy of an issue, if the console has one.
+    pub(crate) fn of_remedy(remedy: &Remedy) -> Option<Self> {
+        Some(match remedy {
+            Remedy::Cleanup { resource, node } => Self::new(Action::Cleanup, resource).on(node.as_deref().unwrap_or_default()),
+            Remedy::ClearBans { resource } => Self::new(Action::Clear, resource),
+            Remedy::Manage { resource } => Self::new(Action::Manage, resource),
+            Remedy::EndNodeMaintenance { node } => Self::new(Action::EndMaintenance, node),
+            Remedy::ConfirmOff { node } => Self::new(Action::ConfirmOff, node),
             _ => return None,
         })
     }
@@ -185,12 +165,7 @@ pub(crate) fn action_name(action: Action) -> String {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use std::sync::Arc;
-
-    use pengine_control::{ClusterStatus, Health, NodeStatus, Version};
-
     use super::*;
-    use crate::cluster::Outline;
 
     const CONSTRAINTS: &str = "<constraints>
         <rsc_location id='cli-ban-sign-on-portal-on-n1' rsc='sign-on-portal' node='n1' score='-INFINITY'/>
@@ -219,27 +194,11 @@ mod tests {
     }
 
     #[test]
-    fn problems_get_buttons_whatever_words_the_daemon_has() {
-        let name = "up".to_owned();
-        let nodes = vec![NodeStatus { name, online: true, standby: false, maintenance: false, dc: true, unclean: false }];
-        let outline = Arc::new(Outline::read(CONSTRAINTS, Version::default()));
-        let status = ClusterStatus { nodes, ..ClusterStatus::default() };
-        let view = View { moment: 0, read_at: 0, status, health: Health::default(), notes: Vec::new(), outline };
-        let expected = [
-            (ProblemKind::FailedResource, "my web:1", "words", Some("Clean up the failures of my web")),
-            (ProblemKind::FailedResource, "web", "", None),
-            (ProblemKind::UncleanNode, "down", "words", Some("Confirm that down is off")),
-            (ProblemKind::FailedFencing, "down", "words", Some("Confirm that down is off")),
-            (ProblemKind::FailedFencing, "up", "words", None),
-            (ProblemKind::StoppedResource, "sign-on-portal", "words", Some("Forget the moves and bans of sign-on-portal")),
-            (ProblemKind::StoppedResource, "web", "words", None),
-            (ProblemKind::NoQuorum, "", "pengine node online n1", None),
-        ];
-        for (kind, subject, remedy, label) in expected {
-            let (subject, remedy) = (subject.to_owned(), remedy.to_owned());
-            let problem = Problem { kind, subject, text: String::new(), cause: String::new(), remedy };
-            assert_eq!(Wish::against(&problem, &view).map(|wish| wish.label()).as_deref(), label, "{problem:?}");
-        }
+    fn a_button_does_exactly_what_the_remedy_says() {
+        let label = |remedy| Wish::of_remedy(&remedy).map(|wish| wish.label());
+        let cleanup = Remedy::Cleanup { resource: "db".to_owned(), node: Some("n1".to_owned()) };
+        assert_eq!(label(cleanup).as_deref(), Some("Clean up the failures of db on n1"));
+        assert_eq!(label(Remedy::EndMaintenance { resource: "web".to_owned() }), None);
     }
 
     #[test]

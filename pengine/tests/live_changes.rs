@@ -154,8 +154,10 @@ fn waited(words: &[&str], states: Vec<ClusterStatus>) -> (Option<i32>, String) {
                 Reply::Status(Box::new(state.clone()))
             }
             Request::Cib { .. } => {
-                let xml = r#"<resources><group id="site"><primitive id="web"/><primitive id="log">
-                    <meta_attributes><nvpair name="target-role" value="Stopped"/></meta_attributes></primitive></group></resources>"#;
+                let xml = r#"<configuration><resources><group id="site"><primitive id="web" class="lsb" type="web"/>
+                    <primitive id="log" class="lsb" type="log">
+                    <meta_attributes id="m"><nvpair id="r" name="target-role" value="Stopped"/></meta_attributes>
+                    </primitive></group></resources></configuration>"#;
                 Reply::Cib { xml: xml.to_owned(), version: VERSION }
             }
             Request::Change { .. } => Reply::Changed { version: VERSION },

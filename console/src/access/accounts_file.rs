@@ -128,7 +128,8 @@ mod tests {
         change(&path, |all| all.extend(accounts.clone())).unwrap();
         assert_eq!(read(&path).unwrap(), accounts);
         assert_eq!(fs::metadata(&path).unwrap().mode() & 0o777, 0o600);
-        let mut names: Vec<_> = fs::read_dir(folder.path().join("new")).unwrap().map(|entry| entry.unwrap().file_name()).collect();
+        let mut names: Vec<_> =
+            fs::read_dir(folder.path().join("new")).unwrap().map(|entry| entry.unwrap().file_name()).collect();
         names.sort();
         assert_eq!(names, ["users", "users.lock"], "no temporary file stays");
     }

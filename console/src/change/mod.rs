@@ -3,6 +3,7 @@
 mod apply;
 mod commands;
 mod configuration;
+mod confirmation;
 mod pages;
 mod preview;
 mod removal;

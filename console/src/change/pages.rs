@@ -11,6 +11,7 @@ use pengine_control::{ClientError, Refusal, Version};
 use serde::Deserialize;
 
 use super::apply::apply;
+use super::confirmation;
 use super::preview::{Preview, first_impossible, forecast, preview};
 use crate::access::{Posted, Visitor, WithToken};
 use crate::app::{App, Shared};
@@ -75,6 +76,9 @@ struct Application {
     /// The fingerprint of the plan that the user has seen.
     #[serde(default)]
     plan: u64,
+    /// The nodes that the user confirms to be off.
+    #[serde(default)]
+    confirmed: String,
 }
 
 macro_rules! with_token {
@@ -147,6 +151,10 @@ async fn apply_all(State(app): State<Shared>, Posted(session, form): Posted<Appl
         let notice = "These are not the changes that you saw when you pressed Apply, so nothing was done. This is the plan now.";
         return Ok(content(&app, &session, Some(notice)).await?.into_response());
     };
+    if let Some(notice) = confirmation::objection(drafts.make_contiguous(), &form.confirmed) {
+        basket().put_back(drafts);
+        return Ok(content(&app, &session, Some(&notice)).await?.into_response());
+    }
     let problem = match is_outdated(&app, &session, drafts.make_contiguous(), version, form.plan).await {
         Ok(true) => None,
         Ok(false) => match apply(&app, &session, &mut drafts, version).await {
@@ -204,7 +212,7 @@ async fn content(app: &App, session: &Arc<Session>, notice: Option<&str>) -> Res
         html! {
             (list(session, &drafts))
             @match preview {
-                Ok(preview) => { (preview.markup) (buttons(session, Some(&preview))) }
+                Ok(preview) => { (confirmation::warning(&drafts)) (preview.markup) (buttons(session, Some(&preview))) }
                 Err(problem) => {
                     @let culprit = if drafts.len() > 1 { first_impossible(app, &session.user, &drafts).await } else { None };
                     p.verdict.bad role="alert" {
@@ -246,9 +254,13 @@ fn list(session: &Session, drafts: &[Draft]) -> Markup {
 
 /// What can be done with the changes. Without a plan they can only be dropped, or mended as text.
 fn buttons(session: &Session, preview: Option<&Preview>) -> Markup {
-    let (revision, is_text) = {
+    let (revision, confirmation, is_text) = {
         let basket = session.basket.lock().unwrap_or_else(PoisonError::into_inner);
-        (basket.revision(), basket.drafts().last().is_some_and(|draft| draft.label == Draft::LABEL_OF_TEXT))
+        (
+            basket.revision(),
+            confirmation::field(basket.drafts()),
+            basket.drafts().last().is_some_and(|draft| draft.label == Draft::LABEL_OF_TEXT),
+        )
     };
     html! {
         @if session.user.rights == Rights::Look { p { "You may look, but not change anything." } }
@@ -259,6 +271,7 @@ fn buttons(session: &Session, preview: Option<&Preview>) -> Markup {
                     input type="hidden" name="version" value=(version);
                     input type="hidden" name="revision" value=(revision);
                     input type="hidden" name="plan" value=(fingerprint);
+                    (confirmation)
                     button.main { "Apply" }
                 }
             }

@@ -1,6 +1,5 @@
 //! The cluster that the console shows: that of pengine's daemon, or one that Pacemaker runs.
 
-mod causes;
 mod follower;
 mod outline;
 mod pacemaker;
@@ -17,6 +16,7 @@ use pengine_control::{
     Change, Client, ClientError, ExtendedRequest, Forecast, Reply, ReplyDetails, Request, RequestOptions, SavedConfiguration,
     Version,
 };
+use pengine_controller::verdict::compat::from_reply;
 use pengine_host::pacemaker::live_cib;
 use pengine_host::time_zone::{local_zone, record_zone, with_assumed_zone};
 use pengine_practice::Controls;
@@ -207,48 +207,31 @@ impl Cluster {
     }
 
     async fn outline(&self, user: &User) -> Result<Outline, Problem> {
-        let section = |name: &str| Request::Cib { section: Some(name.to_owned()) };
-        let (mut sections, version) = match self.ask(user, section("resources")).await? {
-            Reply::Cib { xml, version } => (xml, version),
-            other => return Err(off_topic(other)),
-        };
-        match self.ask(user, section("constraints")).await {
-            Ok(Reply::Cib { xml, .. }) => sections.push_str(&xml),
-            Ok(other) => return Err(off_topic(other)),
-            // Access control lists may hide the constraints.
-            Err(Problem::Daemon(ClientError::Refused(_))) => {}
-            Err(problem) => return Err(problem),
+        match self.ask(user, Request::Cib { section: Some("resources".to_owned()) }).await? {
+            Reply::Cib { xml, version } => Ok(Outline::read(&xml, version)),
+            other => Err(off_topic(other)),
         }
-        Ok(Outline::read(&sections, version))
     }
 
     async fn daemon_view(&self, user: &User, moment: u64, known: Option<&View>) -> Result<View, Problem> {
         let read_at = now();
         let [(status, _), (health, details)] =
             self.ask_all(user, [Request::Status, Request::Health], RequestOptions::default()).await?;
-        let (Reply::Status(status), Reply::Health(mut health)) = (status, health) else {
+        let (Reply::Status(status), Reply::Health(health)) = (status, health) else {
             return Err(Problem::Internal("the daemon answers something else than its state".to_owned()));
         };
         let outline = match known.map(|known| &known.outline).filter(|outline| outline.is_of(status.version)) {
             Some(outline) => outline.clone(),
             None => Arc::new(self.outline(user).await?),
         };
-        if health.problems.iter().any(causes::is_missing) {
-            // Finding them takes many plans, so most changes of the state are no reason to do it again.
-            let is_valid = |known: &&View| known.outline.is_of(status.version) && known.status.nodes == status.nodes;
-            match known.filter(is_valid).filter(|known| causes::are_known(&known.health, &health)) {
-                Some(known) => causes::take_over(&known.health, &mut health),
-                None => {
-                    let (document, _) = self.document(user).await?;
-                    health = in_background(move || {
-                        Cib::parse(document).iter().for_each(|cib| causes::find(cib, &mut health));
-                        health
-                    })
-                    .await?;
-                }
-            }
-        }
-        Ok(View { moment, read_at, status: *status, health: *health, notes: details.notes, outline })
+        Ok(View {
+            moment,
+            read_at,
+            status: *status,
+            verdict: from_reply(&health, &details),
+            local_copy: health.local_copy,
+            outline,
+        })
     }
 }
 
@@ -293,12 +276,10 @@ fn pacemaker_view(moment: u64, known: Option<&View>) -> Result<View, Problem> {
     let read_at = now();
     let text = live_cib().map_err(|error| Problem::Unreachable(error.to_string()))?;
     let cib = Cib::parse(text).map(with_assumed_zone).map_err(|error| Problem::Internal(error.to_string()))?;
-    let (status, mut health) = state(&cib);
-    match known.filter(|known| known.status.version == status.version) {
-        Some(known) => health = known.health.clone(),
-        None => health.problems.extend(pacemaker::stopped(&cib, &health)),
-    }
-    Ok(View { moment, read_at, outline: Arc::new(Outline::of(&cib, status.version)), status, health, notes: Vec::new() })
+    let status = pacemaker::status(&cib);
+    let known = known.filter(|known| known.status.version == status.version);
+    let verdict = known.map_or_else(|| pacemaker::verdict(&cib), |known| known.verdict.clone());
+    Ok(View { moment, read_at, outline: Arc::new(Outline::of(&cib, status.version)), status, verdict, local_copy: None })
 }
 
 /// Does something that takes a while without keeping other requests waiting.

@@ -1,10 +1,9 @@
-//! How services are grouped in the configuration, and which of them are banned.
+//! How services are grouped in the configuration.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
-use pengine::cib::edit::{MoveKind, moves};
 use pengine_control::Version;
 
 /// The group, clone or bundle of each service.
@@ -13,12 +12,10 @@ pub struct Outline {
     version: Version,
     /// The outermost collective of each primitive that has one.
     collectives: HashMap<String, String>,
-    /// The services that a command has banned from a node.
-    banned: HashSet<String>,
 }
 
 impl Outline {
-    /// Reads the section `resources` of a configuration, and `constraints` if it follows. A text that can't be read has no groups.
+    /// Reads the section `resources` of a configuration. A text that can't be read has no groups.
     #[must_use]
     pub fn read(sections: &str, version: Version) -> Self {
         let document = format!("<cib validate-with=\"none\"><configuration>{sections}</configuration></cib>");
@@ -35,13 +32,7 @@ impl Outline {
                 collectives.extend(primitives.filter_map(|at| Some((at.attr("id")?.to_owned(), id.to_owned()))));
             }
         }
-        let bans = moves(cib.root()).filter(|found| found.kind == MoveKind::Ban && found.node.is_some());
-        Self { version, collectives, banned: bans.map(|ban| ban.resource.to_owned()).collect() }
-    }
-
-    /// Whether a command has banned a service from a node.
-    pub(crate) fn is_banned(&self, service: &str) -> bool {
-        self.banned.contains(service)
+        Self { version, collectives }
     }
 
     /// Whether the configuration is still the same.

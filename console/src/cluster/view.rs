@@ -1,8 +1,10 @@
 //! What a user sees of the cluster at one moment.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use pengine_control::{ClusterStatus, Health, Problem};
+use pengine_control::ClusterStatus;
+use pengine_controller::verdict::Verdict;
 
 use super::Outline;
 
@@ -14,8 +16,15 @@ pub(crate) struct View {
     /// The time at which it was asked for, in seconds since the epoch.
     pub(crate) read_at: i64,
     pub(crate) status: ClusterStatus,
-    pub(crate) health: Health,
-    /// What is no problem, but good to know.
-    pub(crate) notes: Vec<Problem>,
+    pub(crate) verdict: Verdict,
+    /// Why this is only a node's own copy of the state, if it is.
+    pub(crate) local_copy: Option<String>,
     pub(crate) outline: Arc<Outline>,
+}
+
+impl View {
+    /// The services that should run, and run nowhere.
+    pub(crate) fn down(&self) -> BTreeSet<String> {
+        self.verdict.down().into_iter().map(str::to_owned).collect()
+    }
 }

@@ -8,6 +8,9 @@ use pengine_control::{ClusterStatus, NodeStatus, ResourceStatus};
 use crate::cluster::Outline;
 use crate::links::service_id;
 
+/// The word for the state of a service on a node that has to be fenced.
+pub(super) const UNKNOWN: &str = "unknown";
+
 /// All nodes and services.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Board {
@@ -140,6 +143,13 @@ impl State {
     }
 }
 
+impl Place {
+    /// The state as a word. On a node that has to be fenced, the recorded role says nothing about the present.
+    pub(crate) fn word(&self, node: &Column) -> &'static str {
+        if node.condition == Condition::Unclean && self.state < State::Failed { UNKNOWN } else { self.state.as_str() }
+    }
+}
+
 impl Service {
     /// Whether something is being done with it.
     pub(crate) fn is_changing(&self) -> bool {
@@ -191,6 +201,13 @@ impl Board {
         }
         services.iter_mut().for_each(|service| service.places.sort_by_key(|(column, _)| *column));
         Self { nodes, services }
+    }
+
+    /// Whether a service, or its primary, is only on nodes that have to be fenced.
+    pub(crate) fn is_unknown(&self, service: &Service) -> bool {
+        let has_primary = service.places.iter().any(|(_, place)| place.state == State::Promoted);
+        let mut serving = service.places.iter().filter(|(_, place)| !has_primary || place.state == State::Promoted);
+        !service.places.is_empty() && serving.all(|(column, _)| self.nodes[*column].condition == Condition::Unclean)
     }
 
     /// Whether the table has the same nodes and services, whatever their state is.

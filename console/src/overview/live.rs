@@ -13,7 +13,7 @@ use serde::Deserialize;
 use tokio::sync::watch;
 
 use super::fates::{self, Knowledge};
-use super::table::Changes;
+use super::table::{Changes, Down};
 use super::{Board, verdict};
 use crate::access::Visitor;
 use crate::app::Shared;
@@ -43,6 +43,7 @@ struct Shown {
     session: Arc<Session>,
     moments: watch::Receiver<u64>,
     board: Board,
+    down: Down,
     verdict: String,
     /// The time of the state, in seconds since the epoch.
     read_at: i64,
@@ -74,6 +75,7 @@ pub(super) async fn stream(
         app,
         session,
         board,
+        down: Down::new(),
         verdict,
         read_at: since.read_at,
         last_update: Duration::ZERO,
@@ -84,6 +86,7 @@ pub(super) async fn stream(
         && view.moment == since.moment
     {
         shown.board = Board::of(&view.status, &view.outline);
+        shown.down = view.down();
         shown.verdict = verdict::element(&shown.session, &view, &shown.board).into_string();
     }
     let events = unfold(shown, async |mut shown| Some((Ok(shown.next().await?), shown)));
@@ -126,9 +129,10 @@ impl Shown {
             let (mut changes, verdict) = match view {
                 Ok(view) => {
                     let board = Board::of(&view.status, &view.outline);
-                    let changes = Changes::between(&self.board, &board);
+                    let down = view.down();
+                    let changes = Changes::between_marked((&self.board, &self.down), (&board, &down));
                     let verdict = verdict::element(&self.session, &view, &board);
-                    (self.board, self.read_at) = (board, view.read_at);
+                    (self.board, self.down, self.read_at) = (board, down, view.read_at);
                     (changes, verdict)
                 }
                 Err(problem) => (Changes::default(), verdict::unknown(&problem, self.read_at)),

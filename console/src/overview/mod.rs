@@ -36,7 +36,7 @@ async fn overview(Visitor(session): Visitor, State(app): State<Shared>) -> Resul
             (verdict::element(&session, &view, &board))
             (fates::line(fates::Knowledge::Coming, &board))
             (table::filter(&board))
-            (table::board_element(&board))
+            (table::board_element(&board, &view.down()))
         }
     };
     Ok(page(&session, "/", "Overview", &content))

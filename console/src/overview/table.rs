@@ -1,10 +1,10 @@
 //! The table of the overview as HTML.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use maud::{Markup, html};
 
-use super::board::{Board, Column, Condition, Place, Service, State};
+use super::board::{Board, Column, Condition, Place, Service, State, UNKNOWN};
 use super::fates;
 use crate::links::{node_path, service_path};
 
@@ -12,6 +12,9 @@ use crate::links::{node_path, service_path};
 const WIDE: usize = 8;
 /// The id of the element with the table.
 const BOARD: &str = "board";
+
+/// The services that should run, and run nowhere.
+pub(super) type Down = BTreeSet<String>;
 
 /// The search, and the choices of a state, a node and a group. The script makes them work, and shows them.
 pub(super) fn filter(board: &Board) -> Markup {
@@ -22,7 +25,7 @@ pub(super) fn filter(board: &Board) -> Markup {
             input type="search" name="text" placeholder="Search services" aria-label="Search services";
             select name="state" aria-label="State" {
                 option value="" { "Any state" }
-                @for state in ["running", "stopped", "failed", "changing"] { option { (state) } }
+                @for state in ["running", "stopped", "down", UNKNOWN, "failed", "changing"] { option { (state) } }
             }
             select name="node" aria-label="Node" {
                 option value="" { "Any node" }
@@ -40,13 +43,17 @@ pub(super) fn filter(board: &Board) -> Markup {
 }
 
 /// The element with the table. The page replaces it if there are other nodes or services.
-pub(super) fn board_element(board: &Board) -> Markup {
-    html! { div #(BOARD) { (table(board)) } }
+pub(super) fn board_element(board: &Board, down: &Down) -> Markup {
+    html! { div #(BOARD) { (marked_table(board, down)) } }
 }
 
 /// The whole table.
 #[must_use]
 pub fn table(board: &Board) -> Markup {
+    marked_table(board, &Down::new())
+}
+
+fn marked_table(board: &Board, down: &Down) -> Markup {
     let class = if board.nodes.len() > WIDE { "dense" } else { "wide" };
     html! {
         @if board.services.is_empty() {
@@ -67,7 +74,7 @@ pub fn table(board: &Board) -> Markup {
                             th scope="rowgroup" colspan=(board.nodes.len() + 2) { a href=(service_path(group)) { (group) } }
                         }
                     }
-                    @for (at, service) in (number..).zip(rows) { (row(at, service, board)) }
+                    @for (at, service) in (number..).zip(rows) { (row(at, service, board, down)) }
                 }
             }
         }
@@ -97,14 +104,20 @@ fn heading(at: usize, node: &Column) -> Markup {
     }
 }
 
-fn row(at: usize, service: &Service, board: &Board) -> Markup {
+fn row(at: usize, service: &Service, board: &Board, down: &Down) -> Markup {
+    let summary = match () {
+        () if service.has_failed => service.summary(),
+        () if board.is_unknown(service) => UNKNOWN,
+        () if down.contains(&service.id) => "down",
+        () => service.summary(),
+    };
     let nodes: Vec<String> = service.places.iter().map(|(column, _)| column.to_string()).collect();
     html! {
-        tr #{ "s" (at) } data-state=(service.summary()) data-nodes=(nodes.join(" ")) {
+        tr #{ "s" (at) } data-state=(summary) data-nodes=(nodes.join(" ")) {
             th scope="row" {
                 a href=(service_path(&service.id)) { (service.id) }
                 @if service.is_unmanaged { " " small { "not managed" } }
-                @if service.places.is_empty() { " " small.state { (service.pending.as_deref().unwrap_or(service.summary())) } }
+                @if service.places.is_empty() { " " small.state { (service.pending.as_deref().unwrap_or(summary)) } }
             }
             (cells(service, board))
             (fates::cell(at, &html! {}))
@@ -121,15 +134,16 @@ fn cells(service: &Service, board: &Board) -> Markup {
     html! {
         @for (from, (column, place)) in std::iter::once(0).chain(places.iter().map(after)).zip(&places) {
             (gap(from, *column))
-            (cell(place, &board.nodes[*column].name))
+            (cell(place, &board.nodes[*column]))
         }
         (gap(places.last().map_or(0, after), board.nodes.len()))
     }
 }
 
-fn cell(place: &Place, node: &str) -> Markup {
-    let state = place.state.as_str();
+fn cell(place: &Place, column: &Column) -> Markup {
+    let (state, node) = (place.word(column), &column.name);
     let sign = match place.state {
+        _ if state == UNKNOWN => "?",
         State::Started => "●",
         State::Unpromoted => "○",
         State::Promoted => "▲",
@@ -155,13 +169,22 @@ impl Changes {
     /// Compares two states of the table.
     #[must_use]
     pub fn between(old: &Board, new: &Board) -> Self {
+        Self::between_marked((old, &Down::new()), (new, &Down::new()))
+    }
+
+    pub(super) fn between_marked((old, was_down): (&Board, &Down), (new, down): (&Board, &Down)) -> Self {
         if !new.has_layout_of(old) {
-            return Self { elements: BTreeMap::from([(BOARD.to_owned(), board_element(new).into_string())]) };
+            return Self { elements: BTreeMap::from([(BOARD.to_owned(), board_element(new, down).into_string())]) };
         }
         let heads = new.nodes.iter().zip(&old.nodes).enumerate().filter(|(_, (new, old))| new != old);
         let heads = heads.map(|(at, (node, _))| (format!("n{at}"), heading(at, node).into_string()));
-        let rows = new.services.iter().zip(&old.services).enumerate().filter(|(_, (new, old))| new != old);
-        let rows = rows.map(|(at, (service, _))| (format!("s{at}"), row(at, service, new).into_string()));
+        let looks_different = |service: &Service| {
+            down.contains(&service.id) != was_down.contains(&service.id)
+                || service.places.iter().any(|(column, place)| place.word(&new.nodes[*column]) != place.word(&old.nodes[*column]))
+        };
+        let rows =
+            new.services.iter().zip(&old.services).enumerate().filter(|(_, (new, old))| new != old || looks_different(new));
+        let rows = rows.map(|(at, (service, _))| (format!("s{at}"), row(at, service, new, down).into_string()));
         Self { elements: heads.chain(rows).collect() }
     }
 
@@ -208,6 +231,23 @@ mod tests {
         moved.services[1].places[0].0 = 1;
         assert_eq!(Changes::between(&old, &moved).elements.keys().collect::<Vec<_>>(), ["s1"]);
         assert_eq!(Changes::between(&old, &board(&[0], &["web"])).elements.keys().collect::<Vec<_>>(), [BOARD]);
+    }
+
+    #[test]
+    fn services_of_a_lost_node_become_unknown() {
+        let old = board(&[0], &["web"]);
+        let mut new = old.clone();
+        new.nodes[0].condition = Condition::Unclean;
+        let row = &Changes::between(&old, &new).elements["s0"];
+        assert!(row.contains("unknown on alice") && !row.contains("started") && !row.contains("running"), "{row}");
+    }
+
+    #[test]
+    fn a_service_that_should_run_is_down_and_not_just_stopped() {
+        let stopped = board(&[], &["web", "batch"]);
+        let changes = Changes::between_marked((&stopped, &Down::new()), (&stopped, &Down::from(["web".to_owned()])));
+        assert_eq!(changes.elements.keys().collect::<Vec<_>>(), ["s0"]);
+        assert!(changes.elements["s0"].contains(r#"data-state="down""#));
     }
 
     #[test]

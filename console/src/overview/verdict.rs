@@ -1,7 +1,8 @@
 //! The part at the top: whether everything is well, what to do if not, and what the cluster is doing.
 
 use maud::{Markup, html};
-use pengine_control::{Problem, ProblemKind, TransitionState};
+use pengine_control::{ProblemKind, TransitionState};
+use pengine_controller::verdict::{Issue, Remedy, short_list};
 
 use super::{Board, Condition};
 use crate::clock::time_text;
@@ -28,26 +29,42 @@ pub(super) fn unknown(problem: &Unreachable, read_at: i64) -> Markup {
 }
 
 fn verdict(session: &Session, view: &View, board: &Board) -> Markup {
-    let problems = &view.health.problems;
+    let problems: Vec<&Issue> = view.verdict.problems().collect();
+    let notes: Vec<&Issue> = view.verdict.notes().take(SHOWN).collect();
     html! {
         (progress(view))
-        @if let Some(reason) = &view.health.local_copy { p.verdict.notable { "This may be old: " (reason) } }
-        @let subjects: Vec<&[Problem]> = problems.chunk_by(is_about_same).collect();
+        @if let Some(reason) = &view.local_copy { p.verdict.notable { "This may be old: " (reason) } }
+        @let subjects: Vec<&[&Issue]> = problems.chunk_by(|one, two| is_about_same(one, two)).collect();
         @match subjects.len() {
             0 => (without_problems(board)),
-            1 => p.verdict.bad { "There is a problem." },
-            number => p.verdict.bad { "There are " (number) " problems." },
+            1 => p.verdict.bad { (downtime(view, board)) "There is a problem." },
+            number => p.verdict.bad { (downtime(view, board)) "There are " (number) " problems." },
         }
         @if !subjects.is_empty() {
-            ul.problems { @for about in subjects.iter().take(SHOWN) { li { (entry(session, view, about)) } } }
+            ul.problems { @for about in subjects.iter().take(SHOWN) { li { (entry(session, about)) } } }
             @if subjects.len() > SHOWN {
                 details {
                     summary { (subjects.len() - SHOWN) " more" }
-                    ul.problems { @for about in &subjects[SHOWN..] { li { (entry(session, view, about)) } } }
+                    ul.problems { @for about in &subjects[SHOWN..] { li { (entry(session, about)) } } }
                 }
             }
         }
-        @if !view.notes.is_empty() { ul.problems.soft { @for note in view.notes.iter().take(SHOWN) { li { (description(note)) } } } }
+        @if !notes.is_empty() { ul.problems.soft { @for note in &notes { li { (description(note)) } } } }
+    }
+}
+
+/// Names the services that are down, and those that may be.
+fn downtime(view: &View, board: &Board) -> Markup {
+    let down = view.verdict.down();
+    let unknown = board.services.iter().filter(|service| board.is_unknown(service));
+    let unknown: Vec<&str> = unknown.map(|service| service.id.as_str()).collect();
+    let unclean = board.nodes.iter().filter(|node| node.condition == Condition::Unclean);
+    let unclean: Vec<&str> = unclean.map(|node| node.name.as_str()).collect();
+    let with_verb =
+        |names: Vec<&str>| format!("{} {}", short_list(names.iter().copied()), if names.len() == 1 { "is" } else { "are" });
+    html! {
+        @if !down.is_empty() { (with_verb(down.into_iter().collect())) " down. " }
+        @if !unknown.is_empty() { (short_list(unknown.into_iter())) " may be down until " (with_verb(unclean)) " fenced. " }
     }
 }
 
@@ -90,21 +107,21 @@ fn absent_nodes(board: &Board) -> Markup {
 }
 
 /// Whether one remedy helps against both problems, such as those of a service that failed on several nodes.
-fn is_about_same(one: &Problem, two: &Problem) -> bool {
-    (service_id(&one.subject), &one.remedy) == (service_id(&two.subject), &two.remedy)
-        && (one.kind == two.kind || !one.subject.is_empty())
+fn is_about_same(one: &Issue, two: &Issue) -> bool {
+    (service_id(one.subject()), &one.remedy) == (service_id(two.subject()), &two.remedy)
+        && (one.what.category() == two.what.category() || !one.subject().is_empty())
 }
 
 /// Problems with the same subject and the same remedy.
-fn entry(session: &Session, view: &View, problems: &[Problem]) -> Markup {
-    let Problem { kind, subject, remedy, .. } = &problems[0];
+fn entry(session: &Session, problems: &[&Issue]) -> Markup {
+    let (kind, subject, remedy) = (problems[0].what.category(), problems[0].subject(), problems[0].remedy.as_ref());
     let is_of_service = matches!(
         kind,
         ProblemKind::BlockedResource | ProblemKind::FailedResource | ProblemKind::NotInstalled | ProblemKind::StoppedResource
     );
     let is_of_node = matches!(kind, ProblemKind::UncleanNode | ProblemKind::FailedFencing);
     html! {
-        (description(&problems[0]))
+        (description(problems[0]))
         @if problems.len() > 1 {
             details {
                 summary { (problems.len() - 1) " more of this kind" }
@@ -113,18 +130,19 @@ fn entry(session: &Session, view: &View, problems: &[Problem]) -> Markup {
         }
         @if is_of_service { a href=(service_path(subject)) { "Why?" } " " }
         @if is_of_node { a href=(node_path(subject)) { "Show the node" } " " }
-        @match Wish::against(&problems[0], view) {
+        @match remedy.and_then(Wish::of_remedy) {
             Some(wish) => (suggestion(session, &wish)),
-            None if *kind == ProblemKind::NoFenceDevice => a href="/create/recipe/fencing" { "Create fence devices" },
+            None if kind == ProblemKind::NoFenceDevice && remedy.is_some() => a href="/create/recipe/fencing" { "Create fence devices" },
             // The page of the service explains it without a command.
-            None if *kind == ProblemKind::StoppedResource => {}
-            None => @if !remedy.is_empty() { code { (remedy) } },
+            None if matches!(remedy, Some(Remedy::Explain { .. })) => {}
+            None => @if let Some(remedy) = remedy { code { (remedy) } },
         }
     }
 }
 
-fn description(problem: &Problem) -> Markup {
-    html! { div { (problem.text) "." @if !problem.cause.is_empty() { " " small { (problem.cause) } } } }
+fn description(issue: &Issue) -> Markup {
+    let cause = issue.cause();
+    html! { div { (issue.what) "." @if !cause.is_empty() { " " small { (cause) } } } }
 }
 
 /// What the cluster is doing just now.
@@ -149,7 +167,8 @@ fn progress(view: &View) -> Markup {
 mod tests {
     use std::sync::Arc;
 
-    use pengine_control::{ClusterStatus, Health};
+    use pengine_control::{ClusterStatus, Health, Problem, ReplyDetails};
+    use pengine_controller::verdict::compat::from_reply;
 
     use super::*;
     use crate::cluster::Outline;
@@ -163,8 +182,8 @@ mod tests {
             moment: 0,
             read_at: 0,
             status: ClusterStatus::default(),
-            health,
-            notes: Vec::new(),
+            verdict: from_reply(&health, &ReplyDetails::default()),
+            local_copy: None,
             outline: Arc::new(Outline::default()),
         };
         element(&session, &view, &Board::default()).into_string()

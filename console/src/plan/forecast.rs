@@ -10,10 +10,11 @@ use super::{Plan, warnings};
 use crate::links::{node_path, service_id, service_path};
 
 pub(super) fn element(plan: &Plan, forecast: &Forecast) -> Markup {
-    let Forecast { summary, actions, problems, assumptions, .. } = forecast;
+    let Forecast { summary, actions, problems, assumptions, miss, .. } = forecast;
     html! {
         @if let Some(first) = &plan.stopping { (warnings::element(first)) }
         (warnings::element(plan))
+        @if let Some(miss) = miss { p.verdict.bad { "The change would be saved, but not carried out: " (miss) "." } }
         @for problem in problems.iter().take(FEW) {
             p.verdict.notable { "Afterwards " (problem.text) "." @if !problem.cause.is_empty() { " " small { (problem.cause) } } }
         }

@@ -15,6 +15,7 @@ pub(super) enum State {
     Partly,
     Changing,
     Stopped,
+    Unknown,
     Failed,
 }
 
@@ -32,6 +33,7 @@ impl State {
             Self::Partly => ("notable", "◐", "partly running"),
             Self::Changing => ("notable", "↻", "changing"),
             Self::Stopped => ("idle", "○", "stopped"),
+            Self::Unknown => ("notable", "?", "unknown"),
             Self::Failed => ("bad", "✖", "failed"),
         }
     }
@@ -54,6 +56,7 @@ impl<'b> Standing<'b> {
         let parts: Vec<&Service> = board.services.iter().filter(is_part).collect();
         let state = match parts.iter().filter(|part| !part.places.is_empty()).count() {
             _ if parts.iter().any(|part| part.has_failed) => State::Failed,
+            _ if parts.iter().any(|part| board.is_unknown(part)) => State::Unknown,
             _ if parts.iter().any(|part| part.is_changing()) => State::Changing,
             0 => State::Stopped,
             active if active < parts.len() => State::Partly,

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Forecast, Problem, Version};
+use crate::{Change, Forecast, Problem, Version};
 
 /// Further fields of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -24,6 +24,21 @@ pub struct RequestOptions {
     /// The name of the program that asks, for the record of the change.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub program: Option<String>,
+    /// What a dry run is judged by. Without it, that is the change itself.
+    #[doc(hidden)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub aim: Option<Box<Aim>>,
+}
+
+/// What a user wants to achieve with a request.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+#[doc(hidden)]
+pub struct Aim {
+    /// The command that the request stands for, if it is sent as an edit of the configuration.
+    pub command: Option<Change>,
+    /// The resources and constraints that the command names.
+    pub named: Vec<String>,
 }
 
 /// Further fields of a reply.
@@ -37,6 +52,10 @@ pub struct ReplyDetails {
     /// Beside [`Reply::Health`](crate::Reply::Health): what is no problem, but good to know.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<Problem>,
+    /// The problems and notes as values. Their form may change with any version, so only our own programs read them.
+    #[doc(hidden)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub verdict: Option<serde_json::Value>,
     /// The answer to [`ExtendedRequest::Configurations`](crate::ExtendedRequest::Configurations), the oldest first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub configurations: Vec<SavedConfiguration>,

@@ -24,6 +24,8 @@ pub struct Forecast {
     pub held_back: Vec<String>,
     /// Whether the configuration stays as it is.
     pub same_configuration: bool,
+    /// Why the change would not be carried out, so that waiting for it would fail.
+    pub miss: Option<String>,
 }
 
 /// Something that happens to a resource or a node.

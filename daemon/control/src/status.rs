@@ -25,6 +25,14 @@ pub struct ClusterStatus {
     pub text: String,
 }
 
+impl ClusterStatus {
+    /// Whether a primitive is on a node that is lost and not fenced yet. Its role is then only the last one that was known.
+    #[must_use]
+    pub fn is_unknown(&self, resource: &ResourceStatus) -> bool {
+        self.nodes.iter().any(|node| node.unclean && !node.online && resource.node.as_ref() == Some(&node.name))
+    }
+}
+
 /// The problems of a cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Health {

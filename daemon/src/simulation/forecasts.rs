@@ -1,14 +1,15 @@
 //! Random changes of random clusters: each does what its dry run has said, and `--wait` judges it as the machines show it.
 
 use std::collections::BTreeSet;
-use std::convert::Infallible;
 
 use fastrand::Rng;
+use pengine::{Cib, Settings};
 use pengine_control::{
-    Change, Forecast, NodeChange, Reply, ReplyDetails, Request, RequestOptions, ResourceChange, StepKind, TicketChange,
+    Change, Forecast, Health, NodeChange, Reply, ReplyDetails, Request, RequestOptions, ResourceChange, StepKind, TicketChange,
     TransitionState,
 };
-use pengine_controller::completion::{Expectation, Judgement};
+use pengine_controller::completion::{Expectation, Judgement, Observation};
+use pengine_controller::verdict::compat::from_reply;
 
 use super::agents::Fault;
 use super::site::{Site, name, number, with_real_names};
@@ -164,12 +165,20 @@ impl Trial {
         (change, services)
     }
 
-    fn forecast(&mut self, node: u32, change: &Change) -> Option<Forecast> {
-        let request = Request::Change { change: change.clone(), dry_run: true };
+    fn details(&mut self, node: u32, request: Request) -> Option<ReplyDetails> {
         let details = RequestDetails::of(&request, &RequestOptions::default());
         let request = self.world.request_with(node, request, details);
         let reply = self.world.wait_for_reply(node, request);
-        serde_json::from_str::<ReplyDetails>(RequestDetails::packed_line(&reply)?).unwrap().forecast
+        Some(serde_json::from_str(RequestDetails::packed_line(&reply)?).unwrap())
+    }
+
+    fn forecast(&mut self, node: u32, change: &Change) -> Option<Forecast> {
+        self.details(node, Request::Change { change: change.clone(), dry_run: true })?.forecast
+    }
+
+    fn observe(&mut self, node: u32) -> Observation {
+        let verdict = from_reply(&Health::default(), &self.details(node, Request::Health).unwrap());
+        Observation { status: self.world.status(node), verdict }
     }
 
     fn settle(&mut self) {
@@ -184,19 +193,14 @@ impl Trial {
 
     /// Makes a change as `--wait` does.
     fn make_and_wait(&mut self, node: u32, change: &Change, forecast: &Forecast, named: &[String]) -> Judgement {
-        let (before, problems) = (self.world.status(node), self.world.health(node).problems);
-        let mut expectation = Expectation::new(change.clone(), before, problems, Some(forecast)).naming(named);
+        let mut expectation = Expectation::new(change.clone(), self.observe(node), Some(forecast)).naming(named);
         self.world.change(node, change.clone());
         self.settle();
         self.world.mend();
-        let (status, problems) = (self.world.status(node), self.world.health(node).problems);
-        expectation.observe(&status);
-        let mut sections = |section: &str| match self.world.ask(node, Request::Cib { section: Some(section.to_owned()) }) {
-            Reply::Cib { xml, .. } => Ok::<_, Infallible>(xml),
-            other => panic!("{other:?}"),
-        };
-        let Ok(judgement) = expectation.judge(&status, &problems, &mut sections);
-        judgement
+        let after = self.observe(node);
+        expectation.observe(&after.status);
+        let Reply::Cib { xml, .. } = self.world.ask(node, Request::Cib { section: None }) else { panic!("no CIB") };
+        expectation.judge(&after, &Cib::parse(xml).unwrap(), &Settings::default())
     }
 
     fn play(&mut self) {
@@ -230,6 +234,7 @@ impl Trial {
             return assert!(judgement.miss.is_some(), "--wait misses a failed start: {context}");
         }
         assert_eq!(done, planned(&forecast), "the agents do otherwise than the dry run: {context}");
+        assert_eq!(forecast.miss.is_some(), judgement.miss.is_some(), "the dry run and --wait disagree: {context}");
         let is_all_managed = status.resources.iter().all(|resource| resource.managed);
         match self.is_reached(&change, &done) {
             Some(false) => assert!(judgement.miss.is_some(), "--wait succeeds too early: {context}"),

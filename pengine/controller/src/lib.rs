@@ -18,6 +18,8 @@ pub mod scenario;
 #[doc(hidden)]
 pub mod simulated_agents;
 #[doc(hidden)]
+pub mod verdict;
+#[doc(hidden)]
 pub mod worker;
 #[doc(hidden)]
 pub mod xpath;

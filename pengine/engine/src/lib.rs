@@ -33,6 +33,7 @@ pub use analysis::{
     kept_primaries::{KeptPrimaries, is_of_pengined},
     left_alone::{LeftAlone, Objection},
     resource_settings::ResourceSettings,
+    wanted,
 };
 pub use base::limits::Limits;
 #[doc(hidden)]
@@ -45,6 +46,8 @@ pub use base::text_part::TextPart;
 pub use cib::{Cib, CibError};
 pub use model::{Diagnostic, NodeMembership, NodeState, Problem, Settings, Severity};
 pub use petgraph;
+#[doc(hidden)]
+pub use read::history::matching::base_name;
 pub use schedule::{Placement, Planned, Planner, Schedule, Snapshot, schedule};
 
 /// Simulation: changes a copy of the CIB, schedules it, and carries out the transition on the copy.

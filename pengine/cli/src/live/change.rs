@@ -4,7 +4,8 @@ use std::io::{self, IsTerminal};
 use std::time::Instant;
 
 use clap::{Arg, Args};
-use pengine_control::{Change, ExtendedRequest, Forecast, Reply, Request, RequestOptions, Version, exit_status};
+use pengine_control::{Aim, Change, ExtendedRequest, Forecast, Reply, Request, RequestOptions, Version, exit_status};
+use pengine_controller::core::effect_text;
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -67,6 +68,18 @@ impl From<Change> for Submission {
 }
 
 impl Submission {
+    /// What the change sets off, in one line.
+    fn effect(&self, forecast: &Forecast) -> String {
+        let is_of_state = match &self.goal {
+            Change::Several { changes, .. } => changes.iter().any(Change::is_of_state),
+            change => change.is_of_state(),
+        };
+        if forecast.same_configuration && forecast.actions.is_empty() && !is_of_state {
+            return "Nothing has changed, because the configuration already says so".to_owned();
+        }
+        effect_text(forecast)
+    }
+
     /// The same, with the resources that the command names.
     pub(super) fn naming(self, named: &[String]) -> Self {
         Self { named: named.to_vec(), ..self }
@@ -95,8 +108,11 @@ pub(super) struct Plan {
 
 /// The answer to a change: the new version of the CIB.
 #[derive(Debug, Serialize)]
-struct Saved {
-    version: Version,
+pub(super) struct Saved {
+    pub(super) version: Version,
+    /// What the change sets off. An older daemon can't tell.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) effect: Option<String>,
 }
 
 impl ChangeArgs {
@@ -141,16 +157,19 @@ impl ChangeArgs {
         let change = change.into();
         if self.dry_run {
             let plan = self.plan(daemon, &change)?;
-            return daemon.show(|_| end_last_line(plan.plan.clone()), &plan);
+            daemon.show(|_| end_last_line(plan.plan.clone()), &plan)?;
+            let would_fail = plan.forecast.is_some_and(|forecast| forecast.miss.is_some());
+            let error = || CommandError::new(exit_status::FAILED, "nothing was changed; with --wait, this command would fail");
+            return if would_fail { Err(error()) } else { Ok(()) };
         }
-        let version = self.carry_out(daemon, &change, deadline)?;
-        self.show_saved(daemon, version)
+        self.show_saved(daemon, &self.carry_out(daemon, &change, deadline)?)
     }
 
     /// Says that a change is made.
-    pub(super) fn show_saved(&self, daemon: &Daemon, version: Version) -> Result<(), CommandError> {
+    pub(super) fn show_saved(&self, daemon: &Daemon, saved: &Saved) -> Result<(), CommandError> {
         let done = if self.wait.is_wanted() { "saved and carried out" } else { "saved" };
-        daemon.show(|_| format!("The change is {done}; the CIB is at version {version}\n"), &Saved { version })
+        let effect = saved.effect.as_ref().map_or_else(String::new, |effect| format!("{effect}\n"));
+        daemon.show(|_| format!("The change is {done}; the CIB is at version {}\n{effect}", saved.version), saved)
     }
 
     /// Makes a change, and waits for it if the user wants that.
@@ -159,12 +178,12 @@ impl ChangeArgs {
         daemon: &Daemon,
         change: &Submission,
         deadline: Option<Instant>,
-    ) -> Result<Version, CommandError> {
-        let forecast = match (self.no_interruption, self.wait.is_wanted()) {
-            (true, _) => self.plan(daemon, change)?.forecast,
+    ) -> Result<Saved, CommandError> {
+        let forecast = match self.plan(daemon, change) {
+            Ok(plan) => plan.forecast,
+            Err(error) if self.no_interruption || error.status == exit_status::DISCONNECTED => return Err(error),
             // The change itself says what is wrong with it.
-            (false, true) => self.plan(daemon, change).ok().and_then(|plan| plan.forecast),
-            (false, false) => None,
+            Err(_) => None,
         };
         let waiter = self.wait.prepare(daemon, change.goal.clone(), forecast.as_ref(), deadline)?;
         let options = self.options(change);
@@ -177,13 +196,22 @@ impl ChangeArgs {
             Form::Extended(real, _) => daemon.send_extended(real, &options)?,
         };
         let Reply::Changed { version } = reply else { return Err(unexpected_reply(reply)) };
-        waiter.map_or(Ok(()), |waiter| waiter.naming(&[&change.named[..], &self.words].concat()).wait(daemon))?;
-        Ok(version)
+        waiter.map_or(Ok(()), |waiter| waiter.naming(&self.names(change)).wait(daemon))?;
+        if let Some(miss) = forecast.as_ref().and_then(|forecast| forecast.miss.as_ref()).filter(|_| !self.wait.is_wanted()) {
+            print_message(&format!("warning: after this change, {miss}"));
+        }
+        Ok(Saved { version, effect: forecast.map(|forecast| change.effect(&forecast)) })
+    }
+
+    fn names(&self, change: &Submission) -> Vec<String> {
+        [&change.named[..], &self.words].concat()
     }
 
     /// Asks what a change would lead to. Fails if the daemon would refuse it, or if `--no-interruption` does.
     pub(super) fn plan(&self, daemon: &Daemon, change: &Submission) -> Result<Plan, CommandError> {
-        let options = self.options(change);
+        let mut options = self.options(change);
+        let command = matches!(change.goal, Change::Resource { .. }).then(|| change.goal.clone());
+        options.aim = Some(Box::new(Aim { command, named: self.names(change) }));
         let (reply, details) = match &change.form {
             Form::Change(change) => daemon.send(&Request::Change { change: change.clone(), dry_run: true }, &options, None)?,
             Form::Extended(_, trial) => daemon.send_extended(trial, &options)?,

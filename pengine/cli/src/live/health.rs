@@ -1,10 +1,13 @@
 //! The state of the cluster together with its problems.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
+use pengine::report::document::Role;
 use pengine_control::{
-    Client, ClientError, ClusterStatus, Health, Problem, ProblemKind, Refusal, Reply, Request, RequestOptions,
+    Client, ClientError, ClusterStatus, Health, Problem, Refusal, Reply, ReplyDetails, Request, RequestOptions,
 };
+use pengine_controller::verdict::compat::from_reply;
+use pengine_controller::verdict::{Issue, Verdict};
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -21,24 +24,31 @@ pub(super) struct StatusReport {
     pub(super) health: Option<Health>,
     /// What is no problem, but good to know.
     notes: Vec<Problem>,
+    #[serde(skip)]
+    verdict: Verdict,
+    /// The socket that suggested commands have to name.
+    #[serde(skip)]
+    socket: Option<PathBuf>,
 }
 
 impl StatusReport {
     /// Asks the daemon for the state and the problems.
     pub(super) fn ask(daemon: &Daemon, client: &mut Client) -> Result<Self, CommandError> {
-        let status = status_over(client)?;
-        let (mut health, notes) = health_over(client)?.unzip();
-        let mut notes = notes.unwrap_or_default();
+        let status = with_unknown_roles(status_over(client)?);
+        let reply = health_over(client)?;
+        let verdict = verdict_in(reply.as_ref());
+        let (mut health, details) = reply.unzip();
+        let mut notes = details.unwrap_or_default().notes;
         if let (Some(health), Some(socket)) = (&mut health, &daemon.named_socket) {
             health.problems.iter_mut().chain(&mut notes).for_each(|problem| problem.remedy = add_socket(&problem.remedy, socket));
         }
-        Ok(Self { status, health, notes })
+        Ok(Self { status, health, notes, verdict, socket: daemon.named_socket.clone() })
     }
 
     /// Whether the cluster has no known problem.
     pub(super) fn is_healthy(&self) -> bool {
-        let Self { status, health, .. } = self;
-        let no_problems = health.as_ref().is_none_or(|health| health.problems.iter().all(is_note) && health.local_copy.is_none());
+        let status = &self.status;
+        let no_problems = self.verdict.problems().next().is_none() && !self.is_local_copy();
         let failed = status.resources.iter().any(|resource| resource.failed || resource.blocked);
         let unclean = status.nodes.iter().any(|node| node.unclean);
         no_problems && status.have_quorum && status.failures.is_empty() && !failed && !unclean
@@ -52,11 +62,8 @@ impl StatusReport {
     /// Formats the problems and notes as text, with an empty line at the end.
     pub(super) fn problems(&self, palette: Palette) -> String {
         let Some(health) = &self.health else { return String::new() };
-        let notes = health.problems.iter().filter(|problem| is_note(problem)).chain(&self.notes);
-        let cause = |note: &Problem| if note.cause.is_empty() { String::new() } else { format!(": {}", note.cause) };
-        let notes: String = notes.map(|note| format!("  * {}{}\n", note.text, cause(note))).collect();
-        let mut text: String =
-            health.problems.iter().filter(|problem| !is_note(problem)).map(|problem| text(palette, problem)).collect();
+        let notes: String = self.verdict.notes().map(|note| format!("  * {note}\n")).collect();
+        let mut text: String = self.verdict.problems().map(|problem| text(palette, problem, self.socket.as_deref())).collect();
         if let Some(reason) = &health.local_copy {
             let problem = format!("there may be other problems: {} only knows its own copy of the state", self.status.local_node);
             text += &format!("  * {}\n      why: {reason}\n", palette.paint(Tone::Bad, &problem));
@@ -67,22 +74,37 @@ impl StatusReport {
 }
 
 /// Asks the daemon for problems and notes. Returns `None` if the daemon is too old to report them.
-pub(super) fn health_over(client: &mut Client) -> Result<Option<(Health, Vec<Problem>)>, CommandError> {
+fn health_over(client: &mut Client) -> Result<Option<(Health, ReplyDetails)>, CommandError> {
     match client.ask_with(&Request::Health, &RequestOptions::default()) {
-        Ok((Reply::Health(health), details)) => Ok(Some((*health, details.notes))),
+        Ok((Reply::Health(health), details)) => Ok(Some((*health, details))),
         Ok((other, _)) => Err(unexpected_reply(other)),
         Err(ClientError::Refused(Refusal::Malformed { .. })) => Ok(None),
         Err(error) => Err(error.into()),
     }
 }
 
-/// Whether this is only a note, not a problem.
-fn is_note(problem: &Problem) -> bool {
-    problem.kind == ProblemKind::UnheededOption
+fn verdict_in(reply: Option<&(Health, ReplyDetails)>) -> Verdict {
+    reply.map(|(health, details)| from_reply(health, details)).unwrap_or_default()
 }
 
-fn text(palette: Palette, problem: &Problem) -> String {
-    let Problem { text, cause, remedy, .. } = problem;
+/// Asks the daemon for its verdict.
+pub(super) fn verdict_over(client: &mut Client) -> Result<Verdict, CommandError> {
+    Ok(verdict_in(health_over(client)?.as_ref()))
+}
+
+/// The socket has the last known role of a resource on a lost node. A script must not take that for the present one.
+pub(super) fn with_unknown_roles(mut status: ClusterStatus) -> ClusterStatus {
+    let mut resources = std::mem::take(&mut status.resources);
+    for resource in resources.iter_mut().filter(|resource| status.is_unknown(resource)) {
+        Role::Unknown.as_str().clone_into(&mut resource.role);
+    }
+    ClusterStatus { resources, ..status }
+}
+
+fn text(palette: Palette, problem: &Issue, socket: Option<&Path>) -> String {
+    let (text, cause) = (&problem.what.to_string(), problem.cause());
+    let remedy = problem.remedy.as_ref().map(ToString::to_string).unwrap_or_default();
+    let remedy = socket.map_or_else(|| remedy.clone(), |socket| add_socket(&remedy, socket));
     let details = [("why", cause), ("try", remedy)].into_iter().filter(|(_, detail)| !detail.is_empty());
     let details: String = details.map(|(label, detail)| format!("      {label}: {detail}\n")).collect();
     format!("  * {}\n{details}", palette.paint(Tone::Bad, text))

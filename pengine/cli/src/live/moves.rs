@@ -104,8 +104,11 @@ impl MoveArgs {
         let is_saved = moved.is_ok() || daemon.status()?.version.epoch != version.epoch;
         let cleared = is_saved.then(|| args.carry_out(daemon, &Submission::from(clear.clone()).by_constraints(clear), deadline));
         let gone = if cleared.as_ref().is_some_and(Result::is_ok) { "\nThe constraint of the move is removed again" } else { "" };
-        let version = moved.map_err(|error| CommandError { message: format!("{}{gone}", error.message), ..error })?;
-        args.show_saved(daemon, cleared.unwrap_or(Ok(version))?)
+        let mut saved = moved.map_err(|error| CommandError { message: format!("{}{gone}", error.message), ..error })?;
+        if let Some(cleared) = cleared {
+            saved.version = cleared?.version;
+        }
+        args.show_saved(daemon, &saved)
     }
 }
 

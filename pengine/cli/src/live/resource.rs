@@ -1,6 +1,6 @@
 //! `pengine resource`: shows and changes resources.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use clap::{Args, Subcommand};
 use pengine_control::{Change, ClusterStatus, ExtendedRequest, ResourceChange, ResourceStatus, exit_status};
@@ -111,7 +111,8 @@ impl ResourceArgs {
         match &self.command {
             ResourceCommand::List => {
                 let status = daemon.status()?;
-                daemon.show(|palette| resource_table(palette, &status), &BTreeMap::from([("resources", &status.resources)]))
+                let resources = super::health::with_unknown_roles(status.clone()).resources;
+                daemon.show(|palette| resource_table(palette, &status), &BTreeMap::from([("resources", resources)]))
             }
             ResourceCommand::Create(args) => args.add(daemon),
             ResourceCommand::Delete(args) => args.remove_resources(daemon),
@@ -199,14 +200,13 @@ impl RefreshArgs {
 }
 
 fn resource_table(palette: Palette, status: &ClusterStatus) -> String {
-    let lost = status.nodes.iter().filter(|node| node.unclean && !node.online);
-    let lost: BTreeSet<&str> = lost.map(|node| node.name.as_str()).collect();
     let rows: Vec<_> = status
         .resources
         .iter()
         .map(|resource| {
             let node = resource.node.as_deref().unwrap_or("-");
-            let (role, state) = if lost.contains(node) { on_lost_node(resource) } else { (role(resource), state(resource)) };
+            let (role, state) =
+                if status.is_unknown(resource) { on_lost_node(resource) } else { (role(resource), state(resource)) };
             [plain(&resource.id), role, plain(node), plain(&resource.agent), state]
         })
         .collect();

@@ -5,14 +5,15 @@ use std::time::{Duration, Instant};
 
 use clap::builder::Resettable;
 use clap::{Arg, Args, Id};
-use pengine_control::{Change, Client, Forecast, Problem, TransitionState, exit_status};
-use pengine_controller::completion::{Expectation, Miss};
+use pengine::{Cib, Settings};
+use pengine_control::{Change, Forecast, TransitionState, exit_status};
+use pengine_controller::completion::{Expectation, Miss, Observation};
 use pengine_host::duration::parse_duration;
 
-use super::super::CommandError;
 use super::super::output::print_message;
+use super::super::{CommandError, real_now, status};
 use super::Daemon;
-use super::health::health_over;
+use super::health::verdict_over;
 use super::status::failed_operation;
 
 /// The time between two looks at the cluster.
@@ -67,10 +68,6 @@ impl WaitArgs {
     }
 }
 
-fn problems_over(client: &mut Client) -> Result<Vec<Problem>, CommandError> {
-    Ok(health_over(client)?.map(|(health, _)| health.problems).unwrap_or_default())
-}
-
 impl Waiter {
     /// Looks at the cluster before a change.
     pub(super) fn new(
@@ -79,8 +76,8 @@ impl Waiter {
         forecast: Option<&Forecast>,
         deadline: Option<Instant>,
     ) -> Result<Self, CommandError> {
-        let problems = problems_over(&mut daemon.connect_with_timeout()?)?;
-        Ok(Self { expectation: Expectation::new(change, daemon.status()?, problems, forecast), deadline })
+        let verdict = verdict_over(&mut daemon.connect_with_timeout()?)?;
+        Ok(Self { expectation: Expectation::new(change, Observation { status: daemon.status()?, verdict }, forecast), deadline })
     }
 
     /// The same for a command that names these resources.
@@ -99,11 +96,11 @@ impl Waiter {
     /// Waits until nothing is left to do. Returns the failure or the problem that the change has caused, if any.
     pub(super) fn what_went_wrong(mut self, daemon: &Daemon) -> Result<Option<String>, CommandError> {
         let mut client = daemon.connect_with_timeout()?;
-        let status = loop {
+        let after = loop {
             let status = super::status_over(&mut client)?;
             self.expectation.observe(&status);
             match status.transition.state {
-                TransitionState::Idle => break status,
+                TransitionState::Idle => break Observation { verdict: verdict_over(&mut client)?, status },
                 TransitionState::Stopping => return Ok(Some("the daemon stops".to_owned())),
                 TransitionState::Starting | TransitionState::Running | TransitionState::Aborting => {}
             }
@@ -112,15 +109,17 @@ impl Waiter {
             }
             sleep(POLL_INTERVAL);
         };
-        let mut sections = |name: &str| daemon.cib_text(Some(name)).map(|(xml, _)| xml);
-        let judgement = self.expectation.judge(&status, &problems_over(&mut client)?, &mut sections)?;
-        for Problem { text, remedy, .. } in judgement.warnings {
-            let remedy = if remedy.is_empty() { String::new() } else { format!("; {remedy}") };
-            print_message(&format!("warning: {text}{remedy}"));
+        // Access control lists may hide parts that the schema demands.
+        let document = format!(r#"<cib validate-with="none">{}</cib>"#, daemon.cib_text(Some("configuration"))?.0);
+        let cib = Cib::parse(document).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+        let judgement = self.expectation.judge(&after, &cib, &Settings { now: real_now(), ..Settings::default() });
+        for warning in judgement.warnings {
+            let remedy = warning.remedy.map_or_else(String::new, |remedy| format!("; {remedy}"));
+            print_message(&format!("warning: {}{remedy}", warning.what));
         }
         Ok(judgement.miss.map(|miss| match miss {
             Miss::Failures(failures) => failures.iter().map(failed_operation).collect::<Vec<_>>().join("; "),
-            Miss::State(text) => text,
+            miss => miss.to_string(),
         }))
     }
 }

@@ -1,14 +1,16 @@
 //! Finds out whether a resource or a node is as a command wanted it.
 
-use std::collections::BTreeSet;
 use std::slice;
 
+use pengine::cib::edit::{MoveKind, moves};
 use pengine::cib::is_true;
 use pengine::record::is_instance;
+use pengine::report::document::Role;
+use pengine::wanted::ConfigurationView;
+use pengine::{Cib, base_name};
 use pengine_control::{Change, ClusterStatus, NodeChange, ResourceChange, ResourceStatus, TicketChange};
 
-use super::Sections;
-use crate::core::base_name;
+use super::{Deviation, Miss, Observation};
 
 /// What a command wants of a resource.
 enum Goal<'a> {
@@ -38,197 +40,158 @@ impl<'a> Goal<'a> {
     }
 
     /// Says what the resource does instead. The lists have its active primitives.
-    fn missed(&self, before: &[&ResourceStatus], after: &[&ResourceStatus]) -> Option<String> {
-        let runs_on = |node: &str| after.iter().any(|at| is_on(at, node));
+    fn missed(&self, before: &[&ResourceStatus], after: &[&ResourceStatus]) -> Option<Deviation> {
+        let old_primary = before.iter().find(|instance| is_promoted(instance));
+        let there = |node: &str| after.iter().copied().filter(|instance| is_on(instance, node)).collect::<Vec<_>>();
+        let has_primary = |node: &str| there(node).into_iter().any(is_promoted);
         match *self {
-            Self::Runs if after.is_empty() => Some("does not run".to_owned()),
-            Self::Runs => after.iter().all(|at| at.failed && at.blocked).then(|| "has failed and is blocked".to_owned()),
-            Self::Stopped => still_runs(after.iter().copied()).map(str::to_owned),
-            Self::Managed => after.iter().any(|at| !at.managed).then(|| "is still unmanaged".to_owned()),
-            Self::On(node) if before.iter().any(|at| at.role == "Promoted") => {
-                let is_there = after.iter().any(|at| at.role == "Promoted" && is_on(at, node));
-                (!is_there).then(|| format!("is not promoted on {node}"))
+            Self::Runs if after.is_empty() => Some(Deviation::Down),
+            Self::Runs => {
+                let is_blocked = after.iter().all(|instance| instance.blocked);
+                after.iter().all(|instance| instance.failed).then_some(Deviation::Failed { is_blocked })
             }
-            Self::On(node) => (!runs_on(node)).then(|| format!("does not run on {node}")),
-            Self::Elsewhere if !before.is_empty() && after.is_empty() => Self::Runs.missed(before, after),
+            Self::Stopped => still_active(after, None),
+            Self::Managed => after.iter().any(|instance| !instance.managed).then_some(Deviation::Unmanaged),
+            Self::On(node) if old_primary.is_some() => (!has_primary(node)).then(|| Deviation::NotPromotedOn(node.to_owned())),
+            Self::On(node) => there(node).is_empty().then(|| Deviation::NotOn(node.to_owned())),
+            Self::Elsewhere if !before.is_empty() && after.is_empty() => Some(Deviation::Down),
             Self::Elsewhere => Self::AwayFrom(None).missed(before, after),
-            Self::AwayFrom(None) if before.iter().any(|at| at.role == "Promoted") => {
-                Self::NotPromotedOn(None).missed(before, after)
-            }
+            Self::AwayFrom(None) if old_primary.is_some() => Self::NotPromotedOn(None).missed(before, after),
             Self::NotPromotedOn(node) => {
-                let node = node.or_else(|| before.iter().find(|at| at.role == "Promoted")?.node.as_deref())?;
-                after.iter().any(|at| at.role == "Promoted" && is_on(at, node)).then(|| format!("is still promoted on {node}"))
+                let node = node.or_else(|| old_primary?.node.as_deref())?;
+                has_primary(node).then(|| Deviation::StillPromoted(Some(node.to_owned())))
             }
             Self::AwayFrom(node) => {
                 let node = node.or_else(|| before.first()?.node.as_deref())?;
-                still_runs(after.iter().copied().filter(|at| is_on(at, node))).map(|runs| format!("{runs} on {node}"))
+                still_active(&there(node), Some(node))
             }
         }
     }
 }
 
-/// Says how the cluster differs from what a change wanted, although nothing is left to do.
-pub(super) fn missed_goal<E>(
-    sections: Sections<'_, E>,
-    change: &Change,
-    before: &ClusterStatus,
-    after: &ClusterStatus,
-) -> Result<Option<String>, E> {
-    let (resource, change) = match change {
-        Change::Resource { resource, change } => (resource, change),
-        Change::Node { node, change: NodeChange::Standby { on: true } } => {
-            let left = after.resources.iter().find(|at| at.role != "Stopped" && is_on(at, node));
-            return Ok(lost(node, before, after)
-                .or_else(|| left.and_then(|at| Some(with_hint(&at.id, &format!("{} on {node}", still_runs([at])?))))));
-        }
-        Change::Ticket { ticket, change: TicketChange::Set { attributes } } => {
-            let flag = |name: &str| attributes.get(name).map(|value| value.as_deref().is_some_and(is_true));
-            let is_revoked = flag("granted") == Some(false);
-            let is_given_up = is_revoked || flag("standby") == Some(true);
-            return if is_given_up { still_uses_ticket(sections, ticket, is_revoked, after) } else { Ok(None) };
-        }
-        _ => return Ok(None),
-    };
-    let Some(goal) = Goal::of(change) else { return Ok(None) };
-    let goal = match goal {
-        Goal::AwayFrom(Some(node)) if bans_only_primary(sections, resource, node)? => Goal::NotPromotedOn(Some(node)),
-        goal => goal,
-    };
-    let primitives = primitives_of(sections, resource)?;
-    let ran = active(before, &primitives);
-    if let Some(lost) = ran.iter().find_map(|at| lost(at.node.as_ref()?, before, after)) {
-        return Ok(Some(lost));
-    }
-    if let Some(node) = only_on_lost_node(&active(after, &primitives), after) {
-        return Ok(Some(with_hint(resource, &format!("may still run on {node}, which is lost"))));
-    }
-    // A resource that was told to stop stays stopped after a move.
-    if matches!(goal, Goal::On(_)) && ran.is_empty() && is_told_to_stop(sections, resource)? {
-        return Ok(None);
-    }
-    let missed = goal.missed(&ran, &active(after, &primitives));
-    let missed = missed.filter(|_| !primitives.is_empty()).map(|instead| (resource, instead));
-    // A start is for all members of a group.
-    let mut members = primitives.iter().filter(|_| *change == ResourceChange::Start);
-    let missed = missed.or_else(|| members.find_map(|id| Some((id, goal.missed(&[], &active(after, slice::from_ref(id)))?))));
-    Ok(missed.map(|(id, instead)| with_hint(id, &instead)))
+/// A cluster before and after a change, with its new configuration.
+pub(super) struct Goals<'a> {
+    pub(super) cib: &'a Cib,
+    pub(super) view: &'a ConfigurationView,
+    pub(super) before: &'a ClusterStatus,
+    pub(super) after: &'a Observation,
 }
 
-/// Names one of some primitives that should run, and that nothing starts because it is unmanaged.
-pub(super) fn missed_start<E>(
-    sections: Sections<'_, E>,
-    primitives: &BTreeSet<String>,
-    status: &ClusterStatus,
-) -> Result<Option<String>, E> {
-    let running: BTreeSet<&str> = status.resources.iter().filter(|at| at.role != "Stopped").map(|at| base_name(&at.id)).collect();
-    let unmanaged = status.resources.iter().filter(|at| !at.managed).map(|at| base_name(&at.id));
-    for primitive in unmanaged.filter(|id| primitives.contains(*id) && !running.contains(id)) {
-        if !is_told_to_stop(sections, primitive)? {
-            return Ok(Some(with_hint(primitive, "does not run")));
+impl Goals<'_> {
+    /// Says how the cluster differs from what a command wanted, although nothing is left to do.
+    pub(super) fn missed(&self, change: &Change) -> Option<Miss> {
+        match change {
+            Change::Resource { resource, change } => self.of_resource(resource, change),
+            Change::Node { node, change: NodeChange::Standby { on: true } } => self.lost(node).or_else(|| {
+                let left = self.after.status.resources.iter().find(|instance| is_active(instance) && is_on(instance, node))?;
+                Some(self.miss(base_name(&left.id), still_active(&[left], Some(node))?))
+            }),
+            Change::Ticket { ticket, change: TicketChange::Set { attributes } } => {
+                let flag = |name: &str| attributes.get(name).map(|value| value.as_deref().is_some_and(is_true));
+                let is_revoked = flag("granted") == Some(false);
+                self.still_uses_ticket(ticket, is_revoked).filter(|_| is_revoked || flag("standby") == Some(true))
+            }
+            _ => None,
         }
     }
-    Ok(None)
-}
 
-/// Names a resource that goes on without its ticket. Another site may be about to start it.
-fn still_uses_ticket<E>(
-    sections: Sections<'_, E>,
-    ticket: &str,
-    is_revoked: bool,
-    after: &ClusterStatus,
-) -> Result<Option<String>, E> {
-    let constraints = sections("constraints")?;
-    let Ok(constraints) = roxmltree::Document::parse(&constraints) else { return Ok(None) };
-    let uses = constraints.descendants().filter(|at| at.has_tag_name("rsc_ticket") && at.attribute("ticket") == Some(ticket));
-    // With this policy, a resource is meant to go on after the loss.
-    let uses = uses.filter(|at| !is_revoked || at.attribute("loss-policy") != Some("freeze"));
-    for element in uses.flat_map(|constraint| constraint.descendants()) {
-        let Some(resource) = element.attribute(if element.has_tag_name("resource_ref") { "id" } else { "rsc" }) else { continue };
-        let role = element.ancestors().find_map(|at| at.attribute("rsc-role").or(at.attribute("role")));
-        let is_for_primary = matches!(role, Some("Promoted" | "Master"));
-        let left = active(after, &primitives_of(sections, resource)?);
-        if left.iter().any(|at| !is_for_primary || at.role == "Promoted") {
-            return Ok(Some(with_hint(resource, if is_for_primary { "is still promoted" } else { "still runs" })));
+    fn of_resource(&self, resource: &str, change: &ResourceChange) -> Option<Miss> {
+        let goal = match Goal::of(change)? {
+            Goal::AwayFrom(Some(node)) if self.bans_only_primary(resource, node) => Goal::NotPromotedOn(Some(node)),
+            goal => goal,
+        };
+        let primitives = Some(self.view.primitives_of(resource)).filter(|primitives| !primitives.is_empty())?;
+        let (ran, runs) = (active(self.before, primitives), active(&self.after.status, primitives));
+        if let Some(lost) = ran.iter().find_map(|instance| self.lost(instance.node.as_ref()?)) {
+            return Some(lost);
         }
+        if let Some(deviation) = self.on_lost_node(&runs) {
+            return Some(self.miss(resource, deviation));
+        }
+        // A resource that was told to stop stays stopped after a move.
+        if matches!(goal, Goal::On(_)) && ran.is_empty() && self.view.is_told_to_stop(resource) {
+            return None;
+        }
+        let of_member = |id: &String| Some(self.miss(id, goal.missed(&[], &active(&self.after.status, slice::from_ref(id)))?));
+        // A start is for all members of a group.
+        let mut members = primitives.iter().filter(|_| *change == ResourceChange::Start);
+        goal.missed(&ran, &runs).map(|deviation| self.miss(resource, deviation)).or_else(|| members.find_map(of_member))
     }
-    Ok(None)
+
+    /// Adds what is known about the reason.
+    fn miss(&self, resource: &str, deviation: Deviation) -> Miss {
+        let node_named = |name: &str| self.after.status.nodes.iter().find(|node| node.name.eq_ignore_ascii_case(name)).cloned();
+        let (target, deviation) = match deviation {
+            Deviation::NotOn(ref node) | Deviation::NotPromotedOn(ref node) => (node_named(node), deviation),
+            Deviation::StillActive { node: Some(node), .. }
+                if node_named(&node).is_some_and(|node| node.unclean && !node.online) =>
+            {
+                (None, Deviation::OnLostNode(node))
+            }
+            deviation => (None, deviation),
+        };
+        let primitives = self.view.primitives_of(resource);
+        let mut issues = self.after.verdict.issues().iter().filter(|issue| !issue.cause().is_empty());
+        let issue = issues.find(|issue| issue.shortfall().is_some_and(|shortfall| primitives.contains(&shortfall.resource)));
+        let issue = issue.filter(|_| deviation != Deviation::Unmanaged).cloned().map(Box::new);
+        Miss::Goal { resource: resource.to_owned(), deviation, target, issue }
+    }
+
+    /// Names a resource that keeps running without its ticket. Another site may be about to start it.
+    fn still_uses_ticket(&self, ticket: &str, is_revoked: bool) -> Option<Miss> {
+        self.after.status.resources.iter().filter(|instance| is_active(instance)).find_map(|instance| {
+            let name = base_name(&instance.id);
+            let needs = self.view.primitives().get(name)?.tickets.iter();
+            let mut needs = needs.filter(|need| need.ticket == ticket && !(is_revoked && need.freezes));
+            let need = needs.find(|need| !need.is_for_primary || is_promoted(instance))?;
+            Some(
+                self.miss(
+                    name,
+                    if need.is_for_primary { Deviation::StillPromoted(None) } else { still_active(&[instance], None)? },
+                ),
+            )
+        })
+    }
+
+    fn bans_only_primary(&self, resource: &str, node: &str) -> bool {
+        let bans = moves(self.cib.root()).filter(|found| found.kind == MoveKind::Ban && found.is_on(node));
+        let own = bans.filter(|ban| self.view.primitives_of(ban.resource) == self.view.primitives_of(resource));
+        own.flat_map(|ban| ban.element.descendants()).any(|part| part.attr("role").and_then(Role::parse) == Some(Role::Promoted))
+    }
+
+    /// Says that a node went offline. If it was fenced after a failed stop, that failure is no longer in the status.
+    fn lost(&self, name: &str) -> Option<Miss> {
+        let is_online =
+            |status: &ClusterStatus| status.nodes.iter().any(|node| node.online && node.name.eq_ignore_ascii_case(name));
+        (is_online(self.before) && !is_online(&self.after.status)).then(|| Miss::NodeLost(name.to_owned()))
+    }
+
+    /// Says so if these instances are on lost nodes only.
+    fn on_lost_node(&self, instances: &[&ResourceStatus]) -> Option<Deviation> {
+        let node = instances.first()?.node.clone()?;
+        instances.iter().all(|instance| self.after.status.is_unknown(instance)).then_some(Deviation::OnLostNode(node))
+    }
 }
 
-/// Whether the ban of a resource from a node is only for the promoted role.
-fn bans_only_primary<E>(sections: Sections<'_, E>, resource: &str, node: &str) -> Result<bool, E> {
-    let (constraints, id) = (sections("constraints")?, format!("cli-ban-{resource}-on-{node}"));
-    let Ok(constraints) = roxmltree::Document::parse(&constraints) else { return Ok(false) };
-    let ban = constraints.descendants().find(|ban| ban.attribute("id").is_some_and(|own| own.eq_ignore_ascii_case(&id)));
-    Ok(ban.is_some_and(|ban| ban.descendants().any(|part| matches!(part.attribute("role"), Some("Promoted" | "Master")))))
+/// None if there are no instances.
+fn still_active(instances: &[&ResourceStatus], node: Option<&str>) -> Option<Deviation> {
+    let has_failed = instances.iter().map(|instance| instance.failed).min()?;
+    Some(Deviation::StillActive { node: node.map(str::to_owned), has_failed })
 }
 
-/// What is known of primitives that count as active. None if there are none.
-fn still_runs<'s>(primitives: impl IntoIterator<Item = &'s ResourceStatus>) -> Option<&'static str> {
-    let have_all_failed = primitives.into_iter().map(|at| at.failed).min()?;
-    Some(if have_all_failed { "has failed, and may still run" } else { "still runs" })
+fn is_on(instance: &ResourceStatus, node: &str) -> bool {
+    instance.node.as_ref().is_some_and(|own| own.eq_ignore_ascii_case(node))
 }
 
-fn with_hint(resource: &str, state: &str) -> String {
-    format!("{resource} {state}; 'pengine explain {resource}' says why")
+fn is_active(instance: &ResourceStatus) -> bool {
+    instance.role != Role::Stopped.as_str()
 }
 
-/// Says that a node went offline. If it was fenced after a failed stop, that failure is no longer in the status.
-fn lost(node: &str, before: &ClusterStatus, after: &ClusterStatus) -> Option<String> {
-    let is_online = |status: &ClusterStatus| status.nodes.iter().any(|at| at.online && at.name.eq_ignore_ascii_case(node));
-    (is_online(before) && !is_online(after)).then(|| format!("{node} was fenced or went offline; 'pengine history' says why"))
-}
-
-/// The name of a lost node, if these primitives run on lost nodes only.
-fn only_on_lost_node<'s>(primitives: &[&ResourceStatus], status: &'s ClusterStatus) -> Option<&'s str> {
-    let lost_node = |primitive: &&ResourceStatus| {
-        status.nodes.iter().find(|node| node.unclean && !node.online && is_on(primitive, &node.name))
-    };
-    let nodes: Vec<_> = primitives.iter().map(lost_node).collect::<Option<_>>()?;
-    nodes.first().map(|node| node.name.as_str())
-}
-
-fn is_on(resource: &ResourceStatus, node: &str) -> bool {
-    resource.node.as_ref().is_some_and(|at| at.eq_ignore_ascii_case(node))
-}
-
-/// Whether the target role `Stopped` is set for a resource, for a member, for what it belongs to, or as the default.
-pub(super) fn is_told_to_stop<E>(sections: Sections<'_, E>, resource: &str) -> Result<bool, E> {
-    let configuration = sections("configuration")?;
-    let Ok(configuration) = roxmltree::Document::parse(&configuration) else { return Ok(false) };
-    let named = |name: &'static str| configuration.descendants().filter(move |element| element.has_tag_name(name));
-    let meant = named("resources").flat_map(|all| all.descendants()).find(|element| element.attribute("id") == Some(resource));
-    let family = meant.into_iter().flat_map(|element| element.ancestors().chain(element.descendants()));
-    let sets =
-        family.chain(named("rsc_defaults")).flat_map(|owner| owner.children()).filter(|set| set.has_tag_name("meta_attributes"));
-    let mut roles = sets.flat_map(|set| set.children()).filter(|pair| pair.attribute("name") == Some("target-role"));
-    Ok(roles.any(|pair| pair.attribute("value").is_some_and(|role| role.eq_ignore_ascii_case("Stopped"))))
-}
-
-pub(super) fn primitives_of<E>(sections: Sections<'_, E>, resource: &str) -> Result<Vec<String>, E> {
-    let section = sections("resources")?;
-    let Ok(section) = roxmltree::Document::parse(&section) else { return Ok(Vec::new()) };
-    let element = section.descendants().find(|at| at.attribute("id") == Some(resource));
-    let parts = element.into_iter().flat_map(|element| element.descendants()).filter(|at| at.has_tag_name("primitive"));
-    Ok(parts.filter_map(|at| at.attribute("id")).map(str::to_owned).collect())
-}
-
-/// The primitives of the resources with these names, and of those that the locations with these names are for.
-pub(super) fn primitives_named<E>(sections: Sections<'_, E>, names: &[String]) -> Result<BTreeSet<String>, E> {
-    let configuration = sections("configuration")?;
-    let Ok(configuration) = roxmltree::Document::parse(&configuration) else { return Ok(BTreeSet::new()) };
-    let named = |name: &'static str| configuration.descendants().filter(move |element| element.has_tag_name(name));
-    let mut names: BTreeSet<&str> = names.iter().map(String::as_str).collect();
-    let is_named =
-        |names: &BTreeSet<&str>, element: roxmltree::Node<'_, '_>| element.attribute("id").is_some_and(|id| names.contains(id));
-    let placed: Vec<&str> =
-        named("rsc_location").filter(|&at| is_named(&names, at)).filter_map(|at| at.attribute("rsc")).collect();
-    names.extend(placed);
-    let meant = named("primitive").filter(|primitive| primitive.ancestors().any(|at| is_named(&names, at)));
-    Ok(meant.filter_map(|primitive| primitive.attribute("id")).map(str::to_owned).collect())
+fn is_promoted(instance: &ResourceStatus) -> bool {
+    instance.role == Role::Promoted.as_str()
 }
 
 fn active<'s>(status: &'s ClusterStatus, primitives: &[String]) -> Vec<&'s ResourceStatus> {
-    let is_meant =
-        |at: &&ResourceStatus| at.role != "Stopped" && primitives.iter().any(|primitive| is_instance(&at.id, primitive));
-    status.resources.iter().filter(is_meant).collect()
+    let is_meant = |instance: &&ResourceStatus| primitives.iter().any(|primitive| is_instance(&instance.id, primitive));
+    status.resources.iter().filter(|instance| is_active(instance)).filter(is_meant).collect()
 }

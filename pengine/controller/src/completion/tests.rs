@@ -1,8 +1,7 @@
-use std::convert::Infallible;
-
-use pengine_control::{ResourceStatus, Step, TicketChange};
+use pengine_control::{Health, Problem, ProblemKind, ReplyDetails, ResourceStatus, Step, StepKind, TicketChange};
 
 use super::*;
+use crate::verdict::compat::from_reply;
 
 fn problem(kind: ProblemKind, text: &str, remedy: &str) -> Problem {
     Problem { kind, subject: "web".to_owned(), text: text.to_owned(), cause: String::new(), remedy: remedy.to_owned() }
@@ -25,14 +24,26 @@ fn status(instances: &[(&str, &str, bool)]) -> ClusterStatus {
 
 type State = (ClusterStatus, Vec<Problem>);
 
+/// The problems are those of an older daemon, which has only categories and sentences.
+fn observation((status, problems): State) -> Observation {
+    Observation { status, verdict: from_reply(&Health { problems, ..Health::default() }, &ReplyDetails::default()) }
+}
+
+#[allow(clippy::unwrap_used)]
+fn succeeds(expectation: &Expectation, after: State, role: &str, constraint: &str) -> bool {
+    let cib = Cib::parse(format!(
+        r#"<cib validate-with="none"><configuration><resources><primitive id="web" class="lsb" type="web">
+             <meta_attributes id="meta"><nvpair id="role" name="target-role" value="{role}"/></meta_attributes>
+           </primitive></resources><constraints>{constraint}</constraints></configuration></cib>"#
+    ));
+    expectation.judge(&observation(after), &cib.unwrap(), &Settings::default()).miss.is_none()
+}
+
 fn is_carried_out(change: ResourceChange, steps: Vec<Step>, before: State, after: State) -> bool {
     let role = if change == ResourceChange::Stop { "Stopped" } else { "Started" };
-    let meta = format!(r#"<meta_attributes><nvpair name="target-role" value="{role}"/></meta_attributes>"#);
-    let mut sections = |_: &str| Ok::<_, Infallible>(format!(r#"<resources><primitive id="web">{meta}</primitive></resources>"#));
     let forecast = Forecast::new(steps, after.1.clone(), Vec::new());
     let change = Change::Resource { resource: "web".to_owned(), change };
-    let Ok(judgement) = Expectation::new(change, before.0, before.1, Some(&forecast)).judge(&after.0, &after.1, &mut sections);
-    judgement.miss.is_none()
+    succeeds(&Expectation::new(change, observation(before), Some(&forecast)), after, role, "")
 }
 
 #[test]
@@ -49,7 +60,7 @@ fn an_old_problem_stays_old_when_its_words_change() {
     let clear = |before, after| is_carried_out(ResourceChange::Clear { node: None }, vec![], before, after);
     let blocked = |text, remedy| state(ProblemKind::BlockedResource, text, remedy);
     assert!(clear(blocked("web should restart", "manage db"), blocked("web should restart", "manage log")));
-    assert!(!clear(blocked("web should restart", "manage db"), blocked("web should move", "manage db")));
+    assert!(!clear(state(ProblemKind::FailedResource, "web failed", ""), blocked("web should move", "manage db")));
     assert!(clear(state(ProblemKind::FailedResource, "web failed", ""), state(ProblemKind::RepeatedActions, "again", "")));
 }
 
@@ -81,10 +92,8 @@ fn a_ticket_is_not_given_up_while_its_resource_runs() {
     let is_done = |(name, value): (&str, &str), policy: &str, role| {
         let change = TicketChange::set(name, value);
         let constraint = format!(r#"<rsc_ticket id="t" rsc="web" ticket="site" loss-policy="{policy}"/>"#);
-        let mut sections = |_: &str| Ok::<_, Infallible>(format!(r#"<all><primitive id="web"/>{constraint}</all>"#));
         let (change, state) = (Change::Ticket { ticket: "site".to_owned(), change }, status(&[(role, "alice", true)]));
-        let Ok(judgement) = Expectation::new(change, state.clone(), vec![], None).judge(&state, &[], &mut sections);
-        judgement.miss.is_none()
+        succeeds(&Expectation::new(change, observation((state.clone(), vec![])), None), (state, vec![]), "Started", &constraint)
     };
     assert!(!is_done(standby, "stop", "Started") && !is_done(revoke, "stop", "Started"));
     assert!(is_done(standby, "stop", "Stopped") && is_done(revoke, "freeze", "Started"));

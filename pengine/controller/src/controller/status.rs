@@ -9,6 +9,7 @@ use pengine::report::document::Role;
 
 use super::Controller;
 use crate::core::{Core, base_name};
+use crate::verdict::Issue;
 
 /// The state of a cluster. Until the controller has probed a resource, it takes it for stopped.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -60,6 +61,8 @@ pub struct Instance {
     pub promoted: bool,
     /// It has failed, and is not recovered yet.
     pub failed: bool,
+    /// Its node is lost and not fenced yet, so it may or may not run.
+    pub unknown: bool,
 }
 
 /// Something that needs attention. It prints as a sentence.
@@ -123,7 +126,8 @@ impl Status {
         let mut resources: BTreeMap<&str, Vec<Instance>> = BTreeMap::new();
         for resource in status.resources.iter().filter(|resource| resource.id != CALLER_DEVICE) {
             let (promoted, failed) = (resource.role == Role::Promoted.as_str(), resource.failed);
-            let instance = resource.node.clone().map(|node| Instance { node, promoted, failed });
+            let unknown = status.is_unknown(resource);
+            let instance = resource.node.clone().map(|node| Instance { node, promoted, failed, unknown });
             resources.entry(base_name(&resource.id)).or_default().extend(instance);
         }
         let resource = |(name, mut instances): (&str, Vec<Instance>)| {
@@ -131,17 +135,18 @@ impl Status {
             ResourceStatus { name: name.to_owned(), instances }
         };
         let some = |text: String| (!text.is_empty()).then_some(text);
-        let problem = |problem: pengine_control::Problem| Problem {
-            subject: some(problem.subject),
-            text: problem.text,
-            cause: some(problem.cause),
+        let problem = |issue: &Issue| Problem {
+            subject: some(issue.subject().to_owned()),
+            text: issue.what.to_string(),
+            cause: some(issue.cause()),
         };
+        let verdict = core.verdict();
         Self {
-            notes: core.notes().into_iter().map(problem).collect(),
+            notes: verdict.notes().map(problem).collect(),
             quorum: status.have_quorum,
             resources: resources.into_iter().map(resource).collect(),
             nodes: status.nodes.into_iter().map(node).collect(),
-            problems: core.health().problems.into_iter().map(problem).collect(),
+            problems: verdict.problems().map(problem).collect(),
         }
     }
 }

@@ -9,7 +9,7 @@ use pengine::{Cib, KeptPrimaries, NodeMembership, NodeState, Settings, Severity}
 use pengine_control::Happening;
 
 use super::fencing::unfences_absent_node;
-use super::health::unheeded_text;
+use super::health::unheeded;
 use super::independence::{BusyResource, independent_part, without_actions};
 use super::input_writer::InputWriter;
 use super::load::Limits;
@@ -51,7 +51,7 @@ impl Core {
         let unsupported = self.document.unsupported();
         let mut changed =
             (!unsupported.is_empty()).then(|| unsupported::with_placeholders(unsupported, self.document.cib().clone()));
-        let unheeded = unheeded_options(self.document.cib()).map(unheeded_text);
+        let unheeded = unheeded_options(self.document.cib()).map(|option| unheeded(option).to_string());
         let mut warnings: Vec<String> = unsupported.iter().map(ToString::to_string).chain(unheeded).collect();
         let mut schedule = match &changed {
             None => self.document.schedule(&mut self.planner.0, &settings),
@@ -68,11 +68,12 @@ impl Core {
         let (next_check, has_removed) = (schedule.next_check(), schedule.has_removed_resources());
         let diagnostics = schedule.diagnostics().iter().filter(|at| at.severity >= Severity::Warning);
         warnings.extend(diagnostics.map(ToString::to_string));
-        let premature = premature_monitors(&planned);
+        let (premature, futile) = (premature_monitors(&planned), schedule.futile_stops());
         let is_left_out = |action: &GraphAction| {
             unsupported::is_for_placeholder(action)
                 || unfences_absent_node(action, &self.membership)
                 || premature.contains(&action.id)
+                || futile.contains(&action.id)
         };
         let whole = without_actions(planned, is_left_out);
         self.fencing.set_reasons(&whole, || schedule.summary());

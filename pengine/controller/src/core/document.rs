@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use pengine::TextPart;
+pub use pengine::base_name;
 use pengine::cib::{ElementId, ElementRef, Escaped, TimeZone, write_xml};
 use pengine::record::{StatusSection, TicketStates, is_instance, ticket_states};
 use pengine::{Cib, CibError, Planner, Schedule, Settings};
@@ -59,15 +60,6 @@ impl Primitives<'_> {
 /// A section of a document, by the name that people use.
 pub fn section<'c>(cib: &'c Cib, name: &str) -> Option<ElementRef<'c>> {
     cib.root().child(name).or_else(|| cib.root().child("configuration")?.child(name))
-}
-
-/// The name of a resource without the number of the instance.
-#[must_use]
-pub fn base_name(resource: &str) -> &str {
-    match resource.rsplit_once(':') {
-        Some((name, number)) if number.parse::<u32>().is_ok() => name,
-        _ => resource,
-    }
 }
 
 /// A changed configuration that is not saved yet.

@@ -5,19 +5,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::cib::write_xml;
 use pengine::report::document::Role;
 use pengine::transition::Work;
+use pengine::wanted::{ConfigurationView, Hindrance, Shortfall, Wanted};
 use pengine_control::{
-    Change, Forecast, NodeChange, Problem, ProblemKind, Refusal, Reply, ReplyDetails, Request, Step, StepKind,
+    Aim, Change, FailedFencing, Forecast, NodeChange, Problem, ProblemKind, Refusal, Reply, ReplyDetails, Request, Step, StepKind,
 };
 
 use super::agent_requests::permanent_attribute;
 use super::change::short_list;
 use super::document::base_name;
-use super::held_back::with_new_orders;
 use super::rehearsal::Rehearsal;
-use super::{Core, RequestSource};
-
-/// How many actions the text lists in their order. The summary has all.
-const LISTED: usize = 60;
+use super::{Core, RequestSource, forecast_text};
+use crate::completion::{Expectation, Observation, is_same};
+use crate::verdict::{Issue, IssueKind, Level, Verdict, times};
 
 impl Core {
     /// The answer to a dry run of a request.
@@ -38,7 +37,12 @@ impl Core {
         let mut source = source.clone();
         source.details.needs_no_quorum = true;
         let mut assumptions: Vec<String> = requests.iter().filter_map(|what| self.fencing_doubt(what)).collect();
-        let mut rehearsal = Rehearsal::of(self);
+        let Aim { command, named } = source.details.aim.take().map(|aim| *aim).unwrap_or_default();
+        let changes = requests
+            .iter()
+            .filter_map(|what| if let Request::Change { change, .. } = what { Some(change.clone()) } else { None });
+        let command = command.unwrap_or_else(|| Change::Several { changes: changes.collect(), base: None });
+        let mut rehearsal = Rehearsal::of(self).with_failing_fencing();
         requests.into_iter().try_for_each(|what| rehearsal.request(&source, what))?;
         let mut actions: Vec<Step> = rehearsal.work.iter().filter_map(step).collect();
         // Several devices may fence one node.
@@ -48,18 +52,30 @@ impl Core {
         }
         assumptions.extend(self.probe_assumptions(&rehearsal));
         assumptions.extend(rehearsal.core.score_assumptions(&actions));
-        let known = self.health().problems;
-        let mut problems = rehearsal.core.health().problems;
-        problems.retain(|problem| problem.kind == ProblemKind::BlockedResource || !known.contains(problem));
-        // The rehearsal has repeated the attempt many times, which says nothing about the real cluster.
-        for problem in problems.iter_mut().filter(|problem| problem.kind == ProblemKind::FailedFencing) {
-            problem.text = format!("{} has to be fenced, and that would fail", problem.subject);
-        }
-        let mut forecast = Forecast::new(actions, problems, assumptions);
+        assumptions.extend(self.failed_fencing().iter().filter_map(|failed| fencing_assumption(failed, &rehearsal, &actions)));
         let (before, after) = (self.document.cib(), rehearsal.core.document.cib());
-        let blocked = forecast.problems.iter().filter(|problem| problem.kind == ProblemKind::BlockedResource);
-        forecast.held_back =
-            with_new_orders(before, after, blocked.map(|problem| base_name(&problem.subject)).collect(), &self.engine_settings());
+        let settings = self.engine_settings();
+        let views = [before, after].map(|cib| ConfigurationView::of(cib, &settings));
+        assumptions.extend(maintenance_assumption(&views));
+
+        let observe = |core: &Core| Observation { status: core.status(), verdict: core.verdict_for(&source) };
+        let (old, mut new) = (observe(self), observe(&rehearsal.core));
+        let is_predictable = adapt_to_rehearsal(&mut new.verdict, &actions);
+        let is_new = |issue: &Issue| !old.verdict.issues().iter().any(|known| is_same(known, issue));
+        let is_blocked = |issue: &Issue| issue.what.category() == ProblemKind::BlockedResource && issue.level != Level::Note;
+        let is_listed = |issue: &&Issue| match issue.level {
+            Level::Problem => is_blocked(issue) || is_new(issue),
+            Level::Implied => is_new(issue),
+            Level::Note => is_new(issue) && issue.what.category() == ProblemKind::UnheededOption,
+        };
+        let problems = new.verdict.issues().iter().filter(is_listed).map(Problem::from).collect();
+        let mut forecast = Forecast::new(actions, problems, assumptions);
+        let held_back =
+            new.verdict.issues().iter().filter(|issue| {
+                is_blocked(issue) && (has_new_orders(issue, &views) || issue.shortfall().is_some() && is_new(issue))
+            });
+        let held_back: BTreeSet<&str> = held_back.map(|issue| base_name(issue.subject())).collect();
+        forecast.held_back = held_back.into_iter().map(str::to_owned).collect();
         forecast.same_configuration =
             before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
         if !forecast.same_configuration && self.check_authority().is_err() && !self.document.has_quorum_policy(&["ignore"]) {
@@ -67,6 +83,8 @@ impl Core {
                 .assumptions
                 .push("you use --force. Too few nodes are online to confirm the change, so it may be lost later".to_owned());
         }
+        let judgement = Expectation::new(command, old, Some(&forecast)).naming(&named).judge(&new, after, &settings);
+        forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string());
         Ok(forecast)
     }
 
@@ -113,6 +131,66 @@ impl Core {
     }
 }
 
+/// Drops what holds only for a rehearsal. Returns false if the outcome depends on promotion scores that real agents would set.
+fn adapt_to_rehearsal(verdict: &mut Verdict, actions: &[Step]) -> bool {
+    let starts = |primitive: &String| {
+        actions.iter().any(|step| step.action == StepKind::Start && step.resource.as_ref() == Some(primitive))
+    };
+    let mut is_predictable = true;
+    verdict.retain(|issue| {
+        match &mut issue.what {
+            IssueKind::FailedFencing { is_forecast, .. } => *is_forecast = true,
+            IssueKind::Unmet(Shortfall { hindrance: Hindrance::NoPromotionScore(primitive), .. }) if starts(primitive) => {
+                is_predictable = false;
+                return false;
+            }
+            _ => {}
+        }
+        true
+    });
+    is_predictable
+}
+
+/// Whether a change asks something new of the resource that an issue blocks. The history can't tell: it says that a restart is due,
+/// but not for which change.
+fn has_new_orders(issue: &Issue, [before, after]: &[ConfigurationView; 2]) -> bool {
+    let name = base_name(issue.subject());
+    let Some((old, new)) = before.primitives().get(name).zip(after.primitives().get(name)) else { return false };
+    // New parameters ask nothing of an instance that doesn't run.
+    let is_active = !matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Running | Wanted::Start(_), .. }));
+    is_active && (old.parameters != new.parameters || new.is_told_to_stop && !old.is_told_to_stop)
+}
+
+fn fencing_assumption(
+    FailedFencing { node, attempts, .. }: &FailedFencing,
+    rehearsal: &Rehearsal,
+    actions: &[Step],
+) -> Option<String> {
+    let times = times(*attempts);
+    if actions.iter().any(|step| step.action == StepKind::Fence && step.node == *node) {
+        return Some(format!("the fencing of {node} succeeds, although it has failed {times}"));
+    }
+    let still_fails = rehearsal.core.failed_fencing().iter().any(|failed| failed.node == *node);
+    still_fails.then(|| {
+        format!(
+            "the fencing of {node} keeps failing; it has failed {times}. Once it succeeds, the actions that wait for it follow"
+        )
+    })
+}
+
+/// Nothing monitors a resource in maintenance, so the records may be out of date when that ends.
+fn maintenance_assumption([before, after]: &[ConfigurationView; 2]) -> Option<String> {
+    let is_monitored_again = |name: &&String| after.primitives().get(*name).is_some_and(|primitive| !primitive.is_in_maintenance);
+    let unmonitored = before.primitives().iter().filter(|(_, primitive)| primitive.is_in_maintenance).map(|(name, _)| name);
+    let names: Vec<&str> = unmonitored.filter(is_monitored_again).map(String::as_str).collect();
+    (!names.is_empty()).then(|| {
+        format!(
+            "the recorded state of {} is still true. Nothing is monitored during maintenance, so check with 'pengine resource refresh' first",
+            short_list(names.into_iter())
+        )
+    })
+}
+
 fn step(work: &Work) -> Option<Step> {
     let on = |action| Step::new(action, work.resource().map(base_name), work.node());
     Some(match work {
@@ -126,35 +204,4 @@ fn step(work: &Work) -> Option<Step> {
         Work::Unfence { .. } => on(StepKind::Unfence),
         _ => return None,
     })
-}
-
-/// A forecast for people. Its summary has the form that `pengine simulate` uses.
-#[must_use]
-pub fn forecast_text(forecast: &Forecast) -> String {
-    let width = forecast.summary.iter().filter_map(|step| step.resource.as_ref()).map(String::len).max().unwrap_or(0);
-    let summary = forecast.summary.iter().map(|Step { action, resource, node, target, .. }| {
-        let target = target.as_ref().map_or_else(String::new, |target| format!(" -> {target}"));
-        match resource {
-            Some(resource) => format!("{:<10} {resource:<width$}     ( {node}{target} )", action.as_str()),
-            None => format!("{} {node}", action.as_str()),
-        }
-    });
-    let more = forecast.actions.len().checked_sub(LISTED).filter(|&more| more > 0).map(|more| format!("and {more} more"));
-    let actions = forecast.actions.iter().take(LISTED).map(Step::to_string).chain(more);
-    let problem =
-        |Problem { text, cause, .. }: &Problem| if cause.is_empty() { text.clone() } else { format!("{text}: {cause}") };
-    let lines: Vec<String> = summary.collect();
-    let mut text = match lines.len() {
-        0 => "Transition Summary:\n  Nothing starts, stops or moves.\n".to_owned(),
-        _ => format!("Transition Summary:\n  * {}\n", lines.join("\n  * ")),
-    };
-    let sections = [
-        ("Actions, in a possible order", actions.filter(|_| forecast.actions.len() > lines.len()).collect()),
-        ("Problems afterwards", forecast.problems.iter().map(problem).collect()),
-        ("This plan assumes", forecast.assumptions.clone()),
-    ];
-    for (title, lines) in sections.iter().filter(|(_, lines): &&(_, Vec<String>)| !lines.is_empty()) {
-        text += &format!("\n{title}:\n  * {}\n", lines.join("\n  * "));
-    }
-    text
 }

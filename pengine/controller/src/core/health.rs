@@ -1,69 +1,162 @@
-//! Problems that need attention.
+//! Completes the verdict on the CIB with what only the coordinator knows.
+
+use std::collections::BTreeSet;
 
 use pengine::cib::{UnheededOption, unheeded_options};
-use pengine_control::{Health, Problem, ProblemKind, Reply, ReplyDetails};
+use pengine::wanted::{Circumstances, Hindrance, Shortfall, Wanted};
+use pengine_control::{FailedFencing, ProblemKind, Reply, TransitionState};
 
-use super::problems::has_chain;
-use super::{Core, RequestSource, acls_are_enabled, unsupported};
+use super::fencing::TERMINATE;
+use super::known_nodes::configured_nodes;
+use super::membership::is_pending;
+use super::status_change::node_states;
+use super::{ClusterOption, Core, RequestSource, acls_are_enabled, unsupported};
+use crate::verdict::{Absence, Issue, IssueKind, Level, Remedy, Verdict, compat};
 
 /// How the name of a private node attribute begins that says why an alert has failed there. The alert's id follows.
 pub const FAILED_ALERT: &str = "failed-alert-";
+/// For how long a fencing is recent, in seconds.
+const RECENT_S: i64 = 24 * 3600;
 
 impl Core {
     pub(super) fn health_reply(&self, source: &RequestSource) -> Reply {
-        let mut details = ReplyDetails::default();
-        if source.details.takes_details {
-            details.notes = self.notes();
-        }
-        let mut health = self.health();
-        // These causes may name constraints and attributes that access control lists hide.
-        if source.limited.is_some() && acls_are_enabled(self.document.cib()) {
-            health.problems.iter_mut().filter(|problem| has_chain(problem)).for_each(|problem| problem.cause.clear());
-        }
+        let (health, details) = compat::to_reply(&self.verdict_for(source));
         source.details.reply_with(Reply::Health(Box::new(health)), &details)
     }
 
-    pub(crate) fn health(&self) -> Health {
-        let failed_fencing = self.failed_fencing();
-        let mut problems = self.problems(&failed_fencing);
-        let repeated = self.repeated_actions(&problems);
-        problems.retain(|problem| problem.kind != ProblemKind::FailedResource || !is_about(&repeated, problem));
-        problems.extend(repeated);
-        problems.extend(self.unsupported());
-        problems.extend(self.useless_watchdogs());
-        problems.extend(self.unheeded_options());
-        problems.extend(self.unsaved_configurations());
-        problems.extend(self.nodes_that_cannot_leave());
-        problems.extend(self.failed_alerts());
-        problems.sort_by_key(|problem| problem.kind);
-        Health { problems, failed_fencing, local_copy: None }
+    /// The verdict, as far as a user may see it.
+    pub(super) fn verdict_for(&self, source: &RequestSource) -> Verdict {
+        let mut verdict = self.verdict();
+        if source.limited.is_some() && acls_are_enabled(self.document.cib()) {
+            verdict.hide_explanations();
+        }
+        verdict
     }
 
-    /// The resources whose actions are repeated without lasting effect.
-    fn repeated_actions(&self, problems: &[Problem]) -> Vec<Problem> {
-        let cause =
-            |resource: &str| problems.iter().find(|problem| problem.subject == resource).map(|problem| problem.cause.clone());
-        let problem = |resource: &String| Problem {
-            kind: ProblemKind::RepeatedActions,
-            subject: resource.clone(),
-            text: format!("{resource} is restarted again and again without lasting effect, by now with pauses"),
-            cause: cause(resource).unwrap_or_default(),
-            remedy: format!("pengine resource cleanup {resource}"),
+    pub(crate) fn verdict(&self) -> Verdict {
+        let mut verdict = self.verdict_on_document();
+        self.add_node_issues(&mut verdict);
+        self.add_repeated_actions(&mut verdict);
+        let watchdogs = self.useless_watchdogs().into_iter().map(|watchdogs| {
+            let remedy = Remedy::RepairWatchdog(watchdogs.obstacle);
+            Issue::problem(IssueKind::UselessWatchdogs(watchdogs), remedy)
+        });
+        verdict.extend(
+            watchdogs.chain(self.unsaved_configurations()).chain(self.nodes_that_cannot_leave()).chain(self.failed_alerts()),
+        );
+        let is_unfenced = self.settings.has_cluster && self.document.is_off(ClusterOption::FencingEnabled);
+        let notes = unheeded_options(self.document.cib()).map(unheeded).chain(is_unfenced.then_some(IssueKind::FencingDisabled));
+        verdict.extend(notes.map(|what| Issue::note(what, None)).chain(self.recent_fencing()));
+        verdict
+    }
+
+    pub(super) fn circumstances(&self) -> Circumstances {
+        let is_idle = self.transition_state() == TransitionState::Idle;
+        Circumstances { is_careful: true, is_idle, fencing_fails: !self.failed_fencing().is_empty() }
+    }
+
+    fn verdict_on_document(&self) -> Verdict {
+        let unsupported = unsupported::unsupported(self.document.cib());
+        let changed =
+            (!unsupported.is_empty()).then(|| unsupported::with_placeholders(&unsupported, self.document.cib().clone()));
+        let mut verdict =
+            Verdict::of(changed.as_ref().unwrap_or(self.document.cib()), &self.engine_settings(), self.circumstances());
+        let is_unsupported = |name: &str| unsupported.iter().any(|found| found.resource == name);
+        let is_starting = self.transition_state() == TransitionState::Starting;
+        verdict.retain(|issue| match &mut issue.what {
+            // Before the first decision nothing has been probed, so a resource without a history may well run.
+            IssueKind::Unmet(shortfall) if is_starting => matches!(shortfall.wanted, Wanted::Recovery(_)),
+            // A placeholder only looks as if it were in maintenance.
+            IssueKind::Unmet(Shortfall { resource, hindrance, .. }) => {
+                if let Hindrance::Held(by, _) = hindrance
+                    && is_unsupported(by)
+                {
+                    (*hindrance, issue.remedy) = (Hindrance::Awaits(by.clone()), None);
+                }
+                !is_unsupported(resource)
+            }
+            IssueKind::Unmanaged { resources, .. } => {
+                resources.retain(|resource| !is_unsupported(resource));
+                !resources.is_empty()
+            }
+            // A node's copy of the document may be older than its membership.
+            IssueKind::NoQuorum { .. } => false,
+            _ => true,
+        });
+        let no_quorum = IssueKind::NoQuorum { is_ignored: self.acts_as_with_quorum() };
+        verdict.extend((!self.membership.quorum).then(|| Issue::problem(no_quorum, Remedy::RestoreQuorum)));
+        verdict.extend(unsupported.iter().map(|found| Issue::problem(found.issue(), None)));
+        verdict
+    }
+
+    /// Says more about an unclean node than the document can.
+    fn add_node_issues(&self, verdict: &mut Verdict) {
+        let failed = self.failed_fencing().into_iter().map(|failure| self.failed_to_fence(failure));
+        let known: Vec<Issue> = failed.chain(self.missing_nodes()).collect();
+        verdict.retain(|issue| {
+            let IssueKind::UncleanNode { node, is_being_fenced } = &mut issue.what else { return true };
+            *is_being_fenced = self.shared.fencing.is_fencing(node);
+            issue.remedy.take_if(|_| *is_being_fenced);
+            known.iter().all(|known| known.subject() != node)
+        });
+        verdict.extend(known);
+    }
+
+    fn failed_to_fence(&self, failure: FailedFencing) -> Issue {
+        let (node, is_online) = (failure.node.clone(), self.membership.has(&failure.node));
+        let remedy = if is_online {
+            self.newest_attribute(&node, TERMINATE).is_some().then_some(Remedy::WithdrawFencing { node })
+        } else {
+            Some(Remedy::ConfirmOff { node })
         };
-        self.backoff.repeated().iter().map(problem).collect()
+        Issue::problem(IssueKind::FailedFencing { failure, is_online, is_forecast: false }, remedy)
+    }
+
+    /// The configured nodes that were never online, or can't be.
+    fn missing_nodes(&self) -> impl Iterator<Item = Issue> {
+        let cib = self.document.cib();
+        let unlisted = self.known_cluster_nodes().unlisted(cib);
+        let seen: BTreeSet<&str> =
+            node_states(cib).filter(|state| !is_pending(*state)).filter_map(|state| state.attr("uname")).collect();
+        configured_nodes(cib).filter_map(move |element| {
+            let name = element.attr("uname")?;
+            let node = name.to_owned();
+            let (absence, remedy) = match () {
+                () if unlisted.contains(&node) => (Absence::Unlisted, Remedy::DeleteNode { node }),
+                () if seen.contains(name) => return None,
+                () if self.node_list.nodes.is_empty() => (Absence::NeverSeen, Remedy::DeleteNode { node }),
+                // The configuration always has all nodes of the list.
+                () => (Absence::NotJoined, Remedy::StartOrUnlist { node }),
+            };
+            Some(Issue::problem(IssueKind::MissingNode { node: name.to_owned(), absence }, remedy))
+        })
+    }
+
+    /// Actions that are repeated without lasting effect take the place of the single failures.
+    fn add_repeated_actions(&self, verdict: &mut Verdict) {
+        for resource in self.backoff.repeated() {
+            let mut failure = None;
+            verdict.retain(|issue| {
+                if issue.subject() != resource {
+                    return true;
+                }
+                match &issue.what {
+                    IssueKind::Failed { failure: found, .. } => failure = Some(found.clone()),
+                    IssueKind::Unmet(Shortfall { hindrance: Hindrance::Postponed, .. }) => issue.level = Level::Implied,
+                    _ => {}
+                }
+                issue.what.category() != ProblemKind::FailedResource
+            });
+            let what = IssueKind::RepeatedActions { resource: resource.clone(), failure };
+            verdict.extend([Issue::problem(what, Remedy::cleanup(resource))]);
+        }
     }
 
     /// The nodes that want to leave, and stay although the cluster has done all that it can.
-    fn nodes_that_cannot_leave(&self) -> impl Iterator<Item = Problem> {
+    fn nodes_that_cannot_leave(&self) -> impl Iterator<Item = Issue> {
         let is_at_rest = !self.is_busy() && !self.timer.is_due(self.now);
         let leaving = self.membership.members.iter().filter(move |member| is_at_rest && self.shutdown.is_leaving(&member.name));
-        leaving.map(|member| Problem {
-            kind: ProblemKind::Other,
-            subject: member.name.clone(),
-            text: format!("{} wants to leave, and stays because its services can't be stopped", member.name),
-            cause: String::new(),
-            remedy: "repair these services, or make them unmanaged so that they go on without the daemon".to_owned(),
-        })
+        leaving.map(|member| Issue::problem(IssueKind::CannotLeave { node: member.name.clone() }, Remedy::RepairOrUnmanage))
     }
 
     /// A node could save the configuration, or could not.
@@ -74,66 +167,38 @@ impl Core {
     }
 
     /// The nodes that have an old configuration on their disks.
-    fn unsaved_configurations(&self) -> impl Iterator<Item = Problem> {
+    fn unsaved_configurations(&self) -> impl Iterator<Item = Issue> {
         self.nodes.iter().filter_map(|(node, details)| {
-            Some(Problem {
-                kind: ProblemKind::Other,
-                subject: node.clone(),
-                text: format!("{node} can't save the configuration, and has it only in memory"),
-                cause: details.disk_error.clone()?,
-                remedy: format!("make room in the state folder of {node}, or repair its disk; it then saves by itself"),
-            })
+            let what = IssueKind::UnsavedConfiguration { node: node.clone(), error: details.disk_error.clone()? };
+            Some(Issue::problem(what, Remedy::FreeDisk { node: node.clone() }))
         })
     }
 
     /// The configured alerts whose last call on a node has failed.
-    fn failed_alerts(&self) -> impl Iterator<Item = Problem> {
+    fn failed_alerts(&self) -> impl Iterator<Item = Issue> {
         let alerts = self.document.cib().section("alerts").into_iter().flat_map(|section| section.children_named("alert"));
         alerts.filter_map(|alert| alert.id()).flat_map(|id| {
             let failures =
                 self.shared.attributes.get(&format!("{FAILED_ALERT}{id}")).into_iter().flat_map(|failed| &failed.hidden);
-            failures.filter_map(move |(node, cause)| {
-                Some(Problem {
-                    kind: ProblemKind::Other,
-                    subject: node.clone(),
-                    text: format!("the alert {id} has failed on {node}, so its recipients may have missed events"),
-                    cause: cause.clone()?,
-                    remedy: "repair the alert's program; its next success ends this".to_owned(),
-                })
+            failures.filter_map(move |(node, error)| {
+                let what = IssueKind::FailedAlert { alert: id.to_owned(), node: node.clone(), error: error.clone()? };
+                Some(Issue::problem(what, Remedy::RepairAlert))
             })
         })
     }
 
-    /// Options that are configured and have no effect.
-    fn unheeded_options(&self) -> impl Iterator<Item = Problem> {
-        unheeded_options(self.document.cib()).map(|option| Problem {
-            kind: ProblemKind::UnheededOption,
-            subject: option.name.to_owned(),
-            text: unheeded_text(option),
-            cause: String::new(),
-            remedy: String::new(),
+    /// The last fencing of each node, if it is recent.
+    fn recent_fencing(&self) -> impl Iterator<Item = Issue> {
+        let mut named = BTreeSet::new();
+        let fenced = self.shared.fencing.history().iter().rev().filter(|record| !record.unfences());
+        fenced.filter_map(move |record| {
+            let at = record.succeeded_at().filter(|at| self.now.epoch_s - at < RECENT_S && named.insert(&record.target))?;
+            let what = IssueKind::RecentFencing { node: record.target.clone(), at, is_confirmed: record.is_confirmed };
+            Some(Issue::note(what, Remedy::ShowHistory { node: record.target.clone() }))
         })
     }
-
-    /// The resources that the daemon doesn't support.
-    fn unsupported(&self) -> Vec<Problem> {
-        let problem = |found: unsupported::Unsupported| Problem {
-            kind: ProblemKind::Unsupported,
-            text: found.to_string(),
-            subject: found.resource,
-            cause: String::new(),
-            remedy: String::new(),
-        };
-        unsupported::unsupported(self.document.cib()).into_iter().map(problem).collect()
-    }
 }
 
-/// The message about an option that has no effect.
-pub(super) fn unheeded_text(UnheededOption { name, instead }: UnheededOption) -> String {
-    format!("the option {name} has no effect: {instead}")
-}
-
-/// Whether one of these problems has the same subject as another one.
-fn is_about(problems: &[Problem], other: &Problem) -> bool {
-    problems.iter().any(|problem| problem.subject == other.subject)
+pub(super) fn unheeded(UnheededOption { name, instead }: UnheededOption) -> IssueKind {
+    IssueKind::UnheededOption { name: name.to_owned(), instead: instead.to_owned() }
 }

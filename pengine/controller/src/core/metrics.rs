@@ -24,7 +24,7 @@ pub(super) struct Counters {
 impl Core {
     pub(super) fn metrics(&self) -> String {
         let Counters { decisions, transitions, incomplete, succeeded, failed, fenced } = self.counters;
-        let status = self.status();
+        let (status, verdict) = (self.status(), self.verdict());
         let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
         let active = status.resources.iter().filter(|resource| resource.node.is_some()).count();
         let online = status.nodes.iter().filter(|node| node.online).count();
@@ -37,9 +37,10 @@ impl Core {
             ("counter", "fenced_total", "Nodes that were fenced.", fenced),
             ("gauge", "nodes_online", "Nodes that are there.", count(online)),
             ("gauge", "resources_active", "Resources that are active.", count(active)),
+            ("gauge", "resources_down", "Resources that should run, and run nowhere.", count(verdict.down().len())),
             ("gauge", "failures", "Failures that are not forgotten.", count(status.failures.len())),
-            ("gauge", "problems", "Problems that 'pengine status' names.", count(self.health().problems.len())),
-            ("gauge", "notes", "Notes that 'pengine status' shows, such as a maintenance.", count(self.notes().len())),
+            ("gauge", "problems", "Problems that 'pengine status' names.", count(verdict.problems().count())),
+            ("gauge", "notes", "Notes that 'pengine status' shows, such as a maintenance.", count(verdict.notes().count())),
             ("gauge", "calls_running", "Calls of agents under way.", count(self.commands.iter().count())),
             ("gauge", "quorum", "Whether this partition has quorum.", u64::from(status.have_quorum)),
         ];

@@ -199,7 +199,7 @@ impl Operation {
     /// Whether an exit status means that the resource runs, but might fail soon.
     #[must_use]
     pub fn is_degraded(status: i32) -> bool {
-        matches!(status, 190 | 191)
+        crate::verdict::is_degraded(status)
     }
 
     /// A degraded resource counts as running.

@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use pengine::Cib;
 use pengine::record::ParameterDigest;
 use pengine::report::document::Role;
 use pengine::transition::Work;
-use pengine_control::{Refusal, Reply, Request};
+use pengine_control::{Refusal, Reply, Request, TransitionState};
 
 use super::document::base_name;
 use super::{
@@ -38,6 +39,8 @@ pub(crate) struct Rehearsal {
     fixed_parameters: BTreeMap<String, Vec<String>>,
     /// The configured nodes, if they decide which nodes can be members.
     nodes: Option<BTreeSet<String>>,
+    /// The CIB with the devices that have failed, if they are taken to keep failing.
+    failing_devices: Option<Cib>,
 }
 
 impl Rehearsal {
@@ -61,9 +64,27 @@ impl Rehearsal {
             commands: core.commands.iter().map(|command| (command.clone(), false)).collect(),
             refusal: None,
             nodes: None,
+            failing_devices: None,
         };
         core.configuration.saving().into_iter().for_each(|version| rehearsal.handle(CoreEvent::Saved(version, Ok(()))));
         rehearsal
+    }
+
+    /// Lets fencing that has failed so far keep failing, until a change repairs or cleans up the devices.
+    pub(super) fn with_failing_fencing(self) -> Self {
+        let failing_devices = (!self.core.failed_fencing().is_empty()).then(|| self.core.document.cib().clone());
+        Self { failing_devices, ..self }
+    }
+
+    fn keeps_failing(&self, target: &str) -> bool {
+        self.core.failed_fencing().iter().any(|failed| failed.node == target)
+            && self.failing_devices.as_ref().is_some_and(|cib| self.core.has_fence_devices_of(cib))
+    }
+
+    /// Whether the core only waits for another attempt at fencing that won't succeed either.
+    fn waits_in_vain(&self) -> bool {
+        self.core.transition_state() == TransitionState::Idle
+            && self.core.failed_fencing().iter().any(|failed| self.keeps_failing(&failed.node))
     }
 
     /// Lets nodes come and go with the configuration, as they do for an embedder.
@@ -96,7 +117,7 @@ impl Rehearsal {
             while let Some((command, is_new)) = self.commands.pop_front() {
                 self.carry_out(command, is_new);
             }
-            let is_over = self.core.is_settled() || self.core.membership.members.is_empty();
+            let is_over = self.core.is_settled() || self.core.membership.members.is_empty() || self.waits_in_vain();
             let Some(next_ms) = self.core.deadline().filter(|_| !is_over) else { break };
             let Now { monotonic_ms, epoch_s } = self.core.now;
             let waited_s = i64::try_from(next_ms.saturating_sub(monotonic_ms) / 1000).unwrap_or(0);
@@ -168,6 +189,9 @@ impl Rehearsal {
         let target = call.parameters.get(AgentCall::TARGET).map_or("", String::as_str);
         if let Some(answer) = ideal_device_answer(call) {
             return (None, answer);
+        }
+        if self.keeps_failing(target) {
+            return (None, CallResult { reason: "it has failed so far".to_owned(), ..exited(1) });
         }
         let work = Work::of_fencing(&call.action, target);
         if matches!(work, Work::Fence { .. }) {

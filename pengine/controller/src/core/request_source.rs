@@ -1,6 +1,6 @@
 //! Who requests something, and where.
 
-use pengine_control::{ExtendedRequest, Reply, ReplyDetails, Request, RequestOptions, WithFields};
+use pengine_control::{Aim, ExtendedRequest, Reply, ReplyDetails, Request, RequestOptions, WithFields};
 use serde::{Deserialize, Serialize};
 
 use super::{Checks, Requester};
@@ -37,6 +37,9 @@ pub struct RequestDetails {
     /// Identifies a request that must take effect only once, although its node sends it again in each term.
     #[serde(default)]
     pub key: Option<String>,
+    /// What a dry run is judged by.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub aim: Option<Box<Aim>>,
 }
 
 /// The user and the program that request something, for the record of the last change in the configuration.
@@ -67,6 +70,7 @@ impl RequestDetails {
             checks,
             takes_details: has_details(request) || options.forecast,
             wants_forecast: options.forecast,
+            aim: options.aim.clone(),
             ..Self::default()
         }
     }

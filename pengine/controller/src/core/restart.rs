@@ -2,15 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use super::unfulfilled::state_and_remedy;
-use pengine::KeptPrimaries;
-use pengine::{LeftAlone, Snapshot};
-use pengine_control::{Problem, ProblemKind, Refusal, Version};
+use pengine::wanted::Assessment;
+use pengine_control::{ProblemKind, Refusal, Version};
 
 use super::document::base_name;
 use super::shared::SharedChange;
 use super::status_change::{StatusChange, last_demotion};
 use super::{Core, Forget, Rehearsal, StateChange};
+use crate::verdict::{Issue, hindrance_text};
 
 impl Core {
     /// Makes sure that outdated parameters restart the instances of these primitives, on all nodes or on one.
@@ -62,15 +61,14 @@ impl Core {
         for change in changes {
             let StateChange::Forgotten { primitives, node, what: Forget::Parameters } = change else { continue };
             // Such an instance would restart by surprise, when the cluster manages it again.
-            let (cib, settings) = (self.document.cib(), self.engine_settings());
-            let left_alone = self.unfulfilled(&Snapshot::read(cib, &settings).status()).left_alone;
-            let is_meant = |at: &&LeftAlone| primitives.contains(&at.resource) && node.iter().all(|node| *node == at.node);
-            if let Some(LeftAlone { resource, node: place, obstacle, .. }) = left_alone.iter().find(is_meant) {
-                let (state, _) = state_and_remedy(cib, resource, *obstacle);
+            let held = Assessment::of(self.document.cib(), &self.engine_settings(), self.circumstances()).held;
+            let mut meant = held.iter().filter(|(resource, ..)| primitives.contains(resource));
+            if let Some((resource, place, hindrance)) = meant.find(|(_, place, _)| node.iter().all(|node| node == place)) {
+                let state = hindrance_text(resource, hindrance);
                 let has_others = node.is_none() && self.active_resources().nodes_of(primitives).len() > 1;
                 let advice = if has_others { "; restart the others one by one" } else { "" };
                 return Err(Refusal::Invalid {
-                    reason: format!("nothing restarts '{resource}' on {place}, because it {state}{advice}"),
+                    reason: format!("nothing restarts '{resource}' on {place}, because {state}{advice}"),
                 });
             }
         }
@@ -106,19 +104,15 @@ impl Core {
                 && restarts().any(|(_, primitives, node)| primitives.contains(primitive) && node.iter().all(|node| node == place))
         };
         let Some((primitive, _)) = rehearsal.never_started().find(is_meant) else { return Ok(()) };
-        let (after, known) = (&rehearsal.core, self.health().problems);
-        let holds = KeptPrimaries::of(after.document.cib(), &after.engine_settings()).is_some_and(|kept| !kept.holds.is_empty());
-        let is_new = |problem: &Problem| problem.kind == ProblemKind::BlockedResource && !known.contains(problem);
-        let blocked = after.health().problems.into_iter().find(is_new);
-        if rehearsal.work.is_empty() && !holds && blocked.is_none() {
-            return Ok(());
-        }
-        let why = match (blocked, rehearsal.work.first()) {
+        let (after, known) = (rehearsal.core.verdict(), self.verdict());
+        let is_in_the_way = |issue: &&Issue| {
+            issue.what.category() == ProblemKind::BlockedResource
+                && (issue.subject() == primitive || !known.issues().contains(issue))
+        };
+        let why = match (after.problems().find(is_in_the_way), rehearsal.work.first()) {
+            (Some(issue), _) => format!("the restart would get stuck: {issue}"),
             (None, Some(work)) => format!("the cluster would {work}, and not restart {primitive}; stop and start it instead"),
-            (problem, _) => {
-                let cause = problem.map_or_else(String::new, |Problem { text, cause, .. }| format!(": {text}: {cause}"));
-                format!("the restart would get stuck{cause}")
-            }
+            (None, None) => format!("the restart would get stuck; 'pengine status' names what keeps {primitive} running"),
         };
         Err(Refusal::Invalid { reason: format!("nothing was changed, because {why}") })
     }

@@ -3,9 +3,10 @@
 use pengine::Snapshot;
 use pengine::report::document::{self, PrimitiveStatus, Role};
 use pengine::report::{Chunk, Page, PendingState, StatusOptions};
-use pengine_control::{ClusterStatus, Failure, NodeStatus, ResourceStatus, TransitionStatus};
+use pengine_control::{ClusterStatus, NodeStatus, ResourceStatus, TransitionStatus};
 
 use super::{Core, Operation, TransitionRunner};
+use crate::verdict::failures;
 
 impl Core {
     pub(crate) fn status(&self) -> ClusterStatus {
@@ -30,7 +31,7 @@ impl Core {
     }
 
     fn text_of_status(&self, snapshot: &mut Snapshot<'_>, title: &str) -> String {
-        let mut page = Page::new(false);
+        let mut page = Page::doubting_lost_nodes();
         snapshot.write_status(&mut page, title, StatusOptions { pending: true, attributes: false, failures: false });
         let texts = page.finish().into_iter().filter_map(|chunk| match chunk {
             Chunk::Out(text) => Some(text),
@@ -114,35 +115,4 @@ impl Core {
             next_check: self.timer.next_check(self.now),
         }
     }
-}
-
-/// Operations that failed and are not forgotten, oldest first.
-pub(super) fn failures(status: &document::ClusterStatus) -> Vec<Failure> {
-    let counted = |resource: &str, node: &str| {
-        let nodes = status.fail_counts.iter().flatten().filter(|at| at.node == node);
-        let mut entries = nodes.flat_map(|at| &at.failures).filter(|entry| entry.resource == resource);
-        entries.next().map(|entry| entry.fail_count)
-    };
-    let failure = |action: &document::FailedAction| {
-        let suffix = format!("_{}_{}", action.operation, action.interval_ms);
-        let resource = action.key.strip_suffix(&suffix).unwrap_or(&action.key).to_owned();
-        let exit_status = i32::try_from(action.exit_status).unwrap_or(-1);
-        let counted = counted(&resource, &action.node);
-        let count = counted.filter(|count| !count.is_infinite()).and_then(|count| u64::try_from(count.value()).ok());
-        Failure {
-            // None means INFINITY, so a degraded resource without a fail count gets 0.
-            count: if counted.is_none() && Operation::is_degraded(exit_status) { Some(0) } else { count },
-            resource,
-            operation: action.operation.clone(),
-            interval_ms: u64::from(action.interval_ms),
-            node: action.node.clone(),
-            exit_status,
-            exit_text: action.exit_text.clone(),
-            reason: action.exit_reason.clone().unwrap_or_default(),
-            at: action.last_change.unwrap_or(0),
-        }
-    };
-    let mut failures: Vec<Failure> = status.failed_actions.iter().flatten().map(failure).collect();
-    failures.sort_by_key(|failure| failure.at);
-    failures
 }

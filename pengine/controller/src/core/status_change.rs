@@ -125,12 +125,6 @@ pub(super) fn last_demotion(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
     (last.attr("operation") == Some("demote") && last.attr("rc-code") == Some("0")).then_some(last)
 }
 
-/// Whether a node's history of a primitive ends otherwise than with a stop, or with a probe that found nothing.
-pub(super) fn may_run_on(cib: &Cib, node: &str, primitive: &str) -> bool {
-    let last = node_state(cib, node).and_then(|state| history_in(state, primitive)).and_then(pengine::record::last_entry);
-    last.is_some_and(|last| last.attr("operation") != Some("stop") && last.attr("rc-code") != Some("7"))
-}
-
 /// The entry has the operation's key as its id. So the last result stays beside it, and tells what runs until this one comes.
 fn record_pending(section: &mut StatusSection<'_>, operation: &Operation, at: i64) {
     let Ok(state) = section.node_state(&operation.node, None) else { return };

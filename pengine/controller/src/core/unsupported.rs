@@ -10,6 +10,7 @@ use pengine::cib::{ElementId, ElementRef};
 use pengine::transition::GraphAction;
 
 use super::change::Editor;
+use crate::verdict::IssueKind;
 
 /// The agent type of placeholders for resources that can't be probed.
 const PLACEHOLDER: &str = "Unsupported";
@@ -33,6 +34,10 @@ enum Kind {
 }
 
 impl Unsupported {
+    pub(super) fn issue(&self) -> IssueKind {
+        IssueKind::Unsupported { resource: self.resource.clone(), reason: self.reason() }
+    }
+
     /// Why the daemon can't run it.
     #[must_use]
     pub fn reason(&self) -> String {
@@ -47,7 +52,7 @@ impl Unsupported {
 
 impl fmt::Display for Unsupported {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "{} is left alone: {}", self.resource, self.reason())
+        self.issue().fmt(out)
     }
 }
 

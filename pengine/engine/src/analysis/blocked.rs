@@ -112,7 +112,7 @@ impl Schedule<'_> {
     }
 
     /// For each action that can't run because of a primitive, the nearest such primitive.
-    fn blockers(&self) -> FxHashMap<ActionId, (ResourceId, Blocker)> {
+    pub(super) fn blockers(&self) -> FxHashMap<ActionId, (ResourceId, Blocker)> {
         let graph = &self.run.plan.graph;
         let origin = |id: ActionId| {
             let action = &self.run[id];
@@ -130,9 +130,9 @@ impl Schedule<'_> {
             Some((id, (owner, obstacle)))
         };
         let mut waiting: VecDeque<_> = graph.node_indices().filter_map(origin).collect();
-        let mut found = FxHashMap::default();
+        let (mut found, stuck) = (FxHashMap::default(), self.stuck_actions());
         while let Some((action, blocker)) = waiting.pop_front() {
-            let later = graph.neighbors(action).filter(|&then| !self.run[then].runnable);
+            let later = graph.neighbors(action).filter(|&then| !self.run[then].runnable || stuck.contains_key(&then));
             for then in later {
                 if let Entry::Vacant(free) = found.entry(then) {
                     waiting.push_back((then, *free.insert(blocker)));

@@ -19,7 +19,8 @@ pub struct LeftAlone {
 }
 
 /// Why a primitive should not stay as it is.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Objection {
     /// Its target role is `Stopped`.
     TargetRole,

@@ -19,3 +19,5 @@ pub mod reason;
 pub mod record;
 pub mod resource_settings;
 pub mod simulate;
+mod stuck;
+pub mod wanted;

@@ -20,6 +20,8 @@ pub struct Page {
     depth: usize,
     plain: bool,
     separate: bool,
+    /// Resources on a lost node are shown as unknown. Pacemaker shows their last role.
+    pub(super) doubts_lost_nodes: bool,
 }
 
 impl Page {
@@ -27,6 +29,13 @@ impl Page {
     #[must_use]
     pub fn new(plain: bool) -> Self {
         Self { plain, ..Self::default() }
+    }
+
+    /// An empty page that shows the resources of a lost node as unknown.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn doubting_lost_nodes() -> Self {
+        Self { doubts_lost_nodes: true, ..Self::default() }
     }
 
     /// Writes a heading and opens a list below it (SIM-30).

@@ -18,6 +18,8 @@ pub(super) struct ResourceList<'a> {
     pub(super) failed_probes: FailedProbes<'a>,
     /// Whether unfinished actions are shown.
     pub(super) pending: bool,
+    /// Whether resources on a lost node are shown as unknown.
+    pub(super) doubts_lost_nodes: bool,
     /// Whether inactive resources are shown.
     pub(super) inactive: bool,
     pub(super) selection: Selection,
@@ -27,7 +29,7 @@ pub(super) struct ResourceList<'a> {
 
 /// Writes the list of all resources.
 pub fn resource_list(page: &mut Page, run: &SchedulerState<'_>, pending: bool) {
-    let list = ResourceList::new(run, pending);
+    let list = ResourceList { doubts_lost_nodes: page.doubts_lost_nodes, ..ResourceList::new(run, pending) };
     page.begin("Full List of Resources");
     let mut any = false;
     for top in listed(&run.cluster) {
@@ -177,7 +179,15 @@ impl<'a> ResourceList<'a> {
     /// A list with all resources.
     pub(super) fn new(run: &'a SchedulerState<'_>, pending: bool) -> Self {
         let (cluster, failed_probes) = (&run.cluster, FailedProbes::collect(run));
-        Self { cluster, failed_probes, pending, inactive: true, selection: Selection::default(), selected: None }
+        Self {
+            cluster,
+            failed_probes,
+            pending,
+            doubts_lost_nodes: false,
+            inactive: true,
+            selection: Selection::default(),
+            selected: None,
+        }
     }
 
     /// A list with the selected resources and their unfinished actions.
@@ -312,7 +322,8 @@ impl ResourceList<'_> {
             line.push_str(" ORPHANED");
         }
         let role = self.shown_role(id);
-        for word in self.state_words(id, role) {
+        let is_lost = node.is_some_and(|node| self.cluster[node].unclean && !self.cluster[node].online);
+        for word in if is_lost && self.doubts_lost_nodes { vec![Role::Unknown.as_str()] } else { self.state_words(id, role) } {
             line.push(' ');
             line.push_str(word);
         }

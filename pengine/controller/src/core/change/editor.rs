@@ -5,6 +5,8 @@ use pengine::cib::edit::{self, Sets, is_resource};
 use pengine::cib::{ElementId, ElementRef, Tree};
 use pengine_control::Refusal;
 
+use crate::verdict::short_list;
+
 /// Edits a document.
 #[derive(Debug)]
 pub struct Editor<'c> {
@@ -98,16 +100,5 @@ impl<'c> Editor<'c> {
     /// An element's sets of one kind, such as `meta_attributes`.
     pub fn sets<'s>(&'s mut self, owner: ElementId, kind: &'s str) -> Sets<'s> {
         Sets::of(self.tree, owner, kind)
-    }
-}
-
-/// The first names of a list, so that messages stay short.
-pub(crate) fn short_list<'a>(names: impl Iterator<Item = &'a str>) -> String {
-    const MAX_COUNT: usize = 10;
-    let names: Vec<&str> = names.collect();
-    match names.get(..MAX_COUNT) {
-        _ if names.is_empty() => "none".to_owned(),
-        Some(first) if names.len() > MAX_COUNT => format!("{}, … ({} in all)", first.join(", "), names.len()),
-        _ => names.join(", "),
     }
 }

@@ -16,9 +16,9 @@ use pengine::report::document::Role;
 use pengine::{Cib, Settings, Snapshot};
 use pengine_control::{Change, CibChange, Refusal, ResourceChange, Version};
 
+pub(super) use crate::verdict::short_list;
 pub use description::describe;
 pub use editor::Editor;
-pub(super) use editor::short_list;
 pub use node::set_permanent_attribute;
 pub use option::set_option;
 pub use patch::{SECTIONS, modify as merge};

@@ -6,7 +6,7 @@ use pengine::cib::{ElementId, ElementRef};
 use pengine_control::Refusal;
 
 use super::Editor;
-use super::editor::short_list;
+use super::short_list;
 use crate::core::own_schema::parse_noting_schema;
 
 /// The sections of a configuration.

@@ -36,11 +36,29 @@ impl Switch {
             self.parts_override || !editor.tree().get(resource).parent().is_some_and(|parent| is_resource(parent.name()));
         self.set(editor, resource, (inherits && may_override).then_some(self.on));
         self.remove_below(editor, resource, |part| self.is_off_in(part));
+        self.override_templates(editor, resource, self.on);
     }
 
     pub fn turn_off(&self, editor: &mut Editor<'_>, resource: ElementId) {
         self.set(editor, resource, Some(self.off));
         self.remove_below(editor, resource, |part| !self.is_off_in(part));
+        self.override_templates(editor, resource, self.off);
+    }
+
+    /// Sets a value in the primitives whose template says the opposite, because a template takes precedence over their parents.
+    fn override_templates(&self, editor: &mut Editor<'_>, resource: ElementId, value: &str) {
+        let resource = editor.tree().get(resource);
+        let section = std::iter::successors(Some(resource), |part| part.parent()).find(|part| part.name() == "resources");
+        let templates = section.into_iter().flat_map(|section| section.children_named("template"));
+        let differs = |template: &ElementRef<'_>| {
+            pairs_named(*template, "meta_attributes", self.name).next().is_some()
+                && self.is_off_in(*template) != (value == self.off)
+        };
+        let opposed: Vec<&str> = templates.filter(differs).filter_map(ElementRef::id).collect();
+        let users = resource.descendants().filter(|part| part.attr("template").is_some_and(|id| opposed.contains(&id)));
+        for user in users.map(ElementRef::element_id).collect::<Vec<_>>() {
+            self.set(editor, user, Some(value));
+        }
     }
 
     /// Removes it from the parts of a resource that match.

@@ -114,13 +114,18 @@ impl Core {
 
     /// Ends all pauses if the next configuration has other devices or levels, because somebody may have repaired the fencing.
     pub(in crate::core) fn retry_with_changed_devices(&mut self, next: &Cib) {
-        let settings = self.engine_settings();
-        let means = |cib: &Cib| (Snapshot::read(cib, &settings).fence_devices(), cib.section("fencing-topology").map(write_xml));
-        if !self.fencing.failures.0.is_empty() && means(next) != means(self.document.cib()) {
+        if !self.fencing.failures.0.is_empty() && !self.has_fence_devices_of(next) {
             for failure in self.fencing.failures.0.values_mut() {
                 failure.not_before = 0;
             }
         }
+    }
+
+    /// Whether another configuration has the same devices and levels.
+    pub(in crate::core) fn has_fence_devices_of(&self, other: &Cib) -> bool {
+        let settings = self.engine_settings();
+        let means = |cib: &Cib| (Snapshot::read(cib, &settings).fence_devices(), cib.section("fencing-topology").map(write_xml));
+        means(other) == means(self.document.cib())
     }
 
     /// Forgets that a node could not be fenced.

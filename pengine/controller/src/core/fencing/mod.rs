@@ -178,6 +178,7 @@ impl Core {
             caller: None,
             requests: BTreeSet::new(),
             end: None,
+            is_confirmed: false,
         }
     }
 

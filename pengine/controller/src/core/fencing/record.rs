@@ -36,6 +36,9 @@ pub struct FencingRecord {
     /// The keys of the requests that get its result.
     pub(super) requests: BTreeSet<String>,
     pub(crate) end: Option<FencingEnd>,
+    /// No device has done it: a person has confirmed that the target is off.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_confirmed: bool,
 }
 
 /// How a fencing has ended.

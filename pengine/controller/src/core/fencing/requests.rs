@@ -104,7 +104,7 @@ impl Core {
             self.end_fencing(fencing.record, &fencing.actions, None);
         }
         let (client, origin) = self.requester(source);
-        let record = self.new_record(node, "off", &client, &origin);
+        let record = FencingRecord { is_confirmed: true, ..self.new_record(node, "off", &client, &origin) };
         self.end_fencing(record, &[], None);
     }
 

@@ -6,9 +6,9 @@
 
 use std::collections::BTreeMap;
 
-use pengine::fencing::{FenceSetup, WATCHDOG_AGENT, WATCHDOG_DEVICE, WatchdogObstacle, watchdog_timeout_ms};
+use pengine::fencing::{FenceSetup, UselessWatchdogs, WATCHDOG_AGENT, WATCHDOG_DEVICE, WatchdogObstacle, watchdog_timeout_ms};
 use pengine::{Cib, Settings};
-use pengine_control::{Happening, Problem, ProblemKind, Refusal};
+use pengine_control::{Happening, Refusal};
 
 use super::super::shared::Deadline;
 use super::super::status_change::node_states;
@@ -86,16 +86,8 @@ impl Core {
     }
 
     /// The watchdogs that the configuration relies on in vain.
-    pub(in crate::core) fn useless_watchdogs(&self) -> Vec<Problem> {
-        let useless = if self.has_watchdog() { self.fence_setup().useless_watchdogs() } else { Vec::new() };
-        let problems = useless.into_iter().map(|watchdogs| Problem {
-            kind: ProblemKind::Other,
-            subject: String::new(),
-            text: watchdogs.summary(),
-            cause: watchdogs.obstacle.to_string(),
-            remedy: watchdogs.obstacle.remedy().to_owned(),
-        });
-        problems.collect()
+    pub(in crate::core) fn useless_watchdogs(&self) -> Vec<UselessWatchdogs> {
+        if self.has_watchdog() { self.fence_setup().useless_watchdogs() } else { Vec::new() }
     }
 
     /// Fails if a change of the configuration would make the daemon of an online node end.

@@ -276,6 +276,7 @@ impl ExplainContext<'_, '_> {
     pub(super) fn verdict_of(&self, id: ActionId) -> Verdict {
         let action = &self.run[id];
         match () {
+            () if self.stuck.contains_key(&id) => Verdict::Impossible,
             () if self.selection.in_graph.get(id.index()) == Some(&true) => Verdict::Planned,
             () if !action.runnable => Verdict::Impossible,
             () if action.optional => Verdict::NotNeeded,
@@ -286,6 +287,12 @@ impl ExplainContext<'_, '_> {
     /// The reason for what happens to an action, and the action that caused it.
     pub(super) fn why(&self, id: ActionId) -> ActionStep {
         let action = &self.run[id];
+        if let Some(&first) = self.stuck.get(&id) {
+            // A stop that is left out follows from the start after it.
+            let is_futile = action.task == Task::Stop && self.run[first].resource == action.resource;
+            let action = self.action_name(first);
+            return (if is_futile { ActionReason::StandsFor { action } } else { ActionReason::Behind { action } }, Some(first));
+        }
         if let Some(reason) = action.reason.as_ref().filter(|reason| is_current(reason, action.runnable, action.optional)) {
             return self.reason_of_plan(reason, action.task);
         }

@@ -5,6 +5,8 @@ use std::cell::OnceCell;
 use rustc_hash::FxHashMap;
 
 use crate::analysis::held_primaries::Hold;
+use crate::analysis::kept_primaries::is_of_pengined;
+use crate::analysis::stuck::Stuck;
 use crate::cib::{ElementRef, Score};
 use crate::model::{
     ActionId, AssignStep, Cause, Contribution, FailedOperation, Kind, NodeId, ResourceId, SchedulerState, Settings, ShownSheet,
@@ -46,13 +48,15 @@ pub(super) fn with_causes(settings: &Settings) -> Settings {
 }
 
 /// A finished run whose decisions are explained.
-pub(super) struct ExplainContext<'s, 'c> {
+pub(in crate::analysis) struct ExplainContext<'s, 'c> {
     pub run: &'s SchedulerState<'c>,
     pub selection: &'s Selection,
     /// The primaries that the controller holds, with a change that is only in the document for this plan.
     pub holds: &'s [Hold],
     pub sheets: FxHashMap<ResourceId, &'s ShownSheet>,
-    pub index: OnceCell<Index<'s>>,
+    /// The actions of the transition that will never run.
+    pub stuck: Stuck,
+    pub(super) index: OnceCell<Index<'s>>,
 }
 
 impl<'s, 'c> ExplainContext<'s, 'c> {
@@ -65,7 +69,8 @@ impl<'s, 'c> ExplainContext<'s, 'c> {
                 sheets.insert(shown.resource, shown);
             }
         }
-        Self { run, selection: &schedule.selection, holds: &[], sheets, index: OnceCell::new() }
+        let stuck = if is_of_pengined(run.cib) { schedule.stuck_or_futile_actions() } else { schedule.stuck_actions() };
+        Self { run, selection: &schedule.selection, holds: &[], sheets, stuck, index: OnceCell::new() }
     }
 
     fn index(&self) -> &Index<'s> {

@@ -19,6 +19,7 @@ mod sheet;
 pub use crate::model::AssignStep;
 pub use action::{ActionExplanation, ActionLink, ActionReason, ActionReport, Verdict, explain_action};
 pub use change::{Change, ChangeNote};
+pub(super) use context::ExplainContext;
 pub use context::{NodeCondition, Unknown};
 pub use diagnosis::{
     Answer, AttributeTest, Bond, Companion, Condition, Dependency, Diagnosis, FailureNote, Hint, LaterAction, LocationNote,

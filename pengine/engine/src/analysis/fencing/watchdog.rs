@@ -11,6 +11,7 @@ pub const WATCHDOG_DEVICE: &str = "watchdog";
 
 /// Why the cluster can't rely on a lost node's watchdog (STON-12).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum WatchdogObstacle {
     /// A node without quorum goes on.
     IgnoredQuorum,
@@ -64,6 +65,7 @@ impl fmt::Display for WatchdogObstacle {
 
 /// Nodes that are meant to be fenced by their watchdogs, and can't be.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct UselessWatchdogs {
     /// Their names.
     pub nodes: Vec<String>,

@@ -406,7 +406,7 @@ pub struct SettingNote {
 
 /// Where a setting of a resource stands.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "kind", rename_all = "snake_case"))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(tag = "kind", rename_all = "snake_case"))]
 #[non_exhaustive]
 pub enum SettingPlace {
     /// In a resource: the affected one, or one that contains it.

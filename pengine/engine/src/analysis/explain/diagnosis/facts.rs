@@ -52,7 +52,7 @@ impl ExplainContext<'_, '_> {
     }
 
     /// Finds where a meta-attribute of a resource comes from.
-    pub(super) fn setting(&self, resource: ResourceId, name: &str) -> Option<SettingNote> {
+    pub(in crate::analysis) fn setting(&self, resource: ResourceId, name: &str) -> Option<SettingNote> {
         let run = self.run;
         let value = run[resource].meta(name)?.to_owned();
         let place = run.cluster.ancestry(resource).find_map(|at| self.place_in(at, name, &value)).or_else(|| {

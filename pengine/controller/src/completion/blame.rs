@@ -1,0 +1,160 @@
+//! Tells the issues that a change is to blame for from those that were there anyway.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem::discriminant;
+
+use pengine::base_name;
+use pengine::record::is_instance;
+use pengine::wanted::{ConfigurationView, Hindrance, Shortfall, Wanted};
+use pengine_control::{Change, ClusterStatus, NodeChange, ProblemKind, ResourceChange, StepKind};
+
+use super::Expectation;
+use crate::verdict::{Issue, IssueKind, Level};
+
+/// What an issue means for a change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Weight {
+    /// The change is not carried out.
+    Miss,
+    /// It is, but its user should know.
+    Warning,
+}
+
+pub(super) struct Blame<'a> {
+    expectation: &'a Expectation,
+    after: &'a ClusterStatus,
+    view: &'a ConfigurationView,
+    /// The issues before the change, by subject.
+    old: BTreeMap<&'a str, Vec<&'a Issue>>,
+    concerned: Option<BTreeSet<&'a str>>,
+    /// The primitives that the change asks something of. What blocked them before blocks this change, too.
+    asked: BTreeSet<&'a str>,
+    /// The primitives that are cleaned up, each with the node if it is only one.
+    cleaned: BTreeMap<&'a str, Option<&'a str>>,
+}
+
+impl<'a> Blame<'a> {
+    pub(super) fn of(expectation: &'a Expectation, after: &'a ClusterStatus, view: &'a ConfigurationView) -> Self {
+        let forecast = expectation.forecast.as_ref();
+        let mut asked: BTreeSet<&str> = forecast.iter().flat_map(|forecast| &forecast.held_back).map(String::as_str).collect();
+        if edits(expectation) && forecast.is_some_and(|forecast| forecast.same_configuration) {
+            asked.extend(expectation.named.iter().flat_map(|name| view.primitives_named(name)).map(String::as_str));
+        }
+        let stops = forecast.iter().flat_map(|forecast| &forecast.actions).filter(|step| step.action == StepKind::Stop);
+        let stopped: BTreeSet<&str> = stops.filter_map(|step| step.resource.as_deref()).collect();
+        let mut cleaned = BTreeMap::new();
+        for (resource, command) in expectation.commands() {
+            let primitives = view.primitives_of(resource).iter().map(String::as_str);
+            match command {
+                // One instance may restart beside another one that is blocked.
+                ResourceChange::Restart => asked.extend(primitives.filter(|primitive| !stopped.contains(primitive))),
+                ResourceChange::Cleanup { node } => cleaned.extend(primitives.chain([resource]).map(|id| (id, node.as_deref()))),
+                _ => {}
+            }
+        }
+        let mut old: BTreeMap<&str, Vec<&Issue>> = BTreeMap::new();
+        for issue in expectation.before.verdict.issues() {
+            old.entry(issue.subject()).or_default().push(issue);
+        }
+        Self { expectation, after, view, old, concerned: expectation.forecast_subjects(), asked, cleaned }
+    }
+
+    pub(super) fn concerns(&self, subject: &str) -> bool {
+        let name = base_name(subject);
+        self.cleaned.contains_key(name) || self.concerned.as_ref().is_none_or(|concerned| concerned.contains(name))
+    }
+
+    /// None if the issue has nothing to do with the change.
+    pub(super) fn weight(&self, issue: &Issue) -> Option<Weight> {
+        let subject = base_name(issue.subject());
+        let mut earlier = self.old.get(issue.subject()).into_iter().flatten();
+        let is_new = !earlier.any(|old| is_same(old, issue));
+        let is_caused = is_new && self.concerns(subject);
+        let warning = |is_due: bool| (is_due && issue.level == Level::Problem).then_some(Weight::Warning);
+        match issue.what.category() {
+            _ if issue.level == Level::Note => None,
+            ProblemKind::Other => warning(is_new),
+            // Its agent may need a while to choose a primary.
+            _ if matches!(
+                issue.shortfall(),
+                Some(Shortfall { wanted: Wanted::Primary, hindrance: Hindrance::NoPromotionScore(_), .. })
+            ) =>
+            {
+                warning(is_caused)
+            }
+            // A ban or a standby has reached its goal even if it leaves a resource no node.
+            ProblemKind::StoppedResource if is_caused && edits(self.expectation) => Some(Weight::Miss),
+            ProblemKind::StoppedResource => warning(is_caused || self.cleaned.contains_key(subject)),
+            ProblemKind::BlockedResource if self.only_unmanages() => warning(is_caused),
+            ProblemKind::BlockedResource if self.asked.contains(subject) => Some(Weight::Miss),
+            _ if self.outlasts_cleanup(issue) => Some(Weight::Miss),
+            // Failed operations are judged by themselves.
+            ProblemKind::FailedResource => warning(self.has_lost(subject)),
+            // An old probe that found no agent shows only once the resource is stopped.
+            ProblemKind::NotInstalled if self.ran(subject) && self.view.is_told_to_stop(subject) => None,
+            ProblemKind::NotInstalled if !is_caused => warning(self.has_lost(subject)),
+            _ => is_caused.then_some(Weight::Miss),
+        }
+    }
+
+    /// Such a change asks for no action, so none can be left undone.
+    fn only_unmanages(&self) -> bool {
+        self.expectation.changes.iter().all(|change| {
+            matches!(
+                change,
+                Change::Resource { change: ResourceChange::Unmanage, .. }
+                    | Change::Node { change: NodeChange::Maintenance { on: true }, .. }
+            )
+        })
+    }
+
+    /// Whether a cleanup should have ended an issue. It ends no ban or maintenance, and leaves the failures on other nodes.
+    fn outlasts_cleanup(&self, issue: &Issue) -> bool {
+        let resource = base_name(issue.subject());
+        let Some(only) = self.cleaned.get(resource).filter(|_| issue.shortfall().is_none()) else { return false };
+        let is_meant = |node: &str| only.is_none_or(|only| node.eq_ignore_ascii_case(only));
+        if issue.what.category() == ProblemKind::BlockedResource {
+            let mut blocked =
+                self.after.resources.iter().filter(|instance| instance.blocked && is_instance(&instance.id, resource));
+            return blocked.any(|instance| instance.node.as_deref().is_none_or(is_meant));
+        }
+        let mut failures = self.after.failures.iter().filter(|failure| is_instance(&failure.resource, resource)).peekable();
+        failures.peek().is_none() || failures.any(|failure| is_meant(&failure.node))
+    }
+
+    fn ran(&self, primitive: &str) -> bool {
+        runs(&self.expectation.before.status, primitive)
+    }
+
+    /// Whether a primitive ran before the change, and has no node now.
+    fn has_lost(&self, primitive: &str) -> bool {
+        self.ran(primitive) && !runs(self.after, primitive) && !self.view.is_told_to_stop(primitive)
+    }
+}
+
+fn edits(expectation: &Expectation) -> bool {
+    expectation.changes.iter().any(|change| matches!(change, Change::Cib(_)))
+}
+
+fn runs(status: &ClusterStatus, primitive: &str) -> bool {
+    status.resources.iter().any(|instance| instance.role != "Stopped" && is_instance(&instance.id, primitive))
+}
+
+/// Whether an issue is the continuation of an earlier one. Its details, its cause and its remedy may differ by now.
+#[must_use]
+pub fn is_same(old: &Issue, new: &Issue) -> bool {
+    use ProblemKind::{FailedFencing, FailedResource, RepeatedActions, UncleanNode};
+    let categories = (old.what.category(), new.what.category());
+    match (&old.what, &new.what) {
+        _ if old.subject() != new.subject() => false,
+        (IssueKind::Unmet(old), IssueKind::Unmet(new)) => {
+            // If a change removes one hindrance, and the action then waits for the cluster, it is this change's action that waits.
+            let waits = |hindrance: &Hindrance| matches!(hindrance, Hindrance::Fencing(_) | Hindrance::Postponed);
+            old.wanted == new.wanted && (waits(&old.hindrance) || !waits(&new.hindrance))
+        }
+        // One takes the place of the other when a failure repeats.
+        _ if matches!(categories, (FailedResource, RepeatedActions) | (UncleanNode, FailedFencing)) => true,
+        (IssueKind::Reported(_), _) | (_, IssueKind::Reported(_)) => categories.0 == categories.1,
+        (old, new) => discriminant(old) == discriminant(new) && categories.0 == categories.1,
+    }
+}

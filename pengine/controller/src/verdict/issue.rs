@@ -1,0 +1,261 @@
+//! An issue of a cluster, as a value.
+
+use pengine::fencing::UselessWatchdogs;
+use pengine::wanted::{Duplicate, Shortfall, Wanted};
+use pengine_control::{FailedFencing, Failure, Problem, ProblemKind};
+use serde::{Deserialize, Serialize};
+
+use super::Remedy;
+
+/// Something about a cluster that an administrator should know.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Issue {
+    /// What it is.
+    pub what: IssueKind,
+    /// Whether it needs attention.
+    pub level: Level,
+    /// The causes that `explain` has found, in its words. Most kinds have their cause in them, and need none.
+    pub explanation: String,
+    /// What ends it.
+    pub remedy: Option<Remedy>,
+}
+
+/// Whether an issue needs attention.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Level {
+    /// It does.
+    Problem,
+    /// It does, but another problem already tells it, so it is not listed.
+    Implied,
+    /// Somebody has chosen it, or it is over.
+    Note,
+}
+
+/// What an issue is.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum IssueKind {
+    /// A resource runs, or is promoted, too often.
+    Duplicate(Duplicate),
+    NoQuorum {
+        is_ignored: bool,
+    },
+    UncleanNode {
+        node: String,
+        is_being_fenced: bool,
+    },
+    /// `is_forecast` if only a rehearsal has tried it.
+    FailedFencing {
+        failure: FailedFencing,
+        is_online: bool,
+        is_forecast: bool,
+    },
+    NoFenceDevice {
+        down: Vec<String>,
+    },
+    /// Something should happen to a resource, and doesn't.
+    Unmet(Shortfall),
+    /// The newest failure of a resource on a node.
+    Failed {
+        failure: Failure,
+        aftermath: Aftermath,
+    },
+    /// A resource is failed or blocked, and its history has no failure.
+    Faulty {
+        resource: String,
+        is_blocked: bool,
+        is_on_several: bool,
+    },
+    /// A resource can't run on a node, however often it is tried.
+    Unusable {
+        resource: String,
+        node: String,
+        is_not_installed: bool,
+        reason: String,
+    },
+    RepeatedActions {
+        resource: String,
+        failure: Option<Failure>,
+    },
+    Unsupported {
+        resource: String,
+        reason: String,
+    },
+    MissingNode {
+        node: String,
+        absence: Absence,
+    },
+    /// The daemon of a node has exited, and has left unmanaged resources running (NODE-36).
+    LeftRunning {
+        node: String,
+    },
+    NoFailover {
+        resource: String,
+        banned_from: Vec<String>,
+    },
+    /// A primary stays although these nodes are preferred, because promotions have failed there.
+    PassedOver {
+        resource: String,
+        nodes: Vec<String>,
+    },
+    UselessWatchdogs(UselessWatchdogs),
+    UnsavedConfiguration {
+        node: String,
+        error: String,
+    },
+    CannotLeave {
+        node: String,
+    },
+    FailedAlert {
+        alert: String,
+        node: String,
+        error: String,
+    },
+    UnheededOption {
+        name: String,
+        instead: String,
+    },
+    ClusterMaintenance,
+    NodeMaintenance {
+        node: String,
+    },
+    Unmanaged {
+        resources: Vec<String>,
+        in_maintenance: bool,
+    },
+    FencingDisabled,
+    RecentFencing {
+        node: String,
+        at: i64,
+        is_confirmed: bool,
+    },
+    MissingTicket {
+        resource: String,
+    },
+    /// A daemon of another version has reported it in its own words.
+    Reported(Problem),
+}
+
+/// What has become of a resource after a failure.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Aftermath {
+    Degraded,
+    Blocked,
+    Ignored,
+    NotPromoted,
+    Recovering,
+    Recovered,
+    RunsElsewhere,
+    NotRecovered,
+    /// It was last active on a node that is lost.
+    Unknown,
+    Down,
+}
+
+/// Why a configured node is missing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Absence {
+    /// Corosync's list doesn't have it, so it can't come online.
+    Unlisted,
+    /// There is no such list, and it was never online.
+    NeverSeen,
+    /// It is in the list, and has not joined yet.
+    NotJoined,
+}
+
+impl Issue {
+    /// An issue that needs attention.
+    #[must_use]
+    pub fn problem(what: IssueKind, remedy: impl Into<Option<Remedy>>) -> Self {
+        Self { what, level: Level::Problem, explanation: String::new(), remedy: remedy.into() }
+    }
+
+    /// An issue that is only good to know.
+    #[must_use]
+    pub fn note(what: IssueKind, remedy: impl Into<Option<Remedy>>) -> Self {
+        Self { level: Level::Note, ..Self::problem(what, remedy) }
+    }
+
+    /// What should happen and doesn't, if that is the issue.
+    #[must_use]
+    pub fn shortfall(&self) -> Option<&Shortfall> {
+        if let IssueKind::Unmet(shortfall) = &self.what { Some(shortfall) } else { None }
+    }
+
+    /// The resource, node or option. It is empty for the whole cluster.
+    #[must_use]
+    pub fn subject(&self) -> &str {
+        use IssueKind as Kind;
+        match &self.what {
+            Kind::Duplicate(Duplicate { resource, .. })
+            | Kind::Unmet(Shortfall { resource, .. })
+            | Kind::Failed { failure: Failure { resource, .. }, .. }
+            | Kind::Faulty { resource, .. }
+            | Kind::Unusable { resource, .. }
+            | Kind::RepeatedActions { resource, .. }
+            | Kind::Unsupported { resource, .. }
+            | Kind::NoFailover { resource, .. }
+            | Kind::PassedOver { resource, .. }
+            | Kind::MissingTicket { resource } => resource,
+            Kind::UncleanNode { node, .. }
+            | Kind::FailedFencing { failure: FailedFencing { node, .. }, .. }
+            | Kind::MissingNode { node, .. }
+            | Kind::LeftRunning { node }
+            | Kind::UnsavedConfiguration { node, .. }
+            | Kind::CannotLeave { node }
+            | Kind::FailedAlert { node, .. }
+            | Kind::NodeMaintenance { node }
+            | Kind::RecentFencing { node, .. } => node,
+            Kind::UnheededOption { name, .. } => name,
+            Kind::Reported(problem) => &problem.subject,
+            Kind::Unmanaged { resources, .. } => match resources.as_slice() {
+                [only] => only,
+                _ => "",
+            },
+            Kind::NoQuorum { .. }
+            | Kind::NoFenceDevice { .. }
+            | Kind::UselessWatchdogs(_)
+            | Kind::ClusterMaintenance
+            | Kind::FencingDisabled => "",
+        }
+    }
+}
+
+impl IssueKind {
+    /// The broad category, which daemons of all versions report.
+    #[must_use]
+    pub fn category(&self) -> ProblemKind {
+        match self {
+            Self::NoQuorum { .. } => ProblemKind::NoQuorum,
+            Self::UncleanNode { .. } => ProblemKind::UncleanNode,
+            Self::FailedFencing { .. } => ProblemKind::FailedFencing,
+            Self::NoFenceDevice { .. } => ProblemKind::NoFenceDevice,
+            Self::Unmet(unmet) if unmet.wanted.is_outage() && unmet.hindrance.is_of_placement() => ProblemKind::StoppedResource,
+            Self::Unmet(_)
+            | Self::Duplicate(_)
+            | Self::Failed { aftermath: Aftermath::Blocked, .. }
+            | Self::Faulty { is_blocked: true, .. } => ProblemKind::BlockedResource,
+            Self::Unusable { is_not_installed: true, .. } => ProblemKind::NotInstalled,
+            Self::Failed { .. } | Self::Faulty { .. } | Self::Unusable { .. } => ProblemKind::FailedResource,
+            Self::RepeatedActions { .. } => ProblemKind::RepeatedActions,
+            Self::Unsupported { .. } => ProblemKind::Unsupported,
+            Self::MissingNode { .. } => ProblemKind::UnknownNode,
+            Self::UnheededOption { .. } => ProblemKind::UnheededOption,
+            Self::Reported(problem) => problem.kind,
+            _ => ProblemKind::Other,
+        }
+    }
+
+    /// The place in a list: danger to data, then what halts the whole cluster, then downtime, then all else.
+    pub(super) fn urgency(&self) -> (u8, ProblemKind) {
+        let group = match self {
+            Self::Duplicate(duplicate) => u8::from(!duplicate.is_promoted),
+            _ if self.category() <= ProblemKind::NoFenceDevice => 2,
+            // A failure comes before the downtime of the resources that depend on it.
+            Self::Failed { aftermath: Aftermath::Blocked | Aftermath::Down | Aftermath::NotPromoted, .. }
+            | Self::Unusable { .. } => 3,
+            Self::Unmet(Shortfall { wanted: Wanted::Running | Wanted::Primary | Wanted::Recovery(_), .. }) => 4,
+            _ => 5,
+        };
+        (group, self.category())
+    }
+}

@@ -1,0 +1,71 @@
+//! The verdict on a cluster: what is wrong, why, and what helps.
+//!
+//! `status`, `--wait`, dry runs, the metrics, the console and the library all show these values. Only `text.rs` has words for them.
+
+mod bans;
+pub mod compat;
+mod failures;
+mod issue;
+mod of_cib;
+mod remedy;
+mod text;
+
+use std::collections::BTreeSet;
+
+use pengine::wanted::{Shortfall, Wanted};
+use serde::{Deserialize, Serialize};
+
+pub use failures::{failures, is_degraded};
+pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
+pub use remedy::Remedy;
+pub use text::{hindrance_text, short_list, times};
+
+/// All issues of a cluster, the most urgent first.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Verdict {
+    issues: Vec<Issue>,
+}
+
+impl Verdict {
+    /// All issues, also those that others imply.
+    #[must_use]
+    pub fn issues(&self) -> &[Issue] {
+        &self.issues
+    }
+
+    /// What needs attention.
+    pub fn problems(&self) -> impl Iterator<Item = &Issue> {
+        self.issues.iter().filter(|issue| issue.level == Level::Problem)
+    }
+
+    /// What is no problem, but good to know.
+    pub fn notes(&self) -> impl Iterator<Item = &Issue> {
+        self.issues.iter().filter(|issue| issue.level == Level::Note)
+    }
+
+    /// The primitives that should run, and run nowhere.
+    #[must_use]
+    pub fn down(&self) -> BTreeSet<&str> {
+        let is_down = |issue: &&Issue| matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Running, .. }));
+        self.issues.iter().filter(is_down).map(Issue::subject).collect()
+    }
+
+    /// Keeps the issues for which a function returns true. It may change them.
+    pub fn retain(&mut self, keeps: impl FnMut(&mut Issue) -> bool) {
+        self.issues.retain_mut(keeps);
+    }
+
+    /// Drops the causes that may name constraints and attributes, for a user from whom access control lists hide those.
+    pub fn hide_explanations(&mut self) {
+        for issue in &mut self.issues {
+            issue.explanation.clear();
+        }
+    }
+}
+
+impl Extend<Issue> for Verdict {
+    fn extend<I: IntoIterator<Item = Issue>>(&mut self, issues: I) {
+        self.issues.extend(issues);
+        self.issues.sort_by_key(|issue| issue.what.urgency());
+    }
+}

@@ -1,0 +1,142 @@
+//! The issues that a CIB shows, whichever cluster manager runs it.
+
+use std::collections::BTreeSet;
+
+use pengine::cib::{ElementRef, is_true};
+use pengine::explain::{Chain, Fact, Subject, chains};
+use pengine::report::document::{ClusterStatus, NodeType};
+use pengine::wanted::{Assessment, Circumstances, Hindrance, Restraint, Shortfall, Wanted};
+use pengine::{Cib, Objection, Settings, Snapshot, base_name};
+
+use super::{Issue, IssueKind, Level, Remedy, Verdict, bans, failures};
+
+/// For how many issues causes are searched. Each search may visit the whole cluster.
+const MOST_EXPLANATIONS: usize = 20;
+
+impl Verdict {
+    /// Judges a CIB. That takes one plan, and a few more if something is down.
+    #[must_use]
+    pub fn of(cib: &Cib, settings: &Settings, circumstances: Circumstances) -> Self {
+        let mut snapshot = Snapshot::read(cib, settings);
+        let (misses_device, status) = (snapshot.misses_fence_device(), snapshot.status());
+        let Assessment { shortfalls, duplicates, passed_over, without_ticket, ignores_quorum, .. } =
+            Assessment::of(cib, settings, circumstances);
+
+        let mut issues = failures::issues(cib, &status);
+        let failed: BTreeSet<String> = issues.iter().map(|issue| base_name(issue.subject()).to_owned()).collect();
+        issues.extend(duplicates.into_iter().map(|duplicate| {
+            let remedy = Remedy::Explain { resource: duplicate.resource.clone() };
+            Issue::problem(IssueKind::Duplicate(duplicate), remedy)
+        }));
+        if !cib.root().attr("have-quorum").is_some_and(is_true) {
+            issues.push(Issue::problem(IssueKind::NoQuorum { is_ignored: ignores_quorum }, Remedy::RestoreQuorum));
+        }
+        issues.extend(misses_device.then(|| no_fence_device(cib, &shortfalls)));
+        issues.extend(of_nodes(&status));
+        issues.extend(unmet(shortfalls, &failed));
+        issues.extend(bans::without_failover(cib, settings, &status));
+        issues.extend(passed_over.into_iter().map(|(resource, nodes)| {
+            let remedy = Remedy::cleanup(&resource);
+            Issue::problem(IssueKind::PassedOver { resource, nodes: nodes.into_iter().collect() }, remedy)
+        }));
+        issues.extend(unmanaged(&status));
+        let ticket_note = |resource| Issue::note(IssueKind::MissingTicket { resource }, Remedy::ShowTickets);
+        issues.extend(without_ticket.into_iter().map(ticket_note));
+
+        bans::offer_clearing(cib, settings, &mut issues);
+        explain(cib, settings, &mut issues);
+        let mut verdict = Self::default();
+        verdict.extend(issues);
+        verdict
+    }
+}
+
+/// The shortfalls as issues. `failed` has the primitives that are named for a failure already.
+fn unmet(shortfalls: Vec<Shortfall>, failed: &BTreeSet<String>) -> impl Iterator<Item = Issue> {
+    let mut corrected = BTreeSet::new();
+    shortfalls.into_iter().map(move |shortfall| {
+        let Shortfall { resource, wanted, hindrance } = &shortfall;
+        let has_failed = failed.contains(resource);
+        let level = match (wanted, hindrance) {
+            (_, Hindrance::NoFenceDevice) => Level::Implied,
+            // The weightiest objection comes first.
+            (Wanted::Correction(node, _), _) if !corrected.insert((resource.clone(), node.clone())) => Level::Implied,
+            (Wanted::Correction(_, Objection::Parameters), _) => Level::Problem,
+            (_, Hindrance::Held(by, Restraint::Failure)) if by == resource && has_failed => Level::Implied,
+            (_, Hindrance::NoNode | Hindrance::Postponed) if has_failed => Level::Implied,
+            (_, Hindrance::Awaits(_)) if !wanted.is_outage() => Level::Note,
+            _ => Level::Problem,
+        };
+        let remedy = Remedy::against(&shortfall);
+        Issue { level, ..Issue::problem(IssueKind::Unmet(shortfall), remedy) }
+    })
+}
+
+/// Adds the causes that `explain` names. That takes one plan.
+fn explain(cib: &Cib, settings: &Settings, issues: &mut [Issue]) {
+    fn subject(issue: &Issue) -> Option<Subject<'_>> {
+        match &issue.what {
+            IssueKind::UncleanNode { node, .. } => Some(Subject::Node(node)),
+            IssueKind::Unmet(Shortfall { resource, hindrance: Hindrance::NoNode, .. }) => Some(Subject::Resource(resource)),
+            _ => None,
+        }
+    }
+    let subjects: Vec<Subject<'_>> = issues.iter().filter_map(subject).take(MOST_EXPLANATIONS).collect();
+    if subjects.is_empty() {
+        return;
+    }
+    // The only error is an unknown name, and these names are from the same document.
+    let Ok(found) = chains(cib, settings, &subjects) else { return };
+    for (issue, chains) in issues.iter_mut().filter(|issue| subject(issue).is_some()).zip(found) {
+        // An old failure must not hide that something else keeps the resource down.
+        if !chains.iter().any(|chain| matches!(chain.fact, Fact::Failure { .. }) && !chain.is_remark()) {
+            issue.level = Level::Problem;
+        }
+        issue.explanation = Chain::brief(&chains);
+    }
+}
+
+fn no_fence_device(cib: &Cib, shortfalls: &[Shortfall]) -> Issue {
+    let down = shortfalls.iter().filter(|shortfall| shortfall.wanted == Wanted::Running);
+    let what = IssueKind::NoFenceDevice { down: down.map(|shortfall| shortfall.resource.clone()).collect() };
+    // The remedy uses the option's older name if the configuration does.
+    let mut pairs = cib.section("crm_config").into_iter().flat_map(ElementRef::descendants);
+    let name = pairs.find_map(|pair| pair.attr("name").filter(|name| matches!(*name, "fencing-enabled" | "stonith-enabled")));
+    Issue::problem(what, Remedy::SetOption { name: name.unwrap_or("fencing-enabled").to_owned(), value: false })
+}
+
+fn of_nodes(status: &ClusterStatus) -> impl Iterator<Item = Issue> {
+    status.nodes.iter().filter_map(|state| {
+        let node = state.name.clone();
+        if state.unclean {
+            let remedy = (!state.online).then(|| Remedy::ConfirmOff { node: node.clone() });
+            let what = IssueKind::UncleanNode { node, is_being_fenced: false };
+            return (state.kind != NodeType::Guest).then(|| Issue::problem(what, remedy));
+        }
+        let remedy = Remedy::StartBeforeManaging { node: node.clone() };
+        (!state.online && state.resources_running > 0).then(|| Issue::problem(IssueKind::LeftRunning { node }, remedy))
+    })
+}
+
+/// Notes on what is in maintenance or unmanaged.
+fn unmanaged(status: &ClusterStatus) -> Vec<Issue> {
+    if status.maintenance_mode {
+        return vec![Issue::note(IssueKind::ClusterMaintenance, Remedy::end_of_cluster_maintenance())];
+    }
+    let nodes: BTreeSet<&String> = status.nodes.iter().filter(|node| node.maintenance).map(|node| &node.name).collect();
+    let of_node = |&node: &&String| {
+        Issue::note(IssueKind::NodeMaintenance { node: node.clone() }, Remedy::EndNodeMaintenance { node: node.clone() })
+    };
+    let mut notes: Vec<Issue> = nodes.iter().map(of_node).collect();
+    let mut primitives = status.primitives();
+    primitives.retain(|primitive| !primitive.managed && !primitive.blocked && !primitive.agent.starts_with("stonith:"));
+    primitives.retain(|primitive| primitive.nodes.iter().all(|node| !nodes.contains(&node.name)));
+    for in_maintenance in [true, false] {
+        let alike = primitives.iter().filter(|primitive| primitive.maintenance == in_maintenance);
+        let names: BTreeSet<String> = alike.map(|primitive| base_name(&primitive.name).to_owned()).collect();
+        if !names.is_empty() {
+            notes.push(Issue::note(IssueKind::Unmanaged { resources: names.into_iter().collect(), in_maintenance }, None));
+        }
+    }
+    notes
+}

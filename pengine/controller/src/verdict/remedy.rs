@@ -1,0 +1,116 @@
+//! What ends an issue.
+
+use pengine::explain::SettingPlace;
+use pengine::fencing::WatchdogObstacle;
+use pengine::wanted::{Hindrance, Restraint, Shortfall};
+use serde::{Deserialize, Serialize};
+
+/// What ends an issue, or shows more about it. It prints as a command where there is one.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Remedy {
+    Cleanup {
+        resource: String,
+        node: Option<String>,
+    },
+    ClearBans {
+        resource: String,
+    },
+    Manage {
+        resource: String,
+    },
+    EndMaintenance {
+        resource: String,
+    },
+    EndNodeMaintenance {
+        node: String,
+    },
+    SetOption {
+        name: String,
+        value: bool,
+    },
+    SetDefault {
+        name: String,
+        value: bool,
+    },
+    SetInTemplate {
+        template: String,
+        name: String,
+        value: bool,
+    },
+    ConfirmOff {
+        node: String,
+    },
+    WithdrawFencing {
+        node: String,
+    },
+    DeleteNode {
+        node: String,
+    },
+    Explain {
+        resource: String,
+    },
+    ShowHistory {
+        node: String,
+    },
+    ShowTickets,
+    RestoreQuorum,
+    StartOrUnlist {
+        node: String,
+    },
+    StartBeforeManaging {
+        node: String,
+    },
+    RepairOrUnmanage,
+    FreeDisk {
+        node: String,
+    },
+    RepairAlert,
+    RepairWatchdog(WatchdogObstacle),
+    /// The words of a daemon of another version.
+    Reported(String),
+}
+
+impl Remedy {
+    /// A cleanup on all nodes.
+    #[must_use]
+    pub fn cleanup(resource: &str) -> Self {
+        Self::Cleanup { resource: pengine::base_name(resource).to_owned(), node: None }
+    }
+
+    pub(super) fn end_of_cluster_maintenance() -> Self {
+        Self::SetOption { name: "maintenance-mode".to_owned(), value: false }
+    }
+
+    /// None if the hindrance is an issue of its own, which has the remedy.
+    pub(super) fn against(shortfall: &Shortfall) -> Option<Self> {
+        Some(match &shortfall.hindrance {
+            Hindrance::Held(primitive, restraint) => Self::ending(primitive, restraint),
+            Hindrance::Awaits(other) | Hindrance::NoPromotionScore(other) => Self::Explain { resource: other.clone() },
+            Hindrance::NoNode | Hindrance::Ordering | Hindrance::Postponed => {
+                Self::Explain { resource: shortfall.resource.clone() }
+            }
+            Hindrance::Fencing(_) | Hindrance::NoQuorum | Hindrance::NoFenceDevice => return None,
+        })
+    }
+
+    /// Changes a setting in the place where it is made.
+    fn ending(primitive: &str, restraint: &Restraint) -> Self {
+        let explain = Self::Explain { resource: primitive.to_owned() };
+        let (place, name, value) = match restraint {
+            Restraint::Failure => return Self::cleanup(primitive),
+            // Another site may have the ticket, and a second instance must be stopped by hand, so no command is safe advice.
+            Restraint::Frozen | Restraint::SeveralNodes => return explain,
+            Restraint::ClusterMaintenance => return Self::end_of_cluster_maintenance(),
+            Restraint::NodeMaintenance(node) => return Self::EndNodeMaintenance { node: node.clone() },
+            Restraint::Maintenance(Some(SettingPlace::Resource { id })) => return Self::EndMaintenance { resource: id.clone() },
+            Restraint::Unmanaged(Some(SettingPlace::Resource { id })) => return Self::Manage { resource: id.clone() },
+            Restraint::Maintenance(place) => (place, "maintenance".to_owned(), false),
+            Restraint::Unmanaged(place) => (place, "is-managed".to_owned(), true),
+        };
+        match place {
+            Some(SettingPlace::Template { id }) => Self::SetInTemplate { template: id.clone(), name, value },
+            Some(SettingPlace::Defaults) => Self::SetDefault { name, value },
+            _ => explain,
+        }
+    }
+}

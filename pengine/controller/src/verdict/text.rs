@@ -1,0 +1,271 @@
+//! The words for issues and remedies.
+
+use std::fmt;
+
+use pengine::cib::format_utc;
+use pengine::report::operation_name;
+use pengine::wanted::{Duplicate, Hindrance, Restraint, Shortfall, Wanted};
+use pengine::{Objection, pengine_command};
+use pengine_control::{FailedFencing, Failure};
+
+use super::failures::reason_of;
+use super::{Absence, Aftermath, Issue, IssueKind, Remedy};
+
+impl Issue {
+    /// Why it is so. The text is empty if that is not known.
+    #[must_use]
+    pub fn cause(&self) -> String {
+        match &self.what {
+            _ if !self.explanation.is_empty() => self.explanation.clone(),
+            IssueKind::FailedFencing { failure, .. } => {
+                failure.devices.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ")
+            }
+            IssueKind::NoFenceDevice { down } if !down.is_empty() => format!("until then, {} can't start", list(down)),
+            IssueKind::Unmet(Shortfall { resource, wanted: Wanted::Correction(_, Objection::Parameters), hindrance }) => {
+                format!("it has new parameters, and {}", hindrance_text(resource, hindrance))
+            }
+            IssueKind::Unmet(shortfall) => hindrance_text(&shortfall.resource, &shortfall.hindrance),
+            IssueKind::Failed { failure, .. } | IssueKind::RepeatedActions { failure: Some(failure), .. } => {
+                reason_of(failure).to_owned()
+            }
+            IssueKind::Unusable { reason: text, .. }
+            | IssueKind::UnsavedConfiguration { error: text, .. }
+            | IssueKind::FailedAlert { error: text, .. } => text.clone(),
+            IssueKind::NoFailover { banned_from, .. } => format!("a move or a ban keeps it off {}", list(banned_from)),
+            IssueKind::PassedOver { nodes, .. } => format!("the promotion has failed on {}", list(nodes)),
+            IssueKind::UselessWatchdogs(watchdogs) => watchdogs.obstacle.to_string(),
+            IssueKind::Reported(problem) => problem.cause.clone(),
+            _ => String::new(),
+        }
+    }
+}
+
+/// What is wrong, and why.
+impl fmt::Display for Issue {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let cause = self.cause();
+        if cause.is_empty() { self.what.fmt(out) } else { write!(out, "{}: {cause}", self.what) }
+    }
+}
+
+impl fmt::Display for IssueKind {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(&match self {
+            Self::Duplicate(Duplicate { resource, nodes, is_promoted }) => {
+                let state = if *is_promoted { "promoted" } else { "active" };
+                format!("{resource} is {state} on several nodes at once ({}), which can corrupt its data", list(nodes))
+            }
+            Self::NoQuorum { is_ignored: true } => {
+                "the nodes that are here have no quorum, and decide all the same, because no-quorum-policy is ignore".to_owned()
+            }
+            Self::NoQuorum { .. } => "the nodes that are here have no quorum, and may not decide for the others".to_owned(),
+            Self::UncleanNode { node, is_being_fenced: true } => format!("{node} is being fenced"),
+            Self::UncleanNode { node, .. } => {
+                format!("nobody knows what {node} does until it is fenced, or somebody has made sure that it is off")
+            }
+            Self::FailedFencing { failure, is_forecast: true, .. } => {
+                format!("{} has to be fenced, and that would fail", failure.node)
+            }
+            Self::FailedFencing { failure: FailedFencing { node, attempts, .. }, is_online, .. } => {
+                let advice = if *is_online { "" } else { "; if you are certain that it is powered off, confirm that" };
+                format!("{node} has to be fenced, and that failed {}{advice}", times(*attempts))
+            }
+            Self::NoFenceDevice { .. } => {
+                "nothing is started or stopped: fencing is enabled, and there is no fence device; configure \
+                                           one, or switch fencing off where no data can be lost"
+                    .to_owned()
+            }
+            Self::Unmet(shortfall) => shortfall_text(shortfall),
+            Self::Failed { failure, aftermath } => failure_text(failure, *aftermath),
+            Self::Faulty { resource, is_blocked: false, .. } => format!("{resource} failed"),
+            Self::Faulty { resource, is_on_several: true, .. } => {
+                format!("{resource} is blocked, since it is active on several nodes; stop all but one, and then clean up")
+            }
+            Self::Faulty { resource, .. } => format!("{resource} is blocked until somebody fixes it and cleans up"),
+            Self::Unusable { resource, node, is_not_installed: true, .. } => {
+                format!(
+                    "{resource} can't run on {node}: install what is missing there, or correct its settings, and then clean up"
+                )
+            }
+            Self::Unusable { resource, node, .. } => format!("{resource} can't run on {node} with its parameters"),
+            Self::RepeatedActions { resource, .. } => {
+                format!("{resource} is restarted again and again without lasting effect, by now with pauses")
+            }
+            Self::Unsupported { resource, reason } => format!("{resource} is left alone: {reason}"),
+            Self::MissingNode { node, absence } => format!("{node} {}", absence_text(*absence)),
+            Self::LeftRunning { node } => {
+                format!("{node} has left with services running; it is fenced as soon as the cluster manages them again")
+            }
+            Self::NoFailover { resource, .. } => format!("{resource} has no node to fail over to"),
+            Self::PassedOver { resource, nodes } => {
+                format!(
+                    "{resource} stays promoted where it is, although {0} is preferred; a cleanup tries {0} again",
+                    list(nodes)
+                )
+            }
+            Self::UselessWatchdogs(watchdogs) => watchdogs.summary(),
+            Self::UnsavedConfiguration { node, .. } => format!("{node} can't save the configuration, and has it only in memory"),
+            Self::CannotLeave { node } => format!("{node} wants to leave, and stays because its services can't be stopped"),
+            Self::FailedAlert { alert, node, .. } => {
+                format!("the alert {alert} has failed on {node}, so its recipients may have missed events")
+            }
+            Self::UnheededOption { name, instead } => format!("the option {name} has no effect: {instead}"),
+            Self::ClusterMaintenance => "the cluster is in maintenance, so it starts, stops and recovers nothing".to_owned(),
+            Self::NodeMaintenance { node } => format!("{node} is in maintenance, so the cluster leaves its services alone"),
+            Self::Unmanaged { resources, in_maintenance } => {
+                let verb = if resources.len() == 1 { "is" } else { "are" };
+                let state = if *in_maintenance { "in maintenance" } else { "unmanaged" };
+                format!("{} {verb} {state}, and not recovered after a failure", list(resources))
+            }
+            Self::FencingDisabled => "fencing is off, so a service may run twice after a node is lost".to_owned(),
+            Self::RecentFencing { node, at, is_confirmed: true } => {
+                format!("an administrator confirmed at {} that {node} was off", format_utc(*at))
+            }
+            Self::RecentFencing { node, at, .. } => format!("{node} was fenced at {}", format_utc(*at)),
+            Self::MissingTicket { resource } => format!("{resource} needs a ticket that this site lacks, or has in standby"),
+            Self::Reported(problem) => problem.text.clone(),
+        })
+    }
+}
+
+fn absence_text(absence: Absence) -> &'static str {
+    match absence {
+        Absence::Unlisted => {
+            "is configured, but is not in corosync's list of nodes: add it there, or remove it from the configuration"
+        }
+        Absence::NeverSeen => "is configured, but was never there: start pengined on it, or remove it from the configuration",
+        Absence::NotJoined => "has not joined the cluster",
+    }
+}
+
+fn failure_text(Failure { resource, node, operation, .. }: &Failure, aftermath: Aftermath) -> String {
+    let operation = operation_name(operation);
+    let now = match aftermath {
+        Aftermath::Degraded => return format!("{resource} runs on {node}, and says that it might fail soon"),
+        Aftermath::Blocked => {
+            return format!("{resource} is blocked, since its {operation} on {node} failed; fix it, and then clean up");
+        }
+        Aftermath::Ignored => "the failure is ignored",
+        Aftermath::NotPromoted => "is promoted nowhere",
+        Aftermath::Recovering => "is being recovered",
+        Aftermath::Recovered => "runs again",
+        Aftermath::RunsElsewhere => "runs only on other nodes",
+        Aftermath::NotRecovered => "has not recovered",
+        Aftermath::Unknown => "its state is unknown",
+        Aftermath::Down => "does not run",
+    };
+    format!("{resource} failed on {node} ({operation}), and {now}")
+}
+
+fn shortfall_text(Shortfall { resource, wanted, hindrance }: &Shortfall) -> String {
+    let should = |what: &str, node: &str| format!("{resource} should {what} {node}, but can't");
+    let although = |node: &str, why: &str| format!("{resource} still runs on {node}, although {why}");
+    match wanted {
+        Wanted::Running if *hindrance == Hindrance::NoNode => {
+            format!("{resource} does not run: there is no node where it can start")
+        }
+        Wanted::Running => format!("{resource} does not run"),
+        Wanted::Primary => format!("{resource} has no primary"),
+        Wanted::Recovery(node) => format!("the state of {resource} on {node} is unknown, and it may be down"),
+        Wanted::Start(node) => should("start on", node),
+        Wanted::Stop(node) => should("stop on", node),
+        Wanted::Restart(node) | Wanted::Correction(node, Objection::Parameters) => should("restart on", node),
+        Wanted::Move(node) => should("move away from", node),
+        Wanted::Promotion(node) => should("be promoted on", node),
+        Wanted::Demotion(node) => should("be demoted on", node),
+        // After a failure, nobody knows whether it still runs.
+        Wanted::Correction(node, _) if matches!(hindrance, Hindrance::Held(_, Restraint::Failure)) => should("stop on", node),
+        Wanted::Correction(node, Objection::TargetRole) => although(node, "it is told to stop"),
+        Wanted::Correction(node, Objection::Standby) => although(node, "that node is in standby"),
+        Wanted::Correction(node, Objection::Ban) => although(node, "a constraint forbids that"),
+        Wanted::Correction(node, Objection::Ticket) => although(node, "it needs a ticket that this site has given up"),
+    }
+}
+
+/// Why something doesn't happen to a resource, as a clause that can follow "because". It is empty where only `explain` knows more.
+#[must_use]
+pub fn hindrance_text(resource: &str, hindrance: &Hindrance) -> String {
+    match hindrance {
+        Hindrance::NoNode => String::new(),
+        Hindrance::NoPromotionScore(of) if of == resource => "its agent has set no promotion score".to_owned(),
+        Hindrance::NoPromotionScore(of) => format!("it needs the primary of {of}, whose agent has set no promotion score"),
+        Hindrance::Awaits(other) => format!("it waits for {other}, which does not run"),
+        Hindrance::Held(by, restraint) if by == resource => format!("it {}", restraint_text(restraint)),
+        Hindrance::Held(by, restraint) => format!("{by} is in the way, and {}", restraint_text(restraint)),
+        Hindrance::Fencing(nodes) => format!("it waits for the fencing of {}", list(nodes)),
+        Hindrance::NoQuorum => "this partition has no quorum".to_owned(),
+        Hindrance::NoFenceDevice => "fencing is enabled, and there is no fence device".to_owned(),
+        Hindrance::Postponed => "the cluster has postponed the action".to_owned(),
+        Hindrance::Ordering => "it is ordered after an action that can't run".to_owned(),
+    }
+}
+
+fn restraint_text(restraint: &Restraint) -> &'static str {
+    match restraint {
+        Restraint::Failure => "has failed",
+        Restraint::SeveralNodes => "is blocked by multiple-active=block",
+        Restraint::Frozen => "is frozen since its ticket was lost",
+        Restraint::ClusterMaintenance | Restraint::Maintenance(_) => "is in maintenance",
+        Restraint::NodeMaintenance(_) => "is on a node in maintenance",
+        Restraint::Unmanaged(_) => "is unmanaged",
+    }
+}
+
+impl fmt::Display for Remedy {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(&match self {
+            Self::Cleanup { resource, node: None } => pengine_command(&["resource", "cleanup", resource]),
+            Self::Cleanup { resource, node: Some(node) } => pengine_command(&["resource", "cleanup", resource, node]),
+            Self::ClearBans { resource } => pengine_command(&["resource", "clear", resource]),
+            Self::Manage { resource } => pengine_command(&["resource", "manage", resource]),
+            Self::EndMaintenance { resource } => pengine_command(&["resource", "maintenance", resource, "off"]),
+            Self::EndNodeMaintenance { node } => pengine_command(&["node", "maintenance", node, "off"]),
+            Self::SetOption { name, value } => pengine_command(&["property", &format!("{name}={value}")]),
+            Self::SetDefault { name, value } => pengine_command(&["configure", "rsc_defaults", &format!("{name}={value}")]),
+            Self::SetInTemplate { template, name, value } => {
+                pengine_command(&["configure", "set", &format!("{template}.meta.{name}"), &value.to_string()])
+            }
+            Self::ConfirmOff { node } => pengine_command(&["node", "confirm-off", node]),
+            Self::WithdrawFencing { node } => {
+                pengine_command(&["node", "attribute", "delete", node, "terminate", "--lifetime=reboot"])
+            }
+            Self::DeleteNode { node } => pengine_command(&["configure", "delete", node]),
+            Self::Explain { resource } => pengine_command(&["explain", resource]),
+            Self::ShowHistory { node } => pengine_command(&["history", "--node", node]),
+            Self::ShowTickets => pengine_command(&["ticket", "list"]),
+            Self::RestoreQuorum => "start the other nodes, or fix the network between them".to_owned(),
+            Self::StartOrUnlist { node } => format!("start pengined on {node}, or take it out of corosync's list"),
+            Self::StartBeforeManaging { node } => format!("start pengined on {node} before you end the maintenance"),
+            Self::RepairOrUnmanage => {
+                "repair these services, or make them unmanaged so that they go on without the daemon".to_owned()
+            }
+            Self::FreeDisk { node } => {
+                format!("make room in the state directory of {node}, or repair its disk; it then saves by itself")
+            }
+            Self::RepairAlert => "repair the alert's program; its next success ends this".to_owned(),
+            Self::RepairWatchdog(obstacle) => obstacle.remedy().to_owned(),
+            Self::Reported(text) => text.clone(),
+        })
+    }
+}
+
+/// "once" or "3 times".
+#[must_use]
+pub fn times(count: u32) -> String {
+    if count == 1 { "once".to_owned() } else { format!("{count} times") }
+}
+
+fn list(names: &[String]) -> String {
+    short_list(names.iter().map(String::as_str))
+}
+
+/// The first names of a list, so that messages stay short.
+pub fn short_list<'a>(names: impl Iterator<Item = &'a str>) -> String {
+    const MAX_COUNT: usize = 10;
+    let names: Vec<&str> = names.collect();
+    match names.get(..MAX_COUNT) {
+        _ if names.is_empty() => "none".to_owned(),
+        Some(first) if names.len() > MAX_COUNT => format!("{}, … ({} in all)", first.join(", "), names.len()),
+        _ => names.join(", "),
+    }
+}

@@ -1,0 +1,76 @@
+//! Finds the actions that are in a transition and will never run.
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use crate::model::{ActionId, ActionKey, Task};
+use crate::schedule::Schedule;
+
+/// Each action that will never run, with the action that keeps it from running.
+pub(crate) type Stuck = FxHashMap<ActionId, ActionId>;
+
+impl Schedule<'_> {
+    /// The actions that wait for one that the transition doesn't have.
+    pub(crate) fn stuck_actions(&self) -> Stuck {
+        self.waiting_for(self.selection.absent().into_iter().collect())
+    }
+
+    /// The same, with the actions that a controller of ours leaves out because of them.
+    pub(crate) fn stuck_or_futile_actions(&self) -> Stuck {
+        let stuck = self.stuck_actions();
+        let futile = self.futile_restarts(&stuck);
+        let mut all = self.waiting_for(futile.keys().copied().collect());
+        all.extend(futile.into_iter().chain(stuck));
+        all
+    }
+
+    /// The numbers of the stops that would take a healthy resource down for a restart that can't be completed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn futile_stops(&self) -> Vec<u32> {
+        self.futile_restarts(&self.stuck_actions()).keys().filter_map(|stop| u32::try_from(stop.index() + 1).ok()).collect()
+    }
+
+    /// These stops, each with its start.
+    fn futile_restarts(&self, stuck: &Stuck) -> Stuck {
+        let (run, cluster) = (&self.run, &self.run.cluster);
+        // A resource must not keep running on top of one that has failed.
+        if stuck.is_empty() || cluster.resources.iter().any(|(_, resource)| resource.failed) {
+            return Stuck::default();
+        }
+        let stop_before = |&start: &ActionId| {
+            let (id, node) = run[start].resource.zip(run[start].node).filter(|_| run[start].task == Task::Start)?;
+            // Demotions and notifications come before the stop, and would be repeated with each plan.
+            let is_plain = run[id].is_primitive() && !cluster.is_promotable(id) && !run[id].notify;
+            let mut stops = run.plan.on_node(id, ActionKey::once(Task::Stop), node);
+            let stop = stops.find(|&stop| self.is_in_transition(stop) && !stuck.contains_key(&stop))?;
+            (is_plain && run[id].active_on == [node]).then_some((stop, start))
+        };
+        stuck.keys().filter_map(stop_before).collect()
+    }
+
+    pub(crate) fn is_in_transition(&self, action: ActionId) -> bool {
+        self.selection.in_graph.get(action.index()) == Some(&true)
+    }
+
+    /// The actions of the transition that wait for one of these, directly or through others.
+    pub(crate) fn waiting_for(&self, mut firsts: Vec<ActionId>) -> Stuck {
+        let mut found = Stuck::default();
+        if firsts.is_empty() {
+            return found;
+        }
+        let mut dependents: FxHashMap<ActionId, Vec<ActionId>> = FxHashMap::default();
+        for &then in &self.selection.chosen {
+            for first in self.selection.triggers(then) {
+                dependents.entry(first).or_default().push(then);
+            }
+        }
+        let mut seen: FxHashSet<ActionId> = firsts.iter().copied().collect();
+        while let Some(first) = firsts.pop() {
+            for then in dependents.remove(&first).into_iter().flatten().filter(|&then| seen.insert(then)) {
+                found.insert(then, first);
+                firsts.push(then);
+            }
+        }
+        found
+    }
+}

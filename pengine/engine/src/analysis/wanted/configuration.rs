@@ -1,0 +1,108 @@
+//! What a configuration asks of each primitive, with templates, defaults, rules and references applied.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::blocked::ticket_uses;
+use crate::cib::{Cib, ElementRef};
+use crate::model::{LossPolicy, Role, Settings, TicketUse, parameters};
+use crate::read::constraints;
+use crate::read::resources::properties::requested_role;
+use crate::schedule::Snapshot;
+
+/// A read-only view of the configured resources.
+#[derive(Debug, Clone, Default)]
+pub struct ConfigurationView {
+    primitives: BTreeMap<String, PrimitiveView>,
+    /// The primitives of each resource, in the order of the configuration.
+    members: BTreeMap<String, Vec<String>>,
+    /// The resources that each location constraint is for.
+    locations: BTreeMap<String, BTreeSet<String>>,
+}
+
+/// A primitive. The instances of a clone share one.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct PrimitiveView {
+    /// Its target role is `Stopped`.
+    pub is_told_to_stop: bool,
+    /// An instance is in maintenance, so it is not monitored.
+    pub is_in_maintenance: bool,
+    /// Its parameters, on the nodes where it is active.
+    pub parameters: BTreeSet<(String, String)>,
+    /// The tickets that it needs.
+    pub tickets: BTreeSet<TicketNeed>,
+}
+
+/// A ticket that a primitive needs.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct TicketNeed {
+    /// The name of the ticket.
+    pub ticket: String,
+    /// Only the promoted role needs it.
+    pub is_for_primary: bool,
+    /// The primitive keeps running when the ticket is revoked.
+    pub freezes: bool,
+}
+
+impl ConfigurationView {
+    /// Reads a CIB. It needs no status section.
+    #[must_use]
+    pub fn of(cib: &Cib, settings: &Settings) -> Self {
+        let mut run = Snapshot::read(cib, settings).run;
+        constraints::read(&mut run);
+        let mut view = Self::default();
+        for id in run.cluster.all_resources() {
+            if !run[id].is_primitive() || run[id].removed {
+                continue;
+            }
+            let node = run.cluster.current_node(id);
+            let values = parameters(&mut run, id, node);
+            let need = |usage: &TicketUse| {
+                Some(TicketNeed {
+                    ticket: run.cluster.tickets.get(usage.ticket)?.id.clone(),
+                    is_for_primary: usage.role == Some(Role::Promoted),
+                    freezes: usage.loss_policy == LossPolicy::Freeze,
+                })
+            };
+            let primitive = view.primitives.entry(run[id].xml_id.clone()).or_default();
+            primitive.is_told_to_stop = requested_role(&run, id) == Some(Role::Stopped);
+            primitive.is_in_maintenance |= run[id].maintenance;
+            primitive.parameters.extend(values.iter().map(|(name, value)| (name.to_string(), value.to_string())));
+            primitive.tickets.extend(ticket_uses(&run.cluster, id).filter_map(need));
+        }
+        for (_, location) in run.cluster.locations.iter() {
+            view.locations.entry(location.id.clone()).or_default().insert(run[location.resource].xml_id.clone());
+        }
+        // The model lacks the primitives of a clone without instances.
+        let elements = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+        for primitive in elements.filter(|element| element.name() == "primitive") {
+            for owner in std::iter::successors(Some(primitive), |element| element.parent()).filter_map(ElementRef::id) {
+                view.members.entry(owner.to_owned()).or_default().extend(primitive.id().map(str::to_owned));
+            }
+        }
+        view
+    }
+
+    /// All primitives, by id.
+    #[must_use]
+    pub fn primitives(&self) -> &BTreeMap<String, PrimitiveView> {
+        &self.primitives
+    }
+
+    /// The ids of the primitives in a resource. A primitive has only its own.
+    #[must_use]
+    pub fn primitives_of(&self, resource: &str) -> &[String] {
+        self.members.get(resource).map_or(&[], Vec::as_slice)
+    }
+
+    /// The primitives of a resource, or of the resources that a location constraint is for.
+    pub fn primitives_named(&self, id: &str) -> impl Iterator<Item = &String> {
+        let placed = self.locations.get(id).into_iter().flatten().flat_map(|resource| self.primitives_of(resource));
+        self.primitives_of(id).iter().chain(placed)
+    }
+
+    /// Whether a primitive of a resource has the target role `Stopped`.
+    #[must_use]
+    pub fn is_told_to_stop(&self, resource: &str) -> bool {
+        self.primitives_of(resource).iter().filter_map(|id| self.primitives.get(id)).any(|primitive| primitive.is_told_to_stop)
+    }
+}

@@ -1,0 +1,16 @@
+//! Compares what a configuration asks for with what runs, and with what the plan can do about the difference.
+//!
+//! Other crates don't interpret a configuration themselves, because templates, defaults, rules and references decide what it means.
+
+mod configuration;
+mod needs;
+mod progress;
+mod restraint;
+mod search;
+mod shortfall;
+
+pub use configuration::{ConfigurationView, PrimitiveView, TicketNeed};
+pub use progress::Circumstances;
+pub use restraint::Restraint;
+pub use search::{Assessment, Duplicate};
+pub use shortfall::{Hindrance, Shortfall, Wanted};

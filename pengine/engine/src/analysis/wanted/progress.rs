@@ -1,0 +1,142 @@
+//! What a plan wants to do with an instance, and whether that will happen.
+
+use std::collections::BTreeMap;
+
+use rustc_hash::FxHashMap;
+
+use super::{Hindrance, Restraint, Wanted};
+use crate::analysis::blocked::Blocker;
+use crate::analysis::explain::ExplainContext;
+use crate::analysis::held_primaries::Hold;
+use crate::analysis::stuck::Stuck;
+use crate::model::{ActionId, NodeId, Requires, ResourceId, Role, Task};
+use crate::schedule::Schedule;
+
+/// What a controller knows beyond the CIB. The default is for a cluster that Pacemaker runs.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Circumstances {
+    /// The controller is one of ours, and takes our precautions.
+    pub is_careful: bool,
+    /// No action runs and no decision is due, so whatever is still planned is not on its way.
+    pub is_idle: bool,
+    /// The last attempt to fence a node has failed.
+    pub fencing_fails: bool,
+}
+
+/// A plan, with the lookups that say which of its actions will run.
+pub(super) struct Progress<'s, 'c> {
+    plan: &'s Schedule<'c>,
+    circumstances: Circumstances,
+    stuck: Stuck,
+    after_fencing: Stuck,
+    blockers: FxHashMap<ActionId, (ResourceId, Blocker)>,
+    /// The instances that are not managed, by primitive, each with its nodes.
+    restraints: BTreeMap<&'s str, Vec<(Vec<&'s str>, Restraint)>>,
+    holds: &'s [Hold],
+}
+
+impl<'s, 'c> Progress<'s, 'c> {
+    /// `plain` is the plan without our precautions. Only it tells what the administrator has left unmanaged.
+    pub(super) fn of(plan: &'s Schedule<'c>, plain: &'s Schedule<'_>, holds: &'s [Hold], circumstances: Circumstances) -> Self {
+        let stuck = if circumstances.is_careful { plan.stuck_or_futile_actions() } else { plan.stuck_actions() };
+        let fences = |action: &ActionId| plan.run[*action].task == Task::Fence;
+        let after_fencing = plan.waiting_for(plan.selection.chosen.iter().copied().filter(fences).collect());
+        let (context, mut restraints) = (ExplainContext::of(plain), BTreeMap::<&str, Vec<_>>::new());
+        for (id, resource) in plain.run.cluster.resources.iter() {
+            if resource.is_primitive() && !resource.managed {
+                let nodes = resource.active_on.iter().map(|&node| plain.run[node].name.as_str()).collect();
+                restraints.entry(&resource.xml_id).or_default().push((nodes, Restraint::of(&context, id)));
+            }
+        }
+        Self { plan, circumstances, stuck, after_fencing, blockers: plan.blockers(), restraints, holds }
+    }
+
+    /// The hindrance that a primitive is because the cluster doesn't manage it, on this node if it is there.
+    pub(super) fn held_by(&self, primitive: &str, node: Option<&str>) -> Hindrance {
+        let cluster = &self.plan.run.cluster;
+        if cluster.options.fencing_enabled && !cluster.has_fencing_device() {
+            return Hindrance::NoFenceDevice;
+        }
+        let own = |name: &str| {
+            let instances = self.restraints.get(name)?;
+            let there = instances.iter().find(|(nodes, _)| node.map_or(nodes.is_empty(), |node| nodes.contains(&node)));
+            Some(Hindrance::Held(name.to_owned(), there.or(instances.first())?.1.clone()))
+        };
+        let hold = || self.holds.iter().find(|hold| hold.left_alone.contains(primitive));
+        own(primitive).or_else(|| own(&hold()?.dependent)).unwrap_or(Hindrance::Ordering)
+    }
+
+    /// What the plan wants to do with a managed instance, and the task that decides whether it happens.
+    pub(super) fn change_of(&self, id: ResourceId) -> Option<(Wanted, Task)> {
+        let (run, resource) = (&self.plan.run, &self.plan.run[id]);
+        let name = |node: NodeId| run[node].name.clone();
+        let must_stop = || self.actions(id, Task::Stop).any(|stop| !run[stop].optional);
+        let present = resource.active_on.iter().copied().find(|&node| run[node].online);
+        Some(match (present, resource.assigned) {
+            _ if !resource.managed || resource.pending.is_some() => return None,
+            (None, Some(next)) if resource.active_on.is_empty() => (Wanted::Start(name(next)), Task::Start),
+            (None, _) => return None,
+            (Some(present), None) => (Wanted::Stop(name(present)), Task::Stop),
+            (Some(present), Some(next)) if present != next => (Wanted::Move(name(present)), Task::Stop),
+            (Some(node), Some(_)) => match (resource.role == Role::Promoted, resource.next_role == Role::Promoted) {
+                (false, true) => (Wanted::Promotion(name(node)), Task::Promote),
+                (true, false) => (Wanted::Demotion(name(node)), Task::Demote),
+                _ if must_stop() => (Wanted::Restart(name(node)), Task::Stop),
+                _ if run.history.changed_parameters.contains_key(&id) => (Wanted::Restart(name(node)), Task::ReloadAgent),
+                _ => return None,
+            },
+        })
+    }
+
+    /// What keeps an action of an instance from running. None if it is on its way.
+    pub(super) fn hindrance(&self, id: ResourceId, task: Task) -> Option<Hindrance> {
+        let run = &self.plan.run;
+        let Circumstances { is_idle, fencing_fails, .. } = self.circumstances;
+        if self.actions(id, task).any(|action| self.can_run(action)) {
+            // Our controller also lets a stop wait for fencing if the start has to.
+            let waits = is_idle || run[id].actions.iter().any(|action| self.after_fencing.contains_key(action));
+            return self.fencing().filter(|_| fencing_fails && waits).or(is_idle.then_some(Hindrance::Postponed));
+        }
+        if self.lacks_quorum(id) && matches!(task, Task::Start | Task::Promote) {
+            return Some(Hindrance::NoQuorum);
+        }
+        let own = self.actions(id, task).chain(self.actions(id, Task::Start)).chain(self.actions(id, Task::Stop));
+        Some(match own.filter_map(|action| self.blockers.get(&action)).find(|(by, _)| *by != id) {
+            Some(&(by, Blocker::Stopped)) => Hindrance::Awaits(run[by].xml_id.clone()),
+            Some(&(by, _)) => self.held_by(&run[by].xml_id, run[by].active_on.first().map(|&node| run[node].name.as_str())),
+            None => self.fencing().unwrap_or(Hindrance::Ordering),
+        })
+    }
+
+    pub(super) fn lacks_quorum(&self, id: ResourceId) -> bool {
+        let cluster = &self.plan.run.cluster;
+        let is_ignored = cluster.options.no_quorum_policy == crate::cib::NoQuorumPolicy::Ignore;
+        !cluster.has_quorum && !is_ignored && cluster[id].requires >= Requires::Quorum
+    }
+
+    /// Whether an operation that may change the state of an instance is running, or a probe is on its way.
+    pub(super) fn is_unsettled(&self, id: ResourceId) -> bool {
+        let run = &self.plan.run;
+        let mut probes = self.actions(id, Task::Monitor).filter(|&monitor| run[monitor].key.interval == 0);
+        let is_held_up = |probe: ActionId| self.circumstances.fencing_fails && self.after_fencing.contains_key(&probe);
+        !self.circumstances.is_idle
+            && (run[id].pending.is_some() || probes.any(|probe| self.can_run(probe) && !is_held_up(probe)))
+    }
+
+    /// The nodes that have to be fenced, if there are any.
+    fn fencing(&self) -> Option<Hindrance> {
+        let cluster = &self.plan.run.cluster;
+        let unclean = cluster.node_order.iter().filter(|&&node| cluster[node].unclean);
+        let nodes: Vec<String> = unclean.map(|&node| cluster[node].name.clone()).collect();
+        (!nodes.is_empty()).then_some(Hindrance::Fencing(nodes))
+    }
+
+    fn can_run(&self, action: ActionId) -> bool {
+        self.plan.is_in_transition(action) && !self.stuck.contains_key(&action)
+    }
+
+    fn actions(&self, id: ResourceId, task: Task) -> impl Iterator<Item = ActionId> {
+        let run = &self.plan.run;
+        run[id].actions.iter().copied().filter(move |&action| run[action].task == task)
+    }
+}

@@ -1,0 +1,256 @@
+//! Finds all shortfalls of a cluster.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use indexmap::IndexMap;
+use rustc_hash::{FxBuildHasher, FxHashMap};
+
+use super::needs::{Need, Needs, switched_off};
+use super::progress::Progress;
+use super::{Circumstances, Hindrance, Shortfall, Wanted};
+use crate::analysis::held_primaries::{Hold, held_moves};
+use crate::analysis::kept_primaries::KeptPrimaries;
+use crate::analysis::left_alone::LeftAlone;
+use crate::cib::{Cib, NoQuorumPolicy};
+use crate::model::{NodeId, Requires, ResourceId, Role, SchedulerState, Settings, Task};
+use crate::place::promotion_score::agent_score;
+use crate::schedule::{Schedule, schedule};
+
+/// How a cluster differs from what its configuration asks for.
+#[derive(Debug, Clone, Default)]
+pub struct Assessment {
+    /// What should happen and doesn't.
+    pub shortfalls: Vec<Shortfall>,
+    /// What runs, or is promoted, more often than it may.
+    pub duplicates: Vec<Duplicate>,
+    /// The active primitives that the cluster doesn't manage, each with a node and the reason.
+    pub held: Vec<(String, String, Hindrance)>,
+    /// The nodes that are not tried for a promotion because one has failed there, by primitive.
+    pub passed_over: BTreeMap<String, BTreeSet<String>>,
+    /// The resources that need a ticket which this site lacks, or has in standby.
+    pub without_ticket: BTreeSet<String>,
+    /// `no-quorum-policy` is `ignore`.
+    pub ignores_quorum: bool,
+}
+
+/// A primitive that runs, or is promoted, on more nodes than it may.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Duplicate {
+    /// The primitive.
+    pub resource: String,
+    /// The nodes.
+    pub nodes: Vec<String>,
+    /// It is the promoted role that is there too often.
+    pub is_promoted: bool,
+}
+
+impl Assessment {
+    /// Plans for a CIB, and compares.
+    #[must_use]
+    pub fn of(cib: &Cib, settings: &Settings, circumstances: Circumstances) -> Self {
+        let plain = schedule(cib, settings);
+        let may_keep = circumstances.is_careful && KeptPrimaries::may_concern(&plain, &plain.transition());
+        let kept = may_keep.then(|| KeptPrimaries::of(cib, settings)).flatten();
+        let careful = kept.as_ref().map(|kept| schedule(&kept.cib, settings));
+        let (plan, holds) = (careful.as_ref().unwrap_or(&plain), kept.as_ref().map_or(&[][..], |kept| &kept.holds));
+        let search = Search::of(&plan.run, Progress::of(plan, &plain, holds, circumstances));
+
+        let mut shortfalls = search.outages();
+        let changes = search.changes(&shortfalls);
+        shortfalls.extend(search.lost().chain(changes).chain(search.held_changes(&plain, holds)));
+        let mut held = Vec::new();
+        for LeftAlone { resource, node, objections, .. } in plain.left_alone() {
+            let hindrance = search.progress.held_by(&resource, Some(&node));
+            let corrections = objections.into_iter().map(|objection| Wanted::Correction(node.clone(), objection));
+            shortfalls.extend(corrections.map(|wanted| shortfall(&resource, wanted, hindrance.clone())));
+            held.push((resource, node, hindrance));
+        }
+        Self {
+            shortfalls,
+            held,
+            ignores_quorum: plain.run.cluster.options.no_quorum_policy == NoQuorumPolicy::Ignore,
+            duplicates: search.duplicates(),
+            passed_over: kept.as_ref().map(|kept| kept.passed_over.clone()).unwrap_or_default(),
+            without_ticket: without_ticket(&plain.run),
+        }
+    }
+}
+
+struct Search<'s, 'c> {
+    run: &'s SchedulerState<'c>,
+    progress: Progress<'s, 'c>,
+    /// The instances of each primitive, in the order of the configuration.
+    instances: IndexMap<&'s str, Vec<ResourceId>, FxBuildHasher>,
+}
+
+impl<'s, 'c> Search<'s, 'c> {
+    fn of(run: &'s SchedulerState<'c>, progress: Progress<'s, 'c>) -> Self {
+        let mut instances: IndexMap<&str, Vec<ResourceId>, FxBuildHasher> = IndexMap::default();
+        for (id, resource) in run.cluster.resources.iter() {
+            if resource.is_primitive() && !(resource.removed && resource.active_on.is_empty()) {
+                instances.entry(&resource.xml_id).or_default().push(id);
+            }
+        }
+        Self { run, progress, instances }
+    }
+
+    /// The primitives that run nowhere or have no primary. The excuses are that they, or something that they need, are switched off
+    /// or about to come up.
+    fn outages(&self) -> Vec<Shortfall> {
+        let run = self.run;
+        let (mut missing, mut coming) = (Vec::new(), Vec::new());
+        for (&name, instances) in &self.instances {
+            let is_unsettled = instances.iter().any(|&id| self.progress.is_unsettled(id));
+            let is_promotable = instances.iter().any(|&id| run.cluster.is_promotable(id));
+            let (need, wanted, hindrance) = if instances.iter().all(|&id| run[id].active_on.is_empty()) {
+                (Need::Running(name), Wanted::Running, self.why_not_running(name, instances))
+            } else if is_promotable && instances.iter().all(|&id| run[id].role != Role::Promoted) {
+                (Need::Promoted(name), Wanted::Primary, self.why_not_promoted(name, instances))
+            } else {
+                continue;
+            };
+            match hindrance.filter(|_| !is_unsettled) {
+                Some(hindrance) => missing.push((need, shortfall(name, wanted, hindrance))),
+                None => coming.push(need),
+            }
+        }
+        if missing.is_empty() {
+            return Vec::new();
+        }
+        let needs = Needs::of(run);
+        let excused = needs.with_dependents([switched_off(run), coming].concat());
+        missing.retain(|(need, _)| !excused.contains(need));
+        let mut inherited = FxHashMap::default();
+        for (need, found) in missing.iter().filter(|(_, found)| matches!(found.hindrance, Hindrance::NoPromotionScore(_))) {
+            inherited.extend(needs.with_dependents(vec![*need]).into_iter().map(|need| (need, found.hindrance.clone())));
+        }
+        let with_root_cause = |(need, found): (Need<'s>, Shortfall)| match inherited.remove(&need) {
+            Some(hindrance) if !matches!(found.hindrance, Hindrance::Held(..)) => Shortfall { hindrance, ..found },
+            _ => found,
+        };
+        missing.into_iter().map(with_root_cause).collect()
+    }
+
+    /// None if a start is on its way.
+    fn why_not_running(&self, name: &str, instances: &[ResourceId]) -> Option<Hindrance> {
+        let chosen = instances.iter().copied().filter(|&id| self.run[id].assigned.is_some());
+        self.common_hindrance(chosen, Task::Start, || self.why_none_is_chosen(name, instances))
+    }
+
+    /// None if a promotion is on its way, or a start that may lead to one.
+    fn why_not_promoted(&self, name: &str, instances: &[ResourceId]) -> Option<Hindrance> {
+        let run = self.run;
+        if instances.iter().any(|&id| self.progress.hindrance(id, Task::Start).is_none()) {
+            return None;
+        }
+        let has_score = |&id: &ResourceId| run[id].active_on.iter().any(|&node| agent_score(run, id, node).is_some());
+        let chosen = instances.iter().copied().filter(|&id| run[id].managed && run[id].next_role == Role::Promoted);
+        self.common_hindrance(chosen, Task::Promote, || match self.why_none_is_chosen(name, instances) {
+            Hindrance::NoNode if !instances.iter().any(has_score) => Hindrance::NoPromotionScore(name.to_owned()),
+            hindrance => hindrance,
+        })
+    }
+
+    fn why_none_is_chosen(&self, name: &str, instances: &[ResourceId]) -> Hindrance {
+        if instances.iter().all(|&id| !self.run[id].managed) {
+            self.progress.held_by(name, None)
+        } else if instances.iter().any(|&id| self.progress.lacks_quorum(id)) {
+            Hindrance::NoQuorum
+        } else {
+            Hindrance::NoNode
+        }
+    }
+
+    /// The first hindrance, if each of the chosen instances has one.
+    fn common_hindrance(
+        &self,
+        chosen: impl Iterator<Item = ResourceId>,
+        task: Task,
+        without_choice: impl FnOnce() -> Hindrance,
+    ) -> Option<Hindrance> {
+        let hindrances: Vec<Hindrance> = chosen.map(|id| self.progress.hindrance(id, task)).collect::<Option<_>>()?;
+        Some(hindrances.into_iter().next().unwrap_or_else(without_choice))
+    }
+
+    /// The instances on nodes that are lost and not fenced.
+    fn lost(&self) -> impl Iterator<Item = Shortfall> {
+        let run = self.run;
+        let is_recovered =
+            move |id: ResourceId| run[id].requires < Requires::Fencing && run[id].active_on.iter().any(|&node| run[node].online);
+        self.all_instances().filter(move |&id| !is_recovered(id)).flat_map(move |id| {
+            let lost = run[id].active_on.iter().map(|&node| &run[node]).filter(|node| node.unclean && !node.online);
+            lost.map(move |node| {
+                shortfall(&run[id].xml_id, Wanted::Recovery(node.name.clone()), Hindrance::Fencing(vec![node.name.clone()]))
+            })
+        })
+    }
+
+    /// The changes of managed instances that don't happen, unless an outage says so already.
+    fn changes(&self, outages: &[Shortfall]) -> Vec<Shortfall> {
+        let outages: BTreeSet<&str> = outages.iter().map(|outage| outage.resource.as_str()).collect();
+        let change = |id: ResourceId| {
+            let name = self.run[id].xml_id.as_str();
+            let (wanted, task) = self.progress.change_of(id)?;
+            let hindrance = self.progress.hindrance(id, task)?;
+            // Whether such a start or promotion is wanted at all is for the outages to say.
+            let is_covered =
+                matches!(task, Task::Start | Task::Promote) && (outages.contains(name) || hindrance == Hindrance::Ordering);
+            (!is_covered).then(|| shortfall(name, wanted, hindrance))
+        };
+        self.all_instances().filter_map(change).collect()
+    }
+
+    /// The moves and demotions that the plan doesn't even have, because of a resource that is not managed.
+    fn held_changes(&self, plain: &Schedule<'_>, holds: &[Hold]) -> Vec<Shortfall> {
+        let cluster = &plain.run.cluster;
+        let moves = held_moves(cluster).into_iter().filter(|_| !cluster.options.maintenance_mode).map(|(id, node, by)| {
+            let node = &cluster[node].name;
+            shortfall(&cluster[id].xml_id, Wanted::Move(node.clone()), self.progress.held_by(&cluster[by].xml_id, Some(node)))
+        });
+        let demotions = holds.iter().map(|Hold { primary, node, dependent, .. }| {
+            shortfall(primary, Wanted::Demotion(node.clone()), self.progress.held_by(dependent, Some(node)))
+        });
+        moves.chain(demotions).collect()
+    }
+
+    fn duplicates(&self) -> Vec<Duplicate> {
+        let run = self.run;
+        let online = |id: ResourceId| run[id].active_on.iter().copied().filter(|&node| run[node].online);
+        let mut found = Vec::new();
+        for (&name, instances) in &self.instances {
+            let mut add = |nodes: Vec<NodeId>, most: usize, is_promoted: bool| {
+                if nodes.len() > most {
+                    let nodes = nodes.into_iter().map(|node| run[node].name.clone()).collect();
+                    found.push(Duplicate { resource: name.to_owned(), nodes, is_promoted });
+                }
+            };
+            // A failed probe or migration only leaves it open where the resource runs.
+            let known = || instances.iter().copied().filter(|&id| !run[id].failed && !run[id].removed);
+            if let Some(clone) = known().find_map(|id| run[run.cluster.top_of(id)].clone_config()) {
+                let primaries = known().filter(|&id| run[id].role == Role::Promoted).flat_map(online);
+                add(primaries.collect(), clone.promoted_max.max(1) as usize, true);
+            }
+            for id in known().filter(|&id| run[id].partial_migration.is_none() && run[id].pending.is_none()) {
+                add(online(id).collect(), 1, false);
+            }
+        }
+        found
+    }
+
+    fn all_instances(&self) -> impl Iterator<Item = ResourceId> {
+        self.instances.values().flatten().copied()
+    }
+}
+
+fn shortfall(resource: &str, wanted: Wanted, hindrance: Hindrance) -> Shortfall {
+    Shortfall { resource: resource.to_owned(), wanted, hindrance }
+}
+
+fn without_ticket(run: &SchedulerState<'_>) -> BTreeSet<String> {
+    let cluster = &run.cluster;
+    let lacks = |ticket: usize| cluster.tickets.get(ticket).is_some_and(|ticket| !ticket.granted || ticket.standby);
+    let resources = cluster.resources.iter().map(|(_, resource)| resource);
+    let lacking = resources.filter(|resource| resource.tickets.iter().any(|&usage| lacks(cluster[usage].ticket)));
+    lacking.map(|resource| resource.xml_id.clone()).collect()
+}
