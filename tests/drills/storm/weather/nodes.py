@@ -22,7 +22,9 @@ def may_be_fenced(causes: Causes, caller: str, node: str, time: float) -> bool:
         return False
     decided = time - LAG / 2 - (HEAD_START if len(causes.nodes) == 2 and node == "n1" else 0)
     for run in causes.history.find(node, "daemon", "runs", time, time):
-        if causes.joined(run) < decided:
+        # A caller that was frozen ever since the node started has not met it.
+        is_unknown = causes.history.find(caller, "fault", "freeze.*", since=time - LAG, until=run.begin)
+        if causes.joined(run) < decided and not is_unknown:
             return member_may_be_fenced(causes, node, decided, time)
     return absentee_may_be_fenced(causes, caller, node, time)
 

@@ -117,6 +117,7 @@ def loses_support(causes: Causes, run: Span, since: float, time: float) -> bool:
             return not steady or any(
                 may_stop(causes, other, since, time)
                 or (other.node != run.node and causes.blows(other.node, since - ECHO, time))
+                or (other.node != run.node and causes.freezes and causes.is_cut_off(run.node, since, time))
                 for other in steady
             )
     return False
