@@ -75,6 +75,9 @@ pub(super) struct Claim {
     /// The node comes straight from a partition with full authority.
     pub(super) is_in_charge: bool,
     pub(super) has_resources: bool,
+    /// The last term that its daemon shared with the other node of a two-node cluster.
+    #[serde(default)]
+    pub(super) paired_term: Option<u64>,
 }
 
 #[derive(Clone, Copy)]
@@ -98,6 +101,14 @@ impl<'j> Candidate<'j> {
         self.claim.lineage.term.filter(|_| self.claim.has_resources)
     }
 
+    /// Whether it has gone on from the term in which its peer made its last change. Both nodes of a pair save a change before it is
+    /// acknowledged, so what only the peer has from that term was promised to nobody.
+    fn supersedes(self, peer: Self) -> bool {
+        let has_stood_still = !peer.claim.lineage.is_provisional() && !peer.claim.is_in_charge;
+        let is_from_shared_term = self.claim.paired_term.is_some() && self.claim.paired_term == peer.claim.lineage.term;
+        self.claim.lineage.is_provisional() && has_stood_still && is_from_shared_term
+    }
+
     fn is_contested(self) -> bool {
         self.claim.lineage.provisional.as_ref().is_some_and(|provisional| provisional.is_contested)
     }
@@ -109,6 +120,9 @@ pub(super) fn winner<'j>(joins: &'j BTreeMap<NodeId, Join>, claim_of: impl Fn(No
     let mut candidates: Vec<Candidate<'j>> = candidates.collect::<Option<_>>()?;
     let admin_epoch = candidates.iter().map(|node| node.join.version.admin_epoch).max()?;
     candidates.retain(|node| node.join.version.admin_epoch == admin_epoch);
+    if let [one, two] = candidates[..] {
+        candidates.retain(|&node| !one.supersedes(node) && !two.supersedes(node));
+    }
 
     // A configuration without a term competes by its epoch.
     let latest = candidates.iter().filter_map(|node| node.term()).max();

@@ -251,6 +251,9 @@ impl ClusterNode {
     }
 
     fn confirm_provisional_changes(&mut self) {
+        if self.node_list.nodes.len() == 2 && self.term_members.len() == 2 {
+            self.replica.note_pair();
+        }
         if self.replica.confirm(&self.node_list) {
             self.save_present();
         }

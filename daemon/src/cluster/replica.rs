@@ -27,6 +27,8 @@ pub struct Replica {
     state_term: Option<u64>,
     /// The number of the first term since which the node has always been present.
     present_since: u64,
+    /// The number of the last term that this daemon shared with the other node of a two-node cluster.
+    paired_term: Option<u64>,
     tickets: Tickets,
     pending: Option<PendingConfiguration>,
     /// How many configurations were to be saved, and how many results have come.
@@ -64,6 +66,7 @@ impl Replica {
             configuration_term: configured,
             state_term: None,
             present_since: 0,
+            paired_term: None,
             tickets: Tickets::default(),
             pending: None,
             saves_requested: 0,
@@ -107,10 +110,16 @@ impl Replica {
         is_due && self.replace_lineage(self.next_lineage(node_list))
     }
 
+    /// Both nodes of a two-node cluster are in the present term.
+    pub(super) fn note_pair(&mut self) {
+        self.paired_term = self.term.map(|term| term.number);
+    }
+
     pub(super) fn claim(&self, node_list: &NodeList) -> Claim {
         Claim {
             lineage: self.lineage.clone(),
             is_in_charge: self.position.is_some() && self.authority(node_list) == Authority::Full,
+            paired_term: self.paired_term,
             has_resources: self.document.cib().section("resources").is_some_and(|section| section.children().next().is_some()),
         }
     }

@@ -4,19 +4,14 @@ use std::collections::BTreeSet;
 
 use fastrand::Rng;
 use pengine::{Cib, Settings};
-use pengine_control::{
-    Change, Forecast, Health, NodeChange, Reply, ReplyDetails, Request, RequestOptions, ResourceChange, StepKind, TicketChange,
-    TransitionState,
-};
-use pengine_controller::completion::{Expectation, Judgement, Observation};
-use pengine_controller::verdict::compat::from_reply;
+use pengine_control::{Change, Forecast, NodeChange, Reply, Request, ResourceChange, StepKind, TicketChange, TransitionState};
+use pengine_controller::completion::{Expectation, Judgement};
 
 use super::agents::Fault;
 use super::site::{Site, name, number, with_real_names};
 use super::tools::{node_change, replacement, resource_change};
 use super::trace::Call;
 use super::world::World;
-use crate::core::RequestDetails;
 
 /// How many clusters there are by default, and how many changes each gets.
 const CLUSTERS: u64 = 20;
@@ -165,20 +160,8 @@ impl Trial {
         (change, services)
     }
 
-    fn details(&mut self, node: u32, request: Request) -> Option<ReplyDetails> {
-        let details = RequestDetails::of(&request, &RequestOptions::default());
-        let request = self.world.request_with(node, request, details);
-        let reply = self.world.wait_for_reply(node, request);
-        Some(serde_json::from_str(RequestDetails::packed_line(&reply)?).unwrap())
-    }
-
     fn forecast(&mut self, node: u32, change: &Change) -> Option<Forecast> {
-        self.details(node, Request::Change { change: change.clone(), dry_run: true })?.forecast
-    }
-
-    fn observe(&mut self, node: u32) -> Observation {
-        let verdict = from_reply(&Health::default(), &self.details(node, Request::Health).unwrap());
-        Observation { status: self.world.status(node), verdict }
+        self.world.details(node, Request::Change { change: change.clone(), dry_run: true })?.forecast
     }
 
     fn settle(&mut self) {
@@ -193,11 +176,11 @@ impl Trial {
 
     /// Makes a change as `--wait` does.
     fn make_and_wait(&mut self, node: u32, change: &Change, forecast: &Forecast, named: &[String]) -> Judgement {
-        let mut expectation = Expectation::new(change.clone(), self.observe(node), Some(forecast)).naming(named);
+        let mut expectation = Expectation::new(change.clone(), self.world.observe(node), Some(forecast)).naming(named);
         self.world.change(node, change.clone());
         self.settle();
         self.world.mend();
-        let after = self.observe(node);
+        let after = self.world.observe(node);
         expectation.observe(&after.status);
         let Reply::Cib { xml, .. } = self.world.ask(node, Request::Cib { section: None }) else { panic!("no CIB") };
         expectation.judge(&after, &Cib::parse(xml).unwrap(), &Settings::default())

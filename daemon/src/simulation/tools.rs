@@ -2,8 +2,10 @@
 
 use pengine_control::{
     AgentAnswer, AgentRequest, Change, CibChange, ClusterStatus, Dampening, ExtendedRequest, Health, Lifetime, NodeChange, Reply,
-    Request, ResourceChange, TicketChange,
+    ReplyDetails, Request, RequestOptions, ResourceChange, TicketChange,
 };
+use pengine_controller::completion::Observation;
+use pengine_controller::verdict::compat::from_reply;
 
 use super::site::{name, xml_of};
 use super::world::World;
@@ -181,5 +183,17 @@ impl World {
             Reply::Health(health) => *health,
             other => panic!("{other:?}"),
         }
+    }
+
+    pub fn details(&mut self, node: u32, request: Request) -> Option<ReplyDetails> {
+        let details = RequestDetails::of(&request, &RequestOptions::default());
+        let request = self.request_with(node, request, details);
+        let reply = self.wait_for_reply(node, request);
+        Some(serde_json::from_str(RequestDetails::packed_line(&reply)?).unwrap())
+    }
+
+    pub fn observe(&mut self, node: u32) -> Observation {
+        let verdict = from_reply(&Health::default(), &self.details(node, Request::Health).unwrap());
+        Observation { status: self.status(node), verdict }
     }
 }

@@ -160,12 +160,10 @@ fn a_dry_run_and_a_wait_admit_that_quorum_is_missing() {
     let change = replacement(&format!("{UNFENCED}\nprimitive new Dummy"));
     let plan = world.ask(3, Request::Change { change: change.clone(), dry_run: true });
     assert!(matches!(&plan, Reply::Plan { text } if text.contains("--force")), "{plan:?}");
-    let expectation = Expectation::new(change.clone(), world.status(3), world.health(3).problems, None);
+    let expectation = Expectation::new(change.clone(), world.observe(3), None);
     force(&mut world, 3, change);
     world.run_for(5_000);
-    let (status, problems) = (world.status(3), world.health(3).problems);
-    let mut sections = |name: &str| Ok::<_, ()>(world.document(3).section(name).map(pengine::cib::write_xml).unwrap_or_default());
-    assert!(expectation.judge(&status, &problems, &mut sections).unwrap().miss.is_some());
+    assert!(expectation.judge(&world.observe(3), world.document(3), &pengine::Settings::default()).miss.is_some());
 }
 
 #[test]

@@ -37,6 +37,12 @@ impl Core {
     /// Drops the history of a resource, whether it has failed or not.
     pub(super) fn refresh(&mut self, source: &RequestSource, resource: &str, node: Option<&str>) -> Result<(), Refusal> {
         let primitives = self.primitives_to_refresh(resource, node)?;
+        // The probes may wait for a lost node. Until then the resource looks stopped, so its dependents would be stopped, too.
+        if !self.membership.quorum && self.document.has_quorum_policy(&["freeze"]) {
+            let reason =
+                format!("without quorum, a refresh of '{resource}' could stop what depends on it; wait until quorum is back");
+            return Err(Refusal::Invalid { reason });
+        }
         self.backoff.reset();
         self.record_state_before(source);
         self.record_request(source, format!("refresh of resource {resource}"));
