@@ -9,10 +9,13 @@ use pengine::crm_language::is_language;
 use pengine::explain::ScoreSheet;
 use pengine::interruption::interruptions;
 use pengine::report::web::{
-    FILTER, SCRIPT, STYLE, failures_section, findings_section, plan_section, scores_section, summary_section, transition_section,
+    FILTER, SCRIPT, STYLE, failures_section, findings_section, plan_section, scores_section, summary_with_problems,
+    transition_section,
 };
 use pengine::simulate::{EffectiveTime, SessionOptions, simulate_report};
-use pengine::{Cib, Settings, schedule};
+use pengine::wanted::Circumstances;
+use pengine::{Cib, Settings, is_of_pengined, schedule};
+use pengine_controller::verdict::{IssueKind, Verdict};
 
 use super::answer;
 use super::input::{InputArgs, Source};
@@ -98,7 +101,7 @@ fn page(source: &Source, text: &str, mut cib: Cib, datetime: Option<&str>) -> Re
     let interruptions = transition.map(|transition| interruptions(&input, transition)).unwrap_or_default();
     // In the order in which a reader needs them.
     let sections = [
-        &summary_section(&report, &findings),
+        &summary_with_problems(&report, &findings, &problems_of_resources(&input, &settings)),
         &failures_section(&report),
         FILTER,
         &plan_section(&report, &interruptions),
@@ -107,6 +110,16 @@ fn page(source: &Source, text: &str, mut cib: Cib, datetime: Option<&str>) -> Re
         &scores_section(&report, &sheets),
     ];
     Ok(assemble(&source.name(), &sections.concat()))
+}
+
+/// The first problems of resources, as `status` names them. Failures and nodes have sections of their own.
+fn problems_of_resources(cib: &Cib, settings: &Settings) -> Vec<String> {
+    const SHOWN: usize = 10;
+    let verdict = Verdict::of(cib, settings, Circumstances { is_careful: is_of_pengined(cib), ..Circumstances::default() });
+    let mut problems = verdict.problems().filter(|issue| matches!(issue.what, IssueKind::Unmet(_) | IssueKind::Duplicate(_)));
+    let mut lines: Vec<String> = problems.by_ref().take(SHOWN).map(ToString::to_string).collect();
+    lines.extend(Some(problems.count()).filter(|&more| more > 0).map(|more| format!("And {more} more")));
+    lines
 }
 
 /// Puts the page together.

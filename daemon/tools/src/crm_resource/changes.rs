@@ -7,7 +7,7 @@ use pengine::cib::ElementRef;
 use pengine::cib::edit::{Move, MoveKind, MoveLimits, moves};
 use pengine::record::remembers_failures;
 use pengine_control::{Change, ExtendedRequest, ResourceChange};
-use pengine_controller::core::change::{ban_origin, move_with_limits, present_nodes, primitives_below};
+use pengine_controller::core::change::{ban_origin, move_with_limits, present_nodes, primitives_below, refuse_unfit_primary};
 use pengine_host::time_zone::with_assumed_zone;
 
 use super::CrmResource;
@@ -25,6 +25,8 @@ impl CrmResource {
         if limits == MoveLimits::default() && session.is_for_agent() {
             return session.change(Change::Resource { resource, change }).map(drop);
         }
+        // An agent knows best where its data is.
+        let is_guarded = self.promoted && !self.force && !session.is_for_agent();
         session.change_cib(&|cib| {
             let present = |cib: &mut Cib, only_primaries| present_nodes(cib, &resource, only_primaries, real_now());
             let (nodes, primaries) = (present(cib, self.promoted)?, present(cib, true)?);
@@ -36,6 +38,9 @@ impl CrmResource {
                 (_, [_, _, ..], [primary]) if self.node.is_none() => ResourceChange::Ban { node: Some(primary.clone()) },
                 _ => change.clone(),
             };
+            if let (ResourceChange::Move { node: Some(target) }, true) = (&change, is_guarded) {
+                refuse_unfit_primary(cib, &resource, target, real_now())?;
+            }
             move_with_limits(cib, &resource, &change, limits, real_now())?;
             match &change {
                 ResourceChange::Move { node: Some(target) } if self.force => {

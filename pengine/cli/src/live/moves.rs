@@ -1,15 +1,13 @@
 //! `pengine resource move` and `ban`.
 
-use std::collections::BTreeSet;
 use std::time::Duration;
 
 use clap::Args;
+use pengine::Cib;
 use pengine::cib::edit::{MoveLimits, moves};
-use pengine::cib::{EditableCib, ElementRef, write_xml};
-use pengine::{Cib, KeptPrimaries, Settings, pengine_command};
+use pengine::cib::{EditableCib, write_xml};
 use pengine_control::{Change, CibChange, ClientError, Reply, Request, ResourceChange, Step, exit_status};
-use pengine_controller::core::base_name;
-use pengine_controller::core::change::{ban_origin, move_with_limits};
+use pengine_controller::core::change::{ban_origin, move_with_limits, refuse_unfit_primary};
 use pengine_host::duration::parse_lifetime;
 
 use super::super::{CommandError, real_now, status};
@@ -70,7 +68,7 @@ impl BanArgs {
         let (xml, version) = daemon.cib_text(None)?;
         let mut cib = Cib::parse(xml).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
         if let (ResourceChange::Move { node: Some(node) }, true) = (change, self.promoted && !self.change.is_forced()) {
-            refuse_unfit_primary(&cib, &self.resource, node)?;
+            refuse_unfit_primary(&cib, &self.resource, node, real_now()).map_err(ClientError::Refused)?;
         }
         let until = self.lifetime.map(|time| real_now().saturating_add(i64::try_from(time.as_secs()).unwrap_or(i64::MAX)));
         let limits = MoveLimits { is_of_primary: self.promoted, until };
@@ -110,37 +108,6 @@ impl MoveArgs {
         }
         args.show_saved(daemon, &saved)
     }
-}
-
-/// Fails if a promotion has failed on this node, or if the agent gives promotion scores only to others. The constraint would override
-/// those, and promote old data.
-fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str) -> Result<(), CommandError> {
-    let clone =
-        cib.section("resources").into_iter().flat_map(ElementRef::descendants).find(|element| element.id() == Some(resource));
-    let ids: BTreeSet<&str> = clone.into_iter().flat_map(ElementRef::descendants).filter_map(ElementRef::id).collect();
-    let failed = KeptPrimaries::failed_promotions(cib, &Settings { now: real_now(), ..Settings::default() });
-    if failed.iter().any(|(primitive, nodes)| ids.contains(primitive.as_str()) && nodes.contains(node)) {
-        let cleanup = pengine_command(&["resource", "cleanup", resource, node]);
-        let reason =
-            format_args!("nothing was changed, because the promotion has failed on {node}; repair that, and run '{cleanup}'");
-        return Err(CommandError::new(exit_status::FAILED, reason));
-    }
-    let is_score = |pair: &ElementRef<'_>| {
-        let primitive = pair.attr("name").and_then(|name| name.strip_prefix("master-"));
-        primitive.is_some_and(|name| ids.contains(base_name(name)))
-            && pair.attr("value").is_some_and(|score| !score.starts_with('-'))
-    };
-    let nodes = cib.root().descendants().filter(|element| matches!(element.name(), "node" | "node_state"));
-    let fit: Vec<&str> =
-        nodes.filter(|node| node.descendants().any(|pair| is_score(&pair))).filter_map(|node| node.attr("uname")).collect();
-    if fit.is_empty() || fit.iter().any(|name| name.eq_ignore_ascii_case(node)) {
-        return Ok(());
-    }
-    let reason = format_args!(
-        "nothing was changed, because {resource} has no promotion score on {node}, or a negative one; its data may be old. --force promotes \
-         it all the same"
-    );
-    Err(CommandError::new(exit_status::FAILED, reason))
 }
 
 /// The patch that removes the constraints which a move has added or changed.

@@ -14,6 +14,9 @@ pub const NO_TRANSITION: u32 = 0;
 pub(super) struct RequestRecord {
     /// The request that no input has yet: the values of [`Requested::ATTRIBUTES`].
     waiting: Option<[String; 4]>,
+    /// The node that this request has confirmed to be off.
+    #[serde(default)]
+    confirmed_off: Option<String>,
     /// The configuration of the last input.
     last: Option<Version>,
 }
@@ -22,7 +25,12 @@ impl RequestRecord {
     /// Takes the attributes for the next input, which has this version.
     pub(super) fn take(&mut self, version: Version) -> Vec<(&'static str, String)> {
         self.last = Some(Version { num_updates: 0, ..version });
-        self.waiting.take().into_iter().flat_map(|values| Requested::ATTRIBUTES.into_iter().zip(values)).collect()
+        let request = self.waiting.take().into_iter().flat_map(|values| Requested::ATTRIBUTES.into_iter().zip(values));
+        request.chain(self.confirmed_off.take().map(|node| (Requested::CONFIRMED_OFF, node))).collect()
+    }
+
+    pub(super) fn note_confirmation(&mut self, node: &str) {
+        self.confirmed_off = Some(node.to_owned());
     }
 
     pub(super) fn is_waiting(&self) -> bool {

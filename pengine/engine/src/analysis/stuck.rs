@@ -2,6 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use super::kept_primaries::is_of_pengined;
 use crate::model::{ActionId, ActionKey, Task};
 use crate::schedule::Schedule;
 
@@ -21,6 +22,11 @@ impl Schedule<'_> {
         let mut all = self.waiting_for(futile.keys().copied().collect());
         all.extend(futile.into_iter().chain(stuck));
         all
+    }
+
+    /// One or the other, according to the cluster manager that has written the CIB.
+    pub(crate) fn actions_that_never_run(&self) -> Stuck {
+        if is_of_pengined(self.run.cib) { self.stuck_or_futile_actions() } else { self.stuck_actions() }
     }
 
     /// The numbers of the stops that would take a healthy resource down for a restart that can't be completed.

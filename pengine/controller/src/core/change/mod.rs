@@ -6,6 +6,7 @@ mod editor;
 mod node;
 mod option;
 mod patch;
+mod promotion;
 mod resource;
 mod sections;
 mod switch;
@@ -22,6 +23,7 @@ pub use editor::Editor;
 pub use node::set_permanent_attribute;
 pub use option::set_option;
 pub use patch::{SECTIONS, modify as merge};
+pub use promotion::refuse_unfit_primary;
 pub(super) use resource::stop_primitives;
 pub use resource::{Forget, primitives_below};
 

@@ -93,6 +93,7 @@ impl Core {
     /// Handles an administrator's statement that a node is off. Devices that still try to fence it no longer matter (STON-40).
     pub(in crate::core) fn confirm_off(&mut self, node: &str, source: &RequestSource) {
         self.shut_out(node);
+        self.requested.note_confirmation(node);
         self.publish(Happening::Warning { text: format!("{node} counts as fenced: a person has made sure that it is off") });
         let active = self.shared.fencing.active().iter();
         let needless = active.filter(|fencing| fencing.record.is_for(node) && !fencing.record.unfences() && !fencing.has_struck);

@@ -5,7 +5,6 @@ use std::cell::OnceCell;
 use rustc_hash::FxHashMap;
 
 use crate::analysis::held_primaries::Hold;
-use crate::analysis::kept_primaries::is_of_pengined;
 use crate::analysis::stuck::Stuck;
 use crate::cib::{ElementRef, Score};
 use crate::model::{
@@ -69,7 +68,7 @@ impl<'s, 'c> ExplainContext<'s, 'c> {
                 sheets.insert(shown.resource, shown);
             }
         }
-        let stuck = if is_of_pengined(run.cib) { schedule.stuck_or_futile_actions() } else { schedule.stuck_actions() };
+        let stuck = schedule.actions_that_never_run();
         Self { run, selection: &schedule.selection, holds: &[], sheets, stuck, index: OnceCell::new() }
     }
 

@@ -165,7 +165,9 @@ impl Inquiry<'_> {
     fn recent(&self, (before, old): (&Moment, &Document<'_>), causes: &[Cause]) -> Vec<Reason> {
         let trial = Trial { planned: self.planned, now: (self.now, self.new), before: Some((before, old)) };
         let fenced: BTreeSet<&str> = fenced(before, self.now).collect();
-        let mut reasons: Vec<Reason> = fenced.iter().map(|node| Reason::Fenced((*node).to_owned())).collect();
+        // The request itself says that a person has confirmed it.
+        let by_device = fenced.iter().filter(|&&node| self.now.confirmed_off.as_deref() != Some(node));
+        let mut reasons: Vec<Reason> = by_device.map(|node| Reason::Fenced((*node).to_owned())).collect();
         // The search for chains doesn't see each way by which a failure changes scores, so a trial decides about the others.
         let are_few = causes.iter().filter(|cause| matches!(cause, Cause::Failure { .. })).count() <= MOST_TRIALS;
         let is_needed = |cause: &Cause| match cause {

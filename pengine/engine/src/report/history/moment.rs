@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::FxHashMap;
 
 use crate::cib::{Cib, ElementRef, TimeZone, parse_integer};
-use crate::model::{Cluster, PrintedKey, ResourceId, Settings};
+use crate::model::{Cluster, PrintedKey, ResourceId, Settings, Task};
 use crate::read::history::matching::base_name;
 use crate::report::document::{FailedAction, NodeStatus, NodeVerb, PlannedAction, ReasonNote, Verb};
-use crate::schedule::Snapshot;
+use crate::schedule::{Schedule, Snapshot};
 
 use super::Requested;
 use super::cause::{Author, new_failures};
@@ -39,6 +39,8 @@ pub struct Moment {
     pub(super) author: Author,
     /// What a user had just asked for. Only `pengined` records that.
     pub(super) request: Option<Requested>,
+    /// The node that this request has confirmed to be off.
+    pub(super) confirmed_off: Option<String>,
     pub(super) records: Records,
     pub(super) settings: Settings,
     /// The zone of the plan. The text of the input may lack it.
@@ -101,6 +103,20 @@ pub struct PlannedChange {
     pub parts_of: Vec<String>,
 }
 
+/// The instances whose planned actions all wait for one that will never run.
+fn stuck_resources<'s>(schedule: &'s Schedule<'_>) -> BTreeSet<&'s str> {
+    let (run, stuck) = (&schedule.run, schedule.actions_that_never_run());
+    let changes_role = |task| matches!(task, Task::Start | Task::Stop | Task::Promote | Task::Demote);
+    let owners = |is_stuck: bool| -> BTreeSet<&str> {
+        let actions = schedule.selection.chosen.iter().filter(|action| stuck.contains_key(action) == is_stuck);
+        actions
+            .filter(|&&action| changes_role(run[action].task))
+            .filter_map(|&action| Some(run[run[action].resource?].id.as_str()))
+            .collect()
+    };
+    &owners(true) - &owners(false)
+}
+
 impl Moment {
     /// Plans for a saved input.
     #[must_use]
@@ -127,7 +143,13 @@ impl Moment {
             })
             .collect();
         let records = Records::of(cib, |name| record_name(&primitives, name));
-        let actions = actions.into_iter().map(|action| with_requested_restart(action, &records, &primitives));
+        let stuck = stuck_resources(&schedule);
+        let actions = actions.into_iter().map(|mut action| {
+            if let PlannedAction::Resource(planned) = &mut action {
+                planned.blocked |= stuck.contains(planned.resource.as_str());
+            }
+            with_requested_restart(action, &records, &primitives)
+        });
         let changes = actions.map(|action| PlannedChange::of(cluster, &ids, action)).collect();
         let root = |name: &str| cib.root().attr(name);
         let number = |name| root(name).and_then(|text| text.parse().ok()).unwrap_or(0);
@@ -146,6 +168,7 @@ impl Moment {
             version: ["admin_epoch", "epoch", "num_updates"].map(number),
             author: Author { user: text("update-user"), client: text("update-client"), node: text("update-origin") },
             request: Requested::of(cib),
+            confirmed_off: Requested::confirmed_off(cib),
             records,
             zone: cib.zone_or_utc(),
             settings: settings.clone(),
@@ -194,7 +217,8 @@ impl Moment {
     /// The changes that the moment before didn't plan yet. What has failed or was carried out since then counts as new.
     #[must_use]
     pub fn new_changes(&self, before: Option<&Self>) -> Vec<PlannedChange> {
-        let Some(before) = before else { return self.changes.clone() };
+        // What had waited for a fencing is set off by the confirmation.
+        let Some(before) = before.filter(|_| self.confirmed_off.is_none()) else { return self.changes.clone() };
         let failed: BTreeSet<&str> =
             new_failures(before, self).filter_map(|at| Some(base_name(PrintedKey::parse(&at.key)?.resource))).collect();
         let is_new = |change: &&PlannedChange| failed.contains(change.subject()) || !self.has_inherited(change, before);

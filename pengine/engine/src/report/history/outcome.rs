@@ -44,6 +44,9 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
     /// The change with its outcome. A resource that was stopped and then not started gives two changes.
     pub(super) fn follow(&self, change: &PlannedChange) -> Vec<(PlannedChange, Outcome)> {
         let planned = match &change.action {
+            PlannedAction::Node(planned) if planned.action == NodeVerb::Fence && self.is_confirmed_off(&planned.node) => {
+                return vec![(change.clone(), Outcome::Failed)];
+            }
             PlannedAction::Node(planned) if planned.action == NodeVerb::Fence && self.is_taken_over(&planned.node) => {
                 return vec![(change.clone(), Outcome::Done)];
             }
@@ -73,6 +76,12 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
         let end = self.later.clone().find(|moment| !moment.plans_for_node(name, verb));
         let is_down = end.and_then(|end| end.node(name)).is_some_and(|node| !node.online && !node.unclean);
         if is_down { Outcome::Done } else { Outcome::Unknown }
+    }
+
+    /// Whether a person had to confirm that a node is off, because no device has fenced it.
+    fn is_confirmed_off(&self, node: &str) -> bool {
+        let end = self.later.clone().find(|moment| !moment.plans_for_node(node, NodeVerb::Fence));
+        end.is_some_and(|end| end.confirmed_off.as_deref() == Some(node))
     }
 
     /// Whether a service of a node was started elsewhere by a plan that fences the node first.
@@ -105,6 +114,7 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
             match progress(planner, next, name, step) {
                 Progress::Ended(outcome) => return outcome,
                 Progress::Untouched if !next.plans(name, step) => return Outcome::NotDone,
+                Progress::Untouched if next.confirmed_off.is_some() => return Outcome::Blocked,
                 Progress::Untouched => planner = next,
                 Progress::Pending => {}
             }

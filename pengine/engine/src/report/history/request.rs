@@ -21,6 +21,14 @@ impl Requested {
     #[doc(hidden)]
     pub const ATTRIBUTES: [&str; 4] = ["request", "request-user", "request-client", "request-origin"];
 
+    /// The name of the attribute with a node that the request has confirmed to be off.
+    #[doc(hidden)]
+    pub const CONFIRMED_OFF: &str = "request-confirmed-off";
+
+    pub(super) fn confirmed_off(cib: &Cib) -> Option<String> {
+        cib.root().child("status")?.attr(Self::CONFIRMED_OFF).map(str::to_owned)
+    }
+
     pub(super) fn of(cib: &Cib) -> Option<Self> {
         let status = cib.root().child("status")?;
         let [what, user, client, node] = Self::ATTRIBUTES.map(|name| status.attr(name).map(str::to_owned));

@@ -36,8 +36,15 @@ pub const SCRIPT: &str = concat!(include_str!("filter.js"), include_str!("drawin
 /// Returns the section that says whether everything is well, and how much happens. It has the id `summary`.
 #[must_use]
 pub fn summary_section(report: &SimulationReport, found: &Findings) -> String {
+    summary_with_problems(report, found, &[])
+}
+
+/// The same section, with a list of the problems that `pengine status` would name.
+#[doc(hidden)]
+#[must_use]
+pub fn summary_with_problems(report: &SimulationReport, found: &Findings, named: &[String]) -> String {
     let maintenance = report.current_status.as_ref().is_some_and(|status| status.maintenance_mode);
-    summary::section(maintenance, failed(report).len(), &nodes::collect(report), &services::collect(report), found)
+    summary::section(maintenance, failed(report).len(), &nodes::collect(report), &services::collect(report), found, named)
 }
 
 /// Returns the section with the operations that have failed, with the id `failures`. Without failures, it is empty.

@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::fmt::Write;
 
 use crate::analysis::check::Findings;
+use crate::cib::Escaped;
 use crate::model::Severity;
 use crate::report::document::Verb;
 
@@ -31,10 +32,17 @@ pub(super) fn section(
     nodes: &[Node<'_>],
     services: &[Service<'_>],
     found: &Findings,
+    named: &[String],
 ) -> String {
     let changes = nodes.iter().any(Node::changes) || services.iter().any(Service::changes);
-    let (class, verdict) = verdict(&problems(maintenance, failed, nodes, services), mistakes(found), changes);
-    let mut page = format!("<section id=\"summary\">\n<p class=\"verdict {class}\">{verdict}</p>\n<ul class=\"counts\">\n");
+    let mut problems = problems(maintenance, failed, nodes, services);
+    if problems.is_empty() && !named.is_empty() {
+        problems.push("the cluster can't do all that its configuration asks for".to_owned());
+    }
+    let named: String = named.iter().map(|problem| format!("<p>{}.</p>\n", Escaped(problem))).collect();
+    let (class, verdict) = verdict(&problems, mistakes(found), changes);
+    let mut page =
+        format!("<section id=\"summary\">\n<p class=\"verdict {class}\">{verdict}</p>\n{named}<ul class=\"counts\">\n");
     page.push_str(&count(number(nodes, Node::is_fenced), "node is fenced", "nodes are fenced", "#plan", "Fence"));
     let numbers = services_by_verb(services);
     for (at, (verb, one, several)) in VERBS.into_iter().enumerate() {

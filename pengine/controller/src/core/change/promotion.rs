@@ -1,0 +1,41 @@
+//! Guards the move of a primary, for all programs that can ask for one.
+
+use std::collections::BTreeSet;
+
+use pengine::cib::ElementRef;
+use pengine::{Cib, KeptPrimaries, Settings, base_name, pengine_command};
+use pengine_control::Refusal;
+
+/// Fails if a promotion has failed on this node, or if the agent gives promotion scores only to others. The constraint would override
+/// those, and promote old data.
+///
+/// # Errors
+///
+/// The refusal says which of the two it is.
+pub fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str, now: i64) -> Result<(), Refusal> {
+    let clone =
+        cib.section("resources").into_iter().flat_map(ElementRef::descendants).find(|element| element.id() == Some(resource));
+    let ids: BTreeSet<&str> = clone.into_iter().flat_map(ElementRef::descendants).filter_map(ElementRef::id).collect();
+    let failed = KeptPrimaries::failed_promotions(cib, &Settings { now, ..Settings::default() });
+    if failed.iter().any(|(primitive, nodes)| ids.contains(primitive.as_str()) && nodes.contains(node)) {
+        let cleanup = pengine_command(&["resource", "cleanup", resource, node]);
+        let reason = format!("nothing was changed, because the promotion has failed on {node}; repair that, and run '{cleanup}'");
+        return Err(Refusal::Invalid { reason });
+    }
+    let is_score = |pair: &ElementRef<'_>| {
+        let primitive = pair.attr("name").and_then(|name| name.strip_prefix("master-"));
+        primitive.is_some_and(|name| ids.contains(base_name(name)))
+            && pair.attr("value").is_some_and(|score| !score.starts_with('-'))
+    };
+    let nodes = cib.root().descendants().filter(|element| matches!(element.name(), "node" | "node_state"));
+    let fit: Vec<&str> =
+        nodes.filter(|node| node.descendants().any(|pair| is_score(&pair))).filter_map(|node| node.attr("uname")).collect();
+    if fit.is_empty() || fit.iter().any(|name| name.eq_ignore_ascii_case(node)) {
+        return Ok(());
+    }
+    let reason = format!(
+        "nothing was changed, because {resource} has no promotion score on {node}, or a negative one; its data may be old. --force promotes \
+         it all the same"
+    );
+    Err(Refusal::Invalid { reason })
+}

@@ -1,0 +1,97 @@
+//! Commands give no false all-clear, and agree with each other.
+
+use crate::practice::Cluster;
+
+const WEB: &str = "primitive web ocf:heartbeat:Dummy op monitor interval=10s";
+
+fn cluster(resources: &str) -> Cluster {
+    let cluster = Cluster::of(&format!("node a\nnode b\nproperty fencing-enabled=false\n{resources}\n"));
+    expect(&cluster, "node online a --wait", 0, "");
+    cluster
+}
+
+#[track_caller]
+fn expect(cluster: &Cluster, command: &str, status: i32, part: &str) {
+    let output = cluster.run(command);
+    let text = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
+    assert!(output.status.code() == Some(status) && text.contains(part), "{command}: {}\n{text}", output.status);
+}
+
+/// A field of each problem.
+fn problems(cluster: &Cluster, field: &str) -> Vec<String> {
+    let status: serde_json::Value = serde_json::from_slice(&cluster.run("status --output-as=json").stdout).unwrap();
+    status["problems"].as_array().unwrap().iter().map(|problem| problem[field].as_str().unwrap().to_owned()).collect()
+}
+
+#[test]
+fn only_a_stopped_resource_that_is_needed_excuses_downtime() {
+    for (tie, named) in [
+        ("order tie Optional: batch web", &["web"][..]),
+        ("order tie Mandatory: web batch", &["web"]),
+        ("colocation tie -inf: web batch", &["web"]),
+        ("order tie Mandatory: batch web", &[]),
+        ("colocation tie inf: web batch", &[]),
+        ("group both batch web", &[]),
+    ] {
+        let batch = "primitive batch ocf:heartbeat:Dummy meta target-role=Stopped";
+        let cluster = cluster(&format!("{WEB}\n{batch}\nlocation gpu web rule -inf: not_defined gpu\n{tie}"));
+        assert_eq!(problems(&cluster, "subject"), named, "{tie}");
+    }
+}
+
+#[test]
+fn the_remedy_changes_a_setting_wherever_it_is_made() {
+    for (name, value) in [("maintenance", true), ("is-managed", false)] {
+        let in_resources = ["web", "site", "common"].map(|owner| format!("configure set {owner}.meta.{name} {value}"));
+        for setting in in_resources.into_iter().chain([format!("configure rsc_defaults {name}={value}")]) {
+            let cluster = cluster("rsc_template common ocf:heartbeat:Dummy\nprimitive web @common\ngroup site web");
+            expect(&cluster, &format!("{setting} --wait"), 0, "");
+            expect(&cluster, "resource stop web --wait", 1, "web still runs");
+            let remedy = problems(&cluster, "remedy").remove(0);
+            // The command begins with the program and its socket.
+            expect(&cluster, &format!("{} --wait", remedy.splitn(4, ' ').last().unwrap()), 0, "web stops");
+            assert_eq!(problems(&cluster, "text"), [""; 0], "{setting}");
+        }
+    }
+}
+
+#[test]
+fn a_default_target_role_does_not_excuse_a_missing_start() {
+    let cluster = cluster(&format!("{WEB} meta target-role=Stopped is-managed=false\nrsc_defaults target-role=Stopped"));
+    expect(&cluster, "configure set web.meta.target-role Started --wait", 1, "web does not run: it is unmanaged");
+}
+
+#[test]
+fn a_move_to_a_node_in_standby_is_never_accepted_in_silence() {
+    let cluster = cluster(WEB);
+    expect(&cluster, "node standby a --wait", 0, "");
+    for (options, status) in [(" --dry-run", 1), (" --lifetime 1h --dry-run", 1), ("", 0), (" --wait", 1)] {
+        expect(&cluster, &format!("resource move web a{options}"), status, "web does not run on a, because a is in standby");
+    }
+}
+
+#[test]
+fn a_dry_run_says_that_nothing_was_monitored_during_maintenance() {
+    let cluster = cluster(WEB);
+    expect(&cluster, "resource maintenance web on --wait", 0, "");
+    expect(&cluster, "resource maintenance web off --dry-run", 0, "resource refresh");
+}
+
+#[test]
+fn a_change_says_what_it_sets_off() {
+    let cluster = cluster(&format!("{WEB}\nlocation home web 10: a"));
+    expect(&cluster, "resource start web", 0, "Nothing has changed");
+    expect(&cluster, "configure location gpu web rule -inf: not_defined gpu", 0, "web stops on a, and can run nowhere");
+}
+
+#[test]
+fn a_restart_that_cannot_be_completed_stops_nothing() {
+    let cluster = cluster(&format!(
+        "{WEB}\nprimitive lock ocf:heartbeat:Dummy\nprimitive gfs ocf:heartbeat:Dummy\ngroup storage lock gfs
+         clone storages storage meta interleave=true\norder first Mandatory: storages web\ncolocation with inf: web storages"
+    ));
+    expect(&cluster, "resource unmanage gfs --wait", 0, "");
+    expect(&cluster, "resource param lock state /run/other --wait", 1, "gfs is in the way");
+    expect(&cluster, "explain web", 0, "web is started");
+    expect(&cluster, "resource manage gfs --wait", 0, "web restarts");
+}
