@@ -4,6 +4,7 @@ Situation: n2 is fenced, and the daemon of n1 restarts, so it has never seen n2.
 Right result: web runs only on n1 all the time.
 """
 
+NODES = 2
 CONFIG = """
 node 1: n1
 node 2: n2

@@ -5,6 +5,7 @@ another change. The crashed daemon is back before its node is fenced.
 Right result: the peer's change is still there.
 """
 
+NODES = 2
 TOKEN = 15
 NOT_UNDER_PACEMAKER = "it uses commands of pengine"
 CONFIG = """

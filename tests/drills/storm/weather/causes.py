@@ -90,6 +90,14 @@ class Causes:
             for time in moments
         )
 
+    def lacks_quorum(self, node: str, time: float) -> bool:
+        """Is the node certainly unable to act for a majority?"""
+        find, since = self.history.find, time - self.regroup - LAG
+        voters = {run.node for run in find(subject="corosync", what="runs", since=since, until=time)}
+        is_cut_off = bool(find(node, "fault", "network.*", since=time, until=time - LAG))  # commands need corosync
+        is_awake = not find(node, "fault", "freeze.*", since, time)
+        return len(self.nodes) > 2 and is_awake and (is_cut_off or 2 * len(voters) < len(self.nodes))
+
     def can_confirm(self, node: str, since: float, until: float) -> bool:
         """Was the node certainly in a cluster with most daemons, which lived until their disks had room?"""
         find = self.history.find

@@ -20,6 +20,10 @@ def needless_losses(causes: Causes) -> Iterator[str]:
 def may_be_fenced(causes: Causes, caller: str, node: str, time: float) -> bool:
     if not causes.history.find(caller, "daemon", "runs", time - LAG, time):
         return False
+    is_frozen = causes.history.find(caller, "fault", "freeze.*", since=time + 1, until=time - 1)
+    is_requested = causes.history.find(node, "fault", "fencing.*", time - LAG, time)  # this needs no quorum
+    if is_frozen or (causes.lacks_quorum(caller, time) and not is_requested):
+        return False
     decided = time - LAG / 2 - (HEAD_START if len(causes.nodes) == 2 and node == "n1" else 0)
     for run in causes.history.find(node, "daemon", "runs", time, time):
         # A caller that was frozen ever since the node started has not met it.
@@ -36,11 +40,24 @@ def member_may_be_fenced(causes: Causes, node: str, decided: float, time: float)
     since = max(boot, causes.busy_since(decided))
     unfinished = [call for call in find(".*", "fence", f".* {node}", since, time - 0.01) if call.result != "done"]
     blows = causes.blows(node, boot if unfinished else since, time)
+    # A fault that has healed is a cause only while something delays the reaction to it.
+    blows = [
+        blow
+        for blow in blows
+        if blow.subject != "fault"
+        or blow.end + causes.regroup + LAG > decided
+        or find(subject="fence", since=blow.begin, until=time - 0.01)
+        or find(subject="fault", what="freeze.*", since=blow.end + 0.1, until=time)
+    ]
+    # A node that may start resources after a blow has been taken back.
+    starts = [start.begin for start in find(node, what="start|migrate_from", since=boot, until=decided)]
+    if starts and len(causes.nodes) > 2:
+        blows = [blow for blow in blows if blow.end + LAG > starts[-1] or blow.begin + causes.regroup > starts[-1]]
     # Corosync notices no fault before its token has timed out.
     blows = [blow for blow in blows if blow.subject != "fault" or blow.begin + TOKEN < time]
     return bool(
         any(blow.subject != "fault" or causes.is_cut_off(node, blow.begin, time) for blow in blows)
-        or find(node, "fault", "fencing.*", time - ECHO, time)
+        or find(node, "fault", "fencing.*", max(boot, time - ECHO), time)
         or causes.failures(node, ".*", "stop", boot, time)
     )
 

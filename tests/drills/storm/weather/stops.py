@@ -16,8 +16,16 @@ def needless_stops(causes: Causes) -> Iterator[str]:
     for stop in find(what="stop|migrate_to|demote", since=causes.calm):
         role = "primary" if stop.what == "demote" else "runs"
         for run in find(stop.node, stop.subject, role, stop.begin, stop.begin):
-            if not may_stop(causes, run, earliest_decision(causes, run, stop.begin), stop.begin):
+            if not is_awake(causes, stop.node, stop.begin):
+                yield f"[stopped] no daemon can have begun {stop}"
+            elif not may_stop(causes, run, earliest_decision(causes, run, stop.begin), stop.begin):
                 yield f"[stopped] no cause for {stop}"
+
+
+def is_awake(causes: Causes, node: str, time: float) -> bool:
+    find = causes.history.find
+    is_frozen = find(node, "fault", "freeze.*", since=time + 1, until=time - 1)
+    return bool(find(node, "daemon", "runs", time - 1, time)) and not is_frozen
 
 
 def earliest_decision(causes: Causes, run: Span, time: float) -> float:
@@ -57,7 +65,7 @@ def must_leave_node(causes: Causes, run: Span, since: float, time: float) -> boo
     if (
         not causes.freezes
         and causes.may_lack_quorum(node, since, time)
-        and (not back or may_regain_quorum(causes, time, back))
+        and (not back or (may_regain_quorum(causes, time, back) and not causes.lacks_quorum(node, back)))
     ):
         return True
     # After a failed stop the node waits to be fenced, and gets nothing back.
@@ -87,7 +95,10 @@ def has_failed(causes: Causes, run: Span, since: float, time: float) -> bool:
     return bool(
         causes.failures(run.node, run.subject, ".*", run.begin, time - 0.01)
         or causes.failures(run.node, partners, "start", run.begin, time)
-        or any(step.result != "done" or causes.away(step.node, step.begin, time) for step in migrations)
+        or any(
+            step.result != "done" or causes.away(step.node, step.begin, min(time, step.end + causes.regroup))
+            for step in migrations
+        )
     )
 
 
@@ -107,7 +118,20 @@ def is_wanted_elsewhere(causes: Causes, run: Span, since: float, time: float) ->
     places = possible_values(causes, f"place:{name}", since, time)
     if not causes.sticky and name in causes.homes:
         places.add(causes.homes[name])
-    return any(causes.history.find(node, "daemon", "runs", since, time) for node in places - {run.node})
+    find = causes.history.find
+    targets = [node for node in places - {run.node} if find(node, "daemon", "runs", since, time)]
+    again = next((start for start in find(subject=run.subject, what="start", since=time) if start.begin > time), None)
+    if not again or again.node != run.node:
+        return bool(targets)
+    # A move ends on the old node only if something has called it off.
+    meanwhile = (since - causes.regroup, again.begin)
+    is_called_off = find(subject=r"command\d+", since=since, until=again.begin) or causes.failures(
+        ".*", ".*", "start|migrate_.*", since, again.begin
+    )
+    return any(
+        is_called_off or causes.blows(node, *meanwhile) or find(node, "daemon", "gets TERM", *meanwhile)
+        for node in targets
+    )
 
 
 def loses_support(causes: Causes, run: Span, since: float, time: float) -> bool:
