@@ -82,8 +82,8 @@ fn serve(stream: &UnixStream, changes: &Mutex<Vec<Change>>) {
         let reply = match serde_json::from_str(&line.unwrap()).unwrap() {
             Request::Cib { .. } => Reply::Cib { xml: CIB.to_owned(), version },
             Request::Status => Reply::Status(Box::new(status())),
-            Request::Change { change, .. } => {
-                changes.lock().unwrap().push(change);
+            Request::Change { change, dry_run } => {
+                changes.lock().unwrap().extend((!dry_run).then_some(change));
                 Reply::Changed { version }
             }
             _ => Reply::Refused(Refusal::ShuttingDown),

@@ -28,6 +28,7 @@ mod live_changes;
 mod live_old_daemon;
 mod options;
 mod output_formats;
+mod practice;
 mod public_api;
 mod report;
 mod running_cluster;
@@ -35,6 +36,7 @@ mod scenarios;
 mod schema_check;
 mod scripted;
 mod shell;
+mod verdicts;
 
 use std::process::ExitCode;
 

@@ -105,7 +105,10 @@ fn a_primary_stays_below_an_unmanaged_resource() {
     world.change(Change::manage("vm", false));
     assert_eq!(world.change(Change::standby("a", true)), NOTHING);
     let problems: Vec<String> = world.cluster.status().problems.iter().map(ToString::to_string).collect();
-    assert!(problems.iter().any(|problem| problem.contains("vm needs it there, and is unmanaged")), "{problems:?}");
+    assert!(
+        problems.iter().any(|problem| problem.contains("should be demoted on a, but can't (vm is in the way")),
+        "{problems:?}"
+    );
     let explanation = world.cluster.explain("disk").unwrap().to_text();
     assert!(explanation.contains("vm is unmanaged, and needs") && !explanation.contains("is-managed"), "{explanation}");
     assert_eq!(world.change(Change::manage("vm", true))[..2], ["stop vm on a", "demote disk on a"]);

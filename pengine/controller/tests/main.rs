@@ -10,4 +10,5 @@ mod same_as_xml;
 mod situations;
 mod texts;
 mod time_zones;
+mod verdicts;
 mod world;

@@ -79,13 +79,16 @@ fn a_vm_whose_start_fails_moves() {
 
 #[test]
 fn a_failure_expires() {
+    // The disk has no promotion score, and so no primary.
+    let subjects =
+        |world: &World| world.cluster.status().problems.into_iter().filter_map(|problem| problem.subject).collect::<Vec<_>>();
     let expire = |world: &mut World| {
         world.machines.crash("vm1", "b");
         world.run_for(secs(10));
-        assert_eq!(world.cluster.status().problems.len(), 1);
+        assert_eq!(subjects(world), ["disk", "vm1"]);
         world.run_for(secs(100))
     };
-    assert_eq!(check(expire, &[]).cluster.status().problems, []);
+    assert_eq!(subjects(&check(expire, &[])), ["disk"]);
 }
 
 #[test]

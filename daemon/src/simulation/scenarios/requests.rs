@@ -438,7 +438,7 @@ fn new_parameters_of_an_unmanaged_service_are_a_problem() {
         world.run_for(5_000);
         let problems = world.health(1).problems;
         assert_eq!(
-            problems.iter().any(|problem| problem.cause == "it has new parameters, and is unmanaged"),
+            problems.iter().any(|problem| problem.cause == "it has new parameters, and it is unmanaged"),
             size == 2,
             "{problems:?}"
         );

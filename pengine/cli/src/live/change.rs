@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal};
 use std::time::Instant;
 
 use clap::{Arg, Args};
-use pengine_control::{Aim, Change, ExtendedRequest, Forecast, Reply, Request, RequestOptions, Version, exit_status};
+use pengine_control::{Aim, Change, ExtendedRequest, Forecast, NodeChange, Reply, Request, RequestOptions, Version, exit_status};
 use pengine_controller::core::effect_text;
 use serde::Serialize;
 
@@ -68,6 +68,15 @@ impl From<Change> for Submission {
 }
 
 impl Submission {
+    /// Fencing must not wait for a dry run, and nobody knows beforehand what a refresh will find.
+    fn has_effect_line(&self) -> bool {
+        !matches!(
+            self.form,
+            Form::Change(Change::Node { change: NodeChange::Fence | NodeChange::ConfirmOff, .. })
+                | Form::Extended(ExtendedRequest::Refresh { .. }, _)
+        )
+    }
+
     /// What the change sets off, in one line.
     fn effect(&self, forecast: &Forecast) -> String {
         let is_of_state = match &self.goal {
@@ -179,8 +188,9 @@ impl ChangeArgs {
         change: &Submission,
         deadline: Option<Instant>,
     ) -> Result<Saved, CommandError> {
-        let forecast = match self.plan(daemon, change) {
-            Ok(plan) => plan.forecast,
+        let is_tried = self.no_interruption || self.wait.is_wanted() || change.has_effect_line();
+        let forecast = match is_tried.then(|| self.plan(daemon, change)).transpose() {
+            Ok(plan) => plan.and_then(|plan| plan.forecast),
             Err(error) if self.no_interruption || error.status == exit_status::DISCONNECTED => return Err(error),
             // The change itself says what is wrong with it.
             Err(_) => None,
@@ -203,6 +213,13 @@ impl ChangeArgs {
         Ok(Saved { version, effect: forecast.map(|forecast| change.effect(&forecast)) })
     }
 
+    /// What the daemon can't tell from an edit of the configuration alone.
+    fn aim(&self, change: &Submission) -> Option<Aim> {
+        let Form::Change(edit @ Change::Cib(_)) = &change.form else { return None };
+        let aim = Aim { command: (change.goal != *edit).then(|| change.goal.clone()), named: self.names(change) };
+        (aim != Aim::default()).then_some(aim)
+    }
+
     fn names(&self, change: &Submission) -> Vec<String> {
         [&change.named[..], &self.words].concat()
     }
@@ -210,8 +227,7 @@ impl ChangeArgs {
     /// Asks what a change would lead to. Fails if the daemon would refuse it, or if `--no-interruption` does.
     pub(super) fn plan(&self, daemon: &Daemon, change: &Submission) -> Result<Plan, CommandError> {
         let mut options = self.options(change);
-        let command = matches!(change.goal, Change::Resource { .. }).then(|| change.goal.clone());
-        options.aim = Some(Box::new(Aim { command, named: self.names(change) }));
+        options.aim = self.aim(change).map(Box::new);
         let (reply, details) = match &change.form {
             Form::Change(change) => daemon.send(&Request::Change { change: change.clone(), dry_run: true }, &options, None)?,
             Form::Extended(_, trial) => daemon.send_extended(trial, &options)?,

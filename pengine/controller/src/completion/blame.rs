@@ -153,7 +153,13 @@ pub fn is_same(old: &Issue, new: &Issue) -> bool {
             old.wanted == new.wanted && (waits(&old.hindrance) || !waits(&new.hindrance))
         }
         // One takes the place of the other when a failure repeats.
-        _ if matches!(categories, (FailedResource, RepeatedActions) | (UncleanNode, FailedFencing)) => true,
+        _ if matches!(
+            categories,
+            (FailedResource, RepeatedActions) | (UncleanNode, FailedFencing) | (FailedFencing, UncleanNode)
+        ) =>
+        {
+            true
+        }
         (IssueKind::Reported(_), _) | (_, IssueKind::Reported(_)) => categories.0 == categories.1,
         (old, new) => discriminant(old) == discriminant(new) && categories.0 == categories.1,
     }

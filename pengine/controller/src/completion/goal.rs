@@ -101,6 +101,12 @@ impl Goals<'_> {
             goal => goal,
         };
         let primitives = Some(self.view.primitives_of(resource)).filter(|primitives| !primitives.is_empty())?;
+        if matches!(goal, Goal::Managed) {
+            // A stopped instance is managed or not, too.
+            let all = self.after.status.resources.iter();
+            let own: Vec<_> = all.filter(|instance| primitives.iter().any(|id| is_instance(&instance.id, id))).collect();
+            return goal.missed(&[], &own).map(|deviation| self.miss(resource, deviation));
+        }
         let (ran, runs) = (active(self.before, primitives), active(&self.after.status, primitives));
         if let Some(lost) = ran.iter().find_map(|instance| self.lost(instance.node.as_ref()?)) {
             return Some(lost);
@@ -133,7 +139,8 @@ impl Goals<'_> {
         let primitives = self.view.primitives_of(resource);
         let mut issues = self.after.verdict.issues().iter().filter(|issue| !issue.cause().is_empty());
         let issue = issues.find(|issue| issue.shortfall().is_some_and(|shortfall| primitives.contains(&shortfall.resource)));
-        let issue = issue.filter(|_| deviation != Deviation::Unmanaged).cloned().map(Box::new);
+        let issue =
+            issue.filter(|_| !matches!(deviation, Deviation::Unmanaged | Deviation::OnLostNode(_))).cloned().map(Box::new);
         Miss::Goal { resource: resource.to_owned(), deviation, target, issue }
     }
 
@@ -160,7 +167,7 @@ impl Goals<'_> {
     }
 
     /// Says that a node went offline. If it was fenced after a failed stop, that failure is no longer in the status.
-    fn lost(&self, name: &str) -> Option<Miss> {
+    pub(super) fn lost(&self, name: &str) -> Option<Miss> {
         let is_online =
             |status: &ClusterStatus| status.nodes.iter().any(|node| node.online && node.name.eq_ignore_ascii_case(name));
         (is_online(self.before) && !is_online(&self.after.status)).then(|| Miss::NodeLost(name.to_owned()))

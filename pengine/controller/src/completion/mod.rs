@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use pengine::record::is_instance;
 use pengine::wanted::ConfigurationView;
 use pengine::{Cib, Settings, base_name};
-use pengine_control::{Change, ClusterStatus, Failure, Forecast, ResourceChange};
+use pengine_control::{Change, ClusterStatus, Failure, Forecast, ResourceChange, StepKind};
 
 use crate::verdict::{Issue, Verdict};
 pub use blame::is_same;
@@ -93,7 +93,17 @@ impl Expectation {
         let goals = Goals { cib, view: &view, before: &self.before.status, after };
         let miss = weighing(Weight::Miss).next().map(|issue| Miss::Issue(Box::new(issue)));
         let miss = miss.or_else(|| self.changes.iter().find_map(|change| goals.missed(change)));
+        let miss = miss.or_else(|| self.working_nodes().into_iter().find_map(|node| goals.lost(node)));
         Judgement { miss, warnings: weighing(Weight::Warning).collect() }
+    }
+
+    /// The nodes that have actions of the change, and are not meant to be fenced. A failed stop leaves no other trace than their loss.
+    fn working_nodes(&self) -> BTreeSet<&str> {
+        let nodes = |is_fenced: bool| -> BTreeSet<&str> {
+            let steps = self.forecast.iter().flat_map(|forecast| &forecast.actions);
+            steps.filter(|step| (step.action == StepKind::Fence) == is_fenced).map(|step| step.node.as_str()).collect()
+        };
+        &nodes(false) - &nodes(true)
     }
 
     /// The commands for resources.

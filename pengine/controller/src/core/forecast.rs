@@ -52,7 +52,7 @@ impl Core {
         }
         assumptions.extend(self.probe_assumptions(&rehearsal));
         assumptions.extend(rehearsal.core.score_assumptions(&actions));
-        assumptions.extend(self.failed_fencing().iter().filter_map(|failed| fencing_assumption(failed, &rehearsal, &actions)));
+        assumptions.extend(self.fencing_assumptions(&rehearsal, &actions));
         let (before, after) = (self.document.cib(), rehearsal.core.document.cib());
         let settings = self.engine_settings();
         let views = [before, after].map(|cib| ConfigurationView::of(cib, &settings));
@@ -93,6 +93,23 @@ impl Core {
         let Request::Change { change: Change::Node { node, change: NodeChange::Fence }, .. } = what else { return None };
         let is_unfenceable = self.fence_setup().unfenceable_nodes().any(|name| name.eq_ignore_ascii_case(node));
         is_unfenceable.then(|| format!("{node} is fenced. No other node has a device for {node}, so expect the fencing to fail"))
+    }
+
+    /// Which fencing is taken to succeed, and which to keep failing.
+    fn fencing_assumptions(&self, rehearsal: &Rehearsal, actions: &[Step]) -> Vec<String> {
+        let known = self.failed_fencing();
+        let failures = |node: &str| known.iter().find(|failed| failed.node == node).map(|failed| times(failed.attempts));
+        let succeeding = actions.iter().filter(|step| step.action == StepKind::Fence).map(|Step { node, .. }| {
+            let doubt = failures(node).map_or_else(String::new, |times| format!(", although it has failed {times}"));
+            format!("the fencing of {node} succeeds{doubt}")
+        });
+        let failing = rehearsal.core.failed_fencing().into_iter().filter_map(|FailedFencing { node, .. }| {
+            let times = failures(&node)?;
+            Some(format!(
+                "the fencing of {node} keeps failing; it has failed {times}. Once it succeeds, what waits for it follows"
+            ))
+        });
+        succeeding.chain(failing).collect()
     }
 
     /// What the probes are taken to find, where the cluster can't know.
@@ -159,23 +176,6 @@ fn has_new_orders(issue: &Issue, [before, after]: &[ConfigurationView; 2]) -> bo
     // New parameters ask nothing of an instance that doesn't run.
     let is_active = !matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Running | Wanted::Start(_), .. }));
     is_active && (old.parameters != new.parameters || new.is_told_to_stop && !old.is_told_to_stop)
-}
-
-fn fencing_assumption(
-    FailedFencing { node, attempts, .. }: &FailedFencing,
-    rehearsal: &Rehearsal,
-    actions: &[Step],
-) -> Option<String> {
-    let times = times(*attempts);
-    if actions.iter().any(|step| step.action == StepKind::Fence && step.node == *node) {
-        return Some(format!("the fencing of {node} succeeds, although it has failed {times}"));
-    }
-    let still_fails = rehearsal.core.failed_fencing().iter().any(|failed| failed.node == *node);
-    still_fails.then(|| {
-        format!(
-            "the fencing of {node} keeps failing; it has failed {times}. Once it succeeds, the actions that wait for it follow"
-        )
-    })
 }
 
 /// Nothing monitors a resource in maintenance, so the records may be out of date when that ends.

@@ -100,6 +100,7 @@ fn aftermath(failure: &Failure, instances: &[&PrimitiveStatus]) -> Aftermath {
         () if failure.operation == "promote" && !any(&|instance| instance.role == Role::Promoted) => Aftermath::NotPromoted,
         () if any(&|instance| instance.pending.is_some() && is_online(instance) && is_same(instance)) => Aftermath::Recovering,
         () if any(&|instance| is_healthy(instance) && is_same(instance)) => Aftermath::Recovered,
+        () if any(&|instance| is_online(instance) && is_there(instance)) => Aftermath::NotRecovered,
         () if any(&is_healthy) => Aftermath::RunsElsewhere,
         () if any(&is_online) => Aftermath::NotRecovered,
         () if any(&|instance| instance.active) => Aftermath::Unknown,

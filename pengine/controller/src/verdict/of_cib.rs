@@ -59,6 +59,8 @@ fn unmet(shortfalls: Vec<Shortfall>, failed: &BTreeSet<String>) -> impl Iterator
         let has_failed = failed.contains(resource);
         let level = match (wanted, hindrance) {
             (_, Hindrance::NoFenceDevice) => Level::Implied,
+            // The resource runs well where it is.
+            (Wanted::Move(_), Hindrance::Fencing(_)) => Level::Implied,
             // The weightiest objection comes first.
             (Wanted::Correction(node, _), _) if !corrected.insert((resource.clone(), node.clone())) => Level::Implied,
             (Wanted::Correction(_, Objection::Parameters), _) => Level::Problem,

@@ -131,6 +131,8 @@ pub(super) fn switched_off<'r>(run: &'r SchedulerState<'_>) -> Vec<Need<'r>> {
             continue;
         }
         off.extend(run.cluster.options.stop_all_resources.then(|| need(run, id, false)));
+        // A device fences without being started. That of an embedder is unmanaged for this reason.
+        off.extend((resource.fencing_device && !resource.managed).then(|| need(run, id, false)));
         off.extend(requested_role(run, id).map(|role| need(run, id, role != Role::Stopped)));
         for usage in ticket_uses(&run.cluster, id) {
             if run.cluster.tickets.get(usage.ticket).is_some_and(|ticket| !ticket.granted || ticket.standby) {

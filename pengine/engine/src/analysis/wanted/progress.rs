@@ -30,7 +30,7 @@ pub(super) struct Progress<'s, 'c> {
     stuck: Stuck,
     after_fencing: Stuck,
     blockers: FxHashMap<ActionId, (ResourceId, Blocker)>,
-    /// The instances that are not managed, by primitive, each with its nodes.
+    /// What is not managed, by its configured name, each with its nodes.
     restraints: BTreeMap<&'s str, Vec<(Vec<&'s str>, Restraint)>>,
     holds: &'s [Hold],
 }
@@ -43,7 +43,7 @@ impl<'s, 'c> Progress<'s, 'c> {
         let after_fencing = plan.waiting_for(plan.selection.chosen.iter().copied().filter(fences).collect());
         let (context, mut restraints) = (ExplainContext::of(plain), BTreeMap::<&str, Vec<_>>::new());
         for (id, resource) in plain.run.cluster.resources.iter() {
-            if resource.is_primitive() && !resource.managed {
+            if !resource.managed {
                 let nodes = resource.active_on.iter().map(|&node| plain.run[node].name.as_str()).collect();
                 restraints.entry(&resource.xml_id).or_default().push((nodes, Restraint::of(&context, id)));
             }
@@ -104,7 +104,10 @@ impl<'s, 'c> Progress<'s, 'c> {
         Some(match own.filter_map(|action| self.blockers.get(&action)).find(|(by, _)| *by != id) {
             Some(&(by, Blocker::Stopped)) => Hindrance::Awaits(run[by].xml_id.clone()),
             Some(&(by, _)) => self.held_by(&run[by].xml_id, run[by].active_on.first().map(|&node| run[node].name.as_str())),
-            None => self.fencing().unwrap_or(Hindrance::Ordering),
+            None => match run.cluster.ancestry(id).find(|&parent| !run[parent].managed) {
+                Some(parent) => self.held_by(&run[parent].xml_id, None),
+                None => self.fencing().unwrap_or(Hindrance::Ordering),
+            },
         })
     }
 
@@ -117,7 +120,9 @@ impl<'s, 'c> Progress<'s, 'c> {
     /// Whether an operation that may change the state of an instance is running, or a probe is on its way.
     pub(super) fn is_unsettled(&self, id: ResourceId) -> bool {
         let run = &self.plan.run;
-        let mut probes = self.actions(id, Task::Monitor).filter(|&monitor| run[monitor].key.interval == 0);
+        // Only for our own controller is it known that the probes are being run.
+        let is_probe = |monitor: &ActionId| self.circumstances.is_careful && run[*monitor].key.interval == 0;
+        let mut probes = self.actions(id, Task::Monitor).filter(is_probe);
         let is_held_up = |probe: ActionId| self.circumstances.fencing_fails && self.after_fencing.contains_key(&probe);
         !self.circumstances.is_idle
             && (run[id].pending.is_some() || probes.any(|probe| self.can_run(probe) && !is_held_up(probe)))

@@ -12,7 +12,7 @@ use crate::analysis::held_primaries::{Hold, held_moves};
 use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::analysis::left_alone::LeftAlone;
 use crate::cib::{Cib, NoQuorumPolicy};
-use crate::model::{NodeId, Requires, ResourceId, Role, SchedulerState, Settings, Task};
+use crate::model::{Expectation, NodeId, Requires, ResourceId, Role, SchedulerState, Settings, Task};
 use crate::place::promotion_score::agent_score;
 use crate::schedule::{Schedule, schedule};
 
@@ -194,8 +194,13 @@ impl<'s, 'c> Search<'s, 'c> {
             let (wanted, task) = self.progress.change_of(id)?;
             let hindrance = self.progress.hindrance(id, task)?;
             // Whether such a start or promotion is wanted at all is for the outages to say.
-            let is_covered =
-                matches!(task, Task::Start | Task::Promote) && (outages.contains(name) || hindrance == Hindrance::Ordering);
+            let is_first = self.instances[name].iter().all(|&other| match task {
+                Task::Promote => self.run[other].role != Role::Promoted,
+                _ => self.run[other].active_on.is_empty(),
+            });
+            let is_excused = is_first && !matches!(hindrance, Hindrance::Awaits(_));
+            let is_covered = matches!(task, Task::Start | Task::Promote)
+                && (outages.contains(name) || is_excused || hindrance == Hindrance::Ordering);
             (!is_covered).then(|| shortfall(name, wanted, hindrance))
         };
         self.all_instances().filter_map(change).collect()
@@ -217,6 +222,10 @@ impl<'s, 'c> Search<'s, 'c> {
     fn duplicates(&self) -> Vec<Duplicate> {
         let run = self.run;
         let online = |id: ResourceId| run[id].active_on.iter().copied().filter(|&node| run[node].online);
+        let failures = run.history.failed.iter();
+        let found_promoted =
+            failures.filter(|failed| run.cib.element(failed.entry).attr("rc-code") == Some(Expectation::Promoted.exit_code()));
+        let found_promoted: Vec<ResourceId> = found_promoted.map(|failed| failed.resource).collect();
         let mut found = Vec::new();
         for (&name, instances) in &self.instances {
             let mut add = |nodes: Vec<NodeId>, most: usize, is_promoted: bool| {
@@ -226,7 +235,8 @@ impl<'s, 'c> Search<'s, 'c> {
                 }
             };
             // A failed probe or migration only leaves it open where the resource runs.
-            let known = || instances.iter().copied().filter(|&id| !run[id].failed && !run[id].removed);
+            let known =
+                || instances.iter().copied().filter(|&id| (!run[id].failed || found_promoted.contains(&id)) && !run[id].removed);
             if let Some(clone) = known().find_map(|id| run[run.cluster.top_of(id)].clone_config()) {
                 let primaries = known().filter(|&id| run[id].role == Role::Promoted).flat_map(online);
                 add(primaries.collect(), clone.promoted_max.max(1) as usize, true);

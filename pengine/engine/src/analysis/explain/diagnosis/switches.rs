@@ -55,6 +55,9 @@ impl ExplainContext<'_, '_> {
             _ => is_true(text) != is_true(value),
         };
         let parts = self.definition(resource).into_iter().flat_map(ElementRef::descendants).filter(|at| is_resource(at.name()));
+        // A managed member can't start in a group that is not managed.
+        let parents = std::iter::successors(self.definition(resource), |part| part.parent());
+        let parts = parts.chain(parents.filter(|parent| name != "target-role" && is_resource(parent.name())));
         let parts =
             parts.filter(|&at| pairs_named(at, "meta_attributes", name).any(|pair| pair.attr("value").is_some_and(is_off)));
         let parts = parts.filter_map(ElementRef::id).filter(|id| id != resource);
