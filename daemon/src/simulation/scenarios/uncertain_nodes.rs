@@ -66,6 +66,21 @@ fn only_a_new_boot_outlives_the_answer_of_a_device() {
     }
 }
 
+/// STON-3: the same holds for a node that the cluster has never seen, and fences at its start.
+#[test]
+fn a_first_boot_outlives_the_answer_of_a_device() {
+    let mut world = Site { boot_ms: None, ..Site::of(3) }.off(&format!("{POWER}primitive web Dummy"));
+    world.fault(None, "power", "reboot", Fault::Holds);
+    [1, 2].into_iter().for_each(|node| world.boot(node));
+    world.run_until(60_000, |world| world.is_calling("power", "reboot"));
+    world.boot(3);
+    world.run_for(20_000);
+    world.mend();
+    world.fault(None, "power", "reboot", Fault::Lies);
+    world.run_for(20_000);
+    assert_eq!((reboots(&world, "power"), world.online().len(), world.active("web").len()), (1, 3, 1));
+}
+
 /// STON-20: a device that is added while another one hangs takes over the same fencing.
 #[test]
 fn a_new_device_finishes_a_fencing_that_is_under_way() {

@@ -151,8 +151,9 @@ impl SharedFencing {
             if let Some(daemon) = joined.get(&fencing.record.target) {
                 let known = self.daemons.get(&fencing.record.target);
                 let is_new_run = known.is_none_or(|known| known.run != daemon.run);
-                let boots = known.and_then(|known| known.boot.as_ref()).zip(daemon.boot.as_ref());
-                fencing.has_new_boot |= boots.is_some_and(|(before, now)| before != now) && daemon.runs_nothing;
+                // A first known boot may be the one that the device has yet to end. Then the node is lost, and is fenced again.
+                let is_other_boot = daemon.boot.is_some() && known.is_none_or(|known| known.boot != daemon.boot);
+                fencing.has_new_boot |= is_other_boot && daemon.runs_nothing;
                 fencing.note_join_of_target(is_new_run, daemon.runs_nothing, ended);
             }
         }
