@@ -34,7 +34,7 @@ property stonith-enabled=false
 ";
 
 /// Commands, each with a text that shows that it has done its work.
-const COMMANDS: [(&str, &str); 27] = [
+const COMMANDS: [(&str, &str); 28] = [
     ("pengine status", "login with ******"),
     ("pengine status --output-as json", "login with ******"),
     ("pengine explain --live broken", "broken"),
@@ -46,11 +46,12 @@ const COMMANDS: [(&str, &str); 27] = [
     ("pengine configure -x cib.xml show", "pin=\"******\""),
     ("pengine configure set db.pin Planted7 --dry-run", "******"),
     ("pengine configure set db.params.colour red --force --wait", "db"),
+    ("pengine configure primitive new ocf:test:Loud params pin=Planted10 --force --wait", "new"),
     ("pengine configure log --output-as json", "******"),
     ("pengine configure diff", "pin=\"******\""),
     ("pengine configure undo --force --dry-run", "pin=\"******\""),
     ("pengine configure show db | pengine configure load --force update -; pengine cib query | grep -c Planted3", "1\n"),
-    ("until pengine history --dir state/inputs | grep -q colour; do sleep 1; done; pengine history --dir state/inputs", "******"),
+    ("until pengine history --dir state/inputs | grep -q 'new '; do sleep 1; done; pengine history --dir state/inputs", "******"),
     ("pengine cib query | tr -d '\\n' | sed s/nvpair/nvpeer/g | pengine report -", "value=&quot;******"),
     ("pengine check finding.crm", "password=******"),
     ("pengine check finding.crm --output-as json", "findings"),

@@ -67,6 +67,11 @@ impl SecretNames {
         entries.filter_map(|entry| entry.attr(RECORDED_MARKS)).fold(self, Self::with_recorded)
     }
 
+    /// Adds the marks of another list.
+    pub(crate) fn with_marks_of(self, other: &Self) -> Self {
+        self.with_marked(other.marked.iter().map(String::as_str))
+    }
+
     fn with_recorded(self, list: &str) -> Self {
         // Pacemaker lists `user` even if the agent marks nothing.
         self.with_marked(list.split_whitespace().filter(|name| *name != "user"))

@@ -184,7 +184,10 @@ impl Inquiry<'_> {
                 // Under `pengined`, each change that a person made is told.
                 Cause::Configuration { author, changes } if !self.planned.is_empty() && self.now.request.is_none() => {
                     let tried = old.configuration().zip(self.new.configuration());
-                    let changes = tried.map_or_else(|| changes.clone(), |(old, new)| commands(old, new, &trial.parts(old, new)));
+                    let changes = tried.map_or_else(
+                        || changes.clone(),
+                        |(old, new)| commands(old, new, &trial.parts(old, new), &self.timeline.secrets),
+                    );
                     if changes.is_empty() {
                         continue;
                     }
@@ -237,8 +240,10 @@ impl Inquiry<'_> {
                 };
                 let since = places.partition_point(lacks_it);
                 if let Some([(_, before), (_, place)]) = since.checked_sub(1).and_then(|before| places.get(before..=since)) {
-                    let (author, changes) =
-                        (Author::of_change(&before.moment, &place.moment), commands(old, new, from_ref(&part)));
+                    let (author, changes) = (
+                        Author::of_change(&before.moment, &place.moment),
+                        commands(old, new, from_ref(&part), &self.timeline.secrets),
+                    );
                     reasons.push(delayed(Cause::Configuration { author, changes }, Some(place)));
                 }
             }

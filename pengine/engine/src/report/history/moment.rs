@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 
+use crate::agent::SecretNames;
 use crate::cib::{Cib, ElementRef, TimeZone, parse_integer};
 use crate::model::{Cluster, PrintedKey, ResourceId, Settings, Task};
 use crate::read::history::matching::base_name;
@@ -42,6 +43,8 @@ pub struct Moment {
     /// The node that this request has confirmed to be off.
     pub(super) confirmed_off: Option<String>,
     pub(super) records: Records,
+    /// The parameters that its history marks as private.
+    pub(super) secrets: SecretNames,
     pub(super) settings: Settings,
     /// The zone of the plan. The text of the input may lack it.
     pub(super) zone: TimeZone,
@@ -170,6 +173,7 @@ impl Moment {
             request: Requested::of(cib),
             confirmed_off: Requested::confirmed_off(cib),
             records,
+            secrets: SecretNames::default().with_history(cib.root()),
             zone: cib.zone_or_utc(),
             settings: settings.clone(),
             primitives,

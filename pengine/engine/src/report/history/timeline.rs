@@ -9,12 +9,15 @@ use super::inquiry::{Inquiry, is_event};
 use super::moment::{Moment, PlannedChange};
 use super::outcome::{Course, Outcome};
 use super::trial::Document;
-use crate::crm_language::difference;
+use crate::agent::SecretNames;
+use crate::crm_language::difference_hiding;
 
 /// Moments, each with the one that came before it and after it in the same partition of the cluster.
 #[derive(Debug, Clone)]
 pub struct Timeline {
     places: Vec<Place>,
+    /// The marks of all inputs. The input that creates a resource has no history of it yet, so only later ones tell what is private.
+    pub(super) secrets: SecretNames,
 }
 
 #[derive(Debug, Clone)]
@@ -44,7 +47,8 @@ impl Timeline {
             }
             places.push(Place { name, moment, before, after: None });
         }
-        Self { places }
+        let secrets = places.iter().fold(SecretNames::default(), |all, place| all.with_marks_of(&place.moment.secrets));
+        Self { places, secrets }
     }
 
     /// What is new in the decision at a position. `None` if it has no selected change or event.
@@ -83,7 +87,8 @@ impl Timeline {
 
         let (new, old) = (Document::at(at, read), earlier.map(|(at, _)| Document::at(at, read)));
         let changed = old.as_ref().filter(|_| before.is_some_and(|before| !before.has_configuration_of(now)));
-        let configuration = changed.and_then(|old| Some(difference(old.configuration()?, new.configuration()?)));
+        let configuration =
+            changed.and_then(|old| Some(difference_hiding(old.configuration()?, new.configuration()?, &self.secrets)));
         let causes = causes(before, now, configuration.unwrap_or_default());
         let facts = new.for_planning(now).map(|cib| Facts::of(&cib, now, planned, &causes)).unwrap_or_default();
         let inquiry = Inquiry {

@@ -8,9 +8,10 @@ use std::slice::from_ref;
 
 use super::cause::{changed_attributes, counted_resource};
 use super::moment::{Moment, PlannedChange};
+use crate::agent::SecretNames;
 use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::{Cib, EditableCib, ElementId, ElementRef, date_passes, is_instance, write_xml};
-use crate::crm_language::{CommandChange, difference};
+use crate::crm_language::{CommandChange, difference, difference_hiding};
 
 /// How many differences are tried one by one. Each needs a plan of its own.
 pub(super) const MOST_TRIALS: usize = 16;
@@ -224,8 +225,8 @@ pub(super) fn with_parts(old: &EditableCib, new: &EditableCib, wanted: &[Part]) 
 }
 
 /// What these parts have changed, as commands.
-pub(super) fn commands(old: &EditableCib, new: &EditableCib, parts: &[Part]) -> Vec<CommandChange> {
-    if parts.is_empty() { Vec::new() } else { difference(old, &with_parts(old, new, parts)) }
+pub(super) fn commands(old: &EditableCib, new: &EditableCib, parts: &[Part], secrets: &SecretNames) -> Vec<CommandChange> {
+    if parts.is_empty() { Vec::new() } else { difference_hiding(old, &with_parts(old, new, parts), secrets) }
 }
 
 /// Whether a configuration has the change from `old` to `changed` already.
