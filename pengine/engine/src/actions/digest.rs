@@ -8,6 +8,9 @@ use crate::cib::{
 use crate::model::{ActionKey, NodeId, OpElement, OperationId, ResourceId, SchedulerState, op_element, parameters};
 use std::cmp::Ordering;
 
+/// Stands for a digest that access control lists keep from a user. That user may not see all parameters, so they count as unchanged.
+pub const WITHHELD: &str = "withheld";
+
 /// The timeout of an operation. It is part of a recurring operation's digest.
 pub const TIMEOUT: &str = "CRM_meta_timeout";
 /// The placeholder for the address of a bundle's node without IP address: that is the address of the container's host.

@@ -192,7 +192,7 @@ pub fn unfencing_digests(run: &mut SchedulerState<'_>, device: ResourceId, node:
     };
     let comparison = if run[node].attribute("#digests-all").is_none() {
         UnfencingComparison::Unknown
-    } else if has("#digests-all", &all) {
+    } else if has("#digests-all", &all) || has("#digests-all", crate::actions::digest::WITHHELD) {
         UnfencingComparison::Match
     } else if has("#digests-secure", &secure) {
         UnfencingComparison::MatchSecure

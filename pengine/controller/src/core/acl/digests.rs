@@ -15,14 +15,16 @@ use crate::core::base_name;
 /// Takes the digests of resources with hidden parameters out of a view of `cib`, which is the `present` document or a changed one.
 pub(super) fn withhold(view: &mut Cib, cib: &Cib, present: &Cib, table: &Table) {
     let (new, old) = (primitives(cib), primitives(present));
+    // None if the user sees all parameters of the primitive.
+    let is_changed_in_secret = |id: &str| {
+        let primitive = new.get(id).copied();
+        let is_open = primitive.is_some_and(|primitive| sources(primitive).all(|source| is_known(source, table)));
+        (!is_open).then(|| primitive.map(parameters) != old.get(id).copied().map(parameters))
+    };
+    withhold_unfencing(view, cib, is_changed_in_secret);
     let histories = cib.section("status").into_iter().flat_map(ElementRef::descendants);
     for history in histories.filter(|element| element.name() == "lrm_resource") {
-        let id = base_name(history.id().unwrap_or_default());
-        let primitive = new.get(id).copied();
-        if primitive.is_some_and(|primitive| sources(primitive).all(|source| is_known(source, table))) {
-            continue;
-        }
-        let is_changed = primitive.map(parameters) != old.get(id).copied().map(parameters);
+        let Some(is_changed) = is_changed_in_secret(base_name(history.id().unwrap_or_default())) else { continue };
         for entry in history.children() {
             let (tree, element) = (view.tree_mut(), entry.element_id());
             tree.unset(element, "op-secure-digest");
@@ -36,6 +38,28 @@ pub(super) fn withhold(view: &mut Cib, cib: &Cib, present: &Cib, table: &Table) 
                 tree.set(element, "op-digest", WITHHELD);
             }
         }
+    }
+}
+
+/// Whether a node attribute has the digests of the devices that have unfenced its node.
+pub(super) fn has_digests(attribute: &str) -> bool {
+    attribute.starts_with("#digests-")
+}
+
+/// Such attributes list `DEVICE:AGENT:DIGEST,` for each device.
+fn withhold_unfencing(view: &mut Cib, cib: &Cib, is_changed_in_secret: impl Fn(&str) -> Option<bool>) {
+    let pairs = cib.section("status").into_iter().flat_map(ElementRef::descendants);
+    for pair in pairs.filter(|pair| pair.attr("name").is_some_and(has_digests)) {
+        let mut shown = String::new();
+        for (device, digest) in pair.attr("value").unwrap_or_default().split(',').filter_map(|entry| entry.rsplit_once(':')) {
+            let digest = match is_changed_in_secret(device.split(':').next().unwrap_or_default()) {
+                None => digest,
+                Some(true) => OUTDATED,
+                Some(false) => WITHHELD,
+            };
+            shown.extend([device, ":", digest, ","]);
+        }
+        view.tree_mut().set(pair.element_id(), "value", &shown);
     }
 }
 

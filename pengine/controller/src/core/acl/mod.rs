@@ -168,6 +168,9 @@ impl Core {
                 let may_read = resource.is_some_and(|resource| table.reads(Some(resource)));
                 needs(may_read, "see this: that needs the right to read all of the resource")
             }
+            Request::Agent(AgentRequest::GetAttribute { name, .. }) if digests::has_digests(name) => {
+                needs(table.reads_all(cib), "see digests of parameters: that needs the right to read everything")
+            }
             Request::Agent(_) => needs(may_see_state(cib, &table), SEE_STATE),
         }
     }

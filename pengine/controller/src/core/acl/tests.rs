@@ -254,3 +254,17 @@ fn causes_are_only_for_users_without_limits() {
     assert!(cause("false").contains("hidden-ban"), "{}", cause("false"));
     assert_eq!(cause("true"), "");
 }
+
+#[test]
+fn the_digests_of_unfencing_do_not_give_a_hidden_parameter_away() {
+    let status = r##"<status><node_state id="1" uname="here"><transient_attributes id="1"><instance_attributes id="status-1">
+        <nvpair id="digests" name="#digests-all" value="web:Dummy:1234,db:Dummy:5678,"/>
+        </instance_attributes></transient_attributes></node_state></status>"##;
+    let attribute = AgentRequest::GetAttribute { name: "#digests-all".to_owned(), node: None, lifetime: None };
+    assert!(matches!(ask("bob", Request::Agent(attribute)), Reply::Refused(_)));
+
+    let cib = Cib::parse(CIB.replace("<status/>", status)).unwrap();
+    let table = Rights::of(&cib, &requester("bob")).unwrap().unwrap().table(&cib).unwrap();
+    let view = view::readable(&cib, &cib, &table).unwrap().to_xml();
+    assert!(view.contains("web:Dummy:withheld,db:Dummy:5678,"), "{view}");
+}

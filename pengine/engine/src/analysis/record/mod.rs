@@ -10,10 +10,10 @@ mod outcome;
 mod section;
 mod tickets;
 
+#[doc(hidden)]
+pub use crate::actions::digest::WITHHELD;
 pub use crate::actions::digest::parameter_digest;
 pub use crate::cib::is_instance;
-#[doc(hidden)]
-pub use crate::read::history::digests::WITHHELD;
 pub use failure::{Failure, last_failure_entry, remembers_failures};
 pub use histories::{History, HistoryId};
 pub(crate) use last_entry::LAST_ENTRY;

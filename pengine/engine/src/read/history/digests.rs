@@ -2,13 +2,10 @@
 
 use std::sync::Arc;
 
-use crate::actions::digest::{digest_of, is_listed, parameter_set, secure_digest};
+use crate::actions::digest::{WITHHELD, digest_of, is_listed, parameter_set, secure_digest};
 use crate::cib::NameValues;
 use crate::model::{ActionKey, DigestedParameters, Digests, NodeId, ResourceId, SchedulerState};
 use crate::read::history::entry::HistoryEntry;
-
-/// Stands for a digest that access control lists keep from a user. That user may not see all parameters, so they count as unchanged.
-pub const WITHHELD: &str = "withheld";
 
 /// The result of comparing digests (HIST-85).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
