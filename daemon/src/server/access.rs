@@ -2,7 +2,7 @@
 
 use std::io;
 
-use pengine_host::users::{self, User, groups_of};
+use pengine_host::users::{self, User, try_groups_of};
 use rustix::process::geteuid;
 use tokio::net::unix::UCred;
 
@@ -106,7 +106,7 @@ impl Peer {
     pub(super) fn look_up(credentials: UCred) -> io::Result<Self> {
         let (user, group) = (credentials.uid(), credentials.gid());
         let name = User::try_with_id(user)?.map(|user| user.name);
-        let groups = groups_of(name.as_deref(), group);
+        let groups = try_groups_of(name.as_deref(), group)?;
         let names = Requester { user: name.unwrap_or_else(|| user.to_string()), groups: group_names(&groups)? };
         Ok(Self { user, groups, names })
     }
@@ -116,7 +116,7 @@ impl Peer {
 pub(super) fn look_up_user(name: &str) -> io::Result<Requester> {
     Ok(match User::try_named(name)? {
         // The system may know the user by a name in another case.
-        Some(user) => Requester { groups: group_names(&groups_of(Some(&user.name), user.group))?, user: user.name },
+        Some(user) => Requester { groups: group_names(&try_groups_of(Some(&user.name), user.group)?)?, user: user.name },
         None => Requester { user: name.to_owned(), groups: Vec::new() },
     })
 }

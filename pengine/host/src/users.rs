@@ -69,12 +69,18 @@ impl User {
 /// The groups of a process, in ascending order: its own, and all that the system has for the name of its user.
 #[must_use]
 pub fn groups_of(user: Option<&str>, own_group: u32) -> Vec<u32> {
-    let name = user.and_then(|name| CString::new(name).ok());
-    let listed = name.and_then(|name| getgrouplist(&name, Gid::from_raw(own_group)).ok());
+    try_groups_of(user, own_group).unwrap_or_else(|_| vec![own_group])
+}
+
+/// Like [`groups_of`], but a look-up that fails is an error.
+#[doc(hidden)]
+pub fn try_groups_of(user: Option<&str>, own_group: u32) -> io::Result<Vec<u32>> {
+    let name = user.map(CString::new).transpose()?;
+    let listed = name.map(|name| getgrouplist(&name, Gid::from_raw(own_group))).transpose()?;
     let mut groups: Vec<u32> = listed.into_iter().flatten().map(Gid::as_raw).chain([own_group]).collect();
     groups.sort_unstable();
     groups.dedup();
-    groups
+    Ok(groups)
 }
 
 /// The number of the group with this name.
