@@ -236,6 +236,16 @@ fn a_key_in_the_configuration_stays_secret() {
 }
 
 #[test]
+fn the_key_that_the_configuration_names_is_copied() {
+    let machines = Machines::new();
+    machines.configure("bob", b"totem {\n keyfile: /etc/corosync/site.key\n}\nnodelist {\n node {\n ring0_addr: bob\n }\n}\n");
+    fs::write(machines.folder("bob/site.key"), "in use").unwrap();
+    fs::write(machines.folder("bob/authkey"), "left over").unwrap();
+    assert_eq!(machines.run(&["join", "bob"]).0, Some(0));
+    assert_eq!(fs::read_to_string(machines.folder("alice/site.key")).unwrap(), "in use");
+}
+
+#[test]
 fn a_configuration_in_another_encoding_is_not_taken_for_missing() {
     let machines = Machines::new();
     machines.configure("alice", b"# M\xfcnchen\nnodelist {\n node {\n ring0_addr: alice\n }\n}\n");
@@ -303,4 +313,14 @@ fn the_doctor_needs_no_program_for_a_watchdog() {
         let (status, text) = machines.run(&["doctor"]);
         assert_eq!(status, Some(expected), "{text}");
     }
+}
+
+#[test]
+fn the_doctor_names_a_node_in_another_time_zone() {
+    let machines = under_pacemaker("");
+    machines.program("pengine", "#!/bin/sh\n");
+    machines.program("date", "#!/bin/sh\necho \"${OFFSET:-+0100}\"\n");
+    machines.program("ssh", &SSH.replace("sh -c", "OFFSET=+0930 sh -c"));
+    let (status, text) = machines.run(&["doctor"]);
+    assert!(status == Some(1) && text.starts_with("bob: the time zone differs"), "{text}");
 }

@@ -49,8 +49,8 @@ impl Converted {
         let files = Files { configuration: self.configuration.to_string(), key: files::new_key()? };
         let folder = Folder { address: None, directory };
         // Corosync can't check them here: it would create the log file that they name, which may be meant for another machine.
-        folder.stage_unchecked(&files).inspect_err(|_| folder.discard())?;
-        folder.activate()
+        folder.stage_unchecked(&files).inspect_err(|_| folder.discard(&files))?;
+        folder.activate(&files)
     }
 }
 

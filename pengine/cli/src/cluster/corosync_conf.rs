@@ -164,6 +164,11 @@ impl Section {
         self.sections("totem").any(|totem| totem.value("key").is_some())
     }
 
+    /// The file of the secret key, if the configuration names one.
+    pub(super) fn key_file(&self) -> Option<&str> {
+        self.sections("totem").filter_map(|totem| totem.value("keyfile")).last()
+    }
+
     pub(super) fn id_of(&self, name: &str) -> Option<&str> {
         self.node_section(name)?.value("nodeid")
     }

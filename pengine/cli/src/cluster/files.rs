@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use pengine_host::files::{Durability, NewFile};
 
 use super::super::{CommandError, status};
+use super::DIRECTORY;
 use super::corosync_check::{self, quote};
 use super::corosync_conf::Section;
 use super::machine::Machine;
@@ -24,12 +25,24 @@ pub(super) struct Files {
 }
 
 impl Files {
-    /// Returns each file with its name, permissions and content. A cluster without encryption may have no key.
-    fn each(&self) -> impl Iterator<Item = (&'static str, u32, &[u8])> {
-        let mode = if Section::parse(&self.configuration).is_ok_and(|all| all.contains_key()) { 0o600 } else { 0o644 };
-        let files = [(KEY, 0o400, self.key.as_slice()), (CONFIGURATION, mode, self.configuration.as_bytes())];
-        files.into_iter().filter(|(name, _, contents)| *name != KEY || !contents.is_empty())
+    /// Returns the name of the key's file in corosync's directory, or its whole path if the configuration wants it elsewhere.
+    pub(super) fn key_name(&self) -> String {
+        key_name(&self.configuration)
     }
+
+    /// Returns each file with its name, permissions and content. A cluster without encryption may have no key.
+    fn each(&self) -> impl Iterator<Item = (String, u32, &[u8])> {
+        let mode = if Section::parse(&self.configuration).is_ok_and(|all| all.contains_key()) { 0o600 } else { 0o644 };
+        let key = (!self.key.is_empty()).then(|| (self.key_name(), 0o400, self.key.as_slice()));
+        key.into_iter().chain([(CONFIGURATION.to_owned(), mode, self.configuration.as_bytes())])
+    }
+}
+
+/// A configuration that can't be parsed names no key. Corosync's check reports it later.
+fn key_name(configuration: &str) -> String {
+    let all = Section::parse(configuration).ok();
+    let path = Path::new(all.as_ref().and_then(Section::key_file).unwrap_or(KEY));
+    path.strip_prefix(DIRECTORY).unwrap_or(path).display().to_string()
 }
 
 /// Makes a random key.
@@ -73,7 +86,8 @@ impl Folder<'_> {
             let problem = format!("{} has no {}; 'pengine cluster init' creates it", self.machine(), path.display());
             CommandError::new(if self.address.is_some() { status::DISCONNECTED } else { status::UNREADABLE }, problem)
         })?;
-        Ok(Files { configuration, key: self.read_if_present(KEY)?.unwrap_or_default() })
+        let key = self.read_if_present(&key_name(&configuration))?.unwrap_or_default();
+        Ok(Files { configuration, key })
     }
 
     fn read_if_present(&self, name: &str) -> Result<Option<Vec<u8>>, CommandError> {
@@ -92,18 +106,19 @@ impl Folder<'_> {
     /// Writes new files beside the current ones, and lets corosync check them.
     pub(super) fn stage(&self, files: &Files) -> Result<(), CommandError> {
         self.stage_unchecked(files)?;
-        self.check(&new_name(CONFIGURATION), &new_name(KEY))
+        self.check(&new_name(CONFIGURATION), &new_name(&files.key_name()))
     }
 
     /// Writes new files beside the current ones.
     pub(super) fn stage_unchecked(&self, files: &Files) -> Result<(), CommandError> {
         for (name, mode, contents) in files.each() {
-            let new_path = self.path(&new_name(name));
+            let new_path = self.path(&new_name(&name));
             if self.address.is_none() {
                 self.write(&new_path, mode, contents)?;
                 continue;
             }
-            let (directory, new_path) = (quote(&self.directory.display().to_string()), quote(&new_path.display().to_string()));
+            let directory = quote(&new_path.parent().unwrap_or(self.directory).display().to_string());
+            let new_path = quote(&new_path.display().to_string());
             // A login script may have consumed a part of the input.
             let is_whole = format!("[ $(wc -c <{new_path}) = {} ] || ! echo the file arrived incomplete >&2", contents.len());
             let write = format!("umask 077 && mkdir -p {directory} && cat >{new_path} && chmod {mode:o} {new_path}");
@@ -113,25 +128,26 @@ impl Folder<'_> {
     }
 
     /// Lets corosync check the current files.
-    pub(super) fn check_current(&self) -> Result<(), CommandError> {
-        self.check(CONFIGURATION, KEY)
+    pub(super) fn check_current(&self, files: &Files) -> Result<(), CommandError> {
+        self.check(CONFIGURATION, &files.key_name())
     }
 
     /// Replaces the current files with the staged ones. The replaced files are kept beside them.
-    pub(super) fn activate(&self) -> Result<(), CommandError> {
+    pub(super) fn activate(&self, files: &Files) -> Result<(), CommandError> {
         let replace = |name: &str| {
             let [target, old, new_path] = [name.to_owned(), format!("{name}.old"), new_name(name)].map(|name| self.quoted(&name));
             // Older copies are kept too, with a number.
             let keep = format!("[ ! -e {target} ] || cmp -s {new_path} {target} || cp -p --backup=numbered {target} {old}");
             format!("{{ {keep}; }} && mv {new_path} {target}")
         };
-        let key = format!("if [ -e {} ]; then {}; fi", self.quoted(&new_name(KEY)), replace(KEY));
+        let key = files.key_name();
+        let key = format!("if [ -e {} ]; then {}; fi", self.quoted(&new_name(&key)), replace(&key));
         self.run(&format!("{key} && {} && sync", replace(CONFIGURATION)), b"").map(drop)
     }
 
     /// Removes staged files.
-    pub(super) fn discard(&self) {
-        let staged = [KEY, CONFIGURATION].map(|name| self.quoted(&new_name(name)));
+    pub(super) fn discard(&self, files: &Files) {
+        let staged = [files.key_name().as_str(), CONFIGURATION].map(|name| self.quoted(&new_name(name)));
         // A staged file that can't be removed does no harm.
         let _ = self.run(&format!("rm -f {}", staged.join(" ")), b"");
     }
@@ -173,7 +189,7 @@ impl Folder<'_> {
 
     fn write(&self, path: &Path, mode: u32, contents: &[u8]) -> Result<(), CommandError> {
         let write = || {
-            fs::create_dir_all(self.directory)?;
+            fs::create_dir_all(path.parent().unwrap_or(self.directory))?;
             NewFile::with_mode(path, mode)?.write_parts(&[contents], Durability::Durable)
         };
         let problem = |error| format!("can't write {}: {error}", path.display());

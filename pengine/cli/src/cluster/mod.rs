@@ -127,7 +127,7 @@ impl ClusterArgs {
                 let files = self.folder(None).read()?;
                 let nodes = parse(&files)?.nodes();
                 let own = self.own_node(&nodes)?;
-                self.folder(None).check_current()?;
+                self.folder(None).check_current(&files)?;
                 self.install(&files, &self.others(&nodes, own))
             }
         }?;
@@ -285,28 +285,29 @@ impl ClusterArgs {
 
     /// Installs files in all folders. If corosync refuses them on one machine, nothing changes on any.
     fn install(&self, files: &Files, folders: &[Folder<'_>]) -> Result<(), CommandError> {
-        let directory = self.directory.display();
+        let (directory, key) = (self.directory.display(), files.key_name());
+        let key_path = self.directory.join(&key).display().to_string();
         if self.dry_run {
             return folders.iter().try_for_each(|folder| match folder.address {
                 None => print_line(&format!(
-                    "Would write {directory}/authkey, and {directory}/corosync.conf:\n{}",
+                    "Would write {key_path}, and {directory}/corosync.conf:\n{}",
                     files.configuration.trim_end()
                 )),
-                Some(address) => print_line(&format!("Would copy corosync.conf and authkey to {address}")),
+                Some(address) => print_line(&format!("Would copy corosync.conf and {key} to {address}")),
             });
         }
         if let Err(failure) = folders.iter().try_for_each(|folder| folder.stage(files)) {
-            folders.iter().for_each(Folder::discard);
+            folders.iter().for_each(|folder| folder.discard(files));
             return Err(failure);
         }
         folders.iter().try_for_each(|folder| {
-            folder.activate().map_err(|error| {
+            folder.activate(files).map_err(|error| {
                 let next = "The nodes may now have different files. Fix this, and run 'pengine cluster propagate'";
                 CommandError::new(error.status, format_args!("{}. {next}", error.message))
             })?;
             match folder.address {
-                None => print_line(&format!("Wrote {directory}/corosync.conf and {directory}/authkey")),
-                Some(address) => print_line(&format!("Copied corosync.conf and authkey to {address}")),
+                None => print_line(&format!("Wrote {directory}/corosync.conf and {key_path}")),
+                Some(address) => print_line(&format!("Copied corosync.conf and {key} to {address}")),
             }
         })
     }

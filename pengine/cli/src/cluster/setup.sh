@@ -31,8 +31,14 @@ if [ -n "$watchdog" ]; then
   echo "watchdog-s=$(cat "/sys/class/watchdog/$watchdog/timeout")"
 fi
 
+# The offsets from UTC in winter and in summer. A service doesn't get the TZ of a login.
+zone=$(setting TZ /etc/default/pengined)
+offset_on() { env -u TZ ${zone:+"TZ=$zone"} date -d "$1" +%z; }
+echo "zone=$(offset_on 'January 15') $(offset_on 'July 15')"
+
 corosync_value() { corosync-cmapctl -g "$1" | sed -n 's/.* = //p'; }
-echo "corosync-files=$(cat /etc/corosync/corosync.conf /etc/corosync/authkey | sha256sum)"
+key=$(sed -n 's/^[[:space:]]*keyfile:[[:space:]]*//p' /etc/corosync/corosync.conf | tail -n 1)
+echo "corosync-files=$(cat /etc/corosync/corosync.conf "${key:-/etc/corosync/authkey}" | sha256sum)"
 echo "token-ms=$(corosync_value runtime.config.totem.token)"
 echo "consensus-ms=$(corosync_value runtime.config.totem.consensus)"
 

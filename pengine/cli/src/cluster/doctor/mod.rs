@@ -46,6 +46,10 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
             setup.text("corosync-files") != own.text("corosync-files"),
             "corosync's files differ from those here; see 'pengine cluster propagate'",
         ),
+        (
+            setup.text("zone") != own.text("zone"),
+            "the time zone differs from the one here, so the hours in rules shift when another node becomes the coordinator",
+        ),
         (setup.is_enabled("pacemaker") && setup.is_enabled("pengined"), "both pacemaker and pengined start at boot; disable one"),
     ];
     let mut problems: Vec<String> = conditions.iter().filter(|(holds, _)| *holds).map(|(_, text)| (*text).to_owned()).collect();
