@@ -28,7 +28,7 @@ def steps(c):
     c.wait_ended(first)
     c.signal(second, "CONT")
     c.wait(f"{second} fence power reboot {first} fails", "no fencing is tried")
-    c.run(second, "pengine node attribute set n1 room 2")
+    c.run(second, "pengine node attribute set n1 room 2 --force")
 
     c.start_daemon(first)
     c.watch(10)

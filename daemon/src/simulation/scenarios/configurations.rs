@@ -93,6 +93,34 @@ fn of_two_nodes_the_one_that_has_fenced_the_other_wins() {
     assert_eq!(changes(&world), (true, false));
 }
 
+/// Two nodes that have lost each other. `n1` needs 20 seconds to fence its peer, and the device of `n2` has this fault.
+fn split_pair(fault: Fault) -> World {
+    let mut world = Site { boot_ms: None, ..Site::of(2) }.running(POWER);
+    world.fault(2, "power", "reboot", fault);
+    world.fault(1, "power", "reboot", Fault::Takes(20_000));
+    world.cut(&[2]);
+    world.run_for(12_000);
+    world
+}
+
+#[test]
+fn one_node_of_two_acknowledges_a_change_only_when_it_has_fenced_the_other() {
+    let mut world = split_pair(Fault::Holds);
+    world.request_change(2, mark(1), false);
+    let request = world.request_change(1, standby(), false);
+    world.run_for(5_000);
+    assert!(world.machine(2).is_on && !world.machine(2).disk.configuration.contains("mark"));
+    assert!(matches!(world.wait_for_reply(1, request), Reply::Changed { .. }));
+    assert!(!world.machine(2).is_on);
+}
+
+#[test]
+fn one_node_of_two_that_cannot_fence_the_other_takes_only_repairs_of_fencing() {
+    let mut world = split_pair(Fault::Exits(1));
+    assert!(matches!(world.try_change(2, mark(1)), Reply::Refused(refusal) if refusal.to_string().contains("not fenced yet")));
+    world.change(2, replacement(&format!("{} ip=192.0.2.9", POWER.trim())));
+}
+
 #[test]
 fn a_lone_daemon_takes_only_forced_changes_and_brings_them_along() {
     let mut world = Site::of(3).running(UNFENCED);

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::acl::without_names;
 use super::change::{self, ActiveResources};
 use super::document::{Draft, version_of};
+use super::held_changes::HeldChanges;
 use super::known_nodes::{KnownNodes, Reconciliation};
 use super::option::align_renamed_options;
 use super::removal::configured_primitives;
@@ -64,6 +65,7 @@ pub(super) struct ConfigurationChanges {
     /// The change that is being saved.
     current: Option<(PendingChange, Draft)>,
     waiting: VecDeque<PendingChange>,
+    held: HeldChanges,
     /// The present configuration is on no disk.
     is_unsaved: bool,
     /// Warnings about the present configuration that were published. Each is published once.
@@ -75,6 +77,11 @@ impl ConfigurationChanges {
     pub(super) fn reconciles_nodes(&self) -> bool {
         let pending = self.current.iter().map(|(pending, _)| pending).chain(&self.waiting);
         pending.into_iter().any(|pending| matches!(pending.change, ConfigurationChange::ReconcileNodes))
+    }
+
+    /// When a change has waited long enough for a fencing, in milliseconds.
+    pub(super) fn deadline(&self) -> Option<u64> {
+        self.held.deadline()
     }
 
     /// Whether a change is being saved.
@@ -104,11 +111,19 @@ impl ConfigurationChanges {
 }
 
 impl Core {
-    /// Makes a change as soon as the earlier ones are saved. Without quorum, other nodes may change the configuration at the
-    /// same time, and only one change would last. So people must force it; agents can't wait (NODE-20).
+    /// Makes a change as soon as the earlier ones are saved, and as soon as no other partition can undo it.
     pub(super) fn change_configuration(&mut self, pending: PendingChange) {
+        if self.demand_of(&pending) == SaveDemand::Lasting && self.expects_authority() && !self.repairs_fencing(&pending) {
+            return self.configuration.held.hold(pending, self.now);
+        }
+        self.make_or_refuse(pending);
+    }
+
+    /// Without full authority, other nodes may change the configuration at the same time, and only one change would last. So people
+    /// must force it; agents can't wait (NODE-20).
+    pub(super) fn make_or_refuse(&mut self, pending: PendingChange) {
         if self.demand_of(&pending) == SaveDemand::Lasting
-            && let Err(refusal) = self.check_authority()
+            && let Err(refusal) = self.check_authority(|| self.repairs_fencing(&pending))
         {
             return self.reply_to(pending.request, Reply::Refused(refusal));
         }
@@ -116,23 +131,53 @@ impl Core {
         self.save_next();
     }
 
+    /// Goes on with the changes that need not wait for a fencing any more.
+    pub(super) fn release_held_changes(&mut self) {
+        if self.configuration.deadline().is_some() {
+            let may_wait = self.expects_authority();
+            for pending in self.configuration.held.release(self.now, may_wait) {
+                self.make_or_refuse(pending);
+            }
+        }
+    }
+
     pub(super) fn acts_as_with_quorum(&self) -> bool {
         self.membership.quorum || self.document.has_quorum_policy(&["ignore"])
     }
 
-    pub(super) fn check_authority(&self) -> Result<(), Refusal> {
+    fn authority(&self) -> Authority {
+        Authority::of(&self.document, &self.shared, &self.node_list)
+    }
+
+    /// Whether the partition lacks authority only until a fencing ends, which has not failed so far.
+    pub(super) fn expects_authority(&self) -> bool {
+        self.membership.quorum && self.authority() == Authority::Contested && self.failed_fencing().is_empty()
+    }
+
+    fn repairs_fencing(&self, pending: &PendingChange) -> bool {
+        self.draft(&pending.change).is_ok_and(|draft| self.fences_differently(&draft.cib))
+    }
+
+    /// Fails if a change may be lost later. One that repairs fencing is let through, because only fencing can end the doubt. If it is
+    /// lost, the other side's fencing has worked without it.
+    pub(super) fn check_authority(&self, repairs_fencing: impl FnOnce() -> bool) -> Result<(), Refusal> {
         if !self.membership.quorum {
             return Err(Refusal::NoQuorum);
         }
-        if Authority::of(&self.document, &self.shared, &self.node_list) != Authority::TooFewDaemons {
-            return Ok(());
-        }
-        let reason = format!(
-            "pengined runs on only {} of {} nodes, so the configuration of the others could replace this one later. Start pengined on more \
-             nodes, or use --force and accept that the change may be lost",
-            self.membership.members.len(),
-            self.node_list.nodes.len()
-        );
+        let reason = match self.authority() {
+            Authority::Full => return Ok(()),
+            Authority::Contested if repairs_fencing() => return Ok(()),
+            Authority::Contested => "a lost node is not fenced yet. If it is still running, it may fence this node, and the change would \
+                                     be lost. Repair fencing, or run 'pengine node confirm-off' if you are certain that the node is \
+                                     powered off, or use --force and accept that the change may be lost"
+                .to_owned(),
+            Authority::TooFewDaemons => format!(
+                "pengined runs on only {} of {} nodes, so the configuration of the others could replace this one later. Start pengined on \
+                 more nodes, or use --force and accept that the change may be lost",
+                self.membership.members.len(),
+                self.node_list.nodes.len()
+            ),
+        };
         Err(Refusal::NotSaved { reason })
     }
 

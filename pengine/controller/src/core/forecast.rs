@@ -78,10 +78,14 @@ impl Core {
         forecast.held_back = held_back.into_iter().map(str::to_owned).collect();
         forecast.same_configuration =
             before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
-        if !forecast.same_configuration && self.check_authority().is_err() && !self.document.has_quorum_policy(&["ignore"]) {
-            forecast
-                .assumptions
-                .push("you use --force. Too few nodes are online to confirm the change, so it may be lost later".to_owned());
+        let may_be_lost = || self.check_authority(|| self.fences_differently(after)).is_err();
+        if !forecast.same_configuration && may_be_lost() && !self.document.has_quorum_policy(&["ignore"]) {
+            let assumption = if self.expects_authority() {
+                "the lost node is fenced within a minute. The change waits for that, unless you use --force"
+            } else {
+                "you use --force. Too few nodes are online to confirm the change, so it may be lost later"
+            };
+            forecast.assumptions.push(assumption.to_owned());
         }
         let judgement = Expectation::new(command, old, Some(&forecast)).naming(&named).judge(&new, after, &settings);
         forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string());

@@ -27,6 +27,7 @@ mod forecast;
 mod forecast_text;
 mod guard;
 mod health;
+mod held_changes;
 mod independence;
 mod input_writer;
 mod known_nodes;
@@ -279,6 +280,7 @@ impl Core {
             CoreEvent::LeaveServices => self.leave_services(),
         }
         self.start_actions();
+        self.release_held_changes();
         self.continue_removals();
         std::mem::take(&mut self.effects)
     }
@@ -289,8 +291,13 @@ impl Core {
         if self.shutdown.leaves_services() {
             return None;
         }
-        let deadlines =
-            [self.next_decision(), self.fencing_deadline(), self.commands.deadline(), self.shared.attributes.deadline()];
+        let deadlines = [
+            self.next_decision(),
+            self.fencing_deadline(),
+            self.commands.deadline(),
+            self.shared.attributes.deadline(),
+            self.configuration.deadline(),
+        ];
         deadlines.into_iter().flatten().min()
     }
 

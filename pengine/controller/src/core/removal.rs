@@ -191,7 +191,7 @@ impl Core {
             Ok(xml) => {
                 let change = ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, base: None }));
                 self.removals.is_finishing = true;
-                self.change_configuration(PendingChange { change, ..requested });
+                self.make_or_refuse(PendingChange { change, ..requested });
                 self.removals.is_finishing = false;
             }
             Err(error) => self.reply_to(requested.request, Reply::Refused(Refusal::Invalid { reason: error.to_string() })),

@@ -82,8 +82,8 @@ def changes_of(causes: Causes, key: str) -> Iterator[Change]:
     for span in find(subject="sets", what=f"{key} .*"):
         _, value, program, tool = span.what.split()
         for run in find(span.node, program, "runs"):
-            # A node that may be in a minority promises nothing, unless `pengine` has checked the quorum.
-            checked = tool == "pengine" and len(causes.nodes) > 2
+            # A node that may be in a minority promises nothing, unless `pengine` has checked that the change lasts.
+            checked = tool == "pengine"
             lasts = (
                 checked or causes.can_confirm(run.node, run.begin, run.end) or causes.has_no_rival(run.node, run.end)
             )

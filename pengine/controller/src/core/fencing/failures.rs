@@ -92,6 +92,13 @@ pub fn failed_fencing(document: &Document) -> Vec<FailedFencing> {
     kept.filter_map(|text| serde_json::from_str(text).ok()).collect()
 }
 
+/// The names and values of the cluster options that concern fencing.
+fn fencing_options(cib: &Cib) -> Vec<(&str, Option<&str>)> {
+    let pairs = cib.section("crm_config").into_iter().flat_map(|section| section.descendants());
+    let options = pairs.filter_map(|pair| Some((pair.attr("name")?, pair.attr("value"))));
+    options.filter(|(name, _)| name.contains("fencing") || name.contains("stonith")).collect()
+}
+
 impl Core {
     /// Records that a node could not be fenced, and plans the next attempt.
     pub(super) fn record_failed_fencing(&mut self, node: &str, devices: Vec<DeviceFailure>, cause: &str) {
@@ -119,6 +126,11 @@ impl Core {
                 failure.not_before = 0;
             }
         }
+    }
+
+    /// Whether another configuration has other devices, levels or options of fencing.
+    pub(in crate::core) fn fences_differently(&self, other: &Cib) -> bool {
+        !self.has_fence_devices_of(other) || fencing_options(other) != fencing_options(self.document.cib())
     }
 
     /// Whether another configuration has the same devices and levels.
