@@ -68,6 +68,7 @@ impl SecretNames {
     }
 
     /// Adds the marks of another list.
+    #[cfg(feature = "configure")]
     pub(crate) fn with_marks_of(self, other: &Self) -> Self {
         self.with_marked(other.marked.iter().map(String::as_str))
     }
