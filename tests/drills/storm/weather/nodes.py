@@ -22,8 +22,15 @@ def may_be_fenced(causes: Causes, caller: str, node: str, time: float) -> bool:
         return False
     is_frozen = causes.history.find(caller, "fault", "freeze.*", since=time + 1, until=time - 1)
     is_requested = causes.history.find(node, "fault", "fencing.*", time - LAG, time)  # this needs no quorum
-    if is_frozen or (causes.lacks_quorum(caller, time) and not is_requested):
+    # Nor does a node that fences itself after a failed stop.
+    gives_up = caller == node and causes.failures(node, ".*", "stop", time - LAG, time)
+    if is_frozen or (causes.lacks_quorum(caller, time) and not is_requested and not gives_up):
         return False
+    # If a cut has left neither side a majority, the side that gains one first fences the other.
+    for cut in causes.history.find(caller, "fault", "network.*", time - causes.regroup, time):
+        is_noticed = len(causes.nodes) > 2 and cut.begin + TOKEN < cut.end < time
+        if is_noticed and causes.may_lack_quorum(node, cut.end, cut.end):
+            return True
     decided = time - LAG / 2 - (HEAD_START if len(causes.nodes) == 2 and node == "n1" else 0)
     for run in causes.history.find(node, "daemon", "runs", time, time):
         # A caller that was frozen ever since the node started has not met it.

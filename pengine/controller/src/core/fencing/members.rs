@@ -11,6 +11,8 @@ use super::attempt::{Attempt, Step};
 use super::procedure::{Activity, Fencing, Options};
 use super::{SCHEDULER, UNFENCED};
 
+const NO_QUORUM: &str = "the nodes have lost their quorum";
+
 /// Why a daemon ends and must stay away.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
@@ -91,12 +93,18 @@ impl Core {
             }
             // The partition that has the node which began it goes on, and so does one with quorum.
             let is_ours = self.membership.quorum || self.membership.has(&fencing.record.origin);
-            if fencing.can_be_planned_again() && !is_ours {
-                self.call_off_fencing(fencing, "the nodes have lost their quorum");
+            if fencing.can_be_planned_again() && !(is_ours && self.may_continue(&fencing)) {
+                self.call_off_fencing(fencing, NO_QUORUM);
             } else {
                 self.share_fencing(fencing);
             }
         }
+    }
+
+    /// Whether this partition may go on with a fencing of the scheduler. Without quorum it can't know whether an absent target was
+    /// fenced meanwhile, and is a healthy member of the majority by now (STON-2).
+    fn may_continue(&self, fencing: &Fencing) -> bool {
+        self.acts_as_with_quorum() || self.membership.has(&fencing.record.target)
     }
 
     /// Why a fencing of the scheduler must not take another step.
@@ -106,6 +114,8 @@ impl Core {
             None
         } else if record.unfences() && !self.membership.has(&record.target) {
             Some("it is no longer online")
+        } else if !self.may_continue(fencing) {
+            Some(NO_QUORUM)
         } else if fencing.has_new_boot && !record.unfences() && self.membership.has(&record.target) {
             Some("it has rebooted and joined again")
         } else {

@@ -50,6 +50,17 @@ fn nodes_without_quorum_leave_the_schedulers_fencing_to_the_others() {
     assert!(bench.calls().is_empty() && bench.core.shared.fencing.active().is_empty());
 }
 
+/// STON-2: the target may be a healthy member of the majority by now.
+#[test]
+fn a_coordinator_without_quorum_calls_no_further_device() {
+    let mut bench = with_power(&[]);
+    bench.begin_term(&["n1", "n2"]);
+    bench.answer("n1: power reboot n3", 1);
+    bench.begin_term(&["n1"]);
+    bench.wait(30_000);
+    assert_eq!((bench.state("n3"), bench.calls()), ("unclean", vec![]));
+}
+
 #[test]
 fn the_command_of_an_older_coordinator_counts_after_it() {
     let mut bench = with_power(&[]);
