@@ -103,6 +103,23 @@ fn a_restart_includes_an_instance_that_was_demoted() {
 }
 
 #[test]
+fn a_switchover_does_not_restart_a_primary_that_has_recovered_from_a_failure() {
+    let monitors = "op monitor interval=3s role=Promoted op monitor interval=4s role=Unpromoted";
+    let mut world = Site::of(3).running(&format!("{POWER}primitive db Dummy {monitors}\nclone dbs db meta promotable=true"));
+    score(&mut world, 2, "500");
+    world.fault(2, "db", "monitor", Fault::Exits(1));
+    world.run_until(10_000, |world| !world.calls("db", "stop").is_empty());
+    world.mend();
+    world.run_for(10_000);
+    score(&mut world, 2, "500");
+    assert_eq!((world.promoted("db"), world.calls("db", "stop").len()), (vec![2], 1));
+    score(&mut world, 3, "1000");
+    world.change(1, mark(1));
+    world.run_for(10_000);
+    assert_eq!((world.promoted("db"), world.calls("db", "stop").len()), (vec![3], 1));
+}
+
+#[test]
 fn nothing_is_restarted_without_quorum() {
     let mut world = whole("property no-quorum-policy=freeze");
     let home = world.active("queue")[0];

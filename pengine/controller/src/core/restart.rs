@@ -50,7 +50,7 @@ impl Core {
     }
 
     /// The scheduler compares the parameters of a start, but not those of a demotion.
-    fn record_as_starts(&mut self, demoted: Vec<(String, String)>) {
+    pub(super) fn record_as_starts(&mut self, demoted: Vec<(String, String)>) {
         for (node, resource) in demoted {
             self.share(SharedChange::Status(StatusChange::DemotionAsStart { node, resource }));
         }

@@ -108,8 +108,14 @@ impl Core {
         let is_lock = |history: ElementRef<'_>| history.attr(SHUTDOWN_LOCK).is_some();
         let changes_lock =
             since.is_some() || (action == "start" && self.document.indexed_history(&node, &resource).is_some_and(is_lock));
+        // The demotion replaces the result that shows the recovery, so the old failure would count again (EXEC-24).
+        let revives_failure = action == "demote"
+            && self.document.indexed_history(&node, &resource).is_some_and(pengine::record::has_healed_failure);
         let recorded = RecordedResult { operation, result, digests, at: self.now.epoch_s };
         self.change_state(StateChange::Result(Box::new(recorded)));
+        if revives_failure {
+            self.record_as_starts(vec![(node.clone(), resource.clone())]);
+        }
         if changes_lock {
             self.share(SharedChange::Status(StatusChange::Lock { node, resource, since }));
         }

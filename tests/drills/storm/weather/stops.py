@@ -95,11 +95,20 @@ def has_failed(causes: Causes, run: Span, since: float, time: float) -> bool:
     return bool(
         causes.failures(run.node, run.subject, ".*", run.begin, time - 0.01)
         or causes.failures(run.node, partners, "start", run.begin, time)
+        or (run.what == "primary" and may_follow_partner(causes, run, since, time))
         or any(
             step.result != "done" or causes.away(step.node, step.begin, min(time, step.end + causes.regroup))
             for step in migrations
         )
     )
+
+
+def may_follow_partner(causes: Causes, primary: Span, since: float, time: float) -> bool:
+    """A primary beside which `app` could not start earlier gives way as soon as there is another instance."""
+    find = causes.history.find
+    daemon = find(primary.node, "daemon", "runs", until=time)[-1]
+    has_rival = any(start.node != primary.node for start in find(".*", primary.subject, "start", since, time))
+    return has_rival and bool(causes.failures(primary.node, "app", "start", daemon.begin, time))
 
 
 def is_changed(causes: Causes, run: Span, since: float, time: float) -> bool:

@@ -18,7 +18,7 @@ pub use failure::{Failure, last_failure_entry, remembers_failures};
 pub use histories::{History, HistoryId};
 pub(crate) use last_entry::LAST_ENTRY;
 #[doc(hidden)]
-pub use last_entry::{has_failed_stop, last_entry};
+pub use last_entry::{has_failed_stop, has_healed_failure, last_entry};
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
 #[doc(hidden)]
 pub use section::OUTDATED;
