@@ -61,6 +61,9 @@ impl Joining {
         for (_, join, theirs) in others {
             shared.merge(&join.name, &join.run.0, theirs);
         }
+        let is_behind = |id: NodeId| self.claim_of(id).is_some_and(|claim| claim.lineage.may_be_behind());
+        let has_started_behind = agreement.state_source.is_none() && is_behind(agreement.configuration_source);
+        shared.may_have_missed_changes = self.joins.len() == 1 && (shared.may_have_missed_changes || has_started_behind);
         if !self.details.contains_key(&agreement.term.coordinator) {
             shared.forget_current();
         }

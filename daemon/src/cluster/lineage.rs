@@ -22,6 +22,8 @@ pub(crate) struct Lineage {
     /// The term of its last confirmed change. None if it comes from a file, a standalone daemon, or version 0.1.0.
     term: Option<u64>,
     provisional: Option<Provisional>,
+    /// One node of two has gone on alone with it, and has not met the other since. So no newer configuration exists.
+    is_of_survivor: bool,
 }
 
 /// The changes since the last confirmed one.
@@ -50,16 +52,25 @@ impl Lineage {
         self.provisional.is_some()
     }
 
+    /// Whether another node may have confirmed changes on top of this configuration.
+    pub(super) fn may_be_behind(&self) -> bool {
+        self.term.is_some() && !self.is_of_survivor
+    }
+
+    pub(super) fn of_survivor(&self, is_of_survivor: bool) -> Self {
+        Self { is_of_survivor, ..self.clone() }
+    }
+
     /// The lineage after a partition has changed the configuration of `before` in a term.
     pub(super) fn after_change(&self, before: &Document, term: Option<u64>, authority: Authority) -> Self {
         if authority == Authority::Full {
             // The numbers of terms begin again if all nodes have lost their records.
-            return Self { term: term.max(self.term), provisional: None };
+            return Self { term: term.max(self.term), provisional: None, ..*self };
         }
         let first = || Provisional { base: (before.version().epoch, digest_of(before)), is_contested: false };
         let mut provisional = self.provisional.clone().unwrap_or_else(first);
         provisional.is_contested |= authority == Authority::Contested;
-        Self { term: self.term, provisional: Some(provisional) }
+        Self { provisional: Some(provisional), ..*self }
     }
 }
 

@@ -254,7 +254,8 @@ impl ClusterNode {
         if self.node_list.nodes.len() == 2 && self.term_members.len() == 2 {
             self.replica.note_pair();
         }
-        if self.replica.confirm(&self.node_list) {
+        let is_confirmed = self.replica.confirm(&self.node_list);
+        if self.replica.note_survival(&self.node_list, self.term_members.len() == 1) || is_confirmed {
             self.save_present();
         }
     }

@@ -115,6 +115,14 @@ impl Replica {
         self.paired_term = self.term.map(|term| term.number);
     }
 
+    /// Notes whether this node of a two-node cluster is the last to run. Returns whether that is news.
+    pub(super) fn note_survival(&mut self, node_list: &NodeList, is_alone: bool) -> bool {
+        let is_news = self.lineage.of_survivor(is_alone) != self.lineage
+            && self.pending.is_none()
+            && (!is_alone || (node_list.nodes.len() == 2 && self.authority(node_list) == Authority::Full));
+        is_news && self.replace_lineage(self.lineage.of_survivor(is_alone))
+    }
+
     pub(super) fn claim(&self, node_list: &NodeList) -> Claim {
         Claim {
             lineage: self.lineage.clone(),

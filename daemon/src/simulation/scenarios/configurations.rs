@@ -182,6 +182,28 @@ fn one_node_of_two_takes_changes_only_if_it_ran_last() {
     assert_eq!(changes(&world), (true, false));
 }
 
+/// Two nodes, of which `n1` has run last. Then this node starts its daemon in a split, and has fenced the other.
+fn restarted_alone(node: u32) -> World {
+    let mut world = Site { boot_ms: None, ..Site::of(2) }.running(POWER);
+    world.change(1, mark(1));
+    for node in [2, 1] {
+        world.stop_daemon(node);
+        world.run_for(10_000);
+    }
+    world.cut(&[2]);
+    world.run_for(20_000);
+    world.boot(node);
+    world.run_until(120_000, |world| !world.machine(3 - node).is_on);
+    world.run_for(5_000);
+    world
+}
+
+#[test]
+fn fencing_its_peer_does_not_make_a_stale_node_of_two_the_last_one() {
+    assert!(matches!(restarted_alone(2).try_change(2, mark(2)), Reply::Refused(Refusal::NotSaved { .. })));
+    restarted_alone(1).change(1, mark(2));
+}
+
 #[test]
 fn a_dry_run_and_a_wait_admit_that_quorum_is_missing() {
     let mut world = with_busy_minority();

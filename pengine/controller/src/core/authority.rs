@@ -10,7 +10,7 @@ use super::{ClusterOption, Document, NodeList, SharedState};
 pub enum Authority {
     /// Its changes are confirmed.
     Full,
-    /// It has quorum only through nodes that run corosync without a daemon. These could start later without knowing of a change.
+    /// It has quorum without the daemons of most nodes. These could start later with a configuration of their own.
     TooFewDaemons,
     /// Another partition may be running: this one has no quorum, or is no majority and has yet to fence the others.
     Contested,
@@ -37,6 +37,9 @@ impl Authority {
             return Self::TooFewDaemons;
         }
         let all_are_down = states.iter().all(|state| state.is_some_and(is_down));
+        if all_are_down && listed == 2 && shared.may_have_missed_changes {
+            return Self::TooFewDaemons;
+        }
         if all_are_down || document.is_off(ClusterOption::FencingEnabled) { Self::Full } else { Self::Contested }
     }
 }

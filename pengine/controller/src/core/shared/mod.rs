@@ -34,6 +34,8 @@ pub struct SharedState {
     pub(crate) corosync_members: BTreeSet<String>,
     /// The order in which primitives had to stop, before a change removed some of them while they ran.
     pub(crate) stop_order: Vec<String>,
+    /// The only daemon has met no other one since its start, and its node was not the last to run.
+    pub may_have_missed_changes: bool,
 }
 
 /// The nodes of a live migration.
