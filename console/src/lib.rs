@@ -5,7 +5,6 @@
 #![forbid(unsafe_code)]
 
 mod access;
-mod addresses;
 mod agents;
 mod app;
 mod audits;

@@ -93,10 +93,15 @@ fn similar_configurations_have_no_findings() {
         (Code::MutualFencing, "fence_ipmilan", "fence_scsi"),
         (Code::LeftoverConstraint, r#"id="cli-"#, r#"id="my-"#),
         (Code::RuleWithoutNode, "<date_expression", node),
-        (Code::UnofferedUtilization, r#"value="balanced""#, r#"value="default""#),
     ] {
         assert_eq!(changed(code, from, to), [], "{}", code.name());
     }
+    // Without a placement strategy, only the misspelling is left.
+    let unused = changed(Code::UnofferedUtilization, r#"value="balanced""#, r#"value="default""#);
+    assert_eq!(
+        unused.iter().map(|finding| &finding.message).collect::<Vec<_>>(),
+        ["no node offers 'memroy'; did you mean 'memory'?"]
+    );
     let one_sided = changed(Code::MutualFencing, r#"value="bob""#, r#"value="carol""#);
     assert_eq!(one_sided.iter().map(|finding| finding.code).collect::<Vec<_>>(), [Code::NoFencing]);
 }

@@ -36,6 +36,7 @@ mod scenarios;
 mod schema_check;
 mod scripted;
 mod shell;
+mod typos;
 mod verdicts;
 
 use std::process::ExitCode;

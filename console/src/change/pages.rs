@@ -14,7 +14,9 @@ use super::apply::apply;
 use super::confirmation;
 use super::preview::{Preview, first_impossible, forecast, preview};
 use crate::access::{Posted, Visitor, WithToken};
+use crate::agents;
 use crate::app::{App, Shared};
+use crate::cluster::in_background;
 use crate::document::{bring_up_to_date, outcome};
 use crate::layout::{page, token_field};
 use crate::links::{CHANGES, EDIT};
@@ -97,7 +99,11 @@ pub(crate) async fn offer(app: &App, session: &Session, draft: Draft) -> Result<
     let mut drafts = session.basket.lock().unwrap_or_else(PoisonError::into_inner).kept().to_vec();
     drafts.push(draft.clone());
     match forecast(app, &session.user, &drafts).await {
-        Ok(_) => Ok(Ok(collect(session, draft))),
+        Ok((after, _)) => {
+            let (before, _) = app.cluster.document(&session.user).await?;
+            let refusal = in_background(move || agents::refusal(&agents::remarks(&before, &after))).await?;
+            Ok(refusal.map_or_else(|| Ok(collect(session, draft)), |reason| Err(format!("This can't be done: {reason}"))))
+        }
         Err(Problem::Daemon(ClientError::Refused(refusal))) => Ok(Err(format!("This can't be done: {refusal}"))),
         Err(problem) => Err(problem),
     }

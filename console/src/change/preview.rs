@@ -14,7 +14,7 @@ use super::apply::batches;
 use super::removal::{Stopping, stopping};
 use super::staying::staying;
 use super::{commands, configuration};
-use crate::agents::remarks;
+use crate::agents::{refusal, remarks};
 use crate::app::App;
 use crate::clock::now;
 use crate::cluster::in_background;
@@ -103,6 +103,8 @@ pub(super) async fn preview(
     let stopping = stopping(app, &session.user, &changes, (before.clone(), after.clone())).await?;
     let (session, drafts) = (session.clone(), drafts.to_vec());
     in_background(move || {
+        let remarks = remarks(&before, &after);
+        refusal(&remarks).map_or(Ok(()), |reason| Err(Problem::Invalid(reason)))?;
         let cib = Cib::parse(after.as_str()).map_err(|error| Problem::Internal(error.to_string()))?;
         let plan = match stopping {
             Some(Stopping { services, document }) => Plan::after_removal(services, &document, &after)?,
@@ -116,7 +118,7 @@ pub(super) async fn preview(
         let unmoved = changes.iter().find_map(wanted_place).filter(|(resource, _)| !plan.changes(resource));
         let obstacle = unmoved.and_then(|(resource, node)| obstacle(&session, &cib, &resource, node.as_deref()));
         let markup = html! {
-            (findings::list(&findings, &remarks(&before, &after)))
+            (findings::list(&findings, &remarks))
             (staying(&session, &changes, &plan, &cib))
             (plan::element(&plan))
             @if let Some(obstacle) = obstacle { (obstacle) }

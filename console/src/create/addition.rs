@@ -6,8 +6,8 @@ use axum::response::{IntoResponse, Response};
 use maud::{Markup, html};
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::crm_language::{LoadMode, LoadOptions, Problem as LanguageProblem, load, set_value};
+use pengine_host::agents::addresses;
 
-use crate::addresses;
 use crate::agents;
 use crate::app::App;
 use crate::change::offer;

@@ -3,6 +3,7 @@
 use pengine::cib::{Accepts, CLONE_ATTRIBUTES, EditableCib, ElementRef, is_true};
 use pengine::crm_language::draft::Command;
 use pengine::crm_language::{LoadMode, LoadOptions, load};
+use pengine_host::agents::addresses;
 use pengine_host::agents::agent_of;
 
 use super::Subject;
@@ -10,7 +11,6 @@ use super::form::{Field, Form, Layout, Mistake, Section};
 use super::names::{self, name_field, new_id, outermost, sorted};
 use super::pairs::known_field;
 use super::values::Values;
-use crate::addresses;
 use crate::agents;
 use crate::links::CREATE;
 

@@ -8,9 +8,9 @@ use maud::{Markup, html};
 use pengine::agent::{AgentMetadata, AgentParameter, SecretNames, ValueType};
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::crm_language::{element, set_value};
+use pengine_host::agents::addresses;
 
 use crate::access::Posted;
-use crate::addresses;
 use crate::agents;
 use crate::app::Shared;
 use crate::change::offer;

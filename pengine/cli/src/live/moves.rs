@@ -10,6 +10,7 @@ use pengine_control::{Change, CibChange, ClientError, Reply, Request, ResourceCh
 use pengine_controller::core::change::{ban_origin, move_with_limits, refuse_unfit_primary};
 use pengine_host::duration::parse_lifetime;
 
+use super::super::output::print_message;
 use super::super::{CommandError, real_now, status};
 use super::change::{ChangeArgs, Submission};
 use super::{Daemon, unexpected_reply};
@@ -24,8 +25,8 @@ pub(super) struct BanArgs {
     #[arg(long, alias = "master")]
     promoted: bool,
     /// Let the constraint end after this time, such as 30min or 2h
-    #[arg(long, value_name = "TIME", value_parser = parse_lifetime)]
-    lifetime: Option<Duration>,
+    #[arg(long, value_name = "TIME", value_parser = Lifetime::parse)]
+    lifetime: Option<Lifetime>,
     /// Don't ask for confirmation, even if the resource can't run on any node afterwards
     #[arg(long)]
     yes: bool,
@@ -34,6 +35,25 @@ pub(super) struct BanArgs {
     /// For a move to a node: also ban the present node, so that no stickiness or constraint holds the resource there
     #[arg(long, requires = "node")]
     away: bool,
+}
+
+/// How long a constraint lasts.
+#[derive(Debug, Clone)]
+struct Lifetime {
+    time: Duration,
+    /// What the user's text means, if people often expect something else.
+    surprise: Option<String>,
+}
+
+impl Lifetime {
+    fn parse(text: &str) -> Result<Self, String> {
+        let surprise = match text.trim_start_matches(|letter: char| letter.is_ascii_digit()) {
+            "" => Some(format!("--lifetime {text} means seconds; write {text}min or {text}h for a longer time")),
+            "M" => Some(format!("--lifetime {text} means minutes; write P{text} for months")),
+            _ => None,
+        };
+        Ok(Self { time: parse_lifetime(text)?, surprise })
+    }
 }
 
 #[derive(Debug, Args)]
@@ -70,7 +90,11 @@ impl BanArgs {
         if let (ResourceChange::Move { node: Some(node) }, true) = (change, self.promoted && !self.change.is_forced()) {
             refuse_unfit_primary(&cib, &self.resource, node, real_now()).map_err(ClientError::Refused)?;
         }
-        let until = self.lifetime.map(|time| real_now().saturating_add(i64::try_from(time.as_secs()).unwrap_or(i64::MAX)));
+        if let Some(surprise) = self.lifetime.as_ref().and_then(|lifetime| lifetime.surprise.as_ref()) {
+            print_message(&format!("warning: {surprise}"));
+        }
+        let seconds = self.lifetime.as_ref().map(|lifetime| i64::try_from(lifetime.time.as_secs()).unwrap_or(i64::MAX));
+        let until = seconds.map(|seconds| real_now().saturating_add(seconds));
         let limits = MoveLimits { is_of_primary: self.promoted, until };
         move_with_limits(&mut cib, &self.resource, change, limits, real_now()).map_err(ClientError::Refused)?;
         if let (ResourceChange::Move { node: Some(target) }, true) = (change, self.away) {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use pengine::check::{Finding, new_findings, node_attribute_doubt};
+use pengine::check::{self, Finding};
 use pengine::cib::{ElementId, ElementRef};
 use pengine::{Cib, Settings, Severity, Snapshot, schedule};
 use pengine_control::{Change, ClientError, NodeChange, Refusal, Reply, Request, ResourceChange, exit_status};
@@ -70,9 +70,9 @@ impl Preview {
         has_node(&before) && !has_node(&after)
     }
 
-    /// Returns the findings of `pengine check` that only the changed configuration has.
+    /// Returns the findings of `pengine check` that only the changed configuration has. Typos are errors among them.
     fn new_findings(&self) -> Vec<Finding> {
-        new_findings(&self.before, &self.after, real_now())
+        check::check_change(&self.before, &self.after, None, real_now())
     }
 }
 
@@ -124,12 +124,12 @@ pub(super) fn check_change(daemon: &Daemon, change: &Change, refuses: Refuses) -
     judge(&preview.new_findings(), refuses).map(|()| Some(preview))
 }
 
-/// Prints what the agents of this machine say about changed resources. Fails if a resource would lose its agent. One that is missing
-/// here may be on the machines of the cluster, so a new resource gets at most a warning.
+/// Prints what the agents of this machine say about changed resources. Fails for a wrong parameter, or if a resource would lose its
+/// agent. An agent that is missing here may be on the machines of the cluster, so a new resource gets at most a warning.
 pub(super) fn check_agents(before: ElementRef<'_>, after: ElementRef<'_>, is_forced: bool) -> Result<(), CommandError> {
     let remarks = AgentCatalog::new().remarks(before, after);
-    if let Some(Remark { text, .. }) = remarks.iter().find(|remark| remark.kind == RemarkKind::Harmful && !is_forced) {
-        let reason = format_args!("nothing was changed, because of {text} --force changes it anyway");
+    if let Some(Remark { text, .. }) = remarks.iter().find(|remark| remark.refuses_change() && !is_forced) {
+        let reason = format_args!("{text}\nNothing was changed. --force makes the change anyway");
         return Err(CommandError::new(exit_status::FAILED, reason));
     }
     remarks.iter().filter(|remark| remark.kind != RemarkKind::Absent).for_each(|remark| print_message(&remark.text));
@@ -145,8 +145,9 @@ fn judge(findings: &[Finding], refuses: Refuses) -> Result<(), CommandError> {
     print_findings(findings);
     if let Some(first) = findings.iter().find(|finding| refuses.refuses(finding)) {
         let (message, code) = (&first.message, first.code.name());
+        let way_out = if refuses == Refuses::Errors { "\n--force makes the change anyway" } else { "" };
         let reason = format_args!(
-            "nothing was changed, because the change would cause a problem: {message} ('pengine check --explain {code}' says more)"
+            "nothing was changed, because the change would cause a problem: {message} ('pengine check --explain {code}' says more){way_out}"
         );
         return Err(CommandError::new(exit_status::FAILED, reason));
     }
@@ -184,7 +185,6 @@ pub(super) fn warning(daemon: &Daemon, change: &Change) -> Result<Option<String>
         Change::Node { change: NodeChange::Attribute { name, .. }, .. } if name == "maintenance" => {
             Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
         }
-        Change::Node { change: NodeChange::Attribute { name, value: Some(_), .. }, .. } => node_attribute_doubt(name),
         Change::Several { changes, .. }
             if changes.iter().any(|part| matches!(part, Change::Resource { change: ResourceChange::Manage, .. })) =>
         {

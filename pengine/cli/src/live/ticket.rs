@@ -12,7 +12,7 @@ use serde::Serialize;
 use super::super::CommandError;
 use super::super::output::{print_message, print_stderr};
 use super::super::status as exit;
-use super::change::{ChangeArgs, unused_force};
+use super::change::ChangeArgs;
 use super::palette::{Palette, Tone};
 use super::selection::{resources, with_members};
 use super::table::{plain, table};
@@ -55,7 +55,7 @@ enum TicketCommand {
 }
 
 #[derive(Debug, Args)]
-#[command(mut_arg("force", unused_force))]
+#[command(mut_arg("force", |force| force.help("Use the name although it is unknown, and similar to that of another ticket")))]
 struct TicketChangeArgs {
     /// The ticket's name
     ticket: String,

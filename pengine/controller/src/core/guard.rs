@@ -1,7 +1,7 @@
 //! Refuses a change that gives the configuration a new error. Errors that it had before block nothing.
 
-use pengine::Severity;
-use pengine::check::{Code, Finding, new_findings, node_attribute_problem};
+use pengine::check::{Code, Finding, check_change, new_findings, node_attribute_doubt, node_attribute_problem, ticket_typo};
+use pengine::{Cib, Severity};
 use pengine_control::{AgentRequest, Change, CibChange, NodeChange, Refusal};
 use serde::{Deserialize, Serialize};
 
@@ -10,11 +10,12 @@ use super::{Core, Draft, acls_are_enabled};
 
 /// How many errors a refusal names.
 const NAMED: usize = 5;
+const OVERRIDE: &str = "On the command line, --force saves the change anyway";
 
 /// The errors that keep a change from being made.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum Checks {
-    /// All errors of `pengine check`.
+    /// All errors of `pengine check`, and typos.
     #[default]
     All,
     /// Only those that make the document invalid, or have a value or a reference that the cluster can't use.
@@ -47,14 +48,22 @@ impl Checks {
         problem.map_or(Ok(()), |reason| Err(Refusal::Invalid { reason }))
     }
 
-    /// The same for the attributes that a change sets.
-    pub(super) fn check_attributes(self, change: &Change) -> Result<(), Refusal> {
-        match change {
+    /// The same for the attributes that a change sets. Also fails for a typo in the name of an attribute or a ticket.
+    pub(super) fn check_names(self, change: &Change, cib: &Cib) -> Result<(), Refusal> {
+        let typo = match change {
             Change::Node { change: NodeChange::Attribute { name, value, .. }, .. } => {
-                self.check_attribute(name, value.as_deref())
+                self.check_attribute(name, value.as_deref())?;
+                // An attribute that a node has already is in use.
+                let is_new = || !cib.root().descendants().any(|pair| pair.attr("name") == Some(name));
+                node_attribute_doubt(name).filter(|_| value.is_some() && is_new())
             }
-            Change::Several { changes, .. } => changes.iter().try_for_each(|change| self.check_attributes(change)),
-            _ => Ok(()),
+            Change::Ticket { ticket, .. } => ticket_typo(cib, ticket),
+            Change::Several { changes, .. } => return changes.iter().try_for_each(|change| self.check_names(change, cib)),
+            _ => None,
+        };
+        match typo.filter(|_| self == Self::All) {
+            Some(typo) => Err(Refusal::Invalid { reason: format!("nothing was changed, because {typo} {OVERRIDE}") }),
+            None => Ok(()),
         }
     }
 }
@@ -80,7 +89,10 @@ impl Core {
             return Ok(());
         }
         let present = self.document.configuration();
-        let mut errors = new_findings(&present, &draft.configuration(), self.now.epoch_s);
+        let mut errors = match checks {
+            Checks::All => check_change(&present, &draft.configuration(), Some(self.document.cib()), self.now.epoch_s),
+            _ => new_findings(&present, &draft.configuration(), self.now.epoch_s),
+        };
         if let ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, .. })) = &pending.change
             && !errors.iter().any(|finding| checks.refuse(finding))
             && !draft.cib.root().attr("validate-with").is_some_and(|schema| xml.contains(schema))
@@ -102,10 +114,8 @@ impl Core {
         };
         let more = errors.len().checked_sub(NAMED).filter(|&more| more > 0).map(|more| format!("and {more} more"));
         let errors: Vec<String> = errors.iter().take(NAMED).map(describe).chain(more).collect();
-        let reason = format!(
-            "nothing was changed, because the change has errors: {}. Correct them. On the command line, --force saves the change anyway",
-            errors.join(". ")
-        );
+        let reason =
+            format!("nothing was changed, because the change has errors: {}. Correct them. {OVERRIDE}", errors.join(". "));
         Err(Refusal::Invalid { reason })
     }
 }

@@ -147,7 +147,8 @@ impl Core {
 
     fn change(&mut self, request: RequestId, source: &RequestSource, change: Change) {
         self.backoff.reset();
-        let states = source.details.checks.check_attributes(&change).and_then(|()| self.state_changes_for(&change));
+        let states =
+            source.details.checks.check_names(&change, self.document.cib()).and_then(|()| self.state_changes_for(&change));
         match states.and_then(|states| self.check_restarts(&states).map(|()| states)) {
             Err(refusal) => self.reply_to(Some(request), Reply::Refused(refusal)),
             Ok(states) if states.is_empty() => {

@@ -16,6 +16,21 @@ pub fn nearest<'n>(word: &str, names: impl Iterator<Item = &'n str>) -> Option<&
     rated.filter(|(distance, _)| *distance <= most).min().map(|(_, name)| name)
 }
 
+/// Like [`nearest`], but also for a word of two or three letters. That suits the few names that one cluster has, such as those of its
+/// nodes. Among all names of options, nearly every short word would be similar to one.
+#[must_use]
+pub fn nearest_of_few<'n>(word: &str, names: impl Iterator<Item = &'n str>) -> Option<&'n str> {
+    match word.chars().count() {
+        0..2 => None,
+        2..4 => {
+            let rate =
+                |name: &'n str| (strsim::damerau_levenshtein(&word.to_ascii_lowercase(), &name.to_ascii_lowercase()), name);
+            names.filter(|name| *name != word).map(rate).filter(|(distance, _)| *distance <= 1).min().map(|(_, name)| name)
+        }
+        _ => nearest(word, names),
+    }
+}
+
 /// The end of a message with a suggestion, if there is one.
 #[must_use]
 pub fn suggestion(nearest: Option<&str>) -> String {

@@ -3,6 +3,8 @@
 //! [`AgentFolders`] finds the same files for the daemon and for people's commands, and several threads can use it. It returns the
 //! meta-data as text. `AgentCatalog` parses them, and finds agents by short names.
 
+#[doc(hidden)]
+pub mod addresses;
 mod agent;
 mod call;
 #[cfg(feature = "catalog")]

@@ -1,14 +1,19 @@
 //! Compares the resources that a change adds or alters with the agents of this machine.
 
 use std::collections::HashMap;
+use std::path::Path;
 
-use pengine::agent::{AgentName, check, nearest, suggestion};
+use pengine::agent::{AgentFinding, AgentMetadata, AgentName, check, nearest, suggestion};
+use pengine::check::is_meta_attribute;
 use pengine::cib::{ElementRef, write_xml};
 
+use super::addresses::{against_clone, conflict, mistake};
 use super::{AgentCatalog, MetadataError, agent_of};
 
 /// The provider of the agents that `pengined` has itself. They are missing until it has run.
 const OWN_PROVIDER: &str = "pengine";
+/// For how many changed resources the address is compared with all others.
+const MOST_COMPARED: usize = 20;
 
 /// How serious a remark is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,6 +25,8 @@ pub enum RemarkKind {
     Doubtful,
     /// The agent of a resource is replaced by a misspelt one. That would stop it.
     Harmful,
+    /// The change writes a value that the agent rules out, or a typo in the name of a parameter.
+    Mistaken,
 }
 
 /// What is wrong with a resource.
@@ -32,23 +39,45 @@ pub struct Remark {
     pub text: String,
 }
 
+impl Remark {
+    /// Whether `pengine` and the console refuse a change with this remark, unless it is forced.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn refuses_change(&self) -> bool {
+        matches!(self.kind, RemarkKind::Harmful | RemarkKind::Mistaken)
+    }
+}
+
 impl AgentCatalog {
-    /// Remarks about the primitives that differ between two documents. Each agent is called once.
+    /// Remarks about the primitives, templates and alerts that differ between two documents. Each agent is called once.
     pub fn remarks(&self, before: ElementRef<'_>, after: ElementRef<'_>) -> Vec<Remark> {
         let known: HashMap<&str, ElementRef<'_>> = primitives(before).collect();
+        let present: HashMap<&str, ElementRef<'_>> = primitives(after).collect();
         let mut similar = HashMap::new();
-        let mut remarks = Vec::new();
+        let mut remarks = missing_alert_programs(before, after);
+        let mut comparisons = 0..MOST_COMPARED;
         for (id, primitive) in primitives(after) {
             let old = known.get(id).copied();
-            let is_changed = old.is_none_or(|old| write_xml(old) != write_xml(primitive));
-            let Some(agent) = agent_of(primitive).filter(|_| is_changed) else { continue };
             let mut remark = |kind, text| remarks.push(Remark { kind, text: format!("{id}: {text}") });
-            match self.metadata(&agent) {
-                Ok(metadata) => {
-                    check(&metadata, parameters_of(primitive))
-                        .iter()
-                        .for_each(|at| remark(RemarkKind::Doubtful, at.message(&agent)));
-                }
+            if let Some(reason) = against_its_clone(primitive).filter(|_| old.and_then(against_its_clone).is_none()) {
+                remark(RemarkKind::Doubtful, reason);
+            }
+            let is_changed = old.is_none_or(|old| write_xml(old) != write_xml(primitive));
+            let template = primitive.attr("template").and_then(|id| present.get(id).copied());
+            let Some(agent) = agent_of(template.unwrap_or(primitive)).filter(|_| is_changed) else { continue };
+            let metadata = self.metadata(&agent);
+            let examine = |primitive| examine(primitive, &agent, metadata.as_deref().ok());
+            // An old mistake must not block other changes, nor a new name for its resource.
+            let is_renamed =
+                || known.iter().find(|(id, old)| !present.contains_key(*id) && has_same_parameters(**old, primitive));
+            let old_remarks = old.or_else(|| is_renamed().map(|(_, old)| *old)).map(examine).unwrap_or_default();
+            for found in examine(primitive) {
+                remark(if old_remarks.contains(&found) { RemarkKind::Doubtful } else { found.0 }, found.1);
+            }
+            if let Some(text) = comparisons.next().and_then(|_| conflict(primitive, primitives(after).map(|(_, other)| other))) {
+                remark(RemarkKind::Doubtful, text);
+            }
+            match metadata {
                 Err(error) if error.problem == MetadataError::NotInstalled && !is_own_agent(&agent) => {
                     let former = old.and_then(agent_of).filter(|former| *former != agent).map(|former| former.to_string());
                     // The daemon may have folders of agents that this program doesn't know, so the former name is a hint, too.
@@ -62,7 +91,7 @@ impl AgentCatalog {
                     };
                     remark(kind, format!("{error}{}", suggestion(meant.as_deref())));
                 }
-                Err(_) => {}
+                _ => {}
             }
         }
         remarks
@@ -72,6 +101,60 @@ impl AgentCatalog {
     pub fn meant_by(&self, agent: &AgentName) -> Option<String> {
         self.find(&agent.type_name).first().map(ToString::to_string).or_else(|| self.similar(&agent.to_string()))
     }
+}
+
+/// What is wrong with the parameters of a primitive or template.
+fn examine(resource: ElementRef<'_>, agent: &AgentName, metadata: Option<&AgentMetadata>) -> Vec<(RemarkKind, String)> {
+    let mut found: Vec<_> = mistake(resource).map(|text| (RemarkKind::Mistaken, text)).into_iter().collect();
+    let Some(metadata) = metadata else { return found };
+    // A template and its primitives complete each other.
+    let is_whole = resource.name() == "primitive" && resource.attr("template").is_none();
+    for finding in check(metadata, parameters_of(resource)) {
+        let kind = match finding {
+            AgentFinding::WrongValue { .. } | AgentFinding::Unknown { meant: Some(_), .. } => RemarkKind::Mistaken,
+            AgentFinding::Missing { .. } if !is_whole => continue,
+            _ => RemarkKind::Doubtful,
+        };
+        found.push((kind, finding.message(agent)));
+    }
+    let is_parameter = |name: &&str| metadata.parameter(name).is_some();
+    let meta = resource.children_named("meta_attributes").flat_map(ElementRef::children).filter_map(|pair| pair.attr("name"));
+    for name in meta.filter(is_parameter).filter(|name| !is_meta_attribute(name)) {
+        found.push((RemarkKind::Mistaken, format!("'{name}' is a parameter of {agent}, but is set as a meta-attribute")));
+    }
+    for op in resource.children_named("operations").flat_map(ElementRef::children) {
+        let operation = op.attr("name").unwrap_or_default();
+        let is_only_there = |name: &&str| *name != "OCF_CHECK_LEVEL" && parameters_of(resource).all(|(own, _)| own != *name);
+        for name in parameters_of(op).map(|(name, _)| name).filter(is_parameter).filter(is_only_there) {
+            let text = format!("only the operation {operation} gets the parameter '{name}'; write it before 'op' if all need it");
+            found.push((RemarkKind::Doubtful, text));
+        }
+    }
+    found
+}
+
+fn has_same_parameters(one: ElementRef<'_>, other: ElementRef<'_>) -> bool {
+    one.attr("type") == other.attr("type") && parameters_of(one).eq(parameters_of(other))
+}
+
+fn against_its_clone(primitive: ElementRef<'_>) -> Option<String> {
+    let mut around = std::iter::successors(primitive.parent(), |element| element.parent());
+    against_clone(primitive).filter(|_| around.any(|element| element.name() == "clone"))
+}
+
+/// Names the programs of new alerts that this machine lacks.
+fn missing_alert_programs(before: ElementRef<'_>, after: ElementRef<'_>) -> Vec<Remark> {
+    let known: Vec<_> = alerts(before).collect();
+    let is_missing = |path: &str| Path::new(path).try_exists().is_ok_and(|exists| !exists);
+    let missing = alerts(after).filter(|alert| !known.contains(alert) && is_missing(alert.1));
+    missing
+        .map(|(id, path)| Remark { kind: RemarkKind::Doubtful, text: format!("{id}: this machine has no program '{path}'") })
+        .collect()
+}
+
+fn alerts(root: ElementRef<'_>) -> impl Iterator<Item = (&str, &str)> {
+    let all = root.child("configuration").and_then(|configuration| configuration.child("alerts"));
+    all.into_iter().flat_map(ElementRef::children).filter_map(|alert| alert.id().zip(alert.attr("path")))
 }
 
 /// Whether `pengined` brings this agent itself.
@@ -89,5 +172,7 @@ pub fn parameters_of(resource: ElementRef<'_>) -> impl Iterator<Item = (&str, &s
 fn primitives(root: ElementRef<'_>) -> impl Iterator<Item = (&str, ElementRef<'_>)> {
     let resources =
         root.child("configuration").and_then(|at| at.child("resources")).into_iter().flat_map(ElementRef::descendants);
-    resources.filter(|element| element.name() == "primitive").filter_map(|element| Some((element.id()?, element)))
+    resources
+        .filter(|element| matches!(element.name(), "primitive" | "template"))
+        .filter_map(|element| Some((element.id()?, element)))
 }

@@ -188,9 +188,7 @@ pub(super) fn load_text(
         })?;
         if std::mem::take(&mut is_first) {
             language_errors::warn(text, name, &warnings);
-            if mode != LoadMode::Add {
-                document.check_agents(&before, &cib, edit)?;
-            }
+            document.check_agents(&before, &cib, edit)?;
         }
         check_file(
             document,

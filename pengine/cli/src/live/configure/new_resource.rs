@@ -39,8 +39,12 @@ impl NewResource {
             Answer::Known(agent, metadata) => (agent, metadata),
             Answer::Unknown => return Ok(text),
             Answer::Missing { problem, meant } => {
-                print_message(&problem);
-                if self.force || meant.is_none() && !self.is_live {
+                let is_added = self.force || meant.is_none() && !self.is_live;
+                // When the text is loaded, an agent with a similar name is pointed out.
+                if !is_added || meant.is_none() {
+                    print_message(&problem);
+                }
+                if is_added {
                     return Ok(text);
                 }
                 let hint = meant.map_or_else(String::new, |meant| format!("; did you mean '{meant}'?"));
@@ -52,8 +56,8 @@ impl NewResource {
         let is_fatal = |finding: &AgentFinding| {
             matches!(finding, AgentFinding::Missing { .. }) && !self.force && resource.name() == "primitive"
         };
-        findings.iter().for_each(|finding| print_message(&finding.message(&agent)));
         if findings.iter().any(is_fatal) {
+            findings.iter().for_each(|finding| print_message(&finding.message(&agent)));
             let reason =
                 format!("{id} was not added; 'pengine agent show {agent}' explains the parameters, and --force adds it anyway");
             return Err(CommandError::new(status::USAGE, reason));

@@ -4,7 +4,7 @@ use roxmltree::{Attribute, Document, Node};
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::{Code, Finding, Findings, Place};
-use crate::base::spelling::{nearest, suggestion};
+use crate::base::spelling::{nearest, nearest_of_few, suggestion};
 use crate::model::Severity;
 
 /// The maximum number of suggestions for unknown names. It limits the time for documents with many of them.
@@ -18,6 +18,8 @@ pub(super) struct FindingCollector<'d> {
     lines: Vec<usize>,
     by_id: FxHashMap<&'d str, Node<'d, 'd>>,
     findings: Vec<Finding>,
+    /// The elements of the warnings that are typos, by the beginnings of their places.
+    typos: FxHashMap<(usize, Code), Node<'d, 'd>>,
     /// How many more suggestions are made.
     suggestions_left: u32,
 }
@@ -28,7 +30,8 @@ impl<'d> FindingCollector<'d> {
         let lines = std::iter::once(0).chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect();
         let root = document.root_element();
         let (by_id, findings) = (FxHashMap::default(), Vec::new());
-        let mut collector = Self { text, root, lines, by_id, findings, suggestions_left: MAX_SUGGESTIONS };
+        let mut collector =
+            Self { text, root, lines, by_id, findings, typos: FxHashMap::default(), suggestions_left: MAX_SUGGESTIONS };
         for element in collector.configuration().filter(|&element| defines_id(element)) {
             if let Some(id) = element.attribute("id") {
                 collector.by_id.entry(id).or_insert(element);
@@ -80,9 +83,18 @@ impl<'d> FindingCollector<'d> {
 
     /// Suggests a name for an unknown one, as the end of a message.
     pub(super) fn suggest<'n>(&mut self, name: &str, known: impl Iterator<Item = &'n str>) -> String {
-        let may_suggest = self.suggestions_left > 0;
+        suggestion(self.may_suggest().then(|| nearest(name, known)).flatten())
+    }
+
+    /// The name that an unknown one probably stands for, among the few that the cluster has.
+    pub(super) fn meant_among<'n>(&mut self, name: &str, known: impl Iterator<Item = &'n str>) -> Option<&'n str> {
+        self.may_suggest().then(|| nearest_of_few(name, known)).flatten()
+    }
+
+    fn may_suggest(&mut self) -> bool {
+        let is_allowed = self.suggestions_left > 0;
         self.suggestions_left = self.suggestions_left.saturating_sub(1);
-        suggestion(if may_suggest { nearest(name, known) } else { None })
+        is_allowed
     }
 
     /// Adds a finding about an attribute's value, or about the element if it has no such attribute.
@@ -95,6 +107,18 @@ impl<'d> FindingCollector<'d> {
     pub(super) fn warn(&mut self, code: Code, element: Node<'d, 'd>, attribute: &str, message: String) {
         self.note(code, element, attribute, message);
         self.findings.last_mut().into_iter().for_each(|finding| finding.severity = Severity::Warning);
+    }
+
+    /// Like [`Self::warn`], for what nobody writes on purpose. A change that writes it is refused.
+    pub(super) fn typo(&mut self, code: Code, element: Node<'d, 'd>, attribute: &str, message: String) {
+        self.warn(code, element, attribute, message);
+        self.typos.insert((self.value_place(element, attribute).span.start, code), element);
+    }
+
+    /// Warns of an unknown name. It is a typo if a known one is similar.
+    pub(super) fn unknown(&mut self, code: Code, (element, attribute): (Node<'d, 'd>, &str), message: &str, meant: Option<&str>) {
+        let add = if meant.is_some() { Self::typo } else { Self::warn };
+        add(self, code, element, attribute, format!("{message}{}", suggestion(meant)));
     }
 
     /// Adds a finding about the name of an attribute.
@@ -140,6 +164,16 @@ impl<'d> FindingCollector<'d> {
         let before = self.text.get(start..span.start).unwrap_or_default();
         let number = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
         Place { line: number(line), column: number(before.chars().count() + 1), span }
+    }
+
+    /// Like [`Self::finish`]. Each typo comes with its element.
+    pub(super) fn finish_with_typos(mut self) -> Vec<(Finding, Option<Node<'d, 'd>>)> {
+        let typos = std::mem::take(&mut self.typos);
+        let with_typo = |finding: Finding| {
+            let element = typos.get(&(finding.place.span.start, finding.code)).copied();
+            (finding, element)
+        };
+        self.finish().findings.into_iter().map(with_typo).collect()
     }
 
     /// The findings in the order of the text.

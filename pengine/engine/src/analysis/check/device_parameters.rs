@@ -1,4 +1,4 @@
-//! Finds mistakes in the parameters of fence devices that the cluster reads itself.
+//! Finds mistakes in the parameters of fence devices that the cluster reads itself, and unknown nodes in fencing levels.
 
 use std::collections::BTreeSet;
 
@@ -11,6 +11,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
     let known: BTreeSet<String> = cluster.nodes.iter().map(|(_, node)| node.name.to_ascii_lowercase()).collect();
     let devices = collector.named("primitive").filter(|primitive| primitive.attribute("class") == Some("stonith"));
     let lists = devices.flat_map(|device| device.children()).filter(|list| list.has_tag_name("instance_attributes"));
+    let mut lists_of_nodes = Vec::new();
     for pair in lists.flat_map(|list| list.children()) {
         let Some((name, text)) = pair.attribute("name").zip(pair.attribute("value")) else { continue };
         let nodes: Vec<String> = match name {
@@ -25,15 +26,25 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
         };
         if let Some(delay) = delays.iter().find(|delay| !delay.is_empty() && parse_interval_ms(delay).is_none()) {
             let message = format!("'{delay}' is no time, so {name} counts as 0; write one such as 5s");
-            collector.warn(Code::InvalidValue, pair, "value", message);
+            collector.typo(Code::InvalidValue, pair, "value", message);
         }
-        // A device may also serve machines outside the cluster. So only a name that is like a missing one is a mistake.
-        let missing = || known.iter().filter(|node| !nodes.contains(node)).map(String::as_str);
+        lists_of_nodes.push((pair, name, nodes));
+    }
+    // A device may also serve machines outside the cluster. So only a name that is like that of a node without a device is a mistake.
+    let served: BTreeSet<&String> = lists_of_nodes.iter().flat_map(|(.., nodes)| nodes).collect();
+    for (pair, name, nodes) in &lists_of_nodes {
+        let is_missing = |node: &&String| if *name == "pcmk_delay_base" { !nodes.contains(node) } else { !served.contains(node) };
         for node in nodes.iter().filter(|node| !node.is_empty() && !known.contains(*node)) {
-            let suggestion = collector.suggest(node, missing());
-            if !suggestion.is_empty() {
-                collector.note(Code::UnknownNode, pair, "value", format!("{name} names '{node}', which is no node{suggestion}"));
+            if let Some(meant) = collector.meant_among(node, known.iter().filter(is_missing).map(String::as_str)) {
+                let message = format!("{name} names '{node}', which is no node");
+                collector.unknown(Code::UnknownNode, (*pair, "value"), &message, Some(meant));
             }
+        }
+    }
+    for level in collector.named("fencing-level").filter(|_| !known.is_empty()) {
+        if let Some(node) = level.attribute("target").filter(|node| !known.contains(&node.to_ascii_lowercase())) {
+            let meant = collector.meant_among(node, cluster.nodes.iter().map(|(_, node)| node.name.as_str()));
+            collector.unknown(Code::UnknownNode, (level, "target"), &format!("there is no node '{node}'"), meant);
         }
     }
 }

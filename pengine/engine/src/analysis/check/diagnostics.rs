@@ -28,8 +28,8 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, dia
             }
             Problem::UnknownNode { node, .. } => {
                 let names = cluster.nodes.iter().map(|(_, node)| node.name.as_str());
-                let message = format!("there is no node '{node}'{}", collector.suggest(node, names));
-                collector.note(Code::UnknownNode, element, "node", message);
+                let meant = collector.meant_among(node, names);
+                collector.unknown(Code::UnknownNode, (element, "node"), &format!("there is no node '{node}'"), meant);
             }
             Problem::UnusedTemplate { name } | Problem::EmptyTag { name } => {
                 let (place, attribute) = reference_to(element, name);

@@ -7,7 +7,7 @@ use crate::base::spelling::{nearest, suggestion};
 use crate::cib::edit::MoveKind;
 
 /// The node attributes that the cluster itself sets.
-const BUILT_IN: [&str; 6] = ["#uname", "#id", "#kind", "#is_dc", "#cluster-name", "#site-name"];
+pub(super) const BUILT_IN: [&str; 6] = ["#uname", "#id", "#kind", "#is_dc", "#cluster-name", "#site-name"];
 
 pub(super) fn check(collector: &mut FindingCollector<'_>) {
     for expression in collector.named("expression") {

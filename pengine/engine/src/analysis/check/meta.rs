@@ -77,12 +77,12 @@ fn check_meta<'d>(
     let Some(known) = meta_attribute(name) else {
         if OPERATION_SETTINGS.contains(&name) {
             let message = format!("{name} is a setting of operations, not of resources");
-            collector.note(Code::MisplacedSetting, pair, "name", message);
+            collector.typo(Code::MisplacedSetting, pair, "name", message);
         } else if is_option(name) {
-            collector.note(Code::MisplacedSetting, pair, "name", format!("{name} is an option of the cluster, not of resources"));
-        } else if let Some(similar) = nearest(name, meta_names()).filter(|_| !used_by_rules.contains(name)) {
+            collector.typo(Code::MisplacedSetting, pair, "name", format!("{name} is an option of the cluster, not of resources"));
+        } else if let Some(similar) = meant_meta_attribute(name).filter(|_| !used_by_rules.contains(name)) {
             let message = format!("there is no meta-attribute '{name}'{}", suggestion(Some(similar)));
-            collector.note(Code::UnknownMetaAttribute, pair, "name", message);
+            collector.typo(Code::UnknownMetaAttribute, pair, "name", message);
         }
         return;
     };
@@ -91,7 +91,7 @@ fn check_meta<'d>(
         collector.note(Code::MisplacedSetting, pair, "name", message);
     }
     if let Some(score) = shortened_score(name, value) {
-        collector.warn(Code::InvalidValue, pair, "value", format!("{name}={value} counts as {score}; write a whole number"));
+        collector.typo(Code::InvalidValue, pair, "value", format!("{name}={value} counts as {score}; write a whole number"));
     } else if known.accepts.is_some_and(|accepts| !accepts(value)) && !value.eq_ignore_ascii_case("#default") {
         collector.note(
             Code::InvalidValue,
@@ -105,8 +105,33 @@ fn check_meta<'d>(
 fn check_parameter<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>, name: &str) {
     if meta_attribute(name).is_some_and(|known| known.distinct) {
         let message = format!("{name} is a meta-attribute, but is set as a parameter of the agent");
-        collector.note(Code::MisplacedSetting, pair, "name", message);
+        collector.typo(Code::MisplacedSetting, pair, "name", message);
     }
+    // Members inherit the parameters of a group or clone, unless they set them.
+    let Some(owner) = pair.ancestors().find(|owner| owner.has_tag_name("primitive") || is_collective(*owner)) else { return };
+    let sets_it = |member: Node<'_, '_>| {
+        let sets = member.children().filter(|set| set.has_tag_name("instance_attributes"));
+        sets.flat_map(|set| set.children()).any(|own| own.attribute("name") == Some(name))
+    };
+    let mut members = owner.descendants().filter(|member| member.has_tag_name("primitive")).peekable();
+    if is_collective(owner) && members.peek().is_some() && members.all(sets_it) {
+        let id = owner.attribute("id").unwrap_or_default();
+        let message =
+            format!("the parameter {name} of {id} has no effect, because each member has its own; set it for the member");
+        collector.typo(Code::MisplacedSetting, pair, "name", message);
+    }
+}
+
+fn is_collective(element: Node<'_, '_>) -> bool {
+    matches!(element.tag_name().name(), "group" | "clone" | "master")
+}
+
+/// The meta-attribute that an unknown name probably stands for. People also leave out the first word, as in `stickiness`.
+fn meant_meta_attribute(name: &str) -> Option<&'static str> {
+    const SHORTEST_DISTINCT_END: usize = 8;
+    let is_its_end =
+        |known: &&str| name.len() >= SHORTEST_DISTINCT_END && known.split_once('-').is_some_and(|(_, end)| end == name);
+    nearest(name, meta_names()).or_else(|| meta_names().find(is_its_end))
 }
 
 /// Checks the node attributes that the cluster takes for switches.
@@ -114,8 +139,14 @@ fn check_node_attribute<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d,
     if let Some(message) = node_attribute_problem(name, pair.attribute("value").unwrap_or_default()) {
         collector.note(Code::InvalidValue, pair, "value", message);
     } else if let Some(message) = node_attribute_doubt(name) {
-        collector.note(Code::UnknownMetaAttribute, pair, "name", message);
+        collector.typo(Code::UnknownMetaAttribute, pair, "name", message);
     }
+}
+
+/// Whether the cluster reads a meta-attribute with this name.
+#[must_use]
+pub fn is_meta_attribute(name: &str) -> bool {
+    meta_attribute(name).is_some()
 }
 
 /// Says so if the name of a node attribute is similar to one of the cluster's switches.
@@ -143,11 +174,11 @@ fn check_operation<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>,
         collector.note(Code::InvalidValue, pair, "value", format!("'{value}' is not a valid value for {name}"));
     } else if meta_attribute(name).is_some_and(|known| known.distinct) {
         let message = format!("{name} is a meta-attribute of resources, not of operations");
-        collector.note(Code::MisplacedSetting, pair, "name", message);
+        collector.typo(Code::MisplacedSetting, pair, "name", message);
     } else if let Some(similar) =
         nearest(name, OPERATION_SETTINGS.iter().copied()).filter(|_| !OPERATION_SETTINGS.contains(&name))
     {
         let message = format!("operations have no meta-attribute '{name}'{}", suggestion(Some(similar)));
-        collector.note(Code::UnknownMetaAttribute, pair, "name", message);
+        collector.typo(Code::UnknownMetaAttribute, pair, "name", message);
     }
 }

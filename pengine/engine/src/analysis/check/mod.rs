@@ -4,6 +4,7 @@
 //! parser. The result doesn't depend on the state of the cluster.
 
 mod attributes;
+mod change;
 mod clones;
 mod code;
 mod collector;
@@ -27,6 +28,7 @@ mod orders;
 mod partners;
 mod promotions;
 mod references;
+mod rule_names;
 mod schema;
 mod structure;
 mod times;
@@ -35,6 +37,7 @@ mod vocabulary;
 
 use std::borrow::Cow;
 
+use roxmltree::Document;
 use rustc_hash::FxHashMap;
 
 use crate::analysis::fencing::FenceSetup;
@@ -44,12 +47,14 @@ use crate::model::Settings;
 use crate::read::constraints;
 use crate::schedule::Snapshot;
 
+#[doc(hidden)]
+pub use change::{check_change, ticket_typo};
 pub use code::Code;
 pub use finding::{Finding, Findings, Place};
 #[cfg(feature = "configure")]
 pub use language::check_language;
 #[doc(hidden)]
-pub use meta::{node_attribute_doubt, node_attribute_problem};
+pub use meta::{is_meta_attribute, node_attribute_doubt, node_attribute_problem};
 #[doc(hidden)]
 pub use monitors::unmonitored;
 
@@ -73,12 +78,18 @@ pub fn check(text: &str, now: i64) -> Result<Findings, CibError> {
 pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibError> {
     let text = without_status(text, cib);
     let document = parse_document(&text)?;
-    let mut collector = FindingCollector::new(&document);
+    Ok(collect(&document, cib, now).finish())
+}
+
+/// Runs all checks that need only the configuration.
+fn collect<'d>(document: &'d Document<'d>, cib: &Cib, now: i64) -> FindingCollector<'d> {
+    let mut collector = FindingCollector::new(document);
     if structure::refuses_depth(&mut collector) {
-        return Ok(collector.finish());
+        return collector;
     }
     if cib.is_too_new() {
-        return Ok(check_newer(collector));
+        check_newer(&mut collector);
+        return collector;
     }
     structure::check(&mut collector);
     attributes::check(&mut collector);
@@ -110,7 +121,7 @@ pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibErro
     fencing::check(&mut collector, &run.cluster, &setup);
     fence_delays::check(&mut collector, &run.cluster, &setup);
     schema::check(&mut collector);
-    Ok(collector.finish())
+    collector
 }
 
 /// Leaves out the status section if it comes last, as usual. It is by far the largest part, and nothing in it has findings. All other places
@@ -161,27 +172,41 @@ fn only_in_second(before: &str, after: &str, check: impl Fn(&str) -> Result<Find
     if found.is_empty() {
         return found;
     }
-    let mut known: FxHashMap<_, usize> = FxHashMap::default();
-    for finding in findings(before) {
-        *known.entry((finding.code, finding.id, finding.message)).or_default() += 1;
-    }
-    found.retain(|finding| match known.get_mut(&(finding.code, finding.id.clone(), finding.message.clone())) {
-        Some(count @ 1..) => {
-            *count -= 1;
-            false
-        }
-        _ => true,
-    });
+    let mut known = KnownFindings::of(findings(before));
+    found.retain(|finding| !known.take(finding));
     found
 }
 
+/// The findings of the text before a change, without their places.
+struct KnownFindings(FxHashMap<(Code, Option<String>, String), usize>);
+
+impl KnownFindings {
+    fn of(findings: Vec<Finding>) -> Self {
+        let mut counts = FxHashMap::default();
+        for finding in findings {
+            *counts.entry((finding.code, finding.id, finding.message)).or_default() += 1;
+        }
+        Self(counts)
+    }
+
+    /// Whether a finding of the changed text is a known one. Each of those explains only one.
+    fn take(&mut self, finding: &Finding) -> bool {
+        match self.0.get_mut(&(finding.code, finding.id.clone(), finding.message.clone())) {
+            Some(count @ 1..) => {
+                *count -= 1;
+                true
+            }
+            _ => false,
+        }
+    }
+}
+
 /// Checks a document that is newer than this program. Its names and values may be right in the newer version.
-fn check_newer(mut collector: FindingCollector<'_>) -> Findings {
+fn check_newer(collector: &mut FindingCollector<'_>) {
     let root = collector.root();
     let version = root.attribute("crm_feature_set").unwrap_or_default();
     let message = format!("the feature set {version} is newer than {FEATURE_SET}, which this program knows, so it plans nothing");
     collector.note(Code::NewerFeatureSet, root, "crm_feature_set", message);
-    ids::check(&mut collector);
-    references::check(&mut collector);
-    collector.finish()
+    ids::check(collector);
+    references::check(collector);
 }

@@ -11,6 +11,7 @@ use super::{Code, collector::FindingCollector};
 use crate::agent::ActionTime;
 use crate::base::spelling::{nearest, suggestion};
 use crate::cib::{leading_integer, parse_bool, parse_interval_ms};
+use crate::model::Task;
 
 /// The names of operations that agents commonly have.
 const OPERATIONS: [&str; 14] = [
@@ -63,7 +64,7 @@ fn check_name<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>) {
     if op.attribute("interval").and_then(parse_interval_ms).is_some_and(|interval| interval > 0) {
         collector.note(Code::InvalidValue, op, "name", message);
     } else {
-        collector.warn(Code::InvalidValue, op, "name", message);
+        collector.typo(Code::InvalidValue, op, "name", message);
     }
 }
 
@@ -81,6 +82,11 @@ fn check_timeout<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>, has
 fn check_values<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>) {
     if let Some(text) = op.attribute("interval") {
         check_unit(collector, op, "interval", text);
+        let name = op.attribute("name").filter(|name| Task::from_name(name).is_some_and(|task| !task.may_recur()));
+        if let Some(name) = name.filter(|_| parse_interval_ms(text).is_some_and(|interval| interval > 0)) {
+            let message = format!("the operation {name} can't recur; write interval=0");
+            collector.typo(Code::InvalidValue, op, "interval", message);
+        }
     }
     let words: [(&str, &[&str]); 2] =
         [("on-fail", &ON_FAIL), ("role", &["Stopped", "Started", "Unpromoted", "Promoted", "Slave", "Master"])];

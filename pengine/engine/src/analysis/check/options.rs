@@ -2,7 +2,7 @@
 
 use super::vocabulary::{accepts, all_options, is_option, meta_attribute};
 use super::{Code, collector::FindingCollector};
-use crate::base::spelling::{nearest, suggestion};
+use crate::base::spelling::nearest;
 use crate::cib::UNHEEDED_OPTIONS;
 use crate::cib::edit::OPTIONS_SET;
 
@@ -28,12 +28,16 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, is_of_pengined: bool) 
                 }
             } else if meta_attribute(name).is_some_and(|known| known.distinct) {
                 let message = format!("{name} is a meta-attribute of resources; a default for all belongs in rsc_defaults");
-                collector.note(Code::MisplacedSetting, pair, "name", message);
+                collector.typo(Code::MisplacedSetting, pair, "name", message);
             } else {
                 let similar = nearest(name, all_options());
                 if similar.is_some() || is_for_options {
-                    let message = format!("there is no cluster option '{name}'{}", suggestion(similar));
-                    collector.note(Code::UnknownOption, pair, "name", message);
+                    collector.unknown(
+                        Code::UnknownOption,
+                        (pair, "name"),
+                        &format!("there is no cluster option '{name}'"),
+                        similar,
+                    );
                 }
             }
         }

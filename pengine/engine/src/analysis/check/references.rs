@@ -34,6 +34,13 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
                     add_dangling_reference(collector, element, "id", format!("there is no role '{id}'"));
                 }
             }
+            "rsc_colocation" => {
+                let roles = ["rsc-role", "with-rsc-role"].map(|role| element.attribute(role));
+                let is_own = |id: &&str| element.attribute("with-rsc") == Some(id) && roles[0] == roles[1];
+                if let Some(id) = element.attribute("rsc").filter(is_own).filter(|id| devices.contains(id)) {
+                    collector.typo(Code::InvalidValue, element, "with-rsc", format!("{id} is colocated with itself"));
+                }
+            }
             "fencing-level" => check_level(collector, element, &devices),
             _ => {}
         }

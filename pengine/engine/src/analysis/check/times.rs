@@ -50,6 +50,10 @@ fn check_time<'d>(
         }
         None => return,
         Some(..=0) if is_timeout => (Code::SuspiciousUnit, format!("a timeout of '{text}' counts as {as_timeout}")),
+        Some(..1000) if is_timeout => {
+            let message = format!("hardly any agent finishes within {text}; a timeout needs at least 1s");
+            return collector.typo(Code::SuspiciousUnit, element, attribute, message);
+        }
         Some(ms) if unit.is_some_and(|unit| !UNITS.contains(&unit.as_str())) => {
             let time = ActionTime { ms: u32::try_from(ms).unwrap_or(u32::MAX) };
             (Code::SuspiciousUnit, format!("{name}={text} counts as {time}; write one whole number with one unit, such as 90s"))

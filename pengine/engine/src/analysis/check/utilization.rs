@@ -7,9 +7,6 @@ use crate::cib::PlacementStrategy;
 use crate::model::{Cluster, amount};
 
 pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
-    if cluster.options.placement_strategy == PlacementStrategy::Default {
-        return;
-    }
     let mut most: FxHashMap<&str, i32> = FxHashMap::default();
     for (name, value) in cluster.nodes.iter().flat_map(|(_, node)| &node.utilization) {
         let offered = most.entry(name).or_default();
@@ -29,6 +26,18 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
             let sets = element.children().filter(|child| child.has_tag_name("utilization"));
             let place = sets.flat_map(|set| set.descendants()).find(names_it).unwrap_or(element);
             let id = &resource.xml_id;
+            if cluster.options.placement_strategy == PlacementStrategy::Default {
+                // The amounts have no effect yet, but a misspelt name will strand the resource when they get one.
+                if let Some(meant) = offered.is_none().then(|| collector.meant_among(name, most.keys().copied())).flatten() {
+                    collector.unknown(
+                        Code::UnofferedUtilization,
+                        (place, "name"),
+                        &format!("no node offers '{name}'"),
+                        Some(meant),
+                    );
+                }
+                continue;
+            }
             let message = match offered {
                 Some(offered) => {
                     format!("{id} can run nowhere: it needs {needed} {name}, and no node offers more than {offered}")

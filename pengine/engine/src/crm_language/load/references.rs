@@ -56,7 +56,11 @@ impl Loader<'_> {
             .filter(|id| self.existing.by_id.get(*id).is_none_or(|&known| self.get(known).name() != "template"));
         let template = template.map(str::to_owned);
         let node = at.attr("node").filter(|_| at.name() == "rsc_location" && !self.existing.nodes.is_empty());
-        let node = node.filter(|name| !self.existing.nodes.contains_key(*name)).map(str::to_owned);
+        // The scheduler ignores the case of a node's name.
+        let is_known = |name: &str| {
+            self.existing.nodes.contains_key(name) || self.existing.nodes.keys().any(|known| known.eq_ignore_ascii_case(name))
+        };
+        let node = node.filter(|name| !is_known(name)).map(str::to_owned);
         if let Some(id) = unknown {
             self.fail(command, self.unknown_resource(&id), &id);
         }

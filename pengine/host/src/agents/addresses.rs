@@ -1,38 +1,31 @@
 //! Addresses that can't be right: words that are none, and those that something else has already.
 
-use std::collections::BTreeSet;
 use std::net::{IpAddr, Ipv4Addr};
 
-use pengine::cib::{EditableCib, ElementRef};
+use pengine::cib::ElementRef;
 
 /// The agents that give a node an address.
 const ADDRESSES: [&str; 2] = ["IPaddr2", "IPaddr"];
 /// The beginnings of the names of agents that use the management board of a single machine.
 const BOARDS: [&str; 5] = ["fence_ipmilan", "fence_idrac", "fence_ilo", "fence_imm", "fence_redfish"];
 
-/// What is wrong with the address of a service or fence device.
-pub(crate) fn remarks(cib: &EditableCib, service: ElementRef<'_>) -> Vec<String> {
-    let id = service.id().unwrap_or_default();
-    let others = || primitives(cib).filter(|other| other.id() != service.id());
-    let name_of = |other: ElementRef<'_>| other.id().unwrap_or_default().to_owned();
-    if let Some(mistake) = mistake(service) {
-        return vec![format!("{id}: {mistake}")];
-    }
+/// Says so if one of these primitives has the address of a service or fence device already.
+pub(super) fn conflict<'c>(service: ElementRef<'_>, all: impl Iterator<Item = ElementRef<'c>>) -> Option<String> {
+    let mut others = all.filter(|other| other.id() != service.id());
     if let Some(own) = address(service).and_then(|text| text.parse::<IpAddr>().ok()) {
-        let same = others().find(|other| address(*other).and_then(|text| text.parse().ok()) == Some(own));
-        return same.map(|other| format!("{id}: {} has the address {own} already", name_of(other))).into_iter().collect();
+        let same = others.find(|other| address(*other).and_then(|text| text.parse().ok()) == Some(own))?;
+        return Some(format!("{} has the address {own} already", same.id()?));
     }
-    let Some(own) = board(service) else { return Vec::new() };
-    let nodes = |device| parameter(device, "pcmk_host_list");
-    let same = others().find(|other| board(*other).as_ref() == Some(&own) && nodes(*other) != nodes(service));
-    same.map(|other| format!("{id}: {} uses the board {} already, and each node has its own", name_of(other), own.0))
-        .into_iter()
-        .collect()
+    let own = board(service)?;
+    let nodes = parameter(service, "pcmk_host_list");
+    let same = others.find(|other| board(*other) == Some(own) && parameter(*other, "pcmk_host_list") != nodes)?;
+    Some(format!("{} uses the board {} already, and each node has its own", same.id()?, own.0))
 }
 
 /// Why the agent can't use the address of a service.
-pub(crate) fn mistake(service: ElementRef<'_>) -> Option<String> {
-    let text = address(service)?;
+#[must_use]
+pub fn mistake(service: ElementRef<'_>) -> Option<String> {
+    let text = address(service).filter(|text| *text != pengine::agent::STORED_SECRET)?;
     let Ok(own) = text.parse::<IpAddr>() else { return Some(format!("'{text}' is no address, such as 192.0.2.10")) };
     let (mask, bits) =
         (parameter(service, "cidr_netmask").filter(|mask| !mask.is_empty())?, if own.is_ipv4() { 32 } else { 128 });
@@ -41,22 +34,11 @@ pub(crate) fn mistake(service: ElementRef<'_>) -> Option<String> {
 }
 
 /// Why a service must not be in a clone, if it is an address.
-pub(crate) fn against_clone(service: ElementRef<'_>) -> Option<String> {
+#[must_use]
+pub fn against_clone(service: ElementRef<'_>) -> Option<String> {
     let id =
         service.id().filter(|_| service.attr("type").is_some_and(|agent| ADDRESSES.contains(&agent) || agent == "IPv6addr"))?;
     Some(format!("{id} is an address. In a clone, several nodes would answer for it at once"))
-}
-
-/// That reason for each address that is in a clone.
-pub(crate) fn in_clones(cib: &EditableCib) -> BTreeSet<String> {
-    let clones = cib.section("resources").into_iter().flat_map(|section| section.children_named("clone"));
-    clones.flat_map(ElementRef::descendants).filter_map(against_clone).collect()
-}
-
-/// All primitives of a configuration.
-pub(crate) fn primitives(cib: &EditableCib) -> impl Iterator<Item = ElementRef<'_>> {
-    let all = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-    all.filter(|element| element.name() == "primitive")
 }
 
 fn parameter<'c>(service: ElementRef<'c>, name: &str) -> Option<&'c str> {
@@ -78,6 +60,7 @@ fn board(device: ElementRef<'_>) -> Option<(&str, Option<&str>)> {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use pengine::cib::EditableCib;
     use pengine::crm_language::{LoadMode, LoadOptions, load};
 
     use super::*;
@@ -92,7 +75,10 @@ mod tests {
                     primitive f stonith:fence_ipmilan params ip=192.0.2.3 pcmk_host_list=n2\n";
         let mut cib = EditableCib::empty("pacemaker-4.0");
         load(&mut cib, text, &LoadOptions::new(LoadMode::Add)).unwrap();
-        let found: Vec<String> = primitives(&cib).flat_map(|service| remarks(&cib, service)).collect();
+        let all = || cib.section("resources").unwrap().children();
+        let remark =
+            |service| Some(format!("{}: {}", ElementRef::id(service)?, mistake(service).or_else(|| conflict(service, all()))?));
+        let found: Vec<String> = all().filter_map(remark).collect();
         assert_eq!(
             found,
             [
