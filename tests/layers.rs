@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 const CRATES: &[&str] = &[
     "pengine/engine",
     "pengine/convert",
-    "daemon/control",
+    "pengine/control",
     "pengine/controller",
     "pengine/host",
     "pengine/cli",
@@ -223,6 +223,14 @@ fn crates_use_only_lower_ones() {
         for other in used {
             assert!(layer(other).is_some_and(|other| other < own), "{folder} uses {other}, which is not below it");
         }
+    }
+}
+
+#[test]
+fn the_library_and_the_program_use_nothing_of_the_daemon() {
+    let is_below = |folder: &str, top: &str| Path::new(folder).starts_with(top);
+    for (folder, used) in packages().iter().filter(|(folder, _)| is_below(folder, "pengine")) {
+        assert!(used.iter().all(|other| is_below(other, "pengine")), "{folder} uses {used:?}");
     }
 }
 
