@@ -29,7 +29,6 @@ mod live_old_daemon;
 mod options;
 mod output_formats;
 mod practice;
-mod public_api;
 mod report;
 mod running_cluster;
 mod scenarios;
