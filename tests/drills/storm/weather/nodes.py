@@ -60,11 +60,20 @@ def member_may_be_fenced(causes: Causes, node: str, decided: float, time: float)
     starts = [start.begin for start in find(node, what="start|migrate_from", since=boot, until=decided)]
     if starts and len(causes.nodes) > 2:
         blows = [blow for blow in blows if blow.end + LAG > starts[-1] or blow.begin + causes.regroup > starts[-1]]
-    # Corosync notices no fault before its token has timed out.
-    blows = [blow for blow in blows if blow.subject != "fault" or blow.begin + TOKEN < time]
+    # Corosync notices no fault before its token has timed out, unless it is still regrouping after another one.
+    cuts = [cut for cut in find(subject="fault", what="network.*") if cut.begin + TOKEN < min(time, cut.end)]
+    blows = [
+        blow
+        for blow in blows
+        if blow.subject != "fault"
+        or blow.begin + TOKEN < time
+        or any(cut.begin < blow.begin < cut.end + causes.regroup for cut in cuts)
+    ]
+    # A request stands until a fencing succeeds.
+    has_failed = any(call.result == "fails" for call in find(".*", "fence", f".* {node}", boot, time - 0.01))
     return bool(
         any(blow.subject != "fault" or causes.is_cut_off(node, blow.begin, time) for blow in blows)
-        or find(node, "fault", "fencing.*", max(boot, time - ECHO), time)
+        or find(node, "fault", "fencing.*", boot if has_failed else max(boot, time - ECHO), time)
         or causes.failures(node, ".*", "stop", boot, time)
     )
 
