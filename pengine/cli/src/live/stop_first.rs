@@ -8,8 +8,11 @@ use std::time::Instant;
 
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::record::is_instance;
-use pengine_control::{Change, CibChange, Reply, Request, ResourceChange, ResourceStatus, Version, exit_status};
+use pengine_control::{
+    Change, CibChange, Forecast, Reply, Request, ResourceChange, ResourceStatus, StepKind, Version, exit_status,
+};
 use pengine_controller::core::{REMOVAL_STEP, stops_before_removal};
+use pengine_controller::verdict::short_list;
 
 use super::super::output::print_message;
 use super::super::{CommandError, status};
@@ -64,7 +67,7 @@ pub(super) fn stop_removed(
     let error = match refusal {
         Some(refusal) => refusal,
         None => {
-            print_message(&format!("stopping {} first", removed.join(", ")));
+            print_message(&first_step_text(&removed, forecast.as_ref()));
             let outcome = waiter.what_went_wrong(daemon);
             let left = || removed_and_active(daemon, &before, new).map(|running| ids(running.iter()));
             match outcome.and_then(|trouble| Ok(why_not_stopped(&left()?, trouble, deadline))) {
@@ -85,6 +88,18 @@ pub(super) fn stop_removed(
         ),
     };
     Err(CommandError { message, ..error })
+}
+
+/// Names what stops now. The later line about the change can't, because it is made when these have stopped.
+fn first_step_text(removed: &[String], forecast: Option<&Forecast>) -> String {
+    let stops = forecast.iter().flat_map(|forecast| &forecast.actions).filter(|step| step.action == StepKind::Stop);
+    let others: BTreeSet<&String> = stops.filter_map(|step| step.resource.as_ref()).filter(|id| !removed.contains(id)).collect();
+    let text = format!("stopping {} first", removed.join(", "));
+    if others.is_empty() {
+        text
+    } else {
+        format!("{text}; this also stops {}", short_list(others.into_iter().map(String::as_str)))
+    }
 }
 
 /// Says why some of these primitives are known not to stop, if so.
@@ -113,8 +128,8 @@ fn why_not_stopped(left: &[String], trouble: Option<String>, deadline: Option<In
         format!("{left} did not stop in time, so nothing was removed; repeat the change with a longer --timeout")
     } else {
         format!(
-            "{left} did not stop, so nothing was removed; 'pengine status' may say why. To remove what doesn't stop, make the \
-             change with --force, and once more if that is refused"
+            "{left} did not stop, so nothing was removed; 'pengine status' may say why. To remove what doesn't stop, tell it \
+             to stop, and then make the change with --force"
         )
     })
 }

@@ -6,7 +6,7 @@ use pengine::Cib;
 use pengine::record::ParameterDigest;
 use pengine::report::document::Role;
 use pengine::transition::Work;
-use pengine_control::{Refusal, Reply, Request, TransitionState};
+use pengine_control::{Refusal, Reply, Request};
 
 use super::document::base_name;
 use super::{
@@ -66,6 +66,7 @@ impl Rehearsal {
             nodes: None,
             failing_devices: None,
         };
+        rehearsal.core.removals.only_rehearse();
         core.configuration.saving().into_iter().for_each(|version| rehearsal.handle(CoreEvent::Saved(version, Ok(()))));
         rehearsal
     }
@@ -76,15 +77,22 @@ impl Rehearsal {
         Self { failing_devices, ..self }
     }
 
-    fn keeps_failing(&self, target: &str) -> bool {
+    fn has_failed(&self, target: &str) -> bool {
         self.core.failed_fencing().iter().any(|failed| failed.node == target)
-            && self.failing_devices.as_ref().is_some_and(|cib| self.core.has_fence_devices_of(cib))
+    }
+
+    fn keeps_failing(&self, target: &str) -> bool {
+        self.has_failed(target) && self.failing_devices.as_ref().is_some_and(|cib| self.core.has_fence_devices_of(cib))
+    }
+
+    /// Whether nothing runs or is due now.
+    fn is_pausing(&self) -> bool {
+        !self.core.is_busy() && !self.core.timer.is_due(self.core.now)
     }
 
     /// Whether the core only waits for another attempt at fencing that won't succeed either.
     fn waits_in_vain(&self) -> bool {
-        self.core.transition_state() == TransitionState::Idle
-            && self.core.failed_fencing().iter().any(|failed| self.keeps_failing(&failed.node))
+        self.is_pausing() && self.core.failed_fencing().iter().any(|failed| self.keeps_failing(&failed.node))
     }
 
     /// Lets nodes come and go with the configuration, as they do for an embedder.
@@ -110,6 +118,11 @@ impl Rehearsal {
         self.settle()
     }
 
+    /// Whether the core has done all that it can do.
+    pub(super) fn has_come_to_rest(&self) -> bool {
+        self.core.is_settled() || self.core.membership.members.is_empty() || self.waits_in_vain()
+    }
+
     /// Does all that the core wants to do.
     pub(super) fn settle(&mut self) -> Result<(), Refusal> {
         for _ in 0..MAX_WAITS {
@@ -117,7 +130,8 @@ impl Rehearsal {
             while let Some((command, is_new)) = self.commands.pop_front() {
                 self.carry_out(command, is_new);
             }
-            let is_over = self.core.is_settled() || self.core.membership.members.is_empty() || self.waits_in_vain();
+            // The coordinator is blocked meanwhile, so actions without lasting effect are not followed any further.
+            let is_over = self.has_come_to_rest() || (self.is_pausing() && !self.core.backoff.repeated().is_empty());
             let Some(next_ms) = self.core.deadline().filter(|_| !is_over) else { break };
             let Now { monotonic_ms, epoch_s } = self.core.now;
             let waited_s = i64::try_from(next_ms.saturating_sub(monotonic_ms) / 1000).unwrap_or(0);
@@ -147,9 +161,10 @@ impl Rehearsal {
             // Nothing waits for a monitor with a start delay.
             command::Work::Operation(operation) if operation.interval_ms > 0 && operation.start_delay_ms() > 0 => return,
             command::Work::Operation(operation) => self.operate(operation),
-            command::Work::Fencing { call, .. } => self.fence(call),
+            command::Work::Fencing { call, .. } => self.fence(call, is_new),
         };
-        self.work.extend(work.filter(|_| is_new));
+        // All else depends on a fencing, so it is listed even if it has begun.
+        self.work.extend(work.filter(|work| is_new || matches!(work, Work::Fence { .. })));
         let (node, source) = (command.node.clone(), ReportSource::Command(command));
         let digests = Digests { restart: source.operation().and_then(|operation| self.restart_digest(operation)), secure: None };
         self.handle(CoreEvent::WorkerReported(Box::new(WorkerReport { node, number: 0, source, result, digests })));
@@ -185,12 +200,13 @@ impl Rehearsal {
         (Some(work), exited(0))
     }
 
-    fn fence(&mut self, call: &AgentCall) -> (Option<Work>, CallResult) {
+    fn fence(&mut self, call: &AgentCall, is_new: bool) -> (Option<Work>, CallResult) {
         let target = call.parameters.get(AgentCall::TARGET).map_or("", String::as_str);
         if let Some(answer) = ideal_device_answer(call) {
             return (None, answer);
         }
-        if self.keeps_failing(target) {
+        // A call that is under way uses the old device, whatever the change has repaired.
+        if self.keeps_failing(target) || (!is_new && self.failing_devices.is_some() && self.has_failed(target)) {
             return (None, CallResult { reason: "it has failed so far".to_owned(), ..exited(1) });
         }
         let work = Work::of_fencing(&call.action, target);

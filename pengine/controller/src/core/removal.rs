@@ -15,13 +15,14 @@ use std::convert::Infallible;
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::report::document::PrimitiveStatus;
 use pengine::{Cib, Snapshot};
-use pengine_control::{Change, CibChange, Refusal, Reply, ResourceChange, Version};
+use pengine_control::{Change, CibChange, Refusal, Reply, Request, ResourceChange, Version};
 use serde::{Deserialize, Serialize};
 
 use super::change::{short_list, stop_primitives};
 use super::configuration::{ConfigurationChange, PendingChange};
 use super::document::{Draft, base_name};
-use super::{Core, Document, Work};
+use super::{Checks, Core, Document, Rehearsal, RequestDetails, RequestSource, Work};
+use crate::verdict::hindrance_text;
 
 /// What follows the program's name in the record of a change that only prepares a removal.
 pub const REMOVAL_STEP: &str = ", before a removal";
@@ -35,9 +36,16 @@ pub(super) struct Removals {
     waiting: Vec<Removal>,
     /// The core is making a change whose wait is over.
     is_finishing: bool,
+    /// The core belongs to a [`Rehearsal`], so a refusal leaves nothing stopped.
+    #[serde(skip)]
+    is_rehearsed: bool,
 }
 
 impl Removals {
+    pub(super) fn only_rehearse(&mut self) {
+        self.is_rehearsed = true;
+    }
+
     /// The primitives that are removed as soon as they have stopped.
     pub(super) fn primitives(&self) -> impl Iterator<Item = &String> {
         self.waiting.iter().flat_map(|removal| &removal.primitives)
@@ -123,24 +131,33 @@ impl Core {
 
     /// Fails if a change removes primitives that would not stop. A busy cluster can't tell, and finds out by trying.
     pub(super) fn check_removed_can_stop(&self, changed: &Cib) -> Result<(), Refusal> {
-        if self.removals.is_finishing || !self.progress().is_at_rest {
+        if self.removals.is_finishing || self.removals.is_rehearsed || !self.progress().is_at_rest {
             return Ok(());
         }
         let primitives = self.running_and_removed(changed);
         let stopping = self.draft_that_stops(&primitives).filter(|stopping| !self.is_known_not_to_stop(&primitives, stopping));
         let Some(stopping) = stopping else { return Ok(()) };
-        let left = self.active_in(&self.simulation(stopping.cib)?.cib);
-        let left = left.iter().map(|primitive| base_name(&primitive.name)).filter(|id| primitives.contains(*id));
-        let left: Ids = left.map(str::to_owned).collect();
-        if left.is_empty() {
-            return Ok(());
-        }
+        let details = RequestDetails { needs_no_quorum: true, checks: Checks::Nothing, ..RequestDetails::default() };
+        let change = Change::Cib(CibChange::Replace { xml: stopping.configuration(), base: None });
+        let mut rehearsal = Rehearsal::of(self).with_failing_fencing();
+        rehearsal.request(&RequestSource::default().with_details(details), Request::Change { change, dry_run: false })?;
+        let left = rehearsal.core.not_stopped(&primitives);
+        if left.is_empty() { Ok(()) } else { Err(rehearsal.core.would_not_stop(&left)) }
+    }
+
+    /// The refusal of a removal that was only rehearsed.
+    fn would_not_stop(&self, left: &Ids) -> Refusal {
+        let verdict = self.verdict();
+        let cause = verdict.issues().iter().find_map(|issue| {
+            let shortfall = issue.shortfall().filter(|shortfall| left.contains(&shortfall.resource))?;
+            Some(hindrance_text(&shortfall.resource, &shortfall.hindrance)).filter(|text| !text.is_empty())
+        });
+        let cause = cause.map_or_else(String::new, |cause| format!(", because {cause}"));
         let reason = format!(
-            "{} would not stop, so nothing is changed; something that depends on it may be unmanaged. To remove it anyway, tell it \
-             to stop first",
-            names(&left)
+            "{} would not stop{cause}. Nothing was changed. To remove it anyway, tell it to stop first, and then use --force",
+            names(left)
         );
-        Err(Refusal::Invalid { reason })
+        Refusal::Invalid { reason }
     }
 
     /// The nodes that would be fenced for this document.
@@ -168,6 +185,8 @@ impl Core {
             let left = self.not_stopped(&removal.primitives);
             if left.is_empty() || (progress.is_at_rest && removal.insists) {
                 self.finish_removal(removal);
+            } else if progress.is_at_rest && self.removals.is_rehearsed {
+                self.reply_to(removal.requested.request, Reply::Refused(self.would_not_stop(&left)));
             } else if progress.is_at_rest {
                 let reason = format!(
                     "{} did not stop, so the change is not made; what it removes is still configured, and told to stop; the \

@@ -2,9 +2,8 @@
 
 use std::fmt::Display;
 
+use pengine::Cib;
 use pengine::cib::write_xml;
-use pengine::simulate::{Session, SessionOptions, simulate};
-use pengine::{Cib, KeptPrimaries};
 use pengine_control::{Change, Lifetime, NodeChange, Refusal, Reply, ReplyDetails, Request, ResourceChange};
 
 use super::change::{Editor, Forget, describe, primitives_below};
@@ -12,7 +11,7 @@ use super::configuration::{ConfigurationChange, PendingChange};
 use super::document::{self, base_name};
 use super::fencing::{HISTORY_SECTION, TERMINATE};
 use super::storable::transient_value;
-use super::{ClusterOption, Core, Document, RequestId, RequestSource, StateChange, unsupported, version_of};
+use super::{ClusterOption, Core, Document, RequestId, RequestSource, StateChange, version_of};
 
 impl Core {
     /// Answers a request. Access control lists allow it, or will be asked when a change of the configuration is made.
@@ -128,21 +127,6 @@ impl Core {
         let node = self.node_name(Some(node));
         let is_set = self.newest_attribute(&node, name).is_some();
         is_set.then(|| StateChange::Attribute { node, name: name.to_owned(), value: None }).into_iter().collect()
-    }
-
-    /// Plans for a document, and carries the plan out on it.
-    pub(super) fn simulation(&self, mut cib: Cib) -> Result<Session, Refusal> {
-        let unsupported = unsupported::unsupported(&cib);
-        if !unsupported.is_empty() {
-            cib = unsupported::with_placeholders(&unsupported, cib);
-        }
-        if let Some(kept) = KeptPrimaries::of(&cib, &self.engine_settings()) {
-            cib = kept.cib;
-        }
-        let root = cib.root().element_id();
-        cib.tree_mut().unset(root, "execution-date");
-        let options = SessionOptions { process: true, execute: true, real_now: self.now.epoch_s, ..SessionOptions::default() };
-        simulate(cib, &options).map_err(invalid)
     }
 
     fn change(&mut self, request: RequestId, source: &RequestSource, change: Change) {
