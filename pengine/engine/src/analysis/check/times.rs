@@ -18,12 +18,29 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
             op.attribute(name).into_iter().for_each(|text| check_time(collector, (op, name), name, text, true));
         }
     }
+    collector.named("date_spec").for_each(|spec| check_ranges(collector, spec));
     for pair in collector.named("nvpair") {
         let Some((name, text)) = pair.attribute("name").zip(pair.attribute("value")) else { continue };
         let Some(set) = pair.parent().filter(|set| !set.has_tag_name("instance_attributes")) else { continue };
         let is_of_operation = set.parent().is_some_and(|owner| owner.has_tag_name("op") || owner.has_tag_name("op_defaults"));
         if TIMES.iter().any(|end| name.ends_with(end)) && !text.eq_ignore_ascii_case("#default") {
             check_time(collector, (pair, "value"), name, text, is_of_operation);
+        }
+    }
+}
+
+/// A range such as `hours=22-6` doesn't wrap around (CIB-66).
+fn check_ranges<'d>(collector: &mut FindingCollector<'d>, spec: Node<'d, 'd>) {
+    for range in spec.attributes().filter(|range| range.name() != "id") {
+        let Some((Ok(low), Ok(high))) = range.value().split_once('-').map(|(low, high)| (low.parse::<u32>(), high.parse()))
+        else {
+            continue;
+        };
+        if low > high {
+            let name = range.name();
+            let message =
+                format!("{name}={low}-{high} never matches; join two conditions with 'or': {name}={low}- and {name}=-{high}");
+            collector.typo(Code::InvalidValue, spec, name, message);
         }
     }
 }
