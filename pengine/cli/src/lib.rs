@@ -60,11 +60,13 @@ struct CommandError {
     message: String,
     /// Somebody else has changed the configuration meanwhile, so the command may be repeated.
     is_stale: bool,
+    /// The command has printed its result. A second JSON document would make that unreadable.
+    has_result: bool,
 }
 
 impl CommandError {
     fn new(status: u8, message: impl Display) -> Self {
-        Self { status, message: message.to_string(), is_stale: false }
+        Self { status, message: message.to_string(), is_stale: false, has_result: false }
     }
 
     fn stale(status: u8, message: impl Display) -> Self {
@@ -179,9 +181,9 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
     };
     match result {
         Ok(status) => status,
-        Err(CommandError { status, message, .. }) => {
+        Err(CommandError { status, message, has_result, .. }) => {
             output::print_message(&message);
-            if wants_json {
+            if wants_json && !has_result {
                 print_error_as_json(&message, status);
             }
             status

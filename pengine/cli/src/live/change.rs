@@ -169,7 +169,7 @@ impl ChangeArgs {
             daemon.show(|_| end_last_line(plan.plan.clone()), &plan)?;
             let would_fail = plan.forecast.is_some_and(|forecast| forecast.miss.is_some());
             let error = || CommandError::new(exit_status::FAILED, "nothing was changed; with --wait, this command would fail");
-            return if would_fail { Err(error()) } else { Ok(()) };
+            return if would_fail { Err(CommandError { has_result: true, ..error() }) } else { Ok(()) };
         }
         self.show_saved(daemon, &self.carry_out(daemon, &change, deadline)?)
     }
