@@ -78,9 +78,12 @@ fn the_summary_says_whether_everything_is_well() {
 #[test]
 fn the_summary_counts_what_happens() {
     let page = page("promotable-failover");
-    for count in
-        ["0</strong> nodes are fenced", "1</strong> service stops", "1</strong> service moves", "1</strong> service is promoted"]
-    {
+    for count in [
+        "0</strong> nodes are to be fenced",
+        "1</strong> service stops",
+        "1</strong> service moves",
+        "1</strong> service is promoted",
+    ] {
         assert!(page.contains(&format!("<strong>{count}")), "{count}");
     }
 }
@@ -88,7 +91,7 @@ fn the_summary_counts_what_happens() {
 #[test]
 fn switching_a_node_on_is_not_fencing() {
     let page = page("fencing-unfencing");
-    assert!(page.contains("<strong>0</strong> nodes are fenced"));
+    assert!(page.contains("<strong>0</strong> nodes are to be fenced"));
     assert!(row(&page, "<i>n1</i>").contains("<b>Unfence</b>: "));
 }
 

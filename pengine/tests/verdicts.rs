@@ -68,6 +68,8 @@ fn a_move_to_a_node_in_standby_is_never_accepted_in_silence() {
     for (options, status) in [(" --dry-run", 1), (" --lifetime 1h --dry-run", 1), ("", 0), (" --wait", 1)] {
         expect(&cluster, &format!("resource move web a{options}"), status, "web does not run on a, because a is in standby");
     }
+    let output = cluster.run("resource move web a --dry-run --output-as=json");
+    assert!(serde_json::from_slice::<serde_json::Value>(&output.stdout).unwrap()["miss"].is_string());
 }
 
 #[test]
@@ -94,4 +96,27 @@ fn a_restart_that_cannot_be_completed_stops_nothing() {
     expect(&cluster, "resource param lock state /run/other --wait", 1, "gfs is in the way");
     expect(&cluster, "explain web", 0, "web is started");
     expect(&cluster, "resource manage gfs --wait", 0, "web restarts");
+}
+
+#[test]
+fn a_primary_does_not_move_to_a_node_without_a_promotion_score() {
+    let cluster =
+        cluster("primitive db ocf:pacemaker:Stateful\nclone dbs db meta promotable=true\nlocation home dbs role=Promoted 100: a");
+    expect(&cluster, "node attribute delete b master-db --lifetime=reboot --wait", 0, "");
+    expect(&cluster, "resource move dbs b --promoted", 1, "has no promotion score on b");
+    expect(&cluster, "resource move dbs b --dry-run", 1, "is not promoted on b");
+}
+
+#[test]
+fn the_report_names_what_the_status_names() {
+    let cluster = cluster(&format!("{WEB}\nlocation gpu web rule -inf: not_defined gpu"));
+    let page = cluster.directory.path().join("report.html");
+    cluster.run(&format!("report --live --output {}", page.display()));
+    assert!(std::fs::read_to_string(page).unwrap().contains(&problems(&cluster, "text")[0]));
+}
+
+#[test]
+fn a_removal_names_the_resources_that_it_interrupts() {
+    let cluster = cluster(&format!("{WEB}\nprimitive disk ocf:heartbeat:Dummy\norder first Mandatory: disk web"));
+    expect(&cluster, "resource delete disk --wait", 0, "stopping disk first; this also stops web");
 }

@@ -20,11 +20,13 @@ impl Core {
     /// The changes that a cleanup makes. It forgets all failures, and the histories where a primitive has failed.
     pub(super) fn cleanup_changes(&self, primitives: &[String], node: Option<&str>) -> Vec<StateChange> {
         let failed = self.failed_primitives();
-        let mut changes = Vec::new();
+        let (mut changes, unprobed) = (Vec::new(), self.healthy_on_unclean_nodes());
         for node in self.nodes_to_clean(node) {
             let may_drop = self.membership.has(&node) || !self.is_lost(&node);
-            let (dropped, kept): (Vec<String>, Vec<String>) =
-                primitives.iter().cloned().partition(|primitive| may_drop && failed.contains(&(primitive.clone(), node.clone())));
+            let (dropped, kept): (Vec<String>, Vec<String>) = primitives.iter().cloned().partition(|primitive| {
+                let place = (primitive.clone(), node.clone());
+                may_drop && failed.contains(&place) && !unprobed.contains(&place)
+            });
             let node = Some(node);
             changes.extend(kept.into_iter().map(|resource| StateChange::FailuresForgotten { resource, node: node.clone() }));
             if !dropped.is_empty() {
@@ -32,6 +34,21 @@ impl Core {
             }
         }
         changes
+    }
+
+    /// The healthy primitives on nodes whose fencing fails. No probe runs there, so without their histories they would look stopped.
+    fn healthy_on_unclean_nodes(&self) -> BTreeSet<(String, String)> {
+        let mut found = BTreeSet::new();
+        for failure in self.failed_fencing() {
+            let active = self.active_in(self.document.cib());
+            let there = active.iter().filter(|instance| instance.nodes.iter().any(|node| node.name == failure.node));
+            found.extend(
+                there
+                    .filter(|instance| !instance.failed)
+                    .map(|instance| (base_name(&instance.name).to_owned(), failure.node.clone())),
+            );
+        }
+        found
     }
 
     /// Drops the history of a resource, whether it has failed or not.

@@ -78,10 +78,11 @@ impl Core {
         let whole = without_actions(planned, is_left_out);
         self.fencing.set_reasons(&whole, || schedule.summary());
         drop(schedule);
-        let whole = if self.shared.migrations.is_empty() {
+        let hiding = self.clears_that_hide_failures(&whole);
+        let whole = if self.shared.migrations.is_empty() && hiding.is_empty() {
             whole
         } else {
-            without_actions(whole, |action| self.starts_departed_guest(action))
+            without_actions(whole, |action| self.starts_departed_guest(action) || hiding.contains(&action.id))
         };
         self.counters.decisions += 1;
         self.publish_warnings(warnings);

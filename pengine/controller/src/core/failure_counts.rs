@@ -1,12 +1,41 @@
 //! Forgets failures of resources, and records those that other programs report.
 
+use std::collections::BTreeSet;
+
 use pengine::KeptPrimaries;
+use pengine::transition::{GraphAction, Transition};
 use pengine_control::Refusal;
 
 use super::document::base_name;
 use super::{CallEnd, CallResult, Core, Digests, Operation, StateChange};
 
 impl Core {
+    /// The actions that would forget the failure of an instance which can't be stopped yet. The scheduler plans them for new
+    /// parameters. The instance would then look healthy, because its monitor reports only a changed result (EXEC-24).
+    pub(super) fn clears_that_hide_failures(&self, transition: &Transition) -> BTreeSet<u32> {
+        let named = |operation: &'static str| {
+            let actions = transition.synapses.iter().map(|synapse| &synapse.action);
+            actions.filter(move |action| action.attribute("operation") == Some(operation))
+        };
+        if named("clear_failcount").next().is_none() {
+            return BTreeSet::new();
+        }
+        let active = self.active_in(self.document.cib());
+        let failed = active.iter().filter(|instance| instance.failed && !instance.blocked);
+        let mut stuck: BTreeSet<(&str, &str)> = failed
+            .flat_map(|instance| instance.nodes.iter().map(|node| (base_name(&instance.name), node.name.as_str())))
+            .collect();
+        if named("stonith").next().is_none() {
+            for stopped in named("stop").filter_map(place_of) {
+                stuck.remove(&stopped);
+            }
+        }
+        named("clear_failcount")
+            .filter(|clear| place_of(clear).is_some_and(|place| stuck.contains(&place)))
+            .map(|clear| clear.id)
+            .collect()
+    }
+
     /// Records a failure that no monitor has found (EXEC-13).
     pub(super) fn fail_resource(&mut self, resource: &str, node: &str) -> Result<(), Refusal> {
         let active = self.active_resources().active;
@@ -60,4 +89,9 @@ impl Core {
             self.request_decision(&format!("the failures of {resource} on {node} were forgotten"));
         }
     }
+}
+
+/// The primitive and the node of an action.
+fn place_of(action: &GraphAction) -> Option<(&str, &str)> {
+    action.resource("id").map(base_name).zip(action.attribute("on_node"))
 }

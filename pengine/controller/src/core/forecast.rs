@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::cib::write_xml;
 use pengine::report::document::Role;
 use pengine::transition::Work;
-use pengine::wanted::{ConfigurationView, Hindrance, Shortfall, Wanted};
+use pengine::wanted::{ConfigurationView, Hindrance, PrimitiveView, Shortfall, Wanted};
 use pengine_control::{
     Aim, Change, FailedFencing, Forecast, NodeChange, Problem, ProblemKind, Refusal, Reply, ReplyDetails, Request, Step, StepKind,
 };
@@ -49,6 +49,9 @@ impl Core {
         actions.dedup_by(|one, other| one.resource.is_none() && one == other);
         if !actions.is_empty() {
             assumptions.push("each action succeeds, and nothing else happens meanwhile".to_owned());
+        }
+        if !rehearsal.has_come_to_rest() {
+            assumptions.push("the list of actions has an end, but the cluster would keep repeating some of them".to_owned());
         }
         assumptions.extend(self.probe_assumptions(&rehearsal));
         assumptions.extend(rehearsal.core.score_assumptions(&actions));
@@ -179,14 +182,15 @@ fn has_new_orders(issue: &Issue, [before, after]: &[ConfigurationView; 2]) -> bo
     let Some((old, new)) = before.primitives().get(name).zip(after.primitives().get(name)) else { return false };
     // New parameters ask nothing of an instance that doesn't run.
     let is_active = !matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Running | Wanted::Start(_), .. }));
-    is_active && (old.parameters != new.parameters || new.is_told_to_stop && !old.is_told_to_stop)
+    is_active && (old.parameters != new.parameters || new.is_told_to_stop != old.is_told_to_stop)
 }
 
 /// Nothing monitors a resource in maintenance, so the records may be out of date when that ends.
 fn maintenance_assumption([before, after]: &[ConfigurationView; 2]) -> Option<String> {
-    let is_monitored_again = |name: &&String| after.primitives().get(*name).is_some_and(|primitive| !primitive.is_in_maintenance);
-    let unmonitored = before.primitives().iter().filter(|(_, primitive)| primitive.is_in_maintenance).map(|(name, _)| name);
-    let names: Vec<&str> = unmonitored.filter(is_monitored_again).map(String::as_str).collect();
+    let is_monitored_again = |(name, old): &(&String, &PrimitiveView)| {
+        after.primitives().get(*name).is_some_and(|new| new.instances_in_maintenance < old.instances_in_maintenance)
+    };
+    let names: Vec<&str> = before.primitives().iter().filter(is_monitored_again).map(|(name, _)| name.as_str()).collect();
     (!names.is_empty()).then(|| {
         format!(
             "the recorded state of {} is still true. Nothing is monitored during maintenance, so check with 'pengine resource refresh' first",

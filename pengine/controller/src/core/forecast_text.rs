@@ -55,7 +55,12 @@ pub fn effect_text(forecast: &Forecast) -> String {
     steps.sort_by_key(|step| (!is_stranded(step), !step.action.interrupts()));
     let mut effects: Vec<String> = steps.iter().take(IN_A_LINE).map(|step| effect(step, is_stranded(step))).collect();
     effects.extend((steps.len() > IN_A_LINE).then(|| format!("and {} more", steps.len() - IN_A_LINE)));
-    if effects.is_empty() { "Nothing starts, stops or moves".to_owned() } else { effects.join("; ") }
+    let needs_fencing = steps.iter().any(|step| step.action == StepKind::Fence);
+    match effects.join("; ") {
+        line if line.is_empty() => "Nothing starts, stops or moves".to_owned(),
+        line if needs_fencing => format!("If the fencing succeeds: {line}"),
+        line => line,
+    }
 }
 
 fn effect(step: &Step, is_stranded: bool) -> String {

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Core;
 
-/// Counters since the daemon's start.
+/// Counters since the last change of the members.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Counters {
     /// Decisions.
@@ -26,7 +26,8 @@ impl Core {
         let Counters { decisions, transitions, incomplete, succeeded, failed, fenced } = self.counters;
         let (status, verdict) = (self.status(), self.verdict());
         let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
-        let active = status.resources.iter().filter(|resource| resource.node.is_some()).count();
+        let unknown = status.resources.iter().filter(|resource| status.is_unknown(resource)).count();
+        let active = status.resources.iter().filter(|resource| resource.node.is_some()).count() - unknown;
         let online = status.nodes.iter().filter(|node| node.online).count();
         let values = [
             ("counter", "decisions_total", "How often it was decided what has to be done.", decisions),
@@ -38,6 +39,7 @@ impl Core {
             ("gauge", "nodes_online", "Nodes that are there.", count(online)),
             ("gauge", "resources_active", "Resources that are active.", count(active)),
             ("gauge", "resources_down", "Resources that should run, and run nowhere.", count(verdict.down().len())),
+            ("gauge", "resources_unknown", "Resources on lost nodes that are not fenced yet.", count(unknown)),
             ("gauge", "failures", "Failures that are not forgotten.", count(status.failures.len())),
             ("gauge", "problems", "Problems that 'pengine status' names.", count(verdict.problems().count())),
             ("gauge", "notes", "Notes that 'pengine status' shows, such as a maintenance.", count(verdict.notes().count())),

@@ -12,7 +12,7 @@ mod text;
 
 use std::collections::BTreeSet;
 
-use pengine::wanted::{Shortfall, Wanted};
+use pengine::wanted::{Hindrance, Shortfall, Wanted};
 use serde::{Deserialize, Serialize};
 
 pub use failures::{failures, is_degraded};
@@ -40,7 +40,11 @@ impl Verdict {
 
     /// What is no problem, but good to know.
     pub fn notes(&self) -> impl Iterator<Item = &Issue> {
-        self.issues.iter().filter(|issue| issue.level == Level::Note)
+        // The resource runs well where it is, but its move will come as a surprise later.
+        let is_waiting_move = |issue: &Issue| {
+            matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Move(_), hindrance: Hindrance::Fencing(_), .. }))
+        };
+        self.issues.iter().filter(move |issue| issue.level == Level::Note || is_waiting_move(issue))
     }
 
     /// The primitives that should run, and run nowhere.

@@ -89,6 +89,7 @@ impl Remedy {
             Hindrance::NoNode | Hindrance::Ordering | Hindrance::Postponed => {
                 Self::Explain { resource: shortfall.resource.clone() }
             }
+            Hindrance::PendingNodes(nodes) => Self::StartOrUnlist { node: nodes.first()?.clone() },
             Hindrance::Fencing(_) | Hindrance::NoQuorum | Hindrance::NoFenceDevice => return None,
         })
     }

@@ -193,6 +193,9 @@ pub fn hindrance_text(resource: &str, hindrance: &Hindrance) -> String {
         Hindrance::Held(by, restraint) if by == resource => format!("it {}", restraint_text(restraint)),
         Hindrance::Held(by, restraint) => format!("{by} is in the way, and {}", restraint_text(restraint)),
         Hindrance::Fencing(nodes) => format!("it waits for the fencing of {}", list(nodes)),
+        Hindrance::PendingNodes(nodes) => {
+            format!("it may be running on {}, where pengined has to start first unless the node is fenced", list(nodes))
+        }
         Hindrance::NoQuorum => "this partition has no quorum".to_owned(),
         Hindrance::NoFenceDevice => "fencing is enabled, and there is no fence device".to_owned(),
         Hindrance::Postponed => "the cluster has postponed the action".to_owned(),

@@ -55,7 +55,7 @@ impl Trial<'_> {
                 .targets()
                 .iter()
                 .any(|primitive| self.before[&primitive.id].has_failed && dry_run.assumes_state_of(primitive));
-        if dry_run.verdict.is_ok() != verdict.is_ok() && !is_unforeseen && !is_announced {
+        if dry_run.verdict.is_ok() != verdict.is_ok() && !is_unforeseen && !is_announced && !dry_run.expects_no_rest() {
             record.violation(Kind::DryRunDiffers, format_args!("{:?}, and then {verdict:?}", dry_run.verdict));
         }
     }

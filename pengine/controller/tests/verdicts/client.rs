@@ -296,6 +296,10 @@ impl DryRun {
         self.has_assumption_about(node)
     }
 
+    pub fn expects_no_rest(&self) -> bool {
+        self.has_assumption_about("repeating")
+    }
+
     pub fn assumes_state_of(&self, primitive: &Primitive) -> bool {
         primitive.family().any(|id| self.has_assumption_about(id))
     }

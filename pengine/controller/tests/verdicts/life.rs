@@ -8,7 +8,7 @@ use pengine_controller::{Outcome, Time};
 use super::change_rules::Trial;
 use super::client::{self, Complaint, Waiter};
 use super::layout::Layout;
-use super::site::{Diary, Site};
+use super::site::{Diary, Place, Site};
 use super::step::{Command, Setting, Step};
 use super::violation::{Kind, Record};
 use super::{status_rules, truth};
@@ -124,6 +124,10 @@ impl<'r> Life<'r> {
         match command {
             Command::Ticket(is_granted) => self.site.has_ticket = *is_granted,
             Command::Create(primitive) => self.layout.primitives.push(primitive.clone()),
+            Command::Restart(resource) => {
+                let is_meant = |(id, _): &&Place| self.layout.below(resource).iter().any(|primitive| primitive.id == *id);
+                self.site.restarts.extend(self.site.seen.keys().filter(is_meant).cloned());
+            }
             Command::ConfirmOff(node) => self.site.switch_off(node),
             Command::DeleteConstraint(id) => self.layout.ties.retain(|tie| tie.id != *id),
             Command::Cleanup(resource, only_on) => {

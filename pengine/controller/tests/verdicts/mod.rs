@@ -20,14 +20,16 @@ use std::ops::Range;
 use violation::{Kind, Record};
 
 const QUICK_SEEDS: Range<u64> = 0..40;
+/// Lives with rare situations, such as new parameters for a crashed resource that can't be stopped.
+const RARE_SEEDS: [u64; 10] = [279, 284, 349, 398, 429, 462, 476, 597, 717, 965];
 /// How many failing seeds are listed for each kind of violation.
 const LISTED_SEEDS: usize = 12;
 
-fn seeds() -> Range<u64> {
-    let Ok(text) = std::env::var("PENGINE_VERDICTS") else { return QUICK_SEEDS };
+fn seeds() -> Vec<u64> {
+    let Ok(text) = std::env::var("PENGINE_VERDICTS") else { return QUICK_SEEDS.chain(RARE_SEEDS).collect() };
     let (first, end) = text.split_once("..").unwrap_or(("0", &text));
     let number = |text: &str| text.parse().expect("PENGINE_VERDICTS must be a number, or a range such as 17..18");
-    number(first)..number(end)
+    (number(first)..number(end)).collect()
 }
 
 #[test]
@@ -35,8 +37,8 @@ fn the_cluster_tells_the_truth_in_random_lives() {
     let mut failing: BTreeMap<Kind, Vec<u64>> = BTreeMap::new();
     for seed in seeds() {
         let Record { story, kinds } = life::play(seed);
-        // One example of each kind keeps the output of a long run readable.
-        if kinds.iter().any(|kind| !failing.contains_key(kind)) {
+        // A few examples of each kind keep the output of a long run readable.
+        if kinds.iter().any(|kind| failing.get(kind).is_none_or(|seeds| seeds.len() < LISTED_SEEDS)) {
             println!("=== seed {seed}\n{}\n", story.join("\n"));
         }
         for kind in kinds {
@@ -47,5 +49,5 @@ fn the_cluster_tells_the_truth_in_random_lives() {
         println!("{:5} {kind:?}, such as {:?}", seeds.len(), &seeds[..seeds.len().min(LISTED_SEEDS)]);
     }
     let failed: BTreeSet<&u64> = failing.values().flatten().collect();
-    assert!(failed.is_empty(), "{} of {} seeds fail", failed.len(), seeds().count());
+    assert!(failed.is_empty(), "{} of {} seeds fail", failed.len(), seeds().len());
 }

@@ -41,6 +41,8 @@ pub struct Site {
     pub ports: BTreeMap<Place, String>,
     /// The failures that nobody has cleaned up.
     pub failures: BTreeSet<Place>,
+    /// The instances that were told to restart, and have not stopped since.
+    pub restarts: BTreeSet<Place>,
     pub diary: Diary,
 }
 
@@ -56,6 +58,7 @@ impl Site {
             seen: BTreeMap::new(),
             ports: BTreeMap::new(),
             failures: BTreeSet::new(),
+            restarts: BTreeSet::new(),
             diary: Diary::default(),
         };
         site.report_members();
@@ -112,6 +115,7 @@ impl Site {
             self.diary.done.push(work.clone());
         }
         if !was_active {
+            self.restarts.remove(&place);
             self.ports.insert(place.clone(), job.parameter("port").unwrap_or_default().to_owned());
         }
         match machines.active.get(&place) {

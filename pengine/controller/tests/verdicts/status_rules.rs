@@ -54,7 +54,8 @@ pub fn check_roles(site: &mut Site, truth: &Truth, record: &mut Record) {
                 () => (Shown::Stopped, Kind::WrongRole),
             };
             let is_fair = match shown {
-                Shown::Failed => site.failures.contains(&place),
+                // With two primaries, the monitor of either one may expect the other role.
+                Shown::Failed => site.failures.contains(&place) || facts.primaries.len() > 1,
                 Shown::Unknown => site.lost.contains(node) || site.unfenced.contains(node),
                 _ => shown == real,
             };

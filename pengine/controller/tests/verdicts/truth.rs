@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine_controller::Outcome;
 
-use super::layout::{Layout, NODES, Primitive};
+use super::layout::{Layout, Link, NODES, Primitive};
 use super::settings::Settings;
 use super::site::Site;
 
@@ -115,6 +115,14 @@ impl Evidence<'_> {
             || self.site.awaits_fencing()
     }
 
+    /// Whether it runs beside something that it has to keep away from. The scheduler lets that happen between clones.
+    fn meets_rival(&self, primitive: &Primitive, facts: &Facts) -> bool {
+        let ties =
+            self.layout.ties.iter().filter(|tie| tie.link == Link::Apart && tie.dependent == primitive.top() && !tie.on_primary);
+        let mut rivals = ties.flat_map(|tie| self.layout.below(&tie.on));
+        rivals.any(|rival| facts.nodes.iter().any(|node| self.site.seen.contains_key(&(rival.id.clone(), node.clone()))))
+    }
+
     fn is_as_configured(&self, primitive: &Primitive, facts: &Facts) -> bool {
         let mut bans = self.settings.locations(primitive);
         bans.retain(|location| location.is_ban);
@@ -130,6 +138,8 @@ impl Evidence<'_> {
             && facts.lost_on.is_empty()
             && !facts.has_failed
             && !facts.has_old_parameters
+            && !facts.nodes.iter().any(|node| self.site.restarts.contains(&(primitive.id.clone(), node.clone())))
+            && !self.meets_rival(primitive, facts)
             && !facts.nodes.iter().any(must_leave)
             && can_fail_over
     }

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use pengine::cib::write_xml;
+use pengine::record::FAILED_FENCING;
 use pengine::{Cib, Snapshot};
 use pengine_control::{DeviceFailure, FailedFencing};
 use serde::{Deserialize, Serialize};
@@ -13,8 +14,6 @@ use serde::{Deserialize, Serialize};
 use super::super::status_change::node_states;
 use super::super::{ClusterOption, Core, Document, Now, StateChange};
 
-/// The node attribute that keeps failed fencing.
-const ATTRIBUTE: &str = "#failed-fencing";
 /// The pause after the first failure. Each further one is twice as long.
 const FIRST_PAUSE_S: u32 = 5;
 /// The longest pause.
@@ -87,7 +86,7 @@ impl FencingFailures {
 pub fn failed_fencing(document: &Document) -> Vec<FailedFencing> {
     let states = node_states(document.cib());
     let attributes = states.flat_map(|state| state.children_named("transient_attributes")).flat_map(|at| at.descendants());
-    let kept = attributes.filter(|at| at.attr("name") == Some(ATTRIBUTE)).filter_map(|at| at.attr("value"));
+    let kept = attributes.filter(|at| at.attr("name") == Some(FAILED_FENCING)).filter_map(|at| at.attr("value"));
     // Another version of the daemon may have recorded them in another form. Then counting begins again.
     kept.filter_map(|text| serde_json::from_str(text).ok()).collect()
 }
@@ -148,7 +147,7 @@ impl Core {
     }
 
     fn save_failed_fencing(&mut self, node: &str, value: Option<String>) {
-        self.change_state(StateChange::Attribute { node: node.to_owned(), name: ATTRIBUTE.to_owned(), value });
+        self.change_state(StateChange::Attribute { node: node.to_owned(), name: FAILED_FENCING.to_owned(), value });
     }
 
     /// Forgets failures of all nodes but those that must be fenced. Does nothing without quorum: then a node may need fencing

@@ -56,6 +56,9 @@ pub fn last_failure_entry(history: &str) -> String {
     [history, "_last_failure_0"].concat()
 }
 
+/// The transient attribute in which our controller notes that a node could not be fenced.
+pub const FAILED_FENCING: &str = "#failed-fencing";
+
 /// Whether a transient attribute holds the fail count or the last failure of a resource or one of its instances.
 #[must_use]
 pub fn remembers_failures(attribute: &str, resource: &str) -> bool {

@@ -24,8 +24,8 @@ pub struct ConfigurationView {
 pub struct PrimitiveView {
     /// Its target role is `Stopped`.
     pub is_told_to_stop: bool,
-    /// An instance is in maintenance, so it is not monitored.
-    pub is_in_maintenance: bool,
+    /// How many instances are in maintenance, and so are not monitored.
+    pub instances_in_maintenance: usize,
     /// Its parameters, on the nodes where it is active.
     pub parameters: BTreeSet<(String, String)>,
     /// The tickets that it needs.
@@ -65,7 +65,7 @@ impl ConfigurationView {
             };
             let primitive = view.primitives.entry(run[id].xml_id.clone()).or_default();
             primitive.is_told_to_stop = requested_role(&run, id) == Some(Role::Stopped);
-            primitive.is_in_maintenance |= run[id].maintenance;
+            primitive.instances_in_maintenance += usize::from(run[id].maintenance);
             primitive.parameters.extend(values.iter().map(|(name, value)| (name.to_string(), value.to_string())));
             primitive.tickets.extend(ticket_uses(&run.cluster, id).filter_map(need));
         }

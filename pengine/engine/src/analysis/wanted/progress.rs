@@ -1,6 +1,6 @@
 //! What a plan wants to do with an instance, and whether that will happen.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 
@@ -106,7 +106,7 @@ impl<'s, 'c> Progress<'s, 'c> {
             Some(&(by, _)) => self.held_by(&run[by].xml_id, run[by].active_on.first().map(|&node| run[node].name.as_str())),
             None => match run.cluster.ancestry(id).find(|&parent| !run[parent].managed) {
                 Some(parent) => self.held_by(&run[parent].xml_id, None),
-                None => self.fencing().unwrap_or(Hindrance::Ordering),
+                None => self.fencing().or_else(|| self.pending_nodes(id)).unwrap_or(Hindrance::Ordering),
             },
         })
     }
@@ -134,6 +134,16 @@ impl<'s, 'c> Progress<'s, 'c> {
         let unclean = cluster.node_order.iter().filter(|&&node| cluster[node].unclean);
         let nodes: Vec<String> = unclean.map(|&node| cluster[node].name.clone()).collect();
         (!nodes.is_empty()).then_some(Hindrance::Fencing(nodes))
+    }
+
+    /// The pending nodes where a probe of an instance, or of another one of its clone, can't run.
+    fn pending_nodes(&self, id: ResourceId) -> Option<Hindrance> {
+        let run = &self.plan.run;
+        let relatives = run.cluster.leaves(run.cluster.top_of(id));
+        let probes = relatives.iter().flat_map(|&other| self.actions(other, Task::Monitor));
+        let nodes = probes.filter(|&probe| run[probe].key.interval == 0).filter_map(|probe| run[probe].node);
+        let names: BTreeSet<&String> = nodes.filter(|&node| run[node].pending).map(|node| &run[node].name).collect();
+        (!names.is_empty()).then(|| Hindrance::PendingNodes(names.into_iter().cloned().collect()))
     }
 
     fn can_run(&self, action: ActionId) -> bool {

@@ -3,6 +3,8 @@
 use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
 
+use std::collections::BTreeSet;
+
 use crate::analysis::explain::{Bond, Chain, Dependency, Effect, Fact, MainCause, NodeEvent, Reach, Rule, Wait};
 use crate::cib::Score;
 use crate::model::Role;
@@ -286,6 +288,21 @@ fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
         Bond::Parts { id } => format!("{resource} and {on} are parts of {id}"),
         Bond::Load => format!("{on} changes the load of the nodes"),
     }
+}
+
+/// Says which of the awaited fencings have failed so far. The plan takes each of them for a success.
+pub(super) fn failed_fencing_passages(waits: &[Wait], unfenced: &BTreeSet<String>) -> Vec<Passage> {
+    let passage = |wait: &Wait| match wait {
+        Wait::Fencing { node, .. } if unfenced.contains(node) => Some(Passage::new(
+            PassageKind::Sentence,
+            format!(
+                "The fencing of {node} has failed so far, and nothing that waits for it happens until it succeeds. 'pengine status' \
+                 shows the error, and what helps."
+            ),
+        )),
+        _ => None,
+    };
+    waits.iter().filter_map(passage).collect()
 }
 
 /// Says what a resource waits for. A node waits for nothing, so only its obstacles are said.

@@ -9,7 +9,7 @@ use crate::report::passage::{Item, Passage, PassageKind, Topic, page_of};
 
 use super::advice::advice;
 use super::cause::cause_text;
-use super::chain::{chain_passages, wait_passage};
+use super::chain::{chain_passages, failed_fencing_passages, wait_passage};
 use super::difference::action_text;
 use super::facts::{failure_clause, obstacle_text, promotion_text};
 use super::remedy::{general_advice, remedy_item};
@@ -45,6 +45,7 @@ impl Diagnosis {
         let mut passages = vec![Passage::new(PassageKind::Sentence, self.explanation.headline(!is_general, caveats))];
         passages.extend(chain_passages(&self.chains));
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, false)));
+        passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced));
         let is_explained = !self.chains.iter().all(Chain::is_remark);
         let is_said = |answer: &&Answer| {
             self.chains.iter().any(|chain| matches!(&chain.fact, Fact::Decision { cause } if *cause == answer.cause))

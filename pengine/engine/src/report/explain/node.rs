@@ -4,7 +4,7 @@ use crate::analysis::explain::{NodeCondition, NodeDiagnosis, Wait};
 use crate::report::passage::{Passage, PassageKind, page_of};
 
 use super::advice::advice;
-use super::chain::{chain_passages, wait_passage};
+use super::chain::{chain_passages, failed_fencing_passages, wait_passage};
 use super::resource::marked_part_text;
 use super::text_of;
 use super::words::condition_text;
@@ -20,9 +20,10 @@ impl NodeDiagnosis {
     #[doc(hidden)]
     #[must_use]
     pub fn passages(&self) -> Vec<Passage> {
-        let lacks_device = self.waits.iter().any(|wait| matches!(wait, Wait::Fencing { obstacles: Some(_), .. }));
+        let is_doubtful = self.troubles.unfenced.contains(&self.node)
+            || self.waits.iter().any(|wait| matches!(wait, Wait::Fencing { obstacles: Some(_), .. }));
         let state = match self.condition {
-            NodeCondition::Unclean if lacks_device => "unclean, and has to be fenced",
+            NodeCondition::Unclean if is_doubtful => "unclean, and has to be fenced",
             NodeCondition::Unclean if self.is_fenced && self.is_member => "still a member, and will be fenced",
             NodeCondition::Unclean if self.is_fenced => "unclean, and will be fenced",
             NodeCondition::Unclean => "unclean, and the cluster can't fence it now",
@@ -34,6 +35,7 @@ impl NodeDiagnosis {
         chains.retain(|chain| !chain.is_plain_state());
         passages.extend(chain_passages(&chains));
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, true)));
+        passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced));
         passages.extend(Passage::list("What helps", advice(&self.chains, &self.waits, self.tool)));
         passages.extend(Passage::list("Its resources", self.parts.iter().map(|part| marked_part_text(part, &self.troubles))));
         passages

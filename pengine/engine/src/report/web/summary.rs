@@ -43,7 +43,7 @@ pub(super) fn section(
     let (class, verdict) = verdict(&problems, mistakes(found), changes);
     let mut page =
         format!("<section id=\"summary\">\n<p class=\"verdict {class}\">{verdict}</p>\n{named}<ul class=\"counts\">\n");
-    page.push_str(&count(number(nodes, Node::is_fenced), "node is fenced", "nodes are fenced", "#plan", "Fence"));
+    page.push_str(&count(number(nodes, Node::is_fenced), "node is to be fenced", "nodes are to be fenced", "#plan", "Fence"));
     let numbers = services_by_verb(services);
     for (at, (verb, one, several)) in VERBS.into_iter().enumerate() {
         let number = numbers.get(verb.as_str()).copied().unwrap_or_default();

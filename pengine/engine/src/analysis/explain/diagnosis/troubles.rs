@@ -2,16 +2,21 @@
 
 use std::collections::BTreeSet;
 
+use crate::analysis::record::FAILED_FENCING;
+use crate::cib::ElementRef;
 use crate::model::ResourceId;
 
 use super::super::context::ExplainContext;
 
-/// The names of primitives that are not well.
+/// The names of primitives and nodes that are not well.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub(crate) struct Troubles {
     pub failed: BTreeSet<String>,
     pub blocked: BTreeSet<String>,
+    /// The nodes whose last fencing has failed.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub unfenced: BTreeSet<String>,
 }
 
 impl ExplainContext<'_, '_> {
@@ -19,6 +24,15 @@ impl ExplainContext<'_, '_> {
         let names = |is_meant: &dyn Fn(ResourceId) -> bool| {
             leaves.iter().copied().filter(|&leaf| is_meant(leaf)).map(|leaf| self.resource_name(leaf)).collect()
         };
-        Troubles { failed: names(&|leaf| self.run[leaf].failed), blocked: names(&|leaf| self.run[leaf].blocked) }
+        let states = self.run.cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+        let unfenced = states.filter(|state| {
+            let mut pairs = state.children_named("transient_attributes").flat_map(ElementRef::descendants);
+            pairs.any(|pair| pair.attr("name") == Some(FAILED_FENCING))
+        });
+        Troubles {
+            failed: names(&|leaf| self.run[leaf].failed),
+            blocked: names(&|leaf| self.run[leaf].blocked),
+            unfenced: unfenced.filter_map(|state| state.attr("uname")).map(str::to_owned).collect(),
+        }
     }
 }
