@@ -4,8 +4,10 @@ use std::io::{self, IsTerminal};
 use std::time::Instant;
 
 use clap::{Arg, Args};
-use pengine_control::{Aim, Change, ExtendedRequest, Forecast, NodeChange, Reply, Request, RequestOptions, Version, exit_status};
-use pengine_controller::core::effect_text;
+use pengine_control::{
+    Aim, Change, ClusterStatus, ExtendedRequest, Forecast, NodeChange, Reply, Request, RequestOptions, Version, exit_status,
+};
+use pengine_controller::core::{effect_text, outcome_text};
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -77,8 +79,8 @@ impl Submission {
         )
     }
 
-    /// What the change sets off, in one line.
-    fn effect(&self, forecast: &Forecast) -> String {
+    /// What the change sets off, in one line. `after` is the status after a wait.
+    fn effect(&self, forecast: &Forecast, after: Option<&ClusterStatus>) -> String {
         let is_of_state = match &self.goal {
             Change::Several { changes, .. } => changes.iter().any(Change::is_of_state),
             change => change.is_of_state(),
@@ -86,7 +88,7 @@ impl Submission {
         if forecast.same_configuration && forecast.actions.is_empty() && !is_of_state {
             return "Nothing has changed, because the configuration already says so".to_owned();
         }
-        effect_text(forecast)
+        after.map_or_else(|| effect_text(forecast), |after| outcome_text(forecast, after))
     }
 
     /// The same, with the resources that the command names.
@@ -206,11 +208,11 @@ impl ChangeArgs {
             Form::Extended(real, _) => daemon.send_extended(real, &options)?,
         };
         let Reply::Changed { version } = reply else { return Err(unexpected_reply(reply)) };
-        waiter.map_or(Ok(()), |waiter| waiter.naming(&self.names(change)).wait(daemon))?;
+        let after = waiter.map(|waiter| waiter.naming(&self.names(change)).wait(daemon)).transpose()?;
         if let Some(miss) = forecast.as_ref().and_then(|forecast| forecast.miss.as_ref()).filter(|_| !self.wait.is_wanted()) {
             print_message(&format!("warning: after this change, {miss}"));
         }
-        Ok(Saved { version, effect: forecast.map(|forecast| change.effect(&forecast)) })
+        Ok(Saved { version, effect: forecast.map(|forecast| change.effect(&forecast, after.as_ref())) })
     }
 
     /// What the daemon can't tell from an edit of the configuration alone.

@@ -68,7 +68,7 @@ pub(super) fn stop_removed(
         Some(refusal) => refusal,
         None => {
             print_message(&first_step_text(&removed, forecast.as_ref()));
-            let outcome = waiter.what_went_wrong(daemon);
+            let outcome = waiter.outcome(daemon).map(Result::err);
             let left = || removed_and_active(daemon, &before, new).map(|running| ids(running.iter()));
             match outcome.and_then(|trouble| Ok(why_not_stopped(&left()?, trouble, deadline))) {
                 Ok(None) => return Ok(Some(version)),

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use clap::builder::Resettable;
 use clap::{Arg, Args, Id};
 use pengine::{Cib, Settings};
-use pengine_control::{Change, Forecast, TransitionState, exit_status};
+use pengine_control::{Change, ClusterStatus, Forecast, TransitionState, exit_status};
 use pengine_controller::completion::{Expectation, Miss, Observation};
 use pengine_host::duration::parse_duration;
 
@@ -86,26 +86,24 @@ impl Waiter {
     }
 
     /// Waits until nothing is left to do. Fails if the change has caused a failure or a problem.
-    pub(super) fn wait(self, daemon: &Daemon) -> Result<(), CommandError> {
-        match self.what_went_wrong(daemon)? {
-            Some(reason) => Err(CommandError::new(exit_status::FAILED, format_args!("the change is saved, but {reason}"))),
-            None => Ok(()),
-        }
+    pub(super) fn wait(self, daemon: &Daemon) -> Result<ClusterStatus, CommandError> {
+        let failure = |reason| CommandError::new(exit_status::FAILED, format_args!("the change is saved, but {reason}"));
+        self.outcome(daemon)?.map_err(failure)
     }
 
-    /// Waits until nothing is left to do. Returns the failure or the problem that the change has caused, if any.
-    pub(super) fn what_went_wrong(mut self, daemon: &Daemon) -> Result<Option<String>, CommandError> {
+    /// Waits until nothing is left to do. Returns the status then, or the failure or the problem that the change has caused.
+    pub(super) fn outcome(mut self, daemon: &Daemon) -> Result<Result<ClusterStatus, String>, CommandError> {
         let mut client = daemon.connect_with_timeout()?;
         let after = loop {
             let status = super::status_over(&mut client)?;
             self.expectation.observe(&status);
             match status.transition.state {
                 TransitionState::Idle => break Observation { verdict: verdict_over(&mut client)?, status },
-                TransitionState::Stopping => return Ok(Some("the daemon stops".to_owned())),
+                TransitionState::Stopping => return Ok(Err("the daemon stops".to_owned())),
                 TransitionState::Starting | TransitionState::Running | TransitionState::Aborting => {}
             }
             if self.deadline.is_some_and(|deadline| deadline <= Instant::now()) {
-                return Ok(Some("the cluster is still carrying it out; see 'pengine status'".to_owned()));
+                return Ok(Err("the cluster is still carrying it out; see 'pengine status'".to_owned()));
             }
             sleep(POLL_INTERVAL);
         };
@@ -117,9 +115,10 @@ impl Waiter {
             let remedy = warning.remedy.map_or_else(String::new, |remedy| format!("; {remedy}"));
             print_message(&format!("warning: {}{remedy}", warning.what));
         }
-        Ok(judgement.miss.map(|miss| match miss {
-            Miss::Failures(failures) => failures.iter().map(failed_operation).collect::<Vec<_>>().join("; "),
-            miss => miss.to_string(),
-        }))
+        Ok(match judgement.miss {
+            None => Ok(after.status),
+            Some(Miss::Failures(failures)) => Err(failures.iter().map(failed_operation).collect::<Vec<_>>().join("; ")),
+            Some(miss) => Err(miss.to_string()),
+        })
     }
 }

@@ -88,8 +88,8 @@ impl<'a> Blame<'a> {
             ProblemKind::BlockedResource if self.only_unmanages() => warning(is_caused),
             ProblemKind::BlockedResource if self.asked.contains(subject) => Some(Weight::Miss),
             _ if self.outlasts_cleanup(issue) => Some(Weight::Miss),
-            // Failed operations are judged by themselves.
-            ProblemKind::FailedResource => warning(self.has_lost(subject)),
+            // Failed operations are judged by themselves. A failed monitor is none of the change, but its recovery is downtime.
+            ProblemKind::FailedResource => warning(is_new || self.has_lost(subject)),
             // An old probe that found no agent shows only once the resource is stopped.
             ProblemKind::NotInstalled if self.ran(subject) && self.view.is_told_to_stop(subject) => None,
             ProblemKind::NotInstalled if !is_caused => warning(self.has_lost(subject)),

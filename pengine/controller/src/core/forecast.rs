@@ -53,12 +53,12 @@ impl Core {
         if !rehearsal.has_come_to_rest() {
             assumptions.push("the list of actions has an end, but the cluster would keep repeating some of them".to_owned());
         }
-        assumptions.extend(self.probe_assumptions(&rehearsal));
-        assumptions.extend(rehearsal.core.score_assumptions(&actions));
-        assumptions.extend(self.fencing_assumptions(&rehearsal, &actions));
         let (before, after) = (self.document.cib(), rehearsal.core.document.cib());
         let settings = self.engine_settings();
         let views = [before, after].map(|cib| ConfigurationView::of(cib, &settings));
+        assumptions.extend(self.probe_assumptions(&rehearsal, &views[0]));
+        assumptions.extend(rehearsal.core.score_assumptions(&actions));
+        assumptions.extend(self.fencing_assumptions(&rehearsal, &actions));
         assumptions.extend(maintenance_assumption(&views));
 
         let observe = |core: &Core| Observation { status: core.status(), verdict: core.verdict_for(&source) };
@@ -120,9 +120,12 @@ impl Core {
     }
 
     /// What the probes are taken to find, where the cluster can't know.
-    fn probe_assumptions(&self, rehearsal: &Rehearsal) -> Vec<String> {
+    fn probe_assumptions(&self, rehearsal: &Rehearsal, before: &ConfigurationView) -> Vec<String> {
         let failed = self.failed_primitives();
-        let doubtful = rehearsal.probed.iter().filter(|(place, _)| failed.contains(place));
+        let is_unmonitored =
+            |id: &str| before.primitives().get(id).is_some_and(|primitive| primitive.instances_in_maintenance > 0);
+        let doubtful =
+            rehearsal.probed.iter().filter(|&(place, &runs)| failed.contains(place) || (runs && is_unmonitored(&place.0)));
         let found = doubtful.map(|((primitive, node), &runs)| {
             format!("a probe finds {primitive} {} on {node}", if runs { "running" } else { "stopped" })
         });

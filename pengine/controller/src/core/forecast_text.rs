@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use pengine_control::{Forecast, Problem, ProblemKind, Step, StepKind};
+use pengine::record::is_instance;
+use pengine::report::document::Role;
+use pengine_control::{ClusterStatus, Forecast, Problem, ProblemKind, Step, StepKind};
 
 /// How many actions the text lists in their order. The summary has all.
 const LISTED: usize = 60;
@@ -46,21 +48,47 @@ pub fn forecast_text(forecast: &Forecast) -> String {
 /// What a change sets off, in one line.
 #[must_use]
 pub fn effect_text(forecast: &Forecast) -> String {
+    let line = line_of(forecast, forecast.summary.iter().collect());
+    if forecast.summary.iter().any(|step| step.action == StepKind::Fence) {
+        format!("If the fencing succeeds: {line}")
+    } else {
+        line
+    }
+}
+
+/// The same for a cluster that has come to rest. Agents may have chosen another primary, or a fencing may have failed.
+#[must_use]
+pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus) -> String {
+    const OTHERWISE: &str = "the cluster has not ended up as planned, see 'pengine status'";
+    match forecast.summary.iter().partition::<Vec<_>, _>(|step| has_come_true(step, after)) {
+        (true_steps, others) if others.is_empty() => line_of(forecast, true_steps),
+        (true_steps, _) if true_steps.is_empty() => format!("But {OTHERWISE}"),
+        (true_steps, _) => format!("{}; otherwise {OTHERWISE}", line_of(forecast, true_steps)),
+    }
+}
+
+fn has_come_true(step: &Step, after: &ClusterStatus) -> bool {
+    let Some(resource) = &step.resource else { return after.nodes.iter().all(|node| node.name != step.node || !node.unclean) };
+    let node = step.target.as_ref().unwrap_or(&step.node);
+    let mut there = after.resources.iter().filter(|found| is_instance(&found.id, resource) && found.node.as_ref() == Some(node));
+    match step.action {
+        StepKind::Stop => there.next().is_none(),
+        StepKind::Promote => there.any(|found| found.role == Role::Promoted.as_str()),
+        StepKind::Demote => there.all(|found| found.role != Role::Promoted.as_str()),
+        _ => there.next().is_some(),
+    }
+}
+
+fn line_of(forecast: &Forecast, mut steps: Vec<&Step>) -> String {
     let homeless = forecast.problems.iter().filter(|problem| problem.kind == ProblemKind::StoppedResource);
     let homeless: BTreeSet<&str> = homeless.map(|problem| problem.subject.as_str()).collect();
     let is_stranded =
         |step: &Step| step.action == StepKind::Stop && step.resource.as_deref().is_some_and(|id| homeless.contains(id));
-    let mut steps: Vec<&Step> = forecast.summary.iter().collect();
     // The line may be cut, so downtime comes first.
     steps.sort_by_key(|step| (!is_stranded(step), !step.action.interrupts()));
     let mut effects: Vec<String> = steps.iter().take(IN_A_LINE).map(|step| effect(step, is_stranded(step))).collect();
     effects.extend((steps.len() > IN_A_LINE).then(|| format!("and {} more", steps.len() - IN_A_LINE)));
-    let needs_fencing = steps.iter().any(|step| step.action == StepKind::Fence);
-    match effects.join("; ") {
-        line if line.is_empty() => "Nothing starts, stops or moves".to_owned(),
-        line if needs_fencing => format!("If the fencing succeeds: {line}"),
-        line => line,
-    }
+    if effects.is_empty() { "Nothing starts, stops or moves".to_owned() } else { effects.join("; ") }
 }
 
 fn effect(step: &Step, is_stranded: bool) -> String {
@@ -79,5 +107,33 @@ fn effect(step: &Step, is_stranded: bool) -> String {
         StepKind::Fence => format!("{node} is fenced"),
         StepKind::Unfence => format!("{node} is unfenced"),
         _ => step.to_string(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use pengine_control::ResourceStatus;
+
+    use super::*;
+
+    #[test]
+    fn the_outcome_names_no_promotion_that_went_to_another_node() {
+        let steps = [StepKind::Start, StepKind::Promote].map(|action| Step::new(action, Some("db"), "n1"));
+        let forecast = Forecast::new(steps.into(), Vec::new(), Vec::new());
+        let text = |role: Role| {
+            let db = ResourceStatus {
+                id: "db:0".to_owned(),
+                agent: String::new(),
+                role: role.as_str().to_owned(),
+                node: Some("n1".to_owned()),
+                pending: None,
+                managed: true,
+                failed: false,
+                blocked: false,
+            };
+            outcome_text(&forecast, &ClusterStatus { resources: vec![db], ..ClusterStatus::default() })
+        };
+        assert_eq!(text(Role::Promoted), effect_text(&forecast));
+        assert!(text(Role::Unpromoted).starts_with("db starts on n1; otherwise the cluster has not ended up as planned"));
     }
 }

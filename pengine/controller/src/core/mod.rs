@@ -92,7 +92,7 @@ pub use event::*;
 pub(crate) use fencing::split_fencing_key;
 pub use fencing::{ASK_AUTOMATIC, HISTORY_SECTION, IS_AUTOMATIC, lists, watchdog_problem};
 pub use fencing::{Banishment, WATCHDOG_AGENT};
-pub use forecast_text::{effect_text, forecast_text};
+pub use forecast_text::{effect_text, forecast_text, outcome_text};
 pub use guard::Checks;
 pub use health::FAILED_ALERT;
 pub use known_nodes::NodeList;
