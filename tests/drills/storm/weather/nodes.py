@@ -7,6 +7,8 @@ from .changes import possible_values
 from .history import Span
 from .plan import HEAD_START, TOKEN
 
+SILENCE = 19  # the others wait 30 seconds after a daemon's last heartbeat, which may be 10 seconds old
+
 
 def needless_losses(causes: Causes) -> Iterator[str]:
     for call in causes.history.find(subject="fence"):
@@ -18,7 +20,7 @@ def needless_losses(causes: Causes) -> Iterator[str]:
 
 
 def may_be_fenced(causes: Causes, caller: str, node: str, time: float) -> bool:
-    if not causes.history.find(caller, "daemon", "runs", time - LAG, time):
+    if not causes.history.find(caller, "daemon", "runs", time - 0.7, time):
         return False
     is_frozen = causes.history.find(caller, "fault", "freeze.*", since=time + 1, until=time - 1)
     is_requested = causes.history.find(node, "fault", "fencing.*", time - LAG, time)  # this needs no quorum
@@ -37,6 +39,8 @@ def may_be_fenced(causes: Causes, caller: str, node: str, time: float) -> bool:
         is_unknown = causes.history.find(caller, "fault", "freeze.*", since=time - LAG, until=run.begin)
         if causes.joined(run) < decided and not is_unknown:
             return member_may_be_fenced(causes, node, decided, time)
+        if is_welcome(causes, caller, run, time):
+            return False
     return absentee_may_be_fenced(causes, caller, node, time)
 
 
@@ -48,14 +52,7 @@ def member_may_be_fenced(causes: Causes, node: str, decided: float, time: float)
     unfinished = [call for call in find(".*", "fence", f".* {node}", since, time - 0.01) if call.result != "done"]
     blows = causes.blows(node, boot if unfinished else since, time)
     # A fault that has healed is a cause only while something delays the reaction to it.
-    blows = [
-        blow
-        for blow in blows
-        if blow.subject != "fault"
-        or blow.end + causes.regroup + LAG > decided
-        or find(subject="fence", since=blow.begin, until=time - 0.01)
-        or find(subject="fault", what="freeze.*", since=blow.end + 0.1, until=time)
-    ]
+    blows = [blow for blow in blows if blow.subject != "fault" or unfinished or reacted(causes, blow) > decided]
     # A node that may start resources after a blow has been taken back.
     starts = [start.begin for start in find(node, what="start|migrate_from", since=boot, until=decided)]
     if starts and len(causes.nodes) > 2:
@@ -69,12 +66,45 @@ def member_may_be_fenced(causes: Causes, node: str, decided: float, time: float)
         or blow.begin + TOKEN < time
         or any(cut.begin < blow.begin < cut.end + causes.regroup for cut in cuts)
     ]
+    blows = [blow for blow in blows if not is_short_pause(causes, blow, time)]
     # A request stands until a fencing succeeds.
     has_failed = any(call.result == "fails" for call in find(".*", "fence", f".* {node}", boot, time - 0.01))
     return bool(
         any(blow.subject != "fault" or causes.is_cut_off(node, blow.begin, time) for blow in blows)
         or find(node, "fault", "fencing.*", boot if has_failed else max(boot, time - ECHO), time)
         or causes.failures(node, ".*", "stop", boot, time)
+    )
+
+
+def reacted(causes: Causes, fault: Span) -> float:
+    """When the cluster has dealt with a fault at the latest. Each fencing or freeze until then delays that."""
+    find, moment = causes.history.find, fault.end + causes.regroup + LAG
+    delays = find(subject="fence", since=fault.begin) + find(subject="fault", what="freeze.*", since=fault.end + 0.1)
+    for delay in sorted(delays, key=lambda delay: delay.begin):
+        if delay.begin < moment:
+            moment = max(moment, delay.end + (ECHO if delay.result == "fails" else causes.regroup + LAG))
+    return moment
+
+
+def is_short_pause(causes: Causes, blow: Span, time: float) -> bool:
+    """If only its daemon is frozen, a node is lost when its heartbeats have been missing for long enough."""
+    is_of_daemon = causes.history.find(blow.node, "daemon", "gets STOP", blow.begin, blow.begin + 1)
+    return blow.what.startswith("freeze") and bool(is_of_daemon) and min(blow.end, time) - blow.begin < SILENCE
+
+
+def is_welcome(causes: Causes, caller: str, run: Span, time: float) -> bool:
+    """Has a daemon on a newly booted machine certainly joined the caller, although it has had no work yet?"""
+    find = causes.history.find
+    boot = find(run.node, "machine", "boots", until=time)[-1].begin
+    first = find(run.node, "daemon", "runs", boot + 0.1, time)[0]
+    have_met = bool(find(caller, "daemon", "runs", since=time, until=time - LAG)) and run.begin < time - LAG
+    return (
+        have_met
+        and first.begin == run.begin
+        and not find(subject="fault", what="(network|freeze|fencing).*", since=time - 2 * causes.regroup, until=time)
+        and not find(subject="machine", what="off .*", since=time - 2 * causes.regroup, until=time)
+        and not find(subject="corosync", what="gets KILL", since=time - causes.regroup, until=time)
+        and not causes.failures(run.node, ".*", "stop", boot, time)
     )
 
 
