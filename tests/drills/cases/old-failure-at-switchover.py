@@ -1,7 +1,7 @@
 """A switchover doesn't restart a primary that has recovered from a failure long ago.
 
-Situation: the primary crashes, and is recovered on its node. Later another node gets the better score, and the configuration
-changes while the old primary is being demoted.
+Situation: the primary crashes, and is recovered on its node. Later another node gets the better score, and the
+configuration changes while the old primary is being demoted.
 Right result: the old primary is demoted, and keeps running.
 Rules: EXEC-24.
 """

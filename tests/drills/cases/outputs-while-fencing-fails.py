@@ -1,6 +1,7 @@
 """No output promises what waits for a fencing that fails.
 
-Situation: n3 is lost with web on it, and its fence device fails. An administrator tries changes, and then confirms that n3 is off.
+Situation: n3 is lost with web on it, and its fence device fails. An administrator tries changes, and then confirms
+that n3 is off.
 Right result: each output names the fencing, and the history puts the recovery under the confirmation.
 """
 

@@ -1,6 +1,7 @@
 """One node of two that has missed its peer's changes promises nothing, although it has fenced the peer.
 
-Situation: the daemon of n2 is stopped, and n1 makes a change. The link is cut. The daemon of n2 starts again, and fences n1.
+Situation: the daemon of n2 is stopped, and n1 makes a change. The link is cut. The daemon of n2 starts again,
+and fences n1.
 Right result: n2 refuses a change, because one of the two changes would be lost. That of n1 lasts.
 Rules: NODE-20, NODE-26.
 """

@@ -24,8 +24,11 @@ def may_be_fenced(causes: Causes, caller: str, node: str, time: float) -> bool:
         return False
     is_frozen = causes.history.find(caller, "fault", "freeze.*", since=time + 1, until=time - 1)
     is_requested = causes.history.find(node, "fault", "fencing.*", time - LAG, time)  # this needs no quorum
-    # Nor does a node that fences itself after a failed stop.
-    gives_up = caller == node and causes.failures(node, ".*", "stop", time - LAG, time)
+    # Nor does a node that fences itself, after a failed stop or because a request still stands.
+    gives_up = caller == node and (
+        causes.failures(node, ".*", "stop", time - LAG, time)
+        or causes.history.find(node, "fault", "fencing.*", time - ECHO, time)
+    )
     if is_frozen or (causes.lacks_quorum(caller, time) and not is_requested and not gives_up):
         return False
     # If a cut has left neither side a majority, the side that gains one first fences the other.
