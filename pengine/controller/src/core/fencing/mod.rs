@@ -267,8 +267,12 @@ impl Core {
         }
         if succeeded {
             actions.iter().for_each(|action| self.note_success(action.clone()));
+            let cause = format!("{} has succeeded", record.key());
             if !waiters.iter().any(|waiter| matches!(waiter, Waiter::Action(_))) {
-                self.request_decision(&format!("{} has succeeded", record.key()));
+                self.request_decision(&cause);
+            } else if !record.unfences() {
+                // The transition goes on, but it lacks the starts of what was in maintenance on that node.
+                self.timer.request(self.now, 0, &cause);
             }
         }
         self.share(SharedChange::Fencing(FencingChange::Ended(Box::new(record))));
