@@ -6,11 +6,12 @@ use pengine::cib::edit::{MoveKind, moves};
 use pengine::cib::is_true;
 use pengine::record::is_instance;
 use pengine::report::document::Role;
-use pengine::wanted::ConfigurationView;
+use pengine::wanted::{ConfigurationView, Shortfall, Wanted};
 use pengine::{Cib, base_name};
 use pengine_control::{Change, ClusterStatus, NodeChange, ResourceChange, ResourceStatus, TicketChange};
 
 use super::{Deviation, Miss, Observation};
+use crate::verdict::Issue;
 
 /// What a command wants of a resource.
 enum Goal<'a> {
@@ -90,7 +91,12 @@ impl Goals<'_> {
             Change::Ticket { ticket, change: TicketChange::Set { attributes } } => {
                 let flag = |name: &str| attributes.get(name).map(|value| value.as_deref().is_some_and(is_true));
                 let is_revoked = flag("granted") == Some(false);
-                self.still_uses_ticket(ticket, is_revoked).filter(|_| is_revoked || flag("standby") == Some(true))
+                if is_revoked || flag("standby") == Some(true) {
+                    self.still_uses_ticket(ticket, is_revoked)
+                } else {
+                    self.stays_down_with_ticket(ticket)
+                        .filter(|_| flag("granted") == Some(true) || flag("standby") == Some(false))
+                }
             }
             _ => None,
         }
@@ -158,6 +164,19 @@ impl Goals<'_> {
                     if need.is_for_primary { Deviation::StillPromoted(None) } else { still_active(&[instance], None)? },
                 ),
             )
+        })
+    }
+
+    /// Names a resource that has its ticket now, and is still known to run nowhere.
+    fn stays_down_with_ticket(&self, ticket: &str) -> Option<Miss> {
+        self.after.verdict.issues().iter().filter_map(Issue::shortfall).find_map(|Shortfall { resource, wanted, .. }| {
+            self.view.primitives().get(resource)?.tickets.iter().find(|need| need.ticket == ticket && !need.is_for_primary)?;
+            let deviation = match wanted {
+                Wanted::Running => Deviation::Down,
+                Wanted::Recovery(_) => self.on_lost_node(&active(&self.after.status, slice::from_ref(resource)))?,
+                _ => return None,
+            };
+            Some(self.miss(resource, deviation))
         })
     }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Snapshot;
 use pengine::cib::ElementRef;
-use pengine::record::{AgentName, Outcome, StatusSection, TransitionKey, has_failed_stop, last_entry};
+use pengine::record::{AgentName, Outcome, StatusSection, TransitionKey, has_failed_stop, has_healed_failure, last_entry};
 use pengine::report::document::Role;
 use pengine_control::{Change, Refusal, ResourceChange};
 
@@ -20,7 +20,7 @@ impl Core {
     /// The changes that a cleanup makes. It forgets all failures, and the histories where a primitive has failed.
     pub(super) fn cleanup_changes(&self, primitives: &[String], node: Option<&str>) -> Vec<StateChange> {
         let failed = self.failed_primitives();
-        let (mut changes, unprobed) = (Vec::new(), self.healthy_on_unclean_nodes());
+        let (mut changes, unprobed) = (Vec::new(), self.recovered_on_unclean_nodes());
         for node in self.nodes_to_clean(node) {
             let may_drop = self.membership.has(&node) || !self.is_lost(&node);
             let (dropped, kept): (Vec<String>, Vec<String>) = primitives.iter().cloned().partition(|primitive| {
@@ -36,19 +36,12 @@ impl Core {
         changes
     }
 
-    /// The healthy primitives on nodes whose fencing fails. No probe runs there, so without their histories they would look stopped.
-    fn healthy_on_unclean_nodes(&self) -> BTreeSet<(String, String)> {
-        let mut found = BTreeSet::new();
-        for failure in self.failed_fencing() {
-            let active = self.active_in(self.document.cib());
-            let there = active.iter().filter(|instance| instance.nodes.iter().any(|node| node.name == failure.node));
-            found.extend(
-                there
-                    .filter(|instance| !instance.failed)
-                    .map(|instance| (base_name(&instance.name).to_owned(), failure.node.clone())),
-            );
-        }
-        found
+    /// The recovered primitives on nodes whose fencing fails. No probe runs there, so without their histories they would look stopped.
+    fn recovered_on_unclean_nodes(&self) -> BTreeSet<(String, String)> {
+        let unfenced = self.failed_fencing();
+        let there = self.document.histories().filter(|(node, _)| unfenced.iter().any(|failure| failure.node == *node));
+        let healed = there.filter(|&(_, history)| has_healed_failure(history));
+        healed.filter_map(|(node, history)| Some((base_name(history.id()?).to_owned(), node.to_owned()))).collect()
     }
 
     /// Drops the history of a resource, whether it has failed or not.

@@ -116,7 +116,14 @@ impl Core {
                 "the fencing of {node} keeps failing; it has failed {times}. Once it succeeds, what waits for it follows"
             ))
         });
-        succeeding.chain(failing).collect()
+        // The monitor for the old role is cancelled even if the change of the role has to wait.
+        let is_untouched = |id: &&String| actions.iter().all(|step| step.resource.as_ref() != Some(id));
+        let unmonitored: Vec<&str> = rehearsal.monitored.iter().filter(is_untouched).map(String::as_str).collect();
+        let unmonitored = (!known.is_empty() && !unmonitored.is_empty()).then(|| {
+            let names = short_list(unmonitored.into_iter());
+            format!("the recorded state of {names} is still true. Some monitors may have paused while the fencing was failing")
+        });
+        succeeding.chain(failing).chain(unmonitored).collect()
     }
 
     /// What the probes are taken to find, where the cluster can't know.

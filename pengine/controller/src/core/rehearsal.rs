@@ -30,6 +30,8 @@ pub(crate) struct Rehearsal {
     pub(crate) work: Vec<Work>,
     /// What the probes have looked for, and whether they found it running.
     pub(super) probed: BTreeMap<Place, bool>,
+    /// The primitives whose recurring monitors it has started.
+    pub(super) monitored: BTreeSet<String>,
     /// What runs, and whether it is promoted.
     active: BTreeMap<Place, bool>,
     /// The commands without a result, and whether they count as work.
@@ -60,6 +62,7 @@ impl Rehearsal {
             core: Core { effects: Vec::new(), inputs: Vec::new(), ..core.clone() }.without_inputs(),
             work: Vec::new(),
             probed: BTreeMap::new(),
+            monitored: BTreeSet::new(),
             active: active.collect(),
             commands: core.commands.iter().map(|command| (command.clone(), false)).collect(),
             refusal: None,
@@ -184,6 +187,7 @@ impl Rehearsal {
         match work {
             Work::Monitor { .. } => {
                 let found = self.active.get(&place).copied();
+                self.monitored.extend((!operation.is_probe()).then(|| place.0.clone()));
                 self.probed.extend(operation.is_probe().then_some((place, found.is_some())));
                 // A failed instance that the cluster leaves running is taken to have recovered.
                 let expected = || operation.meta("CRM_meta_role").map_or(0, |role| if is_promoted(role) { 8 } else { 0 });

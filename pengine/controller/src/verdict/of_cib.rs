@@ -61,6 +61,10 @@ fn unmet(shortfalls: Vec<Shortfall>, failed: &BTreeSet<String>) -> impl Iterator
             (_, Hindrance::NoFenceDevice) => Level::Implied,
             // The resource runs well where it is.
             (Wanted::Move(_), Hindrance::Fencing(_)) => Level::Implied,
+            // The scheduler has changed its mind after a transition. Actions that are repeated in vain have an issue of their own.
+            (Wanted::Move(_) | Wanted::Promotion(_) | Wanted::Demotion(_) | Wanted::Restart(_), Hindrance::Postponed) => {
+                Level::Note
+            }
             // The weightiest objection comes first.
             (Wanted::Correction(node, _), _) if !corrected.insert((resource.clone(), node.clone())) => Level::Implied,
             (Wanted::Correction(_, Objection::Parameters), _) => Level::Problem,

@@ -158,7 +158,10 @@ fn failure_text(Failure { resource, node, operation, .. }: &Failure, aftermath: 
 }
 
 fn shortfall_text(Shortfall { resource, wanted, hindrance }: &Shortfall) -> String {
-    let should = |what: &str, node: &str| format!("{resource} should {what} {node}, but can't");
+    let should = |what: &str, node: &str| match hindrance {
+        Hindrance::Postponed => format!("{resource} is going to {what} {node}"),
+        _ => format!("{resource} should {what} {node}, but can't"),
+    };
     let although = |node: &str, why: &str| format!("{resource} still runs on {node}, although {why}");
     match wanted {
         Wanted::Running if *hindrance == Hindrance::NoNode => {
@@ -198,7 +201,7 @@ pub fn hindrance_text(resource: &str, hindrance: &Hindrance) -> String {
         }
         Hindrance::NoQuorum => "this partition has no quorum".to_owned(),
         Hindrance::NoFenceDevice => "fencing is enabled, and there is no fence device".to_owned(),
-        Hindrance::Postponed => "the cluster has postponed the action".to_owned(),
+        Hindrance::Postponed => "the cluster has postponed that until its next decision".to_owned(),
         Hindrance::Ordering => "it is ordered after an action that can't run".to_owned(),
     }
 }
