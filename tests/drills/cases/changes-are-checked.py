@@ -34,7 +34,7 @@ ERRORS = [
 WARNINGS = {
     "pengine configure set ip.monitor.timeout 1m30s --dry-run": "counts as 60s",
     "pengine configure set ip.monitor.timeout --dry-run -- -5": "counts as 20s",
-    "pengine resource param ip levl 1 --dry-run": "levl",
+    "pengine resource param ip levl 1 --force --dry-run": "levl",
 }
 # Root may act for another user, as the console does.
 AS_ANN = """python3 -c 'import socket, sys

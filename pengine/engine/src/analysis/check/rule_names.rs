@@ -7,6 +7,7 @@ use roxmltree::Node;
 use super::location_texts::BUILT_IN;
 use super::{Code, collector::FindingCollector};
 use crate::agent::AgentAttribute;
+use crate::base::spelling::suggestion;
 use crate::cib::{Cib, NameValues};
 use crate::read::constraints::location::pattern;
 
@@ -91,8 +92,9 @@ fn check_expression<'d>(collector: &mut FindingCollector<'d>, expression: Node<'
     if name == "#uname" {
         collector.unknown(Code::UnknownNode, (expression, "value"), &format!("there is no node '{value}'"), meant);
     } else {
-        let meant = meant.filter(|meant| !differ_in_number(value, meant));
-        collector.unknown(Code::InvalidValue, (expression, "value"), &format!("no node has {name}={value}"), meant);
+        // Values are free text, and a node may get this one later. So even a similar one is only a warning.
+        let hint = suggestion(meant.filter(|meant| !differ_in_number(value, meant)));
+        collector.warn(Code::InvalidValue, expression, "value", format!("no node has {name}={value}{hint}"));
     }
 }
 
