@@ -121,14 +121,26 @@ impl Goals<'_> {
         if let Some(deviation) = self.on_lost_node(&runs) {
             return Some(self.miss(resource, deviation));
         }
+        let broken_member = || self.broken_member(primitives).filter(|_| matches!(goal, Goal::On(_)));
         // A resource that was told to stop stays stopped after a move.
         if matches!(goal, Goal::On(_)) && ran.is_empty() && self.view.is_told_to_stop(resource) {
-            return None;
+            return broken_member();
         }
         let of_member = |id: &String| Some(self.miss(id, goal.missed(&[], &active(&self.after.status, slice::from_ref(id)))?));
         // A start is for all members of a group.
         let mut members = primitives.iter().filter(|_| *change == ResourceChange::Start);
-        goal.missed(&ran, &runs).map(|deviation| self.miss(resource, deviation)).or_else(|| members.find_map(of_member))
+        let miss = goal.missed(&ran, &runs).map(|deviation| self.miss(resource, deviation));
+        miss.or_else(|| members.find_map(of_member)).or_else(broken_member)
+    }
+
+    /// Names a member that should run, and is down or has failed wherever it is active.
+    fn broken_member(&self, members: &[String]) -> Option<Miss> {
+        let down = self.after.verdict.down();
+        members.iter().find_map(|id| {
+            let instances = active(&self.after.status, slice::from_ref(id));
+            let is_excused = instances.is_empty() && !down.contains(id.as_str());
+            Some(self.miss(id, Goal::Runs.missed(&[], &instances).filter(|_| !is_excused)?))
+        })
     }
 
     /// Adds what is known about the reason.
