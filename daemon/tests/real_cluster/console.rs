@@ -166,7 +166,8 @@ async fn move_service(page: &Page, site: &Site) -> String {
     let active = site.active();
     let [from, to] = [name(active), name(3 - active)];
     page.has(&running(SERVER, &from)).await;
-    page.press(&from).await;
+    // The overview is still being updated, and a link that is replaced under the pointer loses its click.
+    page.script(&format!("[...document.links].find(link => link.textContent.trim() === '{from}').click()")).await;
     page.press("Standby").await;
     page.has(&format!("//table[contains(@class, 'plan')]//td[.='Move {SERVER} from {from} to {to}']")).await;
     assert_eq!(site.page().unwrap().trim(), from);
