@@ -50,6 +50,7 @@ const CONTROLLER: &[&str] = &[
     "verdict",
     "completion",
     "core",
+    "compat",
     "configuration_log",
     "alerts",
     "worker",

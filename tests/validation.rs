@@ -8,7 +8,8 @@ use fastrand::Rng;
 use pengine::Cib;
 use pengine::cib::{EditableCib, ElementId, ElementRef};
 use pengine_control::{Change, CibChange, Reply, Request, RequestOptions};
-use pengine_controller::core::{Core, CoreEffect, CoreEvent, Now, RequestDetails, RequestId, RequestSource, Settings};
+use pengine_controller::compat::{CoreEffect, CoreEvent, RequestDetails, RequestSource};
+use pengine_controller::core::{Core, Now, RequestId, Settings};
 use pengine_testing::needs;
 use pengine_tests::{REAL_NOW, recorded_cases};
 

@@ -3,12 +3,14 @@
 use pengine::cib::TimeZone;
 use pengine::record::ticket_states;
 use pengine::{Cib, CibError};
-use pengine_control::{Event as ClusterEvent, Happening, Reply};
+use pengine_control::{Event as ClusterEvent, Happening, Request};
+use pengine_controller::compat::{call_of, reply_for};
 use pengine_controller::{Controller, Input, Output};
 
 use crate::alerts::{self, Alerts};
 use crate::core::{
-    AnyEffect, Attributes, Banishment, Core, CoreEffect, CoreEvent, Document, Now, Settings, StateChange, Step, Tickets, metric,
+    Answer, Attributes, Banishment, Core, CoreInput, CoreOutput, Document, Now, RequestId, RequestSource, Settings, StateChange,
+    Step, Tickets, metric,
 };
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{StartedInstance, Worker, WorkerEffect};
@@ -47,48 +49,52 @@ impl StandaloneNode {
         self.controller.core().document()
     }
 
-    fn stop(&mut self, now: Now, leave_running: bool) -> CoreEvent {
+    fn stop(&mut self, now: Now, leave_running: bool) -> CoreInput {
         if leave_running {
             self.leaves_services = true;
             self.controller.workers_mut().for_each(Worker::stop_starting);
-            return CoreEvent::LeaveServices;
+            return CoreInput::LeaveServices;
         }
         self.shutdown_timeout.start(now, self.controller.core().document());
-        CoreEvent::ShutdownRequested(self.name.clone())
+        CoreInput::ShutdownRequested(self.name.clone())
     }
 
     fn run(&mut self, now: Now, input: Input, effects: &mut Vec<NodeEffect>) {
         for output in self.controller.step(now, input) {
             match output {
-                Output::Core(AnyEffect::Released(effect)) => self.handle_effect(now, effect, effects),
+                Output::Core(effect) => self.handle_effect(now, effect, effects),
                 Output::Worker(_, WorkerEffect::KeepInstance(change)) => effects.push(NodeEffect::KeepInstance(change)),
                 Output::Worker(_, WorkerEffect::Call(call)) => effects.push(NodeEffect::Call(call)),
                 Output::Worker(_, WorkerEffect::Cancel(call)) => effects.push(NodeEffect::Cancel(call)),
-                Output::Core(AnyEffect::Share(_)) | Output::Worker(_, WorkerEffect::Report(_)) => {}
+                Output::Worker(_, WorkerEffect::Report(_)) => {}
             }
         }
     }
 
-    fn handle_effect(&mut self, now: Now, effect: CoreEffect, effects: &mut Vec<NodeEffect>) {
+    fn handle_effect(&mut self, now: Now, effect: CoreOutput, effects: &mut Vec<NodeEffect>) {
         match effect {
-            CoreEffect::StateChanged(change) => self.handle_state_change(now, &change, effects),
-            CoreEffect::Reply(request, Reply::Metrics { text }) => {
-                let text = text + &self.worker_metrics();
-                effects.push(NodeEffect::Reply(request, Reply::Metrics { text }));
+            CoreOutput::StateChanged(change) => self.handle_state_change(now, &change, effects),
+            CoreOutput::Answer(address, mut answer) => {
+                if let Answer::Metrics(text) = &mut *answer {
+                    *text += &self.worker_metrics();
+                }
+                effects.push(NodeEffect::Reply(address.request, reply_for(address, *answer)));
             }
-            CoreEffect::Reply(request, reply) => effects.push(NodeEffect::Reply(request, reply)),
-            CoreEffect::Save { version, xml } => effects.push(NodeEffect::Save { version, xml }),
-            CoreEffect::Archive { transition, xml } => effects.push(NodeEffect::Archive { transition, xml }),
-            CoreEffect::Publish(event) => {
+            CoreOutput::Save { version, xml } => effects.push(NodeEffect::Save { version, xml }),
+            CoreOutput::Publish(event) => {
                 let alerts = alerts::of_event(&self.name, self.document().cib(), now, &event);
                 effects.extend(alerts.into_iter().map(Box::new).map(NodeEffect::Alert));
                 effects.push(NodeEffect::Publish(event));
             }
             // Nothing runs any more that needs the attributes.
-            CoreEffect::ShutdownAllowed(_) => {
+            CoreOutput::ShutdownAllowed(_) => {
                 effects.extend([NodeEffect::KeepAttributes(Attributes::default()), NodeEffect::Exit])
             }
-            CoreEffect::Command(_) | CoreEffect::ReportHandled { .. } | CoreEffect::Adopted(_) | CoreEffect::Abandoned(_) => {}
+            CoreOutput::Share(_)
+            | CoreOutput::Command(_)
+            | CoreOutput::ReportHandled { .. }
+            | CoreOutput::Adopted(_)
+            | CoreOutput::Abandoned(_) => {}
         }
     }
 
@@ -115,6 +121,11 @@ impl StandaloneNode {
         let repetitions = self.controller.workers().map(Worker::repetitions).sum();
         metric("counter", "repetitions_total", "Repetitions of recurring operations.", repetitions)
     }
+}
+
+fn call(source: RequestSource, request: RequestId, what: Request) -> Input {
+    let (address, call) = call_of(source, request, what);
+    Input::Core(CoreInput::Call(address, Box::new(call)))
 }
 
 impl Node for StandaloneNode {
@@ -154,11 +165,11 @@ impl Node for StandaloneNode {
         let input = match event {
             NodeEvent::MembershipChanged(membership) => {
                 self.run(now, Input::WorkerStarted(self.name.clone()), &mut effects);
-                Some(Input::Core(CoreEvent::MembershipChanged(membership)))
+                Some(Input::Core(CoreInput::MembershipChanged(membership)))
             }
-            NodeEvent::Request(request, what) => Some(Input::Core(CoreEvent::Request(request, what))),
-            NodeEvent::UserRequest(source, request, what) => Some(Input::Core(CoreEvent::UserRequest(source, request, what))),
-            NodeEvent::Saved(version, result) => Some(Input::Core(CoreEvent::Saved(version, result))),
+            NodeEvent::Request(request, what) => Some(call(RequestSource::default(), request, what)),
+            NodeEvent::UserRequest(source, request, what) => Some(call(source, request, what)),
+            NodeEvent::Saved(version, result) => Some(Input::Core(CoreInput::Saved(version, result))),
             NodeEvent::CallEnded(call, result) => Some(Input::CallEnded(self.name.clone(), call, result)),
             NodeEvent::MetadataRead(agent, metadata) => {
                 self.controller.workers_mut().for_each(|worker| worker.set_metadata(agent.clone(), metadata.clone()));

@@ -2,6 +2,8 @@
 
 use crate::world::World;
 use pengine_control::{Change, CibChange, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange, TicketChange, Version};
+use pengine_controller::compat::RequestDetails;
+use pengine_controller::core::OnStuckRemoval;
 use pengined::core::{Author, RequestId, RequestSource};
 use pengined::node::NodeEvent;
 
@@ -295,6 +297,41 @@ fn a_failed_stop_ends_a_removal_until_it_is_repeated() {
     assert!(world.saved().contains("site"));
     assert!(matches!(world.ask(make(patch(DELETE_SITE))), Reply::Changed { .. }));
     assert!(!world.saved().contains("site"));
+}
+
+/// Deletes the site as `pengine configure` does, and returns why that was refused.
+fn refused_removal(world: &mut World, timeout_ms: Option<u64>) -> String {
+    let details = RequestDetails { on_stuck_removal: Some(OnStuckRemoval::Restore { timeout_ms }), ..RequestDetails::default() };
+    let (source, id) = (RequestSource::new(None, Author::new("ann", "pengine")).with_details(details), RequestId(1000));
+    world.happens(NodeEvent::UserRequest(source, id, make(patch(DELETE_SITE))));
+    world.settle();
+    refusal(world.reply(id).unwrap())
+}
+
+#[test]
+fn the_daemon_takes_its_stops_back_if_one_fails() {
+    let mut world = running_site("");
+    world.fail("files", "stop", 1, "busy");
+    let reason = refused_removal(&mut world, None);
+    assert!(reason.contains("did not stop") && reason.ends_with("The old configuration is restored"), "{reason}");
+    assert!(world.saved().contains("site") && !world.saved().contains("Stopped"), "{}", world.saved());
+}
+
+#[test]
+fn the_daemon_takes_its_stops_back_when_the_time_is_up() {
+    let mut world = running_site("");
+    let reason = refused_removal(&mut world, Some(1));
+    assert!(reason.contains("did not stop in time") && reason.ends_with("The old configuration is restored"), "{reason}");
+    assert_eq!(world.active(), ["files", "ip", "mail", "web"]);
+}
+
+#[test]
+fn a_careful_removal_of_an_unmanaged_resource_stops_nothing() {
+    let mut world = running_site("");
+    change(&mut world, "ip", ResourceChange::Unmanage);
+    let reason = refused_removal(&mut world, None);
+    assert!(reason.contains("is not managed: ip"), "{reason}");
+    assert!(world.log().is_empty(), "{:?}", world.log());
 }
 
 #[test]

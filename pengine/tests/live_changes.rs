@@ -355,6 +355,7 @@ fn daemon_with_status(change: fn(&mut ClusterStatus)) -> Scripted {
                 Reply::Status(Box::new(status))
             }
             Request::Cib { .. } | Request::Preview { .. } => Reply::Cib { xml: cib("", ""), version: VERSION },
+            Request::Change { dry_run: true, .. } => Reply::Plan { text: String::new() },
             other => panic!("{other:?}"),
         })
     })

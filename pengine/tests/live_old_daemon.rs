@@ -86,3 +86,15 @@ fn a_command_reports_what_an_old_daemon_cannot_answer() {
     assert!(errors(&output).contains("--strict"), "{}", errors(&output));
     assert!(!daemon.asked().iter().any(|line| line.starts_with(r#"{"request":"change""#)));
 }
+
+#[test]
+fn a_move_with_a_lifetime_reaches_an_old_daemon_as_an_edit() {
+    let xml = "<cib validate-with='none' epoch='12'><configuration><crm_config/><nodes><node id='1' uname='alice'/></nodes>\
+               <resources><primitive id='web' class='ocf' provider='heartbeat' type='apache'/></resources><constraints/>\
+               </configuration><status/></cib>";
+    let daemon = Scripted::new(move |line, _| answer(line).replace(r#"<cib epoch=\"12\"/>"#, xml));
+    let output = daemon.run(&["resource", "ban", "web", "alice", "--lifetime", "1h", "--yes"], "");
+    assert_eq!(output.status.code(), Some(0), "{}", errors(&output));
+    let is_edit = |line: &String| line.contains("cli-ban-web-on-alice") && line.contains(r#""dry_run":false"#);
+    assert!(daemon.asked().iter().any(is_edit), "{:#?}", daemon.asked());
+}

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use pengine_control::{Change, Reply, Request, Version};
+use pengine_control::{Change, Reply, Version};
 
 use crate::app::App;
 use crate::cluster::off_topic;
@@ -25,7 +25,7 @@ pub(super) fn batches(drafts: &[Draft], mut base: Option<Version>) -> Vec<(Chang
 /// Makes changes in their order, and removes those that are made from the list. `version` is that of the plan which the user has seen.
 pub(super) async fn apply(app: &App, session: &Session, drafts: &mut VecDeque<Draft>, version: Version) -> Result<(), Problem> {
     for (change, together) in batches(drafts.make_contiguous(), Some(version)) {
-        match app.cluster.ask(&session.user, Request::Change { change, dry_run: false }).await? {
+        match app.cluster.change(&session.user, change).await? {
             Reply::Changed { .. } => {}
             other => return Err(off_topic(other)),
         }

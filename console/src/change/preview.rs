@@ -100,7 +100,7 @@ pub(super) async fn preview(
 ) -> Result<Preview, Problem> {
     let changes = changes_of(drafts);
     let (after, forecast) = forecast(app, &session.user, drafts).await?;
-    let stopping = stopping(app, &session.user, &changes, (before.clone(), after.clone())).await?;
+    let stopping = stopping(app, &session.user, &changes, forecast.as_ref()).await;
     let (session, drafts) = (session.clone(), drafts.to_vec());
     in_background(move || {
         let remarks = remarks(&before, &after);

@@ -2,17 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use pengine::cib::ElementRef;
-use pengine::report::document::PrimitiveStatus;
-use pengine::{Cib, Settings, Snapshot};
-use pengine_control::{Change, ResourceChange};
+use pengine_control::{Change, Forecast, ResourceChange};
 
 use crate::app::App;
-use crate::clock::now;
-use crate::cluster::in_background;
 use crate::document::outcome;
-use crate::links::service_id;
-use crate::problem::Problem;
 use crate::session::User;
 
 /// The first step of a removal.
@@ -22,16 +15,11 @@ pub(super) struct Stopping {
     pub(super) document: String,
 }
 
-/// The first step of changes that lead from one document to another. None if they remove nothing that runs.
-pub(super) async fn stopping(
-    app: &App,
-    user: &User,
-    changes: &[Change],
-    (before, after): (String, String),
-) -> Result<Option<Stopping>, Problem> {
-    let services = in_background(move || running_and_removed(before, after)).await?.unwrap_or_default();
+/// The first step of some changes, as the daemon foresees it. None if they remove nothing that runs.
+pub(super) async fn stopping(app: &App, user: &User, changes: &[Change], forecast: Option<&Forecast>) -> Option<Stopping> {
+    let services: BTreeSet<String> = forecast?.stopped_first.iter().flatten().cloned().collect();
     if services.is_empty() {
-        return Ok(None);
+        return None;
     }
     let stop = |service: &String| Change::Resource { resource: service.clone(), change: ResourceChange::Stop };
     let stops: Vec<Change> = services.iter().map(stop).collect();
@@ -39,16 +27,5 @@ pub(super) async fn stopping(
     // The second step takes its state from the first, so changes of the state belong here.
     let first = changes.iter().filter(|change| change.is_of_state()).cloned().chain(stops).collect();
     // A change of the state may name a service that is new. Then one plan shows everything.
-    Ok(outcome(app, user, first).await.ok().map(|document| Stopping { services, document }))
-}
-
-fn running_and_removed(before: String, after: String) -> Option<BTreeSet<String>> {
-    let (before, after) = (Cib::parse(before).ok()?, Cib::parse(after).ok()?);
-    let configured: BTreeSet<&str> = before.section("resources")?.descendants().filter_map(ElementRef::id).collect();
-    let status = Snapshot::read(&after, &Settings { now: now(), ..Settings::default() }).status();
-    let kept = after.section("resources").into_iter().flat_map(ElementRef::descendants).filter_map(ElementRef::id);
-    let removed = &configured - &kept.collect();
-    let stops = |service: &&PrimitiveStatus| service.managed && !service.nodes.is_empty();
-    let services = status.primitives().into_iter().filter(stops).map(|service| service_id(&service.name));
-    Some(services.filter(|service| removed.contains(service)).map(str::to_owned).collect())
+    outcome(app, user, first).await.ok().map(|document| Stopping { services, document })
 }

@@ -105,11 +105,19 @@ impl Cluster {
         Ok(reply)
     }
 
+    /// Makes a change for a user. If what it removes doesn't stop, the configuration stays as it was.
+    pub(crate) async fn change(&self, user: &User, change: Change) -> Result<Reply, Problem> {
+        let mut options = RequestOptions::default();
+        options.restore = true;
+        let [(reply, _)] = self.ask_all(user, [Request::Change { change, dry_run: false }], options).await?;
+        Ok(reply)
+    }
+
     /// The CIB after some changes, and what the cluster would do then. An older daemon has no forecast, and nor has a user from whom
     /// access control lists hide something.
     pub(crate) async fn forecast(&self, user: &User, changes: Vec<Change>) -> Result<(String, Option<Forecast>), Problem> {
         let mut options = RequestOptions::default();
-        options.forecast = true;
+        (options.forecast, options.restore) = (true, true);
         match self.ask_all(user, [Request::Outcome { changes }], options).await? {
             [(Reply::Cib { xml, .. }, details)] => Ok((xml, details.forecast)),
             [(other, _)] => Err(off_topic(other)),

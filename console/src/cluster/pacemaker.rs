@@ -27,7 +27,7 @@ pub(super) fn verdict(cib: &Cib) -> Verdict {
 
 pub(super) fn status(cib: &Cib) -> ClusterStatus {
     let settings = Settings { now: now(), ..Settings::default() };
-    let status = Snapshot::read(cib, &settings).status();
+    let status = Snapshot::read(cib, &settings).with_all_failures().status();
     let root = |name: &str| cib.root().attr(name).unwrap_or_default();
     let number = |name: &str| root(name).parse().unwrap_or(0);
     let have_quorum = root("have-quorum") == "1";

@@ -1,12 +1,12 @@
 //! A group, with the order of its members.
 
+use pengine::cib::edit::keep_switches;
 use pengine::cib::{EditableCib, ElementId, ElementRef};
 
 use super::Subject;
 use super::clone::check_content;
 use super::form::{Extra, Field, Form, Layout, Mistake, Section};
 use super::names::{self, is_device, name_field, new_id, outermost, resource, sorted};
-use super::removal::keep_state;
 use super::values::Values;
 use crate::links::{CREATE, service_path};
 
@@ -77,7 +77,7 @@ impl Subject for Group {
                 cib.tree_mut().add_child_with(resources, "group", &[("id", &id)])
             }
         };
-        former.iter().filter(|member| !members.contains(member)).for_each(|&member| keep_state(cib, group, member));
+        former.iter().filter(|member| !members.contains(member)).for_each(|&member| keep_switches(cib.tree_mut(), group, member));
         former.into_iter().for_each(|member| cib.tree_mut().move_to(member, resources));
         members.into_iter().for_each(|member| cib.tree_mut().move_to(member, group));
         let (id, chosen) = (cib.element(group).id().unwrap_or_default(), chosen.join(", "));

@@ -3,10 +3,10 @@
 use axum::extract::{Path, State};
 use axum::response::Redirect;
 use maud::{Markup, html};
-use pengine::cib::edit::{Sets, is_resource, pairs_named};
-use pengine::cib::{EditableCib, ElementId, ElementRef, is_true};
+use pengine::cib::edit::{is_resource, keep_switches};
+use pengine::cib::{ElementId, ElementRef};
 use pengine::crm_language::{element, remove};
-use pengine_control::ResourceStatus;
+use pengine_controller::core::{Unstoppable, stops_before_removal};
 
 use crate::access::Posted;
 use crate::app::{App, Shared};
@@ -17,16 +17,6 @@ use crate::layout::token_field;
 use crate::links::{path_below, service_id};
 use crate::problem::Problem;
 use crate::session::{Rights, Session};
-
-const META: &str = "meta_attributes";
-
-/// A meta attribute, and whether a value of it holds a service back.
-type Switch = (&'static str, fn(&str) -> bool);
-const STATES: [Switch; 3] = [
-    ("target-role", |role| role.eq_ignore_ascii_case("stopped")),
-    ("is-managed", |value| !is_true(value)),
-    ("maintenance", is_true),
-];
 
 /// What happens to the resources in a group, clone or bundle that is removed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -68,20 +58,6 @@ pub(super) async fn dissolve(
     plan(&app, &session, &id, Parts::Stay).await
 }
 
-/// A member that leaves a stopped or unmanaged group or clone stays stopped or unmanaged.
-pub(super) fn keep_state(cib: &mut EditableCib, whole: ElementId, member: ElementId) {
-    for (name, is_meant) in STATES {
-        let around = std::iter::successors(Some(cib.element(whole)), |at| at.parent());
-        let value = around
-            .flat_map(|owner| pairs_named(owner, META, name))
-            .filter_map(|pair| pair.attr("value"))
-            .find(|value| is_meant(value));
-        if let Some(value) = value.map(str::to_owned) {
-            Sets::of(cib.tree_mut(), member, META).set(name, Some(&value));
-        }
-    }
-}
-
 /// The daemon stops what runs before it removes it.
 async fn plan(app: &App, session: &Session, id: &str, parts: Parts) -> Result<Redirect, Problem> {
     let copy = working_copy(app, session).await?;
@@ -90,13 +66,13 @@ async fn plan(app: &App, session: &Session, id: &str, parts: Parts) -> Result<Re
     let inner = found.descendants().skip(1).filter(|part| parts == Parts::Go && is_resource(part.name()));
     let all: Vec<String> = [id].into_iter().chain(inner.filter_map(ElementRef::id)).map(str::to_owned).collect();
     let view = app.cluster.fresh_view(&session.user).await?;
-    let stays = |at: &&ResourceStatus| !at.managed && all.iter().any(|part| part == service_id(&at.id));
-    if let Some((part, node)) =
-        view.status.resources.iter().filter(stays).find_map(|at| Some((service_id(&at.id), at.node.as_ref()?)))
-    {
+    let running = view.status.resources.iter().filter(|found| found.node.is_some() && stops_before_removal(&found.agent));
+    let running = running.map(|found| (service_id(&found.id), found.managed, found.blocked));
+    if let Some(found) = Unstoppable::among(running.filter(|(service, ..)| all.iter().any(|part| part == service))) {
         return Err(Problem::Invalid(format!(
-            "Nothing was deleted. {part} is active on {node}, and the cluster can't stop it: it is unmanaged, blocked or in maintenance. \
-             It would go on running without the cluster."
+            "Nothing was deleted. The cluster can't stop {}, because it is {}. It would go on running without the cluster.",
+            Vec::from_iter(found.primitives).join(", "),
+            if found.are_blocked { "blocked by a failure" } else { "unmanaged or in maintenance" }
         )));
     }
     let is_listed =
@@ -108,7 +84,7 @@ async fn plan(app: &App, session: &Session, id: &str, parts: Parts) -> Result<Re
     if parts == Parts::Stay {
         let (whole, members) = (found.element_id(), found.children().filter(|part| is_resource(part.name())));
         let members: Vec<ElementId> = members.map(ElementRef::element_id).collect();
-        members.into_iter().for_each(|member| keep_state(&mut cib, whole, member));
+        members.into_iter().for_each(|member| keep_switches(cib.tree_mut(), whole, member));
     }
     let removed = remove(&mut cib, &all).map_err(|error| Problem::Missing(error.to_string()))?;
     let others: Vec<&str> = removed.iter().map(String::as_str).filter(|other| *other != id).collect();

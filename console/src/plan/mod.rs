@@ -8,6 +8,7 @@ mod warnings;
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
+use pengine::careful::Policy;
 use pengine::cib::{EditableCib, ElementId, ElementRef};
 use pengine::interruption::{Interruption, interruptions};
 use pengine::report::document::{ClusterStatus, NodeVerb, PlannedAction, SimulationReport};
@@ -82,7 +83,10 @@ impl Plan {
 
     /// The plan, and the CIB after it.
     fn with_result(document: &str, injections: Injections, time: PlannedFor) -> Result<(Self, Cib), Problem> {
-        let cib = parse(document)?;
+        let mut cib = parse(document)?;
+        if time == PlannedFor::Now {
+            Policy::name_in(&mut cib);
+        }
         let gone = [&injections.node_fail[..], &injections.node_down].concat();
         let options = SessionOptions {
             process: true,

@@ -44,11 +44,17 @@ impl Cluster {
     }
 
     /// What the cluster itself says about its state. None if it doesn't answer yet.
-    fn status(&self) -> Option<ClusterStatus> {
+    pub fn status(&self) -> Option<ClusterStatus> {
         match self.ask(&Request::Status)? {
             Reply::Status(status) => Some(*status),
             other => panic!("{other:?}"),
         }
+    }
+
+    /// The configuration with the state.
+    pub fn cib(&self) -> Cib {
+        let Some(Reply::Cib { xml, .. }) = self.ask(&Request::Cib { section: None }) else { panic!("no document") };
+        Cib::parse(xml).unwrap()
     }
 
     /// The present configuration.

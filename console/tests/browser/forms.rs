@@ -490,7 +490,7 @@ fn a_service_that_the_cluster_cannot_stop_is_not_deleted() {
         page.has("//th[a='mail'][small='not managed']").await;
         page.press("mail").await;
         page.press("Delete").await;
-        page.shows("Nothing was deleted. mail is active on").await;
+        page.shows("Nothing was deleted. The cluster can't stop mail").await;
         // The browser reports the status of the refusal.
         page.complaints().await;
     });

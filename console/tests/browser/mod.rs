@@ -1,7 +1,7 @@
 //! Uses the console as people do: in a browser, with a practice cluster.
 
 mod changes;
-mod cluster;
+pub mod cluster;
 mod create;
 mod edit;
 mod failure;

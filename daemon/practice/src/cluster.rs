@@ -6,6 +6,7 @@ use std::time::{Duration, SystemTime};
 use pengine::Cib;
 use pengine::transition::Work;
 use pengine_control::{Change, Request, ResourceChange};
+use pengine_controller::compat::call_of;
 use pengine_controller::core::base_name;
 use pengine_controller::simulated_agents::{Agents, duration};
 use pengine_controller::{Controller, Error, Event, Job, JobId, Message, Outcome, Time};
@@ -95,7 +96,8 @@ impl PracticeCluster {
 
     /// Asks the cluster something. The answer is among the messages, perhaps later.
     pub(crate) fn request(&mut self, now: Now, source: RequestSource, id: RequestId, request: Request) {
-        self.controller.request(time(now), source, id, request);
+        let (address, call) = call_of(source, id, request);
+        self.controller.call(time(now), address, call);
         self.record_configuration();
     }
 

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use pengine_control::Reply;
 use pengine_controller::Message;
+use pengine_controller::compat::reply_for;
 use pengined::core::{Now, RequestId, RequestSource};
 use pengined::event_loop::Clock;
 use pengined::inbox::{Inbox, Input};
@@ -97,7 +98,9 @@ impl Practice {
             while let Some(message) = cluster.poll_message() {
                 // The one who asked may be gone, and there may be no followers.
                 match message {
-                    Message::Reply(id, reply) => drop(open.remove(&id).map(|answer| answer.send(reply))),
+                    Message::Answer(address, answer) => {
+                        drop(open.remove(&address.request).map(|client| client.send(reply_for(address, *answer))));
+                    }
                     Message::Event(event) => drop(receiver.events.send(event)),
                 }
             }

@@ -3,20 +3,17 @@
 use std::collections::BTreeMap;
 
 use pengine::cib::TimeZone;
-use pengine_control::{Request, Version};
+use pengine_control::Version;
 use pengine_controller::{Controller, Input, Output};
 
 use super::NodeId;
+use super::capabilities::Capabilities;
 use super::save_confirmations::{Enough, SaveConfirmations};
-use super::withdrawals::{WITHDRAWALS, Withdrawals};
+use super::withdrawals::Withdrawals;
 use crate::core::{
-    AnyEffect, Core, CoreEffect, CoreEvent, CorosyncState, Member, Membership, NodeList, Now, RequestId, RequestSource,
-    SaveDemand, TransitionInput, WorkerReport,
+    Address, Call, Core, CoreInput, CoreOutput, CorosyncState, Member, Membership, NodeList, Now, RequestId, SaveDemand,
+    TransitionInput, WorkerReport,
 };
-
-/// Since this version of the protocol, a node with a full disk doesn't mistake its old configuration for a new one at the next
-/// start. So a majority of nodes is enough to save a change.
-const MAJORITY_IS_ENOUGH: u32 = 2;
 
 /// The coordinator's part of a node.
 #[derive(Debug)]
@@ -31,17 +28,17 @@ pub struct Coordinator {
     save_confirmations: Option<SaveConfirmations>,
     /// How many nodes make a majority, if each quorum is one.
     majority: Option<usize>,
-    protocol: u32,
+    capabilities: Capabilities,
     withdrawals: Withdrawals,
     /// The number of the last report from each node.
     last_reports: BTreeMap<String, u64>,
-    effects: Vec<AnyEffect>,
+    effects: Vec<CoreOutput>,
 }
 
 impl Coordinator {
     /// A coordinator of these nodes.
     #[must_use]
-    pub fn new(core: Core, names: BTreeMap<NodeId, String>) -> Self {
+    pub(super) fn new(core: Core, names: BTreeMap<NodeId, String>, capabilities: Capabilities) -> Self {
         Self {
             controller: Controller::around(core, []),
             names,
@@ -49,7 +46,7 @@ impl Coordinator {
             last_request: 0,
             save_confirmations: None,
             majority: None,
-            protocol: super::OLDEST_PROTOCOL,
+            capabilities,
             withdrawals: Withdrawals::default(),
             last_reports: BTreeMap::new(),
             effects: Vec::new(),
@@ -74,7 +71,7 @@ impl Coordinator {
     }
 
     /// Takes the core's effects.
-    pub fn take_effects(&mut self) -> Vec<AnyEffect> {
+    pub fn take_effects(&mut self) -> Vec<CoreOutput> {
         std::mem::take(&mut self.effects)
     }
 
@@ -88,10 +85,10 @@ impl Coordinator {
         self.requesters.remove(&request)
     }
 
-    fn handle(&mut self, now: Now, event: CoreEvent) {
+    fn handle(&mut self, now: Now, event: CoreInput) {
         for output in self.controller.step(now, Input::Core(event)) {
             let Output::Core(effect) = output else { continue };
-            if let AnyEffect::Released(CoreEffect::Save { version, .. }) = effect {
+            if let CoreOutput::Save { version, .. } = effect {
                 let enough = self.required_saves();
                 self.save_confirmations = Some(SaveConfirmations::new(version, self.names.keys().copied().collect(), enough));
             }
@@ -104,7 +101,7 @@ impl Coordinator {
         match (self.controller.core().save_demand(), self.majority) {
             (SaveDemand::Prompt, Some(majority)) if self.names.len() > majority => Enough::Majority(majority),
             (SaveDemand::Prompt, _) => Enough::One,
-            _ if self.protocol < MAJORITY_IS_ENOUGH => Enough::All,
+            _ if !self.capabilities.may_save_by_majority() => Enough::All,
             (SaveDemand::Lasting, Some(majority)) => Enough::AtLeast(majority),
             (_, majority) => Enough::Majority(majority.unwrap_or(usize::MAX)),
         }
@@ -115,12 +112,11 @@ impl Coordinator {
         self.effects.extend(self.withdrawals.note(version, from));
     }
 
-    /// Sets the nodes that can be part of the cluster, and the version of the protocol.
-    pub fn set_node_list(&mut self, now: Now, node_list: NodeList, protocol: u32) {
+    /// Sets the nodes that can be part of the cluster.
+    pub fn set_node_list(&mut self, now: Now, node_list: NodeList) {
         let listed = node_list.nodes.len();
         self.majority = (node_list.has_majority_quorum && listed > 2).then_some(listed / 2 + 1);
-        self.protocol = protocol;
-        self.handle(now, CoreEvent::NodeListChanged(node_list));
+        self.handle(now, CoreInput::NodeListChanged(node_list));
     }
 
     /// Sets what corosync says. [`Self::set_node_list`] must follow.
@@ -139,7 +135,7 @@ impl Coordinator {
     pub fn set_quorum(&mut self, now: Now, quorum: bool) {
         let member = |(id, name): (&NodeId, &String)| Member { name: name.clone(), id: id.to_string() };
         let members = self.names.iter().map(member).collect();
-        self.handle(now, CoreEvent::MembershipChanged(Membership { members, quorum }));
+        self.handle(now, CoreInput::MembershipChanged(Membership { members, quorum }));
     }
 
     /// Handles a report. Nodes repeat their reports at the beginning of a term, so known ones are skipped.
@@ -147,17 +143,17 @@ impl Coordinator {
         let last = self.last_reports.entry(report.node.clone()).or_default();
         if report.number > *last {
             *last = report.number;
-            self.handle(now, CoreEvent::WorkerReported(Box::new(report)));
+            self.handle(now, CoreInput::WorkerReported(Box::new(report)));
         }
     }
 
-    /// Handles a request. `from` is the node where it was made, and that node's number for it.
-    pub fn handle_request(&mut self, now: Now, from: (NodeId, RequestId), mut source: RequestSource, what: Request) {
+    /// Handles a call. `from` is the node where it was made, and the address has that node's number for it.
+    pub fn handle_call(&mut self, now: Now, from: NodeId, address: Address, mut call: Call) {
         self.last_request += 1;
-        let id = RequestId(self.last_request);
-        self.requesters.insert(id, from);
-        source.node = self.names.get(&from.0).cloned();
-        self.handle(now, CoreEvent::UserRequest(source, id, what));
+        let request = RequestId(self.last_request);
+        self.requesters.insert(request, (from, address.request));
+        call.by.node = self.names.get(&from).cloned();
+        self.handle(now, CoreInput::Call(Address { request, ..address }, Box::new(call)));
     }
 
     /// A node has saved a configuration, or could not.
@@ -167,22 +163,25 @@ impl Coordinator {
         if let Some(outcome) = self.save_confirmations.as_mut().and_then(|confirmations| confirmations.add(from, version, result))
         {
             self.save_confirmations = None;
-            if outcome.is_err() && self.controller.core().needs_safe_save() && self.protocol >= WITHDRAWALS {
+            if outcome.is_err()
+                && self.controller.core().save_demand() != SaveDemand::Prompt
+                && self.capabilities.reports_withdrawals()
+            {
                 self.withdrawals.wait_for(version, self.names.keys().copied());
             }
-            self.handle(now, CoreEvent::Saved(version, outcome));
+            self.handle(now, CoreInput::Saved(version, outcome));
         }
     }
 
     /// A node wants to leave.
     pub fn request_shutdown(&mut self, now: Now, from: NodeId) {
         if let Some(name) = self.names.get(&from).cloned() {
-            self.handle(now, CoreEvent::ShutdownRequested(name));
+            self.handle(now, CoreInput::ShutdownRequested(name));
         }
     }
 
     /// Time has passed.
     pub fn tick(&mut self, now: Now) {
-        self.handle(now, CoreEvent::Tick);
+        self.handle(now, CoreInput::Tick);
     }
 }

@@ -1,5 +1,7 @@
 //! Handles messages in their common order.
 
+use pengine_controller::compat::{RequestDetails, call_of, reply_for};
+
 use super::banishment::WatchdogDuty;
 use super::supplement::{Envelope, Item, Reader, Supplement};
 use super::{ClusterNode, Message, NodeId, Stage, Term};
@@ -72,14 +74,15 @@ impl ClusterNode {
         }
     }
 
-    fn handle_in_term(&mut self, term: Term, from: NodeId, message: Message, details: core::RequestDetails) {
+    fn handle_in_term(&mut self, term: Term, from: NodeId, message: Message, details: RequestDetails) {
         match message {
             Message::WorkerReport(report) => self.with_coordinator(|coordinator, now| coordinator.handle_report(now, *report)),
             Message::Request { request, what, by, author } => {
                 self.requests.delivered(from == self.id, request);
                 let mut source = core::RequestSource::default().with_details(details);
                 (source.limited, source.author) = (by, author);
-                self.with_coordinator(|coordinator, now| coordinator.handle_request(now, (from, request), source, *what));
+                let (address, call) = call_of(source, request, *what);
+                self.with_coordinator(|coordinator, now| coordinator.handle_call(now, from, address, call));
             }
             Message::Saved(version, result) => {
                 self.with_coordinator(|coordinator, now| coordinator.handle_save_result(now, from, version, result));
@@ -154,28 +157,21 @@ impl ClusterNode {
         handle(coordinator, self.now);
         self.inputs.extend(coordinator.take_inputs());
         for effect in coordinator.take_effects() {
-            let effect = match effect {
-                core::AnyEffect::Released(effect) => effect,
-                core::AnyEffect::Share(change) => {
-                    self.outgoing.supplement(Supplement::Shared(change));
-                    continue;
-                }
-            };
             match effect {
-                core::CoreEffect::Command(command) => self.outgoing.push(Message::Command(command)),
-                core::CoreEffect::StateChanged(change) => self.outgoing.push(Message::StateChanged(change)),
-                core::CoreEffect::ReportHandled { node, number } => self.outgoing.push(Message::ReportHandled { node, number }),
-                core::CoreEffect::Save { version, xml } => self.outgoing.push(Message::Save { version, xml }),
-                core::CoreEffect::Adopted(version) => self.outgoing.push(Message::Adopted(version)),
-                core::CoreEffect::Abandoned(version) => self.outgoing.push(Message::Abandoned(version)),
-                core::CoreEffect::Reply(request, reply) => {
-                    if let Some((to, request)) = coordinator.take_requester(request) {
-                        self.outgoing.push(Message::Reply { to, request, reply: Box::new(reply) });
+                core::CoreOutput::Command(command) => self.outgoing.push(Message::Command(command)),
+                core::CoreOutput::StateChanged(change) => self.outgoing.push(Message::StateChanged(change)),
+                core::CoreOutput::ReportHandled { node, number } => self.outgoing.push(Message::ReportHandled { node, number }),
+                core::CoreOutput::Save { version, xml } => self.outgoing.push(Message::Save { version, xml }),
+                core::CoreOutput::Adopted(version) => self.outgoing.push(Message::Adopted(version)),
+                core::CoreOutput::Abandoned(version) => self.outgoing.push(Message::Abandoned(version)),
+                core::CoreOutput::Answer(address, answer) => {
+                    if let Some((to, request)) = coordinator.take_requester(address.request) {
+                        self.outgoing.push(Message::Reply { to, request, reply: Box::new(reply_for(address, *answer)) });
                     }
                 }
-                core::CoreEffect::Publish(event) => self.outgoing.push(Message::Publish(event)),
-                core::CoreEffect::ShutdownAllowed(node) => self.outgoing.push(Message::ShutdownAllowed(node)),
-                core::CoreEffect::Archive { transition, xml } => self.effects.push(NodeEffect::Archive { transition, xml }),
+                core::CoreOutput::Publish(event) => self.outgoing.push(Message::Publish(event)),
+                core::CoreOutput::ShutdownAllowed(node) => self.outgoing.push(Message::ShutdownAllowed(node)),
+                core::CoreOutput::Share(change) => self.outgoing.supplement(Supplement::Shared(change)),
             }
         }
     }

@@ -6,6 +6,7 @@ use pengine::CibError;
 use pengine_control::Happening;
 
 use super::agreement::{incompatible, outdated};
+use super::capabilities::Capabilities;
 use super::lineage::{self, Claim};
 use super::supplement::{Envelope, JoinDetails, Supplement};
 use super::wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
@@ -295,7 +296,7 @@ impl ClusterNode {
         if self.replica.shared().fencing.is_fenced(&self.settings.node) {
             return self.react_to_own_fencing();
         }
-        self.has_shared_state = joining.details.contains_key(&agreement.term.coordinator);
+        self.capabilities = Capabilities::new(agreement.protocol, joining.details.contains_key(&agreement.term.coordinator));
         if self.replica.replace_tickets(joining.tickets()) {
             self.effects.push(NodeEffect::KeepTickets(self.replica.tickets().clone()));
         }
@@ -309,13 +310,16 @@ impl ClusterNode {
         let watchdogs = joining.joins.values().filter_map(|join| Some((join.name.clone(), join.watchdog_ms?))).collect();
         let names: BTreeMap<NodeId, String> = joining.joins.iter().map(|(&id, join)| (id, join.name.clone())).collect();
         let coordinator = agreement.term.coordinator;
-        self.protocol = agreement.protocol;
         self.coordinator_name = names.get(&coordinator).cloned().unwrap_or_default();
         self.publish(Happening::Elected { node: self.coordinator_name.clone() });
         if coordinator == self.id {
             let details = joining.details.into_iter().filter_map(|(id, details)| Some((names.get(&id)?.clone(), details.node)));
-            let takeover =
-                Takeover { shared: self.replica.shared().clone(), nodes: details.collect(), corosync: self.corosync.clone() };
+            let takeover = Takeover {
+                shared: self.replica.shared().clone(),
+                nodes: details.collect(),
+                corosync: self.corosync.clone(),
+                keeps_pending_entries: self.capabilities.keeps_pending_entries(),
+            };
             let resume_state = ResumeState {
                 term: agreement.term.number,
                 transitions: self.transitions,
@@ -325,7 +329,7 @@ impl ClusterNode {
             };
             let document = self.replica.document().clone();
             let core = Core::take_over(self.settings.clone(), document, resume_state, takeover, self.now);
-            self.coordinator = Some(Coordinator::new(core, names));
+            self.coordinator = Some(Coordinator::new(core, names, self.capabilities));
             self.set_node_list(self.node_list.clone());
             self.handle_quorum(self.view.quorum);
         }

@@ -16,6 +16,7 @@ pub use crate::term::{LastTerm, NodeId, Term, View};
 
 mod agreement;
 mod banishment;
+mod capabilities;
 mod coordinator;
 mod delivery;
 mod heartbeats;
@@ -53,6 +54,7 @@ use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{StartedInstance, Worker, WorkerEffect};
 
 use banishment::WatchdogDuty;
+use capabilities::Capabilities;
 use coordinator::Coordinator;
 use heartbeats::Heartbeats;
 use joining::Joining;
@@ -84,13 +86,11 @@ pub struct ClusterNode {
     former_tickets: Tickets,
     /// When the node tries again to save the configuration, in milliseconds.
     save_again_ms: Option<u64>,
-    /// The last term's coordinator keeps the state that all nodes have. One before version 5 of the protocol doesn't.
-    has_shared_state: bool,
     stage: Stage,
     /// The members of the last term, with the runs of their daemons.
     term_members: BTreeMap<NodeId, String>,
-    /// The version of the protocol in the last term.
-    protocol: u32,
+    /// What the nodes of the last term can do.
+    capabilities: Capabilities,
     /// The name of the last term's coordinator.
     coordinator_name: String,
     worker: Worker,
@@ -148,7 +148,6 @@ impl ClusterNode {
             boot: None,
             former_tickets: Tickets::default(),
             save_again_ms: None,
-            has_shared_state: false,
             settings,
             id,
             now,
@@ -158,7 +157,7 @@ impl ClusterNode {
             node_list: NodeList::default(),
             stage: Stage::Joining(Joining::default()),
             term_members: BTreeMap::new(),
-            protocol: OLDEST_PROTOCOL,
+            capabilities: Capabilities::default(),
             coordinator_name: String::new(),
             replica: Replica::new(cib, last)?,
             coordinator: None,
@@ -232,10 +231,10 @@ impl ClusterNode {
     /// Handles a change of the list of possible nodes.
     fn set_node_list(&mut self, node_list: NodeList) {
         self.node_list = node_list.clone();
-        let (protocol, corosync) = (self.protocol, self.corosync.clone());
+        let corosync = self.corosync.clone();
         self.with_coordinator(|coordinator, now| {
             corosync.into_iter().for_each(|corosync| coordinator.set_corosync(corosync));
-            coordinator.set_node_list(now, node_list, protocol);
+            coordinator.set_node_list(now, node_list);
         });
     }
 

@@ -2,14 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use pengine_control::{
-    AgentAnswer, AgentRequest, Change, ExtendedRequest, Lifetime, NodeChange, Refusal, Reply, Request, Version,
-};
+use pengine_control::{AgentAnswer, AgentRequest, Lifetime, Refusal, Reply, Request, Version};
+use pengine_controller::compat::{RequestDetails, call_of, reply_for};
 
 use super::supplement::Supplement;
-use super::withdrawals::WITHDRAWALS;
 use super::{ClusterNode, Message};
-use crate::core::{LocalCopy, RequestDetails, RequestId, RequestSource, acls_are_enabled, may_follow};
+use crate::core::{Address, Ask, Call, LocalCopy, RequestId, RequestSource, acls_are_enabled, may_follow};
 use crate::node::NodeEffect;
 
 /// After this many milliseconds without an answer the node shows the state from its own copy.
@@ -21,8 +19,6 @@ const TOOL_PATIENCE_MS: u64 = 250;
 const SAVE_AGAIN_MS: u64 = 30_000;
 /// The beginning of the names of promotion scores.
 const PROMOTION_SCORE: &str = "master-";
-/// The oldest version of the protocol with access control lists.
-const ACLS: u32 = 3;
 
 /// Requests that the coordinator has not answered.
 #[derive(Debug, Default)]
@@ -34,8 +30,10 @@ pub struct Requests {
 
 #[derive(Debug)]
 struct OpenRequest {
-    what: Request,
-    source: RequestSource,
+    address: Address,
+    call: Call,
+    /// The same call as it travels to the coordinator.
+    released: (RequestSource, Request),
     /// The coordinator has received it.
     is_delivered: bool,
     /// When this node answers from its own copy, in milliseconds. None if only the coordinator can answer.
@@ -65,75 +63,54 @@ impl Requests {
 
 /// Whether a node may accept an update before the coordinator has it. Monitors of databases set permanent promotion scores, so
 /// these count, too. Other permanent values wait: an agent may rely on them to outlast its node.
-fn may_be_accepted(what: &Request) -> bool {
-    let Request::Agent(AgentRequest::SetAttribute { name, lifetime, private, .. }) = what else { return false };
+fn may_be_accepted(what: &Ask) -> bool {
+    let Ask::Agent(AgentRequest::SetAttribute { name, lifetime, private, .. }) = what else { return false };
     *private || *lifetime == Lifetime::Reboot || name.starts_with(PROMOTION_SCORE)
-}
-
-/// The oldest version of the protocol that has a request.
-fn protocol_of(what: &Request) -> u32 {
-    match what {
-        Request::Outcome { .. } | Request::OnBehalf { .. } => 4,
-        Request::Change { change: Change::Several { .. }, .. } | Request::Preview { change: Change::Several { .. } } => 4,
-        Request::Health | Request::Preview { .. } => 2,
-        Request::Change { change: Change::Node { change: NodeChange::ConfirmOff, .. }, .. } => 2,
-        Request::Change { change: Change::Ticket { .. }, .. } => 3,
-        Request::Status
-        | Request::Cib { .. }
-        | Request::Change { .. }
-        | Request::Follow
-        | Request::Agent(_)
-        | Request::Metrics => 1,
-    }
 }
 
 impl ClusterNode {
     /// Handles a request.
     pub(super) fn handle_request(&mut self, request: RequestId, mut source: RequestSource, what: Request) {
-        if matches!(source.details.extended.as_deref(), Some(ExtendedRequest::Fence { .. })) {
-            source.details.key = Some(format!("{} {}", self.settings.run_id, request.0));
-        }
-        let what = match what {
-            Request::Follow => {
-                let may_follow = source.limited.map_or(Ok(()), |requester| may_follow(self.replica.document().cib(), &requester));
+        let what = if let Request::Agent(what) = what { Request::Agent(what.on(&self.settings.node)) } else { what };
+        let (address, call) = call_of(source.clone(), request, what.clone());
+        match call.what {
+            Ask::Follow => {
+                let may_follow =
+                    call.by.limited.map_or(Ok(()), |requester| may_follow(self.replica.document().cib(), &requester));
                 let reply = may_follow.map_or_else(Reply::Refused, |()| Reply::Following);
                 return self.effects.push(NodeEffect::Reply(request, reply));
             }
-            Request::Agent(what) => Request::Agent(what.on(&self.settings.node)),
-            what => what,
-        };
+            Ask::Fence(_) => source.details.key = Some(format!("{} {}", self.settings.run_id, request.0)),
+            _ => {}
+        }
         let now_ms = self.now.monotonic_ms;
         let since_ms = *self.requests.waiting_since_ms.get_or_insert(now_ms);
-        let until_ms = self.patience_ms(&source, &what).map(|patience_ms| now_ms.max(since_ms + patience_ms));
-        let open = OpenRequest { what: what.clone(), source: source.clone(), is_delivered: false, until_ms, is_accepted: false };
+        let until_ms = self.patience_ms(&call.what).map(|patience_ms| now_ms.max(since_ms + patience_ms));
+        let open = OpenRequest { address, call, released: (source, what), is_delivered: false, until_ms, is_accepted: false };
         self.requests.open.insert(request, open);
         if self.term().is_some() {
-            self.send_request(request, source, what);
+            self.send_request(request);
         }
     }
 
     /// How long the coordinator may be silent before this node answers a request itself. None if it can't.
-    fn patience_ms(&self, source: &RequestSource, what: &Request) -> Option<u64> {
+    fn patience_ms(&self, what: &Ask) -> Option<u64> {
         match what {
-            _ if source.details.extended.is_some() => None,
-            Request::Status | Request::Health => Some(STATUS_PATIENCE_MS),
-            Request::Cib { .. } => Some(TOOL_PATIENCE_MS),
+            Ask::Status | Ask::Verdict => Some(STATUS_PATIENCE_MS),
+            Ask::Cib { .. } | Ask::FencingHistory => Some(TOOL_PATIENCE_MS),
             // An older coordinator keeps private values to itself.
-            Request::Agent(AgentRequest::GetAttribute { .. }) if !self.has_shared_state => None,
-            Request::Agent(update) if update.needs_write() && !may_be_accepted(what) => None,
-            Request::Agent(_) => Some(TOOL_PATIENCE_MS),
+            Ask::Agent(AgentRequest::GetAttribute { .. }) if !self.capabilities.has_shared_state() => None,
+            Ask::Agent(update) if update.needs_write() && !may_be_accepted(what) => None,
+            Ask::Agent(_) => Some(TOOL_PATIENCE_MS),
             _ => None,
         }
     }
 
-    /// Sends a request to the coordinator, if all nodes of the term support it.
-    fn send_request(&mut self, request: RequestId, source: RequestSource, what: Request) {
-        // An older coordinator would ignore the lists.
-        let is_limited = source.limited.is_some() && acls_are_enabled(self.replica.document().cib());
-        let needed = if is_limited { protocol_of(&what).max(ACLS) } else { protocol_of(&what) };
-        let is_understood = source.details.extended.is_none() || self.has_shared_state;
-        if needed <= self.protocol && is_understood {
-            let RequestSource { limited: by, author, details, .. } = source;
+    /// Sends an open request to the coordinator, if all nodes of the term support it.
+    fn send_request(&mut self, request: RequestId) {
+        let Some(OpenRequest { call, released, .. }) = self.requests.open.get(&request) else { return };
+        let (RequestSource { limited: by, author, details, .. }, what) = released.clone();
+        if self.capabilities.understand(call, call.by.limited.is_some() && acls_are_enabled(self.replica.document().cib())) {
             if details != RequestDetails::default() {
                 self.outgoing.supplement(Supplement::Request(details));
             }
@@ -141,7 +118,7 @@ impl ClusterNode {
         }
         self.requests.open.remove(&request);
         let reason = pengine_control::TOO_OLD;
-        let reply = self.local_copy().answer(self.now, source.limited.as_ref(), &what, reason);
+        let reply = self.local_copy().answer(self.now, by.as_ref(), &what, reason).filter(|_| details.extended.is_none());
         let refusal = || Reply::Refused(Refusal::Invalid { reason: format!("{reason}; update it first") });
         self.effects.push(NodeEffect::Reply(request, reply.unwrap_or_else(refusal)));
     }
@@ -175,10 +152,10 @@ impl ClusterNode {
             if !is_due && !open.is_accepted {
                 return true;
             }
-            let reply = copy.answer_with(&mut core, &open.source, &open.what, &reason);
-            let Some(reply) = reply.filter(|_| is_due) else { return true };
-            open.is_accepted = open.what.needs_write() && !matches!(reply, Reply::Refused(_));
-            replies.push(NodeEffect::Reply(request, reply));
+            let answer = copy.answer_with(&mut core, open.call.clone(), &reason);
+            let Some(answer) = answer.filter(|_| is_due) else { return true };
+            open.is_accepted = open.call.needs_write() && answer.refusal().is_none();
+            replies.push(NodeEffect::Reply(request, reply_for(open.address, answer)));
             open.is_accepted
         });
         self.requests.open = open;
@@ -191,7 +168,7 @@ impl ClusterNode {
         let mut uncertain = Vec::new();
         for (&request, open) in &mut self.requests.open {
             // Any other change of the state comes in one batch with its answer, so it was not made.
-            let is_saved = matches!(&open.what, Request::Change { change, dry_run: false } if !change.is_of_state());
+            let is_saved = open.call.needs_write() && open.call.what.command().is_some_and(|change| !change.is_of_state());
             if open.is_delivered && is_saved {
                 uncertain.push(request);
             }
@@ -205,9 +182,9 @@ impl ClusterNode {
 
     /// Sends all open requests in a new term.
     pub(super) fn resend_requests(&mut self) {
-        let ask = |(&request, open): (&RequestId, &OpenRequest)| (request, open.source.clone(), open.what.clone());
-        let open: Vec<_> = self.requests.open.iter().map(ask).collect();
-        open.into_iter().for_each(|(request, source, what)| self.send_request(request, source, what));
+        for request in self.requests.open.keys().copied().collect::<Vec<_>>() {
+            self.send_request(request);
+        }
     }
 
     /// Handles an answer of the coordinator.
@@ -247,7 +224,7 @@ impl ClusterNode {
         if self.replica.finish_save(result.is_ok()) && self.term().is_some() {
             self.outgoing.push(Message::Saved(version, result));
         }
-        if let Some(withdrawn) = self.replica.take_withdrawn().filter(|_| self.protocol >= WITHDRAWALS) {
+        if let Some(withdrawn) = self.replica.take_withdrawn().filter(|_| self.capabilities.reports_withdrawals()) {
             self.outgoing.supplement(Supplement::Withdrawn(withdrawn));
         }
     }

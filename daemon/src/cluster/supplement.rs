@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 
 use pengine_control::Version;
+use pengine_controller::compat::RequestDetails;
 use serde::de::Error as _;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
 use super::lineage::Claim;
 use super::{Message, NodeId, Term};
-use crate::core::{CallId, NodeDetails, RequestDetails, SharedChange, SharedState, StateChange, Tickets, Work};
+use crate::core::{CallId, NodeDetails, SharedChange, SharedState, StateChange, Tickets, Work};
 
 /// A message that older nodes don't know.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,19 +3,16 @@
 
 use std::collections::BTreeSet;
 
-use pengine_control::{Refusal, Reply, Version};
+use pengine_control::{Refusal, Version};
 
 use super::NodeId;
-use crate::core::{AnyEffect, CoreEffect};
-
-/// The oldest version of the protocol in which nodes report withdrawals.
-pub(super) const WITHDRAWALS: u32 = 6;
+use crate::core::{Answer, CoreOutput};
 
 /// The configurations that were given up, and that nodes may still have on their disks.
 #[derive(Debug, Default)]
 pub(super) struct Withdrawals {
     missing: BTreeSet<(Version, NodeId)>,
-    refusals: Vec<AnyEffect>,
+    refusals: Vec<CoreOutput>,
 }
 
 impl Withdrawals {
@@ -24,8 +21,9 @@ impl Withdrawals {
     }
 
     /// Returns an effect, unless it is a refusal that has to wait.
-    pub(super) fn pass(&mut self, effect: AnyEffect) -> Option<AnyEffect> {
-        let is_refusal = matches!(effect, AnyEffect::Released(CoreEffect::Reply(_, Reply::Refused(Refusal::NotSaved { .. }))));
+    pub(super) fn pass(&mut self, effect: CoreOutput) -> Option<CoreOutput> {
+        let is_refusal =
+            matches!(&effect, CoreOutput::Answer(_, answer) if matches!(**answer, Answer::Refused(Refusal::NotSaved { .. })));
         if !is_refusal || self.missing.is_empty() {
             return Some(effect);
         }
@@ -34,7 +32,7 @@ impl Withdrawals {
     }
 
     /// Notes the report of a node, and returns the refusals that need wait no longer.
-    pub(super) fn note(&mut self, version: Version, node: NodeId) -> Vec<AnyEffect> {
+    pub(super) fn note(&mut self, version: Version, node: NodeId) -> Vec<CoreOutput> {
         self.missing.remove(&(version, node));
         if self.missing.is_empty() { std::mem::take(&mut self.refusals) } else { Vec::new() }
     }

@@ -5,9 +5,8 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use pengine_control::{
-    Event as ClusterEvent, ExtendedRequest, Happening, Refusal, Reply, ReplyDetails, Request, RequestOptions, WithFields,
-};
+use pengine_control::{Event as ClusterEvent, ExtendedRequest, Happening, Refusal, Reply, ReplyDetails, Request, WithFields};
+use pengine_controller::compat::{RequestDetails, line_of_reply, parse_line};
 use serde::Serialize;
 use tokio::io::AsyncWriteExt;
 use tokio::net::UnixStream;
@@ -18,7 +17,7 @@ use tokio::time::timeout;
 use super::access::{Access, Peer, Policy};
 use super::lines::{Line, Lines};
 use super::sender::{Sender, unknown_user};
-use crate::core::{RequestDetails, RequestSource};
+use crate::core::RequestSource;
 use crate::disk::saved_configurations;
 use crate::inbox::Inbox;
 
@@ -93,10 +92,7 @@ impl Connection {
                 }
                 Ok((source, request)) => self.request(source, request).await,
             };
-            match RequestDetails::packed_line(&reply) {
-                Some(line) => send_line(&mut output, line.into()).await?,
-                None => send(&mut output, &reply).await?,
-            }
+            send_line(&mut output, line_of_reply(reply)?.into()).await?;
         }
     }
 
@@ -164,22 +160,9 @@ type Parsed = (Request, RequestDetails, Option<String>);
 fn request(line: &Line<'_>, longest: usize) -> Result<Parsed, Refusal> {
     let malformed = |reason: String| Refusal::Malformed { reason };
     match line {
-        Line::Whole(line) => parse(line).map_err(|error| malformed(error.to_string())),
+        Line::Whole(line) => parse_line(line).map_err(|error| malformed(error.to_string())),
         Line::TooLong => Err(malformed(format!("a line may be {longest} bytes long, and this one is longer"))),
     }
-}
-
-fn parse(line: &[u8]) -> Result<Parsed, serde_json::Error> {
-    let (request, extended) = match serde_json::from_slice::<Request>(line) {
-        Ok(request) => (request, None),
-        Err(error) => {
-            let extended: ExtendedRequest = serde_json::from_slice(line).map_err(|_| error)?;
-            (extended.with_same_rights(), Some(Box::new(extended)))
-        }
-    };
-    let options: RequestOptions = serde_json::from_slice(line)?;
-    let details = RequestDetails { extended, ..RequestDetails::of(&request, &options) };
-    Ok((request, details, options.program))
 }
 
 /// Sends a line.

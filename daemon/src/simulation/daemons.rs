@@ -25,6 +25,7 @@ const COMPARED: u64 = 32;
 const RESTART_MS: u64 = 1_000;
 
 #[derive(Debug)]
+#[expect(clippy::large_enum_variant, reason = "nearly all inputs are events")]
 enum Input {
     Corosync(CorosyncState),
     Event(NodeEvent),

@@ -4,12 +4,13 @@ use pengine_control::{
     AgentAnswer, AgentRequest, Change, CibChange, ClusterStatus, Dampening, ExtendedRequest, Health, Lifetime, NodeChange, Reply,
     ReplyDetails, Request, RequestOptions, ResourceChange, TicketChange,
 };
+use pengine_controller::compat::{RequestDetails, line_of_reply};
 use pengine_controller::completion::Observation;
 use pengine_controller::verdict::compat::from_reply;
 
 use super::site::{name, xml_of};
 use super::world::World;
-use crate::core::{Author, RequestDetails, RequestId, RequestSource};
+use crate::core::{Author, RequestId, RequestSource};
 use crate::node::NodeEvent;
 
 /// How long a tool waits for its answer, in milliseconds.
@@ -189,7 +190,8 @@ impl World {
         let details = RequestDetails::of(&request, &RequestOptions::default());
         let request = self.request_with(node, request, details);
         let reply = self.wait_for_reply(node, request);
-        Some(serde_json::from_str(RequestDetails::packed_line(&reply)?).unwrap())
+        let details = serde_json::from_str(&line_of_reply(reply).unwrap()).unwrap();
+        (details != ReplyDetails::default()).then_some(details)
     }
 
     pub fn observe(&mut self, node: u32) -> Observation {

@@ -60,13 +60,15 @@ struct CommandError {
     message: String,
     /// Somebody else has changed the configuration meanwhile, so the command may be repeated.
     is_stale: bool,
+    /// The daemon, or another node, doesn't know the request.
+    is_too_old: bool,
     /// The command has printed its result. A second JSON document would make that unreadable.
     has_result: bool,
 }
 
 impl CommandError {
     fn new(status: u8, message: impl Display) -> Self {
-        Self { status, message: message.to_string(), is_stale: false, has_result: false }
+        Self { status, message: message.to_string(), is_stale: false, is_too_old: false, has_result: false }
     }
 
     fn stale(status: u8, message: impl Display) -> Self {

@@ -21,6 +21,13 @@ pub struct RequestOptions {
     /// Adds a forecast to the reply to [`Request::Outcome`](crate::Request::Outcome).
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub forecast: bool,
+    /// Refuses to remove a running resource that is blocked or unmanaged. If a removed resource doesn't stop, takes all stops back.
+    /// A daemon that knows this sets [`Forecast::stopped_first`].
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub restore: bool,
+    /// With `restore`: how long the stops may take, in milliseconds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub restore_after_ms: Option<u64>,
     /// The name of the program that asks, for the record of the change.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub program: Option<String>,

@@ -9,7 +9,10 @@ use pengine::crm_language::{ChangeKind, CommandChange, difference, difference_hi
 use pengine_control::SavedConfiguration;
 use serde::Serialize;
 
-use crate::core::REMOVAL_STEP;
+use crate::core::DAEMON;
+
+/// What earlier versions have put after the program's name in the record of a stop that only prepares a removal.
+const REMOVAL_STEP: &str = ", before a removal";
 
 /// How many changed elements a summary names.
 const NAMED: usize = 3;
@@ -140,7 +143,6 @@ pub fn entries(
         saved.push((configuration.version.epoch, EditableCib::parse(&configuration.xml)?));
     }
     let secrets = secrets(saved.iter().map(|(_, cib)| cib.root()).collect());
-    let client = |cib: &EditableCib| cib.root().attr("update-client").unwrap_or_default().to_owned();
     let mut entries = Vec::new();
     let mut saved = saved.into_iter().peekable();
     let Some((_, mut before)) = saved.next() else { return Ok(entries) };
@@ -148,17 +150,22 @@ pub fn entries(
         let user = after.root().attr("update-user");
         let goes_on =
             |(_, next): &(u32, EditableCib)| next.root().attr("update-user") == user && is_part_of_removal(&after, next);
-        if !(client(&after).ends_with(REMOVAL_STEP) && saved.peek().is_some_and(goes_on)) {
+        if !(prepares_removal(&after) && saved.peek().is_some_and(goes_on)) {
             entries.push(Entry::between(std::mem::replace(&mut before, after.clone()), after, number, &secrets));
         }
     }
     Ok(entries)
 }
 
+/// Whether a configuration comes from a step of a removal. Only then does the daemon sign for a user.
+fn prepares_removal(cib: &EditableCib) -> bool {
+    let is_for_user = cib.root().attr("update-user").is_some();
+    cib.root().attr("update-client").is_some_and(|client| (client == DAEMON && is_for_user) || client.ends_with(REMOVAL_STEP))
+}
+
 /// Whether a change stops a resource before a removal, or is that removal.
 fn is_part_of_removal(before: &EditableCib, after: &EditableCib) -> bool {
-    after.root().attr("update-client").is_some_and(|client| client.ends_with(REMOVAL_STEP))
-        || difference(before, after).iter().any(|change| change.kind == ChangeKind::Removed)
+    prepares_removal(after) || difference(before, after).iter().any(|change| change.kind == ChangeKind::Removed)
 }
 
 #[cfg(test)]

@@ -7,6 +7,8 @@ mod controller;
 #[doc(hidden)]
 pub mod alerts;
 #[doc(hidden)]
+pub mod compat;
+#[doc(hidden)]
 pub mod completion;
 #[doc(hidden)]
 pub mod configuration_log;

@@ -29,8 +29,8 @@ pub use analysis::{audit, comparison, explain, interruption, record};
 #[doc(hidden)]
 pub use analysis::{
     blocked::{BlockedChange, Blocker},
-    held_primaries::Hold,
-    kept_primaries::{KeptPrimaries, is_of_pengined},
+    careful,
+    careful::is_of_pengined,
     left_alone::{LeftAlone, Objection},
     resource_settings::ResourceSettings,
     wanted,

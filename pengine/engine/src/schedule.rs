@@ -8,7 +8,7 @@ mod partial;
 mod planner;
 
 use crate::cib::{Cib, NextChange, Options, RuleInput, is_instance, is_true};
-use crate::model::{Cluster, Diagnostic, NodeId, ResourceId, SchedulerState, Settings};
+use crate::model::{Cluster, Diagnostic, NodeId, Precautions, ResourceId, SchedulerState, Settings};
 use crate::place::{self, node_criteria};
 use crate::plan::ordering::{self, implicit};
 use crate::plan::selection::{self, inputs::Selection};
@@ -42,7 +42,7 @@ fn has_quorum(cib: &Cib) -> bool {
 }
 
 /// Reads the options, nodes and resources.
-fn read_configuration<'c>(cib: &'c Cib, settings: &'c Settings) -> SchedulerState<'c> {
+fn read_configuration<'c>(cib: &'c Cib, settings: &'c Settings, precautions: Precautions) -> SchedulerState<'c> {
     let has_quorum = has_quorum(cib);
     let mut change = NextChange::default();
     // CIB-7: of a document newer than this engine nothing is read.
@@ -53,7 +53,7 @@ fn read_configuration<'c>(cib: &'c Cib, settings: &'c Settings) -> SchedulerStat
     if let Some(time) = change.0 {
         cluster.recheck_at(time);
     }
-    let mut run = SchedulerState::new(cib, settings, cluster);
+    let mut run = SchedulerState { precautions, ..SchedulerState::new(cib, settings, cluster) };
     if !too_new {
         resources::read(&mut run);
     }
@@ -64,7 +64,12 @@ impl<'c> Snapshot<'c> {
     /// Reads the configuration and the status section.
     #[must_use]
     pub fn read(cib: &'c Cib, settings: &'c Settings) -> Self {
-        Self::read_status(read_configuration(cib, settings))
+        Self::read_with(cib, settings, Precautions::default())
+    }
+
+    /// The same for a run with the bans and holds of a careful decision.
+    pub(crate) fn read_with(cib: &'c Cib, settings: &'c Settings, precautions: Precautions) -> Self {
+        Self::read_status(read_configuration(cib, settings, precautions))
     }
 
     /// Reads only the status section. The configuration must be that of this CIB.
@@ -101,6 +106,7 @@ impl<'c> Snapshot<'c> {
         // Health makes location constraints. The latest location applies first, so these apply after the configured ones.
         node_criteria::apply_health(&mut run);
         constraints::read(&mut run);
+        constraints::location::add_precautions(&mut run);
         // Scores need every location constraint.
         node_criteria::apply_node_criteria(&mut run);
         // What groups, clones and bundles imply comes after what the administrator configured.
@@ -157,6 +163,17 @@ impl<'c> Planned<'c> {
 }
 
 impl Snapshot<'_> {
+    /// The same state for people: an instance that has failed on a node that waits to be fenced is marked as failed. Don't schedule it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_all_failures(mut self) -> Self {
+        for id in self.run.cluster.all_resources() {
+            let resource = &mut self.run[id];
+            resource.failed |= resource.has_unheeded_failure;
+        }
+        self
+    }
+
     /// Returns whether the cluster waits for fencing, but has no device to fence with.
     #[must_use]
     pub fn misses_fence_device(&self) -> bool {

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
-use pengine::cib::edit::{Move, MoveKind, MoveLimits, moves};
+use pengine::cib::edit::{Move, MoveKind, moves};
 use pengine::record::remembers_failures;
 use pengine_control::{Change, ExtendedRequest, ResourceChange};
-use pengine_controller::core::change::{ban_origin, move_with_limits, present_nodes, primitives_below, refuse_unfit_primary};
+use pengine_controller::core::change::{Move as LimitedMove, present_nodes, primitives_below};
 use pengine_host::time_zone::with_assumed_zone;
 
 use super::CrmResource;
@@ -18,36 +18,31 @@ use crate::session::{Session, ToolError, real_now};
 
 impl CrmResource {
     pub(super) fn move_or_ban(&self, session: &mut Session<'_>, resource: String) -> Result<(), ToolError> {
-        let node = self.node.clone();
-        let change = if self.move_it { ResourceChange::Move { node } } else { ResourceChange::Ban { node } };
-        let until = self.lifetime.map(|time| real_now().saturating_add_unsigned(time.as_secs()));
-        let limits = MoveLimits { is_of_primary: self.promoted, until };
-        if limits == MoveLimits::default() && session.is_for_agent() {
-            return session.change(Change::Resource { resource, change }).map(drop);
+        let wish = LimitedMove {
+            resource: resource.clone(),
+            node: self.node.clone(),
+            is_ban: !self.move_it,
+            is_of_primary: self.promoted,
+            lifetime_s: self.lifetime.map(|time| time.as_secs()),
+            bans_origin: self.force,
+        };
+        if !wish.is_of_primary && wish.lifetime_s.is_none() && session.is_for_agent() {
+            return session.change(wish.command()).map(drop);
         }
         // An agent knows best where its data is.
-        let is_guarded = self.promoted && !self.force && !session.is_for_agent();
+        let is_guarded = !self.force && !session.is_for_agent();
         session.change_cib(&|cib| {
             let present = |cib: &mut Cib, only_primaries| present_nodes(cib, &resource, only_primaries, real_now());
             let (nodes, primaries) = (present(cib, self.promoted)?, present(cib, true)?);
-            let change = match (&change, &nodes[..], &primaries[..]) {
-                (ResourceChange::Move { node: Some(target) }, [node], _) if node.eq_ignore_ascii_case(target) && !self.force => {
+            let wish = match (&self.node, &nodes[..], &primaries[..]) {
+                (Some(target), [node], _) if self.move_it && node.eq_ignore_ascii_case(target) && !self.force => {
                     return Err(ToolError::exists(format_args!("{resource} is on {node} already; --force ties it to that node")));
                 }
                 // Without a node, a promotable clone leaves the node of its primary.
-                (_, [_, _, ..], [primary]) if self.node.is_none() => ResourceChange::Ban { node: Some(primary.clone()) },
-                _ => change.clone(),
+                (None, [_, _, ..], [primary]) => LimitedMove { node: Some(primary.clone()), is_ban: true, ..wish.clone() },
+                _ => wish.clone(),
             };
-            if let (ResourceChange::Move { node: Some(target) }, true) = (&change, is_guarded) {
-                refuse_unfit_primary(cib, &resource, target, real_now())?;
-            }
-            move_with_limits(cib, &resource, &change, limits, real_now())?;
-            match &change {
-                ResourceChange::Move { node: Some(target) } if self.force => {
-                    Ok(ban_origin(cib, &resource, target, limits, real_now())?)
-                }
-                _ => Ok(()),
-            }
+            Ok(wish.make(cib, is_guarded, real_now())?)
         })
     }
 

@@ -1,13 +1,14 @@
 //! Sends changes to the daemon, or asks what they would lead to.
 
 use std::io::{self, IsTerminal};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use clap::{Arg, Args};
 use pengine_control::{
     Aim, Change, ClusterStatus, ExtendedRequest, Forecast, NodeChange, Reply, Request, RequestOptions, Version, exit_status,
 };
-use pengine_controller::core::{effect_text, outcome_text};
+use pengine_controller::compat::AskLine;
+use pengine_controller::core::{Ask, effect_text, outcome_text, stopping_text};
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -16,6 +17,9 @@ use super::super::question::ask;
 use super::interruption::refuse_interruptions;
 use super::wait::WaitArgs;
 use super::{Daemon, end_last_line, preview, unexpected_reply};
+
+/// How long a daemon gets to take back the stops of a removal whose time is up.
+const RESTORE_TIME: Duration = Duration::from_secs(10);
 
 /// Options of all commands that change something.
 #[derive(Debug, Clone, Args)]
@@ -50,6 +54,8 @@ pub(super) struct Submission {
     /// The resources that the command names.
     named: Vec<String>,
     lenient: bool,
+    /// If what it removes doesn't stop, the daemon restores the configuration.
+    restores: bool,
 }
 
 /// How a change is sent.
@@ -58,6 +64,7 @@ enum Form {
     Change(Change),
     /// The request that makes it, and the one that tries it.
     Extended(ExtendedRequest, ExtendedRequest),
+    Ask(Ask),
 }
 
 impl From<Change> for Submission {
@@ -65,7 +72,13 @@ impl From<Change> for Submission {
         let parts =
             if let Change::Several { changes, .. } = &change { changes.as_slice() } else { std::slice::from_ref(&change) };
         let name = |part: &Change| if let Change::Resource { resource, .. } = part { Some(resource.clone()) } else { None };
-        Self { named: parts.iter().filter_map(name).collect(), goal: change.clone(), form: Form::Change(change), lenient: false }
+        Self {
+            named: parts.iter().filter_map(name).collect(),
+            goal: change.clone(),
+            form: Form::Change(change),
+            lenient: false,
+            restores: false,
+        }
     }
 }
 
@@ -99,6 +112,16 @@ impl Submission {
     /// The same goal, which this edit of the constraints reaches.
     pub(super) fn by_constraints(self, edit: Change) -> Self {
         Self { form: Form::Change(edit), lenient: true, ..self }
+    }
+
+    /// The same goal, which the daemon reaches by this request.
+    pub(super) fn by_ask(self, ask: Ask) -> Self {
+        Self { form: Form::Ask(ask), ..self }
+    }
+
+    /// The same change, which the daemon takes back if what it removes doesn't stop.
+    pub(super) fn restoring(self, restores: bool) -> Self {
+        Self { restores, ..self }
     }
 
     /// The same goal, which the first request reaches. The second one is its dry run.
@@ -198,14 +221,21 @@ impl ChangeArgs {
             Err(_) => None,
         };
         let waiter = self.wait.prepare(daemon, change.goal.clone(), forecast.as_ref(), deadline)?;
-        let options = self.options(change);
+        let mut options = self.options(change);
+        let time_left = deadline.filter(|_| change.restores).map(|deadline| deadline.saturating_duration_since(Instant::now()));
+        options.restore_after_ms = time_left.and_then(|time| u64::try_from(time.as_millis()).ok());
+        if let Some(text) = forecast.as_ref().and_then(stopping_text) {
+            print_message(&text);
+        }
         let (reply, _) = match &change.form {
-            Form::Change(change) => {
+            Form::Change(edit) => {
                 // The daemon first stops the resources that a new configuration lacks.
-                let deadline = deadline.filter(|_| matches!(change, Change::Cib(_)));
-                daemon.send(&Request::Change { change: change.clone(), dry_run: false }, &options, deadline)?
+                let deadline = deadline.filter(|_| matches!(edit, Change::Cib(_)));
+                let deadline = deadline.map(|deadline| if change.restores { deadline + RESTORE_TIME } else { deadline });
+                daemon.send(&Request::Change { change: edit.clone(), dry_run: false }, &options, deadline)?
             }
             Form::Extended(real, _) => daemon.send_extended(real, &options)?,
+            Form::Ask(ask) => daemon.send_ask(&AskLine { ask: ask.clone(), dry_run: false }, &options)?,
         };
         let Reply::Changed { version } = reply else { return Err(unexpected_reply(reply)) };
         let after = waiter.map(|waiter| waiter.naming(&self.names(change)).wait(daemon)).transpose()?;
@@ -233,6 +263,7 @@ impl ChangeArgs {
         let (reply, details) = match &change.form {
             Form::Change(change) => daemon.send(&Request::Change { change: change.clone(), dry_run: true }, &options, None)?,
             Form::Extended(_, trial) => daemon.send_extended(trial, &options)?,
+            Form::Ask(ask) => daemon.send_ask(&AskLine { ask: ask.clone(), dry_run: true }, &options)?,
         };
         let Reply::Plan { text } = reply else { return Err(unexpected_reply(reply)) };
         if self.no_interruption {
@@ -243,7 +274,7 @@ impl ChangeArgs {
 
     pub(super) fn options(&self, change: &Submission) -> RequestOptions {
         let mut options = RequestOptions::default();
-        (options.force, options.lenient) = (self.force, change.lenient);
+        (options.force, options.lenient, options.restore) = (self.force, change.lenient, change.restores);
         options
     }
 

@@ -11,8 +11,9 @@ use serde_json::json;
 use super::super::CommandError;
 use super::super::input::Source;
 use super::change::ChangeArgs;
+use super::change::Submission;
+use super::compat::stop_removed;
 use super::preview::{Refuses, check_change};
-use super::stop_first::stop_removed;
 use super::{CommonArgs, Daemon, end_last_line, unexpected_reply};
 
 const EXAMPLES: &str = "\
@@ -79,13 +80,13 @@ struct EditArgs {
 }
 
 impl EditArgs {
-    fn make(&self, daemon: &Daemon, change: CibChange, deadline: Option<Instant>) -> Result<(), CommandError> {
+    fn make(&self, daemon: &Daemon, change: CibChange, restores: bool, deadline: Option<Instant>) -> Result<(), CommandError> {
         let change = Change::Cib(change);
         let is_forced = self.change.is_forced();
         if let Some(preview) = check_change(daemon, &change, Refuses::of(self.strict, is_forced))? {
             preview.check_agents(is_forced)?;
         }
-        self.change.make_until(daemon, change, deadline)
+        self.change.make_until(daemon, Submission::from(change).restoring(restores), deadline)
     }
 }
 
@@ -104,11 +105,11 @@ impl CibArgs {
                 };
                 let deadline = args.change.deadline();
                 let base = if *stop_first { stop_removed(daemon, &xml, base, (&args.change, &[]), deadline)? } else { base };
-                args.make(daemon, CibChange::Replace { xml, base }, deadline)
+                args.make(daemon, CibChange::Replace { xml, base }, *stop_first, deadline)
             }
             CibCommand::Patch { file, args } => {
                 let (xml, base) = (Source::of(file).read_text()?, args.base);
-                args.make(daemon, CibChange::Patch { xml, base }, args.change.deadline())
+                args.make(daemon, CibChange::Patch { xml, base }, false, args.change.deadline())
             }
         }
     }

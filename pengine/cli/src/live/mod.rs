@@ -2,6 +2,7 @@
 
 mod change;
 mod cib;
+mod compat;
 mod configure;
 pub(super) mod crm_mon;
 mod events;
@@ -17,7 +18,6 @@ mod preview;
 mod resource;
 mod selection;
 mod status;
-mod stop_first;
 mod table;
 mod ticket;
 mod wait;
@@ -30,9 +30,10 @@ use std::time::{Duration, Instant};
 use clap::{Args, Subcommand, ValueEnum};
 use pengine::cib::EditableCib;
 use pengine_control::{
-    Client, ClientError, ClusterStatus, ExtendedRequest, Refusal, Reply, ReplyDetails, Request, RequestOptions, Version,
+    Client, ClientError, ClusterStatus, ExtendedRequest, Refusal, Reply, ReplyDetails, Request, RequestOptions, TOO_OLD, Version,
     exit_status,
 };
+use pengine_controller::compat::AskLine;
 use serde::Serialize;
 
 use super::output::print_stdout;
@@ -178,20 +179,37 @@ impl Daemon {
 
     /// Sends a request that older daemons don't know.
     fn send_extended(&self, request: &ExtendedRequest, options: &RequestOptions) -> Result<(Reply, ReplyDetails), CommandError> {
-        let older = request.with_same_rights();
-        let mut client = if older.needs_write() { self.connect_to_change()? } else { self.connect_with_timeout()? };
-        match (client.ask_with(request, options), request) {
-            // Such a daemon drops the history at each cleanup.
-            (
-                Err(ClientError::Refused(Refusal::Malformed { .. })),
-                ExtendedRequest::Refresh { .. } | ExtendedRequest::TryRefresh { .. },
-            ) => self.send(&older, options, None),
-            (Err(ClientError::Refused(Refusal::Malformed { .. })), _) => Err(CommandError::new(
-                exit_status::FAILED,
-                "the running daemon is too old for that; update pengined, and restart it",
-            )),
-            (answer, _) => Ok(answer?),
+        match request {
+            ExtendedRequest::Refresh { .. } | ExtendedRequest::TryRefresh { .. } => compat::refresh(self, request, options),
+            ExtendedRequest::Configurations | ExtendedRequest::RestartOn { dry_run: true, .. } => {
+                self.send_new(request, false, options)
+            }
+            _ => self.send_new(request, true, options),
         }
+    }
+
+    /// Sends any request of the core, or its dry run.
+    fn send_ask(&self, line: &AskLine, options: &RequestOptions) -> Result<(Reply, ReplyDetails), CommandError> {
+        self.send_new(line, line.ask.is_change() && !line.dry_run, options)
+    }
+
+    fn send_new(
+        &self,
+        request: &impl Serialize,
+        is_change: bool,
+        options: &RequestOptions,
+    ) -> Result<(Reply, ReplyDetails), CommandError> {
+        let mut client = if is_change { self.connect_to_change()? } else { self.connect_with_timeout()? };
+        client.ask_with(request, options).map_err(|error| match error {
+            ClientError::Refused(Refusal::Malformed { .. }) => CommandError {
+                is_too_old: true,
+                ..CommandError::new(
+                    exit_status::FAILED,
+                    "the running daemon is too old for that; update pengined, and restart it",
+                )
+            },
+            error => error.into(),
+        })
     }
 
     /// The CIB, or a section of it, with its version.
@@ -233,7 +251,8 @@ fn status_over(client: &mut Client) -> Result<ClusterStatus, CommandError> {
 impl From<ClientError> for CommandError {
     fn from(error: ClientError) -> Self {
         let is_stale = matches!(error, ClientError::Refused(Refusal::Stale { .. }));
-        Self { is_stale, ..Self::new(error.exit_status(), error) }
+        let is_too_old = matches!(&error, ClientError::Refused(Refusal::Invalid { reason }) if reason.starts_with(TOO_OLD));
+        Self { is_stale, is_too_old, ..Self::new(error.exit_status(), error) }
     }
 }
 

@@ -4,15 +4,17 @@ use std::time::Duration;
 
 use clap::Args;
 use pengine::Cib;
-use pengine::cib::edit::{MoveLimits, moves};
+use pengine::cib::edit::moves;
 use pengine::cib::{EditableCib, write_xml};
-use pengine_control::{Change, CibChange, ClientError, Reply, Request, ResourceChange, Step, exit_status};
-use pengine_controller::core::change::{ban_origin, move_with_limits, refuse_unfit_primary};
+use pengine_control::{Change, CibChange, ClientError, Reply, Request, Step, Version, exit_status};
+use pengine_controller::core::Ask;
+use pengine_controller::core::change::Move;
 use pengine_host::duration::parse_lifetime;
 
 use super::super::output::print_message;
 use super::super::{CommandError, real_now, status};
 use super::change::{ChangeArgs, Submission};
+use super::compat::move_by_edit;
 use super::{Daemon, unexpected_reply};
 
 #[derive(Debug, Args)]
@@ -67,54 +69,55 @@ pub(super) struct MoveArgs {
 
 impl BanArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
-        self.make(daemon, ResourceChange::Ban { node: self.node.clone() })
+        self.make(daemon, &self.wish(true))
     }
 
-    fn make(&self, daemon: &Daemon, change: ResourceChange) -> Result<(), CommandError> {
-        let goal = Change::Resource { resource: self.resource.clone(), change: change.clone() };
+    fn wish(&self, is_ban: bool) -> Move {
+        Move {
+            resource: self.resource.clone(),
+            node: self.node.clone(),
+            is_ban,
+            is_of_primary: self.promoted,
+            lifetime_s: self.lifetime.as_ref().map(|lifetime| lifetime.time.as_secs()),
+            bans_origin: self.away,
+        }
+    }
+
+    fn make(&self, daemon: &Daemon, wish: &Move) -> Result<(), CommandError> {
         if !self.promoted {
-            self.change.warn(daemon, &goal, self.yes)?;
+            self.change.warn(daemon, &wish.command(), self.yes)?;
         }
         if !self.promoted && self.lifetime.is_none() && !self.away {
-            return self.change.make(daemon, goal);
-        }
-        let (moved, version) = self.moved(daemon, &change)?;
-        let edit = Change::Cib(CibChange::Replace { xml: moved.to_xml(), base: Some(version) });
-        self.change.make(daemon, Submission::from(goal).by_constraints(edit))
-    }
-
-    /// The CIB with the constraint in it, and the version that it is made from.
-    fn moved(&self, daemon: &Daemon, change: &ResourceChange) -> Result<(Cib, pengine_control::Version), CommandError> {
-        let (xml, version) = daemon.cib_text(None)?;
-        let mut cib = Cib::parse(xml).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
-        if let (ResourceChange::Move { node: Some(node) }, true) = (change, self.promoted && !self.change.is_forced()) {
-            refuse_unfit_primary(&cib, &self.resource, node, real_now()).map_err(ClientError::Refused)?;
+            return self.change.make(daemon, wish.command());
         }
         if let Some(surprise) = self.lifetime.as_ref().and_then(|lifetime| lifetime.surprise.as_ref()) {
             print_message(&format!("warning: {surprise}"));
         }
-        let seconds = self.lifetime.as_ref().map(|lifetime| i64::try_from(lifetime.time.as_secs()).unwrap_or(i64::MAX));
-        let until = seconds.map(|seconds| real_now().saturating_add(seconds));
-        let limits = MoveLimits { is_of_primary: self.promoted, until };
-        move_with_limits(&mut cib, &self.resource, change, limits, real_now()).map_err(ClientError::Refused)?;
-        if let (ResourceChange::Move { node: Some(target) }, true) = (change, self.away) {
-            ban_origin(&mut cib, &self.resource, target, limits, real_now()).map_err(ClientError::Refused)?;
+        match self.change.make(daemon, Submission::from(wish.command()).by_ask(Ask::Move(wish.clone()))) {
+            Err(error) if error.is_too_old => move_by_edit(daemon, &self.change, wish),
+            result => result,
         }
-        Ok((cib, version))
     }
+}
+
+/// The CIB with the constraints of a move in it, and the version that it is made from.
+pub(super) fn with_move(daemon: &Daemon, args: &ChangeArgs, wish: &Move) -> Result<(Cib, Version), CommandError> {
+    let (xml, version) = daemon.cib_text(None)?;
+    let mut cib = Cib::parse(xml).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+    wish.make(&mut cib, !args.is_forced(), real_now()).map_err(ClientError::Refused)?;
+    Ok((cib, version))
 }
 
 impl MoveArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
-        let BanArgs { resource, node, change: args, .. } = &self.common;
-        let change = ResourceChange::Move { node: node.clone() };
+        let (args, wish) = (&self.common.change, self.common.wish(false));
         if !self.once {
-            return self.common.make(daemon, change);
+            return self.common.make(daemon, &wish);
         }
         let (present, _) = daemon.configuration()?;
-        let (moved, version) = self.common.moved(daemon, &change)?;
+        let (moved, version) = with_move(daemon, args, &wish)?;
         let edit = Change::Cib(CibChange::Replace { xml: moved.to_xml(), base: Some(version) });
-        let first = Submission::from(Change::Resource { resource: resource.clone(), change }).by_constraints(edit.clone());
+        let first = Submission::from(wish.command()).by_constraints(edit.clone());
         let clear = removal_of_new_moves(&present, &moved);
         refuse_return(daemon, args, &first, [edit, clear.clone()])?;
         if args.is_dry_run() {

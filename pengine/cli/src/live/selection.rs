@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::careful::failed_promotions;
 use pengine::cib::ElementRef;
-use pengine::{Cib, KeptPrimaries, Settings};
+use pengine::{Cib, Settings};
 use pengine_control::Change;
 use pengine_controller::core::base_name;
 
@@ -45,7 +46,7 @@ pub(super) fn failed(daemon: &Daemon) -> Result<Vec<String>, CommandError> {
     // A failed promotion outlasts the other traces of its failure.
     let cib = daemon.cib_text(None).ok().and_then(|(xml, _)| Cib::parse(xml).ok());
     let settings = Settings { now: real_now(), ..Settings::default() };
-    let promotions = cib.map(|cib| KeptPrimaries::failed_promotions(&cib, &settings)).unwrap_or_default();
+    let promotions = cib.map(|cib| failed_promotions(&cib, &settings)).unwrap_or_default();
     let names: BTreeSet<&str> = status
         .failures
         .iter()

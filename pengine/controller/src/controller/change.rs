@@ -5,12 +5,11 @@ use std::collections::BTreeSet;
 use pengine::config::{Config, ConfigBuilder};
 use pengine::record::ticket_states;
 use pengine::{Cib, NodeState};
-use pengine_control::{self as control, CibChange, ExtendedRequest, Lifetime, NodeChange, Request, ResourceChange, TicketChange};
+use pengine_control::{self as control, CibChange, Lifetime, NodeChange, ResourceChange, TicketChange};
 
-use super::clients::{own_extended, own_source};
 use super::event::check_attribute;
 use super::{Controller, Error, State, Status, Time};
-use crate::core::{Document, RequestSource};
+use crate::core::{Ask, Document};
 
 /// A change of the configuration or of the cluster's state, for [`Controller::preview`] and [`Controller::apply`].
 ///
@@ -169,12 +168,11 @@ impl Controller {
 
 impl State {
     fn apply(&mut self, change: Change) -> Result<(), Error> {
-        let (source, request) = self.request_for(change)?;
-        self.ask_as(source, request)
+        self.ask(self.ask_for(change)?)
     }
 
     /// A change in the words of the core.
-    pub(super) fn request_for(&self, change: Change) -> Result<(RequestSource, Request), Error> {
+    pub(super) fn ask_for(&self, change: Change) -> Result<Ask, Error> {
         let change = match change.0 {
             Kind::Update(parts) => {
                 self.check_not_leaving(|id| parts.has_primitive(id))?;
@@ -186,7 +184,7 @@ impl State {
                 self.check_not_leaving(|id| primitives.have(id))?;
                 self.replacement(&cib)?
             }
-            Kind::Refresh(resource) => return Ok(own_extended(ExtendedRequest::Refresh { resource, node: None })),
+            Kind::Refresh(resource) => return Ok(Ask::Refresh { resource, node: None }),
             Kind::Command(change) => change,
         };
         match &change {
@@ -199,7 +197,7 @@ impl State {
             control::Change::Ticket { ticket, .. } => self.check_ticket(ticket)?,
             _ => {}
         }
-        Ok((own_source(None), Request::Change { change, dry_run: false }))
+        Ok(Ask::Change(change))
     }
 
     /// A misspelt revocation would leave the real ticket granted.

@@ -1,19 +1,19 @@
-//! Asks the core in the words of the daemon's socket: for the controller itself, and for a program that offers that socket.
+//! Calls the core: for the controller itself, and for a program that offers the daemon's socket.
 
 use std::collections::{BTreeMap, VecDeque};
 
 use pengine::{Cib, CibError};
-use pengine_control::{Event as ClusterEvent, ExtendedRequest, Reply, Request};
+use pengine_control::{Event as ClusterEvent, Refusal};
 use serde::{Deserialize, Serialize};
 
 use super::{Clock, Controller, Error, Input, Notice, State, Time};
-use crate::core::{Checks, Core, CoreEvent, RequestDetails, RequestId, RequestSource, Settings};
+use crate::core::{Address, Answer, Ask, Call, Checks, Core, CoreInput, RequestId, Settings, Terms};
 
 /// Something for the clients of a socket.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[doc(hidden)]
 pub enum Message {
-    Reply(RequestId, Reply),
+    Answer(Address, Box<Answer>),
     Event(ClusterEvent),
 }
 
@@ -21,12 +21,12 @@ pub enum Message {
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Clients {
     last: u64,
-    /// The numbers that the socket has given to its requests.
-    of_socket: BTreeMap<RequestId, RequestId>,
+    /// The addresses that the socket has given to its calls.
+    of_socket: BTreeMap<RequestId, Address>,
     /// None without a socket.
     messages: Option<VecDeque<Message>>,
-    /// The controller's own request that is being made, and its answer.
-    own: Option<(RequestId, Option<Reply>)>,
+    /// The controller's own request that is being made, and its refusal.
+    own: Option<(RequestId, Option<Refusal>)>,
 }
 
 impl Clients {
@@ -57,12 +57,12 @@ impl Controller {
         Ok(controller)
     }
 
-    /// Passes on a request of the socket. The answer is a [`Message`], perhaps later.
-    pub fn request(&mut self, now: Time, source: RequestSource, id: RequestId, request: Request) {
+    /// Passes on a call of the socket. The answer is a [`Message`], perhaps later.
+    pub fn call(&mut self, now: Time, address: Address, call: Call) {
         self.state.clock.set(now);
         let own = self.state.clients.next_id();
-        self.state.clients.of_socket.insert(own, id);
-        self.state.run(Input::Core(CoreEvent::UserRequest(source, own, request)));
+        self.state.clients.of_socket.insert(own, address);
+        self.state.run(Input::Core(CoreInput::Call(Address::of(own), Box::new(call))));
     }
 
     pub fn poll_message(&mut self) -> Option<Message> {
@@ -71,50 +71,27 @@ impl Controller {
 }
 
 impl State {
-    /// Makes a request. If the answer has to wait, a later refusal is a [`Notice`].
-    pub(super) fn ask(&mut self, request: Request) -> Result<(), Error> {
-        self.ask_as(own_source(None), request)
-    }
-
-    pub(super) fn ask_extended(&mut self, request: ExtendedRequest) -> Result<(), Error> {
-        let (source, request) = own_extended(request);
-        self.ask_as(source, request)
-    }
-
-    pub(super) fn ask_as(&mut self, source: RequestSource, request: Request) -> Result<(), Error> {
+    /// Makes a call. If the answer has to wait, a later refusal is a [`Notice`].
+    pub(super) fn ask(&mut self, what: Ask) -> Result<(), Error> {
         let id = self.clients.next_id();
         self.clients.own = Some((id, None));
-        self.run(Input::Core(CoreEvent::UserRequest(source, id, request)));
-        match self.clients.own.take() {
-            Some((_, Some(Reply::Refused(refusal)))) => Err(Error::of(refusal)),
-            _ => Ok(()),
-        }
+        self.run(Input::Core(CoreInput::Call(Address::of(id), Box::new(own_call(what)))));
+        self.clients.own.take().and_then(|(_, refusal)| refusal).map_or(Ok(()), |refusal| Err(Error::of(refusal)))
     }
 
-    pub(super) fn deliver(&mut self, request: RequestId, reply: Reply) {
+    pub(super) fn deliver(&mut self, address: Address, answer: Answer) {
         let Clients { of_socket, messages, own, .. } = &mut self.clients;
-        if let Some((id, messages)) = of_socket.remove(&request).zip(messages.as_mut()) {
-            messages.push_back(Message::Reply(id, reply));
-        } else if let Some((_, answer)) = own.as_mut().filter(|(id, _)| *id == request) {
-            *answer = Some(reply);
-        } else if let Reply::Refused(refusal) = reply {
+        if let Some((address, messages)) = of_socket.remove(&address.request).zip(messages.as_mut()) {
+            messages.push_back(Message::Answer(address, Box::new(answer)));
+        } else if let Some((_, refusal)) = own.as_mut().filter(|(id, _)| *id == address.request) {
+            *refusal = answer.refusal();
+        } else if let Some(refusal) = answer.refusal() {
             self.notify(Notice::ChangeRefused { reason: refusal.to_string() });
         }
     }
 }
 
 /// Only this controller has the configuration, so a change needs no quorum. The builder has checked the constraints.
-pub(super) fn own_source(extended: Option<ExtendedRequest>) -> RequestSource {
-    let details = RequestDetails {
-        needs_no_quorum: true,
-        checks: Checks::Validity,
-        extended: extended.map(Box::new),
-        ..Default::default()
-    };
-    RequestSource::default().with_details(details)
-}
-
-pub(super) fn own_extended(request: ExtendedRequest) -> (RequestSource, Request) {
-    let rights = request.with_same_rights();
-    (own_source(Some(request)), rights)
+pub(super) fn own_call(what: Ask) -> Call {
+    Call { terms: Terms { needs_no_quorum: true, checks: Checks::Validity, ..Terms::default() }, ..Call::of(what) }
 }

@@ -4,10 +4,10 @@ use pengine::cib::edit::is_resource;
 use pengine::cib::storable::is_unprintable;
 use pengine::cib::{ElementRef, TimeZone};
 use pengine::config::CALLER_DEVICE;
-use pengine_control::{AgentRequest, ExtendedRequest, Lifetime, Request};
+use pengine_control::{AgentRequest, Lifetime};
 
 use super::{Error, Input, State};
-use crate::core::{CoreEvent, base_name};
+use crate::core::{Ask, CoreInput, base_name};
 
 /// Something that has happened.
 ///
@@ -68,9 +68,9 @@ impl State {
             Event::Failed { resource, node } => {
                 self.check_primitive(base_name(&resource))?;
                 let node = Some(self.online_node(&node)?);
-                return self.ask_extended(ExtendedRequest::FailResource { resource, node });
+                return self.ask(Ask::FailResource { resource, node });
             }
-            Event::Leaving { node } => self.run(Input::Core(CoreEvent::ShutdownRequested(self.online_node(&node)?))),
+            Event::Leaving { node } => self.run(Input::Core(CoreInput::ShutdownRequested(self.online_node(&node)?))),
         }
         Ok(())
     }
@@ -78,7 +78,7 @@ impl State {
     fn set_attribute(&mut self, node: &str, name: String, value: Option<String>) -> Result<(), Error> {
         let node = Some(self.online_node(node)?);
         check_attribute(&name, value.as_deref())?;
-        self.ask(Request::Agent(AgentRequest::SetAttribute {
+        self.ask(Ask::Agent(AgentRequest::SetAttribute {
             name,
             value,
             node,

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::{Error, Input, Notice, State};
-use crate::core::{Core, CoreEvent, Member, Membership, NodeList};
+use crate::core::{Core, CoreInput, Member, Membership, NodeList};
 use crate::worker::{StartedInstance, Worker};
 
 /// What a controller knows about its nodes.
@@ -69,7 +69,7 @@ impl State {
             }
             self.core.stay_among(&membership);
             self.members.told = Some(membership.clone());
-            return Some(Input::Core(CoreEvent::MembershipChanged(membership)));
+            return Some(Input::Core(CoreInput::MembershipChanged(membership)));
         }
         let online = self.core.membership();
         let gone: Vec<String> = self.workers.keys().filter(|node| !online.has(node)).cloned().collect();
@@ -77,7 +77,7 @@ impl State {
             gone.iter().for_each(|node| self.retire_worker(node));
             self.core.begin_term();
             // This event changes nothing, and brings the effects of the new term.
-            return Some(Input::Core(CoreEvent::NodeListChanged(NodeList::default())));
+            return Some(Input::Core(CoreInput::NodeListChanged(NodeList::default())));
         }
         let node = online.members.iter().find(|node| !self.workers.contains_key(&node.name))?.name.clone();
         let mut worker = Worker::new(node.clone());

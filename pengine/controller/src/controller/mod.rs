@@ -23,7 +23,7 @@ use pengine::explain::{Diagnosis, diagnose};
 use pengine::transition::Work;
 use serde::{Deserialize, Serialize};
 
-use crate::core::{AnyEffect, CallResult, Core, CoreEffect, CoreEvent, Settings, StateChange};
+use crate::core::{CallResult, Core, CoreInput, CoreOutput, Settings, StateChange};
 use crate::worker::{Worker, WorkerEffect};
 
 pub use change::Change;
@@ -237,26 +237,26 @@ impl State {
                 return self.jobs.cancel(now, node, call).map(|ended| ended.at(now));
             }
             // The caller saves the whole controller when it wants to.
-            Output::Core(AnyEffect::Released(CoreEffect::Save { version, .. })) => {
-                return Some(Input::Core(CoreEvent::Saved(version, Ok(()))));
+            Output::Core(CoreOutput::Save { version, .. }) => {
+                return Some(Input::Core(CoreInput::Saved(version, Ok(()))));
             }
-            Output::Core(AnyEffect::Released(effect)) => self.note(effect),
-            Output::Worker(..) | Output::Core(AnyEffect::Share(_)) => {}
+            Output::Core(effect) => self.note(effect),
+            Output::Worker(..) => {}
         }
         None
     }
 
-    fn note(&mut self, effect: CoreEffect) {
+    fn note(&mut self, effect: CoreOutput) {
         Notice::of(&effect).into_iter().for_each(|notice| self.notify(notice));
         match effect {
-            CoreEffect::Adopted(_) => self.follow_configured_nodes(),
-            CoreEffect::StateChanged(change) => {
+            CoreOutput::Adopted(_) => self.follow_configured_nodes(),
+            CoreOutput::StateChanged(change) => {
                 if let StateChange::Fenced { node } = &*change {
                     self.members.note_fenced(node);
                 }
             }
-            CoreEffect::Reply(request, reply) => self.deliver(request, reply),
-            CoreEffect::Publish(event) => self.clients.publish(event),
+            CoreOutput::Answer(address, answer) => self.deliver(address, *answer),
+            CoreOutput::Publish(event) => self.clients.publish(event),
             _ => {}
         }
     }

@@ -7,7 +7,7 @@ use pengine_control::Happening;
 use serde::{Deserialize, Serialize};
 
 use super::{Job, State};
-use crate::core::{CoreEffect, RecordedResult, StateChange, reason_of};
+use crate::core::{CoreOutput, RecordedResult, StateChange, reason_of};
 
 /// How many notices a controller keeps.
 const KEPT: usize = 1000;
@@ -36,14 +36,14 @@ pub enum Notice {
 }
 
 impl Notice {
-    pub(super) fn of(effect: &CoreEffect) -> Option<Self> {
+    pub(super) fn of(effect: &CoreOutput) -> Option<Self> {
         match effect {
-            CoreEffect::ShutdownAllowed(node) => Some(Self::MayLeave { node: node.clone() }),
-            CoreEffect::Publish(event) => match &event.what {
+            CoreOutput::ShutdownAllowed(node) => Some(Self::MayLeave { node: node.clone() }),
+            CoreOutput::Publish(event) => match &event.what {
                 Happening::Warning { text } => Some(Self::Warning { text: text.clone() }),
                 _ => None,
             },
-            CoreEffect::StateChanged(change) => match &**change {
+            CoreOutput::StateChanged(change) => match &**change {
                 StateChange::Result(recorded) => Self::of_result(recorded),
                 _ => None,
             },

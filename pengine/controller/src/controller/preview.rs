@@ -2,6 +2,7 @@
 
 use pengine::transition::Work;
 
+use super::clients::own_call;
 use super::{Change, Controller, Error, Status};
 use crate::core::Rehearsal;
 
@@ -22,9 +23,9 @@ impl Controller {
     ///
     /// The controller would refuse the change, at once or later.
     pub fn preview(&self, change: &Change) -> Result<Preview, Error> {
-        let (source, request) = self.state.request_for(change.clone())?;
+        let call = own_call(self.state.ask_for(change.clone())?);
         let mut rehearsal = Rehearsal::of(&self.state.core).following_nodes();
-        rehearsal.request(&source, request).map_err(Error::of)?;
+        rehearsal.call(call).map_err(Error::of)?;
         Ok(Preview { status: Status::of(&rehearsal.core), work: rehearsal.work })
     }
 }

@@ -8,14 +8,14 @@ use std::collections::VecDeque;
 use pengine_control::{Event as ClusterEvent, Happening};
 
 use super::{Controller, State};
-use crate::core::{AnyEffect, CallId, CallResult, Core, CoreEffect, CoreEvent, Now};
+use crate::core::{CallId, CallResult, Core, CoreInput, CoreOutput, Now};
 use crate::worker::{Worker, WorkerEffect};
 
 /// Something that has happened.
 #[derive(Debug)]
 #[doc(hidden)]
 pub enum Input {
-    Core(CoreEvent),
+    Core(CoreInput),
     /// A call of the worker of this node has ended.
     CallEnded(String, CallId, CallResult),
     /// The worker of this node has begun. It may have instances that aren't configured any more.
@@ -27,7 +27,7 @@ pub enum Input {
 #[derive(Debug)]
 #[doc(hidden)]
 pub enum Output {
-    Core(AnyEffect),
+    Core(CoreOutput),
     /// An effect of the worker of this node.
     Worker(String, WorkerEffect),
 }
@@ -35,18 +35,18 @@ pub enum Output {
 /// What is left to do for one input.
 #[derive(Default)]
 struct Traffic {
-    events: VecDeque<CoreEvent>,
+    events: VecDeque<CoreInput>,
     outputs: Vec<Output>,
 }
 
 impl Traffic {
     fn take(&mut self, now: Now, node: &str, worker: &mut Worker, act: impl FnOnce(&mut Worker) -> Vec<WorkerEffect>) {
         let effects = act(worker);
-        let warning = |text| CoreEffect::Publish(ClusterEvent { at: now.epoch_s, what: Happening::Warning { text } });
-        self.outputs.extend(worker.take_warnings().into_iter().map(warning).map(AnyEffect::Released).map(Output::Core));
+        let warning = |text| CoreOutput::Publish(ClusterEvent { at: now.epoch_s, what: Happening::Warning { text } });
+        self.outputs.extend(worker.take_warnings().into_iter().map(warning).map(Output::Core));
         for effect in effects {
             match effect {
-                WorkerEffect::Report(report) => self.events.push_back(CoreEvent::WorkerReported(report)),
+                WorkerEffect::Report(report) => self.events.push_back(CoreInput::WorkerReported(report)),
                 effect => self.outputs.push(Output::Worker(node.to_owned(), effect)),
             }
         }
@@ -112,7 +112,7 @@ impl State {
             }
             Input::Tick => {
                 self.workers.iter_mut().for_each(|(node, worker)| traffic.take(now, node, worker, |worker| worker.tick(now)));
-                traffic.events.push_back(CoreEvent::Tick);
+                traffic.events.push_back(CoreInput::Tick);
             }
         }
         while let Some(event) = traffic.events.pop_front() {
@@ -123,19 +123,17 @@ impl State {
         traffic.outputs
     }
 
-    fn route(&mut self, now: Now, effect: AnyEffect, traffic: &mut Traffic) {
-        let AnyEffect::Released(effect) = effect else { return traffic.outputs.push(Output::Core(effect)) };
-        let output = |effect| Output::Core(AnyEffect::Released(effect));
+    fn route(&mut self, now: Now, effect: CoreOutput, traffic: &mut Traffic) {
         match effect {
-            CoreEffect::Command(command) => match self.workers.get_mut(&command.node) {
+            CoreOutput::Command(command) => match self.workers.get_mut(&command.node) {
                 Some(worker) => traffic.take(now, &command.node.clone(), worker, |worker| worker.handle_command(now, *command)),
-                None => traffic.outputs.push(output(CoreEffect::Command(command))),
+                None => traffic.outputs.push(Output::Core(CoreOutput::Command(command))),
             },
-            CoreEffect::ReportHandled { node, number } => match self.workers.get_mut(&node) {
+            CoreOutput::ReportHandled { node, number } => match self.workers.get_mut(&node) {
                 Some(worker) => worker.confirm_report(number),
-                None => traffic.outputs.push(output(CoreEffect::ReportHandled { node, number })),
+                None => traffic.outputs.push(Output::Core(CoreOutput::ReportHandled { node, number })),
             },
-            CoreEffect::StateChanged(change) => {
+            CoreOutput::StateChanged(change) => {
                 let place = traffic.outputs.len();
                 for (node, worker) in &mut self.workers {
                     traffic.take(now, node, worker, |worker| worker.handle_state_change(&change));
@@ -143,9 +141,9 @@ impl State {
                         traffic.take(now, node, worker, |worker| look_for_unconfigured(&self.core, now, worker));
                     }
                 }
-                traffic.outputs.insert(place, output(CoreEffect::StateChanged(change)));
+                traffic.outputs.insert(place, Output::Core(CoreOutput::StateChanged(change)));
             }
-            effect => traffic.outputs.push(output(effect)),
+            effect => traffic.outputs.push(Output::Core(effect)),
         }
     }
 }

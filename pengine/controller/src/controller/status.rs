@@ -114,7 +114,7 @@ impl Controller {
 
 impl Status {
     pub(super) fn of(core: &Core) -> Self {
-        let status = core.status();
+        let status = core.overview().status();
         let node = |node: pengine_control::NodeStatus| {
             let state = match (core.membership().has(&node.name), node.unclean) {
                 (true, _) => NodeState::Online,
@@ -140,7 +140,7 @@ impl Status {
             text: issue.what.to_string(),
             cause: some(issue.cause()),
         };
-        let verdict = core.verdict();
+        let verdict = core.overview().verdict();
         Self {
             notes: verdict.notes().map(problem).collect(),
             quorum: status.have_quorum,

@@ -4,107 +4,106 @@ use pengine::Cib;
 use pengine::cib::ElementRef;
 use pengine_control::Dampening;
 
+use super::StateChange;
+use super::context::Context;
 use super::shared::{Attribute, Deadline, SharedChange};
 use super::status_change::node_state;
-use super::{Core, StateChange};
 
 /// The number for `INFINITY`.
 pub(super) const INFINITY: i64 = 1_000_000;
 
-impl Core {
-    /// Sets or removes a transient attribute, as a tool asks.
-    pub(super) fn update_attribute(
-        &mut self,
-        node: &str,
-        name: &str,
-        value: Option<&str>,
-        is_private: bool,
-        dampening: Option<Dampening>,
-    ) {
-        let known = self.shared.attributes.get(name).cloned();
-        // The update that creates an attribute decides about these two (ATTR-9, ATTR-10).
-        let created = || Attribute { is_private, delay_ms: dampening.map_or(0, |new| new.delay_ms), ..Attribute::default() };
-        let mut attribute = known.clone().unwrap_or_else(created);
-        let present = self.newest_attribute(node, name);
-        let value = value.map(|value| new_value(present, value));
-        let is_changed = value.as_deref() != present;
-        if is_changed && attribute.is_private && value.is_none() {
-            attribute.hidden.remove(node);
-        } else if is_changed {
-            attribute.hidden.insert(node.to_owned(), value);
-        }
-        let new_delay = dampening.filter(|new| new.anew && new.delay_ms != attribute.delay_ms);
-        attribute.delay_ms = new_delay.map_or(attribute.delay_ms, |new| new.delay_ms);
-        if attribute.is_private {
-            // Its values never become visible.
-        } else if new_delay.is_some() || attribute.delay_ms == 0 {
-            self.make_visible(name, &mut attribute);
-        } else if is_changed {
-            // Each change on any node starts the delay anew (ATTR-8).
-            attribute.release = Some(Deadline::after(attribute.delay_ms, &self.settings.run_id, self.now));
-        }
-        let creates_nothing = known.is_none() && !is_changed && dampening.is_none();
-        if known.as_ref() != Some(&attribute) && !creates_nothing {
-            self.share(SharedChange::Attribute { name: name.to_owned(), attribute });
-        }
+/// Sets or removes a transient attribute, as a tool asks.
+pub(super) fn update_attribute(
+    context: &mut Context,
+    node: &str,
+    name: &str,
+    value: Option<&str>,
+    is_private: bool,
+    dampening: Option<Dampening>,
+) {
+    let known = context.shared.attributes.get(name).cloned();
+    // The update that creates an attribute decides about these two (ATTR-9, ATTR-10).
+    let created = || Attribute { is_private, delay_ms: dampening.map_or(0, |new| new.delay_ms), ..Attribute::default() };
+    let mut attribute = known.clone().unwrap_or_else(created);
+    let present = newest_attribute(context, node, name);
+    let value = value.map(|value| new_value(present, value));
+    let is_changed = value.as_deref() != present;
+    if is_changed && attribute.is_private && value.is_none() {
+        attribute.hidden.remove(node);
+    } else if is_changed {
+        attribute.hidden.insert(node.to_owned(), value);
     }
+    let new_delay = dampening.filter(|new| new.anew && new.delay_ms != attribute.delay_ms);
+    attribute.delay_ms = new_delay.map_or(attribute.delay_ms, |new| new.delay_ms);
+    if attribute.is_private {
+        // Its values never become visible.
+    } else if new_delay.is_some() || attribute.delay_ms == 0 {
+        make_visible(context, name, &mut attribute);
+    } else if is_changed {
+        // Each change on any node starts the delay anew (ATTR-8).
+        attribute.release = Some(Deadline::after(attribute.delay_ms, &context.settings.run_id, context.now));
+    }
+    let creates_nothing = known.is_none() && !is_changed && dampening.is_none();
+    if known.as_ref() != Some(&attribute) && !creates_nothing {
+        context.share(SharedChange::Attribute { name: name.to_owned(), attribute });
+    }
+}
 
-    /// Makes the values visible whose delay ends by this moment, in milliseconds.
-    pub(super) fn release_attributes(&mut self, until_ms: u64) {
-        let is_due = |attribute: &Attribute| attribute.release.as_ref().is_some_and(|release| release.at_ms() <= until_ms);
-        let due = self.shared.attributes.iter().filter(|(_, attribute)| is_due(attribute));
-        let due: Vec<(String, Attribute)> = due.map(|(name, attribute)| (name.clone(), attribute.clone())).collect();
-        for (name, mut attribute) in due {
-            self.make_visible(&name, &mut attribute);
-            self.share(SharedChange::Attribute { name, attribute });
+/// Makes the values visible whose delay ends by this moment, in milliseconds.
+pub(super) fn release_attributes(context: &mut Context, until_ms: u64) {
+    let is_due = |attribute: &Attribute| attribute.release.as_ref().is_some_and(|release| release.at_ms() <= until_ms);
+    let due = context.shared.attributes.iter().filter(|(_, attribute)| is_due(attribute));
+    let due: Vec<(String, Attribute)> = due.map(|(name, attribute)| (name.clone(), attribute.clone())).collect();
+    for (name, mut attribute) in due {
+        make_visible(context, &name, &mut attribute);
+        context.share(SharedChange::Attribute { name, attribute });
+    }
+}
+
+fn make_visible(context: &mut Context, name: &str, attribute: &mut Attribute) {
+    attribute.release = None;
+    for (node, value) in std::mem::take(&mut attribute.hidden) {
+        if transient_attribute(context.document.cib(), &node, name) != value.as_deref() {
+            set_transient_attribute(context, &node, name, value.as_deref());
+            context.request_decision(&format!("the attribute {name} of {node} changed"));
         }
     }
+}
 
-    fn make_visible(&mut self, name: &str, attribute: &mut Attribute) {
-        attribute.release = None;
-        for (node, value) in std::mem::take(&mut attribute.hidden) {
-            if transient_attribute(self.document.cib(), &node, name) != value.as_deref() {
-                self.set_transient_attribute(&node, name, value.as_deref());
-                self.request_decision(&format!("the attribute {name} of {node} changed"));
-            }
-        }
-    }
+/// Sets or removes a visible attribute of a node at once.
+pub(super) fn set_transient_attribute(context: &mut Context, node: &str, name: &str, value: Option<&str>) {
+    let (node, name, value) = (node.to_owned(), name.to_owned(), value.map(str::to_owned));
+    context.change_state(StateChange::Attribute { node, name, value });
+}
 
-    /// Sets or removes a visible attribute of a node at once.
-    pub(super) fn set_transient_attribute(&mut self, node: &str, name: &str, value: Option<&str>) {
-        let (node, name, value) = (node.to_owned(), name.to_owned(), value.map(str::to_owned));
-        self.change_state(StateChange::Attribute { node, name, value });
+/// Drops the value that waits for an attribute of a node, because an administrator sets another one.
+pub(super) fn drop_waiting_value(context: &mut Context, node: &str, name: &str) {
+    let waiting = context.shared.attributes.get(name).filter(|known| !known.is_private && known.hidden.contains_key(node));
+    if let Some(mut attribute) = waiting.cloned() {
+        attribute.hidden.remove(node);
+        context.share(SharedChange::Attribute { name: name.to_owned(), attribute });
     }
+}
 
-    /// Drops the value that waits for an attribute of a node, because an administrator sets another one.
-    pub(super) fn drop_waiting_value(&mut self, node: &str, name: &str) {
-        let waiting = self.shared.attributes.get(name).filter(|known| !known.is_private && known.hidden.contains_key(node));
-        if let Some(mut attribute) = waiting.cloned() {
-            attribute.hidden.remove(node);
-            self.share(SharedChange::Attribute { name: name.to_owned(), attribute });
-        }
+/// Drops the values of a node that aren't visible, because it has left, or was lost or fenced (ATTR-2).
+pub(super) fn drop_hidden_attributes(context: &mut Context, node: &str) {
+    if context.shared.attributes.has_values_of(node) {
+        context.share(SharedChange::AttributesDropped { node: node.to_owned() });
     }
+}
 
-    /// Drops the values of a node that aren't visible, because it has left, or was lost or fenced (ATTR-2).
-    pub(super) fn drop_hidden_attributes(&mut self, node: &str) {
-        if self.shared.attributes.has_values_of(node) {
-            self.share(SharedChange::AttributesDropped { node: node.to_owned() });
-        }
+/// The newest value of a transient attribute, even if it is private or still waits.
+pub(super) fn newest_attribute<'c>(context: &'c Context, node: &str, name: &str) -> Option<&'c str> {
+    match context.shared.attributes.get(name).and_then(|attribute| attribute.hidden.get(node)) {
+        Some(hidden) => hidden.as_deref(),
+        None => transient_attribute(context.document.cib(), node, name),
     }
+}
 
-    /// The newest value of a transient attribute, even if it is private or still waits.
-    pub(super) fn newest_attribute(&self, node: &str, name: &str) -> Option<&str> {
-        match self.shared.attributes.get(name).and_then(|attribute| attribute.hidden.get(node)) {
-            Some(hidden) => hidden.as_deref(),
-            None => transient_attribute(self.document.cib(), node, name),
-        }
-    }
-
-    /// The names of all transient attributes that a node has.
-    pub(super) fn attribute_names(&self, node: &str) -> impl Iterator<Item = &str> {
-        let hidden = self.shared.attributes.iter().filter(move |(_, attribute)| attribute.hidden.contains_key(node));
-        transient_attributes(self.document.cib(), node).map(|(name, _)| name).chain(hidden.map(|(name, _)| name.as_str()))
-    }
+/// The names of all transient attributes that a node has.
+pub(super) fn attribute_names<'c>(context: &'c Context, node: &str) -> impl Iterator<Item = &'c str> {
+    let hidden = context.shared.attributes.iter().filter(move |(_, attribute)| attribute.hidden.contains_key(node));
+    transient_attributes(context.document.cib(), node).map(|(name, _)| name).chain(hidden.map(|(name, _)| name.as_str()))
 }
 
 fn transient_attribute<'c>(cib: &'c Cib, node: &str, name: &str) -> Option<&'c str> {

@@ -1,7 +1,7 @@
 //! Whether a partition can promise that a change of the configuration will last (NODE-20, NODE-26).
 
 use super::known_nodes::configured_nodes;
-use super::membership::is_pending;
+use super::members::changes::is_pending;
 use super::status_change::{is_down, node_state};
 use super::{ClusterOption, Document, NodeList, SharedState};
 

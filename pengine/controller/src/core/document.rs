@@ -29,8 +29,8 @@ const STATE: [&str; 3] = ["have-quorum", "dc-uuid", QUORUM_PANIC];
 
 /// Attributes of the root element that say when, where, with what program and by whom the configuration was changed last.
 const LAST_CHANGE: [&str; 4] = ["cib-last-written", "update-origin", "update-client", "update-user"];
-/// The name of the daemon as the author of changes that nobody requested.
-const DAEMON: &str = "pengined";
+/// The name of the daemon as the author of changes that nobody requested, and of the stops that prepare a removal.
+pub const DAEMON: &str = "pengined";
 
 /// The CIB.
 #[derive(Debug, Clone)]
@@ -195,9 +195,14 @@ impl Document {
         self.unsupported.get_or_init(|| unsupported(&self.cib))
     }
 
-    /// Plans for the present document.
-    pub(super) fn schedule<'d>(&'d mut self, planner: &'d mut Planner, settings: &'d Settings) -> Schedule<'d> {
-        planner.schedule(&mut self.cib, settings)
+    /// Decides for the present document, and hands the result to a function.
+    pub(super) fn decide<T>(
+        &mut self,
+        planner: &mut Planner,
+        settings: &Settings,
+        read: impl FnOnce(&mut Schedule<'_>) -> T,
+    ) -> T {
+        planner.decide(&mut self.cib, settings, read)
     }
 
     /// The document as the input of a decision at this time, in seconds since the epoch.

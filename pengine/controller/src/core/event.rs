@@ -1,10 +1,9 @@
-//! Events that the core handles, and effects that it returns.
+//! The inputs and outputs of the core.
 
-use pengine_control::{Event as ClusterEvent, Reply, Request, Version};
-
+use pengine_control::{Event as ClusterEvent, Version};
 use serde::{Deserialize, Serialize};
 
-use super::{Command, NodeList, RequestSource, SharedChange, StateChange, WorkerReport};
+use super::{Address, Answer, Call, Command, NodeList, SharedChange, StateChange, WorkerReport};
 
 /// The present time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -19,19 +18,17 @@ pub struct Now {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct RequestId(pub u64);
 
-/// An event for the core.
+/// An input for the core.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum CoreEvent {
+pub enum CoreInput {
     /// The membership has changed.
     MembershipChanged(Membership),
     /// The list of possible nodes has changed.
     NodeListChanged(NodeList),
     /// A worker reports the result of an agent call.
     WorkerReported(Box<WorkerReport>),
-    /// The daemon itself requests something.
-    Request(RequestId, Request),
-    /// Somebody requests something. The server has checked that they may.
-    UserRequest(RequestSource, RequestId, Request),
+    /// Somebody asks something. The server has checked that they may.
+    Call(Address, Box<Call>),
     /// A configuration was saved, or could not be.
     Saved(Version, Result<(), String>),
     /// Time has passed, and timers may be due.
@@ -42,10 +39,10 @@ pub enum CoreEvent {
     LeaveServices,
 }
 
-/// An effect that the core wants.
+/// What the core wants done, or has to tell.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum CoreEffect {
-    /// Send a command to a node. [`CoreEvent::WorkerReported`] brings its result.
+pub enum CoreOutput {
+    /// Send a command to a node. [`CoreInput::WorkerReported`] brings its result.
     Command(Box<Command>),
     /// A report was handled, and its worker may forget it.
     ReportHandled {
@@ -56,9 +53,11 @@ pub enum CoreEffect {
     },
     /// The state has changed.
     StateChanged(Box<StateChange>),
-    /// Answer a request.
-    Reply(RequestId, Reply),
-    /// Save a configuration. [`CoreEvent::Saved`] brings the result.
+    /// The other nodes must make this change, too.
+    Share(SharedChange),
+    /// Answer a call.
+    Answer(Address, Box<Answer>),
+    /// Save a configuration. [`CoreInput::Saved`] brings the result.
     Save {
         /// Its version.
         version: Version,
@@ -69,36 +68,10 @@ pub enum CoreEffect {
     Adopted(Version),
     /// The configuration with this version could not be saved, and is given up.
     Abandoned(Version),
-    /// Keep the input of a transition, so that the decision can be simulated later.
-    Archive {
-        /// The transition's number.
-        transition: u32,
-        /// The document with its status section.
-        xml: String,
-    },
     /// Publish an event to followers.
     Publish(ClusterEvent),
     /// A node that wants to leave may do so.
     ShutdownAllowed(String),
-}
-
-/// Any effect of the core.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum AnyEffect {
-    /// One that programs know.
-    Released(CoreEffect),
-    /// The other nodes must make a change, too.
-    Share(SharedChange),
-}
-
-impl AnyEffect {
-    /// The effect for a caller without other nodes.
-    pub fn released(self) -> Option<CoreEffect> {
-        match self {
-            Self::Released(effect) => Some(effect),
-            Self::Share(_) => None,
-        }
-    }
 }
 
 /// The nodes that are online, as far as this node can see.

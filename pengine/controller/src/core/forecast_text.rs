@@ -6,6 +6,8 @@ use pengine::record::is_instance;
 use pengine::report::document::Role;
 use pengine_control::{ClusterStatus, Forecast, Problem, ProblemKind, Step, StepKind};
 
+use crate::verdict::short_list;
+
 /// How many actions the text lists in their order. The summary has all.
 const LISTED: usize = 60;
 /// How many effects fit into one line.
@@ -43,6 +45,16 @@ pub fn forecast_text(forecast: &Forecast) -> String {
         text += &format!("\nThe change would be saved, but not carried out:\n  * {miss}\n");
     }
     text
+}
+
+/// Names what stops before a change removes it, and what else stops for that. None if nothing does.
+#[must_use]
+pub fn stopping_text(forecast: &Forecast) -> Option<String> {
+    let removed = forecast.stopped_first.as_ref().filter(|removed| !removed.is_empty())?;
+    let stops = forecast.actions.iter().filter(|step| step.action == StepKind::Stop).filter_map(|step| step.resource.as_ref());
+    let others: BTreeSet<&str> = stops.filter(|id| !removed.contains(id)).map(String::as_str).collect();
+    let text = format!("stopping {} first", removed.join(", "));
+    Some(if others.is_empty() { text } else { format!("{text}; this also stops {}", short_list(others.into_iter())) })
 }
 
 /// What a change sets off, in one line.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use pengine::transition::{ElementKind, GraphAction};
+use pengine::careful::{PlanStep, Verb};
 use serde::{Deserialize, Serialize};
 
 use super::Operation;
@@ -36,26 +36,23 @@ pub enum Demand {
 }
 
 impl Demand {
-    /// Only calls of agents have one.
-    pub fn of_action(action: &GraphAction) -> Option<Self> {
-        let node = action.attribute("on_node").filter(|_| action.kind == ElementKind::Resource)?;
-        let mut agent = action.details.iter().flat_map(|details| details.resource.iter().flatten());
-        let class = agent.find(|(name, _)| *name == "class").map_or("", |(_, class)| class.as_str());
-        Some(Self::new(action.attribute("operation").unwrap_or_default(), class, node, |name| action.detail(name)))
+    /// Only the work of workers has one.
+    pub fn of_step(step: &PlanStep) -> Option<Self> {
+        let node = step.node().filter(|_| step.needs_worker())?;
+        let Some(call) = step.call() else { return Some(Self::Node(node.to_owned())) };
+        Some(Self::new(&call.class, node, (step.verb == Verb::Migrate).then(|| call.migration_ends())))
     }
 
     pub fn of_operation(operation: &Operation) -> Self {
-        Self::new(&operation.action, &operation.class, &operation.node, |name| operation.meta(name))
+        let ends = operation.is_migration().then(|| [operation.migration_source(), operation.migration_target()]);
+        Self::new(&operation.class, &operation.node, ends)
     }
 
-    fn new<'a>(action: &str, class: &str, node: &'a str, meta: impl Fn(&str) -> Option<&'a str>) -> Self {
-        match action {
-            "migrate_to" | "migrate_from" => {
-                let ends = ["CRM_meta_migrate_source", "CRM_meta_migrate_target"];
-                Self::Migration(ends.map(|end| meta(end).unwrap_or(node).to_owned()))
-            }
-            _ if class.eq_ignore_ascii_case("systemd") => Self::Unit(node.to_owned()),
-            _ => Self::Node(node.to_owned()),
+    fn new(class: &str, node: &str, migration_ends: Option<[Option<&str>; 2]>) -> Self {
+        match migration_ends {
+            Some(ends) => Self::Migration(ends.map(|end| end.unwrap_or(node).to_owned())),
+            None if class.eq_ignore_ascii_case("systemd") => Self::Unit(node.to_owned()),
+            None => Self::Node(node.to_owned()),
         }
     }
 

@@ -1,115 +1,89 @@
-//! Decides what to do. This is a pure state machine: it takes events and returns effects.
+//! Decides what to do. This is a pure state machine: it takes inputs and returns outputs.
 //!
-//! [`Core::handle`] has no clock: each event comes with the time. The same events give the same effects, so a test can play a
-//! whole run of the daemon, with any agents and at any speed.
+//! It has no clock: each input comes with the time. The same inputs give the same outputs, so a test can play a whole run of the
+//! daemon, with any agents and at any speed.
+//!
+//! The work is done by parts that own their state: the [`Executor`], the [`Fencer`] and the [`Configurator`]. They share a
+//! [`Context`], and reach each other only by signals. [`Core`] routes the inputs and the signals.
 
 mod acl;
-mod actions;
 mod agent;
-mod agent_requests;
 mod attributes;
 mod authority;
-mod backoff;
+mod call;
+mod calls;
 pub mod change;
-mod cleanup;
 mod command;
-mod configuration;
+mod configurator;
+mod context;
 mod corosync;
-mod decision;
-mod decision_timer;
 mod document;
 mod embedding;
 mod event;
-mod extended_requests;
-mod failure_counts;
+mod executor;
 mod fencing;
-mod forecast;
 mod forecast_text;
-mod guard;
-mod health;
-mod held_changes;
-mod independence;
 mod input_writer;
+mod journal;
 mod known_nodes;
 mod load;
-mod local_copy;
-mod membership;
-mod metrics;
-mod migrations;
+mod members;
 mod name;
-mod notifications;
-mod offline;
 mod open_commands;
 mod operation;
 mod option;
+mod overview;
 mod own_schema;
-mod own_settings;
-mod precedence;
 mod recording;
 mod rehearsal;
-mod removal;
-mod removed_order;
-mod replaced_agents;
-mod request_record;
-mod request_source;
-mod requests;
-mod restart;
-mod results;
-mod runner;
-mod running_parameters;
 mod saving;
 mod settings;
 mod shared;
-mod shutdown;
 mod state_change;
-mod status;
 mod status_change;
 mod step;
 mod storable;
 mod takeover;
-mod thresholds;
+#[cfg(test)]
+mod tests;
 mod tickets;
-mod transitions;
 mod unsupported;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use pengine::cib::TimeZone;
 use pengine::record::TicketStates;
 use pengine::{Cib, CibError};
-use pengine_control::{Event as ClusterEvent, Happening, TransitionState};
 use serde::{Deserialize, Serialize};
 
 pub use acl::{Requester, are_enabled as acls_are_enabled, may_follow};
 pub use agent::*;
 pub use authority::Authority;
+pub use call::{Address, Answer, Ask, Author, Call, Caller, FenceRequest, Mode, OnStuckRemoval, Terms};
+pub use calls::local_copy::LocalCopy;
+pub use calls::offline::answer_offline;
 pub use change::Forget;
 pub use command::{Command, Digests, ReportSource, Work, WorkerReport};
-pub use configuration::SaveDemand;
+pub use configurator::SaveDemand;
+pub use configurator::guard::Checks;
+pub use configurator::stuck_removal::{StuckRemoval, Unstoppable, stops_before_removal};
 pub use corosync::{CorosyncState, HEARTBEAT_MS};
-pub use document::{Document, Draft, Primitives, version_of};
-pub use document::{base_name, section};
+pub use document::{DAEMON, Document, Draft, Primitives, base_name, section, version_of};
 pub use event::*;
 pub(crate) use fencing::split_fencing_key;
-pub use fencing::{ASK_AUTOMATIC, HISTORY_SECTION, IS_AUTOMATIC, lists, watchdog_problem};
-pub use fencing::{Banishment, WATCHDOG_AGENT};
-pub use forecast_text::{effect_text, forecast_text, outcome_text};
-pub use guard::Checks;
-pub use health::FAILED_ALERT;
+pub use fencing::{ASK_AUTOMATIC, Banishment, HISTORY_SECTION, IS_AUTOMATIC, WATCHDOG_AGENT, lists, watchdog_problem};
+pub use forecast_text::{effect_text, forecast_text, outcome_text, stopping_text};
+pub use journal::NO_TRANSITION;
 pub use known_nodes::NodeList;
 pub(crate) use known_nodes::configured_nodes;
-pub use local_copy::LocalCopy;
-pub use metrics::metric;
-pub use offline::answer_offline;
 pub use operation::{Operation, RecurringKey};
 pub use option::{ClusterOption, use_old_option_names};
+pub use overview::health::FAILED_ALERT;
+pub use overview::metrics::metric;
 pub use own_schema::{own_schema, parse_noting_schema, set_own_schema, with_own_schema};
 pub use recording::execution_status;
 pub(crate) use recording::reason_of;
 pub(crate) use rehearsal::{Rehearsal, ideal_device_answer};
-pub use removal::{REMOVAL_STEP, stops_before_removal};
-pub use request_record::NO_TRANSITION;
-pub use request_source::RequestDetails;
-pub use request_source::{Author, RequestSource};
 pub use settings::{ResumeState, Settings};
 pub use shared::{JoinedDaemon, SharedChange, SharedState};
 pub use state_change::{RecordedResult, StateChange};
@@ -119,57 +93,22 @@ pub use takeover::{NodeDetails, StartState, Takeover};
 pub use tickets::Tickets;
 pub use unsupported::unsupported as unsupported_resources;
 
-use backoff::Backoff;
-use configuration::ConfigurationChanges;
-use decision_timer::DecisionTimer;
-use fencing::FencingState;
-use metrics::Counters;
-use open_commands::{OpenCommands, Purpose};
-use runner::TransitionRunner;
-use saving::PlannerCache;
-use shared::TransitionKey;
-use shutdown::Shutdown;
-use transitions::{ActionPlace, Transitions};
+use configurator::{Configurator, ConfiguratorInput};
+use context::{Context, Signal, Situation};
+use executor::{Executor, ExecutorInput};
+use fencing::{Fencer, FencerInput};
+use overview::Overview;
 
 /// Transient attributes of a node, by name. They last until the node restarts.
 pub type Attributes = BTreeMap<String, String>;
 
 /// The part of the daemon that decides.
-///
-/// Most fields are structs that manage their own state. The methods of `Core` connect them.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Core {
-    settings: Settings,
-    now: Now,
-    document: Document,
-    #[serde(skip)]
-    planner: PlannerCache,
-    membership: Membership,
-    node_list: NodeList,
-    /// What the online nodes have said about themselves, by name.
-    nodes: BTreeMap<String, NodeDetails>,
-    corosync: Option<CorosyncState>,
-    commands: OpenCommands,
-    transitions: Transitions,
-    timer: DecisionTimer,
-    backoff: Backoff,
-    fencing: FencingState,
-    shared: SharedState,
-    /// The transitions of earlier terms that still owe notifications.
-    inherited: BTreeSet<TransitionKey>,
-    configuration: ConfigurationChanges,
-    removals: removal::Removals,
-    requested: request_record::RequestRecord,
-    /// The last configuration that demoted instances were compared with.
-    compared_configuration: Option<pengine_control::Version>,
-    shutdown: Shutdown,
-    counters: Counters,
-    /// The caller wants the inputs of transitions.
-    keeps_inputs: bool,
-    #[serde(skip)]
-    effects: Vec<AnyEffect>,
-    #[serde(skip)]
-    inputs: Vec<TransitionInput>,
+    context: Context,
+    executor: Executor,
+    fencer: Fencer,
+    configurator: Configurator,
 }
 
 impl Core {
@@ -189,194 +128,163 @@ impl Core {
     }
 
     /// Like [`Core::resume`], with the state that all nodes have.
-    pub fn take_over(
-        settings: Settings,
-        mut document: Document,
-        resume_state: ResumeState,
-        takeover: Takeover,
-        now: Now,
-    ) -> Self {
-        document.set_time(now.epoch_s);
-        let mut core = Self {
-            commands: OpenCommands::resume(resume_state.term, resume_state.open_commands, &document, now),
-            fencing: FencingState::new(&document, resume_state.watchdogs),
-            settings,
-            now,
-            document,
-            planner: PlannerCache::default(),
-            membership: Membership::default(),
-            node_list: NodeList::default(),
-            transitions: Transitions::new(resume_state.transitions),
-            timer: DecisionTimer::new(now, resume_state.without_quorum_since),
-            backoff: Backoff::default(),
-            inherited: takeover.shared.notifications.transitions(),
-            shared: takeover.shared,
-            nodes: takeover.nodes,
-            corosync: takeover.corosync,
-            configuration: ConfigurationChanges::default(),
-            removals: removal::Removals::default(),
-            requested: request_record::RequestRecord::default(),
-            compared_configuration: None,
-            shutdown: Shutdown::default(),
-            counters: Counters::default(),
-            keeps_inputs: true,
-            effects: Vec::new(),
-            inputs: Vec::new(),
-        };
-        core.share(SharedChange::Coordinator { run: core.settings.run_id.clone(), now_ms: now.monotonic_ms });
-        core
+    pub fn take_over(settings: Settings, document: Document, resume_state: ResumeState, takeover: Takeover, now: Now) -> Self {
+        let transitions = resume_state.transitions;
+        let context = Context::new(settings, document, resume_state, takeover, now);
+        let (executor, fencer) = (Executor::new(&context, transitions), Fencer::new(&context.document));
+        Self { context, executor, fencer, configurator: Configurator::default() }
     }
 
     /// The document.
     #[must_use]
     pub fn document(&self) -> &Document {
-        &self.document
+        &self.context.document
     }
 
     /// Restores the tickets of an earlier run.
     pub fn restore_tickets(&mut self, tickets: &TicketStates) {
-        self.document.set_tickets(tickets);
+        self.context.document.set_tickets(tickets);
     }
 
     /// Restores the attributes of a node from an earlier run.
     pub fn restore_attributes(&mut self, node: &str, attributes: &Attributes) {
         for (name, value) in attributes {
             let (node, name, value) = (node.to_owned(), name.clone(), Some(value.clone()));
-            self.document.apply(&StateChange::Attribute { node, name, value });
+            self.context.document.apply(&StateChange::Attribute { node, name, value });
         }
+    }
+
+    /// Sets the time zone for rules, and decides again if it has changed.
+    pub fn set_time_zone(&mut self, now: Now, zone: &TimeZone) {
+        let has_changed = self.document().cib().zone_or_utc() != *zone;
+        self.context.document.set_time_zone(zone);
+        // The first decision waits for the members.
+        if has_changed && self.context.counters.decisions > 0 {
+            self.context.now = now;
+            self.context.request_decision("the time zone changed");
+            self.route();
+        }
+    }
+
+    /// Learns what corosync says now. [`CoreInput::NodeListChanged`] must follow.
+    pub fn set_corosync(&mut self, corosync: CorosyncState) {
+        self.context.members.set_corosync(corosync);
+    }
+
+    /// A node could save the configuration, or could not.
+    pub fn note_disk(&mut self, node: &str, error: Option<String>) {
+        self.context.members.note_disk(node, error);
     }
 
     /// How many transitions there were.
     #[must_use]
     pub fn transitions(&self) -> u32 {
-        self.transitions.count()
+        self.executor.transition_count()
     }
 
-    /// Handles an event. Returns the effects in the order in which they must be carried out.
-    pub fn handle(&mut self, now: Now, event: CoreEvent) -> Vec<CoreEffect> {
-        let effects = self.react(now, event).into_iter().filter_map(AnyEffect::released).collect();
-        let step = Step { effects, inputs: self.take_inputs() };
-        step.into_effects(|transition, xml| CoreEffect::Archive { transition, xml })
+    /// What the change needs that is being saved.
+    pub fn save_demand(&self) -> SaveDemand {
+        self.configurator.save_demand(&self.context)
     }
 
     /// Takes the inputs of the transitions that began since the last call.
     pub fn take_inputs(&mut self) -> Vec<TransitionInput> {
-        std::mem::take(&mut self.inputs)
+        self.context.journal.take_inputs()
     }
 
-    /// Like [`Core::handle`], but leaves inputs for [`Core::take_inputs`].
-    pub fn react(&mut self, now: Now, event: CoreEvent) -> Vec<AnyEffect> {
-        self.now = now;
-        self.document.set_time(now.epoch_s);
-        match event {
-            CoreEvent::MembershipChanged(membership) => self.handle_membership(membership),
-            CoreEvent::NodeListChanged(node_list) => self.handle_node_list(node_list),
-            CoreEvent::WorkerReported(report) => self.handle_report(*report),
-            CoreEvent::Request(request, what) => self.answer(request, &RequestSource::default(), what),
-            CoreEvent::UserRequest(source, request, what) => self.answer_for(&source, request, what),
-            CoreEvent::Saved(version, result) => self.saved(version, result),
-            CoreEvent::Tick => self.handle_tick(),
-            CoreEvent::ShutdownRequested(node) => self.request_shutdown(node),
-            CoreEvent::LeaveServices => self.leave_services(),
-        }
-        self.start_actions();
-        self.release_held_changes();
-        self.continue_removals();
-        std::mem::take(&mut self.effects)
+    /// Handles an input. Returns the outputs in the order in which they must be carried out.
+    pub fn react(&mut self, now: Now, input: CoreInput) -> Vec<CoreOutput> {
+        self.step(now, |core| match input {
+            CoreInput::MembershipChanged(membership) => {
+                core.context.members.set_online(membership);
+                core.fencer.handle(&mut core.context, FencerInput::ShutOutFenced);
+                core.route();
+                members::changes::follow_membership(&mut core.context);
+            }
+            CoreInput::NodeListChanged(node_list) => members::changes::follow_node_list(&mut core.context, node_list),
+            CoreInput::WorkerReported(report) => core.context.tell(ExecutorInput::Report(report)),
+            CoreInput::Call(address, call) => calls::answer(core, address, *call),
+            CoreInput::Saved(version, result) => core.context.tell(ConfiguratorInput::Saved(version, result)),
+            CoreInput::Tick => core.tick(),
+            CoreInput::ShutdownRequested(node) => members::changes::request_shutdown(&mut core.context, node),
+            CoreInput::LeaveServices => members::changes::leave_services(&mut core.context),
+        })
     }
 
-    /// When the next [`CoreEvent::Tick`] is needed, in milliseconds of the clock of [`Now::monotonic_ms`].
+    /// When the next [`CoreInput::Tick`] is needed, in milliseconds of the clock of [`Now::monotonic_ms`].
     #[must_use]
     pub fn deadline(&self) -> Option<u64> {
-        if self.shutdown.leaves_services() {
+        if self.context.members.leaves_services() {
             return None;
         }
         let deadlines = [
             self.next_decision(),
-            self.fencing_deadline(),
-            self.commands.deadline(),
-            self.shared.attributes.deadline(),
-            self.configuration.deadline(),
+            fencing::deadline(&self.context),
+            self.context.commands.deadline(),
+            self.context.shared.attributes.deadline(),
+            self.configurator.deadline(),
         ];
         deadlines.into_iter().flatten().min()
     }
 
-    fn handle_tick(&mut self) {
-        if self.shutdown.leaves_services() {
+    /// Does something at this time, and all that can follow at once.
+    fn step(&mut self, now: Now, act: impl FnOnce(&mut Self)) -> Vec<CoreOutput> {
+        self.context.set_time(now);
+        self.route();
+        act(self);
+        self.route();
+        self.send(FencerInput::Continue);
+        self.send(ExecutorInput::SendInheritedNotifications);
+        while self.executor.start_next_step(&mut self.context) {
+            self.route();
+        }
+        self.executor.end_transitions(&mut self.context, &self.fencer);
+        self.route();
+        self.send(ConfiguratorInput::Continue);
+        self.context.take_outputs()
+    }
+
+    fn tick(&mut self) {
+        if self.context.members.leaves_services() {
             return;
         }
-        self.continue_fencing();
-        self.release_attributes(self.now.monotonic_ms);
-        self.give_up_late_commands();
-        if self.next_decision().is_some_and(|at| at <= self.now.monotonic_ms)
-            && let Some(cause) = self.timer.take_due(self.now)
-        {
-            self.decide(&cause);
+        self.send(FencerInput::Continue);
+        let now_ms = self.context.now.monotonic_ms;
+        attributes::release_attributes(&mut self.context, now_ms);
+        self.send(ExecutorInput::GiveUpLateCommands);
+        if self.next_decision().is_some_and(|due_ms| due_ms <= now_ms) {
+            self.executor.decide_if_due(&mut self.context, &self.fencer);
         }
     }
 
-    /// When the next decision is made, in milliseconds; none while something has to end first. Agents that are running get a moment to
-    /// end. After that, a decision is made for everything that doesn't depend on them.
+    /// When the next decision is made, in milliseconds; none while something has to end first.
     fn next_decision(&self) -> Option<u64> {
         // A new member must be saved in the configuration before it runs anything. Otherwise a cluster that lost all its daemons would not
         // know that this node may run services.
-        let has_to_wait = self.configuration.reconciles_nodes()
-            || self.shared.fencing.is_active()
-            || self.transitions.current().is_some_and(|runner| runner.abort_cause().is_none())
-            || self.commands.has_fencing();
-        if has_to_wait { None } else { self.timer.deadline(self.is_busy()) }
+        if self.configurator.reconciles_nodes() { None } else { self.executor.next_decision(&self.context) }
     }
 
-    /// Whether a transition, an agent or fencing is running.
-    fn is_busy(&self) -> bool {
-        !self.transitions.is_empty() || !self.commands.is_empty() || self.shared.fencing.is_active()
+    fn send(&mut self, signal: impl Into<Signal>) {
+        self.context.tell(signal);
+        self.route();
     }
 
-    /// Requests a new decision, because something happened that may change what has to be done.
-    fn request_decision(&mut self, cause: &str) {
-        if self.transitions.abort(cause) {
-            self.timer.start_grace(self.now);
+    /// Passes on the signals of the parts. What follows from a signal comes before the next one.
+    fn route(&mut self) {
+        for signal in self.context.take_signals() {
+            match signal {
+                Signal::Executor(input) => self.executor.handle(&mut self.context, input),
+                Signal::Fencer(input) => self.fencer.handle(&mut self.context, input),
+                Signal::Configurator(input) => self.configurator.handle(&mut self.context, input),
+            }
+            self.route();
         }
-        let delay = self.document.time_ms(ClusterOption::TransitionDelay).unwrap_or(0);
-        self.timer.wait_for_events(self.now, delay.into());
-        self.timer.request(self.now, 0, cause);
+        self.context.situation =
+            Situation { is_at_rest: self.executor.is_at_rest(&self.context), fencing_fails: self.fencer.has_failures() };
     }
 
-    /// Changes the state.
-    fn change_state(&mut self, change: StateChange) {
-        self.document.apply(&change);
-        self.emit(CoreEffect::StateChanged(Box::new(change)));
-    }
-
-    /// Changes the state that all nodes have.
-    fn share(&mut self, change: SharedChange) {
-        self.shared.apply(&change, &mut self.document);
-        self.effects.push(AnyEffect::Share(change));
-    }
-
-    fn emit(&mut self, effect: CoreEffect) {
-        self.effects.push(AnyEffect::Released(effect));
-    }
-
-    /// Whether this is the name of the core's own node.
-    fn is_local(&self, node: &str) -> bool {
-        node.eq_ignore_ascii_case(&self.settings.node)
-    }
-
-    /// What the coordinator is doing.
-    fn transition_state(&self) -> TransitionState {
-        match self.transitions.current() {
-            _ if self.shutdown.leaves_services() || self.shutdown.is_leaving(&self.settings.node) => TransitionState::Stopping,
-            Some(runner) if runner.abort_cause().is_some() => TransitionState::Aborting,
-            Some(_) => TransitionState::Running,
-            None if self.transitions.count() == 0 && self.counters.decisions == 0 => TransitionState::Starting,
-            None if self.timer.is_due(self.now) => TransitionState::Aborting,
-            None if self.is_busy() => TransitionState::Running,
-            None => TransitionState::Idle,
-        }
-    }
-
-    fn publish(&mut self, what: Happening) {
-        self.emit(CoreEffect::Publish(ClusterEvent { at: self.now.epoch_s, what }));
+    /// What the parts know, for reading only.
+    pub(crate) fn overview(&self) -> Overview<'_> {
+        Overview::of(&self.context, &self.executor, &self.fencer)
     }
 }

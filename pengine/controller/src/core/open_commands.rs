@@ -5,11 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::record::is_instance;
 use serde::{Deserialize, Serialize};
 
+use super::executor::ActionPlace;
 use super::load::{Demand, Load};
-use super::{
-    ActionPlace, CallEnd, CallId, CallResult, ClusterOption, Command, Core, CoreEffect, Digests, Document, Forget, Now,
-    Operation, RecurringKey, ReportSource, StateChange, Work, WorkerReport,
-};
+use super::{CallId, ClusterOption, Command, Document, Forget, Now, Operation, RecurringKey, StateChange, Work};
 
 /// How long a message between nodes may take if `cluster-delay` isn't configured, in milliseconds.
 const CLUSTER_DELAY_MS: u64 = 60_000;
@@ -154,7 +152,8 @@ impl OpenCommands {
         self.open.values_mut().for_each(|open| open.purpose = Purpose::Earlier);
     }
 
-    fn add(&mut self, node: String, work: Work, purpose: Option<Purpose>, document: &Document, now: Now) -> Command {
+    /// Numbers a command. With a purpose, its result is waited for.
+    pub fn add(&mut self, node: String, work: Work, purpose: Option<Purpose>, document: &Document, now: Now) -> Command {
         self.last = CallId(self.last.0 + 1);
         let command = Command { id: self.last, node, work };
         if let Some(purpose) = purpose {
@@ -164,7 +163,7 @@ impl OpenCommands {
     }
 
     /// Removes a command whose result has arrived. Returns what it was for, if it is known, and the state change to make afterwards.
-    fn finish(&mut self, command: &Command) -> (Option<Purpose>, Option<StateChange>) {
+    pub fn finish(&mut self, command: &Command) -> (Option<Purpose>, Option<StateChange>) {
         let identity = command.identity();
         let was_given_up = self.given_up.remove(&identity);
         match self.remove(&identity) {
@@ -173,9 +172,20 @@ impl OpenCommands {
         }
     }
 
-    fn give_up(&mut self, is_meant: impl Fn(&OpenCommand) -> bool) -> Vec<OpenCommand> {
+    /// Waits no longer for the operations on a node, and returns them.
+    pub fn give_up_operations_on(&mut self, node: &str) -> Vec<(Purpose, Command)> {
+        self.give_up(|open| open.operation().is_some() && open.command.node == node)
+    }
+
+    /// Waits no longer for the commands whose time is over, and returns them.
+    pub fn give_up_late(&mut self, now_ms: u64) -> Vec<(Purpose, Command)> {
+        if self.deadline().is_none_or(|due_ms| due_ms > now_ms) { Vec::new() } else { self.give_up(|open| open.due_ms <= now_ms) }
+    }
+
+    fn give_up(&mut self, is_meant: impl Fn(&OpenCommand) -> bool) -> Vec<(Purpose, Command)> {
         let meant: Vec<Identity> = self.open.values().filter(|open| is_meant(open)).map(|open| open.command.identity()).collect();
-        let given_up = meant.iter().filter_map(|identity| self.remove(identity)).collect();
+        let given_up =
+            meant.iter().filter_map(|identity| self.remove(identity)).map(|open| (open.purpose, open.command)).collect();
         self.given_up.extend(meant);
         given_up
     }
@@ -228,74 +238,5 @@ impl OpenCommands {
             std::mem::take(&mut self.delayed).into_iter().partition(|operation| !wanted.contains(operation));
         self.delayed = delayed;
         unwanted
-    }
-}
-
-impl Core {
-    /// Commands a node to do something. With a purpose, the result is waited for.
-    pub(super) fn command(&mut self, node: String, work: Work, purpose: Option<Purpose>) {
-        let command = self.commands.add(node, work, purpose, &self.document, self.now);
-        self.emit(CoreEffect::Command(Box::new(command)));
-    }
-
-    /// Handles what a worker reports.
-    pub(super) fn handle_report(&mut self, report: WorkerReport) {
-        self.emit(CoreEffect::ReportHandled { node: report.node.clone(), number: report.number });
-        let WorkerReport { node, source, result, digests, .. } = report;
-        match source {
-            // A history on a fenced node would be a reason to fence it again.
-            _ if source.operation().is_some() && self.shared.fencing.is_fenced(&node) => {}
-            ReportSource::Recurring { operation, is_first } => {
-                self.handle_recurring_result(*operation, is_first, result, digests)
-            }
-            ReportSource::Command(command) => {
-                let (purpose, afterwards) = self.commands.finish(&command);
-                if let Some(purpose) = purpose {
-                    self.handle_result(purpose, command, result, digests);
-                }
-                if let Some(change) = afterwards {
-                    self.change_state(change);
-                    self.request_decision("somebody requested a restart");
-                }
-            }
-        }
-    }
-
-    fn handle_result(&mut self, purpose: Purpose, command: Command, result: CallResult, digests: Digests) {
-        match (purpose, command.work) {
-            (Purpose::Action(place), Work::Operation(operation)) => self.handle_action_result(place, *operation, result, digests),
-            (_, Work::Operation(operation)) => self.handle_earlier_result(*operation, result, digests),
-            (_, work @ Work::Fencing { .. }) => self.handle_fencing_result(&Command { work, ..command }, &result),
-        }
-    }
-
-    /// Waits no longer for the operations on a node that was fenced.
-    pub(super) fn give_up_operations_on(&mut self, node: &str) {
-        for open in self.commands.give_up(|open| open.operation().is_some() && open.command.node == node) {
-            if let Purpose::Action(place) = open.purpose {
-                self.end_action(place, false);
-            }
-            self.request_decision(&format!("{node} was fenced during {}", open.command.key()));
-        }
-    }
-
-    /// Counts commands as timed out whose results are late. The worker ends an agent when its time is over, so that only a message can be
-    /// missing.
-    pub(super) fn give_up_late_commands(&mut self) {
-        let now_ms = self.now.monotonic_ms;
-        if self.commands.deadline().is_none_or(|due_ms| due_ms > now_ms) {
-            return;
-        }
-        for OpenCommand { purpose, command, .. } in self.commands.give_up(|open| open.due_ms <= now_ms) {
-            let result = CallResult {
-                end: CallEnd::TimedOut,
-                exit_status: 1,
-                reason: format!("no answer of {} in time", command.node),
-                output: String::new(),
-                exec_ms: 0,
-                queue_ms: 0,
-            };
-            self.handle_result(purpose, command, result, Digests::default());
-        }
     }
 }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use pengine::cib::ElementRef;
-use pengine::transition::GraphAction;
+use pengine::careful::PlanStep;
+use pengine::cib::{ElementRef, parse_bool};
 use serde::{Deserialize, Serialize};
 
 use super::agent::start_delay_ms;
@@ -14,7 +14,11 @@ use super::{Agent, AgentCall, AgentClass, CallEnd, CallId, CallResult};
 const DEFAULT_TIMEOUT_MS: u32 = 20_000;
 
 /// The meta-attribute that says what follows a failure.
-pub(super) const ON_FAIL: &str = "CRM_meta_on_fail";
+const ON_FAIL: &str = "CRM_meta_on_fail";
+
+/// The meta-attribute of a stop that locks its resource to the node, with the time. It travels with the command, so that any
+/// coordinator can record the lock with the result.
+const LOCK: &str = "CRM_meta_shutdown_lock";
 
 /// The attribute of a monitor that says how many failures in a row count as one.
 pub(super) const FAILURE_THRESHOLD: &str = "failure-threshold";
@@ -115,29 +119,71 @@ impl Operation {
         self.meta(ON_FAIL) == Some("ignore")
     }
 
-    /// The operation for an action of a transition. None if the action isn't an operation of a resource on a node.
-    #[must_use]
-    pub fn of(action: &GraphAction, transition: u32, owner: &str) -> Option<Self> {
-        let number = |name| action.detail(name).and_then(|text| text.parse().ok());
-        let details = action.details.as_ref().map(|details| details.attributes.as_slice()).unwrap_or_default();
+    /// Makes its failure count although the configuration ignores that.
+    pub(super) fn count_any_failure(&mut self) {
+        self.parameters.remove(ON_FAIL);
+    }
+
+    /// Since when it locks its resource to the node.
+    pub(super) fn lock(&self) -> Option<&str> {
+        self.meta(LOCK)
+    }
+
+    pub(super) fn set_lock(&mut self, since: &str) {
+        self.parameters.insert(LOCK.to_owned(), since.to_owned());
+    }
+
+    /// Whether the history shows it while it runs.
+    pub(super) fn is_recorded_as_pending(&self) -> bool {
+        self.meta("CRM_meta_record_pending").and_then(parse_bool) != Some(false)
+    }
+
+    /// The node where its live migration begins.
+    pub(super) fn migration_source(&self) -> Option<&str> {
+        self.meta("CRM_meta_migrate_source")
+    }
+
+    /// The node where its live migration ends.
+    pub(super) fn migration_target(&self) -> Option<&str> {
+        self.meta("CRM_meta_migrate_target")
+    }
+
+    /// The node that it sends its guest to.
+    pub(super) fn destination(&self) -> Option<&str> {
+        self.migration_target().filter(|_| self.action == "migrate_to")
+    }
+
+    /// For a notification: `pre` or `post`, and the operation that it tells of.
+    pub(super) fn notification(&self) -> Option<(&str, &str)> {
+        self.meta("CRM_meta_notify_type").zip(self.meta("CRM_meta_notify_operation"))
+    }
+
+    /// The role that a monitor is configured for.
+    pub(super) fn role(&self) -> Option<&str> {
+        self.meta("CRM_meta_role")
+    }
+
+    /// The operation for a step of a transition. None if the step calls no agent.
+    pub(crate) fn of_step(step: &PlanStep, transition: u32, owner: &str) -> Option<Self> {
+        let (call, (resource, node)) = (step.call().filter(|call| !call.class.is_empty())?, step.place()?);
         let parameters: BTreeMap<String, String> =
-            details.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
-        let class = action.resource("class")?.to_owned();
+            call.parameters.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
         // Start and monitor of a fence device call the monitor of its agent, which may have its own timeout.
-        let of_device = (class == "stonith").then(|| action_timeout_ms(&parameters, "monitor")).flatten();
+        let of_device = (call.class == "stonith").then(|| action_timeout_ms(&parameters, "monitor")).flatten();
+        let configured = || parameters.get(AgentCall::TIMEOUT)?.parse().ok();
         Some(Self {
-            resource: action.resource("id")?.to_owned(),
-            class,
-            provider: action.resource("provider").map(str::to_owned),
-            kind: action.resource("type")?.to_owned(),
-            action: action.attribute("operation")?.to_owned(),
-            interval_ms: action.interval_ms(),
-            timeout_ms: of_device.or_else(|| number("CRM_meta_timeout")).unwrap_or(DEFAULT_TIMEOUT_MS),
-            node: action.attribute("on_node")?.to_owned(),
-            expected: action.expected_status(),
-            digest: action.parameter_digest(),
+            resource: resource.to_owned(),
+            class: call.class.to_string(),
+            provider: call.provider.as_deref().map(str::to_owned),
+            kind: call.kind.to_string(),
+            action: call.action.to_string(),
+            interval_ms: call.interval_ms,
+            timeout_ms: of_device.or_else(configured).unwrap_or(DEFAULT_TIMEOUT_MS),
+            node: node.to_owned(),
+            expected: call.expected,
+            digest: call.digest(),
             parameters,
-            number: action.id,
+            number: step.id,
             transition,
             owner: owner.to_owned(),
             is_fatal: false,
@@ -231,7 +277,7 @@ impl Operation {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use pengine::transition::{Details, ElementKind};
+    use pengine::transition::{Details, ElementKind, GraphAction};
 
     use super::*;
 

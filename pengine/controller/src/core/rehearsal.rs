@@ -6,18 +6,21 @@ use pengine::Cib;
 use pengine::record::ParameterDigest;
 use pengine::report::document::Role;
 use pengine::transition::Work;
-use pengine_control::{Refusal, Reply, Request};
+use pengine_control::Refusal;
 
+use super::calls::answer_unrehearsed;
 use super::document::base_name;
+use super::fencing::failures::has_fence_devices_of;
 use super::{
-    AgentCall, AnyEffect, CallEnd, CallResult, Command, Core, CoreEffect, CoreEvent, Digests, Now, Operation, ReportSource,
-    RequestId, RequestSource, WorkerReport, command,
+    Address, AgentCall, Answer, Call, CallEnd, CallResult, Command, Core, CoreInput, CoreOutput, Digests, Now, OnStuckRemoval,
+    Operation, ReportSource, RequestId, WorkerReport, command,
 };
+use crate::verdict::{hindrance_text, short_list};
 
 /// How often time passes at most. Each time, the core has waited for a decision, a delay or a pause.
 const MAX_WAITS: usize = 200;
 /// No real request has this number.
-const OWN: RequestId = RequestId(u64::MAX);
+const OWN: Address = Address { request: RequestId(u64::MAX), takes_details: false };
 
 /// A primitive and a node.
 pub(super) type Place = (String, String);
@@ -37,6 +40,10 @@ pub(crate) struct Rehearsal {
     /// The commands without a result, and whether they count as work.
     commands: VecDeque<(Command, bool)>,
     refusal: Option<Refusal>,
+    /// A change was refused, because what it removes would not stop.
+    pub(super) has_stuck_removal: bool,
+    /// The primitives that were told to stop before their removal.
+    pub(super) stopped_first: BTreeSet<String>,
     /// The parameters that need a restart, for each primitive whose agent can reload the others.
     fixed_parameters: BTreeMap<String, Vec<String>>,
     /// The configured nodes, if they decide which nodes can be members.
@@ -48,54 +55,58 @@ pub(crate) struct Rehearsal {
 impl Rehearsal {
     pub(crate) fn of(core: &Core) -> Self {
         // A failed instance that isn't blocked will stop anyway. A blocked one may well run.
-        let instances = core.active_in(core.document.cib()).into_iter().filter(|instance| !instance.failed || instance.blocked);
+        let instances =
+            core.context.active_in(core.document().cib()).into_iter().filter(|instance| !instance.failed || instance.blocked);
         let active = instances.flat_map(|instance| {
             let (name, is_promoted) = (base_name(&instance.name).to_owned(), instance.role == Role::Promoted);
             instance.nodes.into_iter().map(move |node| ((name.clone(), node.name), is_promoted))
         });
-        let fixed_parameters = core.document.histories().filter_map(|(_, history)| {
+        let fixed_parameters = core.document().histories().filter_map(|(_, history)| {
             let names = history.children().find_map(|entry| entry.attr("op-force-restart"))?;
             Some((base_name(history.id()?).to_owned(), names.split_whitespace().map(str::to_owned).collect()))
         });
         let mut rehearsal = Self {
             fixed_parameters: fixed_parameters.collect(),
-            core: Core { effects: Vec::new(), inputs: Vec::new(), ..core.clone() }.without_inputs(),
+            core: core.clone().without_inputs(),
             work: Vec::new(),
             probed: BTreeMap::new(),
             monitored: BTreeSet::new(),
             active: active.collect(),
-            commands: core.commands.iter().map(|command| (command.clone(), false)).collect(),
+            commands: core.context.commands.iter().map(|command| (command.clone(), false)).collect(),
             refusal: None,
+            has_stuck_removal: false,
+            stopped_first: BTreeSet::new(),
             nodes: None,
             failing_devices: None,
         };
-        rehearsal.core.removals.only_rehearse();
-        core.configuration.saving().into_iter().for_each(|version| rehearsal.handle(CoreEvent::Saved(version, Ok(()))));
+        // The real core still has to hand these out.
+        rehearsal.core.context.take_outputs();
+        core.configurator.saving().into_iter().for_each(|version| rehearsal.handle(CoreInput::Saved(version, Ok(()))));
         rehearsal
     }
 
     /// Lets fencing that has failed so far keep failing, until a change repairs or cleans up the devices.
     pub(super) fn with_failing_fencing(self) -> Self {
-        let failing_devices = (!self.core.failed_fencing().is_empty()).then(|| self.core.document.cib().clone());
+        let failing_devices = self.core.fencer.has_failures().then(|| self.core.document().cib().clone());
         Self { failing_devices, ..self }
     }
 
     fn has_failed(&self, target: &str) -> bool {
-        self.core.failed_fencing().iter().any(|failed| failed.node == target)
+        self.core.fencer.failures().any(|failed| failed.node == target)
     }
 
     fn keeps_failing(&self, target: &str) -> bool {
-        self.has_failed(target) && self.failing_devices.as_ref().is_some_and(|cib| self.core.has_fence_devices_of(cib))
+        self.has_failed(target) && self.failing_devices.as_ref().is_some_and(|cib| has_fence_devices_of(&self.core.context, cib))
     }
 
     /// Whether nothing runs or is due now.
     fn is_pausing(&self) -> bool {
-        !self.core.is_busy() && !self.core.timer.is_due(self.core.now)
+        self.core.executor.is_at_rest(&self.core.context)
     }
 
     /// Whether the core only waits for another attempt at fencing that won't succeed either.
     fn waits_in_vain(&self) -> bool {
-        self.is_pausing() && self.core.failed_fencing().iter().any(|failed| self.keeps_failing(&failed.node))
+        self.is_pausing() && self.core.fencer.failures().any(|failed| self.keeps_failing(&failed.node))
     }
 
     /// Lets nodes come and go with the configuration, as they do for an embedder.
@@ -104,26 +115,32 @@ impl Rehearsal {
     }
 
     /// The membership after a change of the configured nodes.
-    fn follow_nodes(&mut self) -> Option<CoreEvent> {
+    fn follow_nodes(&mut self) -> Option<CoreInput> {
         let nodes = self.nodes.as_mut()?;
         let before = std::mem::replace(nodes, self.core.configured_members().map(|node| node.name).collect());
         (before != *nodes).then(|| {
             self.core.note_configured_nodes(&before);
-            let mut membership = self.core.membership.clone();
+            let mut membership = self.core.membership().clone();
             membership.members.retain(|node| nodes.contains(&node.name));
-            CoreEvent::MembershipChanged(membership)
+            CoreInput::MembershipChanged(membership)
         })
     }
 
-    /// Makes a request, and does all that follows from it.
-    pub(crate) fn request(&mut self, source: &RequestSource, what: Request) -> Result<(), Refusal> {
-        self.handle(CoreEvent::UserRequest(source.clone(), OWN, what));
+    /// Makes a call, and does all that follows from it.
+    pub(crate) fn call(&mut self, mut call: Call) -> Result<(), Refusal> {
+        call.terms.needs_no_quorum = true;
+        // The stops have to stay, so that the verdict can say what is in their way.
+        if let OnStuckRemoval::Restore { .. } = call.terms.on_stuck_removal {
+            call.terms.on_stuck_removal = OnStuckRemoval::Refuse;
+        }
+        let outputs = self.core.step(self.core.context.now, |core| answer_unrehearsed(core, OWN, call));
+        self.follow(outputs);
         self.settle()
     }
 
     /// Whether the core has done all that it can do.
     pub(super) fn has_come_to_rest(&self) -> bool {
-        self.core.is_settled() || self.core.membership.members.is_empty() || self.waits_in_vain()
+        self.core.is_settled() || self.core.membership().members.is_empty() || self.waits_in_vain()
     }
 
     /// Does all that the core wants to do.
@@ -134,29 +151,56 @@ impl Rehearsal {
                 self.carry_out(command, is_new);
             }
             // The coordinator is blocked meanwhile, so actions without lasting effect are not followed any further.
-            let is_over = self.has_come_to_rest() || (self.is_pausing() && !self.core.backoff.repeated().is_empty());
+            let is_over = self.has_come_to_rest() || (self.is_pausing() && !self.core.executor.repeated().is_empty());
             let Some(next_ms) = self.core.deadline().filter(|_| !is_over) else { break };
-            let Now { monotonic_ms, epoch_s } = self.core.now;
+            let Now { monotonic_ms, epoch_s } = self.core.context.now;
             let waited_s = i64::try_from(next_ms.saturating_sub(monotonic_ms) / 1000).unwrap_or(0);
-            self.core.now = Now { monotonic_ms: monotonic_ms.max(next_ms), epoch_s: epoch_s.saturating_add(waited_s) };
-            self.handle(CoreEvent::Tick);
+            self.core.context.now = Now { monotonic_ms: monotonic_ms.max(next_ms), epoch_s: epoch_s.saturating_add(waited_s) };
+            self.handle(CoreInput::Tick);
         }
         self.refusal.take().map_or(Ok(()), Err)
     }
 
-    fn handle(&mut self, event: CoreEvent) {
-        let mut events = VecDeque::from([event]);
-        while let Some(event) = events.pop_front() {
-            for effect in self.core.react(self.core.now, event).into_iter().filter_map(AnyEffect::released) {
-                match effect {
-                    CoreEffect::Command(command) => self.commands.push_back((*command, true)),
-                    CoreEffect::Save { version, .. } => events.push_back(CoreEvent::Saved(version, Ok(()))),
-                    CoreEffect::Adopted(_) => events.extend(self.follow_nodes()),
-                    CoreEffect::Reply(OWN, Reply::Refused(refusal)) => self.refusal = Some(refusal),
-                    _ => {}
-                }
+    fn handle(&mut self, input: CoreInput) {
+        let outputs = self.core.react(self.core.context.now, input);
+        self.follow(outputs);
+    }
+
+    fn follow(&mut self, outputs: Vec<CoreOutput>) {
+        self.stopped_first.extend(self.core.leaving_primitives().cloned());
+        let mut inputs = Vec::new();
+        for output in outputs {
+            match output {
+                CoreOutput::Command(command) => self.commands.push_back((*command, true)),
+                CoreOutput::Save { version, .. } => inputs.push(CoreInput::Saved(version, Ok(()))),
+                CoreOutput::Adopted(_) => inputs.extend(self.follow_nodes()),
+                CoreOutput::Answer(OWN, answer) => match *answer {
+                    Answer::Stuck(stuck) => {
+                        (self.has_stuck_removal, self.refusal) = (true, Some(self.would_not_stop(&stuck.primitives)))
+                    }
+                    answer => self.refusal = answer.refusal(),
+                },
+                _ => {}
             }
         }
+        for input in inputs {
+            self.handle(input);
+        }
+    }
+
+    /// The refusal of a removal that was only rehearsed.
+    fn would_not_stop(&self, left: &BTreeSet<String>) -> Refusal {
+        let verdict = self.core.overview().verdict();
+        let cause = verdict.issues().iter().find_map(|issue| {
+            let shortfall = issue.shortfall().filter(|shortfall| left.contains(&shortfall.resource))?;
+            Some(hindrance_text(&shortfall.resource, &shortfall.hindrance)).filter(|text| !text.is_empty())
+        });
+        let cause = cause.map_or_else(String::new, |cause| format!(", because {cause}"));
+        let reason = format!(
+            "{} would not stop{cause}. Nothing was changed. To remove it anyway, tell it to stop first, and then use --force",
+            short_list(left.iter().map(String::as_str))
+        );
+        Refusal::Invalid { reason }
     }
 
     fn carry_out(&mut self, command: Command, is_new: bool) {
@@ -170,7 +214,7 @@ impl Rehearsal {
         self.work.extend(work.filter(|work| is_new || matches!(work, Work::Fence { .. })));
         let (node, source) = (command.node.clone(), ReportSource::Command(command));
         let digests = Digests { restart: source.operation().and_then(|operation| self.restart_digest(operation)), secure: None };
-        self.handle(CoreEvent::WorkerReported(Box::new(WorkerReport { node, number: 0, source, result, digests })));
+        self.handle(CoreInput::WorkerReported(Box::new(WorkerReport { node, number: 0, source, result, digests })));
     }
 
     /// What a node would report from the agent's meta-data. The histories show which parameters need a restart.
@@ -190,8 +234,8 @@ impl Rehearsal {
                 self.monitored.extend((!operation.is_probe()).then(|| place.0.clone()));
                 self.probed.extend(operation.is_probe().then_some((place, found.is_some())));
                 // A failed instance that the cluster leaves running is taken to have recovered.
-                let expected = || operation.meta("CRM_meta_role").map_or(0, |role| if is_promoted(role) { 8 } else { 0 });
-                let is_wanted = !operation.is_probe() && operation.meta("CRM_meta_role") != Some("Stopped");
+                let expected = || operation.role().map_or(0, |role| if is_promoted(role) { 8 } else { 0 });
+                let is_wanted = !operation.is_probe() && operation.role() != Some("Stopped");
                 let status =
                     found.map_or_else(|| if is_wanted { expected() } else { 7 }, |promoted| if promoted { 8 } else { 0 });
                 return (None, exited(status));

@@ -149,8 +149,8 @@ fn record_pending(section: &mut StatusSection<'_>, operation: &Operation, at: i6
         ("last-rc-change", &at),
         ("op-digest", &operation.digest),
     ];
-    let ends = [("migrate_source", "CRM_meta_migrate_source"), ("migrate_target", "CRM_meta_migrate_target")];
-    let ends = ends.into_iter().filter_map(|(name, meta)| Some((name, operation.meta(meta)?)));
+    let ends = [("migrate_source", operation.migration_source()), ("migrate_target", operation.migration_target())];
+    let ends = ends.into_iter().filter_map(|(name, node)| Some((name, node?)));
     section.write_entry(history, &id, values.into_iter().chain(ends.filter(|_| operation.is_migration())));
     section.status_changed();
 }

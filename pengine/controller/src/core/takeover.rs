@@ -14,6 +14,8 @@ pub struct Takeover {
     pub nodes: BTreeMap<String, NodeDetails>,
     /// None if there is no corosync.
     pub corosync: Option<CorosyncState>,
+    /// Some nodes are too old to remove the entry of a pending operation when its result comes.
+    pub keeps_pending_entries: bool,
 }
 
 /// What a node says about itself when a term begins.

@@ -9,9 +9,10 @@ use pengine::record::{StatusSection, TicketStates, ticket_states};
 use pengine_control::{Refusal, TicketChange};
 use serde::{Deserialize, Serialize};
 
+use super::StateChange;
+use super::context::Context;
 use super::name::RULE;
 use super::storable::check_ticket_attribute;
-use super::{Core, StateChange};
 
 /// Whether this site has a ticket.
 const GRANTED: &str = "granted";
@@ -74,37 +75,35 @@ pub(super) fn replace_tickets(section: &mut StatusSection<'_>, before: &TicketSt
     }
 }
 
-impl Core {
-    /// The change of the state that a request for a ticket means.
-    pub(super) fn ticket_change(&self, ticket: &str, change: &TicketChange) -> Result<StateChange, Refusal> {
-        let known = ticket_states(self.document.cib());
-        let mut attributes = match change {
-            TicketChange::Forget if !known.contains_key(ticket) => {
-                let known: Vec<&str> = known.keys().map(String::as_str).collect();
-                let known = if known.is_empty() { "none".to_owned() } else { known.join(", ") };
-                return Err(Refusal::Unknown { what: "ticket".to_owned(), id: ticket.to_owned(), known });
-            }
-            TicketChange::Forget => return Ok(StateChange::Ticket { ticket: ticket.to_owned(), attributes: None }),
-            TicketChange::Set { attributes } => attributes.clone(),
-        };
-        if !is_id(ticket) {
-            return Err(invalid(format!("'{ticket}' can't be the name of a ticket: {RULE}")));
+/// The change of the state that a request for a ticket means.
+pub(super) fn ticket_change(context: &Context, ticket: &str, change: &TicketChange) -> Result<StateChange, Refusal> {
+    let known = ticket_states(context.document.cib());
+    let mut attributes = match change {
+        TicketChange::Forget if !known.contains_key(ticket) => {
+            let known: Vec<&str> = known.keys().map(String::as_str).collect();
+            let known = if known.is_empty() { "none".to_owned() } else { known.join(", ") };
+            return Err(Refusal::Unknown { what: "ticket".to_owned(), id: ticket.to_owned(), known });
         }
-        for (name, value) in &attributes {
-            if name == "id" || !is_id(name) {
-                return Err(invalid(format!("'{name}' can't be the name of a ticket's attribute: {RULE}, and isn't 'id'")));
-            }
-            check_ticket_attribute(name, value.as_deref().unwrap_or_default())?;
-            let is_switch = matches!(name.as_str(), GRANTED | "standby");
-            if let Some(value) = value.as_ref().filter(|value| is_switch && parse_bool(value).is_none()) {
-                return Err(invalid(format!("'{value}' is no value of {name}: it is true or false")));
-            }
-        }
-        if attributes.get(GRANTED).and_then(Option::as_deref).is_some_and(is_true) {
-            attributes.entry(LAST_GRANTED.to_owned()).or_insert_with(|| Some(self.now.epoch_s.to_string()));
-        }
-        Ok(StateChange::Ticket { ticket: ticket.to_owned(), attributes: Some(attributes) })
+        TicketChange::Forget => return Ok(StateChange::Ticket { ticket: ticket.to_owned(), attributes: None }),
+        TicketChange::Set { attributes } => attributes.clone(),
+    };
+    if !is_id(ticket) {
+        return Err(invalid(format!("'{ticket}' can't be the name of a ticket: {RULE}")));
     }
+    for (name, value) in &attributes {
+        if name == "id" || !is_id(name) {
+            return Err(invalid(format!("'{name}' can't be the name of a ticket's attribute: {RULE}, and isn't 'id'")));
+        }
+        check_ticket_attribute(name, value.as_deref().unwrap_or_default())?;
+        let is_switch = matches!(name.as_str(), GRANTED | "standby");
+        if let Some(value) = value.as_ref().filter(|value| is_switch && parse_bool(value).is_none()) {
+            return Err(invalid(format!("'{value}' is no value of {name}: it is true or false")));
+        }
+    }
+    if attributes.get(GRANTED).and_then(Option::as_deref).is_some_and(is_true) {
+        attributes.entry(LAST_GRANTED.to_owned()).or_insert_with(|| Some(context.now.epoch_s.to_string()));
+    }
+    Ok(StateChange::Ticket { ticket: ticket.to_owned(), attributes: Some(attributes) })
 }
 
 fn invalid(reason: String) -> Refusal {

@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use pengine::Cib;
+use pengine::careful::PlanStep;
 use pengine::cib::{ElementId, ElementRef};
-use pengine::transition::GraphAction;
 
 use super::change::Editor;
 use crate::verdict::IssueKind;
@@ -86,10 +86,10 @@ fn guest_pairs(resource: ElementRef<'_>) -> impl Iterator<Item = ElementRef<'_>>
     pairs.filter(|pair| pair.attr("name").is_some_and(|name| GUEST.contains(&name)))
 }
 
-/// Whether an action is for a placeholder.
+/// Whether a step is for a placeholder.
 #[must_use]
-pub fn is_for_placeholder(action: &GraphAction) -> bool {
-    action.resource("type") == Some(PLACEHOLDER) && action.resource("provider") == Some("pengine")
+pub fn is_for_placeholder(step: &PlanStep) -> bool {
+    step.call().is_some_and(|call| call.kind == PLACEHOLDER && call.provider.as_deref() == Some("pengine"))
 }
 
 /// The document for the scheduler. Unsupported resources are in maintenance, and placeholders stand for those that can't be

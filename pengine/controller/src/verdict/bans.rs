@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::careful::{Policy, decide};
 use pengine::cib::edit::{Move, MoveKind, moves, remove_moves};
 use pengine::report::document::ClusterStatus;
 use pengine::wanted::{ConfigurationView, Hindrance, Shortfall, Wanted};
-use pengine::{Cib, Settings, base_name, schedule};
+use pengine::{Cib, Settings, base_name};
 
 use super::{Issue, IssueKind, Remedy};
 
@@ -56,7 +57,7 @@ pub(super) fn offer_clearing(cib: &Cib, settings: &Settings, issues: &mut [Issue
     for resource in banned.into_iter().take(MOST_TRIALS) {
         let mut cleared = cib.clone();
         remove_moves(cleared.tree_mut(), cib.root().element_id(), |found| found.resource == resource);
-        let plan = schedule(&cleared, settings);
+        let plan = decide(&cleared, settings, Policy::of(&cleared));
         for issue in issues.iter_mut().filter(|issue| has_no_node(issue) && !plan.nodes_of(issue.subject()).is_empty()) {
             issue.remedy = Some(Remedy::ClearBans { resource: resource.to_owned() });
         }

@@ -17,7 +17,7 @@ impl Verdict {
     /// Judges a CIB. That takes one plan, and a few more if something is down.
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings, circumstances: Circumstances) -> Self {
-        let mut snapshot = Snapshot::read(cib, settings);
+        let mut snapshot = Snapshot::read(cib, settings).with_all_failures();
         let (misses_device, status) = (snapshot.misses_fence_device(), snapshot.status());
         let Assessment { shortfalls, duplicates, passed_over, without_ticket, ignores_quorum, .. } =
             Assessment::of(cib, settings, circumstances);

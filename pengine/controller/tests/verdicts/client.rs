@@ -9,8 +9,9 @@ use pengine_control::{
     Aim, Change, CibChange, ClusterStatus, Forecast, Health, Lifetime, NodeChange, Problem, ProblemKind, Reply, ReplyDetails,
     Request, RequestOptions, ResourceChange, StepKind, TicketChange, TransitionState,
 };
+use pengine_controller::compat::{RequestDetails, RequestSource, call_of, line_of_reply, reply_for};
 use pengine_controller::completion::{Expectation, Observation};
-use pengine_controller::core::{RequestDetails, RequestId, RequestSource, Settings};
+use pengine_controller::core::{RequestId, Settings};
 use pengine_controller::verdict::compat::from_reply;
 use pengine_controller::{Controller, Message, Time};
 
@@ -53,10 +54,11 @@ fn named(command: &Command) -> Vec<String> {
 }
 
 fn ask_as(world: &mut World, source: RequestSource, request: Request) -> Reply {
-    world.cluster.request(world.now, source, RequestId(1), request);
+    let (address, call) = call_of(source, RequestId(1), request);
+    world.cluster.call(world.now, address, call);
     loop {
-        if let Message::Reply(_, reply) = world.cluster.poll_message().expect("a reply") {
-            return reply;
+        if let Message::Answer(_, answer) = world.cluster.poll_message().expect("a reply") {
+            return reply_for(address, *answer);
         }
     }
 }
@@ -73,7 +75,7 @@ fn health(world: &mut World) -> Vec<Problem> {
 
 fn observe(world: &mut World) -> Observation {
     let reply = ask_with_details(world, Request::Health, Vec::new());
-    let details = serde_json::from_str(RequestDetails::packed_line(&reply).unwrap()).unwrap();
+    let details = serde_json::from_str(&line_of_reply(reply).unwrap()).unwrap();
     Observation { status: status(world), verdict: from_reply(&Health::default(), &details) }
 }
 
@@ -94,9 +96,15 @@ pub enum Claim {
 pub struct Complaint {
     pub subject: String,
     pub claim: Claim,
-    /// This is only printed.
     pub text: String,
     problem: Problem,
+}
+
+impl Complaint {
+    /// Whether it says that nobody knows the state of a primitive on a node.
+    pub fn doubts(&self, primitive: &str, node: &str) -> bool {
+        self.text.contains(&format!("{primitive} on {node} is unknown"))
+    }
 }
 
 pub fn problems(world: &mut World) -> Vec<Complaint> {
@@ -277,7 +285,7 @@ pub fn dry_run(world: &mut World, command: &Command) -> DryRun {
     match ask_with_details(world, Request::Change { change: change.clone(), dry_run: true }, named(command)) {
         Reply::Refused(refusal) => DryRun { verdict: Err(refusal.to_string()), change, forecast: None },
         reply => {
-            let details: ReplyDetails = serde_json::from_str(RequestDetails::packed_line(&reply).unwrap()).unwrap();
+            let details: ReplyDetails = serde_json::from_str(&line_of_reply(reply).unwrap()).unwrap();
             let verdict = details.forecast.as_ref().unwrap().miss.clone().map_or(Ok(()), Err);
             DryRun { verdict, change, forecast: details.forecast }
         }

@@ -199,7 +199,7 @@ impl<'r> Life<'r> {
             record.note(format_args!("problem: {}", problem.text));
         }
         status_rules::check_problems(layout, &truth, &self.problems, record);
-        status_rules::check_roles(site, &truth, record);
+        status_rules::check_roles(site, &truth, &self.problems, record);
         // Each further view takes several plans, so they take turns.
         match chance.u8(..4) {
             0 => status_rules::check_metrics(site, &self.problems, record),

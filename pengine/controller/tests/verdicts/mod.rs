@@ -21,7 +21,8 @@ use violation::{Kind, Record};
 
 const QUICK_SEEDS: Range<u64> = 0..40;
 /// Lives with rare situations, such as new parameters for a crashed resource that can't be stopped.
-const RARE_SEEDS: [u64; 18] = [279, 284, 349, 398, 429, 462, 476, 597, 717, 965, 1496, 1804, 2106, 2233, 2500, 3226, 4245, 4428];
+const RARE_SEEDS: [u64; 21] =
+    [279, 284, 349, 398, 429, 462, 476, 597, 717, 965, 1496, 1804, 2106, 2233, 2412, 2500, 3226, 3466, 4074, 4245, 4428];
 /// How many failing seeds are listed for each kind of violation.
 const LISTED_SEEDS: usize = 12;
 

@@ -40,7 +40,7 @@ fn is_false(claim: Claim, primitive: &Primitive, facts: &Facts) -> bool {
         }
 }
 
-pub fn check_roles(site: &mut Site, truth: &Truth, record: &mut Record) {
+pub fn check_roles(site: &mut Site, truth: &Truth, problems: &[Complaint], record: &mut Record) {
     let roles = client::roles(&mut site.world);
     for (id, facts) in truth {
         for node in NODES {
@@ -57,6 +57,7 @@ pub fn check_roles(site: &mut Site, truth: &Truth, record: &mut Record) {
                 // With two primaries, the monitor of either one may expect the other role.
                 Shown::Failed => site.failures.contains(&place) || facts.primaries.len() > 1,
                 Shown::Unknown => site.lost.contains(node) || site.unfenced.contains(node),
+                Shown::Stopped if site.unfenced.contains(node) && problems.iter().any(|problem| problem.doubts(id, node)) => true,
                 _ => shown == real,
             };
             if !is_fair {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use rustc_hash::FxHashMap;
 
-use crate::analysis::held_primaries::held_moves;
+use crate::analysis::careful::held_primaries::held_moves;
 use crate::model::{ActionId, Cluster, LossPolicy, Resource, ResourceId, Role, Task, TicketUse};
 use crate::schedule::Schedule;
 

@@ -2,7 +2,7 @@
 
 pub mod audit;
 pub mod blocked;
-mod blocked_instances;
+pub mod careful;
 #[cfg(feature = "check")]
 pub mod check;
 pub mod comparison;
@@ -10,9 +10,7 @@ pub mod departure;
 pub mod explain;
 pub mod fence_devices;
 pub mod fencing;
-pub mod held_primaries;
 pub mod interruption;
-pub mod kept_primaries;
 pub mod left_alone;
 mod outdated_parameters;
 pub mod reason;

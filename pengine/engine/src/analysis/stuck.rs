@@ -2,7 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::kept_primaries::is_of_pengined;
+use super::careful::is_of_pengined;
 use crate::model::{ActionId, ActionKey, Task};
 use crate::schedule::Schedule;
 
@@ -30,9 +30,7 @@ impl Schedule<'_> {
     }
 
     /// The numbers of the stops that would take a healthy resource down for a restart that can't be completed.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn futile_stops(&self) -> Vec<u32> {
+    pub(crate) fn futile_stops(&self) -> Vec<u32> {
         self.futile_restarts(&self.stuck_actions()).keys().filter_map(|stop| u32::try_from(stop.index() + 1).ok()).collect()
     }
 

@@ -2,7 +2,7 @@
 
 use crate::base::arena::Id;
 use crate::cib::Score;
-use crate::model::{Discovery, NodeId, ResourceId, Role, SchedulerState};
+use crate::model::{BanReason, Discovery, NodeId, ResourceId, Role, SchedulerState};
 
 /// The index of a location.
 pub type LocationId = Id<Location>;
@@ -26,6 +26,8 @@ pub struct Location {
     pub discovery: Discovery,
     /// It comes from node health, not from a constraint.
     pub is_health: bool,
+    /// It is the ban of a precaution, not a constraint.
+    pub precaution: Option<BanReason>,
 }
 
 /// A rule that one resource must, should or must not be where another one is (COLO-19).

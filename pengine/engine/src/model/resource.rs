@@ -245,6 +245,8 @@ pub struct Resource {
     pub removed_launched: bool,
     /// Failed.
     pub failed: bool,
+    /// It has failed on a node that is online and waits to be fenced. The scheduler ignores such a failure (HIST-53).
+    pub has_unheeded_failure: bool,
     /// It failed, and has to stop.
     pub must_stop: bool,
     /// It had a failure that is configured to be ignored.
@@ -368,6 +370,7 @@ impl Resource {
             removed: false,
             removed_launched: false,
             failed: false,
+            has_unheeded_failure: false,
             must_stop: false,
             failure_ignored: false,
             start_pending: false,

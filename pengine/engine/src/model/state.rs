@@ -6,8 +6,8 @@ use crate::base::limits::UsedLimits;
 use crate::cib::{Cib, ElementRef, Score};
 use crate::model::{
     Action, ActionId, CapacityTrace, Cluster, CollectiveCounts, ColocatedUtilization, Colocation, ColocationId, Diagnostic,
-    HistoryNotes, KnownHistories, LoadTrace, Location, LocationId, Node, NodeId, OpElement, Plan, Problem, Resource, ResourceId,
-    ScoreTrace, Settings,
+    HistoryNotes, KnownHistories, LoadTrace, Location, LocationId, Node, NodeId, OpElement, Plan, Precautions, Problem, Resource,
+    ResourceId, ScoreTrace, Settings,
 };
 
 /// The state of a scheduler run.
@@ -17,6 +17,8 @@ pub struct SchedulerState<'c> {
     pub cib: &'c Cib,
     /// The settings of the run.
     pub settings: &'c Settings,
+    /// What a careful decision adds to the configuration.
+    pub precautions: Precautions,
     /// Configuration and state of the cluster.
     pub cluster: Cluster,
     /// The plan. Reading the operation history already adds actions to it.
@@ -58,6 +60,7 @@ impl<'c> SchedulerState<'c> {
         Self {
             cib,
             settings,
+            precautions: Precautions::default(),
             cluster,
             plan,
             used_limits: UsedLimits::default(),

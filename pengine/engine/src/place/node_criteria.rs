@@ -28,7 +28,7 @@ pub fn apply_health(run: &mut SchedulerState<'_>) {
             }
             let nodes = vec![(node, health)];
             let (id, discovery) = (id.clone(), Discovery::Always);
-            add_location(run, Location { id, resource, nodes, role: None, discovery, is_health: true });
+            add_location(run, Location { id, resource, nodes, role: None, discovery, is_health: true, precaution: None });
         }
     }
 }

@@ -308,10 +308,16 @@ impl ResourceList<'_> {
             if let Some(description) = self.cluster.definitions.get(resource.xml).attr("description") {
                 line.push_str(&format!(" ({description})"));
             }
-            let names: Vec<&str> = resource.active_on.iter().map(|&node| self.cluster[node].name.as_str()).collect();
+            let doubt = |node: NodeId| if self.is_in_doubt(node) { " (lost)" } else { "" };
+            let names: Vec<String> =
+                resource.active_on.iter().map(|&node| format!("{}{}", self.cluster[node].name, doubt(node))).collect();
             line.push_str(&format!(" [ {} ]", names.join(" ")));
         }
         line
+    }
+
+    fn is_in_doubt(&self, node: NodeId) -> bool {
+        self.doubts_lost_nodes && self.cluster[node].unclean && !self.cluster[node].online
     }
 
     /// The line without the list of nodes for a primitive that is active on several.
@@ -322,8 +328,8 @@ impl ResourceList<'_> {
             line.push_str(" ORPHANED");
         }
         let role = self.shown_role(id);
-        let is_lost = node.is_some_and(|node| self.cluster[node].unclean && !self.cluster[node].online);
-        for word in if is_lost && self.doubts_lost_nodes { vec![Role::Unknown.as_str()] } else { self.state_words(id, role) } {
+        let is_in_doubt = node.is_some_and(|node| self.is_in_doubt(node));
+        for word in if is_in_doubt { vec![Role::Unknown.as_str()] } else { self.state_words(id, role) } {
             line.push(' ');
             line.push_str(word);
         }

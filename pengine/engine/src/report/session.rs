@@ -2,6 +2,7 @@
 
 use std::fmt::{Display, Write};
 
+use crate::analysis::careful::Policy;
 use crate::analysis::simulate::{
     EffectiveTime, Event, Execution, ExecutionOptions, Injections, PlannedTransition, SimulateError, execute, inject,
 };
@@ -171,7 +172,7 @@ fn run_phases(
         return Ok(Session { output: Vec::new(), transition: None, graph: None, dot: None, input, cib, complete: true });
     }
 
-    let Schedule { mut run, selection, .. } = snapshot.schedule();
+    let Schedule { mut run, selection, .. } = snapshot.schedule().under(Policy::named_in(&cib));
     let graph = match shortcuts.graph {
         Some(writer) => {
             _ = write_graph(&run, &selection, writer);

@@ -3,7 +3,7 @@
 use super::{Baseline, Schedule, Snapshot, read_configuration};
 use crate::base::limits::UsedLimits;
 use crate::cib::Cib;
-use crate::model::{Cluster, Diagnostic, KnownHistories, Operations, SchedulerState, Settings};
+use crate::model::{Cluster, Diagnostic, KnownHistories, Operations, Precautions, SchedulerState, Settings};
 use crate::plan::known_histories::examine_all;
 
 /// What was read of the configuration. CIBs that differ only in their status sections share it.
@@ -20,7 +20,7 @@ pub(crate) struct Configuration {
 
 impl Configuration {
     pub(crate) fn read(cib: &Cib, settings: &Settings) -> Self {
-        Self::of(&read_configuration(cib, settings))
+        Self::of(&read_configuration(cib, settings, Precautions::default()))
     }
 
     fn of(run: &SchedulerState<'_>) -> Self {
@@ -36,7 +36,7 @@ impl Configuration {
     /// Plans for a CIB, and remembers all that is the same for changed copies of it. They must be watched: see
     /// [`Tree::watch`](crate::cib::Tree::watch).
     pub(crate) fn plan_first<'c>(cib: &'c Cib, settings: &'c Settings) -> (Self, Schedule<'c>, Option<Baseline>) {
-        let run = read_configuration(cib, settings);
+        let run = read_configuration(cib, settings, Precautions::default());
         let mut configuration = Self::of(&run);
         let mut placement = Baseline::place(Snapshot::read_status(run), &configuration);
         configuration.remember_histories(&mut placement.run);

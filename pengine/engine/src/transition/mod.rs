@@ -9,8 +9,6 @@ mod executable_action;
 mod graph;
 mod header;
 mod order;
-#[doc(hidden)]
-pub mod precautions;
 mod probe_text;
 #[cfg(feature = "serde")]
 mod serialize;

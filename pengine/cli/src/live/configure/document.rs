@@ -15,8 +15,8 @@ use super::super::super::input::Source;
 use super::super::super::output::{NewFile, print_message, print_stdout, write_chunks};
 use super::super::super::{CommandError, real_now, status};
 use super::super::change::Submission;
+use super::super::compat::stop_removed;
 use super::super::preview::{check_agents, check_change, print_findings};
-use super::super::stop_first::stop_removed;
 use super::super::{Daemon, end_last_line};
 use super::EditArgs;
 use crate::pasted::is_lone_configuration;
@@ -121,7 +121,9 @@ impl<'d> Document<'d> {
                 };
                 edit.change.make_until(
                     daemon,
-                    Submission::from(Change::Cib(CibChange::Replace { xml, base })).naming(named),
+                    Submission::from(Change::Cib(CibChange::Replace { xml, base }))
+                        .naming(named)
+                        .restoring(!edit.change.is_forced()),
                     deadline,
                 )
             }

@@ -3,8 +3,8 @@
 
 use pengine_control::{CibChange, NodeChange, ResourceChange};
 
-use super::super::{Author, CoreEffect, CoreEvent, Member, Membership, Now, Settings};
 use super::*;
+use crate::core::{Address, Answer, Author, Caller, Core, CoreInput, CoreOutput, Member, Membership, Now, RequestId, Settings};
 
 const CIB: &str = r##"<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="3" num_updates="0" have-quorum="1"><configuration>
 <crm_config><cluster_property_set id="options">
@@ -42,27 +42,27 @@ fn requester(user: &str) -> Requester {
 }
 
 /// The answer to a user, from a core whose configurations are saved at once.
-fn ask(user: &str, what: Request) -> Reply {
+fn ask(user: &str, what: Ask) -> Answer {
     ask_about(CIB, 0, user, what)
 }
 
 /// The same for another document, after some seconds in which the core decides.
-fn ask_about(cib: &str, seconds: u64, user: &str, what: Request) -> Reply {
+fn ask_about(cib: &str, seconds: u64, user: &str, what: Ask) -> Answer {
     let settings =
         Settings { node: "here".to_owned(), node_id: "1".to_owned(), node_limit: 1, run_id: "r".to_owned(), has_cluster: false };
     let now = Now { monotonic_ms: 0, epoch_s: 1_700_000_000 };
     let mut core = Core::new(settings, &Cib::parse(cib).unwrap(), now).unwrap();
     let members = vec![Member { name: "here".to_owned(), id: "1".to_owned() }];
-    let mut events = vec![(0, CoreEvent::MembershipChanged(Membership { members, quorum: true }))];
-    let source = RequestSource::new(Some(requester(user)), Author::new(user, "console"));
-    let ticks = (1..=seconds).map(|second| (second, CoreEvent::Tick));
-    let mut later = ticks.chain([(seconds, CoreEvent::UserRequest(source, RequestId(7), what))]);
+    let mut events = vec![(0, CoreInput::MembershipChanged(Membership { members, quorum: true }))];
+    let by = Caller { limited: Some(requester(user)), author: Some(Author::new(user, "console")), node: None };
+    let ticks = (1..=seconds).map(|second| (second, CoreInput::Tick));
+    let mut later = ticks.chain([(seconds, CoreInput::Call(Address::of(RequestId(7)), Box::new(Call { by, ..Call::of(what) })))]);
     loop {
         let Some((second, event)) = events.pop().or_else(|| later.next()) else { unreachable!("nobody answered") };
-        for effect in core.handle(Now { monotonic_ms: second * 1000, ..now }, event) {
+        for effect in core.react(Now { monotonic_ms: second * 1000, ..now }, event) {
             match effect {
-                CoreEffect::Save { version, .. } => events.push((second, CoreEvent::Saved(version, Ok(())))),
-                CoreEffect::Reply(RequestId(7), reply) => return reply,
+                CoreOutput::Save { version, .. } => events.push((second, CoreInput::Saved(version, Ok(())))),
+                CoreOutput::Answer(_, answer) => return *answer,
                 _ => {}
             }
         }
@@ -70,9 +70,9 @@ fn ask_about(cib: &str, seconds: u64, user: &str, what: Request) -> Reply {
 }
 
 fn change(user: &str, change: Change) -> Result<(), String> {
-    match ask(user, Request::Change { change, dry_run: false }) {
-        Reply::Changed { .. } => Ok(()),
-        Reply::Refused(refusal) => Err(refusal.to_string()),
+    match ask(user, Ask::Change(change)) {
+        Answer::Changed(_) => Ok(()),
+        Answer::Refused(refusal) => Err(refusal.to_string()),
         other => unreachable!("{other:?}"),
     }
 }
@@ -87,18 +87,18 @@ fn stop(resource: &str) -> Change {
 
 #[test]
 fn readers_see_what_is_not_denied() {
-    let Reply::Cib { xml, .. } = ask("bob", Request::Cib { section: None }) else { unreachable!() };
+    let Answer::Document { xml, .. } = ask("bob", Ask::Cib { section: None }) else { unreachable!() };
     assert!(xml.contains("www") && !xml.contains("hush"), "{xml}");
     assert!(Cib::parse(xml).is_ok());
-    let Reply::Cib { xml, .. } = ask("frank", Request::Cib { section: Some("resources".to_owned()) }) else { unreachable!() };
+    let Answer::Document { xml, .. } = ask("frank", Ask::Cib { section: Some("resources".to_owned()) }) else { unreachable!() };
     assert!(xml.contains("hush") && !xml.contains("\"db\""), "{xml}");
-    for what in [Request::Status, Request::Health, Request::Follow, Request::Cib { section: None }] {
-        assert!(matches!(ask("mallory", what.clone()), Reply::Refused(_)), "{what:?}");
-        assert!(!matches!(ask("bob", what.clone()), Reply::Refused(_)), "{what:?}");
+    for what in [Ask::Status, Ask::Verdict, Ask::Follow, Ask::Cib { section: None }] {
+        assert!(matches!(ask("mallory", what.clone()), Answer::Refused(_)), "{what:?}");
+        assert!(!matches!(ask("bob", what.clone()), Answer::Refused(_)), "{what:?}");
     }
     let secret = AgentRequest::GetParameter { resource: "web".to_owned(), name: "password".to_owned(), meta: false };
-    assert!(matches!(ask("bob", Request::Agent(secret.clone())), Reply::Refused(_)));
-    assert!(matches!(ask("dave", Request::Agent(secret)), Reply::Agent(_)));
+    assert!(matches!(ask("bob", Ask::Agent(secret.clone())), Answer::Refused(_)));
+    assert!(matches!(ask("dave", Ask::Agent(secret)), Answer::Agent(_)));
 }
 
 #[test]
@@ -108,8 +108,8 @@ fn operators_change_what_is_theirs() {
     assert!(error.starts_with("the access control lists don't let bob change <"), "{error}");
     let mode =
         |value: &str| AgentRequest::SetOption { name: "maintenance-mode".to_owned(), value: Some(value.to_owned()), set: None };
-    assert!(matches!(ask("carol", Request::Agent(mode("true"))), Reply::Agent(_)));
-    assert!(matches!(ask("bob", Request::Agent(mode("true"))), Reply::Refused(_)));
+    assert!(matches!(ask("carol", Ask::Agent(mode("true"))), Answer::Agent(_)));
+    assert!(matches!(ask("bob", Ask::Agent(mode("true"))), Answer::Refused(_)));
     let location = r#"<create parent="constraints"><rsc_location id="l" rsc="web" node="here" score="1"/></create>"#;
     assert_eq!((patch("carol", location), patch("frank", location).is_ok()), (Ok(()), false));
     assert_eq!(patch("frank", r#"<modify><primitive id="web" type="Stateful"/></modify>"#), Ok(()));
@@ -131,18 +131,18 @@ fn a_change_can_not_extend_rights() {
         xml: r#"<modify><nvpair id="web-password" name="user"/></modify>"#.to_owned(),
         base: None,
     });
-    assert!(matches!(ask("bob", Request::Preview { change: preview }), Reply::Refused(_)));
+    assert!(matches!(ask("bob", Ask::Preview(preview)), Answer::Refused(_)));
 }
 
 #[test]
 fn replacing_a_document_keeps_its_hidden_parts() {
-    let Reply::Cib { xml, version } = ask("heidi", Request::Cib { section: None }) else { unreachable!() };
+    let Answer::Document { xml, version, .. } = ask("heidi", Ask::Cib { section: None }) else { unreachable!() };
     assert!(!xml.contains("<primitive id=\"db\""), "{xml}");
     let replaced = |user, xml: String| change(user, Change::Cib(CibChange::Replace { xml, base: Some(version) }));
     let in_maintenance = xml.replace(r#"name="maintenance-mode" value="false""#, r#"name="maintenance-mode" value="true""#);
     assert_eq!(replaced("heidi", in_maintenance.clone()), Ok(()));
     assert!(replaced("heidi", in_maintenance.replace("www", "root")).is_err());
-    let Reply::Cib { xml: whole, .. } = ask("dave", Request::Cib { section: None }) else { unreachable!() };
+    let Answer::Document { xml: whole, .. } = ask("dave", Ask::Cib { section: None }) else { unreachable!() };
     let cib = Cib::parse(whole.clone()).unwrap();
     let table = Rights::of(&cib, &requester("heidi")).unwrap().unwrap().table(&cib).unwrap();
     assert_eq!(view::with_hidden_parts(&cib, &table, Cib::parse(xml).unwrap()).to_xml(), whole);
@@ -150,20 +150,20 @@ fn replacing_a_document_keeps_its_hidden_parts() {
 
 #[test]
 fn users_see_only_the_state_of_permitted_resources() {
-    for what in [Request::Status, Request::Follow, Request::Agent(AgentRequest::Locate { resource: "db".to_owned() })] {
-        assert!(matches!(ask("heidi", what.clone()), Reply::Refused(_)), "{what:?}");
+    for what in [Ask::Status, Ask::Follow, Ask::Agent(AgentRequest::Locate { resource: "db".to_owned() })] {
+        assert!(matches!(ask("heidi", what.clone()), Answer::Refused(_)), "{what:?}");
     }
     let user =
         |resource: &str| AgentRequest::GetParameter { resource: resource.to_owned(), name: "user".to_owned(), meta: false };
-    assert!(matches!(ask("heidi", Request::Agent(user("web"))), Reply::Agent(_)));
-    assert!(matches!(ask("heidi", Request::Agent(user("db"))), Reply::Refused(_)));
+    assert!(matches!(ask("heidi", Ask::Agent(user("web"))), Answer::Agent(_)));
+    assert!(matches!(ask("heidi", Ask::Agent(user("db"))), Answer::Refused(_)));
 }
 
 #[test]
 fn an_unreadable_list_grants_nothing() {
-    let Reply::Refused(refusal) = ask("erin", Request::Status) else { unreachable!() };
+    let Answer::Refused(refusal) = ask("erin", Ask::Status) else { unreachable!() };
     assert!(refusal.to_string().contains("'b2' can't be used"), "{refusal}");
-    let Reply::Refused(refusal) = ask("grace", Request::Status) else { unreachable!() };
+    let Answer::Refused(refusal) = ask("grace", Ask::Status) else { unreachable!() };
     assert!(refusal.to_string().contains("there is no such role"), "{refusal}");
 }
 
@@ -184,18 +184,18 @@ fn several_changes_need_the_right_to_each() {
     assert_eq!(change("carol", Change::Several { changes: vec![in_maintenance(), stop("web")], base: None }), Ok(()));
     let changes = vec![in_maintenance(), standby.clone()];
     assert!(change("carol", Change::Several { changes: changes.clone(), base: None }).is_err());
-    assert!(matches!(ask("carol", Request::Outcome { changes }), Reply::Refused(_)));
+    assert!(matches!(ask("carol", Ask::Outcome { changes, with_forecast: false }), Answer::Refused(_)));
     // Parts that the user can't see survive a new document, also in a list.
-    let Reply::Cib { xml, .. } = ask("heidi", Request::Cib { section: None }) else { unreachable!() };
+    let Answer::Document { xml, .. } = ask("heidi", Ask::Cib { section: None }) else { unreachable!() };
     let replace = Change::Cib(CibChange::Replace { xml, base: None });
     assert_eq!(change("heidi", Change::Several { changes: vec![replace, in_maintenance()], base: None }), Ok(()));
 }
 
 #[test]
 fn an_outcome_hides_what_the_document_hides() {
-    let outcome = |user: &str, changes: Vec<Change>| match ask(user, Request::Outcome { changes }) {
-        Reply::Cib { xml, .. } => Ok(xml),
-        Reply::Refused(refusal) => Err(refusal.to_string()),
+    let outcome = |user: &str, changes: Vec<Change>| match ask(user, Ask::Outcome { changes, with_forecast: false }) {
+        Answer::Document { xml, .. } => Ok(xml),
+        Answer::Refused(refusal) => Err(refusal.to_string()),
         other => unreachable!("{other:?}"),
     };
     let rename = |id: &str| {
@@ -231,16 +231,6 @@ fn a_trial_shows_nothing_new() {
 }
 
 #[test]
-fn a_request_for_somebody_contains_no_other_one() {
-    let (user, client) = ("root".to_owned(), "console".to_owned());
-    let nested = Request::OnBehalf { user, client, may_change: true, request: Box::new(Request::Status) };
-    for user in ["dave", "mallory", "root"] {
-        let Reply::Refused(refusal) = ask(user, nested.clone()) else { unreachable!() };
-        assert!(refusal.to_string().contains("can't contain another"), "{refusal}");
-    }
-}
-
-#[test]
 fn causes_are_only_for_users_without_limits() {
     // Without probes no agent is needed, so the core comes to rest.
     let ban = r#"<constraints><rsc_location id="hidden-ban" rsc-pattern=".*" resource-discovery="never" node="here" score="-INFINITY"/></constraints>"#;
@@ -248,8 +238,8 @@ fn causes_are_only_for_users_without_limits() {
         let cib = CIB
             .replace("<constraints/>", ban)
             .replace(r#""enable-acl" value="true""#, &format!(r#""enable-acl" value="{acls}""#));
-        let Reply::Health(health) = ask_about(&cib, 5, "bob", Request::Health) else { unreachable!() };
-        health.problems.into_iter().find(|problem| problem.subject == "db").unwrap().cause
+        let Answer::Verdict { verdict, .. } = ask_about(&cib, 5, "bob", Ask::Verdict) else { unreachable!() };
+        verdict.issues().iter().find(|issue| issue.subject() == "db").unwrap().cause().to_string()
     };
     assert!(cause("false").contains("hidden-ban"), "{}", cause("false"));
     assert_eq!(cause("true"), "");
@@ -261,7 +251,7 @@ fn the_digests_of_unfencing_do_not_give_a_hidden_parameter_away() {
         <nvpair id="digests" name="#digests-all" value="web:Dummy:1234,db:Dummy:5678,"/>
         </instance_attributes></transient_attributes></node_state></status>"##;
     let attribute = AgentRequest::GetAttribute { name: "#digests-all".to_owned(), node: None, lifetime: None };
-    assert!(matches!(ask("bob", Request::Agent(attribute)), Reply::Refused(_)));
+    assert!(matches!(ask("bob", Ask::Agent(attribute)), Answer::Refused(_)));
 
     let cib = Cib::parse(CIB.replace("<status/>", status)).unwrap();
     let table = Rights::of(&cib, &requester("bob")).unwrap().unwrap().table(&cib).unwrap();

@@ -3,27 +3,27 @@
 mod complete;
 mod description;
 mod editor;
+mod limited_move;
 mod node;
 mod option;
 mod patch;
 mod promotion;
 mod resource;
 mod sections;
-mod switch;
 
 use pengine::cib::edit::MoveLimits;
 use pengine::record::is_instance;
 use pengine::report::document::Role;
 use pengine::{Cib, Settings, Snapshot};
-use pengine_control::{Change, CibChange, Refusal, ResourceChange, Version};
+use pengine_control::{Change, CibChange, Refusal, Version};
 
 pub(super) use crate::verdict::short_list;
 pub use description::describe;
 pub use editor::Editor;
+pub use limited_move::Move;
 pub use node::set_permanent_attribute;
 pub use option::set_option;
 pub use patch::{SECTIONS, modify as merge};
-pub use promotion::refuse_unfit_primary;
 pub(super) use resource::stop_primitives;
 pub use resource::{Forget, primitives_below};
 
@@ -92,22 +92,6 @@ pub fn configure(cib: &mut Cib, change: &Change, active: &ActiveResources, prese
     }
 }
 
-/// Moves or bans a resource in a document with state, for some time or only its promoted role. No [`Change`] can say that.
-///
-/// # Errors
-///
-/// The change makes no sense for this document.
-pub fn move_with_limits(
-    cib: &mut Cib,
-    resource: &str,
-    change: &ResourceChange,
-    limits: MoveLimits,
-    now: i64,
-) -> Result<(), Refusal> {
-    let active = active_instances(cib, limits.is_of_primary, now);
-    resource::configure(&mut Editor::new(cib), resource, change, &active, limits)
-}
-
 /// The nodes where a resource is active, or only those where it is promoted.
 ///
 /// # Errors
@@ -116,20 +100,6 @@ pub fn move_with_limits(
 pub fn present_nodes(cib: &mut Cib, resource: &str, only_primaries: bool, now: i64) -> Result<Vec<String>, Refusal> {
     let element = Editor::new(cib).resource(resource)?;
     Ok(active_instances(cib, only_primaries, now).nodes_of(&primitives_below(cib.element(element))))
-}
-
-/// Bans a resource from the one node where it is, unless that is the target of its move. Then nothing can hold it there.
-///
-/// # Errors
-///
-/// Those of [`move_with_limits`].
-pub fn ban_origin(cib: &mut Cib, resource: &str, target: &str, limits: MoveLimits, now: i64) -> Result<(), Refusal> {
-    match &present_nodes(cib, resource, limits.is_of_primary, now)?[..] {
-        [origin] if !origin.eq_ignore_ascii_case(target) => {
-            move_with_limits(cib, resource, &ResourceChange::Ban { node: Some(origin.clone()) }, limits, now)
-        }
-        _ => Ok(()),
-    }
 }
 
 fn active_instances(cib: &Cib, only_primaries: bool, now: i64) -> ActiveResources {

@@ -2,23 +2,22 @@
 
 use std::collections::BTreeSet;
 
+use pengine::careful::failed_promotions;
 use pengine::cib::ElementRef;
-use pengine::{Cib, KeptPrimaries, Settings, base_name, pengine_command};
+use pengine::{Cib, Settings, base_name};
 use pengine_control::Refusal;
+
+use crate::verdict::Remedy;
 
 /// Fails if a promotion has failed on this node, or if the agent gives promotion scores only to others. The constraint would override
 /// those, and promote old data.
-///
-/// # Errors
-///
-/// The refusal says which of the two it is.
-pub fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str, now: i64) -> Result<(), Refusal> {
+pub(super) fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str, now: i64) -> Result<(), Refusal> {
     let clone =
         cib.section("resources").into_iter().flat_map(ElementRef::descendants).find(|element| element.id() == Some(resource));
     let ids: BTreeSet<&str> = clone.into_iter().flat_map(ElementRef::descendants).filter_map(ElementRef::id).collect();
-    let failed = KeptPrimaries::failed_promotions(cib, &Settings { now, ..Settings::default() });
+    let failed = failed_promotions(cib, &Settings { now, ..Settings::default() });
     if failed.iter().any(|(primitive, nodes)| ids.contains(primitive.as_str()) && nodes.contains(node)) {
-        let cleanup = pengine_command(&["resource", "cleanup", resource, node]);
+        let cleanup = Remedy::Cleanup { resource: resource.to_owned(), node: Some(node.to_owned()) };
         let reason = format!("nothing was changed, because the promotion has failed on {node}; repair that, and run '{cleanup}'");
         return Err(Refusal::Invalid { reason });
     }

@@ -3,12 +3,11 @@
 use std::collections::BTreeSet;
 
 use pengine::Cib;
-use pengine::cib::edit::{MoveKind, MoveLimits, add_move, moves, pairs_named, remove_moves};
+use pengine::cib::edit::{IS_MANAGED, MoveKind, MoveLimits, TARGET_ROLE, add_move, moves, pairs_named, remove_moves};
 use pengine::cib::{ElementId, ElementRef, is_true};
 use pengine_control::{Refusal, ResourceChange};
 use serde::{Deserialize, Serialize};
 
-use super::switch::{IS_MANAGED, TARGET_ROLE};
 use super::{ActiveResources, Editor};
 
 /// What to forget of a resource's history.
@@ -37,8 +36,8 @@ pub(crate) fn stop_primitives(cib: &mut Cib, ids: &BTreeSet<String>) {
     let whole: Vec<ElementId> = whole.filter(|top| !primitives_below(*top).is_empty()).map(ElementRef::element_id).collect();
     let mut editor = Editor::new(cib);
     // The cluster stops what isn't configured, even if it was unmanaged. So it may as well do that in order.
-    whole.into_iter().for_each(|top| IS_MANAGED.turn_on(&mut editor, top));
-    primitives.into_iter().for_each(|primitive| TARGET_ROLE.turn_off(&mut editor, primitive));
+    whole.into_iter().for_each(|top| IS_MANAGED.turn_on(editor.tree(), top));
+    primitives.into_iter().for_each(|primitive| TARGET_ROLE.turn_off(editor.tree(), primitive));
 }
 
 /// Makes a change of a resource's configuration. Does nothing for a change of its history. The limits are for moves and bans. With
@@ -57,10 +56,10 @@ pub(super) fn configure(
         });
     }
     match change {
-        ResourceChange::Start => TARGET_ROLE.turn_on(editor, resource),
-        ResourceChange::Stop => TARGET_ROLE.turn_off(editor, resource),
-        ResourceChange::Manage => IS_MANAGED.turn_on(editor, resource),
-        ResourceChange::Unmanage => IS_MANAGED.turn_off(editor, resource),
+        ResourceChange::Start => TARGET_ROLE.turn_on(editor.tree(), resource),
+        ResourceChange::Stop => TARGET_ROLE.turn_off(editor.tree(), resource),
+        ResourceChange::Manage => IS_MANAGED.turn_on(editor.tree(), resource),
+        ResourceChange::Unmanage => IS_MANAGED.turn_off(editor.tree(), resource),
         ResourceChange::Move { node: Some(node) } => {
             let node = editor.node_name(node)?;
             let id = placement_id(editor, resource);

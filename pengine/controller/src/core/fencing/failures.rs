@@ -11,8 +11,10 @@ use pengine::{Cib, Snapshot};
 use pengine_control::{DeviceFailure, FailedFencing};
 use serde::{Deserialize, Serialize};
 
-use super::super::status_change::node_states;
-use super::super::{ClusterOption, Core, Document, Now, StateChange};
+use super::Fencer;
+use crate::core::context::Context;
+use crate::core::status_change::node_states;
+use crate::core::{ClusterOption, Document, Now, StateChange};
 
 /// The pause after the first failure. Each further one is twice as long.
 const FIRST_PAUSE_S: u32 = 5;
@@ -51,6 +53,13 @@ impl FencingFailures {
     /// Allows the next attempt at once.
     pub fn retry_now(&mut self, node: &str) {
         if let Some(failure) = self.0.get_mut(node) {
+            failure.not_before = 0;
+        }
+    }
+
+    /// Allows all next attempts at once.
+    pub fn retry_all(&mut self) {
+        for failure in self.0.values_mut() {
             failure.not_before = 0;
         }
     }
@@ -98,73 +107,68 @@ fn fencing_options(cib: &Cib) -> Vec<(&str, Option<&str>)> {
     options.filter(|(name, _)| name.contains("fencing") || name.contains("stonith")).collect()
 }
 
-impl Core {
+impl Fencer {
     /// Records that a node could not be fenced, and plans the next attempt.
-    pub(super) fn record_failed_fencing(&mut self, node: &str, devices: Vec<DeviceFailure>, cause: &str) {
-        let most = self.document.option(ClusterOption::FencingMaxAttempts);
+    pub(super) fn record_failed_fencing(&mut self, context: &mut Context, node: &str, devices: Vec<DeviceFailure>, cause: &str) {
+        let most = context.document.option(ClusterOption::FencingMaxAttempts);
         let most = most.and_then(|most| most.trim().parse().ok());
-        let failure = self.fencing.failures.add(node, devices, most, self.now);
+        let failure = self.failures.add(node, devices, most, context.now);
         let kept = serde_json::to_string(&failure).ok();
-        self.save_failed_fencing(node, kept);
-        self.wait_for_next_attempt(node, cause);
+        save_failed_fencing(context, node, kept);
+        self.wait_for_next_attempt(context, node, cause);
     }
 
     /// If a node's next attempt must wait, plans a decision for that time. Returns whether it must wait.
-    pub(super) fn wait_for_next_attempt(&mut self, node: &str, cause: &str) -> bool {
-        let pause = self.fencing.failures.delay_ms(node, self.now);
-        if let Some(pause) = pause.filter(|_| self.fencing.failures.is_planned(node)) {
-            self.timer.request(self.now, pause, cause);
+    pub(super) fn wait_for_next_attempt(&mut self, context: &mut Context, node: &str, cause: &str) -> bool {
+        let pause = self.failures.delay_ms(node, context.now);
+        if let Some(pause) = pause.filter(|_| self.failures.is_planned(node)) {
+            context.decide_after(pause, cause);
         }
         pause.is_some()
     }
 
-    /// Ends all pauses if the next configuration has other devices or levels, because somebody may have repaired the fencing.
-    pub(in crate::core) fn retry_with_changed_devices(&mut self, next: &Cib) {
-        if !self.fencing.failures.0.is_empty() && !self.has_fence_devices_of(next) {
-            for failure in self.fencing.failures.0.values_mut() {
-                failure.not_before = 0;
-            }
-        }
-    }
-
-    /// Whether another configuration has other devices, levels or options of fencing.
-    pub(in crate::core) fn fences_differently(&self, other: &Cib) -> bool {
-        !self.has_fence_devices_of(other) || fencing_options(other) != fencing_options(self.document.cib())
-    }
-
-    /// Whether another configuration has the same devices and levels.
-    pub(in crate::core) fn has_fence_devices_of(&self, other: &Cib) -> bool {
-        let settings = self.engine_settings();
-        let means = |cib: &Cib| (Snapshot::read(cib, &settings).fence_devices(), cib.section("fencing-topology").map(write_xml));
-        means(other) == means(self.document.cib())
-    }
-
     /// Forgets that a node could not be fenced.
-    pub(super) fn forget_failed_fencing(&mut self, node: &str) {
-        if self.fencing.failures.0.remove(node).is_some() {
-            self.save_failed_fencing(node, None);
+    pub(super) fn forget_failed_fencing(&mut self, context: &mut Context, node: &str) {
+        if self.failures.0.remove(node).is_some() {
+            save_failed_fencing(context, node, None);
         }
-    }
-
-    fn save_failed_fencing(&mut self, node: &str, value: Option<String>) {
-        self.change_state(StateChange::Attribute { node: node.to_owned(), name: FAILED_FENCING.to_owned(), value });
     }
 
     /// Forgets failures of all nodes but those that must be fenced. Does nothing without quorum: then a node may need fencing
     /// though the plan doesn't fence it.
-    pub(in super::super) fn forget_failed_fencing_except(&mut self, has_to_be_fenced: impl Fn(&str) -> bool) {
-        if self.membership.quorum {
-            let over = self.fencing.failures.0.keys().filter(|node| !has_to_be_fenced(node));
-            over.cloned().collect::<Vec<_>>().iter().for_each(|node| self.forget_failed_fencing(node));
+    pub(in super::super) fn forget_failed_fencing_except(
+        &mut self,
+        context: &mut Context,
+        has_to_be_fenced: impl Fn(&str) -> bool,
+    ) {
+        if context.members.online().quorum {
+            let over = self.failures.0.keys().filter(|node| !has_to_be_fenced(node));
+            over.cloned().collect::<Vec<_>>().iter().for_each(|node| self.forget_failed_fencing(context, node));
         }
     }
 
     /// Forgets failures of these devices after a cleanup, so that they are tried again at once.
-    pub(in super::super) fn forget_failed_fencing_by(&mut self, devices: &[String]) {
+    pub(in super::super) fn forget_failed_fencing_by(&mut self, context: &mut Context, devices: &[String]) {
         let is_meant = |failure: &&FailedFencing| failure.devices.iter().any(|failed| devices.contains(&failed.device));
-        let nodes: Vec<String> = self.fencing.failures.all().filter(is_meant).map(|failure| failure.node.clone()).collect();
-        nodes.iter().for_each(|node| self.forget_failed_fencing(node));
+        let nodes: Vec<String> = self.failures.all().filter(is_meant).map(|failure| failure.node.clone()).collect();
+        nodes.iter().for_each(|node| self.forget_failed_fencing(context, node));
     }
+}
+
+/// Whether another configuration has other devices, levels or options of fencing.
+pub(in crate::core) fn fences_differently(context: &Context, other: &Cib) -> bool {
+    !has_fence_devices_of(context, other) || fencing_options(other) != fencing_options(context.document.cib())
+}
+
+/// Whether another configuration has the same devices and levels.
+pub(in crate::core) fn has_fence_devices_of(context: &Context, other: &Cib) -> bool {
+    let settings = context.engine_settings();
+    let means = |cib: &Cib| (Snapshot::read(cib, &settings).fence_devices(), cib.section("fencing-topology").map(write_xml));
+    means(other) == means(context.document.cib())
+}
+
+fn save_failed_fencing(context: &mut Context, node: &str, value: Option<String>) {
+    context.change_state(StateChange::Attribute { node: node.to_owned(), name: FAILED_FENCING.to_owned(), value });
 }
 
 #[cfg(test)]

@@ -5,28 +5,39 @@
 
 mod attempt;
 mod device;
-mod failures;
+pub(super) mod failures;
 mod members;
-mod permission;
+pub(super) mod permission;
 mod procedure;
 mod record;
-mod requests;
-mod self_reset;
-mod steps;
+pub(super) mod requests;
+pub(super) mod self_reset;
+pub(super) mod steps;
 #[cfg(test)]
 mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::careful::FenceOrder;
 use pengine::fencing::FenceSetup;
 pub use pengine::fencing::WATCHDOG_AGENT;
-use pengine::report::document::{NodeAction, PlannedAction};
-use pengine::transition::{GraphAction, Transition};
 use pengine_control::{DeviceFailure, FailedFencing, Happening};
 use serde::{Deserialize, Serialize};
 
 use super::shared::{ActionKey, FencingChange, SharedChange};
-use super::{ActionPlace, Core, Document, Membership, Now, RequestId};
+use super::{Document, Now};
+use crate::core::Address;
+use crate::core::CallResult;
+use crate::core::Caller;
+use crate::core::Command;
+use crate::core::FenceRequest;
+use crate::core::attributes::set_transient_attribute;
+use crate::core::context::Context;
+use crate::core::executor::ActionPlace;
+use crate::core::executor::ExecutorInput;
+use crate::core::executor::notifications::note_success;
+use crate::core::fencing::requests::reply_after;
+use crate::core::fencing::requests::take_back_terminate;
 use failures::FencingFailures;
 use procedure::Options;
 use record::FencingEnd;
@@ -36,8 +47,9 @@ pub use device::lists;
 pub use members::Banishment;
 pub use procedure::{ASK_AUTOMATIC, Fencing, IS_AUTOMATIC};
 pub use record::{FencingId, FencingRecord, HISTORY_SECTION};
-pub(super) use requests::FenceRequest;
+pub(super) use requests::{clear_history, history_text};
 pub use self_reset::watchdog_problem;
+pub(super) use steps::deadline;
 
 /// The action that unfences a node.
 const UNFENCE: &str = "on";
@@ -48,9 +60,9 @@ const SCHEDULER: &str = "pengined";
 /// The node attribute that asks the scheduler for fencing.
 pub(super) const TERMINATE: &str = "terminate";
 
-/// What only this coordinator knows about fencing.
+/// The part of the core that fences. It has what only this coordinator knows about that.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub struct FencingState {
+pub(super) struct Fencer {
     /// Who waits for which fencing.
     waiters: Vec<(FencingId, Waiter)>,
     /// How many have begun in this term.
@@ -58,60 +70,88 @@ pub struct FencingState {
     failures: FencingFailures,
     /// Why nodes must be fenced, by the nodes' names.
     reasons: BTreeMap<String, String>,
-    /// After how many milliseconds the watchdogs of online nodes reset them, by the nodes' names.
-    watchdogs: BTreeMap<String, u64>,
 }
 
 /// Who waits for the result of a fencing.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 enum Waiter {
     Action(ActionPlace),
-    Request(RequestId),
+    Request(Address),
 }
 
-impl FencingState {
-    /// The state for a new coordinator with this document.
-    pub fn new(document: &Document, watchdogs: BTreeMap<String, u64>) -> Self {
-        Self { failures: FencingFailures::from_document(document), watchdogs, ..Self::default() }
+/// What the fencer is told.
+#[derive(Debug, Clone)]
+pub(super) enum FencerInput {
+    /// A decision wants these nodes fenced or unfenced, for these reasons.
+    Decided { targets: BTreeSet<String>, reasons: BTreeMap<String, String> },
+    /// A transition has come to a step of fencing.
+    Action { place: ActionPlace, action: ActionKey, target: String, order: Box<FenceOrder> },
+    /// A program asks for fencing, at the node `origin`.
+    Request { address: Address, request: FenceRequest, origin: Option<String>, key: Option<String> },
+    /// Somebody has just asked the scheduler to fence a node.
+    FenceUnlessScheduled { node: String, by: Caller },
+    /// An administrator states that a node is off.
+    ConfirmOff { node: String, by: Caller },
+    /// A call of a device has ended.
+    StepEnded(Box<(Command, CallResult)>),
+    /// Go on with each fencing that waits for nothing.
+    Continue,
+    /// There is a new membership, which may have fenced daemons in it.
+    ShutOutFenced,
+    /// Adapt the fencing that is under way to the members.
+    Review,
+    /// The transitions that waited for fencing are gone.
+    ForgetWaitingActions,
+    /// The next attempt for this node need not wait.
+    RetryNow(String),
+    /// The devices or levels have changed, so no attempt need wait.
+    RetryAll,
+    /// These resources were cleaned up, and may be devices that have failed.
+    DevicesCleanedUp(Vec<String>),
+}
+
+impl Fencer {
+    /// The fencer of a new coordinator with this document.
+    pub fn new(document: &Document) -> Self {
+        Self { failures: FencingFailures::from_document(document), ..Self::default() }
     }
 
-    /// Remembers why nodes must be fenced.
-    pub fn set_reasons(&mut self, transition: &Transition, summary: impl FnOnce() -> Vec<PlannedAction>) {
-        self.reasons.clear();
-        if transition.synapses.iter().any(|synapse| target(&synapse.action).is_some()) {
-            let reasons = summary().into_iter().filter_map(|action| match action {
-                PlannedAction::Node(NodeAction { node, reason, .. }) => Some((node, reason.text)),
-                PlannedAction::Resource(_) => None,
-            });
-            self.reasons.extend(reasons);
+    pub fn handle(&mut self, context: &mut Context, input: FencerInput) {
+        match input {
+            FencerInput::Decided { targets, reasons } => {
+                self.reasons = reasons;
+                self.forget_failed_fencing_except(context, |node| targets.contains(node));
+            }
+            FencerInput::Action { place, action, target, order } => self.start_fencing(context, place, action, &target, *order),
+            FencerInput::Request { address, request, origin, key } => {
+                self.request_fencing(context, address, &request, origin, key.as_ref())
+            }
+            FencerInput::FenceUnlessScheduled { node, by } => self.fence_unless_scheduled(context, &node, &by),
+            FencerInput::ConfirmOff { node, by } => self.confirm_off(context, &node, &by),
+            FencerInput::StepEnded(ended) => self.handle_fencing_result(context, &ended.0, &ended.1),
+            FencerInput::Continue => self.continue_fencing(context),
+            FencerInput::ShutOutFenced => self.shut_out_fenced_nodes(context),
+            FencerInput::Review => self.review_fencing(context),
+            FencerInput::ForgetWaitingActions => self.waiters.retain(|(_, waiter)| matches!(waiter, Waiter::Request(_))),
+            FencerInput::RetryNow(node) => self.failures.retry_now(&node),
+            FencerInput::RetryAll => self.failures.retry_all(),
+            FencerInput::DevicesCleanedUp(devices) => self.forget_failed_fencing_by(context, &devices),
         }
     }
 
     /// Whether the next attempt to fence a node must wait.
-    #[must_use]
     pub fn is_delayed(&self, node: &str, now: Now) -> bool {
         self.failures.delay_ms(node, now).is_some()
     }
 
-    /// The transitions that waited for fencing are gone.
-    pub fn forget_waiting_actions(&mut self) {
-        self.waiters.retain(|(_, waiter)| matches!(waiter, Waiter::Request(_)));
+    /// The nodes that must be fenced and could not be.
+    pub fn failures(&self) -> impl Iterator<Item = &FailedFencing> {
+        self.failures.all()
     }
 
-    /// Allows the next attempt to fence a node at once, because somebody requested it.
-    pub fn retry_now(&mut self, node: &str) {
-        self.failures.retry_now(node);
+    pub fn has_failures(&self) -> bool {
+        self.failures().next().is_some()
     }
-}
-
-/// The target of an action, if it is a fencing action.
-fn target(action: &GraphAction) -> Option<&str> {
-    action.attribute("on_node").filter(|_| action.attribute("operation") == Some("stonith"))
-}
-
-/// The scheduler also unfences a pending node. That has to wait for its daemon, whose join leads to a new decision.
-pub(super) fn unfences_absent_node(action: &GraphAction, membership: &Membership) -> bool {
-    action.detail("CRM_meta_stonith_action") == Some(UNFENCE) && target(action).is_some_and(|node| !membership.has(node))
 }
 
 /// The name of a fencing in reports.
@@ -124,53 +164,57 @@ pub(crate) fn split_fencing_key(key: &str) -> Option<(&str, &str)> {
     key.split_once(" of ")
 }
 
-impl Core {
+impl Fencer {
     /// Starts to fence the target of an action.
-    pub(super) fn start_fencing(&mut self, place: ActionPlace, action: &GraphAction) {
-        let target = action.attribute("on_node").unwrap_or_default();
-        let action_name = action.detail("CRM_meta_stonith_action").unwrap_or("reboot").to_ascii_lowercase();
-        if self.wait_for_next_attempt(target, &format!("{} failed", key(&action_name, target))) {
-            return self.end_action(place, false);
+    fn start_fencing(&mut self, context: &mut Context, place: ActionPlace, action: ActionKey, target: &str, order: FenceOrder) {
+        if self.wait_for_next_attempt(context, target, &format!("{} failed", key(&order.action, target))) {
+            return context.tell(ExecutorInput::ActionEnded { place, success: false });
         }
-        if let Some(reason) = self.fencing.reasons.get(target).filter(|_| action_name != UNFENCE) {
-            self.publish(Happening::Warning { text: format!("{target} has to be fenced: {reason}") });
+        if let Some(reason) = self.reasons.get(target).filter(|_| !order.unfences()) {
+            context.publish(Happening::Warning { text: format!("{target} has to be fenced: {reason}") });
         }
-        let delay_s = action.detail("CRM_meta_priority_fencing_delay").and_then(|seconds| seconds.parse::<u64>().ok());
-        let options = Options { delay_ms: delay_s.unwrap_or(0).saturating_mul(1000), ..Options::default() };
-        let mut fencing = self.join_or_plan_fencing(target, &action_name, SCHEDULER, &self.settings.node.clone(), options);
-        if action_name == UNFENCE {
-            fencing.options.unfencing_attributes = self.unfencing_attributes(action);
+        let options = Options { delay_ms: order.delay_s.saturating_mul(1000), ..Options::default() };
+        let origin = context.settings.node.clone();
+        let mut fencing = self.join_or_plan_fencing(context, target, &order.action, SCHEDULER, &origin, options);
+        if order.unfences() {
+            // They tell the scheduler when that was, and how the devices were configured (FENCE-11, HIST-91).
+            let time = (UNFENCED.to_owned(), context.now.epoch_s.to_string());
+            fencing.options.unfencing_attributes = [time].into_iter().chain(order.digests).collect();
         }
-        fencing.actions.push(ActionKey { transition: self.transition_key(place.transition), action: action.id });
-        self.fencing.waiters.push((fencing.record.id.clone(), Waiter::Action(place)));
-        self.share_fencing(fencing);
-        self.continue_fencing();
+        fencing.actions.push(action);
+        self.waiters.push((fencing.record.id.clone(), Waiter::Action(place)));
+        share_fencing(context, fencing);
+        self.continue_fencing(context);
     }
 
     /// The same action for the target if it is under way (STON-39), or else a new one. The caller shares it.
-    fn join_or_plan_fencing(&mut self, target: &str, action: &str, client: &str, origin: &str, mut options: Options) -> Fencing {
+    fn join_or_plan_fencing(
+        &mut self,
+        context: &mut Context,
+        target: &str,
+        action: &str,
+        client: &str,
+        origin: &str,
+        mut options: Options,
+    ) -> Fencing {
         let is_same = |fencing: &&Fencing| fencing.record.is_for(target) && fencing.record.action == action;
-        if let Some(fencing) = self.shared.fencing.active().iter().find(is_same) {
+        if let Some(fencing) = context.shared.fencing.active().iter().find(is_same) {
             return fencing.clone();
         }
-        let record = self.new_record(target, action, client, origin);
-        self.publish(Happening::Began { key: record.key(), node: self.settings.node.clone() });
+        let record = self.new_record(context, target, action, client, origin);
+        context.publish(Happening::Began { key: record.key(), node: context.settings.node.clone() });
         if record.unfences() {
             options.delay_ms = 0;
         }
-        let setup = self.fence_setup();
+        let setup = fence_setup(context);
         let has_last_resort = setup.falls_back_on_watchdog(target) && !record.unfences();
         Fencing { has_last_resort, ..Fencing::new(record, options, attempt::plan(&setup, target, action)) }
     }
 
-    pub(super) fn fence_setup(&self) -> FenceSetup {
-        FenceSetup::read(self.document.cib(), &self.engine_settings())
-    }
-
-    fn new_record(&mut self, target: &str, action: &str, client: &str, origin: &str) -> FencingRecord {
-        self.fencing.count += 1;
+    fn new_record(&mut self, context: &mut Context, target: &str, action: &str, client: &str, origin: &str) -> FencingRecord {
+        self.count += 1;
         FencingRecord {
-            id: FencingId { run: self.settings.run_id.clone(), term: self.commands.last().term(), number: self.fencing.count },
+            id: FencingId { run: context.settings.run_id.clone(), term: context.commands.last().term(), number: self.count },
             target: target.to_owned(),
             action: action.to_owned(),
             client: client.to_owned(),
@@ -182,105 +226,88 @@ impl Core {
         }
     }
 
-    /// The attributes of an unfenced node. They tell the scheduler when that was, and how its devices were configured
-    /// (FENCE-11, HIST-91).
-    fn unfencing_attributes(&self, action: &GraphAction) -> Vec<(String, String)> {
-        let digests = [("#digests-all", "CRM_meta_digests_all"), ("#digests-secure", "CRM_meta_digests_secure")];
-        let digests = digests.into_iter().filter_map(|(name, detail)| Some((name, action.detail(detail)?.to_owned())));
-        let marks = [(UNFENCED, self.now.epoch_s.to_string())].into_iter().chain(digests);
-        marks.map(|(name, value)| (name.to_owned(), value)).collect()
-    }
-
-    /// Tells all nodes how far a fencing has come.
-    fn share_fencing(&mut self, fencing: Fencing) {
-        if !self.shared.fencing.active().contains(&fencing) {
-            self.share(SharedChange::Fencing(FencingChange::Progressed(Box::new(fencing))));
-        }
-    }
-
-    /// The actions of transitions that wait for fencing.
-    pub(super) fn fencing_actions(&self) -> impl Iterator<Item = ActionKey> {
-        self.shared.fencing.active().iter().flat_map(|fencing| fencing.actions.iter().cloned())
-    }
-
-    /// The nodes that must be fenced and could not be.
-    pub(super) fn failed_fencing(&self) -> Vec<FailedFencing> {
-        self.fencing.failures.all().cloned().collect()
-    }
-
-    fn fencing_succeeded(&mut self, fencing: Fencing) {
+    fn fencing_succeeded(&mut self, context: &mut Context, fencing: Fencing) {
         let Fencing { record, options, actions, .. } = fencing;
-        self.forget_failed_fencing(&record.target);
-        if self.membership.has(&record.target) {
+        self.forget_failed_fencing(context, &record.target);
+        if context.members.online().has(&record.target) {
             for (name, value) in options.unfencing_attributes {
-                self.set_transient_attribute(&record.target, &name, Some(&value));
+                set_transient_attribute(context, &record.target, &name, Some(&value));
             }
         }
-        self.publish(Happening::Succeeded { key: record.key(), node: record.target.clone(), took_ms: 0 });
-        self.counters.fenced += 1;
-        self.end_fencing(record, &actions, None);
+        context.publish(Happening::Succeeded { key: record.key(), node: record.target.clone(), took_ms: 0 });
+        context.counters.fenced += 1;
+        self.end_fencing(context, record, &actions, None);
     }
 
-    fn fencing_failed(&mut self, fencing: Fencing) {
+    fn fencing_failed(&mut self, context: &mut Context, fencing: Fencing) {
         let Fencing { record, options, actions, mut failures, .. } = fencing;
         if failures.is_empty() {
-            let reason = "there is no fence device for it".to_owned();
+            let reason = "there is no enabled fence device for it".to_owned();
             failures.push(DeviceFailure { device: String::new(), by: String::new(), reason });
         }
         let reason = failures.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ");
         let cause = format!("{} failed", record.key());
         if options.owns_terminate {
-            self.take_back_terminate(&record.target);
+            take_back_terminate(context, &record.target);
         }
         if !actions.is_empty() {
-            self.record_failed_fencing(&record.target, failures, &cause);
-            self.transitions.abort(&cause);
+            self.record_failed_fencing(context, &record.target, failures, &cause);
+            context.tell(ExecutorInput::Abort { cause });
         }
-        self.publish(Happening::Failed {
+        context.publish(Happening::Failed {
             key: record.key(),
             node: record.target.clone(),
             exit_status: 1,
             reason: reason.clone(),
         });
-        self.end_fencing(record, &actions, Some(reason));
+        self.end_fencing(context, record, &actions, Some(reason));
     }
 
     /// Ends a fencing that has lost its reason. The next decision shows whether it is still needed.
-    fn call_off_fencing(&mut self, fencing: Fencing, reason: &str) {
+    fn call_off_fencing(&mut self, context: &mut Context, fencing: Fencing, reason: &str) {
         let text = format!("{} is called off: {reason}", fencing.record.key());
-        self.request_decision(&text);
-        self.publish(Happening::Warning { text });
-        self.end_fencing(fencing.record, &fencing.actions, Some(format!("called off: {reason}")));
+        context.request_decision(&text);
+        context.publish(Happening::Warning { text });
+        self.end_fencing(context, fencing.record, &fencing.actions, Some(format!("called off: {reason}")));
     }
 
     /// Moves a fencing into the history, and tells all who wait for it.
-    fn end_fencing(&mut self, mut record: FencingRecord, actions: &[ActionKey], failure: Option<String>) {
+    fn end_fencing(&mut self, context: &mut Context, mut record: FencingRecord, actions: &[ActionKey], failure: Option<String>) {
         let succeeded = failure.is_none();
-        record.end = Some(FencingEnd { at: self.now.epoch_s, failure });
-        let waiters: Vec<Waiter> =
-            self.fencing.waiters.extract_if(.., |(id, _)| *id == record.id).map(|(_, waiter)| waiter).collect();
+        record.end = Some(FencingEnd { at: context.now.epoch_s, failure });
+        let waiters: Vec<Waiter> = self.waiters.extract_if(.., |(id, _)| *id == record.id).map(|(_, waiter)| waiter).collect();
         for &waiter in &waiters {
             match waiter {
-                Waiter::Action(place) => self.end_action(place, succeeded),
-                Waiter::Request(request) => self.reply_to(Some(request), self.reply_after(&record)),
+                Waiter::Action(place) => context.tell(ExecutorInput::ActionEnded { place, success: succeeded }),
+                Waiter::Request(address) => context.reply_to(Some(address), reply_after(context, &record)),
             }
         }
         if succeeded {
-            actions.iter().for_each(|action| self.note_success(action.clone()));
+            actions.iter().for_each(|action| note_success(context, action.clone()));
             let cause = format!("{} has succeeded", record.key());
             if !waiters.iter().any(|waiter| matches!(waiter, Waiter::Action(_))) {
-                self.request_decision(&cause);
+                context.request_decision(&cause);
             } else if !record.unfences() {
                 // The transition goes on, but it lacks the starts of what was in maintenance on that node.
-                self.timer.request(self.now, 0, &cause);
+                context.decide_after(0, &cause);
             }
         }
-        self.share(SharedChange::Fencing(FencingChange::Ended(Box::new(record))));
+        context.share(SharedChange::Fencing(FencingChange::Ended(Box::new(record))));
     }
+}
 
-    /// Forgets failed fencing of nodes that no longer need fencing after a decision.
-    pub(super) fn forget_needless_fencing(&mut self, transition: &Transition) {
-        let targets: BTreeSet<&str> = transition.synapses.iter().filter_map(|synapse| target(&synapse.action)).collect();
-        self.forget_failed_fencing_except(|node| targets.contains(node));
+pub(super) fn fence_setup(context: &Context) -> FenceSetup {
+    FenceSetup::read(context.document.cib(), &context.engine_settings())
+}
+
+/// Tells all nodes how far a fencing has come.
+fn share_fencing(context: &mut Context, fencing: Fencing) {
+    if !context.shared.fencing.active().contains(&fencing) {
+        context.share(SharedChange::Fencing(FencingChange::Progressed(Box::new(fencing))));
     }
+}
+
+/// The actions of transitions that wait for fencing.
+pub(super) fn fencing_actions(context: &Context) -> impl Iterator<Item = ActionKey> {
+    context.shared.fencing.active().iter().flat_map(|fencing| fencing.actions.iter().cloned())
 }

@@ -3,38 +3,36 @@
 use pengine::Snapshot;
 use pengine_control::Refusal;
 
-use super::super::Core;
+use crate::core::context::Context;
 
-impl Core {
-    /// Fails if a node is off or has left in order. Fencing would end nothing, and would hit the node when it comes back.
-    pub(in crate::core) fn may_be_fenced(&self, node: &str) -> Result<(), Refusal> {
-        match self.is_online_or_unclean(node) {
-            (false, false) => {
-                let reason = format!("{node} is off, or has left the cluster in order: there is nothing to fence");
-                Err(Refusal::Invalid { reason })
-            }
-            _ => Ok(()),
+/// Fails if a node is off or has left in order. Fencing would end nothing, and would hit the node when it comes back.
+pub(in crate::core) fn may_be_fenced(context: &Context, node: &str) -> Result<(), Refusal> {
+    match is_online_or_unclean(context, node) {
+        (false, false) => {
+            let reason = format!("{node} is off, or has left the cluster in order: there is nothing to fence");
+            Err(Refusal::Invalid { reason })
         }
+        _ => Ok(()),
     }
+}
 
-    /// Fails if a node is online, so that it can't be off.
-    pub(in crate::core) fn may_confirm_off(&self, node: &str) -> Result<(), Refusal> {
-        if self.is_online_or_unclean(node).0 {
-            let reason = format!("{node} is not off: it is part of the cluster just now");
-            return Err(Refusal::Invalid { reason });
-        }
-        Ok(())
+/// Fails if a node is online, so that it can't be off.
+pub(in crate::core) fn may_confirm_off(context: &Context, node: &str) -> Result<(), Refusal> {
+    if is_online_or_unclean(context, node).0 {
+        let reason = format!("{node} is not off: it is part of the cluster just now");
+        return Err(Refusal::Invalid { reason });
     }
+    Ok(())
+}
 
-    /// Whether a node is neither online nor known to be off.
-    pub(in crate::core) fn is_lost(&self, node: &str) -> bool {
-        self.is_online_or_unclean(node) == (false, true)
-    }
+/// Whether a node is neither online nor known to be off.
+pub(in crate::core) fn is_lost(context: &Context, node: &str) -> bool {
+    is_online_or_unclean(context, node) == (false, true)
+}
 
-    fn is_online_or_unclean(&self, node: &str) -> (bool, bool) {
-        let settings = self.engine_settings();
-        let status = Snapshot::read(self.document.cib(), &settings).status();
-        let found = status.nodes.iter().find(|at| at.name.eq_ignore_ascii_case(node));
-        found.map_or((false, false), |at| (at.online, at.unclean))
-    }
+fn is_online_or_unclean(context: &Context, node: &str) -> (bool, bool) {
+    let settings = context.engine_settings();
+    let status = Snapshot::read(context.document.cib(), &settings).status();
+    let found = status.nodes.iter().find(|at| at.name.eq_ignore_ascii_case(node));
+    found.map_or((false, false), |at| (at.online, at.unclean))
 }

@@ -6,11 +6,11 @@ use pengine::fencing::WATCHDOG_DEVICE;
 use pengine_control::DeviceFailure;
 use serde::{Deserialize, Serialize};
 
-use super::super::shared::{ActionKey, Deadline};
-use super::super::{CallEnd, CallId, CallResult, recording};
 use super::attempt::{Attempt, AttemptKind, Step};
 use super::device::lists;
 use super::record::FencingRecord;
+use crate::core::shared::{ActionKey, Deadline};
+use crate::core::{CallEnd, CallId, CallResult, recording};
 
 /// The action with which the coordinator asks for the meta-data of a device's agent.
 pub const ASK_AUTOMATIC: &str = "metadata";
@@ -110,7 +110,7 @@ pub(super) fn has_succeeded(result: &CallResult) -> bool {
 pub(super) fn reason_of(result: &CallResult) -> String {
     Some(recording::reason_of(result))
         .filter(|reason| !reason.is_empty())
-        .unwrap_or_else(|| "it failed without a word".to_owned())
+        .unwrap_or_else(|| "the agent printed no error".to_owned())
 }
 
 impl Fencing {

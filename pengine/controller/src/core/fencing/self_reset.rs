@@ -10,10 +10,13 @@ use pengine::fencing::{FenceSetup, UselessWatchdogs, WATCHDOG_AGENT, WATCHDOG_DE
 use pengine::{Cib, Settings};
 use pengine_control::{Happening, Refusal};
 
-use super::super::shared::Deadline;
-use super::super::status_change::node_states;
-use super::super::{Agent, AgentCall, AgentClass, CallId, Core, Document, StateChange};
 use super::procedure::{Activity, Fencing};
+use super::steps::{command_step, fencing_timeout_ms};
+use super::{Fencer, fence_setup};
+use crate::core::context::Context;
+use crate::core::shared::Deadline;
+use crate::core::status_change::node_states;
+use crate::core::{Agent, AgentCall, AgentClass, CallId, Document, StateChange};
 
 /// The attribute that keeps after how many milliseconds a node's watchdog resets it.
 const ATTRIBUTE: &str = "#watchdog";
@@ -48,143 +51,139 @@ fn watchdog_timeouts(document: &Document) -> BTreeMap<String, u64> {
     states.filter_map(timeout).collect()
 }
 
-impl Core {
-    /// Changes the membership, and keeps the watchdogs' timeouts. Online nodes have just told theirs. For others the last one
-    /// counts.
-    pub(in super::super) fn change_membership(&mut self, change: StateChange) {
-        let before = watchdog_timeouts(&self.document);
-        self.change_state(change);
-        let after = watchdog_timeouts(&self.document);
-        let (there, told) = (&self.membership, &self.fencing.watchdogs);
-        let is_wanted = |node: &String| if there.has(node) { told.get(node) } else { before.get(node) };
-        let nodes = before.keys().chain(told.keys());
-        let changes = nodes.filter(|node| is_wanted(node) != after.get(*node));
-        let changes: BTreeMap<String, Option<u64>> = changes.map(|node| (node.clone(), is_wanted(node).copied())).collect();
-        for (node, timeout) in changes {
-            let value = timeout.map(|ms| ms.to_string());
-            self.change_state(StateChange::Attribute { node, name: ATTRIBUTE.to_owned(), value });
-        }
-    }
-
-    /// Why corosync's way of counting votes makes a watchdog with this timeout useless (STON-12).
-    fn obstacle_in_corosync(&self, watchdog_ms: u64) -> Option<WatchdogObstacle> {
-        let has_majority = self.node_list.has_majority_quorum && self.node_list.nodes.len() > 2;
-        if !self.corosync.as_ref().map_or(has_majority, |corosync| corosync.has_exclusive_quorum) {
-            return Some(WatchdogObstacle::SharedQuorum);
-        }
-        (watchdog_ms < self.corosync.as_ref()?.device_sync_ms?).then_some(WatchdogObstacle::SlowQuorumDevice)
-    }
-
-    /// Records these obstacles in the state, where all programs can see them before a node is lost.
-    pub(in crate::core) fn note_watchdog_obstacles(&mut self) {
-        for (node, watchdog_ms) in watchdog_timeouts(&self.document) {
-            let value = self.obstacle_in_corosync(watchdog_ms).map(|obstacle| obstacle.name().to_owned());
-            if self.document.attributes(&node).get(WatchdogObstacle::ATTRIBUTE) != value.as_ref() {
-                self.change_state(StateChange::Attribute { node, name: WatchdogObstacle::ATTRIBUTE.to_owned(), value });
-            }
-        }
-    }
-
-    /// The watchdogs that the configuration relies on in vain.
-    pub(in crate::core) fn useless_watchdogs(&self) -> Vec<UselessWatchdogs> {
-        if self.has_watchdog() { self.fence_setup().useless_watchdogs() } else { Vec::new() }
-    }
-
-    /// Fails if a change of the configuration would make the daemon of an online node end.
-    pub(in crate::core) fn check_watchdogs(&self, changed: &Cib) -> Result<(), Refusal> {
-        let problem =
-            |cib: &Cib, node: &str| watchdog_problem(cib, self.now.epoch_s, node, self.fencing.watchdogs.get(node).copied());
-        // Only nodes that have said who they are have also said whether they have a watchdog.
-        let is_fit = |node: &&String| problem(self.document.cib(), node).is_none();
-        let mut problems = self.nodes.keys().filter_map(|node| Some((node, problem(changed, node)?)));
-        problems.find(|(node, _)| is_fit(node)).map_or(Ok(()), |(_, reason)| Err(Refusal::Invalid { reason }))
-    }
-
-    /// Whether an online node has a watchdog (STON-10).
-    pub(in crate::core) fn has_watchdog(&self) -> bool {
-        !self.fencing.watchdogs.is_empty()
-    }
-
-    /// Asks an online target to let its watchdog reset it, or waits for that of a lost one.
-    pub(super) fn begin_self_reset(&mut self, fencing: &mut Fencing) {
-        let target = fencing.record.target.clone();
-        let watchdog = match &fencing.record {
-            record if record.unfences() => Err("it can't unfence".to_owned()),
-            // A request that is bound to fail must not strike. A node that asks for its own end waits for no result.
-            record if fencing.options.is_requested && record.origin != target => self.reset_time_ms(&target),
-            _ => self.watchdog_ms(&target),
-        };
-        match watchdog {
-            Err(reason) => fencing.give_up_attempt(WATCHDOG_DEVICE, reason),
-            Ok(_) if self.membership.has(&target) => {
-                let call = AgentCall {
-                    id: CallId(0),
-                    resource: WATCHDOG_AGENT.to_owned(),
-                    agent: Agent { class: AgentClass::Stonith, provider: None, name: WATCHDOG_AGENT.to_owned() },
-                    action: "reboot".to_owned(),
-                    interval_ms: 0,
-                    timeout_ms: self.fencing_timeout_ms(fencing),
-                    parameters: [(AgentCall::TARGET.to_owned(), target.clone())].into(),
-                };
-                self.command_step(fencing, target, call, false);
-            }
-            Ok(_) => self.wait_for_reset(fencing, false),
-        }
-    }
-
-    pub(super) fn wait_for_reset(&mut self, fencing: &mut Fencing, is_asked: bool) {
-        match self.reset_time_ms(&fencing.record.target) {
-            Err(reason) => fencing.give_up_attempt(WATCHDOG_DEVICE, reason),
-            Ok(wait_ms) => {
-                let text =
-                    format!("{} counts as fenced in {} s: its watchdog resets it", fencing.record.target, wait_ms.div_ceil(1000));
-                self.publish(Happening::Warning { text });
-                fencing.activity = Activity::Reset { until: Deadline::after(wait_ms, &self.settings.run_id, self.now), is_asked };
-            }
-        }
-    }
-
+impl Fencer {
     /// The wait is over. A target that ran nothing was not reset, so its daemon may join again later.
-    pub(super) fn end_reset_wait(&mut self, fencing: &mut Fencing) {
+    pub(super) fn end_reset_wait(&mut self, context: &mut Context, fencing: &mut Fencing) {
         let target = fencing.record.target.clone();
-        if self.membership.has(&target) {
+        if context.members.online().has(&target) {
             return fencing.give_up_attempt(WATCHDOG_DEVICE, format!("it has not reset {target}"));
         }
         if fencing.strikes_with_next_step() {
             fencing.has_struck = true;
-            self.mark_fenced(&target);
+            self.mark_fenced(context, &target);
         }
         fencing.pass_step();
     }
+}
 
-    /// The timeout of a node's watchdog in milliseconds, or why nobody can rely on one.
-    fn watchdog_ms(&self, target: &str) -> Result<u64, String> {
-        let (cib, epoch_s) = (self.document.cib(), self.now.epoch_s);
-        let configured_ms = watchdog_timeout_ms(cib, epoch_s).ok_or("fencing-watchdog-timeout is not set")?;
-        if !is_covered(cib, epoch_s, target) {
-            return Err(format!("no device of {WATCHDOG_AGENT} is for {target}"));
-        }
-        let timeouts = watchdog_timeouts(&self.document);
-        // A daemon doesn't run without its watchdog, so that of an unseen node counts, too. It is like those of the others, or
-        // at most as slow as the option says (STON-9).
-        let may_have_one = self.shared.fencing.daemon(target).is_none_or(|daemon| daemon.has_watchdog);
-        let assumed = timeouts.values().max().filter(|_| may_have_one).map(|&longest| longest.max(configured_ms / 2));
-        let known = timeouts.get(target).copied().or(assumed);
-        known.ok_or_else(|| format!("{target} has not said that a watchdog resets it (pengined --watchdog)"))
+/// Changes the membership, and keeps the watchdogs' timeouts. Online nodes have just told theirs. For others the last one
+/// counts.
+pub(in crate::core) fn change_membership(context: &mut Context, change: StateChange) {
+    let before = watchdog_timeouts(&context.document);
+    context.change_state(change);
+    let after = watchdog_timeouts(&context.document);
+    let (there, told) = (context.members.online(), context.members.watchdogs());
+    let is_wanted = |node: &String| if there.has(node) { told.get(node) } else { before.get(node) };
+    let nodes = before.keys().chain(told.keys());
+    let changes = nodes.filter(|node| is_wanted(node) != after.get(*node));
+    let changes: BTreeMap<String, Option<u64>> = changes.map(|node| (node.clone(), is_wanted(node).copied())).collect();
+    for (node, timeout) in changes {
+        let value = timeout.map(|ms| ms.to_string());
+        context.change_state(StateChange::Attribute { node, name: ATTRIBUTE.to_owned(), value });
     }
+}
 
-    /// After how many milliseconds a lost node is off, or why it may go on (STON-5, STON-12).
-    pub(super) fn reset_time_ms(&self, target: &str) -> Result<u64, String> {
-        let watchdog_ms = self.watchdog_ms(target)?;
-        let ignored = self.document.has_quorum_policy(&["ignore"]).then_some(WatchdogObstacle::IgnoredQuorum);
-        if let Some(obstacle) = ignored.or_else(|| self.obstacle_in_corosync(watchdog_ms)) {
-            return Err(format!("{obstacle}; {}", obstacle.remedy()));
-        }
-        if !self.membership.quorum {
-            return Err("this partition has no quorum, so a lost node could have it".to_owned());
-        }
-        let corosync = self.corosync.clone().unwrap_or_default();
-        let least_ms = watchdog_timeout_ms(self.document.cib(), self.now.epoch_s).unwrap_or(0);
-        Ok(least_ms.max(2 * watchdog_ms + corosync.connected_ms()))
+/// Why corosync's way of counting votes makes a watchdog with this timeout useless (STON-12).
+fn obstacle_in_corosync(context: &Context, watchdog_ms: u64) -> Option<WatchdogObstacle> {
+    let has_majority = context.members.node_list().has_majority_quorum && context.members.node_list().nodes.len() > 2;
+    if !context.members.corosync().map_or(has_majority, |corosync| corosync.has_exclusive_quorum) {
+        return Some(WatchdogObstacle::SharedQuorum);
     }
+    (watchdog_ms < context.members.corosync()?.device_sync_ms?).then_some(WatchdogObstacle::SlowQuorumDevice)
+}
+
+/// Records these obstacles in the state, where all programs can see them before a node is lost.
+pub(in crate::core) fn note_watchdog_obstacles(context: &mut Context) {
+    for (node, watchdog_ms) in watchdog_timeouts(&context.document) {
+        let value = obstacle_in_corosync(context, watchdog_ms).map(|obstacle| obstacle.name().to_owned());
+        if context.document.attributes(&node).get(WatchdogObstacle::ATTRIBUTE) != value.as_ref() {
+            context.change_state(StateChange::Attribute { node, name: WatchdogObstacle::ATTRIBUTE.to_owned(), value });
+        }
+    }
+}
+
+/// The watchdogs that the configuration relies on in vain.
+pub(in crate::core) fn useless_watchdogs(context: &Context) -> Vec<UselessWatchdogs> {
+    if context.members.has_watchdog() { fence_setup(context).useless_watchdogs() } else { Vec::new() }
+}
+
+/// Fails if a change of the configuration would make the daemon of an online node end.
+pub(in crate::core) fn check_watchdogs(context: &Context, changed: &Cib) -> Result<(), Refusal> {
+    let problem =
+        |cib: &Cib, node: &str| watchdog_problem(cib, context.now.epoch_s, node, context.members.watchdogs().get(node).copied());
+    // Only nodes that have said who they are have also said whether they have a watchdog.
+    let is_fit = |node: &&String| problem(context.document.cib(), node).is_none();
+    let mut problems = context.members.details().keys().filter_map(|node| Some((node, problem(changed, node)?)));
+    problems.find(|(node, _)| is_fit(node)).map_or(Ok(()), |(_, reason)| Err(Refusal::Invalid { reason }))
+}
+
+/// Asks an online target to let its watchdog reset it, or waits for that of a lost one.
+pub(super) fn begin_self_reset(context: &mut Context, fencing: &mut Fencing) {
+    let target = fencing.record.target.clone();
+    let watchdog = match &fencing.record {
+        record if record.unfences() => Err("it can't unfence".to_owned()),
+        // A request that is bound to fail must not strike. A node that asks for its own end waits for no result.
+        record if fencing.options.is_requested && record.origin != target => reset_time_ms(context, &target),
+        _ => watchdog_ms(context, &target),
+    };
+    match watchdog {
+        Err(reason) => fencing.give_up_attempt(WATCHDOG_DEVICE, reason),
+        Ok(_) if context.members.online().has(&target) => {
+            let call = AgentCall {
+                id: CallId(0),
+                resource: WATCHDOG_AGENT.to_owned(),
+                agent: Agent { class: AgentClass::Stonith, provider: None, name: WATCHDOG_AGENT.to_owned() },
+                action: "reboot".to_owned(),
+                interval_ms: 0,
+                timeout_ms: fencing_timeout_ms(context, fencing),
+                parameters: [(AgentCall::TARGET.to_owned(), target.clone())].into(),
+            };
+            command_step(context, fencing, target, call, false);
+        }
+        Ok(_) => wait_for_reset(context, fencing, false),
+    }
+}
+
+pub(super) fn wait_for_reset(context: &mut Context, fencing: &mut Fencing, is_asked: bool) {
+    match reset_time_ms(context, &fencing.record.target) {
+        Err(reason) => fencing.give_up_attempt(WATCHDOG_DEVICE, reason),
+        Ok(wait_ms) => {
+            let text =
+                format!("{} counts as fenced in {} s: its watchdog resets it", fencing.record.target, wait_ms.div_ceil(1000));
+            context.publish(Happening::Warning { text });
+            fencing.activity =
+                Activity::Reset { until: Deadline::after(wait_ms, &context.settings.run_id, context.now), is_asked };
+        }
+    }
+}
+
+/// The timeout of a node's watchdog in milliseconds, or why nobody can rely on one.
+fn watchdog_ms(context: &Context, target: &str) -> Result<u64, String> {
+    let (cib, epoch_s) = (context.document.cib(), context.now.epoch_s);
+    let configured_ms = watchdog_timeout_ms(cib, epoch_s).ok_or("fencing-watchdog-timeout is not set")?;
+    if !is_covered(cib, epoch_s, target) {
+        return Err(format!("no device of {WATCHDOG_AGENT} is for {target}"));
+    }
+    let timeouts = watchdog_timeouts(&context.document);
+    // A daemon doesn't run without its watchdog, so that of an unseen node counts, too. It is like those of the others, or
+    // at most as slow as the option says (STON-9).
+    let may_have_one = context.shared.fencing.daemon(target).is_none_or(|daemon| daemon.has_watchdog);
+    let assumed = timeouts.values().max().filter(|_| may_have_one).map(|&longest| longest.max(configured_ms / 2));
+    let known = timeouts.get(target).copied().or(assumed);
+    known.ok_or_else(|| format!("{target} has not said that a watchdog resets it (pengined --watchdog)"))
+}
+
+/// After how many milliseconds a lost node is off, or why it may go on (STON-5, STON-12).
+pub(super) fn reset_time_ms(context: &Context, target: &str) -> Result<u64, String> {
+    let watchdog_ms = watchdog_ms(context, target)?;
+    let ignored = context.document.has_quorum_policy(&["ignore"]).then_some(WatchdogObstacle::IgnoredQuorum);
+    if let Some(obstacle) = ignored.or_else(|| obstacle_in_corosync(context, watchdog_ms)) {
+        return Err(format!("{obstacle}; {}", obstacle.remedy()));
+    }
+    if !context.members.online().quorum {
+        return Err("this partition has no quorum, so a lost node could have it".to_owned());
+    }
+    let corosync = context.members.corosync().cloned().unwrap_or_default();
+    let least_ms = watchdog_timeout_ms(context.document.cib(), context.now.epoch_s).unwrap_or(0);
+    Ok(least_ms.max(2 * watchdog_ms + corosync.connected_ms()))
 }

@@ -2,8 +2,8 @@
 
 use super::agents::Agents;
 use super::premises::{Assumption, Premises, has_live_state};
+use crate::analysis::careful::is_of_pengined;
 use crate::analysis::fencing::{FenceSetup, callers};
-use crate::analysis::kept_primaries::is_of_pengined;
 use crate::analysis::record::StatusSection;
 use crate::cib::{Cib, NoQuorumPolicy, is_true, parse_integer};
 use crate::model::{Cluster, NodeId, Settings};

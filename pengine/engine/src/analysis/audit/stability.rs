@@ -4,18 +4,15 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 
-use crate::analysis::blocked_instances::started_again;
-use crate::analysis::kept_primaries::KeptPrimaries;
-use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, PlannedTransition, SimulateError, execute_in_waves};
-use crate::cib::{Cib, ElementId, ElementRef, parse_integer};
-use crate::model::{Cluster, NodeId, ResourceId, Settings, Task};
-use crate::schedule::{Schedule, schedule};
-use crate::transition::precautions::{fencing_before_stops, premature_monitors};
-use crate::transition::{ActionWork, ExecutableAction};
-
 use super::environment::Environment;
 use super::scope::Scope;
 use super::services::{Services, leaves, service_of};
+use crate::analysis::careful::{Plan, Policy, decide};
+use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, PlannedTransition, SimulateError, execute_in_waves};
+use crate::cib::{Cib, ElementId, ElementRef, parse_integer};
+use crate::model::{Cluster, NodeId, ResourceId, Settings, Task};
+use crate::schedule::Schedule;
+use crate::transition::{ActionWork, ExecutableAction};
 
 /// The maximum number of transitions. A start that fails on one node after the other takes a few for each.
 const MAX_ROUNDS: usize = 32;
@@ -114,16 +111,12 @@ impl Round {
         let services = Services::in_cluster(&snapshot.run.cluster);
         let mut planned = snapshot.schedule();
         scope.check(&mut planned)?;
-        let round = Self::of(planned, services, is_own);
-        // A controller of ours keeps some primaries that the scheduler would demote, and starts no instance on top of a blocked one.
-        let may_keep = || round.transition.actions().iter().any(demotes) && KeptPrimaries::may_keep(cib, &round.cluster);
-        if !is_own || !may_keep() && started_again(&round.cluster).is_empty() {
-            return Ok(round);
+        if !is_own || !planned.may_need_precautions() {
+            return Ok(Self::of(planned, services, is_own));
         }
         // An excerpt can't tell: without its surroundings, it may lack a fence device.
         scope.require_all()?;
-        let Some(kept) = KeptPrimaries::of(cib, settings) else { return Ok(round) };
-        Ok(Self::of(schedule(&kept.cib, settings), round.services, is_own))
+        Ok(Self::of(decide(cib, settings, Policy::Careful), services, is_own))
     }
 
     fn of(planned: Schedule<'_>, services: Services, is_own: bool) -> Self {
@@ -131,11 +124,11 @@ impl Round {
         let has = |is_meant: fn(&ExecutableAction) -> bool| transition.actions().iter().any(is_meant);
         let fences = is_own && has(|action| action.fence_target().is_some());
         // The whole graph is costly, and most plans need no precautions.
-        let graph = (fences || has(demotes)).then(|| planned.transition());
+        let graph = (fences || has(demotes)).then(|| planned.all_steps());
         if let Some(graph) = graph.as_ref().filter(|_| fences) {
-            transition.add_orderings(&planned.selection, &fencing_before_stops(graph));
+            transition.add_orderings(&planned.selection, &graph.fencing_before_stops());
         }
-        let left_out = graph.as_ref().map(premature_monitors).unwrap_or_default();
+        let left_out = graph.as_ref().map(Plan::premature_monitors).unwrap_or_default();
         let cluster = planned.run.cluster;
         let actions = transition.actions().iter().filter_map(|action| progress_key(&cluster, action)).collect();
         Self { cluster, services, transition, actions, left_out }

@@ -40,8 +40,8 @@ use std::borrow::Cow;
 use roxmltree::Document;
 use rustc_hash::FxHashMap;
 
+use crate::analysis::careful::is_of_pengined;
 use crate::analysis::fencing::FenceSetup;
-use crate::analysis::kept_primaries::is_of_pengined;
 use crate::cib::{Cib, CibError, ElementRef, FEATURE_SET, parse_document};
 use crate::model::Settings;
 use crate::read::constraints;

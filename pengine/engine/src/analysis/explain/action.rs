@@ -1,15 +1,15 @@
 //! Why an action is planned, not needed or impossible: the chain of causes, from action to action and resource to resource.
 
-use crate::analysis::reason::{ReasonNote, describe};
-use crate::cib::Cib;
-use crate::model::{ActionId, ActionKey, ActionRef, NodeId, OrderingKinds, PrintedKey, Reason, ResourceId, Role, Settings, Task};
-use crate::schedule;
-use crate::transition::{key_text, shown_key};
 use petgraph::Direction::Incoming;
 use petgraph::visit::EdgeRef;
 
 use super::context::{ExplainContext, with_causes};
 use super::{FORMAT, NodeCondition, PlacementLink, Unknown};
+use crate::analysis::careful::{Policy, decide};
+use crate::analysis::reason::{ReasonNote, describe};
+use crate::cib::Cib;
+use crate::model::{ActionId, ActionKey, ActionRef, NodeId, OrderingKinds, PrintedKey, Reason, ResourceId, Role, Settings, Task};
+use crate::transition::{key_text, shown_key};
 
 /// What happens to an action, and why.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -151,7 +151,7 @@ type ActionStep = (ActionReason, Option<ActionId>);
 /// If neither the action nor its resource exists, or if the node doesn't exist.
 pub fn explain_action(cib: &Cib, settings: &Settings, key: &str, node: Option<&str>) -> Result<ActionReport, Unknown> {
     let settings = with_causes(settings);
-    let schedule = schedule(cib, &settings);
+    let schedule = decide(cib, &settings, Policy::of(cib));
     let context = ExplainContext::of(&schedule);
     let node = node.map(|node| context.node(node)).transpose()?;
     let matches = |&id: &ActionId| context.has_key(id, key) && node.is_none_or(|node| context.run[id].node == Some(node));

@@ -2,12 +2,11 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::cib::{Cib, Score, parse_integer};
-use crate::model::{Cause, Contribution, FailedOperation, NodeId, Resource, ResourceId, Settings};
-use crate::schedule;
-
 use super::context::ExplainContext;
 use super::{Change, ChangeNote, NodeCondition};
+use crate::analysis::careful::{Policy, decide};
+use crate::cib::{Cib, Score, parse_integer};
+use crate::model::{Cause, Contribution, FailedOperation, NodeId, Resource, ResourceId, Settings};
 
 /// How many nodes are tried with a preference.
 const MAX_NODES: usize = 8;
@@ -48,7 +47,7 @@ impl ChangeSearch<'_, '_, '_> {
     fn outcome(&self, change: Change) -> Option<ChangeNote> {
         let mut cib = self.cib.clone();
         change.apply(&mut cib, &self.context.run.cluster);
-        let changed = schedule(&cib, self.settings);
+        let changed = decide(&cib, self.settings, Policy::of(&cib));
         let after = ExplainContext::of(&changed);
         let resource = after.resource(&self.context.run[self.resource].id).ok()?;
         let mut places = after.placed(resource).into_iter().map(|node| after.node_name(node));
@@ -185,6 +184,9 @@ impl ChangeSearch<'_, '_, '_> {
                 vec![Change::Cleanup { resource, node: self.context.node_name(node) }]
             }
             Cause::Location(id) if cluster[id].is_health => vec![Change::Recover { node: self.context.node_name(node) }],
+            Cause::Location(id) if cluster[id].precaution.is_some() => {
+                vec![Change::Cleanup { resource, node: self.context.node_name(node) }]
+            }
             Cause::Location(id) => vec![Change::Remove { constraint: cluster[id].id.clone() }],
             Cause::Ticket(id) => {
                 let ticket = cluster.tickets.get(cluster[id].ticket);

@@ -4,17 +4,16 @@ use std::cell::OnceCell;
 
 use rustc_hash::FxHashMap;
 
-use crate::analysis::held_primaries::Hold;
+use super::ContributionNote;
+use super::index::Index;
 use crate::analysis::stuck::Stuck;
 use crate::cib::{ElementRef, Score};
 use crate::model::{
-    ActionId, AssignStep, Cause, Contribution, FailedOperation, Kind, NodeId, ResourceId, SchedulerState, Settings, ShownSheet,
+    ActionId, AssignStep, Cause, Contribution, FailedOperation, Hold, Kind, NodeId, ResourceId, SchedulerState, Settings,
+    ShownSheet,
 };
 use crate::plan::selection::inputs::Selection;
 use crate::schedule::Schedule;
-
-use super::ContributionNote;
-use super::index::Index;
 
 /// The name that an explanation was asked for doesn't exist.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -50,7 +49,7 @@ pub(super) fn with_causes(settings: &Settings) -> Settings {
 pub(in crate::analysis) struct ExplainContext<'s, 'c> {
     pub run: &'s SchedulerState<'c>,
     pub selection: &'s Selection,
-    /// The primaries that the controller holds, with a change that is only in the document for this plan.
+    /// The primaries that the controller holds.
     pub holds: &'s [Hold],
     pub sheets: FxHashMap<ResourceId, &'s ShownSheet>,
     /// The actions of the transition that will never run.
@@ -69,7 +68,7 @@ impl<'s, 'c> ExplainContext<'s, 'c> {
             }
         }
         let stuck = schedule.actions_that_never_run();
-        Self { run, selection: &schedule.selection, holds: &[], sheets, stuck, index: OnceCell::new() }
+        Self { run, selection: &schedule.selection, holds: &run.precautions.holds, sheets, stuck, index: OnceCell::new() }
     }
 
     fn index(&self) -> &Index<'s> {

@@ -2,14 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cib::{Cib, Score};
-use crate::model::{ResourceId, Settings};
-use crate::schedule;
-use crate::transition::key_text;
-
 use super::action::Verdict;
 use super::context::{ExplainContext, with_causes};
 use super::{ContributionNote, FORMAT, NodeCondition, Part, Unknown};
+use crate::analysis::careful::{Policy, decide};
+use crate::cib::{Cib, Score};
+use crate::model::{ResourceId, Settings};
+use crate::transition::key_text;
 
 /// The differences between two snapshots of a cluster, and between the plans for them.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -86,7 +85,7 @@ pub struct ActionNote {
 /// If neither snapshot has the resource.
 pub fn explain_difference([first, second]: [(&Cib, &Settings); 2], resource: Option<&str>) -> Result<ClusterDifference, Unknown> {
     let settings = [with_causes(first.1), with_causes(second.1)];
-    let schedules = [schedule(first.0, &settings[0]), schedule(second.0, &settings[1])];
+    let schedules = [decide(first.0, &settings[0], Policy::of(first.0)), decide(second.0, &settings[1], Policy::of(second.0))];
     let pair = ContextPair { first: ExplainContext::of(&schedules[0]), second: ExplainContext::of(&schedules[1]) };
     let names = pair.resources(resource)?;
     let [only_first, only_second] = pair.actions(resource.map(|_| &names[..]));

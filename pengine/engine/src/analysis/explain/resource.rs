@@ -1,14 +1,13 @@
 //! Explains one resource: its placement, its scores on each node, and its actions.
 
-use crate::analysis::kept_primaries::KeptPrimaries;
-use crate::cib::{Cib, Score};
-use crate::model::{Kind, NodeId, ResourceId, Role, SchedulerState, Settings};
-use crate::read::history::{CountedFailures, update_fail_count};
-use crate::schedule::{Schedule, schedule};
-
 use super::change_search::smallest_change;
 use super::context::{ExplainContext, with_causes};
 use super::{ActionExplanation, ChangeNote, ContributionNote, FORMAT, NodeCondition, PlacementLink, Unknown};
+use crate::analysis::careful::{Policy, decide};
+use crate::cib::{Cib, Score};
+use crate::model::{Kind, NodeId, ResourceId, Role, SchedulerState, Settings};
+use crate::read::history::{CountedFailures, update_fail_count};
+use crate::schedule::Schedule;
 
 /// Why a resource runs where it does, and what happens to it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -101,10 +100,8 @@ pub struct NodeVerdict {
 ///
 /// If there is no such resource or node.
 pub fn explain(cib: &Cib, settings: &Settings, resource: &str, node: Option<&str>) -> Result<Explanation, Unknown> {
-    let kept = KeptPrimaries::of_own_cluster(cib, settings);
-    let cib = kept.as_ref().map_or(cib, |kept| &kept.cib);
     let settings = with_causes(settings);
-    explain_schedule(cib, &settings, &mut schedule(cib, &settings), resource, node)
+    explain_schedule(cib, &settings, &mut decide(cib, &settings, Policy::of(cib)), resource, node)
 }
 
 /// Explains a resource in a schedule that has recorded its causes.

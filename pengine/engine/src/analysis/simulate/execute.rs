@@ -3,18 +3,17 @@
 use rustc_hash::FxHashMap;
 use smol_str::SmolStr;
 
-use crate::analysis::record::{Failure, Outcome, StatusSection, TransitionKey, remembers_failures};
-use crate::cib::Cib;
-use crate::model::{ActionId, Cluster, NodeId, SchedulerState, Task};
-use crate::plan::selection::inputs::Selection;
-use crate::transition::precautions::Precedence;
-use crate::transition::{ActionWork, AgentCall, ExecutableAction, resource_element};
-
 use super::agent::{AgentAttributes, find_or_add_history};
 use super::inject::{ORIGIN, count_failure, is_fatal};
 use super::specification::exit_status;
 use super::worklist::Worklist;
 use super::{Complaint, Event, SimulateError};
+use crate::analysis::careful::Precedence;
+use crate::analysis::record::{Failure, Outcome, StatusSection, TransitionKey, remembers_failures};
+use crate::cib::Cib;
+use crate::model::{ActionId, Cluster, NodeId, SchedulerState, Task};
+use crate::plan::selection::inputs::Selection;
+use crate::transition::{ActionWork, AgentCall, ExecutableAction, resource_element};
 
 /// Actions with this priority run even after a failure.
 const INFINITE_PRIORITY: i32 = 1_000_000;

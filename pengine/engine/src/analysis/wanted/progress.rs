@@ -7,9 +7,8 @@ use rustc_hash::FxHashMap;
 use super::{Hindrance, Restraint, Wanted};
 use crate::analysis::blocked::Blocker;
 use crate::analysis::explain::ExplainContext;
-use crate::analysis::held_primaries::Hold;
 use crate::analysis::stuck::Stuck;
-use crate::model::{ActionId, NodeId, Requires, ResourceId, Role, Task};
+use crate::model::{ActionId, Hold, NodeId, Requires, ResourceId, Role, Task};
 use crate::schedule::Schedule;
 
 /// What a controller knows beyond the CIB. The default is for a cluster that Pacemaker runs.

@@ -8,11 +8,13 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 use super::needs::{Need, Needs, switched_off};
 use super::progress::Progress;
 use super::{Circumstances, Hindrance, Shortfall, Wanted};
-use crate::analysis::held_primaries::{Hold, held_moves};
-use crate::analysis::kept_primaries::KeptPrimaries;
+use crate::analysis::careful::Policy;
+use crate::analysis::careful::held_primaries::held_moves;
 use crate::analysis::left_alone::LeftAlone;
 use crate::cib::{Cib, NoQuorumPolicy};
-use crate::model::{Expectation, NodeId, Requires, ResourceId, Role, SchedulerState, Settings, Task};
+use crate::model::{
+    BanReason, Expectation, Hold, NodeId, Precautions, Requires, ResourceId, Role, SchedulerState, Settings, Task,
+};
 use crate::place::promotion_score::agent_score;
 use crate::schedule::{Schedule, schedule};
 
@@ -50,10 +52,9 @@ impl Assessment {
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings, circumstances: Circumstances) -> Self {
         let plain = schedule(cib, settings);
-        let may_keep = circumstances.is_careful && KeptPrimaries::may_concern(&plain, &plain.transition());
-        let kept = may_keep.then(|| KeptPrimaries::of(cib, settings)).flatten();
-        let careful = kept.as_ref().map(|kept| schedule(&kept.cib, settings));
-        let (plan, holds) = (careful.as_ref().unwrap_or(&plain), kept.as_ref().map_or(&[][..], |kept| &kept.holds));
+        let careful = plain.revised(if circumstances.is_careful { Policy::Careful } else { Policy::Pacemaker });
+        let plan = careful.as_ref().unwrap_or(&plain);
+        let Precautions { holds, bans, .. } = &plan.run.precautions;
         let search = Search::of(&plan.run, Progress::of(plan, &plain, holds, circumstances));
 
         let mut shortfalls = search.outages();
@@ -71,7 +72,7 @@ impl Assessment {
             held,
             ignores_quorum: plain.run.cluster.options.no_quorum_policy == NoQuorumPolicy::Ignore,
             duplicates: search.duplicates(),
-            passed_over: kept.as_ref().map(|kept| kept.passed_over.clone()).unwrap_or_default(),
+            passed_over: bans.get(&BanReason::FailedPromotion).cloned().unwrap_or_default(),
             without_ticket: without_ticket(&plain.run),
         }
     }
@@ -104,7 +105,9 @@ impl<'s, 'c> Search<'s, 'c> {
             let is_unsettled = instances.iter().any(|&id| self.progress.is_unsettled(id));
             let is_promotable = instances.iter().any(|&id| run.cluster.is_promotable(id));
             let (need, wanted, hindrance) = if instances.iter().all(|&id| run[id].active_on.is_empty()) {
-                (Need::Running(name), Wanted::Running, self.why_not_running(name, instances))
+                let hindrance = self.why_not_running(name, instances);
+                let doubt = self.unprobed_node(instances).filter(|_| matches!(hindrance, Some(Hindrance::Fencing(_))));
+                (Need::Running(name), doubt.map_or(Wanted::Running, Wanted::Recovery), hindrance)
             } else if is_promotable && instances.iter().all(|&id| run[id].role != Role::Promoted) {
                 (Need::Promoted(name), Wanted::Primary, self.why_not_promoted(name, instances))
             } else {
@@ -130,6 +133,13 @@ impl<'s, 'c> Search<'s, 'c> {
             _ => found,
         };
         missing.into_iter().map(with_root_cause).collect()
+    }
+
+    /// A node where a primitive may be running after a cleanup. It is online, but nothing is probed there while it waits to be fenced.
+    fn unprobed_node(&self, instances: &[ResourceId]) -> Option<String> {
+        let mut nodes = self.run.cluster.nodes.iter().filter(|(_, node)| node.online && node.unclean);
+        let found = nodes.find(|&(node, _)| !instances.iter().any(|&id| self.run[id].known_on.contains(node)));
+        found.map(|(_, node)| node.name.clone())
     }
 
     /// None if a start is on its way.

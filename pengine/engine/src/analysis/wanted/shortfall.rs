@@ -23,7 +23,7 @@ pub enum Wanted {
     Running,
     /// It should have a primary, and has none.
     Primary,
-    /// It was active on a node that is lost, so its state is unknown.
+    /// Its state on a node that has to be fenced is unknown: it was active when the node was lost, or it is not probed there.
     Recovery(String),
     /// A further instance should start, or one that waits for a resource which was stopped on purpose.
     Start(String),

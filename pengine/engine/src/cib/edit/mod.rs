@@ -3,12 +3,15 @@
 mod ids;
 mod moves;
 mod sets;
+mod switch;
 
 use super::{ElementId, ElementRef, Tree};
 
 pub use ids::{Ids, OPTIONS_SET, is_id};
 pub use moves::{Move, MoveKind, MoveLimits, add_move, moves, remove_moves};
 pub use sets::{Sets, pairs_named};
+#[doc(hidden)]
+pub use switch::{IS_MANAGED, Switch, TARGET_ROLE, keep_switches};
 
 /// Returns a section of the configuration below the `cib` element, and adds it if it is missing. `configuration` is the configuration
 /// itself.

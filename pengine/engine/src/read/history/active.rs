@@ -5,8 +5,8 @@ use crate::model::{Cause, MultipleActive, NodeId, ResourceId, Role, SchedulerSta
 use crate::read::history::matching::record_instance_on_node;
 use crate::read::history::reader::ban_everywhere;
 
-/// A meta-attribute with nodes on which an instance is unmanaged. Only the unsaved documents of our controller have it.
-pub const HELD_ON: &str = "pengine-held-on";
+/// A meta-attribute with nodes on which an instance is unmanaged. Only old inputs of our controller have it.
+const HELD_ON: &str = "pengine-held-on";
 
 /// Records that a resource is active on a node, for the resource and everything that contains it. `failed` means that an
 /// operation failed there.
@@ -24,7 +24,9 @@ pub(super) fn add_active(run: &mut SchedulerState<'_>, id: ResourceId, node: Nod
         if run[node].maintenance {
             run[id].managed = false;
             run[id].maintenance = true;
-        } else if run[id].meta(HELD_ON).is_some_and(|nodes| nodes.split(' ').any(|name| name == run[node].name)) {
+        } else if run.precautions.unmanage_on(&run[id].xml_id, &run[node].name)
+            || run[id].meta(HELD_ON).is_some_and(|nodes| nodes.split(' ').any(|name| name == run[node].name))
+        {
             run[id].managed = false;
         }
     }

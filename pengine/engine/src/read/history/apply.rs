@@ -19,6 +19,9 @@ impl HistoryReader<'_, '_> {
         }
         // If the node is unclean, it will be fenced, and nothing else is done about failures (HIST-53).
         let response = if self.node().unclean { OnFail::Ignore } else { self.response };
+        if failed && known_active && self.node().unclean && self.node().online {
+            self.resource_mut().has_unheeded_failure = true;
+        }
         self.apply_response(response, known_active);
         self.mark_node_seen();
         if known_active {

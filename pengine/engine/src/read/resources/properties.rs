@@ -29,6 +29,8 @@ pub(super) fn derive_settings(run: &mut SchedulerState<'_>, id: ResourceId) {
     let fencing_device = is_primitive && element.attr("class").is_some_and(|class| class.eq_ignore_ascii_case("stonith"));
     let (unique, promotable) = instance_flags(run, id);
 
+    let is_held = run.precautions.unmanage(&run[id].xml_id);
+
     let resource = &mut run[id];
     let meta = std::mem::take(&mut resource.meta);
     let value = |name: &str| meta.get(name);
@@ -45,6 +47,7 @@ pub(super) fn derive_settings(run: &mut SchedulerState<'_>, id: ResourceId) {
     if let Some(managed) = value("is-managed").filter(|text| !text.eq_ignore_ascii_case("default")) {
         resource.managed = is_true(managed);
     }
+    resource.managed &= !is_held;
     if maintenance_mode || value("maintenance").is_some_and(is_true) {
         resource.managed = false;
         resource.maintenance = true;

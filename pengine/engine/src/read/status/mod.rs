@@ -98,6 +98,9 @@ fn read_histories(run: &mut SchedulerState<'_>) {
     let status = cib.section("status").into_iter();
     let states = status.flat_map(|status| status.children_named("node_state"));
     let mut waiting: Vec<_> = states.filter(|state| state.id().is_some() && state.attr("uname").is_some()).collect();
+    if !run.precautions.first_nodes.is_empty() {
+        waiting.sort_by_key(|state| !state.attr("uname").is_some_and(|name| run.precautions.first_nodes.contains(name)));
+    }
     loop {
         let before = waiting.len();
         waiting.retain(|&state| !read_history(run, state, true));

@@ -1,15 +1,14 @@
 //! The texts for failures, settings, constraints and other obstacles.
 
+use super::words::{condition_text, contribution_text, source_text};
 use crate::analysis::explain::{
     AttributeTest, FailureNote, LocationNote, NodeCondition, Obstacle, PromotionNote, SettingNote, SettingPlace,
 };
-use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::Score;
 use crate::cib::edit::MoveKind;
+use crate::model::BanReason;
 use crate::report::exit_text::{execution_text, exit_text, operation_name};
 use crate::report::failures::utc_text;
-
-use super::words::{condition_text, contribution_text, source_text};
 
 /// How the ids of constraints begin that DRBD's handler makes when it loses the other node.
 pub(super) const DRBD_CONSTRAINT: &str = "drbd-fence-by-handler";
@@ -91,16 +90,12 @@ fn failed_text(count: Score, threshold: Score, failure: Option<&FailureNote>) ->
 }
 
 pub(super) fn location_text(by: &LocationNote) -> String {
-    if KeptPrimaries::is_ban(&by.id) {
-        return "it is not tried again before a cleanup, because the primary is healthy".to_owned();
+    match by.precaution {
+        Some(BanReason::FailedPromotion) => "it is not tried again before a cleanup, because the primary is healthy".to_owned(),
+        Some(BanReason::HeldPrimary) => "the present primary can't be demoted".to_owned(),
+        Some(BanReason::FailedStop) => "its stop has failed there, and it is blocked until a cleanup".to_owned(),
+        None => format!("the constraint {} gives it {}{}{}", by.id, by.score, location_facts(by), location_origin(by)),
     }
-    if KeptPrimaries::is_of_hold(&by.id) {
-        return "the present primary can't be demoted".to_owned();
-    }
-    if KeptPrimaries::is_of_failed_stop(&by.id) {
-        return "its stop has failed there, and it is blocked until a cleanup".to_owned();
-    }
-    format!("the constraint {} gives it {}{}{}", by.id, by.score, location_facts(by), location_origin(by))
 }
 
 /// What the rule of a constraint looks at.

@@ -4,18 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 
-use crate::agent::SecretNames;
-use crate::cib::{Cib, ElementRef, TimeZone, parse_integer};
-use crate::model::{Cluster, PrintedKey, ResourceId, Settings, Task};
-use crate::read::history::matching::base_name;
-use crate::report::document::{FailedAction, NodeStatus, NodeVerb, PlannedAction, ReasonNote, Verb};
-use crate::schedule::{Schedule, Snapshot};
-
 use super::Requested;
 use super::cause::{Author, new_failures};
 use super::outcome::{Outcome, Progress, progress};
 use super::records::Records;
 use super::steps::{Operation, Step, steps_of};
+use crate::agent::SecretNames;
+use crate::analysis::careful::Policy;
+use crate::cib::{Cib, ElementRef, TimeZone, parse_integer};
+use crate::model::{Cluster, PrintedKey, ResourceId, Settings, Task};
+use crate::read::history::matching::base_name;
+use crate::report::document::{FailedAction, NodeStatus, NodeVerb, PlannedAction, ReasonNote, Verb};
+use crate::schedule::{Schedule, Snapshot};
 
 /// The state of a cluster at the time of a decision, and the decision.
 #[derive(Debug, Clone)]
@@ -126,7 +126,7 @@ impl Moment {
     pub fn of(cib: &Cib, settings: &Settings) -> Self {
         let mut snapshot = Snapshot::read(cib, settings);
         let status = snapshot.status();
-        let mut schedule = snapshot.schedule();
+        let mut schedule = snapshot.schedule().under(Policy::named_in(cib));
         let actions = schedule.summary();
         let cluster = &schedule.run.cluster;
         let ids: FxHashMap<&str, ResourceId> =

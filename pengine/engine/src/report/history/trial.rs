@@ -9,9 +9,9 @@ use std::slice::from_ref;
 use super::cause::{changed_attributes, counted_resource};
 use super::moment::{Moment, PlannedChange};
 use crate::agent::SecretNames;
-use crate::analysis::kept_primaries::KeptPrimaries;
 use crate::cib::{Cib, EditableCib, ElementId, ElementRef, date_passes, is_instance, write_xml};
 use crate::crm_language::{CommandChange, difference, difference_hiding};
+use crate::model::BanReason;
 
 /// How many differences are tried one by one. Each needs a plan of its own.
 pub(super) const MOST_TRIALS: usize = 16;
@@ -38,11 +38,17 @@ impl<'r> Document<'r> {
         parse_for((self.read)(self.at)?, moment)
     }
 
-    /// The input without what `pengined` has added only for planning.
+    /// The input without what an earlier version of `pengined` has added only for planning.
     pub(super) fn configuration(&self) -> Option<&EditableCib> {
         let cleaned = || {
             let mut cib = self.whole()?.clone();
-            KeptPrimaries::remove_from(&mut cib);
+            let is_added = |element: &ElementRef<'_>| {
+                matches!(element.name(), "rsc_location" | "meta_attributes")
+                    && element.id().and_then(BanReason::of_old_id).is_some()
+            };
+            for element in cib.root().descendants().filter(is_added).map(ElementRef::element_id).collect::<Vec<_>>() {
+                cib.tree_mut().remove(element);
+            }
             Some(cib)
         };
         self.configuration.get_or_init(cleaned).as_ref()

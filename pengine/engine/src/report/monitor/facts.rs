@@ -1,6 +1,6 @@
 //! Collects the data that `crm_mon` shows in addition to nodes and resources.
 
-use crate::analysis::kept_primaries::is_of_pengined;
+use crate::analysis::careful::is_of_pengined;
 use crate::cib::{ElementRef, Score, TimeZone, parse_integer};
 use crate::model::{Cluster, ResourceId, Role, SchedulerState, parse_key_interval};
 use crate::read::history::{CountedFailures, FailCount, update_fail_count};

@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 use super::components::ComponentSet;
 use super::pieces::is_list;
 use crate::cib::{Cib, ElementId, ElementRef, Tree};
-use crate::model::{CapacityTrace, LoadTrace, Loads, OtherUsers, Settings};
+use crate::model::{CapacityTrace, LoadTrace, Loads, OtherUsers, Precautions, Settings};
 use crate::schedule::{Snapshot, read_configuration};
 
 /// Some components of a cluster.
@@ -33,7 +33,7 @@ pub(crate) struct Surroundings {
 impl Surroundings {
     /// Reads the excerpt's CIB. Its status section may have changed.
     pub fn read<'c>(&self, cib: &'c Cib, settings: &'c Settings) -> Snapshot<'c> {
-        let mut run = read_configuration(cib, settings);
+        let mut run = read_configuration(cib, settings, Precautions::default());
         run.cluster.fencing_device_exists = self.fencing_device_exists;
         run.load_trace = Some(LoadTrace::beside(self.other_loads.clone()));
         run.capacity_trace = self.other_users.clone().map(CapacityTrace::beside);

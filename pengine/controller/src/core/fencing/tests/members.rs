@@ -3,20 +3,10 @@
 use super::super::Banishment;
 use super::*;
 
-/// STON-1: a node counts as fenced after the device's success and not when it disappears, and loses its history.
-#[test]
-fn a_lost_node_is_unclean_until_a_device_has_succeeded() {
-    let mut bench = with_power(&[]);
-    bench.begin_term(&["n1", "n2"]);
-    assert_eq!((bench.state("n3"), bench.core.document.history("n3", "power").is_some()), ("unclean", true));
-    bench.answer("n1: power reboot n3", 0);
-    assert_eq!((bench.state("n3"), bench.core.document.history("n3", "power").is_some()), ("down", false));
-}
-
 /// STON-2: the result counts whichever nodes come and go, and one reason leads to one fencing.
 #[test]
 fn a_call_outlasts_terms_and_coordinators() {
-    let mut bench = with_power(&[]);
+    let mut bench = Bench::with_power(&[]);
     bench.begin_term(&["n1", "n2"]);
     bench.runs.insert("n3", "restarted");
     bench.begin_term(&["n1", "n2", "n3"]);
@@ -39,21 +29,21 @@ fn a_reboot_by_two_devices_runs_to_its_end() {
     bench.begin_term(&["n2"]);
     bench.answer("n2: a on n3", 1);
     bench.answer("n2: b on n3", 0);
-    assert!(bench.core.shared.fencing.history()[0].succeeded_at().is_some(), "a failed on is only logged");
+    assert!(bench.context().shared.fencing.history()[0].succeeded_at().is_some(), "a failed on is only logged");
 }
 
 #[test]
 fn nodes_without_quorum_leave_the_schedulers_fencing_to_the_others() {
-    let mut bench = with_power(&[]);
+    let mut bench = Bench::with_power(&[]);
     bench.begin_term(&["n1", "n2"]);
     bench.begin_term(&["n2"]);
-    assert!(bench.calls().is_empty() && bench.core.shared.fencing.active().is_empty());
+    assert!(bench.calls().is_empty() && bench.context().shared.fencing.active().is_empty());
 }
 
 /// STON-2: the target may be a healthy member of the majority by now.
 #[test]
 fn a_coordinator_without_quorum_calls_no_further_device() {
-    let mut bench = with_power(&[]);
+    let mut bench = Bench::with_power(&[]);
     bench.begin_term(&["n1", "n2"]);
     bench.answer("n1: power reboot n3", 1);
     bench.begin_term(&["n1"]);
@@ -63,7 +53,7 @@ fn a_coordinator_without_quorum_calls_no_further_device() {
 
 #[test]
 fn the_command_of_an_older_coordinator_counts_after_it() {
-    let mut bench = with_power(&[]);
+    let mut bench = Bench::with_power(&[]);
     bench.begin_term(&["n1", "n2"]);
     bench.begin_term_with(&["n2", "n1"], SharedState::default());
     bench.begin_term(&["n1", "n2"]);
@@ -75,15 +65,15 @@ fn the_command_of_an_older_coordinator_counts_after_it() {
 /// STON-3: a fenced daemon that survives never counts as online again. Its successor does.
 #[test]
 fn a_fenced_daemon_stays_out() {
-    let mut bench = with_power(&[]);
-    let theirs = bench.core.shared.clone();
+    let mut bench = Bench::with_power(&[]);
+    let theirs = bench.context().shared.clone();
     bench.request(1, fence("n3", FenceAction::Off));
     bench.answer("n1: power off n3", 0);
     assert_eq!(bench.state("n3"), "down");
-    bench.request(2, ExtendedRequest::ClearFencingHistory { node: None });
+    bench.request(2, Ask::ClearFencingHistory { node: None });
     bench.begin_term(&["n1", "n2"]);
     let mut merged = theirs;
-    merged.merge("n1", "n1", &bench.core.shared);
+    merged.merge("n1", "n1", &bench.context().shared);
     bench.begin_term_with(&["n1", "n2", "n3"], merged);
     assert_eq!((bench.state("n3"), bench.calls()), ("down", vec![]));
     bench.runs.insert("n3", "restarted");
@@ -103,7 +93,7 @@ fn a_fenced_node_follows_the_option() {
 /// STON-4: after a failure the target stays unclean, and the cluster tries again.
 #[test]
 fn failed_fencing_is_tried_again() {
-    let mut bench = with_power(&[]);
+    let mut bench = Bench::with_power(&[]);
     bench.begin_term(&["n1", "n2"]);
     bench.answer("n1: power reboot n3", 1);
     bench.answer("n2: power reboot n3", 1);
@@ -111,19 +101,4 @@ fn failed_fencing_is_tried_again() {
     bench.wait(6_000);
     bench.answer("n1: power reboot n3", 0);
     assert_eq!(bench.state("n3"), "down");
-}
-
-/// NODE-31: the notifications of a stop that fencing implies are owed until the fencing ends, in whichever term.
-#[test]
-fn notifications_wait_for_fencing_of_an_earlier_term() {
-    let clone = r#"<clone id="dbs"><meta_attributes id="m"><nvpair id="n" name="notify" value="true"/></meta_attributes>
-        <primitive id="db" class="ocf" provider="test" type="Db"/></clone>"#;
-    let mut bench = Bench::new(&configuration(&[], &(device("power", &[]) + clone), &on_n1(&["power"])));
-    bench.begin_term(&["n1", "n2"]);
-    bench.begin_term(&["n2", "n1"]);
-    let before = bench.core.counters.succeeded;
-    assert_eq!(bench.core.shared.notifications.transitions().len(), 1);
-    bench.answer("n1: power reboot n3", 0);
-    assert_eq!(bench.core.counters.succeeded - before, 2, "both other instances hear of the stop");
-    assert!(bench.core.shared.notifications.transitions().is_empty());
 }

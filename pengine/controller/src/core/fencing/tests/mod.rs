@@ -1,239 +1,112 @@
-//! Fencing by a core whose nodes do nothing but answer as a test says.
+//! The fencer alone. A stand-in for the executor passes on the fencing that the scheduler asks for, and runs no resource.
 #![allow(clippy::unwrap_used)]
 
 mod devices;
 mod members;
 mod requests;
-mod verdicts;
 mod watchdogs;
 
-use std::collections::BTreeMap;
+use pengine::careful::{Policy, decide};
+use pengine_control::FenceAction;
 
-use pengine::Cib;
-use pengine_control::{ExtendedRequest, FenceAction, Reply, Request};
-
-use super::super::{
-    AgentCall, AnyEffect, CallEnd, CallResult, Command, Core, CoreEffect, CoreEvent, CorosyncState, Digests, Document,
-    JoinedDaemon, Member, Membership, NodeDetails, Now, ReportSource, RequestDetails, RequestId, RequestSource, ResumeState,
-    Settings, SharedState, Takeover, Work, WorkerReport,
+use super::{Fencer, FencerInput, clear_history, deadline, history_text};
+use crate::core::context::{Context, Signal};
+use crate::core::executor::{ActionPlace, ExecutorInput};
+use crate::core::members::changes::follow_membership;
+use crate::core::shared::ActionKey;
+use crate::core::tests::bench::{self, *};
+use crate::core::{
+    Ask, CoreInput, CoreOutput, CorosyncState, Document, FenceRequest, Now, ReportSource, ResumeState, Settings, SharedState,
+    Takeover,
 };
 
-/// A fence device for all nodes.
-fn device(id: &str, parameters: &[(&str, &str)]) -> String {
-    let list = (!parameters.iter().any(|(name, _)| name.starts_with("pcmk_host"))).then_some(&("pcmk_host_list", "n1 n2 n3"));
-    let pairs =
-        parameters.iter().chain(list).map(|(name, value)| format!(r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#));
-    let pairs: String = pairs.collect();
-    format!(
-        r#"<primitive id="{id}" class="stonith" type="fence_test"><instance_attributes id="{id}-p">{pairs}</instance_attributes></primitive>"#
-    )
+type Bench = bench::Bench<FencerAlone>;
+
+struct FencerAlone {
+    context: Context,
+    fencer: Fencer,
+    /// When the scheduler is asked next, in milliseconds.
+    due_ms: Option<u64>,
+    not_before_ms: u64,
 }
 
-/// The same device with a meta-attribute.
-fn with_meta(device: &str, name: &str, value: &str) -> String {
-    let id = device.split('"').nth(1).unwrap();
-    let meta =
-        format!(r#"<meta_attributes id="{id}-m"><nvpair id="{id}-{name}" name="{name}" value="{value}"/></meta_attributes>"#);
-    device.replace("</primitive>", &format!("{meta}</primitive>"))
-}
-
-/// The levels of n3.
-fn levels(levels: &[&str]) -> String {
-    let level =
-        |(devices, index)| format!(r#"<fencing-level id="level-{index}" target="n3" index="{index}" devices="{devices}"/>"#);
-    format!("<fencing-topology>{}</fencing-topology>", levels.iter().zip(1..).map(level).collect::<String>())
-}
-
-/// A configuration of n1, n2 and n3.
-fn configuration(options: &[(&str, &str)], resources: &str, more: &str) -> Cib {
-    let options: String =
-        options.iter().map(|(name, value)| format!(r#"<nvpair id="{name}" name="{name}" value="{value}"/>"#)).collect();
-    Cib::parse(format!(
-        r#"<cib validate-with="pacemaker-4.0"><configuration>
-             <crm_config><cluster_property_set id="options">{options}</cluster_property_set></crm_config>
-             <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/><node id="3" uname="n3"/></nodes>
-             <resources>{resources}</resources>{more}
-           </configuration></cib>"#
-    ))
-    .unwrap()
-}
-
-/// A coordinator, and the fencing commands that wait for an answer. Operations of resources succeed at once.
-struct Bench {
-    core: Core,
-    now: Now,
-    term: u64,
-    open: Vec<Command>,
-    replies: Vec<(u64, Reply)>,
-    /// The runs of daemons that were restarted, by node.
-    runs: BTreeMap<&'static str, &'static str>,
-    watchdog_ms: Option<u64>,
-    corosync: CorosyncState,
-}
-
-impl Bench {
-    /// A cluster of three nodes that has settled.
-    fn new(cib: &Cib) -> Self {
-        let mut bench = Self::before_start(cib);
-        bench.begin_term(&["n1", "n2", "n3"]);
-        bench
+impl FencerAlone {
+    fn send(&mut self, input: FencerInput) {
+        self.context.tell(input);
+        self.route();
     }
 
-    fn before_start(cib: &Cib) -> Self {
-        let now = Now { monotonic_ms: 0, epoch_s: 1_700_000_000 };
-        let core = Core::resume(settings("n1"), Document::new(cib).unwrap(), ResumeState::default(), now);
-        let corosync = CorosyncState { has_exclusive_quorum: true, ..CorosyncState::default() };
-        Self { core, now, term: 0, open: Vec::new(), replies: Vec::new(), runs: BTreeMap::new(), watchdog_ms: None, corosync }
-    }
-
-    /// Begins a term of these nodes. The first of them coordinates.
-    fn begin_term(&mut self, nodes: &[&str]) {
-        self.begin_term_with(nodes, self.core.shared.clone());
-    }
-
-    fn begin_term_with(&mut self, nodes: &[&str], mut shared: SharedState) {
-        self.term += 1;
-        self.open.retain(|command| nodes.contains(&command.node.as_str()));
-        let daemon = |node: &&str| {
-            let run = self.runs.get(node).unwrap_or(node).to_string();
-            (node.to_string(), JoinedDaemon { run, boot: None, has_watchdog: self.watchdog_ms.is_some(), runs_nothing: true })
-        };
-        shared.fencing.note_joins(nodes.iter().map(daemon).collect(), &[].into());
-        let watchdogs = nodes.iter().filter_map(|node| Some((node.to_string(), self.watchdog_ms?))).collect();
-        let transitions = self.core.transitions();
-        let resume =
-            ResumeState { term: self.term, open_commands: self.open.clone(), watchdogs, transitions, ..ResumeState::default() };
-        let details = nodes.iter().map(|node| (node.to_string(), NodeDetails::default())).collect();
-        let takeover = Takeover { shared, nodes: details, corosync: Some(self.corosync.clone()) };
-        self.core = Core::take_over(settings(nodes[0]), self.core.document.clone(), resume, takeover, self.now);
-        let members = nodes.iter().map(|node| Member { name: node.to_string(), id: node[1..].to_owned() }).collect();
-        self.handle(CoreEvent::MembershipChanged(Membership { members, quorum: nodes.len() > 1 }));
-        self.wait(100);
-    }
-
-    fn handle(&mut self, event: CoreEvent) {
-        for effect in self.core.react(self.now, event).into_iter().filter_map(AnyEffect::released) {
-            match effect {
-                CoreEffect::Command(command) => match &command.work {
-                    Work::Operation(operation) => self.report((*command).clone(), operation.expected, ""),
-                    Work::Fencing { .. } => self.open.push(*command),
-                },
-                CoreEffect::Save { version, .. } => self.handle(CoreEvent::Saved(version, Ok(()))),
-                CoreEffect::Reply(request, reply) => self.replies.push((request.0, reply)),
+    fn route(&mut self) {
+        let now_ms = self.context.now.monotonic_ms;
+        for signal in self.context.take_signals() {
+            match signal {
+                Signal::Fencer(input) => self.fencer.handle(&mut self.context, input),
+                Signal::Executor(ExecutorInput::Interrupt { .. }) => self.due_ms = Some(now_ms),
+                Signal::Executor(ExecutorInput::DecideAfter { delay_ms, .. }) => self.due_ms = Some(now_ms + delay_ms),
+                Signal::Executor(ExecutorInput::DecideNotBefore(at_ms)) => self.not_before_ms = at_ms,
                 _ => {}
+            }
+            self.route();
+        }
+    }
+
+    fn next_decision(&self) -> Option<u64> {
+        self.due_ms.filter(|_| !self.context.shared.fencing.is_active()).map(|due_ms| due_ms.max(self.not_before_ms))
+    }
+
+    fn ask_scheduler(&mut self) {
+        self.due_ms = None;
+        let plan = decide(self.context.document.cib(), &self.context.engine_settings(), Policy::Careful).to_plan();
+        for step in &plan.steps {
+            if let Some((order, target)) = step.fencing().zip(step.node()) {
+                let action = ActionKey { transition: self.context.transition_key(0), action: step.id };
+                let place = ActionPlace { transition: 0, at: 0 };
+                self.send(FencerInput::Action { place, action, target: target.to_owned(), order: Box::new(order.clone()) });
             }
         }
     }
+}
 
-    fn report(&mut self, command: Command, exit_status: i32, output: &str) {
-        let result = CallResult {
-            end: CallEnd::Exited,
-            exit_status,
-            reason: String::new(),
-            output: output.to_owned(),
-            exec_ms: 0,
-            queue_ms: 0,
-        };
-        let (node, source) = (command.node.clone(), ReportSource::Command(command));
-        self.handle(CoreEvent::WorkerReported(Box::new(WorkerReport {
-            node,
-            number: 0,
-            source,
-            result,
-            digests: Digests::default(),
-        })));
-    }
-
-    fn wait(&mut self, ms: u64) {
-        let end_ms = self.now.monotonic_ms + ms;
-        let at = |ms: u64| Now { monotonic_ms: ms, epoch_s: 1_700_000_000 + i64::try_from(ms / 1000).unwrap() };
-        while let Some(due_ms) = self.core.deadline().filter(|&due_ms| due_ms <= end_ms) {
-            self.now = at(due_ms.max(self.now.monotonic_ms));
-            self.handle(CoreEvent::Tick);
-        }
-        self.now = at(end_ms);
-    }
-
-    /// The calls that wait for an answer, as `n1: power reboot n3`.
-    fn calls(&self) -> Vec<String> {
-        let text = |command: &Command| {
-            let call = call_of(command);
-            format!("{}: {} {} {}", command.node, call.resource, call.action, call.parameters[AgentCall::TARGET])
-        };
-        self.open.iter().map(text).collect()
-    }
-
-    /// Answers a call, which must be the only one.
-    #[track_caller]
-    fn answer(&mut self, call: &str, exit_status: i32) {
-        self.answer_with(call, exit_status, "");
-    }
-
-    #[track_caller]
-    fn answer_with(&mut self, call: &str, exit_status: i32, output: &str) {
-        assert_eq!(self.calls(), [call]);
-        let command = self.open.remove(0);
-        self.report(command, exit_status, output);
-    }
-
-    /// Sends a request with this number, which is also its key.
-    fn request(&mut self, number: u64, what: ExtendedRequest) {
-        let plain = what.with_same_rights();
-        let details =
-            RequestDetails { extended: Some(Box::new(what)), key: Some(number.to_string()), ..RequestDetails::default() };
-        self.handle(CoreEvent::UserRequest(RequestSource { details, ..RequestSource::default() }, RequestId(number), plain));
-    }
-
-    fn ask(&mut self, what: Request) -> Reply {
-        self.handle(CoreEvent::Request(RequestId(0), what));
-        self.replies.pop().unwrap().1
-    }
-
-    /// The numbers of the requests that have an answer, and whether it is a success.
-    fn results(&self) -> Vec<(u64, bool)> {
-        self.replies.iter().map(|(number, reply)| (*number, matches!(reply, Reply::Changed { .. }))).collect()
-    }
-
-    /// Whether a node is `online`, `unclean` or `down`.
-    fn state(&self, node: &str) -> &'static str {
-        let status = self.core.status().nodes.into_iter().find(|status| status.name == node).unwrap();
-        match (status.unclean, status.online) {
-            (true, _) => "unclean",
-            (_, true) => "online",
-            _ => "down",
+impl Coordinator for FencerAlone {
+    fn take_over(settings: Settings, document: Document, resume: ResumeState, takeover: Takeover, now: Now) -> Self {
+        Self {
+            fencer: Fencer::new(&document),
+            context: Context::new(settings, document, resume, takeover, now),
+            due_ms: None,
+            not_before_ms: 0,
         }
     }
-}
 
-fn settings(node: &str) -> Settings {
-    Settings { node: node.to_owned(), node_id: node[1..].to_owned(), node_limit: 0, run_id: node.to_owned(), has_cluster: true }
-}
-
-fn call_of(command: &Command) -> &AgentCall {
-    match &command.work {
-        Work::Fencing { call, .. } => call,
-        Work::Operation(_) => unreachable!("only fencing stays open"),
+    fn react(&mut self, now: Now, input: CoreInput) -> Vec<CoreOutput> {
+        self.context.set_time(now);
+        match input {
+            CoreInput::MembershipChanged(membership) => {
+                self.context.members.set_online(membership);
+                self.send(FencerInput::ShutOutFenced);
+                follow_membership(&mut self.context);
+            }
+            CoreInput::WorkerReported(report) => {
+                let ReportSource::Command(command) = report.source else { unreachable!("nothing recurs") };
+                self.context.commands.finish(&command);
+                self.send(FencerInput::StepEnded(Box::new((command, report.result))));
+            }
+            CoreInput::Call(address, call) => match call.what {
+                Ask::Fence(request) => self.send(FencerInput::Request { address, request, origin: None, key: call.terms.key }),
+                Ask::ClearFencingHistory { node } => clear_history(&mut self.context, node),
+                other => unreachable!("the fencer can't answer {other:?}"),
+            },
+            _ if self.next_decision().is_some_and(|due_ms| due_ms <= now.monotonic_ms) => self.ask_scheduler(),
+            _ => {}
+        }
+        self.send(FencerInput::Continue);
+        self.context.take_outputs()
     }
-}
 
-fn fence(node: &str, action: FenceAction) -> ExtendedRequest {
-    ExtendedRequest::Fence {
-        node: node.to_owned(),
-        action,
-        enough_since: None,
-        timeout_s: None,
-        delay_s: 0,
-        client: "test".to_owned(),
+    fn deadline(&self) -> Option<u64> {
+        self.next_decision().into_iter().chain(deadline(&self.context)).min()
     }
-}
 
-/// A cluster with the device `power`, which runs on n1.
-fn with_power(options: &[(&str, &str)]) -> Bench {
-    Bench::new(&configuration(options, &device("power", &[]), ""))
-}
-
-/// Keeps these devices running on n1, so that it is their first caller.
-fn on_n1(devices: &[&str]) -> String {
-    let locations = devices.iter().map(|id| format!(r#"<rsc_location id="{id}-home" rsc="{id}" node="n1" score="100"/>"#));
-    format!("<constraints>{}</constraints>", locations.collect::<String>())
+    fn context(&self) -> &Context {
+        &self.context
+    }
 }

@@ -1,10 +1,8 @@
 //! The causes that a diagnosis can name, as values. The module `report` turns them into sentences.
 
-use crate::analysis::kept_primaries::KeptPrimaries;
-use crate::cib::Score;
-use crate::model::Role;
-
 use super::super::{ActionNote, ContributionNote, NodeCondition, Part, PlacementLink};
+use crate::cib::Score;
+use crate::model::{BanReason, Role};
 
 /// Why a resource is where it is, or isn't running.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -322,12 +320,15 @@ pub struct LocationNote {
     pub tests: Vec<AttributeTest>,
     /// Whether its rule depends on the time.
     pub depends_on_time: bool,
+    /// It is the ban of a precaution. Users can't see or remove it, so no text may name it.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) precaution: Option<BanReason>,
 }
 
 impl LocationNote {
     /// Whether the controller has made it for one plan.
     pub(crate) fn is_of_controller(&self) -> bool {
-        KeptPrimaries::is_ban(&self.id) || KeptPrimaries::is_of_hold(&self.id) || KeptPrimaries::is_of_failed_stop(&self.id)
+        self.precaution.is_some()
     }
 }
 

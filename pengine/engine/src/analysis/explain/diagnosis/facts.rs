@@ -1,15 +1,13 @@
 //! Facts behind a cause: failed operations, where settings come from, who uses a node's capacity, promotion scores.
 
-use crate::analysis::held_primaries::Hold;
-use crate::analysis::record::remembers_failures;
-use crate::cib::{ElementRef, Score, other_option_name, parse_integer};
-use crate::model::{Cause, FailedOperation, NodeId, ResourceId, Role, Task, amount};
-use crate::place::promotion_score::agent_score;
-use crate::read::history::entry::HistoryEntry;
-
 use super::super::NodeCondition;
 use super::super::context::ExplainContext;
 use super::{AttributeTest, FailureNote, LocationNote, MainCause, Obstacle, PromotionNote, SettingNote, SettingPlace};
+use crate::analysis::record::remembers_failures;
+use crate::cib::{ElementRef, Score, other_option_name, parse_integer};
+use crate::model::{Cause, FailedOperation, Hold, Location, NodeId, ResourceId, Role, Task, amount};
+use crate::place::promotion_score::agent_score;
+use crate::read::history::entry::HistoryEntry;
 
 /// The execution status of an operation that took too long.
 const TIMED_OUT: i64 = 2;
@@ -139,7 +137,7 @@ impl ExplainContext<'_, '_> {
         let promoted = locations.map(|&id| &run[id]).filter(|location| location.role == Some(Role::Promoted));
         let scored = promoted.flat_map(|location| {
             let here = location.nodes.iter().filter(move |(at, _)| *at == node);
-            here.map(|&(_, score)| self.location(&location.id, score, node))
+            here.map(|&(_, score)| self.location(location, score, node))
         });
         let lacks = |usage: &crate::model::TicketUse| {
             let ticket = run.cluster.tickets.get(usage.ticket).filter(|ticket| !ticket.granted || ticket.standby)?;
@@ -169,10 +167,11 @@ impl ExplainContext<'_, '_> {
         }
     }
 
-    /// A location constraint, by its id or that of its rule.
-    pub(super) fn location(&self, id: &str, score: Score, node: NodeId) -> LocationNote {
+    /// A location constraint, or the one that has its rule.
+    pub(super) fn location(&self, location: &Location, score: Score, node: NodeId) -> LocationNote {
+        let (id, precaution) = (location.id.as_str(), location.precaution);
         let Some(constraint) = self.constraint(id) else {
-            return LocationNote { id: id.to_owned(), score, tests: Vec::new(), depends_on_time: false };
+            return LocationNote { id: id.to_owned(), score, tests: Vec::new(), depends_on_time: false, precaution };
         };
         let tests = constraint.descendants().filter_map(|at| {
             let attribute = at.attr(if at.name() == "rule" { "score-attribute" } else { "attribute" });
@@ -190,6 +189,7 @@ impl ExplainContext<'_, '_> {
             score,
             tests: tests.collect(),
             depends_on_time: constraint.descendants().any(|at| at.name() == "date_expression"),
+            precaution,
         }
     }
 

@@ -29,14 +29,12 @@ pub use tool::Tool;
 pub(crate) use troubles::Troubles;
 pub use waits::{DeviceObstacle, Wait};
 
-use crate::analysis::kept_primaries::KeptPrimaries;
-use crate::cib::Cib;
-use crate::model::Settings;
-use crate::schedule;
-
 use super::context::{ExplainContext, with_causes};
 use super::resource::explain_schedule;
 use super::{Explanation, Unknown};
+use crate::analysis::careful::{Policy, decide};
+use crate::cib::Cib;
+use crate::model::Settings;
 use search::Found;
 
 /// The explanation of a resource, with a short answer.
@@ -87,12 +85,10 @@ pub struct Answer {
 ///
 /// If there is no such resource or node.
 pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&str>) -> Result<Diagnosis, Unknown> {
-    let kept = KeptPrimaries::of_own_cluster(cib, settings);
-    let cib = kept.as_ref().map_or(cib, |kept| &kept.cib);
     let settings = with_causes(settings);
-    let mut schedule = schedule(cib, &settings);
+    let mut schedule = decide(cib, &settings, Policy::of(cib));
     let mut explanation = explain_schedule(cib, &settings, &mut schedule, resource, node)?;
-    let context = ExplainContext { holds: kept.as_ref().map_or(&[], |kept| &kept.holds), ..ExplainContext::of(&schedule) };
+    let context = ExplainContext::of(&schedule);
     let asked = context.resource(resource)?;
     let own_hold = context.held(asked).map(|cause| Answer { cause, path: Vec::new(), remedies: Vec::new() });
     let answer = own_hold.or_else(|| {

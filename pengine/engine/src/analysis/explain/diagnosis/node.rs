@@ -1,13 +1,11 @@
 //! Explains a node: its state with the causes, and what comes and goes.
 
-use crate::analysis::kept_primaries::KeptPrimaries;
-use crate::cib::Cib;
-use crate::model::{ResourceId, Role, Settings, Task};
-use crate::schedule;
-
 use super::super::context::{ExplainContext, with_causes};
 use super::super::{FORMAT, NodeCondition, Part, Unknown, Verdict};
 use super::{Chain, Tool, Troubles, Wait};
+use crate::analysis::careful::{Policy, decide};
+use crate::cib::Cib;
+use crate::model::{ResourceId, Role, Settings, Task};
 
 /// Why a node is in its state, and what happens on it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -43,10 +41,9 @@ pub struct NodeDiagnosis {
 ///
 /// If there is no such node.
 pub fn diagnose_node(cib: &Cib, settings: &Settings, name: &str) -> Result<NodeDiagnosis, Unknown> {
-    let kept = KeptPrimaries::of_own_cluster(cib, settings);
     let settings = with_causes(settings);
-    let schedule = schedule(kept.as_ref().map_or(cib, |kept| &kept.cib), &settings);
-    let context = ExplainContext { holds: kept.as_ref().map_or(&[], |kept| &kept.holds), ..ExplainContext::of(&schedule) };
+    let schedule = decide(cib, &settings, Policy::of(cib));
+    let context = ExplainContext::of(&schedule);
     let (run, node) = (context.run, context.node(name)?);
     let name = &run[node].name;
     let all = run.cluster.all_resources().into_iter().filter(|&at| run[at].is_primitive());

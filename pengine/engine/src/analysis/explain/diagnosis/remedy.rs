@@ -2,17 +2,17 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::analysis::fencing::FenceSetup;
-use crate::cib::edit::{MoveKind, Sets};
-use crate::cib::{Cib, ElementId, ElementRef, Score};
-use crate::model::{Cluster, NodeId, Resource, ResourceId, Role, Settings, amount};
-use crate::schedule;
-
 use super::super::change::{section, set_meta_attribute};
 use super::super::context::ExplainContext;
 use super::super::{Change, NodeCondition, Part};
 use super::search::Found;
 use super::{MainCause, Obstacle, PromotionNote, Spot};
+use crate::analysis::careful::{Policy, decide};
+use crate::analysis::fencing::FenceSetup;
+use crate::cib::edit::{MoveKind, Sets};
+use crate::cib::{Cib, ElementId, ElementRef, Score};
+use crate::model::{Cluster, NodeId, Resource, ResourceId, Role, Settings, amount};
+use crate::schedule;
 
 /// The greatest number of remedies that are tried.
 const MAX_TRIALS: usize = 12;
@@ -247,7 +247,7 @@ impl ExplainContext<'_, '_> {
 
     /// What the explained resource gains with another CIB, and what else changes. `None` if another resource would stop, or another node be fenced.
     fn effect(&self, cib: &Cib, settings: &Settings, asked: ResourceId) -> Option<Outcome> {
-        let changed = schedule(cib, settings);
+        let changed = decide(cib, settings, Policy::of(cib));
         let after = ExplainContext::of(&changed);
         let cluster = &self.run.cluster;
         let is_unclean = |name: &str| cluster.node_named(name).is_some_and(|node| cluster[node].unclean);

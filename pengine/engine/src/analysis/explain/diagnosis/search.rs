@@ -1,11 +1,10 @@
 //! Finds the main cause: follows dependencies from the resource to the one that decides.
 
-use crate::cib::{ElementRef, Score};
-use crate::model::{Cause, ColocationId, Contribution, Kind, LossPolicy, NodeId, ResourceId, Role, ShutdownLock, TicketUse};
-
 use super::super::context::ExplainContext;
 use super::super::{CauseKind, PlacementReason, Relation};
 use super::{Bond, Dependency, FailureNote, MainCause, NodeObstacle, Obstacle};
+use crate::cib::{ElementRef, Score};
+use crate::model::{Cause, ColocationId, Contribution, Kind, LossPolicy, NodeId, ResourceId, Role, ShutdownLock, TicketUse};
 
 /// The exit status of an agent that is not installed, or lacks what it needs.
 const NOT_INSTALLED: i64 = 5;
@@ -201,7 +200,7 @@ impl ExplainContext<'_, '_> {
             Some(MainCause::FailedWhereForbidden {
                 resource: self.run[failed.resource].xml_id.clone(),
                 node: self.node_name(failed.node),
-                constraint: self.location(&ban.id, Score::MINUS_INFINITY, failed.node).id,
+                constraint: self.location(ban, Score::MINUS_INFINITY, failed.node).id,
                 failure,
             })
         })
@@ -330,7 +329,7 @@ impl ExplainContext<'_, '_> {
                 Obstacle::Failed { count, threshold: self.run[at].migration_threshold, failure }
             }
             Cause::Location(id) if cluster[id].is_health => Obstacle::Health,
-            Cause::Location(id) => Obstacle::Location { by: self.location(&cluster[id].id, part.score, node) },
+            Cause::Location(id) => Obstacle::Location { by: self.location(&cluster[id], part.score, node) },
             Cause::Ticket(id) => {
                 let ticket = cluster.tickets.get(cluster[id].ticket);
                 Obstacle::Ticket {

@@ -2,15 +2,14 @@
 
 use std::mem::discriminant;
 
-use crate::cib::edit::{is_resource, pairs_named};
-use crate::cib::{Cib, ElementRef, is_true};
-use crate::model::{ResourceId, Settings};
-use crate::schedule;
-
 use super::super::Change;
 use super::super::context::{ExplainContext, with_causes};
 use super::search::Found;
 use super::{MainCause, Measure, SettingNote, SettingPlace};
+use crate::analysis::careful::{Policy, decide};
+use crate::cib::edit::{is_resource, pairs_named};
+use crate::cib::{Cib, ElementRef, is_true};
+use crate::model::{ResourceId, Settings};
 
 /// How often the search plans again to find a further setting.
 const MAX_ROUNDS: usize = 4;
@@ -22,7 +21,7 @@ impl ExplainContext<'_, '_> {
         let is_stopped = self.run.cluster.leaves(asked).into_iter().all(|leaf| !self.run.cluster.is_active(leaf));
         for _ in 0..MAX_ROUNDS {
             let changed = Measure::Several { measures: measures.clone() }.change(cib, &self.run.cluster);
-            let schedule = schedule(&changed, &settings);
+            let schedule = decide(&changed, &settings, Policy::of(&changed));
             let after = ExplainContext::of(&schedule);
             let next = after.resource(&self.run[asked].id).ok().and_then(|asked| after.main_cause(asked));
             // If it still runs, its user may want it stopped. Then the remedy must not start it.

@@ -1,6 +1,6 @@
 //! Which program the administrator of a cluster uses.
 
-use crate::analysis::kept_primaries::is_of_pengined;
+use crate::analysis::careful::is_of_pengined;
 use crate::cib::{Cib, ElementRef};
 
 /// The program that the commands in an explanation are for.

@@ -3,8 +3,10 @@
 pub mod pattern;
 pub mod rule;
 
+use std::collections::BTreeSet;
+
 use crate::cib::{IdScope, Score};
-use crate::model::{Discovery, Location, NodeId, Problem, ResourceId, Role, SchedulerState, add_location};
+use crate::model::{BanReason, Discovery, Location, NodeId, Problem, ResourceId, Role, SchedulerState, add_location};
 use crate::read::constraints::expand::{ConstraintEnd, EndTarget, Sets};
 use crate::read::constraints::location::rule::Rule;
 use crate::read::constraints::{Constraint, expand, parse_score, role_filter};
@@ -42,6 +44,28 @@ pub fn read<'c>(run: &mut SchedulerState<'c>, constraint: Constraint<'c>) {
     }
     if let Some(pattern) = constraint.attr("rsc-pattern") {
         add_matching_locations(run, constraint, pattern, &preference);
+    }
+}
+
+/// Adds the bans of the precautions, as if they were the last constraints.
+pub fn add_precautions(run: &mut SchedulerState<'_>) {
+    for (reason, places) in run.precautions.bans.clone() {
+        for resource in run.cluster.top.clone() {
+            let leaves = run.cluster.leaves(resource);
+            let names: BTreeSet<&String> = leaves.iter().filter_map(|&leaf| places.get(&run[leaf].xml_id)).flatten().collect();
+            for node in names.into_iter().filter_map(|name| run.cluster.node_named(name)).collect::<Vec<_>>() {
+                let ban = Location {
+                    id: reason.label().to_owned(),
+                    resource,
+                    nodes: vec![(node, Score::MINUS_INFINITY)],
+                    role: reason.role(),
+                    discovery: Discovery::Always,
+                    is_health: false,
+                    precaution: Some(reason),
+                };
+                add_location(run, ban);
+            }
+        }
     }
 }
 
@@ -130,7 +154,8 @@ fn add_location_of(
         // This limits the resource even if no node gets a score (PLACE-40).
         run[resource].exclusive_discovery = true;
     }
-    add_location(run, Location { id: id.to_owned(), resource, nodes, role, discovery, is_health: false });
+    let precaution = BanReason::of_old_id(id);
+    add_location(run, Location { id: id.to_owned(), resource, nodes, role, discovery, is_health: false, precaution });
 }
 
 fn read_discovery(run: &mut SchedulerState<'_>, constraint: Constraint<'_>) -> Discovery {

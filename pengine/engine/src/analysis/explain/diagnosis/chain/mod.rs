@@ -15,13 +15,11 @@ mod search;
 
 pub use fact::{Chain, Effect, Fact, NodeEvent, Reach, Rule};
 
-use crate::analysis::kept_primaries::KeptPrimaries;
-use crate::cib::Cib;
-use crate::model::{NodeId, ResourceId, Settings};
-use crate::schedule;
-
 use super::super::Unknown;
 use super::super::context::{ExplainContext, with_causes};
+use crate::analysis::careful::{Policy, decide};
+use crate::cib::Cib;
+use crate::model::{NodeId, ResourceId, Settings};
 use search::{Question, Search};
 
 /// The greatest number of chains for one resource or node.
@@ -45,10 +43,9 @@ pub enum Subject<'n> {
 ///
 /// If there is no such resource or node.
 pub fn chains(cib: &Cib, settings: &Settings, subjects: &[Subject<'_>]) -> Result<Vec<Vec<Chain>>, Unknown> {
-    let kept = KeptPrimaries::of_own_cluster(cib, settings);
     let settings = with_causes(settings);
-    let schedule = schedule(kept.as_ref().map_or(cib, |kept| &kept.cib), &settings);
-    let context = ExplainContext { holds: kept.as_ref().map_or(&[], |kept| &kept.holds), ..ExplainContext::of(&schedule) };
+    let schedule = decide(cib, &settings, Policy::of(cib));
+    let context = ExplainContext::of(&schedule);
     let of_subject = |subject: &Subject<'_>| match *subject {
         Subject::Plan => Ok(context.chains_of_plan()),
         Subject::Resource(name) => Ok(context.chains_of_resource(context.resource(name)?)),

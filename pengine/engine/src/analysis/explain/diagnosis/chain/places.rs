@@ -1,13 +1,12 @@
 //! Why a resource is not on a node: the parts of its scores that count against the node.
 
-use crate::cib::Score;
-use crate::model::{Cause, Contribution, LocationId, NodeId, ResourceId, Role, this_with};
-
 use super::super::super::context::ExplainContext;
 use super::super::super::{ContributionNote, PlacementReason, Relation};
 use super::super::{MainCause, NodeObstacle};
 use super::Fact;
 use super::search::{Contest, Leads, Question, Tie};
+use crate::cib::Score;
+use crate::model::{Cause, Contribution, LocationId, NodeId, ResourceId, Role, this_with};
 
 impl ExplainContext<'_, '_> {
     pub(super) fn why_off(&self, contest: Contest, leads: &mut Leads) {
@@ -155,7 +154,7 @@ impl ExplainContext<'_, '_> {
     pub(super) fn location_fact(&self, id: LocationId, node: NodeId, rather: Option<NodeId>) -> Fact {
         let location = &self.run[id];
         let score = |node: NodeId| self.location_score(id, node);
-        let note = |node: NodeId| self.location(&location.id, score(node), node);
+        let note = |node: NodeId| self.location(location, score(node), node);
         Fact::Location {
             resource: self.run[location.resource].xml_id.clone(),
             node: self.node_name(node),

@@ -1,16 +1,14 @@
 //! Why a primitive changes or doesn't run: its settings, its own state, and which further questions to ask.
 
-use crate::analysis::held_primaries::held_moves;
-use crate::analysis::record::OUTDATED;
-use crate::cib::NoQuorumPolicy;
-use crate::cib::Score;
-use crate::model::{ActionKey, MultipleActive, NodeId, Reason, ResourceId, Role, Task};
-
 use super::super::super::Verdict;
 use super::super::super::context::ExplainContext;
 use super::super::{MainCause, Obstacle, SettingNote, SettingPlace};
 use super::search::{Contest, Leads, Question, Tie};
 use super::{Chain, Effect, Fact, Rule};
+use crate::analysis::careful::held_primaries::held_moves;
+use crate::analysis::record::OUTDATED;
+use crate::cib::{NoQuorumPolicy, Score};
+use crate::model::{ActionKey, MultipleActive, NodeId, Reason, ResourceId, Role, Task};
 
 impl ExplainContext<'_, '_> {
     /// Whether the plan changes a primitive, or wants to.

@@ -1,0 +1,83 @@
+//! What the nodes of a term can do. This is the only place that knows what each version of the protocol has brought.
+
+use pengine_control::{Change, NodeChange};
+
+use super::OLDEST_PROTOCOL;
+use crate::core::{Ask, Call};
+
+/// The version of the protocol that has brought access control lists.
+const ACLS: u32 = 3;
+
+/// What the nodes of a term can do.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Capabilities {
+    /// The newest version of the protocol that all of them speak.
+    protocol: u32,
+    /// The coordinator has at least version 5, and keeps the state that all nodes have. Older members ignore what it sends for that.
+    has_shared_state: bool,
+}
+
+impl Default for Capabilities {
+    fn default() -> Self {
+        Self::new(OLDEST_PROTOCOL, false)
+    }
+}
+
+impl Capabilities {
+    pub(super) fn new(protocol: u32, has_shared_state: bool) -> Self {
+        Self { protocol, has_shared_state }
+    }
+
+    pub(super) fn has_shared_state(self) -> bool {
+        self.has_shared_state
+    }
+
+    /// Whether a majority is enough to save a change. An older node with a full disk mistakes its old configuration for a new one at
+    /// its next start.
+    pub(super) fn may_save_by_majority(self) -> bool {
+        self.protocol >= 2
+    }
+
+    /// Whether a node keeps the entry of a pending operation when its result comes.
+    pub(super) fn keeps_pending_entries(self) -> bool {
+        self.protocol < 5
+    }
+
+    /// Whether nodes report that their disks no longer have a configuration which was given up.
+    pub(super) fn reports_withdrawals(self) -> bool {
+        self.protocol >= 6
+    }
+
+    /// Whether a call can be sent to the coordinator. `is_limited`: access control lists apply to it, which an older one would ignore.
+    pub(super) fn understand(self, call: &Call, is_limited: bool) -> bool {
+        let of_change = |change: &Change| match change {
+            Change::Several { .. } => 4,
+            Change::Ticket { .. } => 3,
+            Change::Node { change: NodeChange::ConfirmOff, .. } => 2,
+            _ => 1,
+        };
+        let since = match &call.what {
+            Ask::Status | Ask::Cib { .. } | Ask::FencingHistory | Ask::Follow | Ask::Agent(_) | Ask::Metrics => 1,
+            Ask::Verdict => 2,
+            Ask::Change(change) => of_change(change),
+            Ask::Preview(change) => of_change(change).max(2),
+            Ask::Outcome { .. } | Ask::Unsupported { .. } => 4,
+            Ask::Configurations
+            | Ask::Refresh { .. }
+            | Ask::RestartOn { .. }
+            | Ask::FailResource { .. }
+            | Ask::SetMatchingAttributes { .. }
+            | Ask::ReleaseAttributes
+            | Ask::AwaitCluster
+            | Ask::Fence(_)
+            | Ask::ClearFencingHistory { .. } => {
+                if !self.has_shared_state {
+                    return false;
+                }
+                1
+            }
+            Ask::Move(_) => 6,
+        };
+        self.protocol >= if is_limited { since.max(ACLS) } else { since }
+    }
+}

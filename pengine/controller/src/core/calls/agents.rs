@@ -1,0 +1,234 @@
+//! Answers requests that agents make through the tools.
+
+use std::collections::BTreeSet;
+
+use pengine::cib::ElementRef;
+use pengine::report::document::Role;
+use pengine::{Cib, Snapshot};
+use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, NodeName, NodeValue, Refusal, UtilizationOwner};
+use regex_lite::Regex;
+
+use super::Next;
+use crate::core::attributes::{INFINITY, attribute_names, new_value, newest_attribute, update_attribute};
+use crate::core::change::{Editor, primitives_below, set_option, set_permanent_attribute};
+use crate::core::configurator::ConfigurationChange;
+use crate::core::context::Context;
+use crate::core::document::base_name;
+use crate::core::executor::failure_counts::{clear_fail_counts, fail_count};
+use crate::core::known_nodes::configured_nodes;
+use crate::core::storable::transient_value;
+use crate::core::{Answer, Checks, ClusterOption};
+
+pub(super) fn answer_agent(context: &mut Context, checks: Checks, what: &AgentRequest) -> Result<Next, Refusal> {
+    if let AgentRequest::SetAttribute { name, value, .. } = what {
+        checks.check_attribute(name, value.as_deref())?;
+    }
+    let answer = match what.clone() {
+        AgentRequest::GetAttribute { name, node, lifetime } => attribute(context, &name, node.as_deref(), lifetime),
+        AgentRequest::SetAttribute { lifetime: Lifetime::Forever, private: false, .. }
+        | AgentRequest::SetOption { .. }
+        | AgentRequest::SetUtilization { .. } => return Ok(Next::Configure(ConfigurationChange::Agent(what.clone()))),
+        AgentRequest::SetAttribute { name, value, node, private, dampening, .. } => {
+            let (node, value) = (context.node_name(node.as_deref()), transient_value(&name, value.as_deref())?);
+            update_attribute(context, &node, &name, value.as_deref(), private, dampening);
+            Ok(AgentAnswer::Done)
+        }
+        AgentRequest::GetOption { name, set } => option_values(context, &name, set.as_deref()),
+        AgentRequest::GetUtilization { of, name } => utilization(context, &of, &name),
+        AgentRequest::Nodes => Ok(node_names(context)),
+        AgentRequest::Locate { resource } => active_nodes(context, &resource),
+        AgentRequest::GetParameter { resource, name, meta } => parameter(context, &resource, &name, meta),
+        AgentRequest::GetFailCount { resource, node } => Ok(fail_count_answer(context, &resource, node)),
+        AgentRequest::ClearFailCount { resource, node } => {
+            let node = node.unwrap_or_else(|| context.settings.node.clone());
+            clear_fail_counts(context, &resource, Some(&node));
+            context.request_decision("failures were forgotten");
+            Ok(AgentAnswer::Done)
+        }
+    };
+    answer.map(|answer| Next::Answer(Answer::Agent(answer)))
+}
+
+/// Sets or removes the attributes of a node whose names match a regular expression.
+pub(super) fn set_matching_attributes(
+    context: &mut Context,
+    node: &str,
+    pattern: &str,
+    value: Option<&str>,
+    lifetime: Lifetime,
+) -> Result<Next, Refusal> {
+    let names = matching_attributes(context, node, pattern, lifetime)?;
+    if lifetime == Lifetime::Forever && !names.is_empty() {
+        let change = |name| {
+            let change = NodeChange::Attribute { name, value: value.map(str::to_owned), lifetime };
+            Change::Node { node: node.to_owned(), change }
+        };
+        let changes = Change::Several { changes: names.into_iter().map(change).collect(), base: None };
+        return Ok(Next::Configure(ConfigurationChange::AgentCommand(changes)));
+    }
+    for name in names {
+        update_attribute(context, node, &name, value, false, None);
+    }
+    Ok(Next::Answer(Answer::Agent(AgentAnswer::Done)))
+}
+
+fn matching_attributes(context: &Context, node: &str, pattern: &str, lifetime: Lifetime) -> Result<BTreeSet<String>, Refusal> {
+    let invalid = |error| Refusal::Invalid { reason: format!("'{pattern}' is no regular expression: {error}") };
+    let pattern = Regex::new(pattern).map_err(invalid)?;
+    let names: Vec<&str> = match lifetime {
+        Lifetime::Reboot => attribute_names(context, node).collect(),
+        Lifetime::Forever => {
+            let entries = configured_nodes(context.document.cib()).filter(|entry| entry.attr("uname") == Some(node));
+            let sets = entries.flat_map(|entry| entry.children_named("instance_attributes"));
+            sets.flat_map(ElementRef::children).filter_map(|pair| pair.attr("name")).collect()
+        }
+    };
+    Ok(names.into_iter().filter(|name| pattern.is_match(name)).map(str::to_owned).collect())
+}
+
+/// Makes a change of the configuration that an agent requested.
+pub(in crate::core) fn configure_for_agent(context: &Context, cib: &mut Cib, request: &AgentRequest) -> Result<(), Refusal> {
+    match request {
+        AgentRequest::SetAttribute { name, value, node, .. } => {
+            let node = node.clone().unwrap_or_else(|| context.settings.node.clone());
+            let present = permanent_attribute(cib, &node, name).map(str::to_owned);
+            let value = value.as_deref().map(|value| new_value(present.as_deref(), value));
+            set_permanent_attribute(&mut Editor::new(cib), &node, name, value.as_deref())
+        }
+        AgentRequest::SetOption { name, value, set } => {
+            set_option(&mut Editor::new(cib), name, value.as_deref(), set.as_deref());
+            Ok(())
+        }
+        AgentRequest::SetUtilization { of, name, value } => {
+            let mut editor = Editor::new(cib);
+            let mut sets = match of {
+                UtilizationOwner::Node(node) => {
+                    let owner = editor.node(node)?;
+                    editor.sets(owner, "utilization").with_new_id(&format!("nodes-{node}-utilization"))
+                }
+                UtilizationOwner::Resource(resource) => {
+                    let owner = editor.resource(resource)?;
+                    editor.sets(owner, "utilization")
+                }
+            };
+            sets.set(name, value.as_deref());
+            Ok(())
+        }
+        _ => Ok(()),
+    }
+}
+
+fn attribute(context: &Context, name: &str, node: Option<&str>, lifetime: Option<Lifetime>) -> Result<AgentAnswer, Refusal> {
+    let cib = context.document.cib();
+    let nodes = match node {
+        Some(_) => vec![context.node_name(node)],
+        None => known_nodes(context).into_iter().map(|node| node.name).collect(),
+    };
+    let value = |node: &str| {
+        let permanent = || permanent_attribute(cib, node, name);
+        let transient = || newest_attribute(context, node, name);
+        match lifetime {
+            None => permanent().or_else(transient),
+            Some(Lifetime::Forever) => permanent(),
+            Some(Lifetime::Reboot) => transient(),
+        }
+    };
+    let values = nodes.iter().filter_map(|node| Some(NodeValue { node: node.clone(), value: value(node)?.to_owned() }));
+    Ok(AgentAnswer::Values { values: values.collect() })
+}
+
+fn option_values(context: &Context, name: &str, set: Option<&str>) -> Result<AgentAnswer, Refusal> {
+    let section = context.document.cib().section("crm_config");
+    let sets = section.into_iter().flat_map(|section| section.children_named("cluster_property_set"));
+    let sets = sets.filter(|at| set.is_none() || at.id() == set);
+    let pairs: Vec<_> = sets.flat_map(|set| set.children_named("nvpair")).collect();
+    // Agents ask for the name that their version of Pacemaker has (STON-44).
+    let other_names = ClusterOption::ALL.iter().map(|option| option.names()).find(|names| names.contains(&name));
+    let mut names = [name].into_iter().chain(other_names.into_iter().flatten().copied());
+    let value = names.find_map(|name| pairs.iter().find(|pair| pair.attr("name") == Some(name)));
+    Ok(single_value(value.and_then(|pair| pair.attr("value"))))
+}
+
+fn utilization(context: &Context, of: &UtilizationOwner, name: &str) -> Result<AgentAnswer, Refusal> {
+    let mut scratch = context.document.cib().clone();
+    let mut editor = Editor::new(&mut scratch);
+    let owner = match of {
+        UtilizationOwner::Node(node) => editor.node(node)?,
+        UtilizationOwner::Resource(resource) => editor.resource(resource)?,
+    };
+    Ok(single_value(named_value(editor.tree().get(owner), "utilization", name)))
+}
+
+fn parameter(context: &Context, resource: &str, name: &str, meta: bool) -> Result<AgentAnswer, Refusal> {
+    let mut scratch = context.document.cib().clone();
+    let mut editor = Editor::new(&mut scratch);
+    let element = editor.resource(base_name(resource))?;
+    let kind = if meta { "meta_attributes" } else { "instance_attributes" };
+    let above = std::iter::successors(Some(editor.tree().get(element)), |at| at.parent());
+    let defaults = context.document.cib().section("rsc_defaults").filter(|_| meta);
+    let mut values = above.chain(defaults).filter_map(|at| named_value(at, kind, name));
+    Ok(single_value(values.next()))
+}
+
+/// All nodes that are configured or online: this node first, the others by name.
+pub(in crate::core) fn known_nodes(context: &Context) -> Vec<NodeName> {
+    let members = context.members.online().members.iter().map(|member| (member.name.clone(), member.id.clone()));
+    let mut nodes: Vec<NodeName> = members.map(|(name, id)| NodeName { name, id, online: true }).collect();
+    let configured = context.document.cib().section("nodes").into_iter().flat_map(|nodes| nodes.children_named("node"));
+    for node in configured {
+        let (Some(name), Some(id)) = (node.attr("uname"), node.id()) else { continue };
+        if !nodes.iter().any(|known| known.name.eq_ignore_ascii_case(name)) {
+            nodes.push(NodeName { name: name.to_owned(), id: id.to_owned(), online: false });
+        }
+    }
+    nodes.sort_by_key(|node| (!context.is_local(&node.name), node.name.clone()));
+    nodes
+}
+
+fn node_names(context: &Context) -> AgentAnswer {
+    AgentAnswer::Nodes { nodes: known_nodes(context), have_quorum: context.members.online().quorum }
+}
+
+fn active_nodes(context: &Context, resource: &str) -> Result<AgentAnswer, Refusal> {
+    let mut scratch = context.document.cib().clone();
+    let mut editor = Editor::new(&mut scratch);
+    let element = editor.resource(base_name(resource))?;
+    let primitives = primitives_below(editor.tree().get(element));
+    let settings = context.engine_settings();
+    let status = Snapshot::read(context.document.cib(), &settings).status();
+    let mut nodes: Vec<(String, bool)> = Vec::new();
+    for primitive in status.primitives() {
+        let is_meant = primitives.iter().any(|id| base_name(&primitive.id) == id);
+        for node in primitive.nodes.iter().filter(|_| is_meant) {
+            let found = (node.name.clone(), primitive.role == Role::Promoted);
+            if !nodes.contains(&found) {
+                nodes.push(found);
+            }
+        }
+    }
+    Ok(AgentAnswer::Active { nodes })
+}
+
+fn fail_count_answer(context: &Context, resource: &str, node: Option<String>) -> AgentAnswer {
+    let node = node.unwrap_or_else(|| context.settings.node.clone());
+    let count = fail_count(context, resource, &node);
+    let value = if count == INFINITY { "INFINITY".to_owned() } else { count.to_string() };
+    AgentAnswer::Values { values: vec![NodeValue { node, value }] }
+}
+
+fn single_value(value: Option<&str>) -> AgentAnswer {
+    let values = value.into_iter().map(|value| NodeValue { node: String::new(), value: value.to_owned() });
+    AgentAnswer::Values { values: values.collect() }
+}
+
+fn named_value<'t>(owner: ElementRef<'t>, kind: &str, name: &str) -> Option<&'t str> {
+    let pairs = owner.children_named(kind).flat_map(|set| set.children_named("nvpair"));
+    pairs.filter(|pair| pair.attr("name") == Some(name)).find_map(|pair| pair.attr("value"))
+}
+
+pub(in crate::core) fn permanent_attribute<'c>(cib: &'c Cib, node: &str, name: &str) -> Option<&'c str> {
+    let nodes = cib.root().child("configuration")?.child("nodes")?;
+    let mut meant = nodes.children_named("node");
+    let node = meant.find(|at| at.attr("uname").is_some_and(|uname| uname.eq_ignore_ascii_case(node)))?;
+    named_value(node, "instance_attributes", name)
+}

@@ -1,0 +1,145 @@
+//! Carries out the commands of administrators that change the state. Those that change the configuration go to the configurator.
+
+use pengine::Snapshot;
+use pengine_control::{Change, Lifetime, NodeChange, Refusal, ResourceChange};
+
+use super::Next;
+use super::cleanup::cleanup_changes;
+use super::restart::check_restarts;
+use crate::core::attributes::drop_waiting_value;
+use crate::core::change::{Editor, Forget, describe, primitives_below};
+use crate::core::configurator::ConfigurationChange;
+use crate::core::context::Context;
+use crate::core::document::base_name;
+use crate::core::executor::ExecutorInput;
+use crate::core::executor::demotions::prepare_restart;
+use crate::core::fencing::permission::{may_be_fenced, may_confirm_off};
+use crate::core::fencing::{FencerInput, TERMINATE};
+use crate::core::journal::{record_request, record_state_before};
+use crate::core::storable::transient_value;
+use crate::core::tickets::ticket_change;
+use crate::core::{Call, Caller, ClusterOption, Core, StateChange};
+
+pub(super) fn change(core: &mut Core, call: &Call, change: &Change) -> Result<Next, Refusal> {
+    core.send(ExecutorInput::ForgetRepetitions);
+    call.terms.checks.check_names(change, core.context.document.cib())?;
+    let states = state_changes_for(&core.context, change)?;
+    check_restarts(core, &states)?;
+    if states.is_empty() {
+        return Ok(Next::Configure(ConfigurationChange::Command(change.clone())));
+    }
+    record_state_before(&mut core.context, &call.by);
+    for state in states {
+        if let StateChange::Attribute { node, name, .. } = &state {
+            drop_waiting_value(&mut core.context, node, name);
+        }
+        make_requested_state_change(&mut core.context, state, &call.by);
+    }
+    if let Change::Node { node, change: NodeChange::Fence } = change {
+        let node = core.context.node_name(Some(node));
+        core.context.tell(FencerInput::FenceUnlessScheduled { node, by: call.by.clone() });
+    }
+    core.route();
+    record_request(&mut core.context, &call.by, describe(change));
+    core.context.request_decision("somebody changed the state");
+    Ok(Next::Answer(core.context.changed()))
+}
+
+/// The changes of the state that a request means. There are none if it is about the configuration.
+pub(in crate::core) fn state_changes_for(context: &Context, change: &Change) -> Result<Vec<StateChange>, Refusal> {
+    let is_of_history = |change: &Change| matches!(change, Change::Resource { .. }) && change.is_of_state();
+    let changes = match change {
+        Change::Several { changes, .. } if changes.len() <= Change::MAX_SEVERAL && changes.iter().all(is_of_history) => changes,
+        change => std::slice::from_ref(change),
+    };
+    changes.iter().filter_map(|change| state_change_for(context, change).transpose()).collect()
+}
+
+/// Makes a change of the state that somebody requested. Some of them also affect failed fencing.
+fn make_requested_state_change(context: &mut Context, change: StateChange, by: &Caller) {
+    match &change {
+        StateChange::Fenced { node } => return context.tell(FencerInput::ConfirmOff { node: node.clone(), by: by.clone() }),
+        StateChange::Attribute { node, name, .. } if name == TERMINATE => context.tell(FencerInput::RetryNow(node.clone())),
+        StateChange::Forgotten { primitives, what: Forget::History, node } => {
+            context.tell(FencerInput::DevicesCleanedUp(primitives.clone()));
+            return cleanup_changes(context, primitives, node.as_deref())
+                .into_iter()
+                .for_each(|change| context.change_state(change));
+        }
+        StateChange::Forgotten { primitives, what: Forget::Parameters, .. } => prepare_restart(context, primitives, None),
+        _ => {}
+    }
+    context.change_state(change);
+}
+
+/// The change of the state that a request means. None if it is about the configuration.
+pub(super) fn state_change_for(context: &Context, change: &Change) -> Result<Option<StateChange>, Refusal> {
+    let mut scratch = context.document.cib().clone();
+    let mut editor = Editor::new(&mut scratch);
+    Ok(Some(match change {
+        Change::Resource { resource, change: ResourceChange::Cleanup { node } } => {
+            node.as_ref().map(|node| editor.node(node)).transpose()?;
+            let primitives = match editor.resource(resource) {
+                Ok(element) => primitives_below(editor.tree().get(element)),
+                // It may have been removed from the configuration, and still have a history.
+                Err(_) if context.document.has_history(resource) => vec![resource.clone()],
+                Err(refusal) => return Err(refusal),
+            };
+            StateChange::Forgotten { primitives, node: node.clone(), what: Forget::History }
+        }
+        Change::Resource { resource, change: ResourceChange::Restart } => {
+            let element = editor.resource(resource)?;
+            let primitives = primitives_below(editor.tree().get(element));
+            are_managed(context, resource, &primitives)?;
+            if !context.acts_as_with_quorum() {
+                let reason = format!("without quorum '{resource}' would stop, and could not start again");
+                return Err(Refusal::Invalid { reason });
+            }
+            StateChange::Forgotten { primitives, node: None, what: Forget::Parameters }
+        }
+        Change::Node { node, change: NodeChange::Fence } => {
+            let node = editor.node_name(node)?;
+            may_fence(context)?;
+            may_be_fenced(context, &node)?;
+            StateChange::Attribute { node, name: TERMINATE.to_owned(), value: Some("true".to_owned()) }
+        }
+        Change::Node { node, change: NodeChange::ConfirmOff } => {
+            let node = editor.node_name(node)?;
+            may_confirm_off(context, &node)?;
+            StateChange::Fenced { node }
+        }
+        Change::Node { node, change: NodeChange::Attribute { name, value, lifetime: Lifetime::Reboot } } => {
+            StateChange::Attribute {
+                node: editor.node_name(node)?,
+                name: name.clone(),
+                value: transient_value(name, value.as_deref())?,
+            }
+        }
+        Change::Ticket { ticket, change } => ticket_change(context, ticket, change)?,
+        _ => return Ok(None),
+    }))
+}
+
+/// Fails if none of a resource's primitives is managed, because then nothing restarts them.
+fn are_managed(context: &Context, resource: &str, primitives: &[String]) -> Result<(), Refusal> {
+    let status = Snapshot::read(context.document.cib(), &context.engine_settings()).status();
+    let mut own =
+        status.primitives().into_iter().filter(|at| primitives.iter().any(|primitive| primitive == base_name(&at.id))).peekable();
+    if own.peek().is_some() && own.all(|at| !at.managed) {
+        let reason = format!("nothing restarts '{resource}' as long as it is unmanaged, blocked by a failure, or in maintenance");
+        return Err(Refusal::Invalid { reason });
+    }
+    Ok(())
+}
+
+/// Fails if no node can be fenced.
+fn may_fence(context: &Context) -> Result<(), Refusal> {
+    let reason = if context.document.is_off(ClusterOption::FencingEnabled) {
+        "no node is fenced: fencing is switched off in the configuration (fencing-enabled)"
+    } else if !context.members.online().quorum {
+        "no node is fenced without quorum"
+    } else {
+        return Ok(());
+    };
+    Err(Refusal::Invalid { reason: reason.to_owned() })
+}

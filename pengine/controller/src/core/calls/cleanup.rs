@@ -1,0 +1,170 @@
+//! Cleanups and refreshes (EXEC-12), and what they will find if they are only tried.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use pengine::Snapshot;
+use pengine::cib::ElementRef;
+use pengine::record::{AgentName, Outcome, StatusSection, TransitionKey, has_failed_stop, has_healed_failure, last_entry};
+use pengine::report::document::Role;
+use pengine_control::{Change, Refusal, ResourceChange};
+
+use super::changes::state_change_for;
+use crate::core::change::Forget;
+use crate::core::context::Context;
+use crate::core::document::base_name;
+use crate::core::executor::ExecutorInput;
+use crate::core::fencing::FencerInput;
+use crate::core::fencing::failures::failed_fencing;
+use crate::core::fencing::permission::is_lost;
+use crate::core::journal::{record_request, record_state_before};
+use crate::core::recording::ORIGIN;
+use crate::core::{Answer, Caller, Document, Operation, StateChange};
+
+/// The exit status of an agent whose instance is promoted.
+const RUNNING_PROMOTED: i32 = 8;
+
+/// The changes that a cleanup makes. It forgets all failures, and the histories where a primitive has failed.
+pub(super) fn cleanup_changes(context: &Context, primitives: &[String], node: Option<&str>) -> Vec<StateChange> {
+    let failed = failed_primitives(context);
+    let (mut changes, unprobed) = (Vec::new(), recovered_on_unclean_nodes(context));
+    for node in nodes_to_clean(context, node) {
+        let may_drop = context.members.online().has(&node) || !is_lost(context, &node);
+        let (dropped, kept): (Vec<String>, Vec<String>) = primitives.iter().cloned().partition(|primitive| {
+            let place = (primitive.clone(), node.clone());
+            may_drop && failed.contains(&place) && !unprobed.contains(&place)
+        });
+        let node = Some(node);
+        changes.extend(kept.into_iter().map(|resource| StateChange::FailuresForgotten { resource, node: node.clone() }));
+        if !dropped.is_empty() {
+            changes.push(StateChange::Forgotten { primitives: dropped, node, what: Forget::History });
+        }
+    }
+    changes
+}
+
+/// The recovered primitives on nodes whose fencing fails. No probe runs there, so without their histories they would look stopped.
+fn recovered_on_unclean_nodes(context: &Context) -> BTreeSet<(String, String)> {
+    let unfenced = failed_fencing(&context.document);
+    let there = context.document.histories().filter(|(node, _)| unfenced.iter().any(|failure| failure.node == *node));
+    let healed = there.filter(|&(_, history)| has_healed_failure(history));
+    healed.filter_map(|(node, history)| Some((base_name(history.id()?).to_owned(), node.to_owned()))).collect()
+}
+
+/// Drops the history of a resource, whether it has failed or not.
+pub(super) fn refresh(context: &mut Context, by: &Caller, resource: &str, node: Option<&str>) -> Result<Answer, Refusal> {
+    let primitives = primitives_to_refresh(context, resource, node)?;
+    // The probes may wait for a lost node. Until then the resource looks stopped, so its dependents would be stopped, too.
+    if !context.members.online().quorum && context.document.has_quorum_policy(&["freeze"]) {
+        let reason =
+            format!("without quorum, a refresh of '{resource}' could stop what depends on it; wait until quorum is back");
+        return Err(Refusal::Invalid { reason });
+    }
+    context.tell(ExecutorInput::ForgetRepetitions);
+    record_state_before(context, by);
+    record_request(context, by, format!("refresh of resource {resource}"));
+    context.tell(FencerInput::DevicesCleanedUp(primitives.clone()));
+    for node in nodes_to_clean(context, node) {
+        context.change_state(StateChange::Forgotten { primitives: primitives.clone(), node: Some(node), what: Forget::History });
+    }
+    context.request_decision(&format!("somebody refreshed {resource}"));
+    Ok(context.changed())
+}
+
+/// The primitives of a resource, if they may be refreshed now.
+fn primitives_to_refresh(context: &Context, resource: &str, node: Option<&str>) -> Result<Vec<String>, Refusal> {
+    let cleanup = ResourceChange::Cleanup { node: node.map(str::to_owned) };
+    let change = state_change_for(context, &Change::Resource { resource: resource.to_owned(), change: cleanup })?;
+    let Some(StateChange::Forgotten { primitives, .. }) = change else { return Ok(Vec::new()) };
+    if let Some(lost) = node.filter(|node| is_lost(context, node)) {
+        let reason = format!("{lost} is lost, and only its history says what may still run there; wait until {lost} is fenced");
+        return Err(Refusal::Invalid { reason });
+    }
+    let is_meant = |operation: &&Operation| primitives.iter().any(|primitive| primitive == base_name(&operation.resource));
+    if let Some(migration) = context.commands.operations().filter(is_meant).find(|operation| operation.is_migration()) {
+        // Only the history tells the scheduler how far a migration has come.
+        let reason = format!("{} is migrating; refresh it when that has ended", migration.resource);
+        return Err(Refusal::Invalid { reason });
+    }
+    Ok(primitives)
+}
+
+/// The named node, or else those that are online. The history of a lost node is the only evidence of what it runs.
+fn nodes_to_clean(context: &Context, node: Option<&str>) -> Vec<String> {
+    match node {
+        Some(_) => vec![context.node_name(node)],
+        None => context.members.online().members.iter().map(|member| member.name.clone()).collect(),
+    }
+}
+
+/// The primitives that need a new probe, with the nodes: those that have failed, are blocked, or aren't configured.
+pub(super) fn failed_primitives(context: &Context) -> BTreeSet<(String, String)> {
+    let configured = context.document.primitives();
+    let histories = context.document.histories().filter_map(|(node, history)| Some((node, history, history.id()?)));
+    let failed = histories.filter(|&(_, history, name)| !configured.have(name) || history.children().any(has_failed));
+    let mut failed: BTreeSet<(String, String)> =
+        failed.map(|(node, _, name)| (base_name(name).to_owned(), node.to_owned())).collect();
+    let settings = context.engine_settings();
+    let status = Snapshot::read(context.document.cib(), &settings).status();
+    for primitive in status.primitives().into_iter().filter(|primitive| primitive.blocked || primitive.nodes.len() > 1) {
+        failed.extend(primitive.nodes.iter().map(|node| (base_name(&primitive.name).to_owned(), node.name.clone())));
+    }
+    failed
+}
+
+/// Changes a document as a cleanup does, and as the probes that follow. A probe finds a primitive that has recovered. It also
+/// finds one whose stop has failed, because nobody has stopped it.
+pub(super) fn clean_up(context: &Context, document: &mut Document, primitives: &[String], node: Option<&str>) {
+    cleanup_changes(context, primitives, node).iter().for_each(|change| document.apply(change));
+    let status = Snapshot::read(context.document.cib(), &context.engine_settings()).status();
+    let healthy = status.primitives().into_iter().filter(|primitive| !primitive.failed);
+    let roles: BTreeMap<_, _> = healthy
+        .flat_map(|primitive| {
+            primitive.nodes.iter().map(|node| ((node.name.as_str(), base_name(&primitive.name)), primitive.role))
+        })
+        .collect();
+    let dropped = context.document.histories().filter_map(|(node, history)| Some((node, history, history.id()?)));
+    let dropped: Vec<_> = dropped.filter(|(node, _, name)| document.history(node, name).is_none()).collect();
+    document.change_state(|section| {
+        for (node, history, name) in dropped {
+            let role = roles.get(&(node, base_name(name))).copied();
+            if let Some(last) = last_entry(history).filter(|_| role.is_some() || has_failed_stop(history)) {
+                find(section, node, history, last, role == Some(Role::Promoted), context.now.epoch_s);
+            }
+        }
+    });
+}
+
+/// Whether an entry has another result than its action expected. A probe may find its resource in any role.
+fn has_failed(entry: ElementRef<'_>) -> bool {
+    let is_probe = entry.attr("operation") == Some("monitor") && entry.attr("interval") == Some("0");
+    let expected = entry.attr("transition-key").and_then(|key| key.split(':').nth(2));
+    match (entry.attr("op-status"), entry.attr("rc-code")) {
+        (Some("-1"), _) => false,
+        (Some("0"), Some("0" | "7" | "8")) if is_probe => false,
+        (Some("0"), status) => status != expected,
+        _ => true,
+    }
+}
+
+/// Records a probe that finds a primitive running, with the parameters of its last operation.
+fn find(section: &mut StatusSection<'_>, node: &str, history: ElementRef<'_>, last: ElementRef<'_>, is_promoted: bool, now: i64) {
+    let (Ok(state), Some(resource)) = (section.node_state(node, None), history.id()) else { return };
+    let text = |name| history.attr(name).unwrap_or_default();
+    let agent = AgentName { class: text("class"), provider: history.attr("provider"), kind: text("type") };
+    let found = section.add_history(state, resource, agent);
+    let digest = last.attr("op-digest");
+    let status = if is_promoted { RUNNING_PROMOTED } else { 0 };
+    let key = TransitionKey { expected: status, ..TransitionKey::default() };
+    let probe = Outcome {
+        resource,
+        operation: "monitor",
+        node,
+        status,
+        digest,
+        key,
+        real_now: now,
+        origin: ORIGIN,
+        ..Outcome::default()
+    };
+    probe.record(section, found);
+}

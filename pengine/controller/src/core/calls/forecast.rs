@@ -1,0 +1,214 @@
+//! Says what a change would lead to, from a [`Rehearsal`] of it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use pengine::cib::write_xml;
+use pengine::report::document::Role;
+use pengine::transition::Work;
+use pengine::wanted::{ConfigurationView, Hindrance, PrimitiveView, Shortfall, Wanted};
+use pengine_control::{Aim, Change, FailedFencing, Forecast, NodeChange, Problem, ProblemKind, Refusal, Step, StepKind};
+
+use super::agents::permanent_attribute;
+use super::cleanup::failed_primitives;
+use crate::completion::{Expectation, Observation, is_same};
+use crate::core::attributes::newest_attribute;
+use crate::core::change::short_list;
+use crate::core::configurator::{check_authority, expects_authority};
+use crate::core::context::Context;
+use crate::core::document::base_name;
+use crate::core::fencing::failures::fences_differently;
+use crate::core::fencing::{Fencer, fence_setup};
+use crate::core::rehearsal::Rehearsal;
+use crate::core::{Ask, Call, Core, Mode};
+use crate::verdict::{Issue, IssueKind, Level, Verdict, times};
+
+/// What some requests of a caller lead to. Each is made when the cluster has carried out the one before.
+pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> Result<Forecast, Refusal> {
+    let changes: Vec<Change> = asks.iter().filter_map(Ask::command).collect();
+    let mut assumptions: Vec<String> = changes.iter().filter_map(|change| fencing_doubt(&core.context, change)).collect();
+    let command = aim.command.clone().unwrap_or(Change::Several { changes, base: None });
+    let mut rehearsal = Rehearsal::of(core).with_failing_fencing();
+    for what in asks {
+        rehearsal.call(Call { what, mode: Mode::Do, terms: call.terms.clone(), by: call.by.clone() })?;
+    }
+    let mut actions: Vec<Step> = rehearsal.work.iter().filter_map(step).collect();
+    // Several devices may fence one node.
+    actions.dedup_by(|one, other| one.resource.is_none() && one == other);
+    if !actions.is_empty() {
+        assumptions.push("each action succeeds, and nothing else happens meanwhile".to_owned());
+    }
+    if !rehearsal.has_come_to_rest() {
+        assumptions.push("the list of actions has an end, but the cluster would keep repeating some of them".to_owned());
+    }
+    let (before, after) = (core.context.document.cib(), rehearsal.core.document().cib());
+    let settings = core.context.engine_settings();
+    let views = [before, after].map(|cib| ConfigurationView::of(cib, &settings));
+    assumptions.extend(probe_assumptions(&core.context, &rehearsal, &views[0]));
+    assumptions.extend(score_assumptions(&rehearsal.core.context, &actions));
+    assumptions.extend(fencing_assumptions(&core.fencer, &rehearsal, &actions));
+    assumptions.extend(monitor_assumption(&rehearsal, &actions, &views[0]));
+    assumptions.extend(maintenance_assumption(&views));
+
+    let observe = |core: &Core| Observation { status: core.overview().status(), verdict: core.overview().verdict_for(&call.by) };
+    let (old, mut new) = (observe(core), observe(&rehearsal.core));
+    let is_predictable = adapt_to_rehearsal(&mut new.verdict, &actions);
+    let is_new = |issue: &Issue| !old.verdict.issues().iter().any(|known| is_same(known, issue));
+    let is_blocked = |issue: &Issue| issue.what.category() == ProblemKind::BlockedResource && issue.level != Level::Note;
+    let is_listed = |issue: &&Issue| match issue.level {
+        Level::Problem => is_blocked(issue) || is_new(issue) || matches!(issue.what, IssueKind::FailedFencing { .. }),
+        Level::Implied => is_new(issue),
+        Level::Note => is_new(issue) && issue.what.category() == ProblemKind::UnheededOption,
+    };
+    let problems = new.verdict.issues().iter().filter(is_listed).map(Problem::from).collect();
+    let mut forecast = Forecast::new(actions, problems, assumptions);
+    let held_back = new
+        .verdict
+        .issues()
+        .iter()
+        .filter(|issue| is_blocked(issue) && (has_new_orders(issue, &views) || issue.shortfall().is_some() && is_new(issue)));
+    let held_back: BTreeSet<&str> = held_back.map(|issue| base_name(issue.subject())).collect();
+    forecast.held_back = held_back.into_iter().map(str::to_owned).collect();
+    forecast.stopped_first = Some(rehearsal.stopped_first.iter().cloned().collect());
+    forecast.same_configuration = before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
+    let may_be_lost = || check_authority(&core.context, || fences_differently(&core.context, after)).is_err();
+    if !forecast.same_configuration && may_be_lost() && !core.context.document.has_quorum_policy(&["ignore"]) {
+        let assumption = if expects_authority(&core.context) {
+            "the lost node is fenced within a minute. The change waits for that, unless you use --force"
+        } else {
+            "you use --force. Too few nodes are online to confirm the change, so it may be lost later"
+        };
+        forecast.assumptions.push(assumption.to_owned());
+    }
+    let judgement = Expectation::new(command, old, Some(&forecast)).naming(&aim.named).judge(&new, after, &settings);
+    forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string());
+    Ok(forecast)
+}
+
+/// Says that a requested fencing will hardly succeed.
+fn fencing_doubt(context: &Context, change: &Change) -> Option<String> {
+    let Change::Node { node, change: NodeChange::Fence } = change else { return None };
+    let is_unfenceable = fence_setup(context).unfenceable_nodes().any(|name| name.eq_ignore_ascii_case(node));
+    is_unfenceable.then(|| format!("{node} is fenced. No other node has a device for {node}, so expect the fencing to fail"))
+}
+
+/// What the probes are taken to find, where the cluster can't know.
+fn probe_assumptions(context: &Context, rehearsal: &Rehearsal, before: &ConfigurationView) -> Vec<String> {
+    let failed = failed_primitives(context);
+    let is_unmonitored = |id: &str| before.primitives().get(id).is_some_and(|primitive| primitive.instances_in_maintenance > 0);
+    let doubtful = rehearsal.probed.iter().filter(|&(place, &runs)| failed.contains(place) || (runs && is_unmonitored(&place.0)));
+    let found = doubtful.map(|((primitive, node), &runs)| {
+        format!("a probe finds {primitive} {} on {node}", if runs { "running" } else { "stopped" })
+    });
+    let known: BTreeSet<&str> = context.document.histories().filter_map(|(_, history)| history.id()).map(base_name).collect();
+    let running = rehearsal.running();
+    let new = rehearsal.probed.keys().map(|(primitive, _)| primitive.as_str());
+    let new: BTreeSet<&str> = new.filter(|primitive| !known.contains(primitive) && running.contains(primitive)).collect();
+    found.chain((!new.is_empty()).then(|| format!("nothing has started {} already", short_list(new.into_iter())))).collect()
+}
+
+/// The promotion scores of the primitives that some actions concern. Their agents may change these at any time.
+fn score_assumptions(context: &Context, actions: &[Step]) -> Vec<String> {
+    let concerned: BTreeSet<&str> = actions.iter().filter_map(|step| step.resource.as_deref()).collect();
+    let mut scores: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for instance in context.active_in(context.document.cib()).iter().filter(|instance| instance.role > Role::Started) {
+        let primitive = base_name(&instance.name);
+        let name = format!("master-{}", instance.name);
+        for node in instance.nodes.iter().map(|node| &node.name).filter(|_| concerned.contains(primitive)) {
+            let score =
+                permanent_attribute(context.document.cib(), node, &name).or_else(|| newest_attribute(context, node, &name));
+            scores.entry(primitive.to_owned()).or_default().push(format!("{} on {node}", score.unwrap_or("none")));
+        }
+    }
+    let text = |(primitive, scores): (String, Vec<String>)| {
+        format!(
+            "the agent of {primitive} changes no promotion score ({}); with other scores, other promotions follow",
+            scores.join(", ")
+        )
+    };
+    scores.into_iter().map(text).collect()
+}
+
+/// Which fencing is taken to succeed, and which to keep failing.
+fn fencing_assumptions(fencer: &Fencer, rehearsal: &Rehearsal, actions: &[Step]) -> Vec<String> {
+    let known = Vec::from_iter(fencer.failures());
+    let failures = |node: &str| known.iter().find(|failed| failed.node == node).map(|failed| times(failed.attempts));
+    let succeeding = actions.iter().filter(|step| step.action == StepKind::Fence).map(|Step { node, .. }| {
+        let doubt = failures(node).map_or_else(String::new, |times| format!(", although it has failed {times}"));
+        format!("the fencing of {node} succeeds{doubt}")
+    });
+    let failing = rehearsal.core.fencer.failures().filter_map(|FailedFencing { node, .. }| {
+        let times = failures(node)?;
+        Some(format!("the fencing of {node} keeps failing; it has failed {times}. Once it succeeds, what waits for it follows"))
+    });
+    succeeding.chain(failing).collect()
+}
+
+/// Names the running primitives that have had no monitor for a reason other than maintenance. For example, the monitor for the old role
+/// is cancelled even if the change of the role has to wait.
+fn monitor_assumption(rehearsal: &Rehearsal, actions: &[Step], before: &ConfigurationView) -> Option<String> {
+    let is_untouched = |id: &&String| actions.iter().all(|step| step.resource.as_ref() != Some(id));
+    let is_outside_maintenance = |id: &&String| before.primitives().get(*id).is_some_and(|old| old.instances_in_maintenance == 0);
+    let names: Vec<&str> =
+        rehearsal.monitored.iter().filter(is_untouched).filter(is_outside_maintenance).map(String::as_str).collect();
+    (!names.is_empty())
+        .then(|| format!("the recorded state of {} is still true. A monitor will check that", short_list(names.into_iter())))
+}
+
+/// Drops what holds only for a rehearsal. Returns false if the outcome depends on promotion scores that real agents would set.
+fn adapt_to_rehearsal(verdict: &mut Verdict, actions: &[Step]) -> bool {
+    let starts = |primitive: &String| {
+        actions.iter().any(|step| step.action == StepKind::Start && step.resource.as_ref() == Some(primitive))
+    };
+    let mut is_predictable = true;
+    verdict.retain(|issue| {
+        match &mut issue.what {
+            IssueKind::FailedFencing { is_forecast, .. } => *is_forecast = true,
+            IssueKind::Unmet(Shortfall { hindrance: Hindrance::NoPromotionScore(primitive), .. }) if starts(primitive) => {
+                is_predictable = false;
+                return false;
+            }
+            _ => {}
+        }
+        true
+    });
+    is_predictable
+}
+
+/// Whether a change asks something new of the resource that an issue blocks. The history can't tell: it says that a restart is due,
+/// but not for which change.
+fn has_new_orders(issue: &Issue, [before, after]: &[ConfigurationView; 2]) -> bool {
+    let name = base_name(issue.subject());
+    let Some((old, new)) = before.primitives().get(name).zip(after.primitives().get(name)) else { return false };
+    // New parameters ask nothing of an instance that doesn't run.
+    let is_active = !matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Running | Wanted::Start(_), .. }));
+    is_active && (old.parameters != new.parameters || new.is_told_to_stop != old.is_told_to_stop)
+}
+
+/// Nothing monitors a resource in maintenance, so the records may be out of date when that ends.
+fn maintenance_assumption([before, after]: &[ConfigurationView; 2]) -> Option<String> {
+    let is_monitored_again = |(name, old): &(&String, &PrimitiveView)| {
+        after.primitives().get(*name).is_some_and(|new| new.instances_in_maintenance < old.instances_in_maintenance)
+    };
+    let names: Vec<&str> = before.primitives().iter().filter(is_monitored_again).map(|(name, _)| name.as_str()).collect();
+    (!names.is_empty()).then(|| {
+        format!(
+            "the recorded state of {} is still true. Nothing is monitored during maintenance, so check with 'pengine resource refresh' first",
+            short_list(names.into_iter())
+        )
+    })
+}
+
+fn step(work: &Work) -> Option<Step> {
+    let on = |action| Step::new(action, work.resource().map(base_name), work.node());
+    Some(match work {
+        Work::Start { .. } => on(StepKind::Start),
+        Work::Stop { .. } => on(StepKind::Stop),
+        Work::Promote { .. } => on(StepKind::Promote),
+        Work::Demote { .. } => on(StepKind::Demote),
+        Work::MigrateTo { target, .. } => on(StepKind::Migrate).to(target),
+        Work::Reload { .. } => on(StepKind::Reload),
+        Work::Fence { .. } => on(StepKind::Fence),
+        Work::Unfence { .. } => on(StepKind::Unfence),
+        _ => return None,
+    })
+}

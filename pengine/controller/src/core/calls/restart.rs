@@ -1,0 +1,99 @@
+//! Restarts that a user asks for.
+
+use std::collections::BTreeSet;
+
+use pengine::wanted::Assessment;
+use pengine_control::{Change, ProblemKind, Refusal, ResourceChange};
+
+use super::changes::state_change_for;
+use super::cleanup::failed_primitives;
+use crate::core::change::{Editor, describe};
+use crate::core::document::base_name;
+use crate::core::executor::ExecutorInput;
+use crate::core::executor::demotions::prepare_restart;
+use crate::core::journal::{record_request, record_state_before};
+use crate::core::{Answer, Caller, Core, Forget, Rehearsal, StateChange};
+use crate::verdict::{Issue, hindrance_text};
+
+/// Restarts the instances of a resource on one node.
+pub(super) fn restart_on(core: &mut Core, by: &Caller, resource: &str, node: &str) -> Result<Answer, Refusal> {
+    let node = Editor::new(&mut core.context.document.cib().clone()).node_name(node)?;
+    let restart = Change::Resource { resource: resource.to_owned(), change: ResourceChange::Restart };
+    let Some(StateChange::Forgotten { primitives, what, .. }) = state_change_for(&core.context, &restart)? else {
+        return Ok(core.context.changed());
+    };
+    if !core.context.active_resources().nodes_of(&primitives).contains(&node) {
+        return Err(Refusal::Invalid { reason: format!("{resource} does not run on {node}") });
+    }
+    let change = StateChange::Forgotten { primitives: primitives.clone(), node: Some(node.clone()), what };
+    check_restarts(core, std::slice::from_ref(&change))?;
+    core.context.tell(ExecutorInput::ForgetRepetitions);
+    record_state_before(&mut core.context, by);
+    prepare_restart(&mut core.context, &primitives, Some(&node));
+    record_request(&mut core.context, by, format!("{} on {node}", describe(&restart)));
+    core.context.change_state(change);
+    core.context.request_decision("somebody changed the state");
+    Ok(core.context.changed())
+}
+
+/// Fails if a restart can't be made as it is asked for.
+pub(super) fn check_restarts(core: &Core, changes: &[StateChange]) -> Result<(), Refusal> {
+    for change in changes {
+        let StateChange::Forgotten { primitives, node, what: Forget::Parameters } = change else { continue };
+        // Such an instance would restart by surprise, when the cluster manages it again.
+        let held =
+            Assessment::of(core.context.document.cib(), &core.context.engine_settings(), core.overview().circumstances()).held;
+        let mut meant = held.iter().filter(|(resource, ..)| primitives.contains(resource));
+        if let Some((resource, place, hindrance)) = meant.find(|(_, place, _)| node.iter().all(|node| node == place)) {
+            let state = hindrance_text(resource, hindrance);
+            let has_others = node.is_none() && core.context.active_resources().nodes_of(primitives).len() > 1;
+            let advice = if has_others { "; restart the others one by one" } else { "" };
+            return Err(Refusal::Invalid {
+                reason: format!("nothing restarts '{resource}' on {place}, because {state}{advice}"),
+            });
+        }
+    }
+    rehearse_restarts(core, changes)
+}
+
+/// Fails if a restart would do something else: get stuck below an unmanaged resource, or become a migration to a node whose
+/// failure it ends. A busy cluster can't tell.
+fn rehearse_restarts(core: &Core, changes: &[StateChange]) -> Result<(), Refusal> {
+    let restarts = || {
+        changes.iter().filter_map(|change| match change {
+            StateChange::Forgotten { primitives, node, what: Forget::Parameters } => Some((change, primitives, node)),
+            _ => None,
+        })
+    };
+    if restarts().next().is_none() || !core.is_settled() {
+        return Ok(());
+    }
+    let active = core.context.active_in(core.context.document.cib());
+    let unmanaged: BTreeSet<&str> = active.iter().filter(|at| !at.managed).map(|at| base_name(&at.name)).collect();
+    if unmanaged.is_empty() && failed_primitives(&core.context).is_empty() {
+        return Ok(());
+    }
+    let mut rehearsal = Rehearsal::of(core);
+    for (change, primitives, node) in restarts() {
+        prepare_restart(&mut rehearsal.core.context, primitives, node.as_deref());
+        rehearsal.core.context.change_state(change.clone());
+    }
+    rehearsal.core.context.request_decision("a restart is tried");
+    rehearsal.core.route();
+    rehearsal.settle()?;
+    let is_meant = |(primitive, place): &&(String, String)| {
+        !unmanaged.contains(primitive.as_str())
+            && restarts().any(|(_, primitives, node)| primitives.contains(primitive) && node.iter().all(|node| node == place))
+    };
+    let Some((primitive, _)) = rehearsal.never_started().find(is_meant) else { return Ok(()) };
+    let (after, known) = (rehearsal.core.overview().verdict(), core.overview().verdict());
+    let is_in_the_way = |issue: &&Issue| {
+        issue.what.category() == ProblemKind::BlockedResource && (issue.subject() == primitive || !known.issues().contains(issue))
+    };
+    let why = match (after.problems().find(is_in_the_way), rehearsal.work.first()) {
+        (Some(issue), _) => format!("the restart would get stuck: {issue}"),
+        (None, Some(work)) => format!("the cluster would {work}, and not restart {primitive}; stop and start it instead"),
+        (None, None) => format!("the restart would get stuck; 'pengine status' names what keeps {primitive} running"),
+    };
+    Err(Refusal::Invalid { reason: format!("nothing was changed, because {why}") })
+}

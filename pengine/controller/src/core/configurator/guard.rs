@@ -1,0 +1,119 @@
+//! Refuses a change that gives the configuration a new error. Errors that it had before block nothing.
+
+use pengine::check::{Code, Finding, check_change, new_findings, node_attribute_doubt, node_attribute_problem, ticket_typo};
+use pengine::{Cib, Severity};
+use pengine_control::{AgentRequest, Change, CibChange, NodeChange, Refusal};
+use serde::{Deserialize, Serialize};
+
+use super::{ConfigurationChange, PendingChange};
+use crate::core::context::Context;
+use crate::core::{Draft, acls_are_enabled};
+
+/// How many errors a refusal names.
+const NAMED: usize = 5;
+const OVERRIDE: &str = "On the command line, --force saves the change anyway";
+
+/// The errors that keep a change from being made.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub enum Checks {
+    /// All errors of `pengine check`, and typos.
+    #[default]
+    All,
+    /// Only those that make the document invalid, or have a value or a reference that the cluster can't use.
+    Validity,
+    /// None.
+    Nothing,
+}
+
+impl Checks {
+    /// Whether a finding keeps a change from being made.
+    #[must_use]
+    pub fn refuse(self, finding: &Finding) -> bool {
+        let is_doubtful = matches!(
+            finding.code,
+            Code::ContradictingLocations
+                | Code::ContradictingColocations
+                | Code::ContradictingRoles
+                | Code::DuplicateOperation
+                | Code::ImpossibleColocation
+                | Code::OrderingLoop
+                | Code::RunsNowhere
+                | Code::UnofferedUtilization
+        );
+        finding.severity == Severity::Error && (self == Self::All || self == Self::Validity && !is_doubtful)
+    }
+
+    /// Fails for a node attribute that the cluster would read otherwise than it is meant.
+    pub(in crate::core) fn check_attribute(self, name: &str, value: Option<&str>) -> Result<(), Refusal> {
+        let problem = value.filter(|_| self != Self::Nothing).and_then(|value| node_attribute_problem(name, value));
+        problem.map_or(Ok(()), |reason| Err(Refusal::Invalid { reason }))
+    }
+
+    /// The same for the attributes that a change sets. Also fails for a typo in the name of an attribute or a ticket.
+    pub(in crate::core) fn check_names(self, change: &Change, cib: &Cib) -> Result<(), Refusal> {
+        let typo = match change {
+            Change::Node { change: NodeChange::Attribute { name, value, .. }, .. } => {
+                self.check_attribute(name, value.as_deref())?;
+                // An attribute that a node has already is in use.
+                let is_new = || !cib.root().descendants().any(|pair| pair.attr("name") == Some(name));
+                node_attribute_doubt(name).filter(|_| value.is_some() && is_new())
+            }
+            Change::Ticket { ticket, .. } => ticket_typo(cib, ticket),
+            Change::Several { changes, .. } => return changes.iter().try_for_each(|change| self.check_names(change, cib)),
+            _ => None,
+        };
+        match typo.filter(|_| self == Self::All) {
+            Some(typo) => Err(Refusal::Invalid { reason: format!("nothing was changed, because {typo} {OVERRIDE}") }),
+            None => Ok(()),
+        }
+    }
+}
+
+/// Commands for resources and nodes write only valid things. A ban may leave a resource no node: that is what it is for.
+pub(in crate::core) fn may_write_anything(change: &Change) -> bool {
+    match change {
+        Change::Cib(_) => true,
+        Change::Several { changes, .. } => changes.iter().any(may_write_anything),
+        _ => false,
+    }
+}
+
+pub(super) fn check_findings(context: &Context, pending: &PendingChange, draft: &Draft) -> Result<(), Refusal> {
+    let checks = pending.terms.checks;
+    let is_checked = match &pending.change {
+        ConfigurationChange::Command(change) => may_write_anything(change),
+        ConfigurationChange::Agent(request) => matches!(request, AgentRequest::SetOption { .. }),
+        ConfigurationChange::Move(..) | ConfigurationChange::AgentCommand(_) | ConfigurationChange::ReconcileNodes => false,
+    };
+    if !is_checked || checks == Checks::Nothing {
+        return Ok(());
+    }
+    let present = context.document.configuration();
+    let mut errors = match checks {
+        Checks::All => check_change(&present, &draft.configuration(), Some(context.document.cib()), context.now.epoch_s),
+        _ => new_findings(&present, &draft.configuration(), context.now.epoch_s),
+    };
+    if let ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, .. })) = &pending.change
+        && !errors.iter().any(|finding| checks.refuse(finding))
+        && !draft.cib.root().attr("validate-with").is_some_and(|schema| xml.contains(schema))
+    {
+        // The upgrade from an older schema drops what it can't use, such as a pair with a misspelt `value`.
+        errors = new_findings(&present, xml, context.now.epoch_s);
+        errors.retain(|finding| finding.code == Code::UnknownAttribute);
+    }
+    errors.retain(|finding| checks.refuse(finding));
+    if errors.is_empty() {
+        return Ok(());
+    }
+    // A suggestion may name something that the user may not read.
+    let hides = pending.by.limited.is_some() && acls_are_enabled(context.document.cib());
+    let describe = |Finding { message, id, code, .. }: &Finding| {
+        let message = message.split_once("; did you mean").filter(|_| hides).map_or(message.as_str(), |(first, _)| first);
+        let place = id.as_ref().map_or_else(String::new, |id| format!("in '{id}': "));
+        format!("{place}{message} [{}]", code.name())
+    };
+    let more = errors.len().checked_sub(NAMED).filter(|&more| more > 0).map(|more| format!("and {more} more"));
+    let errors: Vec<String> = errors.iter().take(NAMED).map(describe).chain(more).collect();
+    let reason = format!("nothing was changed, because the change has errors: {}. Correct them. {OVERRIDE}", errors.join(". "));
+    Err(Refusal::Invalid { reason })
+}

@@ -1,0 +1,463 @@
+//! Changes of the configuration. They are made one after the other. Each is saved as a draft, and takes effect when that has
+//! succeeded.
+
+pub(super) mod guard;
+mod held_changes;
+mod own_settings;
+pub(super) mod removal;
+mod replaced_agents;
+pub(super) mod stuck_removal;
+mod thresholds;
+
+use std::collections::VecDeque;
+
+use pengine::Cib;
+use pengine_control::{AgentAnswer, AgentRequest, Change, CibChange, Happening, NodeChange, Refusal, Version};
+use serde::{Deserialize, Serialize};
+
+use super::acl::{check_draft, check_new_version, without_names};
+use super::attributes::newest_attribute;
+use super::calls::agents::configure_for_agent;
+use super::change::{self, Move};
+use super::context::Context;
+use super::document::{Draft, version_of};
+use super::executor::removed_order::note_stop_order;
+use super::fencing::FencerInput;
+use super::fencing::failures::{fences_differently, has_fence_devices_of};
+use super::fencing::self_reset::check_watchdogs;
+use super::journal::{record_request, record_state_before};
+use super::known_nodes::Reconciliation;
+use super::members::changes::{forget_removed_nodes, note_quorum_panic};
+use super::option::align_renamed_options;
+use super::storable::check_configuration;
+use super::{Address, Answer, Authority, Caller, Checks, CoreOutput, StateChange, StuckRemoval, Terms};
+use guard::check_findings;
+use held_changes::HeldChanges;
+use own_settings::{write_own_options, write_start_states};
+use removal::{check_removal_of_failed, check_stoppable, configured_primitives};
+use replaced_agents::forget_replaced_agents;
+use stuck_removal::Aftermath;
+use thresholds::{renew_monitors, thresholds};
+
+/// A change that is not saved yet.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) struct PendingChange {
+    /// Where the answer goes. None if the core itself makes the change.
+    address: Option<Address>,
+    by: Caller,
+    terms: Terms,
+    change: ConfigurationChange,
+    stage: Stage,
+}
+
+/// The place of a change in a removal of running resources.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+enum Stage {
+    /// It is as it was requested. If it removes running resources, these stop first.
+    Requested,
+    /// They have stopped.
+    AfterStops,
+    /// It takes their stops back, and the caller gets this answer then.
+    Restoring(StuckRemoval),
+}
+
+impl PendingChange {
+    pub(super) fn new(address: Option<Address>, by: Caller, terms: Terms, change: ConfigurationChange) -> Self {
+        Self { address, by, terms, change, stage: Stage::Requested }
+    }
+
+    /// The answer when it has been made, or has failed.
+    fn answer(&self, result: Result<Version, Refusal>) -> Answer {
+        match (&self.stage, result, &self.change) {
+            (Stage::Restoring(stuck), result, _) => {
+                let aftermath =
+                    result.map_or_else(|refusal| Aftermath::NotRestored(refusal.to_string()), |_| Aftermath::Restored);
+                Answer::Stuck(StuckRemoval { aftermath, ..stuck.clone() })
+            }
+            (_, Err(refusal), _) => Answer::Refused(refusal),
+            (_, Ok(_), ConfigurationChange::Agent(_) | ConfigurationChange::AgentCommand(_)) => Answer::Agent(AgentAnswer::Done),
+            (_, Ok(version), _) => Answer::Changed(version),
+        }
+    }
+
+    fn reply(&self, context: &mut Context, result: Result<Version, Refusal>) {
+        context.reply_to(self.address, self.answer(result));
+    }
+}
+
+/// A change of the configuration, by its origin.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) enum ConfigurationChange {
+    /// By an administrator.
+    Command(Change),
+    /// By an administrator, with the checks that apply to it.
+    Move(Move, Checks),
+    /// By an agent.
+    Agent(AgentRequest),
+    /// By an agent, in the words of an administrator.
+    AgentCommand(Change),
+    /// Makes the configured nodes match the nodes of the cluster.
+    ReconcileNodes,
+}
+
+impl ConfigurationChange {
+    /// A person learns that a change was refused, and can try again. For an agent or for the cluster itself, a refusal does
+    /// more harm than a change that may not last: a database would keep an old promotion score.
+    fn is_by_person(&self) -> bool {
+        matches!(self, Self::Command(_) | Self::Move(..))
+    }
+}
+
+/// What must hold before a change is acknowledged.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SaveDemand {
+    /// No later partition with quorum can lack it.
+    Lasting,
+    /// It is as safe as the online nodes can make it. Forced changes and Pacemaker's tools ask for no more.
+    BestEffort,
+    /// A stalled disk must not delay it, because an agent or the cluster itself is waiting.
+    Prompt,
+}
+
+/// The part of the core that changes the configuration. It has the changes that are not finished.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(super) struct Configurator {
+    /// The change that is being saved.
+    current: Option<(PendingChange, Draft)>,
+    waiting: VecDeque<PendingChange>,
+    held: HeldChanges,
+    /// The present configuration is on no disk.
+    is_unsaved: bool,
+    /// The changes that wait for resources to stop.
+    removals: Vec<removal::Removal>,
+}
+
+/// What the configurator is told.
+#[derive(Debug, Clone)]
+pub(super) enum ConfiguratorInput {
+    Change(Box<PendingChange>),
+    /// Make the configured nodes match the nodes of the cluster.
+    ReconcileNodes,
+    /// A configuration was saved, or could not be.
+    Saved(Version, Result<(), String>),
+    /// Go on with the changes that need wait no longer.
+    Continue,
+}
+
+impl Configurator {
+    pub(super) fn handle(&mut self, context: &mut Context, input: ConfiguratorInput) {
+        match input {
+            ConfiguratorInput::Change(pending) => self.change_configuration(context, *pending),
+            ConfiguratorInput::ReconcileNodes => self.configure_nodes(context),
+            ConfiguratorInput::Saved(version, result) => self.saved(context, version, result),
+            ConfiguratorInput::Continue => {
+                self.release_held_changes(context);
+                self.continue_removals(context);
+            }
+        }
+    }
+
+    /// Whether a change of the configured nodes is not saved yet.
+    pub(super) fn reconciles_nodes(&self) -> bool {
+        let pending = self.current.iter().map(|(pending, _)| pending).chain(&self.waiting);
+        pending.into_iter().any(|pending| matches!(pending.change, ConfigurationChange::ReconcileNodes))
+    }
+
+    /// When a change has waited long enough for a fencing or a stop, in milliseconds.
+    pub(super) fn deadline(&self) -> Option<u64> {
+        self.held.deadline().into_iter().chain(self.removal_deadline()).min()
+    }
+
+    /// The version that is being saved.
+    pub(super) fn saving(&self) -> Option<Version> {
+        self.current.as_ref().map(|(_, draft)| draft.version)
+    }
+
+    /// Takes the next change, unless one is being saved.
+    fn take_next(&mut self) -> Option<PendingChange> {
+        if self.current.is_some() { None } else { self.waiting.pop_front() }
+    }
+
+    /// Takes the change with this version, because saving it has ended.
+    fn take_saved(&mut self, version: Version) -> Option<(PendingChange, Draft)> {
+        self.current.take_if(|(_, draft)| draft.version == version)
+    }
+}
+
+impl Configurator {
+    /// Makes a change as soon as the earlier ones are saved, and as soon as no other partition can undo it.
+    fn change_configuration(&mut self, context: &mut Context, pending: PendingChange) {
+        if demand_of(context, &pending) == SaveDemand::Lasting
+            && expects_authority(context)
+            && !repairs_fencing(context, &pending)
+        {
+            return self.held.hold(pending, context.now);
+        }
+        self.make_or_refuse(context, pending);
+    }
+
+    /// Without full authority, other nodes may change the configuration at the same time, and only one change would last. So people
+    /// must force it; agents can't wait (NODE-20).
+    fn make_or_refuse(&mut self, context: &mut Context, pending: PendingChange) {
+        if demand_of(context, &pending) == SaveDemand::Lasting
+            && let Err(refusal) = check_authority(context, || repairs_fencing(context, &pending))
+        {
+            return pending.reply(context, Err(refusal));
+        }
+        self.waiting.push_back(pending);
+        self.save_next(context);
+    }
+
+    /// Goes on with the changes that need not wait for a fencing any more.
+    fn release_held_changes(&mut self, context: &mut Context) {
+        if self.held.deadline().is_some() {
+            let may_wait = expects_authority(context);
+            for pending in self.held.release(context.now, may_wait) {
+                self.make_or_refuse(context, pending);
+            }
+        }
+    }
+
+    /// What the change needs that is being saved.
+    pub fn save_demand(&self, context: &Context) -> SaveDemand {
+        self.current.as_ref().map_or(SaveDemand::Prompt, |(pending, _)| demand_of(context, pending))
+    }
+
+    /// Makes the configured nodes match the nodes of the cluster. That needs quorum: otherwise a node that boots alone would get
+    /// a higher version, and replace the configuration of the others.
+    fn configure_nodes(&mut self, context: &mut Context) {
+        context.members.forget_start_states(&context.document);
+        let draft = draft(context, &ConfigurationChange::ReconcileNodes);
+        if context.acts_as_with_quorum() && draft.is_ok_and(|draft| context.document.differs(&draft)) {
+            self.change_configuration(
+                context,
+                PendingChange::new(None, Caller::default(), Terms::default(), ConfigurationChange::ReconcileNodes),
+            );
+        }
+    }
+
+    /// A person's change is acknowledged only when it is on a disk, even if an agent has made the same one.
+    fn needs_saving(&self, context: &Context, pending: &PendingChange, draft: &Draft) -> bool {
+        context.document.differs(draft) || (self.is_unsaved && pending.change.is_by_person()) || raises_version(context, pending)
+    }
+
+    fn save_next(&mut self, context: &mut Context) {
+        while let Some(pending) = self.take_next() {
+            let check = |draft: Draft| {
+                if let Some(requester) = &pending.by.limited {
+                    check_draft(context, requester, &draft)?;
+                    if raises_version(context, &pending) {
+                        check_new_version(context, requester, &draft)?;
+                    }
+                }
+                check_findings(context, &pending, &draft)?;
+                check_stoppable(context, &pending, &draft.cib).map(|()| draft)
+            };
+            match draft(context, &pending.change).and_then(check) {
+                Ok(draft) if !self.needs_saving(context, &pending, &draft) => {
+                    // If corrections have undone the whole change, a success would be a lie.
+                    let result = if pending.change.is_by_person() && !draft.corrections.is_empty() {
+                        Err(Refusal::Invalid { reason: format!("nothing was changed: {}", draft.corrections.join("; ")) })
+                    } else {
+                        end_transient_switches(context, &pending.change);
+                        Ok(context.document.version())
+                    };
+                    pending.reply(context, result);
+                }
+                Ok(draft) => {
+                    let Some((pending, mut draft)) = self.first_step(context, pending, draft) else { continue };
+                    let node = pending.by.node.as_ref().unwrap_or(&context.settings.node);
+                    draft.sign(pending.by.author.as_ref(), node, context.now.epoch_s);
+                    context.emit(CoreOutput::Save { version: draft.version, xml: draft.configuration() });
+                    self.current = Some((pending, draft));
+                }
+                Err(refusal) => {
+                    let refusal = if pending.by.limited.is_some() { without_names(refusal) } else { refusal };
+                    pending.reply(context, Err(refusal));
+                }
+            }
+        }
+    }
+
+    /// A configuration was saved, or could not be.
+    fn saved(&mut self, context: &mut Context, version: Version, result: Result<(), String>) {
+        let Some((pending, draft)) = self.take_saved(version) else { return };
+        self.is_unsaved &= result.is_err();
+        let result = match result {
+            Err(reason) if !pending.change.is_by_person() => {
+                self.is_unsaved = true;
+                let text = format!("configuration {version} takes effect, but is saved only with a later change: {reason}");
+                context.publish(Happening::Warning { text });
+                Ok(())
+            }
+            result => result,
+        };
+        let thresholds = thresholds(context.document.cib());
+        if result.is_ok() {
+            note_stop_order(context, &draft.cib);
+            // Somebody may have repaired the fencing.
+            if context.situation.fencing_fails && !has_fence_devices_of(context, &draft.cib) {
+                context.tell(FencerInput::RetryAll);
+            }
+            record_state_before(context, &pending.by);
+        }
+        let adopted = result.and_then(|()| context.document.adopt(&draft).map_err(|error| error.to_string()));
+        match adopted {
+            Ok(()) => {
+                context.emit(CoreOutput::Adopted(version));
+                context.forget_warnings();
+                draft.corrections.into_iter().for_each(|text| context.publish(Happening::Warning { text }));
+                record_request(context, &pending.by, what_changed(&pending.change));
+                let what = describe(&pending);
+                context.publish(Happening::Configured { version, what });
+                end_transient_switches(context, &pending.change);
+                pending.reply(context, Ok(version));
+                forget_replaced_agents(context);
+                renew_monitors(context, &thresholds);
+                forget_removed_nodes(context);
+                context.members.forget_start_states(&context.document);
+                note_quorum_panic(context);
+                context.request_decision("the configuration changed");
+            }
+            Err(reason) => {
+                context.document.abandon(version);
+                self.abandon_removal(context, version, &reason);
+                context.emit(CoreOutput::Abandoned(version));
+                let reason = if configured_primitives(context.document.cib()).is_subset(&configured_primitives(&draft.cib)) {
+                    reason
+                } else {
+                    format!(
+                        "{reason}. Resources that were already stopped for this removal stay stopped; repeat it, or start them again"
+                    )
+                };
+                pending.reply(context, Err(Refusal::NotSaved { reason }));
+            }
+        }
+        self.save_next(context);
+    }
+}
+
+pub(super) fn authority(context: &Context) -> Authority {
+    Authority::of(&context.document, &context.shared, context.members.node_list())
+}
+
+/// Whether the partition lacks authority only until a fencing ends, which has not failed so far.
+pub(super) fn expects_authority(context: &Context) -> bool {
+    context.members.online().quorum && authority(context) == Authority::Contested && !context.situation.fencing_fails
+}
+
+fn repairs_fencing(context: &Context, pending: &PendingChange) -> bool {
+    draft(context, &pending.change).is_ok_and(|draft| fences_differently(context, &draft.cib))
+}
+
+/// Fails if a change may be lost later. One that repairs fencing is let through, because only fencing can end the doubt. If it is
+/// lost, the other side's fencing has worked without it.
+pub(super) fn check_authority(context: &Context, repairs_fencing: impl FnOnce() -> bool) -> Result<(), Refusal> {
+    if !context.members.online().quorum {
+        return Err(Refusal::NoQuorum);
+    }
+    let reason = match authority(context) {
+        Authority::Full => return Ok(()),
+        Authority::Contested if repairs_fencing() => return Ok(()),
+        Authority::Contested => {
+            "a lost node is not fenced yet. If it is still running, it may fence this node, and the change would \
+                                 be lost. Repair fencing, or run 'pengine node confirm-off' if you are certain that the node is \
+                                 powered off, or use --force and accept that the change may be lost"
+                .to_owned()
+        }
+        Authority::TooFewDaemons => format!(
+            "pengined runs on only {} of {} nodes, so the configuration of the others could replace this one later. Start pengined on \
+             more nodes, or use --force and accept that the change may be lost",
+            context.members.online().members.len(),
+            context.members.node_list().nodes.len()
+        ),
+    };
+    Err(Refusal::NotSaved { reason })
+}
+
+fn demand_of(context: &Context, pending: &PendingChange) -> SaveDemand {
+    if !pending.change.is_by_person() {
+        SaveDemand::Prompt
+    } else if pending.terms.needs_no_quorum || context.document.has_quorum_policy(&["ignore"]) {
+        SaveDemand::BestEffort
+    } else {
+        SaveDemand::Lasting
+    }
+}
+
+/// Whether a new document has a higher version. That makes this configuration win against those of absent nodes.
+fn raises_version(context: &Context, pending: &PendingChange) -> bool {
+    let ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, .. })) = &pending.change else { return false };
+    let configuration = |version: Version| (version.admin_epoch, version.epoch);
+    Cib::parse(xml.as_str()).is_ok_and(|cib| configuration(version_of(&cib)) > configuration(context.document.version()))
+}
+
+/// The document with a change in it.
+pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<Draft, Refusal> {
+    let present = context.document.version();
+    let mut reconciliation = Reconciliation::Change(context.document.cib());
+    let mut corrections = Vec::new();
+    let draft = context.document.draft(|cib| {
+        match change {
+            ConfigurationChange::Command(change) | ConfigurationChange::AgentCommand(change) => {
+                change::configure(cib, change, &context.active_resources(), present)?;
+            }
+            ConfigurationChange::Move(wish, checks) => wish.make(cib, *checks == Checks::All, context.now.epoch_s)?,
+            ConfigurationChange::Agent(request) => configure_for_agent(context, cib, request)?,
+            ConfigurationChange::ReconcileNodes => reconciliation = Reconciliation::Present,
+        }
+        check_configuration(context.document.cib(), cib)?;
+        align_renamed_options(context.document.cib(), cib);
+        corrections = context.members.known(context.settings.has_cluster).reconcile(cib, reconciliation)?;
+        check_watchdogs(context, cib)?;
+        write_own_options(context, cib);
+        if matches!(change, ConfigurationChange::ReconcileNodes) {
+            write_start_states(context, cib);
+        }
+        Ok(())
+    })?;
+    check_removal_of_failed(context, &draft.cib)?;
+    Ok(Draft { corrections, ..draft })
+}
+
+/// Ends the transient standby or maintenance that a successful change ends.
+fn end_transient_switches(context: &mut Context, change: &ConfigurationChange) {
+    let ConfigurationChange::Command(change) = change else { return };
+    for state in ended_transient_switches(context, change) {
+        context.change_state(state);
+        context.request_decision("somebody changed the state");
+    }
+}
+
+/// Agents and Pacemaker's tools can set standby and maintenance until the next reboot. Ending the mode ends that, too.
+pub(super) fn ended_transient_switches(context: &Context, change: &Change) -> Vec<StateChange> {
+    let (node, name) = match change {
+        Change::Node { node, change: NodeChange::Standby { on: false } } => (node, "standby"),
+        Change::Node { node, change: NodeChange::Maintenance { on: false } } => (node, "maintenance"),
+        Change::Several { changes, .. } => {
+            return changes.iter().flat_map(|change| ended_transient_switches(context, change)).collect();
+        }
+        _ => return Vec::new(),
+    };
+    let node = context.node_name(Some(node));
+    let is_set = newest_attribute(context, &node, name).is_some();
+    is_set.then(|| StateChange::Attribute { node, name: name.to_owned(), value: None }).into_iter().collect()
+}
+
+fn what_changed(change: &ConfigurationChange) -> String {
+    match change {
+        ConfigurationChange::Command(change) => change::describe(change),
+        ConfigurationChange::Move(wish, _) => change::describe(&wish.command()),
+        ConfigurationChange::Agent(_) | ConfigurationChange::AgentCommand(_) => "an attribute, by an agent".to_owned(),
+        ConfigurationChange::ReconcileNodes => "members".to_owned(),
+    }
+}
+
+/// What was changed, and by whom.
+fn describe(pending: &PendingChange) -> String {
+    let what = what_changed(&pending.change);
+    match &pending.by.author {
+        Some(author) => format!("{what} (requested by {} with {})", author.user, author.client),
+        None => what,
+    }
+}

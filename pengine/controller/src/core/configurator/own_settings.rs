@@ -1,0 +1,48 @@
+//! What the coordinator itself writes into the configuration, beside the nodes.
+
+use pengine::Cib;
+use pengine::cib::is_true;
+
+use crate::core::calls::agents::permanent_attribute;
+use crate::core::change::{Editor, set_option, set_permanent_attribute};
+use crate::core::context::Context;
+use crate::core::option::OptionValues;
+use crate::core::{Document, StartState};
+
+/// The version of Pacemaker whose decisions the daemon takes, and its own. Agents compare the first numbers.
+const DC_VERSION: &str = concat!("3.0.2-pengined-", env!("CARGO_PKG_VERSION"));
+
+impl StartState {
+    /// Whether a configuration has a node in this state.
+    pub fn holds(self, document: &Document, node: &str) -> bool {
+        permanent_attribute(document.cib(), node, "standby").is_some_and(is_true) == (self == Self::Standby)
+    }
+}
+
+/// Sets the options that describe the cluster (NODE-39, STON-10).
+pub(super) fn write_own_options(context: &Context, cib: &mut Cib) {
+    let Some(corosync) = context.members.corosync() else { return };
+    let present = OptionValues::read(cib, context.now.epoch_s);
+    let name = corosync.cluster_name.as_deref().filter(|_| present.named("cluster-name").is_none());
+    let watchdog = if context.members.has_watchdog() { Some("true") } else { present.named("have-watchdog").map(|_| "false") };
+    let options = [
+        ("dc-version", Some(DC_VERSION)),
+        ("cluster-infrastructure", Some("corosync")),
+        ("cluster-name", name),
+        ("have-watchdog", watchdog),
+    ];
+    for (option, value) in options.into_iter().filter(|&(option, value)| value.is_some() && present.named(option) != value) {
+        set_option(&mut Editor::new(cib), option, value, None);
+    }
+}
+
+/// Puts the nodes that have just joined into the state that they ask for (NODE-38).
+pub(super) fn write_start_states(context: &Context, cib: &mut Cib) {
+    for (node, state) in context.members.details().iter().filter_map(|(node, details)| Some((node, details.start_state?))) {
+        if !state.holds(&context.document, node) {
+            // This fails only for a node that isn't configured, and online nodes were just added.
+            let _ =
+                set_permanent_attribute(&mut Editor::new(cib), node, "standby", (state == StartState::Standby).then_some("on"));
+        }
+    }
+}

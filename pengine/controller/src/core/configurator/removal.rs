@@ -1,0 +1,342 @@
+//! Stops resources before a change removes them.
+//!
+//! A resource that is no longer configured has lost its group, its constraints, its timeouts and its notifications. So the core first
+//! saves the present configuration with the target role `Stopped` for such resources, in its own name and the user's. When they have stopped, it makes the real
+//! change and answers the request. Other changes go on meanwhile, and are kept.
+//!
+//! The same holds for a primitive that stays but loses its instances, for example because its clone is deleted.
+//!
+//! Only the coordinator knows of the waiting change. If its term ends, the client learns that the change is uncertain. The resources
+//! are then still configured and stop in order, so the client can safely repeat the change.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::convert::Infallible;
+
+use pengine::cib::{EditableCib, ElementRef};
+use pengine::record::has_failed_stop;
+use pengine::report::document::PrimitiveStatus;
+use pengine::{Cib, Snapshot};
+use pengine_control::{Change, CibChange, Refusal, ResourceChange, Version};
+use serde::{Deserialize, Serialize};
+
+use super::stuck_removal::{Aftermath, Trouble};
+use super::{ConfigurationChange, Configurator, PendingChange, Stage};
+use crate::core::change::stop_primitives;
+use crate::core::context::Context;
+use crate::core::document::{Draft, base_name};
+use crate::core::{
+    Answer, Author, Caller, Checks, DAEMON, Document, OnStuckRemoval, StuckRemoval, Terms, Unstoppable, Work,
+    stops_before_removal,
+};
+
+/// The ids of primitives.
+type Ids = BTreeSet<String>;
+
+/// A change that waits for resources to stop.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) struct Removal {
+    requested: PendingChange,
+    primitives: Ids,
+    /// The configuration before the stops.
+    original: String,
+    /// The configuration that stops the primitives, and its version.
+    stopping: (String, Version),
+    /// The configuration that was requested.
+    wanted: String,
+    /// The change is made even if the primitives don't stop.
+    insists: bool,
+    /// When it is given up, in milliseconds.
+    until_ms: Option<u64>,
+    /// The primitives whose stops have failed meanwhile.
+    failed: Ids,
+    /// How far the core was when it last looked at the primitives. A look reads the whole document.
+    seen_at: Option<Progress>,
+}
+
+/// Differs after each decision and each transition.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+struct Progress {
+    steps: u64,
+    /// The cluster has done all that it can do now.
+    is_at_rest: bool,
+}
+
+impl Configurator {
+    /// The primitives that are removed as soon as they have stopped.
+    pub(in crate::core) fn leaving_primitives(&self) -> impl Iterator<Item = &String> {
+        self.removals.iter().flat_map(|removal| &removal.primitives)
+    }
+
+    /// When the next removal is given up, in milliseconds. That has to wait while a change is being saved.
+    pub(super) fn removal_deadline(&self) -> Option<u64> {
+        self.removals.iter().filter_map(|removal| removal.until_ms).min().filter(|_| self.current.is_none())
+    }
+
+    /// The change to save now in place of a requested one. That is the same one, unless it removes running resources.
+    pub(super) fn first_step(
+        &mut self,
+        context: &mut Context,
+        requested: PendingChange,
+        draft: Draft,
+    ) -> Option<(PendingChange, Draft)> {
+        let primitives =
+            if matches!(requested.stage, Stage::Requested) { running_and_removed(context, &draft.cib) } else { Ids::new() };
+        let Some(mut stopping) = draft_that_stops(context, &primitives) else { return Some((requested, draft)) };
+        let is_new = context.document.differs(&stopping);
+        let (insists, until_ms) = match requested.terms.on_stuck_removal {
+            OnStuckRemoval::InsistIfKnown => (is_known_not_to_stop(context, &primitives, &stopping), None),
+            OnStuckRemoval::Refuse => (false, None),
+            OnStuckRemoval::Restore { timeout_ms } => {
+                (false, timeout_ms.map(|span_ms| context.now.monotonic_ms.saturating_add(span_ms)))
+            }
+        };
+        let stop = |resource: &String| Change::Resource { resource: resource.clone(), change: ResourceChange::Stop };
+        let change = ConfigurationChange::Command(Change::Several { changes: primitives.iter().map(stop).collect(), base: None });
+        let step = PendingChange::new(None, by_daemon_for(&requested.by), requested.terms.clone(), change);
+        let version = if is_new { stopping.version } else { context.document.version() };
+        let wanted = draft.configuration();
+        stopping.corrections = draft.corrections;
+        self.removals.push(Removal {
+            requested,
+            primitives,
+            original: context.document.configuration(),
+            stopping: (stopping.configuration(), version),
+            wanted,
+            insists,
+            until_ms,
+            failed: Ids::new(),
+            seen_at: None,
+        });
+        is_new.then_some((step, stopping))
+    }
+
+    /// Refuses the change that waits for a configuration that could not be saved.
+    pub(super) fn abandon_removal(&mut self, context: &mut Context, version: Version, reason: &str) {
+        if let Some(index) = self.removals.iter().position(|removal| removal.stopping.1 == version) {
+            self.removals.remove(index).requested.reply(context, Err(Refusal::NotSaved { reason: reason.to_owned() }));
+        }
+    }
+
+    /// Makes the changes whose resources have stopped, and gives up those whose resources can't stop.
+    pub(super) fn continue_removals(&mut self, context: &mut Context) {
+        for mut removal in std::mem::take(&mut self.removals) {
+            let progress = Progress {
+                steps: context.counters.decisions + context.counters.transitions,
+                is_at_rest: context.situation.is_at_rest,
+            };
+            let is_late = removal.until_ms.is_some_and(|until_ms| until_ms <= context.now.monotonic_ms);
+            // The real change is made from the present configuration, so no other may come between.
+            if self.current.is_some() || (removal.seen_at.replace(progress) == Some(progress) && !is_late) {
+                self.removals.push(removal);
+                continue;
+            }
+            if matches!(removal.requested.terms.on_stuck_removal, OnStuckRemoval::Restore { .. }) {
+                removal.failed.extend(failed_stops(context, &removal.primitives));
+            }
+            let left = not_stopped(context, &removal.primitives);
+            if left.is_empty() && !removal.failed.is_empty() {
+                let failed = removal.failed.clone();
+                self.give_up_removal(context, removal, failed, Trouble::StopFailed);
+            } else if left.is_empty() || (progress.is_at_rest && removal.insists) {
+                let Removal { requested, stopping: (stopping, _), wanted, .. } = removal;
+                self.replace_stops(context, PendingChange { stage: Stage::AfterStops, ..requested }, &stopping, &wanted);
+            } else if progress.is_at_rest || is_late {
+                self.give_up_removal(
+                    context,
+                    removal,
+                    left,
+                    if progress.is_at_rest { Trouble::StillRunning } else { Trouble::TimeIsUp },
+                );
+            } else {
+                self.removals.push(removal);
+            }
+        }
+    }
+
+    fn give_up_removal(&mut self, context: &mut Context, removal: Removal, primitives: Ids, trouble: Trouble) {
+        let Removal { requested, original, stopping: (stopping, _), .. } = removal;
+        let stuck = StuckRemoval { primitives, trouble, aftermath: Aftermath::Kept };
+        if !matches!(requested.terms.on_stuck_removal, OnStuckRemoval::Restore { .. }) {
+            return context.reply_to(requested.address, Answer::Stuck(stuck));
+        }
+        // The stops must go, whatever else is wrong with the configuration.
+        let terms = Terms { checks: Checks::Nothing, ..requested.terms.clone() };
+        let by = by_daemon_for(&requested.by);
+        self.replace_stops(
+            context,
+            PendingChange { stage: Stage::Restoring(stuck), terms, by, ..requested },
+            &stopping,
+            &original,
+        );
+    }
+
+    /// Makes a configuration take the place of the one with the stops. What others have changed since then stays.
+    fn replace_stops(&mut self, context: &mut Context, pending: PendingChange, stopping: &str, next: &str) {
+        let merged = EditableCib::parse(next).and_then(|mut next| {
+            next.merge(&EditableCib::parse(stopping)?, &EditableCib::parse(&context.document.cib().to_xml())?);
+            Ok(next.to_xml())
+        });
+        match merged {
+            Ok(xml) => {
+                let change = ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, base: None }));
+                self.make_or_refuse(context, PendingChange { change, ..pending });
+            }
+            Err(error) => pending.reply(context, Err(Refusal::Invalid { reason: error.to_string() })),
+        }
+    }
+}
+
+/// Whether a primitive is blocked, or all were told to stop before. Then the user can only remove them while they run.
+fn is_known_not_to_stop(context: &Context, primitives: &Ids, stopping: &Draft) -> bool {
+    let is_blocked = |primitive: &PrimitiveStatus| primitive.blocked && primitives.contains(base_name(&primitive.name));
+    (!context.document.differs(stopping) && context.situation.is_at_rest)
+        || context.active_in(context.document.cib()).iter().any(is_blocked)
+}
+
+/// Fails if a change removes what runs and is blocked or unmanaged, and its caller wants everything stopped in order.
+pub(super) fn check_stoppable(context: &Context, pending: &PendingChange, changed: &Cib) -> Result<(), Refusal> {
+    if pending.terms.on_stuck_removal == OnStuckRemoval::InsistIfKnown || !matches!(pending.stage, Stage::Requested) {
+        return Ok(());
+    }
+    let removed = &configured_primitives(context.document.cib()) - &configured_primitives(changed);
+    let active = if removed.is_empty() { Vec::new() } else { context.active_in(context.document.cib()) };
+    let running = active.iter().filter(|instance| stops_before_removal(&instance.agent));
+    let running = running.map(|instance| (base_name(&instance.name), instance.managed, instance.blocked));
+    let found = Unstoppable::among(running.filter(|(primitive, ..)| removed.contains(primitive)));
+    found.map_or(Ok(()), |found| Err(Refusal::Invalid { reason: found.to_string() }))
+}
+
+/// Fails if a change removes a blocked primitive, and so gets its node fenced: the primitive loses its `on-fail=block`.
+pub(super) fn check_removal_of_failed(context: &Context, changed: &Cib) -> Result<(), Refusal> {
+    let removed = running_and_removed(context, changed);
+    if removed.is_empty() {
+        return Ok(());
+    }
+    let active = context.active_in(context.document.cib());
+    let mut blocked =
+        active.iter().filter(|primitive| primitive.blocked && removed.contains(base_name(&primitive.name))).peekable();
+    if blocked.peek().is_none() {
+        return Ok(());
+    }
+    let (before, after) =
+        (unclean_nodes(context, context.document.cib()), unclean_nodes(context, &with_state(changed, context.document.cib())?));
+    let mut places = blocked.flat_map(|primitive| primitive.nodes.iter().map(|node| (base_name(&primitive.name), &node.name)));
+    let Some((primitive, node)) = places.find(|(_, node)| after.contains(*node) && !before.contains(*node)) else {
+        return Ok(());
+    };
+    let reason = format!(
+        "{node} would be fenced, because {primitive} has failed there; stop it by hand, run 'pengine resource cleanup {primitive}', \
+         and then remove it"
+    );
+    Err(Refusal::Invalid { reason })
+}
+
+/// The nodes that would be fenced for this document.
+fn unclean_nodes(context: &Context, cib: &Cib) -> BTreeSet<String> {
+    let nodes = Snapshot::read(cib, &context.engine_settings()).status().nodes;
+    nodes.into_iter().filter(|node| node.unclean).map(|node| node.name).collect()
+}
+
+fn failed_stops(context: &Context, primitives: &Ids) -> Ids {
+    let failed = context.document.histories().filter(|(_, history)| has_failed_stop(*history));
+    let names = failed.filter_map(|(_, history)| history.id()).map(base_name);
+    names.filter(|name| primitives.contains(*name)).map(str::to_owned).collect()
+}
+
+/// The primitives that run, and that the cluster would stop because a changed document lacks them or their instances.
+pub(in crate::core) fn running_and_removed(context: &Context, changed: &Cib) -> Ids {
+    let (mut removed, after) = (shapes(context.document.cib()), shapes(changed));
+    removed.retain(|id, shape| after.get(id) != Some(shape));
+    for unsupported in context.document.unsupported() {
+        removed.remove(unsupported.resource.as_str());
+    }
+    if removed.is_empty() {
+        return Ids::new();
+    }
+    let Ok(changed) = with_state(changed, context.document.cib()) else { return Ids::new() };
+    let active_after = context.active_in(&changed);
+    let misfits =
+        active_after.iter().filter(|instance| after.get(base_name(&instance.name)).is_some_and(|shape| !shape.fits(instance)));
+    let misfits: BTreeSet<&str> = misfits.map(|instance| base_name(&instance.name)).collect();
+    removed.retain(|id, _| !after.contains_key(id) || misfits.contains(id));
+    // With maintenance or `stop-removed-resources=false`, the change wants them to go on running.
+    for primitive in active_after.iter().filter(|primitive| is_left_alone(primitive)) {
+        removed.remove(base_name(&primitive.name));
+    }
+    let active = context.active_in(context.document.cib());
+    let running =
+        active.iter().filter(|primitive| stops_before_removal(&primitive.agent)).map(|primitive| base_name(&primitive.name));
+    running.chain(starting(context)).filter(|id| removed.contains_key(id)).map(str::to_owned).collect()
+}
+
+/// The present document with some primitives told to stop. None if there are none.
+fn draft_that_stops(context: &Context, primitives: &Ids) -> Option<Draft> {
+    let stop = |cib: &mut Cib| {
+        stop_primitives(cib, primitives);
+        Ok::<(), Infallible>(())
+    };
+    (!primitives.is_empty()).then(|| context.document.draft(stop).ok()).flatten()
+}
+
+fn not_stopped(context: &Context, primitives: &Ids) -> Ids {
+    let active = context.active_in(context.document.cib());
+    let active = active.iter().map(|primitive| base_name(&primitive.name));
+    active.chain(starting(context)).filter(|id| primitives.contains(*id)).map(str::to_owned).collect()
+}
+
+/// The primitives whose start is under way. Their histories may not show it yet.
+fn starting(context: &Context) -> impl Iterator<Item = &str> {
+    context.commands.iter().filter_map(|command| match &command.work {
+        Work::Operation(operation) if operation.action == "start" => Some(base_name(&operation.resource)),
+        _ => None,
+    })
+}
+
+/// The caller for a step that the daemon makes for a user. The log of configurations shows it as a part of that user's change.
+fn by_daemon_for(by: &Caller) -> Caller {
+    Caller { author: by.author.as_ref().map(|author| Author::new(&author.user, DAEMON)), ..by.clone() }
+}
+
+/// Which instances a primitive has.
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum Shape<'c> {
+    Single,
+    /// With the values of the clone's `globally-unique`, which decides about the names of the instances.
+    Cloned(Vec<&'c str>),
+}
+
+impl Shape<'_> {
+    /// Whether a running instance can go on in this shape.
+    fn fits(&self, instance: &PrimitiveStatus) -> bool {
+        !instance.orphaned && (*self != Self::Single || instance.nodes.len() == 1)
+    }
+}
+
+/// The shapes of all primitives, by their ids.
+fn shapes(cib: &Cib) -> BTreeMap<&str, Shape<'_>> {
+    let mut shapes = BTreeMap::new();
+    for top in cib.section("resources").into_iter().flat_map(ElementRef::children) {
+        let pairs = top.children_named("meta_attributes").flat_map(ElementRef::children);
+        let unique = pairs.filter(|pair| pair.attr("name") == Some("globally-unique")).filter_map(|pair| pair.attr("value"));
+        let shape = if matches!(top.name(), "clone" | "master") { Shape::Cloned(unique.collect()) } else { Shape::Single };
+        let primitives = top.descendants().filter(|element| element.name() == "primitive");
+        shapes.extend(primitives.filter_map(ElementRef::id).map(|id| (id, shape.clone())));
+    }
+    shapes
+}
+
+/// A failed stop makes a primitive unmanaged, too, though nobody has asked for that.
+fn is_left_alone(primitive: &PrimitiveStatus) -> bool {
+    !primitive.managed && !primitive.blocked
+}
+
+pub(in crate::core) fn configured_primitives(cib: &Cib) -> BTreeSet<&str> {
+    let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+    resources.filter(|element| element.name() == "primitive").filter_map(ElementRef::id).collect()
+}
+
+/// The configuration of one document with the state of another.
+fn with_state(configuration: &Cib, state: &Cib) -> Result<Cib, Refusal> {
+    let draft = Draft { cib: configuration.clone(), version: Version::default(), corrections: Vec::new() };
+    Document::of(state.clone()).with_draft(&draft).map_err(|error| Refusal::Invalid { reason: error.to_string() })
+}

@@ -1,0 +1,106 @@
+//! Why resources can't be removed in order.
+
+use std::collections::BTreeSet;
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use crate::verdict::short_list;
+
+/// Whether a resource of this agent must stop before it is removed. The stop of a fence device calls nothing, and on a lost node it
+/// would wait for the very fencing that a new device is to do.
+#[must_use]
+pub fn stops_before_removal(agent: &str) -> bool {
+    !agent.starts_with("stonith:")
+}
+
+/// Running primitives that the cluster is known not to stop.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Unstoppable {
+    pub primitives: BTreeSet<String>,
+    /// They are blocked by a failure. Otherwise they are unmanaged or in maintenance.
+    pub are_blocked: bool,
+}
+
+impl Unstoppable {
+    /// Finds them among running instances, each with its primitive, whether it is managed, and whether it is blocked.
+    pub fn among<'p>(running: impl Iterator<Item = (&'p str, bool, bool)> + Clone) -> Option<Self> {
+        let are_blocked = running.clone().any(|(_, _, is_blocked)| is_blocked);
+        let meant = running.filter(|&(_, is_managed, is_blocked)| if are_blocked { is_blocked } else { !is_managed });
+        let primitives: BTreeSet<String> = meant.map(|(primitive, ..)| primitive.to_owned()).collect();
+        (!primitives.is_empty()).then_some(Self { primitives, are_blocked })
+    }
+}
+
+impl fmt::Display for Unstoppable {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (state, remedy) = if self.are_blocked {
+            ("blocked", "stop it by hand and use 'pengine resource cleanup'")
+        } else {
+            ("not managed", "end the maintenance or use 'pengine resource manage'")
+        };
+        write!(
+            out,
+            "nothing was removed, because this still runs and is {state}: {}; {remedy}, or see with --force --dry-run what a forced \
+             change would do",
+            short_list(self.primitives.iter().map(String::as_str))
+        )
+    }
+}
+
+/// A removal that was given up after its resources were told to stop.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StuckRemoval {
+    pub primitives: BTreeSet<String>,
+    pub trouble: Trouble,
+    pub aftermath: Aftermath,
+}
+
+/// What has gone wrong with the stops.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Trouble {
+    /// The cluster has done all that it can, and they still run.
+    StillRunning,
+    /// Their stops have failed, and their nodes were fenced for that.
+    StopFailed,
+    TimeIsUp,
+}
+
+/// What has become of the stops.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Aftermath {
+    /// The configuration still has them.
+    Kept,
+    Restored,
+    /// They could not be taken back, for this reason.
+    NotRestored(String),
+}
+
+impl fmt::Display for StuckRemoval {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let names = short_list(self.primitives.iter().map(String::as_str));
+        match (self.trouble, &self.aftermath) {
+            (Trouble::StillRunning, Aftermath::Kept) => write!(
+                out,
+                "{names} did not stop, so the change is not made; what it removes is still configured, and told to stop; the status \
+                 may say why; to remove it anyway, make the change again from the present configuration"
+            ),
+            (Trouble::StillRunning, _) => write!(
+                out,
+                "{names} did not stop, so nothing was removed; 'pengine status' may say why. To remove what doesn't stop, tell it to \
+                 stop, and then make the change with --force"
+            ),
+            (Trouble::StopFailed, _) => write!(out, "nothing was removed, because the stop of {names} has failed"),
+            (Trouble::TimeIsUp, _) => {
+                write!(out, "{names} did not stop in time, so nothing was removed; repeat the change with a longer --timeout")
+            }
+        }?;
+        match &self.aftermath {
+            Aftermath::Kept => Ok(()),
+            Aftermath::Restored => write!(out, ". The old configuration is restored"),
+            Aftermath::NotRestored(reason) => {
+                write!(out, ". The old configuration can't be restored, so resources are still told to stop: {reason}")
+            }
+        }
+    }
+}

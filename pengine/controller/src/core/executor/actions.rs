@@ -1,0 +1,158 @@
+//! Starts the steps of plans, and ends the transitions.
+
+use std::collections::BTreeSet;
+
+use pengine::careful::{AgentInput, Plan, PlanStep, StepWork, Verb};
+use pengine::cib::ElementRef;
+use pengine_control::Happening;
+
+use super::failure_counts::clear_failures_of_action;
+use super::migrations::note_departure;
+use super::notifications::{note_end, note_success};
+use super::runner::TransitionRunner;
+use super::shutdown::{allow_shutdowns_among, look_at_leaving_nodes_after};
+use super::{ActionPlace, Executor};
+use crate::core::context::Context;
+use crate::core::fencing::{Fencer, FencerInput};
+use crate::core::open_commands::Purpose;
+use crate::core::shared::{ActionKey, SharedChange};
+use crate::core::status_change::StatusChange;
+use crate::core::{Operation, RecurringKey, StateChange, Work, base_name};
+
+impl Executor {
+    /// Starts one step that may start. Returns whether there was one.
+    pub fn start_next_step(&mut self, context: &mut Context) -> bool {
+        let Some(place) = self.transitions.start_action(context.commands.load()) else { return false };
+        if let Some(step) = self.transitions.runner(place).and_then(|runner| runner.step(place.at)).cloned() {
+            self.start_step(context, place, &step);
+        }
+        true
+    }
+
+    /// Ends the transitions that are over.
+    pub fn end_transitions(&mut self, context: &mut Context, fencer: &Fencer) {
+        for runner in self.transitions.take_ended_earlier().into_iter().chain(self.transitions.take_ended_current()) {
+            end_transition(context, fencer, &runner);
+        }
+    }
+
+    fn start_step(&mut self, context: &mut Context, place: ActionPlace, step: &PlanStep) {
+        let (resource, node) = (step.instance().unwrap_or_default(), step.node().unwrap_or_default().to_owned());
+        match &step.work {
+            StepWork::Call(call) => return self.start_operation(context, place, step, call),
+            StepWork::Fence(order) => {
+                let action = ActionKey { transition: context.transition_key(place.transition), action: step.id };
+                return context.tell(FencerInput::Action { place, action, target: node, order: order.clone() });
+            }
+            StepWork::Milestone => {}
+            StepWork::Shutdown => allow_shutdowns_among(context, &self.transitions, [node].into()),
+            StepWork::ClearFailures => clear_failures_of_action(context, resource, &node),
+            StepWork::DropHistory { alias, may_end_lock } => {
+                if *may_end_lock {
+                    context.decide_after(0, &format!("a history on {node} was dropped"));
+                }
+                let names = step.instance.iter().chain(alias).map(ToString::to_string).collect();
+                context.change_state(StateChange::HistoriesRemoved { node, names });
+            }
+            StepWork::CancelRecurring { action, interval_ms } => {
+                let key = RecurringKey { resource: resource.to_owned(), action: action.to_string(), interval_ms: *interval_ms };
+                context.change_state(StateChange::RecurringCancelled { node, key });
+            }
+        }
+        self.end_action(context, place, true);
+    }
+
+    pub(super) fn end_action(&mut self, context: &mut Context, place: ActionPlace, success: bool) {
+        let Some(step) = self.transitions.runner(place).and_then(|runner| runner.step(place.at)) else { return };
+        // Failed fencing has its own pauses.
+        if success || step.fencing().is_none() {
+            self.backoff.step_ended(step, context.now.monotonic_ms);
+        }
+        let key = ActionKey { transition: context.transition_key(place.transition), action: step.id };
+        self.transitions.end_action(place, success);
+        if success {
+            note_success(context, key);
+        }
+    }
+
+    fn start_operation(&mut self, context: &mut Context, place: ActionPlace, step: &PlanStep, call: &AgentInput) {
+        let Some(mut operation) = Operation::of_step(step, place.transition, &context.settings.run_id) else {
+            return self.end_action(context, place, false);
+        };
+        operation.is_fatal = call.is_fatal;
+        if let Some(since) = &call.lock_since {
+            operation.set_lock(since);
+        }
+        let node = operation.node.clone();
+        note_departure(context, &operation);
+        if operation.changes_role() || operation.is_reload() {
+            cancel_all_recurring(context, &operation);
+        }
+        if operation.changes_role() && operation.is_recorded_as_pending() {
+            let operation = Box::new(operation.clone());
+            context.share(SharedChange::Status(StatusChange::OperationPending { operation, at: context.now.epoch_s }));
+        }
+        let delayed = operation.recurring_key().filter(|_| operation.start_delay_ms() > 0);
+        if let Some(key) = delayed {
+            // Every decision requests it again until the history has a result of it.
+            context.commands.add_delayed(node.clone(), key);
+            context.command(node, Work::Operation(Box::new(operation)), None);
+            return self.end_action(context, place, true);
+        }
+        context.publish(Happening::Began { key: operation.key(), node: node.clone() });
+        context.command(node, Work::Operation(Box::new(operation)), Some(Purpose::Action(place)));
+    }
+}
+
+fn end_transition(context: &mut Context, fencer: &Fencer, runner: &TransitionRunner) {
+    let complete = runner.is_complete();
+    context.counters.transitions += 1;
+    context.counters.incomplete += u64::from(!complete);
+    context.publish(Happening::Ended { number: runner.number(), complete });
+    note_end(context, context.transition_key(runner.number()));
+    look_at_leaving_nodes_after(context, fencer, runner);
+    if complete && has_recovered_from_promotion(context, runner.plan()) {
+        context.decide_after(0, "an instance has recovered from a failed promotion");
+    }
+    if complete && !runner.plan().restarted_primaries().is_empty() {
+        context.decide_after(0, "a primary has restarted without a promotion");
+    }
+    // Only the next plan can start what this one has stopped. Without a stop it would be the same plan.
+    if runner.is_stuck() && runner.ended_steps().any(|step| step.verb.takes_down() && step.call().is_some()) {
+        context.decide_after(0, "a transition has stopped resources, and could not go on");
+    }
+}
+
+/// Whether a plan restarts an instance whose promotion has failed, and promotes no other. The scheduler tries it again only in its
+/// next plan.
+fn has_recovered_from_promotion(context: &Context, plan: &Plan) -> bool {
+    let promoted: BTreeSet<&str> = plan.calls_of(Verb::Promote).map(PlanStep::primitive).collect();
+    plan.calls_of(Verb::Demote).filter_map(PlanStep::place).any(|(resource, node)| {
+        let mut entries = context.document.history(node, resource).into_iter().flat_map(ElementRef::children);
+        !promoted.contains(base_name(resource)) && entries.any(|entry| entry.attr("operation") == Some("promote"))
+    })
+}
+
+/// Cancels delayed operations that the new decision doesn't request.
+pub(super) fn cancel_unwanted_delayed(context: &mut Context, plan: &Plan) {
+    let wanted = plan.steps.iter().filter_map(|step| Operation::of_step(step, 0, ""));
+    for (node, key) in context.commands.remove_unwanted_delayed(wanted) {
+        context.change_state(StateChange::RecurringCancelled { node, key });
+    }
+}
+
+/// Cancels the recurring operations of a resource, because they would take an operation for a failure (EXEC-2).
+fn cancel_all_recurring(context: &mut Context, operation: &Operation) {
+    let Operation { resource, node, .. } = operation;
+    let history = context.document.indexed_history(node, resource);
+    let mut keys: BTreeSet<RecurringKey> =
+        history.into_iter().flat_map(|history| RecurringKey::all_in(history, resource)).collect();
+    keys.extend(context.commands.take_delayed_of(node, resource));
+    if !keys.is_empty() && matches!(operation.action.as_str(), "promote" | "demote" | "reload" | "reload-agent") {
+        // This transition may count on monitors that are gone now. The decision waits for its end.
+        context.decide_after(0, &format!("the monitors of {resource} on {node} were cancelled"));
+    }
+    for key in keys {
+        context.change_state(StateChange::RecurringCancelled { node: node.clone(), key });
+    }
+}

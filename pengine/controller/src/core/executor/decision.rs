@@ -1,0 +1,186 @@
+//! Makes decisions.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use pengine::careful::{Plan, PlanStep, Policy, decide};
+use pengine::cib::unheeded_options;
+use pengine::report::document::{NodeAction, PlannedAction};
+use pengine::{Cib, Schedule, Severity};
+use pengine_control::Happening;
+
+use super::actions::cancel_unwanted_delayed;
+use super::failure_counts::clears_that_hide_failures;
+use super::independence::{BusyResource, independent_part};
+use super::migrations::{probe_after_lost_migrations, starts_departed_guest};
+use super::notifications::note_owed_notifications;
+use super::shutdown::allow_shutdowns;
+use super::{Executor, removed_order};
+use crate::core::context::Context;
+use crate::core::fencing::{Fencer, FencerInput};
+use crate::core::journal::keep_input;
+use crate::core::load::Limits;
+use crate::core::members::changes::end_start_wait;
+use crate::core::overview::health::unheeded;
+use crate::core::{ClusterOption, NO_TRANSITION, unsupported};
+
+/// How often to decide even if nothing happens, in seconds, unless `cluster-recheck-interval` is set.
+const RECHECK_S: i64 = 15 * 60;
+
+/// What the core needs of the engine's result.
+struct Decision {
+    plan: Plan,
+    /// When the result may change though nothing happens, in seconds since the epoch.
+    next_check: Option<i64>,
+    has_removed_resources: bool,
+    warnings: Vec<String>,
+    /// Why nodes must be fenced, by name.
+    fence_reasons: BTreeMap<String, String>,
+}
+
+impl Decision {
+    fn of(schedule: &mut Schedule<'_>) -> Self {
+        let plan = schedule.to_plan();
+        let summary = if plan.steps.iter().any(|step| step.fencing().is_some()) { schedule.summary() } else { Vec::new() };
+        let fence_reasons = summary.into_iter().filter_map(|action| match action {
+            PlannedAction::Node(NodeAction { node, reason, .. }) => Some((node, reason.text)),
+            PlannedAction::Resource(_) => None,
+        });
+        let diagnostics = schedule.diagnostics().iter().filter(|diagnostic| diagnostic.severity >= Severity::Warning);
+        Self {
+            plan,
+            next_check: schedule.next_check(),
+            has_removed_resources: schedule.has_removed_resources(),
+            warnings: diagnostics.map(ToString::to_string).collect(),
+            fence_reasons: fence_reasons.collect(),
+        }
+    }
+}
+
+impl Executor {
+    /// Decides what to do if that is due, and begins the transition.
+    pub fn decide_if_due(&mut self, context: &mut Context, fencer: &Fencer) {
+        let Some(cause) = self.timer.take_due(context.now) else { return };
+        end_start_wait(context);
+        probe_after_lost_migrations(context);
+        self.compare_demoted_instances(context);
+        let (decision, changed) = self.ask_engine(context);
+        let whole = without_harmful_steps(context, decision.plan);
+        context.counters.decisions += 1;
+        publish_warnings(context, decision.warnings);
+        self.plan_next_check(context, decision.next_check);
+        cancel_unwanted_delayed(context, &whole);
+        let targets = whole.steps.iter().filter(|step| step.fencing().is_some()).filter_map(PlanStep::node);
+        context.tell(FencerInput::Decided { targets: targets.map(str::to_owned).collect(), reasons: decision.fence_reasons });
+        allow_shutdowns(context, &self.transitions, &whole);
+        let busy = self.busy_resources(context);
+        let plan = independent_part(whole, context.document.cib(), &busy);
+        // Ordering removed resources reads the whole document, so other decisions skip it.
+        let (plan, stop_order) = if decision.has_removed_resources {
+            removed_order::in_order(plan, &context.document, &context.shared.stop_order, &busy)
+        } else {
+            (plan, Vec::new())
+        };
+        self.transitions.replace_current();
+        if plan.steps.is_empty() || self.postpone_repeated(context, fencer, &plan) {
+            if context.journal.is_waiting() {
+                keep_input(context, NO_TRANSITION, changed.as_ref());
+            }
+            return;
+        }
+        let number = self.transitions.count() + 1;
+        keep_input(context, number, changed.as_ref());
+        note_owed_notifications(context, number, &plan);
+        context.publish(Happening::Planned { number, actions: plan.steps.len(), cause });
+        let (orderings, limits) = ([plan.orderings(context.document.cib()), stop_order].concat(), limits(context, &plan));
+        self.transitions.start(plan, orderings, limits);
+    }
+
+    /// The decision, and the document that it was made from if that has placeholders for unsupported resources.
+    fn ask_engine(&mut self, context: &mut Context) -> (Decision, Option<Cib>) {
+        let (settings, unsupported) = (context.engine_settings(), context.document.unsupported());
+        if unsupported.is_empty() {
+            return (context.document.decide(&mut self.planner.0, &settings, Decision::of), None);
+        }
+        let changed = unsupported::with_placeholders(unsupported, context.document.cib().clone());
+        let decision = Decision::of(&mut decide(&changed, &settings, Policy::Careful));
+        (decision, Some(changed))
+    }
+
+    /// The resources that agents are working on, or that wait for a notification.
+    fn busy_resources<'c>(&'c self, context: &'c Context) -> BTreeSet<BusyResource<'c>> {
+        let running = context.commands.operations().map(|operation| (operation.resource.as_str(), operation.node.as_str()));
+        let waiting = self.transitions.waiting_notifications().filter_map(PlanStep::place);
+        running.chain(waiting).map(|(resource, node)| BusyResource { resource, node }).collect()
+    }
+
+    /// Postpones a plan that only repeats actions without lasting effect. Returns whether it did.
+    fn postpone_repeated(&mut self, context: &mut Context, fencer: &Fencer, plan: &Plan) -> bool {
+        let (now, longest_s) = (context.now, recheck_interval_s(context).unwrap_or(RECHECK_S));
+        let can_begin = |step: &PlanStep| step.fencing().is_none() || !fencer.is_delayed(step.node().unwrap_or_default(), now);
+        let longest_ms = u64::try_from(longest_s).unwrap_or(0) * 1000;
+        let Some(postponement) = self.backoff.postpone_repeated(plan, can_begin, now.monotonic_ms, longest_ms) else {
+            return false;
+        };
+        if postponement.is_new {
+            let text = format!(
+                "the same actions for {} are repeated without lasting effect; next try in {} s",
+                self.backoff.repeated().join(", "),
+                postponement.for_ms.div_ceil(1000)
+            );
+            context.publish(Happening::Warning { text });
+        }
+        self.timer.request(now, postponement.for_ms, "the pause before a repeated transition is over");
+        true
+    }
+
+    fn plan_next_check(&mut self, context: &Context, asked_for: Option<i64>) {
+        let latest = recheck_interval_s(context).map(|interval| context.now.epoch_s + interval);
+        // When the clocks change, dates without an offset move with them (CIB-72).
+        let clock_change = context.document.cib().zone_or_utc().next_change(context.now.epoch_s);
+        if let Some(at) = asked_for.into_iter().chain(latest).chain(clock_change).min() {
+            self.timer.check_at(context.now, at);
+        }
+    }
+}
+
+/// Leaves out what only the coordinator knows to be harmful.
+fn without_harmful_steps(context: &Context, plan: Plan) -> Plan {
+    // The scheduler also unfences a pending node. That has to wait for its daemon, whose join leads to a new decision.
+    let unfences_absent_node = |step: &PlanStep| {
+        step.fencing().is_some_and(|order| order.unfences())
+            && !step.node().is_some_and(|node| context.members.online().has(node))
+    };
+    let plan = plan.without(|step| unsupported::is_for_placeholder(step) || unfences_absent_node(step));
+    let hiding = clears_that_hide_failures(context, &plan);
+    plan.without(|step| starts_departed_guest(context, step) || hiding.contains(&step.id))
+}
+
+fn publish_warnings(context: &mut Context, of_engine: Vec<String>) {
+    let unheeded = unheeded_options(context.document.cib()).map(|option| unheeded(option).to_string());
+    let warnings: Vec<String> = context.document.unsupported().iter().map(ToString::to_string).chain(unheeded).collect();
+    for text in warnings.into_iter().chain(of_engine) {
+        context.warn_once(text);
+    }
+}
+
+/// How often to decide even if nothing happens, in seconds. None if never.
+fn recheck_interval_s(context: &Context) -> Option<i64> {
+    match context.document.time_ms(ClusterOption::RecheckInterval) {
+        Some(0) => None,
+        Some(interval) => Some(i64::from(interval / 1000).max(1)),
+        None => Some(RECHECK_S),
+    }
+}
+
+fn limits(context: &Context, plan: &Plan) -> Limits {
+    let of_node =
+        context.document.option(ClusterOption::NodeActionLimit).and_then(|text| text.parse().ok()).filter(|&limit| limit > 0);
+    let own_limits = context.members.details().iter().map(|(name, node)| (name.clone(), node.action_limit));
+    Limits {
+        total: plan.batch_limit,
+        node: of_node.unwrap_or(context.settings.node_limit),
+        of_nodes: own_limits.filter(|_| of_node.is_none()).collect(),
+        migrations: plan.migration_limit,
+        are_estimates: of_node.is_none(),
+    }
+}

@@ -1,0 +1,100 @@
+//! Forgets failures of resources, and records those that other programs report.
+
+use std::collections::BTreeSet;
+
+use pengine::careful::{Plan, PlanStep, StepWork, Verb, lasting_failure};
+use pengine::record::remembers_failures;
+use pengine_control::Refusal;
+
+use super::Executor;
+use crate::core::attributes::{INFINITY, number, transient_attributes};
+use crate::core::context::Context;
+use crate::core::document::base_name;
+use crate::core::{CallEnd, CallResult, Digests, Operation, StateChange};
+
+impl Executor {
+    /// Records a failure that no monitor has found (EXEC-13).
+    pub fn fail_resource(&mut self, context: &mut Context, resource: &str, node: &str) -> Result<(), Refusal> {
+        let active = context.active_resources().active;
+        let instance = active.iter().find(|(name, on)| on == node && (name == resource || base_name(name) == resource));
+        let history = instance.and_then(|(name, _)| Some((name, context.document.history(node, name)?)));
+        let Some((name, history)) = history.filter(|_| context.members.online().has(node)) else {
+            let reason = format!("no primitive '{resource}' runs on {node}; name a primitive, and the node where it has failed");
+            return Err(Refusal::Invalid { reason });
+        };
+        let text = |name| history.attr(name).unwrap_or_default().to_owned();
+        let operation = Operation {
+            resource: name.clone(),
+            class: text("class"),
+            provider: history.attr("provider").map(str::to_owned),
+            kind: text("type"),
+            action: "asyncmon".to_owned(),
+            interval_ms: 0,
+            timeout_ms: 0,
+            node: node.to_owned(),
+            expected: 0,
+            digest: String::new(),
+            parameters: [].into(),
+            number: 0,
+            transition: 0,
+            owner: context.settings.run_id.clone(),
+            is_fatal: false,
+        };
+        let reason = "somebody has reported a failure".to_owned();
+        let result = CallResult { end: CallEnd::Exited, exit_status: 1, reason, output: String::new(), exec_ms: 0, queue_ms: 0 };
+        self.publish_result(context, &operation, &result, false);
+        self.record(context, operation, result, Digests::default());
+        context.request_decision(&format!("somebody reported that {resource} has failed on {node}"));
+        Ok(())
+    }
+}
+
+/// The actions that would forget the failure of an instance which can't be stopped yet. The scheduler plans them for new
+/// parameters. The instance would then look healthy, because its monitor reports only a changed result (EXEC-24).
+pub(super) fn clears_that_hide_failures(context: &Context, plan: &Plan) -> BTreeSet<u32> {
+    let clears = || plan.steps.iter().filter(|step| matches!(step.work, StepWork::ClearFailures));
+    if clears().next().is_none() {
+        return BTreeSet::new();
+    }
+    let active = context.active_in(context.document.cib());
+    let failed = active.iter().filter(|instance| instance.failed && !instance.blocked);
+    let mut stuck: BTreeSet<(&str, &str)> =
+        failed.flat_map(|instance| instance.nodes.iter().map(|node| (base_name(&instance.name), node.name.as_str()))).collect();
+    if plan.steps.iter().all(|step| step.fencing().is_none()) {
+        for stopped in plan.steps_of(Verb::Stop).filter_map(place_of) {
+            stuck.remove(&stopped);
+        }
+    }
+    clears().filter(|clear| place_of(clear).is_some_and(|place| stuck.contains(&place))).map(|clear| clear.id).collect()
+}
+
+/// How often operations of a resource failed on a node.
+pub(in crate::core) fn fail_count(context: &Context, resource: &str, node: &str) -> i64 {
+    let counts = transient_attributes(context.document.cib(), node)
+        .filter(|(name, _)| name.starts_with("fail-count-") && remembers_failures(name, resource));
+    counts.fold(0, |sum: i64, (_, value)| sum.saturating_add(number(value).unwrap_or(0)).min(INFINITY))
+}
+
+/// Forgets the failures of a resource, on one node or on all.
+pub(in crate::core) fn clear_fail_counts(context: &mut Context, resource: &str, node: Option<&str>) {
+    context.change_state(StateChange::FailuresForgotten { resource: resource.to_owned(), node: node.map(str::to_owned) });
+}
+
+/// Forgets failures because a transition requests it. If there were any, it requests a new decision, because the resource
+/// may be allowed to run again.
+pub(super) fn clear_failures_of_action(context: &mut Context, resource: &str, node: &str) {
+    let had_failures = fail_count(context, resource, node) > 0;
+    let lasting = lasting_failure(context.document.cib(), &context.engine_settings(), resource, node);
+    clear_fail_counts(context, resource, Some(node));
+    if let Some((name, time)) = lasting {
+        context.change_state(StateChange::Attribute { node: node.to_owned(), name, value: Some(time) });
+    }
+    if had_failures {
+        context.request_decision(&format!("the failures of {resource} on {node} were forgotten"));
+    }
+}
+
+/// The primitive and the node of a step.
+fn place_of(step: &PlanStep) -> Option<(&str, &str)> {
+    step.place().map(|(instance, node)| (base_name(instance), node))
+}

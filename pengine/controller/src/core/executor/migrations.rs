@@ -1,0 +1,69 @@
+//! Keeps track of guests that may have arrived on the target of a live migration.
+//!
+//! Until `migrate_from` has ended, only the history of the source says so. That history is dropped when the source is fenced
+//! or starts a new daemon. Then the guest could start a second time (EXEC-11).
+
+use pengine::careful::{PlanStep, Verb};
+
+use crate::core::context::Context;
+use crate::core::shared::{Migration, SharedChange};
+use crate::core::{CallResult, Operation, RecurringKey, StateChange};
+
+/// An operation begins, which may be the first half of a migration.
+pub(super) fn note_departure(context: &mut Context, operation: &Operation) {
+    let Some(target) = operation.destination() else { return };
+    let resource = operation.resource.clone();
+    // After an interruption the scheduler would take the arrival of an earlier migration for that of this one.
+    let key = RecurringKey { resource: resource.clone(), action: "migrate_from".to_owned(), interval_ms: 0 };
+    context.change_state(StateChange::RecurringCancelled { node: target.to_owned(), key });
+    let migration = Migration { source: operation.node.clone(), target: target.to_owned() };
+    context.share(SharedChange::Migration { resource, migration: Some(migration) });
+}
+
+/// An operation has ended. A migration is over when its guest has arrived, or was started anew.
+pub(super) fn note_arrival(context: &mut Context, operation: &Operation, result: &CallResult) {
+    let Some(migration) = context.shared.migrations.get(&operation.resource).filter(|_| operation.is_expected(result)) else {
+        return;
+    };
+    let resource = operation.resource.clone();
+    match operation.action.as_str() {
+        "migrate_from" => {}
+        "start" => {
+            // If the target was stopped within the same second, the scheduler would go on taking the guest for active there.
+            let key = RecurringKey { resource: resource.clone(), action: "migrate_to".to_owned(), interval_ms: 0 };
+            context.change_state(StateChange::RecurringCancelled { node: migration.source.clone(), key });
+        }
+        _ => return,
+    }
+    context.share(SharedChange::Migration { resource, migration: None });
+}
+
+/// Whether a step starts a guest that may run in another partition. With `no-quorum-policy=freeze` the scheduler lets the
+/// source start it again, although nobody can fence the target.
+pub(super) fn starts_departed_guest(context: &Context, step: &PlanStep) -> bool {
+    let migration = step.instance().and_then(|resource| context.shared.migrations.get(resource));
+    migration.is_some_and(|migration| !context.members.online().has(&migration.target))
+        && step.verb == Verb::Start
+        && !context.acts_as_with_quorum()
+}
+
+/// Has the targets of those migrations probed that no history tells of any more.
+pub(super) fn probe_after_lost_migrations(context: &mut Context) {
+    let is_lost = |(resource, migration): &(&String, &Migration)| {
+        let mut entries =
+            context.document.history(&migration.source, resource).into_iter().flat_map(|history| history.children());
+        !entries.any(|entry| entry.attr("operation") == Some("migrate_to"))
+    };
+    let lost = context.shared.migrations.iter().filter(is_lost);
+    let lost: Vec<(String, String)> = lost.map(|(resource, migration)| (resource.clone(), migration.target.clone())).collect();
+    for (resource, target) in lost {
+        // An operation that runs on the target will tell.
+        if context.commands.operations().any(|operation| operation.resource == resource) {
+            continue;
+        }
+        if context.members.online().has(&target) {
+            context.change_state(StateChange::HistoriesRemoved { node: target, names: vec![resource.clone()] });
+        }
+        context.share(SharedChange::Migration { resource, migration: None });
+    }
+}

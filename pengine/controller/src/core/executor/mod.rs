@@ -1,0 +1,200 @@
+//! Decides when a decision is due, carries out its plan, and records the results.
+
+mod actions;
+mod backoff;
+mod decision;
+mod decision_timer;
+pub(super) mod demotions;
+pub(super) mod failure_counts;
+mod independence;
+mod migrations;
+pub(super) mod notifications;
+pub(super) mod removed_order;
+mod results;
+mod runner;
+mod running_parameters;
+mod shutdown;
+mod transitions;
+
+use std::collections::BTreeSet;
+
+use pengine_control::{Happening, TransitionState, TransitionStatus, Version};
+use serde::{Deserialize, Serialize};
+
+use super::context::Context;
+use super::saving::PlannerCache;
+use super::shared::TransitionKey;
+use super::{ClusterOption, Operation, WorkerReport};
+use backoff::Backoff;
+use decision_timer::DecisionTimer;
+use runner::TransitionRunner;
+pub(super) use transitions::ActionPlace;
+use transitions::Transitions;
+
+/// The part of the core that plans and runs transitions.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) struct Executor {
+    #[serde(skip)]
+    planner: PlannerCache,
+    transitions: Transitions,
+    timer: DecisionTimer,
+    backoff: Backoff,
+    /// The transitions of earlier terms that still owe notifications.
+    inherited: BTreeSet<TransitionKey>,
+    /// The last configuration that demoted instances were compared with.
+    compared_configuration: Option<Version>,
+}
+
+/// What the executor is told.
+#[derive(Debug, Clone)]
+pub(super) enum ExecutorInput {
+    /// Start no further action, and decide again.
+    Interrupt {
+        cause: String,
+    },
+    /// Start no further action.
+    Abort {
+        cause: String,
+    },
+    /// Start nothing any more, not even notifications.
+    Halt,
+    DecideAfter {
+        delay_ms: u64,
+        cause: String,
+    },
+    /// Decide nothing before this moment, in milliseconds.
+    DecideNotBefore(u64),
+    /// Somebody has changed something, so actions that had no lasting effect may work now.
+    ForgetRepetitions,
+    Report(Box<WorkerReport>),
+    /// A fencing that an action waits for has ended.
+    ActionEnded {
+        place: ActionPlace,
+        success: bool,
+    },
+    /// No operation on this node will report any more.
+    NodeFenced(String),
+    GiveUpLateCommands,
+    SendInheritedNotifications,
+    /// Members are gone. The transitions end here, except for the notifications that they owe.
+    BeginTerm,
+}
+
+impl Executor {
+    /// An executor that continues after this number of transitions.
+    pub fn new(context: &Context, transitions: u32) -> Self {
+        Self {
+            planner: PlannerCache::default(),
+            transitions: Transitions::new(transitions),
+            timer: DecisionTimer::new(context.now),
+            backoff: Backoff::default(),
+            inherited: context.shared.notifications.transitions(),
+            compared_configuration: None,
+        }
+    }
+
+    pub fn handle(&mut self, context: &mut Context, input: ExecutorInput) {
+        match input {
+            ExecutorInput::Interrupt { cause } => self.interrupt(context, &cause),
+            ExecutorInput::Abort { cause } => drop(self.transitions.abort(&cause)),
+            ExecutorInput::Halt => self.transitions.halt("the daemon is to end"),
+            ExecutorInput::DecideAfter { delay_ms, cause } => self.timer.request(context.now, delay_ms, &cause),
+            ExecutorInput::DecideNotBefore(moment_ms) => self.timer.wait_until(moment_ms),
+            ExecutorInput::ForgetRepetitions => self.backoff.reset(),
+            ExecutorInput::Report(report) => self.handle_report(context, *report),
+            ExecutorInput::ActionEnded { place, success } => self.end_action(context, place, success),
+            ExecutorInput::NodeFenced(node) => self.give_up_operations_on(context, &node),
+            ExecutorInput::GiveUpLateCommands => self.give_up_late_commands(context),
+            ExecutorInput::SendInheritedNotifications => self.send_inherited_notifications(context),
+            ExecutorInput::BeginTerm => self.begin_term(context),
+        }
+    }
+
+    fn interrupt(&mut self, context: &Context, cause: &str) {
+        if self.transitions.abort(cause) {
+            self.timer.start_grace(context.now);
+        }
+        let delay = context.document.time_ms(ClusterOption::TransitionDelay).unwrap_or(0);
+        self.timer.wait_for_events(context.now, delay.into());
+        self.timer.request(context.now, 0, cause);
+    }
+
+    fn begin_term(&mut self, context: &mut Context) {
+        context.commands.begin_term(|node| context.members.online().has(node));
+        let next = Transitions::new(self.transitions.count());
+        for number in std::mem::replace(&mut self.transitions, next).numbers() {
+            context.publish(Happening::Ended { number, complete: false });
+        }
+        self.inherited = context.shared.notifications.transitions();
+    }
+
+    /// How many transitions there were.
+    pub fn transition_count(&self) -> u32 {
+        self.transitions.count()
+    }
+
+    /// When the next decision is made, in milliseconds; none while something has to end first. Agents that are running get a moment to
+    /// end. After that, a decision is made for everything that doesn't depend on them.
+    pub fn next_decision(&self, context: &Context) -> Option<u64> {
+        let has_to_wait = context.shared.fencing.is_active()
+            || self.transitions.current().is_some_and(|runner| runner.abort_cause().is_none())
+            || context.commands.has_fencing();
+        if has_to_wait { None } else { self.timer.deadline(self.is_busy(context)) }
+    }
+
+    /// Whether a transition, an agent or fencing is running.
+    fn is_busy(&self, context: &Context) -> bool {
+        !self.transitions.is_empty() || !context.commands.is_empty() || context.shared.fencing.is_active()
+    }
+
+    /// Whether nothing runs or is due now.
+    pub fn is_at_rest(&self, context: &Context) -> bool {
+        !self.is_busy(context) && !self.timer.is_due(context.now)
+    }
+
+    /// Whether all is done that can be done, until something happens.
+    pub fn is_settled(&self, context: &Context) -> bool {
+        context.counters.decisions > 0 && !self.is_busy(context) && !self.timer.is_requested()
+    }
+
+    /// Whether some resources may have no history only because they aren't probed yet.
+    pub fn is_probing(&self, context: &Context) -> bool {
+        (context.counters.decisions == 0 && self.timer.is_due(context.now))
+            || self.transitions.current().is_some_and(TransitionRunner::has_open_probes)
+            || context.commands.operations().any(Operation::is_probe)
+    }
+
+    /// The resources whose actions are postponed, because they are repeated without lasting effect.
+    pub fn repeated(&self) -> &[String] {
+        self.backoff.repeated()
+    }
+
+    /// What the coordinator is doing.
+    pub fn state(&self, context: &Context) -> TransitionState {
+        match self.transitions.current() {
+            _ if context.members.leaves_services() || context.members.is_leaving(&context.settings.node) => {
+                TransitionState::Stopping
+            }
+            Some(runner) if runner.abort_cause().is_some() => TransitionState::Aborting,
+            Some(_) => TransitionState::Running,
+            None if self.transitions.count() == 0 && context.counters.decisions == 0 => TransitionState::Starting,
+            None if self.timer.is_due(context.now) => TransitionState::Aborting,
+            None if self.is_busy(context) => TransitionState::Running,
+            None => TransitionState::Idle,
+        }
+    }
+
+    /// The same with its progress.
+    pub fn status(&self, context: &Context) -> TransitionStatus {
+        let (done, total) = self.transitions.current().map_or((0, 0), TransitionRunner::progress);
+        let running = context.commands.iter().map(|command| format!("{} on {}", command.key(), command.node));
+        TransitionStatus {
+            state: self.state(context),
+            number: self.transitions.count(),
+            done,
+            total,
+            running: running.collect(),
+            next_check: self.timer.next_check(context.now),
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! Sends the `post` notifications of transitions that a change of the members has interrupted (NODE-31).
+//!
+//! No later plan makes up for such a notification, and agents reconnect their replicas in it. So each transition tells all
+//! nodes what it owes. While its coordinator lasts, the runner sends the notifications as any other action.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use pengine::careful::{AgentInput, Plan, PlanStep, StepWork};
+use pengine_control::Happening;
+
+use super::Executor;
+use crate::core::context::Context;
+use crate::core::fencing::fencing_actions;
+use crate::core::open_commands::Purpose;
+use crate::core::shared::{ActionKey, NotificationChange, OwedStep, SharedChange, TransitionKey};
+use crate::core::{Operation, Work};
+
+/// The `post` notifications of a plan, and all that they wait for.
+fn owed_steps(plan: &Plan, key: &TransitionKey) -> BTreeMap<u32, OwedStep> {
+    let is_owed = |step: &PlanStep| step.call().is_some_and(AgentInput::is_post_notification);
+    let notifications: Vec<u32> = plan.steps.iter().filter(|step| is_owed(step)).map(|step| step.id).collect();
+    if notifications.is_empty() {
+        return BTreeMap::new();
+    }
+    let needed = plan.inputs().reach(&notifications);
+    let steps = plan.steps.iter().filter(|step| needed.contains(&step.id)).map(|step| {
+        let inputs = step.inputs.clone();
+        let owed = match is_owed(step).then(|| Operation::of_step(step, key.number, &key.run)).flatten() {
+            Some(operation) => OwedStep::Notification { inputs, operation: Box::new(operation) },
+            None if matches!(step.work, StepWork::Milestone) => OwedStep::Pseudo { inputs },
+            None => OwedStep::Action,
+        };
+        (step.id, owed)
+    });
+    steps.collect()
+}
+
+impl Executor {
+    /// Continues the transitions of earlier terms as far as their notifications need it.
+    pub(super) fn send_inherited_notifications(&mut self, context: &mut Context) {
+        if context.members.online().members.is_empty() || context.members.leaves_services() {
+            return;
+        }
+        for transition in std::mem::take(&mut self.inherited) {
+            while take_ready_steps(context, &transition) {}
+            if running_actions(context, &transition).is_empty() {
+                note_end(context, transition);
+            } else {
+                self.inherited.insert(transition);
+            }
+        }
+    }
+}
+
+/// Tells all nodes what the transition with this number owes.
+pub(super) fn note_owed_notifications(context: &mut Context, number: u32, plan: &Plan) {
+    let key = context.transition_key(number);
+    let steps = owed_steps(plan, &key);
+    if !steps.is_empty() {
+        context.share(SharedChange::Notifications(NotificationChange::Planned(key, steps)));
+    }
+}
+
+/// An action has succeeded, whichever coordinator planned it.
+pub(in crate::core) fn note_success(context: &mut Context, key: ActionKey) {
+    if context.shared.notifications.steps(&key.transition).is_some_and(|steps| steps.contains_key(&key.action)) {
+        context.share(SharedChange::Notifications(NotificationChange::Succeeded(key)));
+    }
+}
+
+/// A transition can do nothing more.
+pub(super) fn note_end(context: &mut Context, key: TransitionKey) {
+    if context.shared.notifications.steps(&key).is_some() {
+        context.share(SharedChange::Notifications(NotificationChange::Ended(key)));
+    }
+}
+
+/// The numbers of a transition's actions whose results are still to come.
+fn running_actions(context: &Context, transition: &TransitionKey) -> BTreeSet<u32> {
+    let keys = context.commands.operations().map(ActionKey::of).chain(fencing_actions(context));
+    keys.filter(|key| key.transition == *transition).map(|key| key.action).collect()
+}
+
+/// Takes the steps whose inputs have succeeded. Returns whether there were any.
+fn take_ready_steps(context: &mut Context, transition: &TransitionKey) -> bool {
+    let Some(steps) = context.shared.notifications.steps(transition) else { return false };
+    let running = running_actions(context, transition);
+    let is_ready = |(action, step): &(&u32, &OwedStep)| match step {
+        OwedStep::Pseudo { inputs } | OwedStep::Notification { inputs, .. } => {
+            !running.contains(action) && inputs.iter().all(|input| !steps.contains_key(input))
+        }
+        OwedStep::Action => false,
+    };
+    let ready: Vec<(u32, OwedStep)> = steps.iter().filter(is_ready).map(|(&action, step)| (action, step.clone())).collect();
+    let has_steps = !ready.is_empty();
+    for (action, step) in ready {
+        match step {
+            OwedStep::Notification { operation, .. } if may_be_notified(context, &operation) => {
+                let node = operation.node.clone();
+                context.publish(Happening::Began { key: operation.key(), node: node.clone() });
+                context.command(node, Work::Operation(operation), Some(Purpose::Earlier));
+            }
+            _ => note_success(context, ActionKey { transition: transition.clone(), action }),
+        }
+    }
+    has_steps
+}
+
+/// A node that was away meanwhile has lost its history, and isn't probed yet.
+fn may_be_notified(context: &Context, operation: &Operation) -> bool {
+    context.members.online().has(&operation.node) && context.document.history(&operation.node, &operation.resource).is_some()
+}

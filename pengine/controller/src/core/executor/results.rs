@@ -1,0 +1,206 @@
+//! Records the results of operations, and draws their consequences.
+
+use pengine::cib::ElementRef;
+use pengine_control::Happening;
+
+use super::demotions::record_as_starts;
+use super::migrations::note_arrival;
+use super::notifications::note_success;
+use super::{ActionPlace, Executor};
+use crate::core::context::Context;
+use crate::core::fencing::FencerInput;
+use crate::core::open_commands::Purpose;
+use crate::core::shared::{ActionKey, SharedChange};
+use crate::core::status_change::{SHUTDOWN_LOCK, StatusChange};
+use crate::core::{
+    CallEnd, CallResult, Command, CoreOutput, Digests, Operation, RecordedResult, RecurringKey, ReportSource, StateChange, Work,
+    WorkerReport, recording,
+};
+
+/// Whether the actions that wait for an operation may begin (EXEC-7).
+fn counts_as_success(operation: &Operation, result: &CallResult) -> bool {
+    operation.is_expected(result) || (operation.ignores_failure() && !operation.is_probe())
+}
+
+impl Executor {
+    /// Handles what a worker reports.
+    pub(super) fn handle_report(&mut self, context: &mut Context, report: WorkerReport) {
+        context.emit(CoreOutput::ReportHandled { node: report.node.clone(), number: report.number });
+        let WorkerReport { node, source, result, digests, .. } = report;
+        match source {
+            // A history on a fenced node would be a reason to fence it again.
+            _ if source.operation().is_some() && context.shared.fencing.is_fenced(&node) => {}
+            ReportSource::Recurring { operation, is_first } => {
+                self.handle_recurring_result(context, *operation, is_first, result, digests)
+            }
+            ReportSource::Command(command) => {
+                let (purpose, afterwards) = context.commands.finish(&command);
+                if let Some(purpose) = purpose {
+                    self.handle_result(context, purpose, command, result, digests);
+                }
+                if let Some(change) = afterwards {
+                    context.change_state(change);
+                    context.request_decision("somebody requested a restart");
+                }
+            }
+        }
+    }
+
+    fn handle_result(&mut self, context: &mut Context, purpose: Purpose, command: Command, result: CallResult, digests: Digests) {
+        match (purpose, command.work) {
+            (Purpose::Action(place), Work::Operation(operation)) => {
+                self.handle_action_result(context, place, *operation, result, digests)
+            }
+            (_, Work::Operation(operation)) => self.handle_earlier_result(context, *operation, result, digests),
+            (_, work @ Work::Fencing { .. }) => {
+                context.tell(FencerInput::StepEnded(Box::new((Command { work, ..command }, result))))
+            }
+        }
+    }
+
+    /// Waits no longer for the operations on a node that was fenced.
+    pub(super) fn give_up_operations_on(&mut self, context: &mut Context, node: &str) {
+        for (purpose, command) in context.commands.give_up_operations_on(node) {
+            if let Purpose::Action(place) = purpose {
+                self.end_action(context, place, false);
+            }
+            context.request_decision(&format!("{node} was fenced during {}", command.key()));
+        }
+    }
+
+    /// Counts commands as timed out whose results are late. The worker ends an agent when its time is over, so that only a message can be
+    /// missing.
+    pub(super) fn give_up_late_commands(&mut self, context: &mut Context) {
+        for (purpose, command) in context.commands.give_up_late(context.now.monotonic_ms) {
+            let result = CallResult {
+                end: CallEnd::TimedOut,
+                exit_status: 1,
+                reason: format!("no answer of {} in time", command.node),
+                output: String::new(),
+                exec_ms: 0,
+                queue_ms: 0,
+            };
+            self.handle_result(context, purpose, command, result, Digests::default());
+        }
+    }
+
+    fn handle_action_result(
+        &mut self,
+        context: &mut Context,
+        place: ActionPlace,
+        operation: Operation,
+        result: CallResult,
+        digests: Digests,
+    ) {
+        if handle_cancelled(context, &operation, &result) {
+            return self.end_action(context, place, false);
+        }
+        let expected = operation.is_expected(&result);
+        self.publish_result(context, &operation, &result, expected);
+        let outcome = if expected { "has ended" } else { "had an unexpected result" };
+        let cause = format!("{} on {} {outcome}", operation.key(), operation.node);
+        let goes_on = counts_as_success(&operation, &result);
+        self.record(context, operation, result, digests);
+        self.end_action(context, place, goes_on);
+        // A newer transition has left out everything that depends on this result.
+        let was_left_alone = self.transitions.is_earlier(place.transition);
+        if !goes_on || was_left_alone {
+            context.request_decision(&cause);
+        }
+    }
+
+    /// Handles the result of a command that no transition waits for.
+    fn handle_earlier_result(&mut self, context: &mut Context, operation: Operation, result: CallResult, digests: Digests) {
+        if handle_cancelled(context, &operation, &result) {
+            return;
+        }
+        let expected = operation.is_expected(&result);
+        self.publish_result(context, &operation, &result, expected);
+        let cause = format!("{} on {} has ended, which an earlier coordinator commanded", operation.key(), operation.node);
+        if counts_as_success(&operation, &result) {
+            note_success(context, ActionKey::of(&operation));
+        }
+        self.record(context, operation, result, digests);
+        context.request_decision(&cause);
+    }
+
+    fn handle_recurring_result(
+        &mut self,
+        context: &mut Context,
+        mut operation: Operation,
+        is_first: bool,
+        result: CallResult,
+        digests: Digests,
+    ) {
+        // A failure is left uncounted only if a transition waits for the result (EXEC-7).
+        operation.count_any_failure();
+        if is_first && let Some(key) = operation.recurring_key() {
+            context.commands.remove_delayed(&operation.node, key);
+        }
+        let expected = operation.is_expected(&result);
+        self.publish_result(context, &operation, &result, expected);
+        let what = match expected {
+            _ if operation.is_probe() => "found something that isn't configured",
+            true => "is well again",
+            false => "failed",
+        };
+        let cause = format!("{} on {} {what}", operation.key(), operation.node);
+        self.record(context, operation, result, digests);
+        if !(expected && is_first) {
+            context.request_decision(&cause);
+        }
+    }
+
+    pub(super) fn record(&mut self, context: &mut Context, mut operation: Operation, result: CallResult, mut digests: Digests) {
+        if operation.is_expected(&result) {
+            self.keep_running_parameters(context, &mut operation, &mut digests);
+        }
+        note_arrival(context, &operation, &result);
+        let Operation { node, resource, action, .. } = operation.clone();
+        if context.members.keep_pending_entries() && operation.changes_role() && !operation.is_migration() {
+            // An older node may have copied the entry of the pending operation, and only this change removes it there.
+            let key = RecurringKey { resource: resource.clone(), action: action.clone(), interval_ms: 0 };
+            context.change_state(StateChange::RecurringCancelled { node: node.clone(), key });
+        }
+        let since = operation.lock().filter(|_| operation.is_expected(&result)).map(str::to_owned);
+        let is_lock = |history: ElementRef<'_>| history.attr(SHUTDOWN_LOCK).is_some();
+        let changes_lock =
+            since.is_some() || (action == "start" && context.document.indexed_history(&node, &resource).is_some_and(is_lock));
+        // The demotion replaces the result that shows the recovery, so the old failure would count again (EXEC-24).
+        let revives_failure = action == "demote"
+            && context.document.indexed_history(&node, &resource).is_some_and(pengine::record::has_healed_failure);
+        let recorded = RecordedResult { operation, result, digests, at: context.now.epoch_s };
+        context.change_state(StateChange::Result(Box::new(recorded)));
+        if revives_failure {
+            record_as_starts(context, vec![(node.clone(), resource.clone())]);
+        }
+        if changes_lock {
+            context.share(SharedChange::Status(StatusChange::Lock { node, resource, since }));
+        }
+    }
+
+    pub(super) fn publish_result(&mut self, context: &mut Context, operation: &Operation, result: &CallResult, expected: bool) {
+        let (key, node) = (operation.key(), operation.node.clone());
+        // A probe succeeds, whatever it finds.
+        if expected || !operation.is_failure(result) {
+            context.counters.succeeded += 1;
+            if operation.recurring_key().is_some() {
+                self.backoff.monitor_succeeded(&operation.resource, &operation.node);
+            }
+            return context.publish(Happening::Succeeded { key, node, took_ms: result.exec_ms });
+        }
+        context.counters.failed += 1;
+        self.backoff.operation_failed(&operation.resource, &operation.node, operation.interval_ms > 0);
+        let reason = recording::reason_of(result);
+        context.publish(Happening::Failed { key, node, exit_status: result.exit_status, reason });
+    }
+}
+
+/// A monitor that was cancelled in its first run has not failed (EXEC-3). Returns whether this is such a result.
+fn handle_cancelled(context: &mut Context, operation: &Operation, result: &CallResult) -> bool {
+    let is_cancelled = result.end == CallEnd::Cancelled && operation.interval_ms > 0;
+    if is_cancelled {
+        context.request_decision(&format!("{} on {} was cancelled", operation.key(), operation.node));
+    }
+    is_cancelled
+}

@@ -1,0 +1,85 @@
+//! Keeps the inputs of decisions. Each request of a person is in an input of its own, also if no action follows from it.
+
+use pengine::Cib;
+use pengine::careful::Policy;
+use pengine::history::Requested;
+use pengine_control::Version;
+use serde::{Deserialize, Serialize};
+
+use super::context::Context;
+use super::input_writer::InputWriter;
+use super::{Caller, TransitionInput};
+
+/// The number that an input has in place of a transition's, if none was planned from it.
+pub const NO_TRANSITION: u32 = 0;
+
+/// The inputs that the caller has not taken, and what they lack.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(super) struct Journal {
+    /// Nobody wants the inputs, so they are not written.
+    is_off: bool,
+    /// The request that no input has yet: the values of [`Requested::ATTRIBUTES`].
+    waiting: Option<[String; 4]>,
+    /// The node that this request has confirmed to be off.
+    confirmed_off: Option<String>,
+    /// The configuration of the last input.
+    last: Option<Version>,
+    #[serde(skip)]
+    inputs: Vec<TransitionInput>,
+}
+
+impl Journal {
+    /// A journal that keeps nothing.
+    pub(super) fn off() -> Self {
+        Self { is_off: true, ..Self::default() }
+    }
+
+    pub(super) fn take_inputs(&mut self) -> Vec<TransitionInput> {
+        std::mem::take(&mut self.inputs)
+    }
+
+    pub(super) fn note_confirmation(&mut self, node: &str) {
+        self.confirmed_off = Some(node.to_owned());
+    }
+
+    /// Whether a request is in no input yet.
+    pub(super) fn is_waiting(&self) -> bool {
+        self.waiting.is_some()
+    }
+
+    /// Takes the attributes for the next input, which has this version.
+    fn take_attributes(&mut self, version: Version) -> Vec<(&'static str, String)> {
+        self.last = Some(Version { num_updates: 0, ..version });
+        let request = self.waiting.take().into_iter().flat_map(|values| Requested::ATTRIBUTES.into_iter().zip(values));
+        let confirmation = self.confirmed_off.take().map(|node| (Requested::CONFIRMED_OFF, node));
+        request.chain(confirmation).chain([(Policy::MARK.0, Policy::MARK.1.to_owned())]).collect()
+    }
+}
+
+/// Keeps the document that a decision was made from. That is the core's own, unless there is a changed one.
+pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option<&Cib>) {
+    if context.journal.is_off {
+        return;
+    }
+    let attributes = context.journal.take_attributes(context.document.version());
+    let parts = match changed {
+        None => context.document.input_parts(context.now.epoch_s, &attributes),
+        Some(cib) => InputWriter::default().write(cib, context.now.epoch_s, &attributes),
+    };
+    context.journal.inputs.push(TransitionInput { transition, parts });
+}
+
+/// Must come before a request takes effect. The input after it then differs from the one before it only by this request.
+pub(super) fn record_state_before(context: &mut Context, by: &Caller) {
+    let has_unrecorded_change = context.journal.last != Some(Version { num_updates: 0, ..context.document.version() });
+    if context.journal.is_waiting() || by.author.is_some() && has_unrecorded_change {
+        keep_input(context, NO_TRANSITION, None);
+    }
+}
+
+/// Notes a request that has just taken effect, for the input of the next decision.
+pub(super) fn record_request(context: &mut Context, by: &Caller, what: String) {
+    let node = by.node.as_ref().unwrap_or(&context.settings.node);
+    let author = by.author.as_ref().filter(|_| !context.journal.is_off);
+    context.journal.waiting = author.map(|author| [what, author.user.clone(), author.client.clone(), node.clone()]);
+}

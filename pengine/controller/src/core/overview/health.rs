@@ -1,0 +1,207 @@
+//! Completes the verdict on the CIB with what only the coordinator knows.
+
+use std::collections::BTreeSet;
+
+use pengine::cib::{UnheededOption, unheeded_options};
+use pengine::wanted::{Circumstances, Hindrance, Shortfall, Wanted};
+use pengine_control::{FailedFencing, ProblemKind, TransitionState};
+
+use super::Overview;
+use crate::core::attributes::newest_attribute;
+use crate::core::fencing::TERMINATE;
+use crate::core::fencing::self_reset::useless_watchdogs;
+use crate::core::known_nodes::configured_nodes;
+use crate::core::members::changes::is_pending;
+use crate::core::status_change::node_states;
+use crate::core::{Caller, ClusterOption, acls_are_enabled, unsupported};
+use crate::verdict::{Absence, Issue, IssueKind, Level, Remedy, Verdict};
+
+/// How the name of a private node attribute begins that says why an alert has failed there. The alert's id follows.
+pub const FAILED_ALERT: &str = "failed-alert-";
+/// For how long a fencing is recent, in seconds.
+const RECENT_S: i64 = 24 * 3600;
+
+impl Overview<'_> {
+    /// The verdict, as far as a user may see it.
+    pub(in crate::core) fn verdict_for(&self, by: &Caller) -> Verdict {
+        let mut verdict = self.verdict();
+        if by.limited.is_some() && acls_are_enabled(self.context.document.cib()) {
+            verdict.hide_explanations();
+        }
+        verdict
+    }
+
+    pub(crate) fn verdict(&self) -> Verdict {
+        let mut verdict = self.verdict_on_document();
+        self.add_node_issues(&mut verdict);
+        self.add_repeated_actions(&mut verdict);
+        let watchdogs = useless_watchdogs(self.context).into_iter().map(|watchdogs| {
+            let remedy = Remedy::RepairWatchdog(watchdogs.obstacle);
+            Issue::problem(IssueKind::UselessWatchdogs(watchdogs), remedy)
+        });
+        verdict.extend(
+            watchdogs.chain(self.unsaved_configurations()).chain(self.nodes_that_cannot_leave()).chain(self.failed_alerts()),
+        );
+        let is_unfenced = self.context.settings.has_cluster && self.context.document.is_off(ClusterOption::FencingEnabled);
+        let notes =
+            unheeded_options(self.context.document.cib()).map(unheeded).chain(is_unfenced.then_some(IssueKind::FencingDisabled));
+        verdict.extend(notes.map(|what| Issue::note(what, None)).chain(self.recent_fencing()));
+        verdict
+    }
+
+    pub(in crate::core) fn circumstances(&self) -> Circumstances {
+        let is_idle = self.executor.state(self.context) == TransitionState::Idle;
+        Circumstances { is_careful: true, is_idle, fencing_fails: self.fencer.has_failures() }
+    }
+
+    fn verdict_on_document(&self) -> Verdict {
+        let unsupported = unsupported::unsupported(self.context.document.cib());
+        let changed =
+            (!unsupported.is_empty()).then(|| unsupported::with_placeholders(&unsupported, self.context.document.cib().clone()));
+        let mut verdict = Verdict::of(
+            changed.as_ref().unwrap_or(self.context.document.cib()),
+            &self.context.engine_settings(),
+            self.circumstances(),
+        );
+        let is_unsupported = |name: &str| unsupported.iter().any(|found| found.resource == name);
+        let is_starting = self.executor.state(self.context) == TransitionState::Starting;
+        verdict.retain(|issue| match &mut issue.what {
+            // Before the first decision nothing has been probed, so a resource without a history may well run.
+            IssueKind::Unmet(shortfall) if is_starting => matches!(shortfall.wanted, Wanted::Recovery(_)),
+            // A placeholder only looks as if it were in maintenance.
+            IssueKind::Unmet(Shortfall { resource, hindrance, .. }) => {
+                if let Hindrance::Held(by, _) = hindrance
+                    && is_unsupported(by)
+                {
+                    (*hindrance, issue.remedy) = (Hindrance::Awaits(by.clone()), None);
+                }
+                !is_unsupported(resource)
+            }
+            IssueKind::Unmanaged { resources, .. } => {
+                resources.retain(|resource| !is_unsupported(resource));
+                !resources.is_empty()
+            }
+            // A node's copy of the document may be older than its membership.
+            IssueKind::NoQuorum { .. } => false,
+            _ => true,
+        });
+        let no_quorum = IssueKind::NoQuorum { is_ignored: self.context.acts_as_with_quorum() };
+        verdict.extend((!self.context.members.online().quorum).then(|| Issue::problem(no_quorum, Remedy::RestoreQuorum)));
+        verdict.extend(unsupported.iter().map(|found| Issue::problem(found.issue(), None)));
+        verdict
+    }
+
+    /// Says more about an unclean node than the document can.
+    fn add_node_issues(&self, verdict: &mut Verdict) {
+        let failed = self.fencer.failures().cloned().map(|failure| self.failed_to_fence(failure));
+        let known: Vec<Issue> = failed.chain(self.missing_nodes()).collect();
+        verdict.retain(|issue| {
+            let IssueKind::UncleanNode { node, is_being_fenced } = &mut issue.what else { return true };
+            *is_being_fenced = self.context.shared.fencing.is_fencing(node);
+            issue.remedy.take_if(|_| *is_being_fenced);
+            known.iter().all(|known| known.subject() != node)
+        });
+        verdict.extend(known);
+    }
+
+    fn failed_to_fence(&self, failure: FailedFencing) -> Issue {
+        let (node, is_online) = (failure.node.clone(), self.context.members.online().has(&failure.node));
+        let remedy = if is_online {
+            newest_attribute(self.context, &node, TERMINATE).is_some().then_some(Remedy::WithdrawFencing { node })
+        } else {
+            Some(Remedy::ConfirmOff { node })
+        };
+        Issue::problem(IssueKind::FailedFencing { failure, is_online, is_forecast: false }, remedy)
+    }
+
+    /// The configured nodes that were never online, or can't be.
+    fn missing_nodes(&self) -> impl Iterator<Item = Issue> {
+        let cib = self.context.document.cib();
+        let unlisted = self.context.members.known(self.context.settings.has_cluster).unlisted(cib);
+        let seen: BTreeSet<&str> =
+            node_states(cib).filter(|state| !is_pending(*state)).filter_map(|state| state.attr("uname")).collect();
+        configured_nodes(cib).filter_map(move |element| {
+            let name = element.attr("uname")?;
+            let node = name.to_owned();
+            let (absence, remedy) = match () {
+                () if unlisted.contains(&node) => (Absence::Unlisted, Remedy::DeleteNode { node }),
+                () if seen.contains(name) => return None,
+                () if self.context.members.node_list().nodes.is_empty() => (Absence::NeverSeen, Remedy::DeleteNode { node }),
+                // The configuration always has all nodes of the list.
+                () => (Absence::NotJoined, Remedy::StartOrUnlist { node }),
+            };
+            Some(Issue::problem(IssueKind::MissingNode { node: name.to_owned(), absence }, remedy))
+        })
+    }
+
+    /// Actions that are repeated without lasting effect take the place of the single failures.
+    fn add_repeated_actions(&self, verdict: &mut Verdict) {
+        for resource in self.executor.repeated() {
+            let mut failure = None;
+            verdict.retain(|issue| {
+                if issue.subject() != resource {
+                    return true;
+                }
+                match &issue.what {
+                    IssueKind::Failed { failure: found, .. } => failure = Some(found.clone()),
+                    IssueKind::Unmet(Shortfall { hindrance: Hindrance::Postponed, .. }) => issue.level = Level::Implied,
+                    _ => {}
+                }
+                issue.what.category() != ProblemKind::FailedResource
+            });
+            let what = IssueKind::RepeatedActions { resource: resource.clone(), failure };
+            verdict.extend([Issue::problem(what, Remedy::cleanup(resource))]);
+        }
+    }
+
+    /// The nodes that want to leave, and stay although the cluster has done all that it can.
+    fn nodes_that_cannot_leave(&self) -> impl Iterator<Item = Issue> {
+        let is_at_rest = self.executor.is_at_rest(self.context);
+        let leaving = self
+            .context
+            .members
+            .online()
+            .members
+            .iter()
+            .filter(move |member| is_at_rest && self.context.members.is_leaving(&member.name));
+        leaving.map(|member| Issue::problem(IssueKind::CannotLeave { node: member.name.clone() }, Remedy::RepairOrUnmanage))
+    }
+
+    /// The nodes that have an old configuration on their disks.
+    fn unsaved_configurations(&self) -> impl Iterator<Item = Issue> {
+        self.context.members.details().iter().filter_map(|(node, details)| {
+            let what = IssueKind::UnsavedConfiguration { node: node.clone(), error: details.disk_error.clone()? };
+            Some(Issue::problem(what, Remedy::FreeDisk { node: node.clone() }))
+        })
+    }
+
+    /// The configured alerts whose last call on a node has failed.
+    fn failed_alerts(&self) -> impl Iterator<Item = Issue> {
+        let alerts =
+            self.context.document.cib().section("alerts").into_iter().flat_map(|section| section.children_named("alert"));
+        alerts.filter_map(|alert| alert.id()).flat_map(|id| {
+            let failures =
+                self.context.shared.attributes.get(&format!("{FAILED_ALERT}{id}")).into_iter().flat_map(|failed| &failed.hidden);
+            failures.filter_map(move |(node, error)| {
+                let what = IssueKind::FailedAlert { alert: id.to_owned(), node: node.clone(), error: error.clone()? };
+                Some(Issue::problem(what, Remedy::RepairAlert))
+            })
+        })
+    }
+
+    /// The last fencing of each node, if it is recent.
+    fn recent_fencing(&self) -> impl Iterator<Item = Issue> {
+        let mut named = BTreeSet::new();
+        let fenced = self.context.shared.fencing.history().iter().rev().filter(|record| !record.unfences());
+        fenced.filter_map(move |record| {
+            let at =
+                record.succeeded_at().filter(|at| self.context.now.epoch_s - at < RECENT_S && named.insert(&record.target))?;
+            let what = IssueKind::RecentFencing { node: record.target.clone(), at, is_confirmed: record.is_confirmed };
+            Some(Issue::note(what, Remedy::ShowHistory { node: record.target.clone() }))
+        })
+    }
+}
+
+pub(in crate::core) fn unheeded(UnheededOption { name, instead }: UnheededOption) -> IssueKind {
+    IssueKind::UnheededOption { name: name.to_owned(), instead: instead.to_owned() }
+}

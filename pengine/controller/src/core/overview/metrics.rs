@@ -1,0 +1,57 @@
+//! Counters and gauges, in Prometheus' text form.
+
+use serde::{Deserialize, Serialize};
+
+use super::Overview;
+
+/// Counters since the last change of the members.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::core) struct Counters {
+    /// Decisions.
+    pub(in crate::core) decisions: u64,
+    /// Transitions that ended.
+    pub(in crate::core) transitions: u64,
+    /// Transitions that were not completed.
+    pub(in crate::core) incomplete: u64,
+    /// Actions that ended as expected.
+    pub(in crate::core) succeeded: u64,
+    /// Actions that failed.
+    pub(in crate::core) failed: u64,
+    /// Nodes that were fenced.
+    pub(in crate::core) fenced: u64,
+}
+
+impl Overview<'_> {
+    pub(in crate::core) fn metrics(&self) -> String {
+        let Counters { decisions, transitions, incomplete, succeeded, failed, fenced } = self.context.counters;
+        let (status, verdict) = (self.status(), self.verdict());
+        let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
+        let unknown = status.resources.iter().filter(|resource| status.is_unknown(resource)).count();
+        let active = status.resources.iter().filter(|resource| resource.node.is_some()).count() - unknown;
+        let online = status.nodes.iter().filter(|node| node.online).count();
+        let values = [
+            ("counter", "decisions_total", "How often it was decided what has to be done.", decisions),
+            ("counter", "transitions_total", "Transitions that ended.", transitions),
+            ("counter", "transitions_incomplete_total", "Transitions not carried out to their end.", incomplete),
+            ("counter", "actions_succeeded_total", "Actions that ended as expected.", succeeded),
+            ("counter", "actions_failed_total", "Actions that failed.", failed),
+            ("counter", "fenced_total", "Nodes that were fenced.", fenced),
+            ("gauge", "nodes_online", "Nodes that are there.", count(online)),
+            ("gauge", "resources_active", "Resources that are active.", count(active)),
+            ("gauge", "resources_down", "Resources that should run, and run nowhere.", count(verdict.down().len())),
+            ("gauge", "resources_unknown", "Resources on lost nodes that are not fenced yet.", count(unknown)),
+            ("gauge", "failures", "Failures that are not forgotten.", count(status.failures.len())),
+            ("gauge", "problems", "Problems that 'pengine status' names.", count(verdict.problems().count())),
+            ("gauge", "notes", "Notes that 'pengine status' shows, such as a maintenance.", count(verdict.notes().count())),
+            ("gauge", "calls_running", "Calls of agents under way.", count(self.context.commands.iter().count())),
+            ("gauge", "quorum", "Whether this partition has quorum.", u64::from(status.have_quorum)),
+        ];
+        values.map(|(kind, name, help, value)| metric(kind, name, help, value)).concat()
+    }
+}
+
+/// One counter or gauge.
+#[must_use]
+pub fn metric(kind: &str, name: &str, help: &str, value: u64) -> String {
+    format!("# HELP pengine_{name} {help}\n# TYPE pengine_{name} {kind}\npengine_{name} {value}\n")
+}

@@ -1,0 +1,23 @@
+//! Reports on the cluster. They read the parts of the core, and change nothing.
+
+pub(super) mod health;
+pub(super) mod metrics;
+mod status;
+
+use super::context::Context;
+use super::executor::Executor;
+use super::fencing::Fencer;
+
+/// A look at a core.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Overview<'c> {
+    context: &'c Context,
+    executor: &'c Executor,
+    fencer: &'c Fencer,
+}
+
+impl<'c> Overview<'c> {
+    pub(super) fn of(context: &'c Context, executor: &'c Executor, fencer: &'c Fencer) -> Self {
+        Self { context, executor, fencer }
+    }
+}

@@ -1,0 +1,146 @@
+//! The one way to decide for a cluster, and the precautions in which our clusters differ from Pacemaker's.
+//!
+//! Each precaution has a file here, and `docs/precautions.md` lists them. Some add bans and holds to the model, and the scheduler runs
+//! again with these. The others leave steps out of a [`Plan`], or order them.
+
+mod blocked_instances;
+mod connections;
+mod failed_promotions;
+mod fencing_first;
+pub(crate) mod held_primaries;
+mod plan;
+mod probes_first;
+mod removed_order;
+mod restarted_primaries;
+mod step;
+mod surplus_primaries;
+
+pub use connections::Connections;
+pub use failed_promotions::{failed_promotions, lasting_failure};
+pub use plan::{Inputs, Plan, Precedence};
+pub use removed_order::stop_order;
+pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
+
+use crate::cib::{Cib, ElementRef};
+use crate::model::{BanReason, Cluster, Places, Precautions, Settings};
+use crate::schedule::{Planner, Schedule, Snapshot, schedule};
+
+/// Whose decisions are wanted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Policy {
+    /// Exactly those of Pacemaker's scheduler.
+    Pacemaker,
+    /// Those of `pengined` and of the library's controller.
+    Careful,
+}
+
+impl Policy {
+    /// The attribute of `status`, and its value, by which a saved input names the careful policy.
+    pub const MARK: (&str, &str) = ("pengine-policy", "careful");
+
+    /// The policy of the cluster that has written a document.
+    #[must_use]
+    pub fn of(cib: &Cib) -> Self {
+        if is_of_pengined(cib) { Self::Careful } else { Self::Pacemaker }
+    }
+
+    /// The policy that a document asks to be replayed with. An old input names none, because it has its precautions in it.
+    #[must_use]
+    pub fn named_in(cib: &Cib) -> Self {
+        let (name, value) = Self::MARK;
+        let is_named = cib.root().child("status").and_then(|status| status.attr(name)) == Some(value);
+        if is_named { Self::Careful } else { Self::Pacemaker }
+    }
+
+    /// Makes simulations of a document decide as the cluster does that has written it.
+    pub fn name_in(cib: &mut Cib) {
+        let status = cib.root().child("status").map(ElementRef::element_id);
+        if let Some(status) = status.filter(|_| is_of_pengined(cib)) {
+            cib.tree_mut().set(status, Self::MARK.0, Self::MARK.1);
+        }
+    }
+}
+
+/// Decides what a cluster has to do.
+#[must_use]
+pub fn decide<'c>(cib: &'c Cib, settings: &'c Settings, policy: Policy) -> Schedule<'c> {
+    schedule(cib, settings).under(policy)
+}
+
+impl Planner {
+    /// Decides with the careful policy, and hands the result to a function.
+    #[doc(hidden)]
+    pub fn decide<T>(&mut self, cib: &mut Cib, settings: &Settings, read: impl FnOnce(&mut Schedule<'_>) -> T) -> T {
+        let mut quick = self.schedule(cib, settings);
+        if !quick.may_need_precautions() {
+            return read(&mut quick);
+        }
+        // The quick plan may have only some of the resources.
+        drop(quick);
+        read(&mut decide(cib, settings, Policy::Careful))
+    }
+}
+
+impl<'c> Schedule<'c> {
+    /// What a policy makes of Pacemaker's decision for a whole document.
+    pub(crate) fn under(self, policy: Policy) -> Self {
+        self.revised(policy).unwrap_or(self)
+    }
+
+    /// The same, or none if the policy changes nothing.
+    pub(crate) fn revised(&self, policy: Policy) -> Option<Self> {
+        if policy == Policy::Pacemaker || !self.may_need_precautions() {
+            return None;
+        }
+        let blocked = blocked_instances::started_again(&self.run.cluster);
+        let banned =
+            (!blocked.is_empty()).then(|| self.again_with(Precautions::default().banning(BanReason::FailedStop, blocked)));
+        banned.as_ref().unwrap_or(self).with_kept_primaries().or(banned)
+    }
+
+    /// Whether the careful policy could decide otherwise. This needs no other plan, so it also works for an excerpt.
+    pub(crate) fn may_need_precautions(&self) -> bool {
+        let cluster = &self.run.cluster;
+        let has_primaries = cluster.resources.iter().any(|(_, resource)| resource.promotable);
+        let may_keep = || may_keep_primary(self.run.cib, cluster) && !self.all_steps().places_of(Verb::Demote).is_empty();
+        (has_primaries && may_keep()) || !blocked_instances::started_again(cluster).is_empty()
+    }
+
+    /// The decision without the demotions of primaries that should stay. None if there are none.
+    fn with_kept_primaries(&self) -> Option<Self> {
+        let (cluster, plan) = (&self.run.cluster, self.all_steps());
+        let (passed_over, still_demoted) = failed_promotions::nodes_to_pass_over(self, &plan);
+        let mut demoted = plan.places_of(Verb::Demote);
+        demoted.retain(|primitive, _| !passed_over.contains_key(primitive) || still_demoted.contains_key(primitive));
+        let holds = held_primaries::holds(cluster, &demoted);
+        let mut rivals = Places::new();
+        for (primitive, node) in holds.iter().flat_map(|hold| &hold.rivals) {
+            rivals.entry(primitive.clone()).or_default().insert(node.clone());
+        }
+        let precautions = Precautions { holds, first_nodes: surplus_primaries::nodes(cluster), ..self.run.precautions.clone() }
+            .banning(BanReason::FailedPromotion, passed_over)
+            .banning(BanReason::HeldPrimary, rivals);
+        (precautions != self.run.precautions).then(|| self.again_with(precautions))
+    }
+
+    fn again_with(&self, precautions: Precautions) -> Self {
+        Snapshot::read_with(self.run.cib, self.run.settings, precautions).schedule()
+    }
+}
+
+/// Whether there is any reason to keep a primary that a plan demotes.
+fn may_keep_primary(cib: &Cib, cluster: &Cluster) -> bool {
+    cluster.resources.iter().any(|(_, resource)| !resource.managed)
+        || !failed_promotions::in_cluster(cib, cluster).is_empty()
+        || !surplus_primaries::nodes(cluster).is_empty()
+}
+
+/// Whether the document comes from a cluster of pengined. The daemon signs the node states that it writes.
+#[must_use]
+pub fn is_of_pengined(cib: &Cib) -> bool {
+    node_states(cib).any(|state| state.attr("crm-debug-origin") == Some("pengined"))
+}
+
+fn node_states(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
+    cib.root().children_named("status").flat_map(|status| status.children_named("node_state"))
+}

@@ -1,0 +1,136 @@
+//! A decision as the steps that a controller carries out.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use super::{PlanStep, StepWork, Verb, probes_first};
+use crate::cib::Cib;
+use crate::model::Places;
+use crate::schedule::Schedule;
+use crate::transition::Transition;
+
+/// The number of a step, and the index of a step that waits for it.
+pub type Precedence = (u32, usize);
+
+/// The steps that a controller carries out.
+#[derive(Debug, Clone, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Plan {
+    /// The steps, each with those that it waits for.
+    pub steps: Vec<PlanStep>,
+    /// How many agents may run at once; 0 is no limit.
+    pub batch_limit: usize,
+    /// How many live migrations one node may take part in; 0 is no limit.
+    pub migration_limit: usize,
+}
+
+/// The inputs of the steps of a plan, by the numbers of the steps.
+#[derive(Debug)]
+pub struct Inputs<'p>(BTreeMap<u32, &'p [u32]>);
+
+impl Inputs<'_> {
+    /// The numbers of some steps and of all that they wait for.
+    #[must_use]
+    pub fn reach(&self, steps: &[u32]) -> BTreeSet<u32> {
+        let mut waiting = steps.to_vec();
+        let mut found = BTreeSet::new();
+        while let Some(step) = waiting.pop() {
+            if found.insert(step) {
+                waiting.extend(self.0.get(&step).copied().unwrap_or_default());
+            }
+        }
+        found
+    }
+}
+
+impl Schedule<'_> {
+    /// The steps that a controller of ours carries out for this decision.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_plan(&self) -> Plan {
+        let plan = self.all_steps();
+        let (premature, futile) = (plan.premature_monitors(), self.futile_stops());
+        plan.without(|step| premature.contains(&step.id) || futile.contains(&step.id))
+    }
+
+    /// The whole transition as a plan.
+    pub(crate) fn all_steps(&self) -> Plan {
+        Plan::from(self.transition())
+    }
+}
+
+impl From<Transition> for Plan {
+    fn from(mut transition: Transition) -> Self {
+        let synapses = std::mem::take(&mut transition.synapses);
+        let limit = |name| transition.option(name).and_then(|text| text.parse().ok()).unwrap_or(0);
+        Self {
+            steps: synapses.into_iter().map(|synapse| PlanStep::of(synapse, &transition)).collect(),
+            batch_limit: limit("batch-limit"),
+            migration_limit: limit("migration-limit"),
+        }
+    }
+}
+
+impl Plan {
+    /// The orderings that our clusters keep to beside the inputs of the steps.
+    #[must_use]
+    pub fn orderings(&self, cib: &Cib) -> Vec<Precedence> {
+        [probes_first::orderings(self, cib), self.fencing_before_stops()].concat()
+    }
+
+    /// The plan without some of its steps, and without all that wait for them.
+    #[must_use]
+    pub fn without(mut self, is_left_out: impl Fn(&PlanStep) -> bool) -> Self {
+        if self.steps.iter().any(&is_left_out) {
+            let left_out = self.with_dependents(is_left_out);
+            self.steps.retain(|step| !left_out.contains(&step.id));
+            // Milestones alone do nothing.
+            if self.steps.iter().all(|step| matches!(step.work, StepWork::Milestone)) {
+                self.steps.clear();
+            }
+        }
+        self
+    }
+
+    /// The steps with this verb, milestones among them.
+    pub fn steps_of(&self, verb: Verb) -> impl Iterator<Item = &PlanStep> {
+        self.steps.iter().filter(move |step| step.verb == verb)
+    }
+
+    /// Those of them that call an agent.
+    pub fn calls_of(&self, verb: Verb) -> impl Iterator<Item = &PlanStep> {
+        self.steps_of(verb).filter(|step| step.call().is_some())
+    }
+
+    /// Where agents do something.
+    pub(super) fn places_of(&self, verb: Verb) -> Places {
+        let mut found = Places::new();
+        for step in self.calls_of(verb) {
+            found.entry(step.primitive().to_owned()).or_default().extend(step.node().map(str::to_owned));
+        }
+        found
+    }
+
+    /// The inputs of all steps.
+    #[must_use]
+    pub fn inputs(&self) -> Inputs<'_> {
+        Inputs(self.steps.iter().map(|step| (step.id, step.inputs.as_slice())).collect())
+    }
+
+    /// The numbers of the steps that match, and of all that wait for them.
+    pub fn with_dependents(&self, is_meant: impl Fn(&PlanStep) -> bool) -> BTreeSet<u32> {
+        let mut dependents: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
+        for step in &self.steps {
+            for &input in &step.inputs {
+                dependents.entry(input).or_default().push(step.id);
+            }
+        }
+        let mut waiting: VecDeque<u32> = self.steps.iter().filter(|step| is_meant(step)).map(|step| step.id).collect();
+        let mut found = BTreeSet::new();
+        while let Some(step) = waiting.pop_front() {
+            if found.insert(step) {
+                waiting.extend(dependents.remove(&step).unwrap_or_default());
+            }
+        }
+        found
+    }
+}

@@ -1,0 +1,107 @@
+//! Orders probes and other steps, so that nothing is decided on the guess that an unprobed resource is stopped.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Connections, Plan, PlanStep, Precedence, Verb};
+use crate::cib::Cib;
+
+/// All orderings that concern probes.
+pub(super) fn orderings(plan: &Plan, cib: &Cib) -> Vec<Precedence> {
+    if !plan.steps.iter().any(PlanStep::is_probe) {
+        return Vec::new();
+    }
+    let stops_first = stops_before_probes(plan);
+    let probes_first = probes_before_stops(plan, &stops_first);
+    [probes_before_promotions(plan), stops_first, probes_first, probes_before_demotions(plan, cib)].concat()
+}
+
+/// Promotions and shutdowns wait for probes. After a daemon has come back, something may be active or promoted on its node
+/// without anybody knowing.
+fn probes_before_promotions(plan: &Plan) -> Vec<Precedence> {
+    let mut of_primitives: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
+    let mut of_nodes: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
+    for probe in plan.steps.iter().filter(|step| step.is_probe()) {
+        of_nodes.entry(probe.node().unwrap_or_default()).or_default().push(probe.id);
+        // A probe that waits for something may wait for the promotion.
+        if probe.inputs.is_empty() {
+            of_primitives.entry(probe.primitive()).or_default().push(probe.id);
+        }
+    }
+    let probes = |step: &PlanStep| match step.verb {
+        Verb::Promote => of_primitives.get(step.primitive()),
+        Verb::Shutdown => of_nodes.get(step.node()?),
+        _ => None,
+    };
+    let waiting = plan.steps.iter().enumerate().filter_map(|(index, step)| Some((index, probes(step)?)));
+    waiting.flat_map(|(index, probes)| probes.iter().map(move |&probe| (probe, index))).collect()
+}
+
+/// Demotions wait for the probes of connected resources on their nodes. A resource that is found there has to stop first.
+fn probes_before_demotions(plan: &Plan, cib: &Cib) -> Vec<Precedence> {
+    let is_demotion = |step: &PlanStep| step.verb == Verb::Demote && step.call().is_some();
+    let demotions: Vec<(usize, &PlanStep)> = plan.steps.iter().enumerate().filter(|(_, step)| is_demotion(step)).collect();
+    if demotions.is_empty() {
+        return Vec::new();
+    }
+    let connected = Connections::of(cib).reach(demotions.iter().map(|(_, demotion)| demotion.primitive()));
+    let later = plan.with_dependents(is_demotion);
+    let mut probes: BTreeMap<Option<&str>, Vec<u32>> = BTreeMap::new();
+    for probe in plan.steps.iter().filter(|step| step.is_probe() && !later.contains(&step.id)) {
+        probes.entry(probe.node()).or_default().extend(connected.contains(probe.primitive()).then_some(probe.id));
+    }
+    let waiting = demotions.into_iter().filter_map(|(index, demotion)| Some((index, probes.get(&demotion.node())?)));
+    waiting.flat_map(|(index, probes)| probes.iter().map(move |&probe| (probe, index))).collect()
+}
+
+/// Probes wait for stops of other resources with the same agent on the same node. Otherwise a probe could find the instance
+/// that is still stopping, for example after a resource was renamed.
+fn stops_before_probes(plan: &Plan) -> Vec<Precedence> {
+    let free = || plan.steps.iter().enumerate().filter(|(_, step)| step.inputs.is_empty());
+    // What starts again is still configured, and may have to stop only because the probed resource seems to be stopped.
+    let starting: BTreeSet<&str> = plan.steps_of(Verb::Start).map(PlanStep::primitive).collect();
+    let mut stops: BTreeMap<_, Vec<&PlanStep>> = BTreeMap::new();
+    for (_, stop) in free().filter(|(_, step)| step.verb == Verb::Stop && !starting.contains(step.primitive())) {
+        stops.entry(agent_on_node(stop)).or_default().push(stop);
+    }
+    let probes = free().filter(|(_, step)| step.is_probe());
+    let waiting = probes.filter_map(|(index, probe)| Some((index, probe, stops.get(&agent_on_node(probe))?)));
+    let others = waiting.flat_map(|(index, probe, stops)| {
+        stops.iter().filter(move |stop| stop.primitive() != probe.primitive()).map(move |stop| (stop.id, index))
+    });
+    others.collect()
+}
+
+/// Stops wait for probes if the stopped resource must start again after the probed one. If the probe finds that one running,
+/// nothing has to stop. Probes that wait for stops don't count.
+fn probes_before_stops(plan: &Plan, stops_first: &[Precedence]) -> Vec<Precedence> {
+    let late: BTreeSet<usize> = stops_first.iter().map(|&(_, index)| index).collect();
+    let steps = || plan.steps.iter().enumerate();
+    let free = steps().filter(|(index, step)| step.inputs.is_empty() && !late.contains(index));
+    let probes: BTreeMap<u32, &str> =
+        free.filter(|(_, step)| step.is_probe()).map(|(_, step)| (step.id, step.primitive())).collect();
+    if probes.is_empty() {
+        return Vec::new();
+    }
+    let mut stops: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    for (index, step) in steps().filter(|(_, step)| step.verb.takes_down()) {
+        stops.entry(step.primitive()).or_default().push(index);
+    }
+    let mut starts: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
+    for step in plan.steps.iter().filter(|step| step.verb.brings_up() && stops.contains_key(step.primitive())) {
+        starts.entry(step.primitive()).or_default().push(step.id);
+    }
+    let inputs = plan.inputs();
+    let mut waiting = Vec::new();
+    for (name, starts) in starts {
+        let others = inputs.reach(&starts).into_iter().filter(|step| probes.get(step).is_some_and(|probed| *probed != name));
+        waiting.extend(others.flat_map(|probe| stops[name].iter().map(move |&index| (probe, index))));
+    }
+    waiting
+}
+
+/// The class, provider and type of an agent.
+type Agent<'p> = (&'p str, Option<&'p str>, &'p str);
+
+fn agent_on_node(step: &PlanStep) -> (Option<&str>, Option<Agent<'_>>) {
+    (step.node(), step.call().map(|call| (call.class.as_str(), call.provider.as_deref(), call.kind.as_str())))
+}

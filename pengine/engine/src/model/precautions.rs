@@ -1,0 +1,96 @@
+//! Bans and holds that a careful decision adds to the configured ones. `analysis/careful/` finds them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::Role;
+
+/// The names of nodes, by primitive.
+pub type Places = BTreeMap<String, BTreeSet<String>>;
+
+/// What one run adds to the configuration.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Precautions {
+    /// The nodes that the clones of some primitives are banned from, by the reason.
+    pub bans: BTreeMap<BanReason, Places>,
+    /// The primaries that stay for a resource that the cluster can't stop.
+    pub holds: Vec<Hold>,
+    /// The nodes whose histories are read first, so that they get the instances of a clone first.
+    pub first_nodes: BTreeSet<String>,
+}
+
+/// Why a precaution bans a clone from a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum BanReason {
+    /// Its instance there is blocked by a failed stop.
+    FailedStop,
+    /// Its promotion has failed there, and the primary is healthy.
+    FailedPromotion,
+    /// The primary elsewhere can't be demoted.
+    HeldPrimary,
+}
+
+/// A primary that stays, and the resource that holds it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Hold {
+    /// The promotable clone.
+    pub primary: String,
+    /// The node where it stays promoted.
+    pub node: String,
+    /// The primitive that has to run with it.
+    pub dependent: String,
+    /// That primitive is blocked by a failure. Otherwise it is unmanaged.
+    pub is_blocked: bool,
+    /// The resources that are unmanaged for it, with their parts.
+    pub(crate) left_alone: BTreeSet<String>,
+    /// Those of them that are clones or in clones. They are unmanaged only on the node.
+    pub(crate) cloned: BTreeSet<String>,
+    /// The primitives and nodes that must not be promoted. The scheduler could put them before an unmanaged primary (INST-49).
+    pub(crate) rivals: Vec<(String, String)>,
+}
+
+impl Precautions {
+    /// Whether a hold unmanages a resource on all nodes.
+    pub fn unmanage(&self, resource: &str) -> bool {
+        self.holds.iter().any(|hold| hold.left_alone.contains(resource) && !hold.cloned.contains(resource))
+    }
+
+    /// Whether a hold unmanages the instance of a cloned resource on a node.
+    pub fn unmanage_on(&self, resource: &str, node: &str) -> bool {
+        self.holds.iter().any(|hold| hold.node == node && hold.cloned.contains(resource))
+    }
+
+    /// The same precautions with further bans.
+    pub fn banning(mut self, reason: BanReason, places: Places) -> Self {
+        if !places.is_empty() {
+            self.bans.insert(reason, places);
+        }
+        self
+    }
+}
+
+impl BanReason {
+    /// The role that is banned. None means all roles.
+    pub fn role(self) -> Option<Role> {
+        (self != Self::FailedStop).then_some(Role::Promoted)
+    }
+
+    /// What lists of scores show in place of a constraint's id.
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::FailedStop => "pengine:failed-stop",
+            Self::FailedPromotion => "pengine:failed-promotion",
+            Self::HeldPrimary => "pengine:held-primary",
+        }
+    }
+
+    /// The reason for an element of an old input. Earlier versions saved their precautions as constraints and sets with these ids.
+    pub fn of_old_id(id: &str) -> Option<Self> {
+        let prefixes = [
+            ("failed-stop-blocks-", Self::FailedStop),
+            ("failed-promotion-on-", Self::FailedPromotion),
+            ("held-for-a-dependent-", Self::HeldPrimary),
+        ];
+        prefixes.into_iter().find(|(prefix, _)| id.starts_with(prefix)).map(|(_, reason)| reason)
+    }
+}
