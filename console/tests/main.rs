@@ -8,6 +8,7 @@ mod access;
 mod browser;
 mod client;
 mod pam;
+mod same_changes;
 
 use std::process::ExitCode;
 
