@@ -326,6 +326,22 @@ fn the_daemon_takes_its_stops_back_when_the_time_is_up() {
 }
 
 #[test]
+fn a_stop_during_a_removal_is_not_taken_back() {
+    let mut world = running_site("");
+    world.hang("web", "stop");
+    let details = RequestDetails {
+        on_stuck_removal: Some(OnStuckRemoval::Restore { timeout_ms: Some(1000) }),
+        ..RequestDetails::default()
+    };
+    let source = RequestSource::new(None, Author::new("ann", "pengine")).with_details(details);
+    world.happens(NodeEvent::UserRequest(source, RequestId(1000), make(patch(DELETE_SITE))));
+    assert!(matches!(world.ask(make(stop("files"))), Reply::Changed { .. }));
+    world.run_for(2000);
+    assert!(refusal(world.reply(RequestId(1000)).unwrap()).ends_with("is restored"));
+    assert_eq!(world.saved().matches("Stopped").count(), 1, "{}", world.saved());
+}
+
+#[test]
 fn a_careful_removal_of_an_unmanaged_resource_stops_nothing() {
     let mut world = running_site("");
     change(&mut world, "ip", ResourceChange::Unmanage);

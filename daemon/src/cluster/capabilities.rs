@@ -3,7 +3,7 @@
 use pengine_control::{Change, NodeChange};
 
 use super::OLDEST_PROTOCOL;
-use crate::core::{Ask, Call};
+use crate::core::{Ask, Call, SharedChange};
 
 /// The version of the protocol that has brought access control lists.
 const ACLS: u32 = 3;
@@ -46,6 +46,11 @@ impl Capabilities {
     /// Whether nodes report that their disks no longer have a configuration which was given up.
     pub(super) fn reports_withdrawals(self) -> bool {
         self.protocol >= 6
+    }
+
+    /// Whether all nodes can read a change of the shared state.
+    pub(super) fn can_share(self, change: &SharedChange) -> bool {
+        self.protocol >= 6 || !matches!(change, SharedChange::Removals(_))
     }
 
     /// Whether a call can be sent to the coordinator. `is_limited`: access control lists apply to it, which an older one would ignore.

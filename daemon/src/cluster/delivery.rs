@@ -171,6 +171,7 @@ impl ClusterNode {
                 }
                 core::CoreOutput::Publish(event) => self.outgoing.push(Message::Publish(event)),
                 core::CoreOutput::ShutdownAllowed(node) => self.outgoing.push(Message::ShutdownAllowed(node)),
+                core::CoreOutput::Share(change) if !self.capabilities.can_share(&change) => {}
                 core::CoreOutput::Share(change) => self.outgoing.supplement(Supplement::Shared(change)),
             }
         }

@@ -364,8 +364,8 @@ pub enum Refusal {
          and that change can be lost when the other nodes return"
     )]
     NoQuorum,
-    /// The coordinator was lost before it confirmed the change.
-    #[error("the node that decides was lost before it said whether the change is made; look whether it is, and repeat it if not")]
+    /// The coordinator was lost, or its term ended, before it confirmed the change.
+    #[error("a node joined or left before the cluster confirmed the change; check whether it was made, and repeat it if not")]
     CoordinatorLost,
     /// The daemon is about to end.
     #[error("the daemon is shutting down")]

@@ -151,7 +151,11 @@ pub fn entries(
         let goes_on =
             |(_, next): &(u32, EditableCib)| next.root().attr("update-user") == user && is_part_of_removal(&after, next);
         if !(prepares_removal(&after) && saved.peek().is_some_and(goes_on)) {
-            entries.push(Entry::between(std::mem::replace(&mut before, after.clone()), after, number, &secrets));
+            let entry = Entry::between(std::mem::replace(&mut before, after.clone()), after, number, &secrets);
+            // A removal that was taken back has changed nothing.
+            if !(entry.changes.is_empty() && prepares_removal(&entry.after)) {
+                entries.push(entry);
+            }
         }
     }
     Ok(entries)

@@ -5,7 +5,7 @@ use std::time::Duration;
 use clap::Args;
 use pengine::Cib;
 use pengine::cib::edit::moves;
-use pengine::cib::{EditableCib, write_xml};
+use pengine::cib::{EditableCib, ElementRef, write_xml};
 use pengine_control::{Change, CibChange, ClientError, Reply, Request, Step, Version, exit_status};
 use pengine_controller::core::Ask;
 use pengine_controller::core::change::Move;
@@ -128,7 +128,11 @@ impl MoveArgs {
         // The constraint must go also if the move has failed. If it was never saved, nothing has to go.
         let is_saved = moved.is_ok() || daemon.status()?.version.epoch != version.epoch;
         let cleared = is_saved.then(|| args.carry_out(daemon, &Submission::from(clear.clone()).by_constraints(clear), deadline));
-        let gone = if cleared.as_ref().is_some_and(Result::is_ok) { "\nThe constraint of the move is removed again" } else { "" };
+        // The wait after the removal may have timed out, too.
+        let is_as_before = || daemon.configuration().is_ok_and(|(now, _)| new_moves(&present, now.root()).is_empty());
+        let is_gone = cleared.as_ref().is_some_and(|cleared| cleared.is_ok() || is_as_before());
+        let gone =
+            if is_gone { "\nThe constraint of the move is removed again, so the resource may end up where it was" } else { "" };
         let mut saved = moved.map_err(|error| CommandError { message: format!("{}{gone}", error.message), ..error })?;
         if let Some(cleared) = cleared {
             saved.version = cleared?.version;
@@ -137,12 +141,16 @@ impl MoveArgs {
     }
 }
 
-/// The patch that removes the constraints which a move has added or changed.
-fn removal_of_new_moves(before: &EditableCib, after: &Cib) -> Change {
+/// The ids of the constraints that a move has added or changed.
+fn new_moves<'c>(before: &EditableCib, after: ElementRef<'c>) -> Vec<&'c str> {
     let known: Vec<String> = moves(before.root()).map(|found| write_xml(found.element)).collect();
-    let new = moves(after.root()).filter(|found| !known.contains(&write_xml(found.element)));
+    moves(after).filter(|found| !known.contains(&write_xml(found.element))).filter_map(|found| found.element.id()).collect()
+}
+
+/// The patch that removes them.
+fn removal_of_new_moves(before: &EditableCib, after: &Cib) -> Change {
     let deletions: String =
-        new.filter_map(|found| Some(format!(r#"<delete><rsc_location id="{}"/></delete>"#, found.element.id()?))).collect();
+        new_moves(before, after.root()).iter().map(|id| format!(r#"<delete><rsc_location id="{id}"/></delete>"#)).collect();
     Change::Cib(CibChange::Patch { xml: format!("<patch>{deletions}</patch>"), base: None })
 }
 

@@ -60,7 +60,7 @@ pub fn stopping_text(forecast: &Forecast) -> Option<String> {
 /// What a change sets off, in one line.
 #[must_use]
 pub fn effect_text(forecast: &Forecast) -> String {
-    let line = line_of(forecast, forecast.summary.iter().collect());
+    let line = line_of(forecast, forecast.summary.iter().collect(), false);
     if forecast.summary.iter().any(|step| step.action == StepKind::Fence) {
         format!("If the fencing succeeds: {line}")
     } else {
@@ -73,9 +73,9 @@ pub fn effect_text(forecast: &Forecast) -> String {
 pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus) -> String {
     const OTHERWISE: &str = "the cluster has not ended up as planned, see 'pengine status'";
     match forecast.summary.iter().partition::<Vec<_>, _>(|step| has_come_true(step, after)) {
-        (true_steps, others) if others.is_empty() => line_of(forecast, true_steps),
+        (true_steps, others) if others.is_empty() => line_of(forecast, true_steps, true),
         (true_steps, _) if true_steps.is_empty() => format!("But {OTHERWISE}"),
-        (true_steps, _) => format!("{}; otherwise {OTHERWISE}", line_of(forecast, true_steps)),
+        (true_steps, _) => format!("{}; otherwise {OTHERWISE}", line_of(forecast, true_steps, true)),
     }
 }
 
@@ -91,24 +91,26 @@ fn has_come_true(step: &Step, after: &ClusterStatus) -> bool {
     }
 }
 
-fn line_of(forecast: &Forecast, mut steps: Vec<&Step>) -> String {
+fn line_of(forecast: &Forecast, mut steps: Vec<&Step>, is_over: bool) -> String {
     let homeless = forecast.problems.iter().filter(|problem| problem.kind == ProblemKind::StoppedResource);
     let homeless: BTreeSet<&str> = homeless.map(|problem| problem.subject.as_str()).collect();
     let is_stranded =
         |step: &Step| step.action == StepKind::Stop && step.resource.as_deref().is_some_and(|id| homeless.contains(id));
     // The line may be cut, so downtime comes first.
     steps.sort_by_key(|step| (!is_stranded(step), !step.action.interrupts()));
-    let mut effects: Vec<String> = steps.iter().take(IN_A_LINE).map(|step| effect(step, is_stranded(step))).collect();
+    let mut effects: Vec<String> = steps.iter().take(IN_A_LINE).map(|step| effect(step, is_stranded(step), is_over)).collect();
     effects.extend((steps.len() > IN_A_LINE).then(|| format!("and {} more", steps.len() - IN_A_LINE)));
     if effects.is_empty() { "Nothing starts, stops or moves".to_owned() } else { effects.join("; ") }
 }
 
-fn effect(step: &Step, is_stranded: bool) -> String {
+fn effect(step: &Step, is_stranded: bool, is_over: bool) -> String {
     let (resource, node) = (step.resource.as_deref().unwrap_or_default(), &step.node);
     let target = step.target.as_deref().unwrap_or_default();
     match step.action {
         StepKind::Stop if is_stranded => format!("{resource} stops on {node}, and can run nowhere"),
         StepKind::Stop => format!("{resource} stops on {node}"),
+        // A probe may have found it running.
+        StepKind::Start if is_over => format!("{resource} runs on {node}"),
         StepKind::Start => format!("{resource} starts on {node}"),
         StepKind::Restart => format!("{resource} restarts on {node}"),
         StepKind::Reload => format!("{resource} reloads on {node}"),
@@ -145,7 +147,7 @@ mod tests {
             };
             outcome_text(&forecast, &ClusterStatus { resources: vec![db], ..ClusterStatus::default() })
         };
-        assert_eq!(text(Role::Promoted), effect_text(&forecast));
-        assert!(text(Role::Unpromoted).starts_with("db starts on n1; otherwise the cluster has not ended up as planned"));
+        assert_eq!(text(Role::Promoted), "db runs on n1; db is promoted on n1");
+        assert!(text(Role::Unpromoted).starts_with("db runs on n1; otherwise the cluster has not ended up as planned"));
     }
 }

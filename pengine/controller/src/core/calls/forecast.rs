@@ -68,7 +68,8 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         .filter(|issue| is_blocked(issue) && (has_new_orders(issue, &views) || issue.shortfall().is_some() && is_new(issue)));
     let held_back: BTreeSet<&str> = held_back.map(|issue| base_name(issue.subject())).collect();
     forecast.held_back = held_back.into_iter().map(str::to_owned).collect();
-    forecast.stopped_first = Some(rehearsal.stopped_first.iter().cloned().collect());
+    let is_own = |id: &&String| core.configurator.leaving_primitives().all(|other| other != *id);
+    forecast.stopped_first = Some(rehearsal.stopped_first.iter().filter(is_own).cloned().collect());
     forecast.same_configuration = before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
     let may_be_lost = || check_authority(&core.context, || fences_differently(&core.context, after)).is_err();
     if !forecast.same_configuration && may_be_lost() && !core.context.document.has_quorum_policy(&["ignore"]) {
@@ -178,7 +179,9 @@ fn adapt_to_rehearsal(verdict: &mut Verdict, actions: &[Step]) -> bool {
 /// but not for which change.
 fn has_new_orders(issue: &Issue, [before, after]: &[ConfigurationView; 2]) -> bool {
     let name = base_name(issue.subject());
-    let Some((old, new)) = before.primitives().get(name).zip(after.primitives().get(name)) else { return false };
+    let Some(old) = before.primitives().get(name) else { return false };
+    // A removal asks for a stop.
+    let Some(new) = after.primitives().get(name) else { return true };
     // New parameters ask nothing of an instance that doesn't run.
     let is_active = !matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Running | Wanted::Start(_), .. }));
     is_active && (old.parameters != new.parameters || new.is_told_to_stop != old.is_told_to_stop)

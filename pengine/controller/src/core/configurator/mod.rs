@@ -6,6 +6,7 @@ mod held_changes;
 mod own_settings;
 pub(super) mod removal;
 mod replaced_agents;
+mod restoration;
 pub(super) mod stuck_removal;
 mod thresholds;
 
@@ -130,6 +131,8 @@ pub(super) struct Configurator {
     is_unsaved: bool,
     /// The changes that wait for resources to stop.
     removals: Vec<removal::Removal>,
+    /// The unfinished removals of earlier coordinators are taken back.
+    has_restored_inherited: bool,
 }
 
 /// What the configurator is told.
@@ -153,6 +156,7 @@ impl Configurator {
             ConfiguratorInput::Continue => {
                 self.release_held_changes(context);
                 self.continue_removals(context);
+                self.review_undos(context);
             }
         }
     }
@@ -260,6 +264,7 @@ impl Configurator {
                         Err(Refusal::Invalid { reason: format!("nothing was changed: {}", draft.corrections.join("; ")) })
                     } else {
                         end_transient_switches(context, &pending.change);
+                        self.keep_requested_stops(context, &pending);
                         Ok(context.document.version())
                     };
                     pending.reply(context, result);
@@ -311,6 +316,7 @@ impl Configurator {
                 let what = describe(&pending);
                 context.publish(Happening::Configured { version, what });
                 end_transient_switches(context, &pending.change);
+                self.keep_requested_stops(context, &pending);
                 pending.reply(context, Ok(version));
                 forget_replaced_agents(context);
                 renew_monitors(context, &thresholds);

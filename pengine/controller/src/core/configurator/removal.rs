@@ -7,7 +7,7 @@
 //! The same holds for a primitive that stays but loses its instances, for example because its clone is deleted.
 //!
 //! Only the coordinator knows of the waiting change. If its term ends, the client learns that the change is uncertain. The resources
-//! are then still configured and stop in order, so the client can safely repeat the change.
+//! are then still configured, so the client can safely repeat the change. They go on stopping, unless `restoration.rs` takes that back.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
@@ -19,11 +19,13 @@ use pengine::{Cib, Snapshot};
 use pengine_control::{Change, CibChange, Refusal, ResourceChange, Version};
 use serde::{Deserialize, Serialize};
 
+use super::restoration::keep_undo;
 use super::stuck_removal::{Aftermath, Trouble};
 use super::{ConfigurationChange, Configurator, PendingChange, Stage};
 use crate::core::change::stop_primitives;
 use crate::core::context::Context;
 use crate::core::document::{Draft, base_name};
+use crate::core::shared::RemovalUndo;
 use crate::core::{
     Answer, Author, Caller, Checks, DAEMON, Document, OnStuckRemoval, StuckRemoval, Terms, Unstoppable, Work,
     stops_before_removal,
@@ -38,7 +40,7 @@ pub(super) struct Removal {
     requested: PendingChange,
     primitives: Ids,
     /// The configuration before the stops.
-    original: String,
+    pub(super) original: String,
     /// The configuration that stops the primitives, and its version.
     stopping: (String, Version),
     /// The configuration that was requested.
@@ -51,6 +53,22 @@ pub(super) struct Removal {
     failed: Ids,
     /// How far the core was when it last looked at the primitives. A look reads the whole document.
     seen_at: Option<Progress>,
+}
+
+impl Removal {
+    /// None if its stops are never taken back.
+    pub(super) fn undo(&self) -> Option<RemovalUndo> {
+        matches!(self.requested.terms.on_stuck_removal, OnStuckRemoval::Restore { .. }).then(|| RemovalUndo {
+            primitives: self.primitives.clone(),
+            original: self.original.clone(),
+            stopping: self.stopping.0.clone(),
+            by: by_daemon_for(&self.requested.by),
+        })
+    }
+
+    pub(super) fn is_undone_by(&self, undo: &RemovalUndo) -> bool {
+        self.primitives == undo.primitives
+    }
 }
 
 /// Differs after each decision and each transition.
@@ -96,7 +114,7 @@ impl Configurator {
         let version = if is_new { stopping.version } else { context.document.version() };
         let wanted = draft.configuration();
         stopping.corrections = draft.corrections;
-        self.removals.push(Removal {
+        let removal = Removal {
             requested,
             primitives,
             original: context.document.configuration(),
@@ -106,7 +124,9 @@ impl Configurator {
             until_ms,
             failed: Ids::new(),
             seen_at: None,
-        });
+        };
+        keep_undo(context, removal.undo());
+        self.removals.push(removal);
         is_new.then_some((step, stopping))
     }
 
@@ -171,7 +191,7 @@ impl Configurator {
     }
 
     /// Makes a configuration take the place of the one with the stops. What others have changed since then stays.
-    fn replace_stops(&mut self, context: &mut Context, pending: PendingChange, stopping: &str, next: &str) {
+    pub(super) fn replace_stops(&mut self, context: &mut Context, pending: PendingChange, stopping: &str, next: &str) {
         let merged = EditableCib::parse(next).and_then(|mut next| {
             next.merge(&EditableCib::parse(stopping)?, &EditableCib::parse(&context.document.cib().to_xml())?);
             Ok(next.to_xml())

@@ -1,5 +1,8 @@
 //! Counters and gauges, in Prometheus' text form.
 
+use std::collections::BTreeSet;
+
+use pengine::base_name;
 use serde::{Deserialize, Serialize};
 
 use super::Overview;
@@ -28,6 +31,11 @@ impl Overview<'_> {
         let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
         let unknown = status.resources.iter().filter(|resource| status.is_unknown(resource)).count();
         let active = status.resources.iter().filter(|resource| resource.node.is_some()).count() - unknown;
+        let instances =
+            |has_failed| status.resources.iter().filter(move |found| found.node.is_some() && found.failed == has_failed);
+        let [failing, healthy]: [BTreeSet<&str>; 2] =
+            [true, false].map(|has_failed| instances(has_failed).map(|found| base_name(&found.id)).collect());
+        let down = &verdict.down() | &(&failing - &healthy);
         let online = status.nodes.iter().filter(|node| node.online).count();
         let values = [
             ("counter", "decisions_total", "How often it was decided what has to be done.", decisions),
@@ -38,7 +46,7 @@ impl Overview<'_> {
             ("counter", "fenced_total", "Nodes that were fenced.", fenced),
             ("gauge", "nodes_online", "Nodes that are there.", count(online)),
             ("gauge", "resources_active", "Resources that are active.", count(active)),
-            ("gauge", "resources_down", "Resources that should run, and run nowhere.", count(verdict.down().len())),
+            ("gauge", "resources_down", "Resources that should run, and run nowhere or have failed.", count(down.len())),
             ("gauge", "resources_unknown", "Resources on lost nodes that are not fenced yet.", count(unknown)),
             ("gauge", "failures", "Failures that are not forgotten.", count(status.failures.len())),
             ("gauge", "problems", "Problems that 'pengine status' names.", count(verdict.problems().count())),

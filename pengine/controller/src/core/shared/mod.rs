@@ -17,8 +17,8 @@ pub use deadline::Deadline;
 pub use fencing::{FencingChange, JoinedDaemon, SharedFencing};
 pub use notifications::{ActionKey, NotificationChange, OwedNotifications, OwedStep, TransitionKey};
 
-use super::Document;
 use super::status_change::StatusChange;
+use super::{Caller, Document};
 
 /// State that all nodes have beside the document.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -34,6 +34,9 @@ pub struct SharedState {
     pub(crate) corosync_members: BTreeSet<String>,
     /// The order in which primitives had to stop, before a change removed some of them while they ran.
     pub(crate) stop_order: Vec<String>,
+    /// The removals whose stops are taken back if they can't be finished.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) removals: Vec<RemovalUndo>,
     /// The only daemon has met no other one since its start, and its node was not the last to run.
     pub may_have_missed_changes: bool,
 }
@@ -43,6 +46,16 @@ pub struct SharedState {
 pub struct Migration {
     pub(crate) source: String,
     pub(crate) target: String,
+}
+
+/// What a coordinator needs to take back the stops of a removal.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RemovalUndo {
+    pub(crate) primitives: BTreeSet<String>,
+    /// The configurations without the stops and with them.
+    pub(crate) original: String,
+    pub(crate) stopping: String,
+    pub(crate) by: Caller,
 }
 
 /// A cluster waits for further nodes only once, when it starts (NODE-7).
@@ -82,6 +95,8 @@ pub enum SharedChange {
     StartWait(StartWait),
     CorosyncMembers(BTreeSet<String>),
     StopOrder(Vec<String>),
+    /// Nodes before version 6 of the protocol can't read this one.
+    Removals(Vec<RemovalUndo>),
     /// A change of the document.
     Status(StatusChange),
 }
@@ -102,6 +117,7 @@ impl SharedState {
             SharedChange::StartWait(wait) => self.start_wait = wait.clone(),
             SharedChange::CorosyncMembers(members) => self.corosync_members.clone_from(members),
             SharedChange::StopOrder(order) => self.stop_order.clone_from(order),
+            SharedChange::Removals(removals) => self.removals.clone_from(removals),
             SharedChange::Status(change) => document.apply_status_change(change),
         }
     }
