@@ -2,21 +2,23 @@
 
 use super::supplement::Envelope;
 
-/// How long after a message the next routine one may be sent, in milliseconds.
+/// How long after a message a busy node may send the next routine one, in milliseconds.
 const GAP_MS: u64 = 20;
+/// How many messages a node that has been quiet may send without a gap. That is enough to recover or move a group.
+const BURST: u64 = 16;
 
 /// What a node has not sent yet. To the other nodes that looks like a slow network.
 #[derive(Debug, Default)]
 pub(super) struct Outbox {
     held: Envelope,
-    /// Routine messages wait until this moment, in milliseconds.
-    not_before_ms: u64,
+    /// When the messages so far would have been sent with a gap after each, in milliseconds.
+    spaced_until_ms: u64,
 }
 
 impl Outbox {
     /// Adds a batch, which may be empty. Returns what must be sent now, in order.
     pub(super) fn pass(&mut self, batch: Envelope, now_ms: u64, may_hold: bool) -> Vec<Envelope> {
-        let may_hold = may_hold && now_ms < self.not_before_ms && batch.is_routine();
+        let may_hold = may_hold && now_ms < self.not_before_ms() && batch.is_routine();
         let mut due = Vec::new();
         if self.held.term == batch.term {
             self.held.append(batch);
@@ -28,14 +30,19 @@ impl Outbox {
         }
         due.retain(|batch| !batch.is_empty());
         if !due.is_empty() {
-            self.not_before_ms = now_ms + GAP_MS;
+            self.spaced_until_ms = (self.spaced_until_ms.max(now_ms) + GAP_MS).min(now_ms + BURST * GAP_MS);
         }
         due
     }
 
     /// When the held messages are due, in milliseconds.
     pub(super) fn deadline(&self) -> Option<u64> {
-        (!self.held.is_empty()).then_some(self.not_before_ms)
+        (!self.held.is_empty()).then_some(self.not_before_ms())
+    }
+
+    /// Routine messages wait until this moment, in milliseconds.
+    fn not_before_ms(&self) -> u64 {
+        self.spaced_until_ms.saturating_sub((BURST - 1) * GAP_MS)
     }
 }
 
@@ -56,7 +63,9 @@ mod tests {
         let [a, b, c] = [1, 2, 3].map(|number| Message::ReportHandled { node: "n".to_owned(), number });
         let one = |term, message: &Message| batch(term, std::slice::from_ref(message));
         let mut outbox = Outbox::default();
-        assert_eq!(outbox.pass(one(1, &a), 100, true), [one(1, &a)]);
+        for _ in 0..BURST {
+            assert_eq!(outbox.pass(one(1, &a), 100, true), [one(1, &a)]);
+        }
         assert_eq!((outbox.pass(one(1, &b), 101, true), outbox.pass(one(1, &c), 102, true)), (vec![], vec![]));
         assert_eq!(outbox.deadline(), Some(100 + GAP_MS));
         assert_eq!(outbox.pass(batch(1, &[]), 100 + GAP_MS, true), [batch(1, &[b.clone(), c])]);
@@ -69,5 +78,8 @@ mod tests {
         assert_eq!(outbox.pass(one(1, &a), 123, true), []);
         assert_eq!(outbox.pass(one(2, &b), 124, false), [one(1, &a), one(2, &b)]);
         assert_eq!(outbox.deadline(), None);
+        for _ in 0..BURST {
+            assert_eq!(outbox.pass(one(2, &a), 124 + BURST * GAP_MS, true), [one(2, &a)]);
+        }
     }
 }
