@@ -5,7 +5,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use pengine::cib::TimeZone;
 use pengine_control::{Event as ClusterEvent, Reply, Version};
-use tokio::sync::oneshot;
+use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, sleep_until};
 
 use crate::alerts::Alert;
@@ -59,6 +59,10 @@ pub trait EffectHandler {
     fn call(&mut self, call: AgentCall);
     /// Cancels a call.
     fn cancel(&mut self, call: CallId);
+    /// Takes the receiver of the resources whose processes have exited, if it watches them.
+    fn take_exits(&mut self) -> Option<mpsc::UnboundedReceiver<String>> {
+        None
+    }
     /// Saves a configuration.
     fn save(&mut self, version: Version, xml: String);
     /// Keeps the input of a transition.
@@ -126,6 +130,7 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
         };
         let mut zone = crate::time_zone::follow();
         running.set_time_zone(&zone.borrow_and_update());
+        let mut exits = running.parts.effect_handler.take_exits();
         let mut waiting = Vec::with_capacity(BATCH);
         loop {
             let due = running.next_due();
@@ -135,6 +140,7 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
                 signal = signals.next() => running.handle_signal(signal),
                 Ok(()) = zone.changed() => running.set_time_zone(&zone.borrow_and_update()),
                 1.. = running.parts.receiver.inputs.recv_many(&mut waiting, BATCH) => waiting.drain(..).for_each(|input| running.handle_input(input)),
+                Some(resource) = async { exits.as_mut()?.recv().await } => running.parts.node.note_exit(running.parts.clock.now(), &resource),
                 () = until(due) => {}
             }
             running.handle_timers();

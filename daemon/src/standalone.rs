@@ -140,6 +140,10 @@ impl Node for StandaloneNode {
         self.controller.core_mut().set_time_zone(now, zone);
     }
 
+    fn note_exit(&mut self, now: Now, resource: &str) {
+        self.controller.workers_mut().for_each(|worker| worker.note_exit(now, resource));
+    }
+
     fn reliability(&self, _: Now) -> Reliability {
         if self.controller.workers().all(Worker::runs_nothing) { Reliability::NothingRuns } else { Reliability::Connected }
     }

@@ -206,6 +206,10 @@ impl EffectHandler for Machine {
         self.executor.cancel(call);
     }
 
+    fn take_exits(&mut self) -> Option<tokio::sync::mpsc::UnboundedReceiver<String>> {
+        self.executor.take_exits()
+    }
+
     fn save(&mut self, version: Version, xml: String) {
         self.disk.save(version, xml);
     }

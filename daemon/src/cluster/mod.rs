@@ -366,6 +366,10 @@ impl Node for ClusterNode {
         }
     }
 
+    fn note_exit(&mut self, now: Now, resource: &str) {
+        self.worker.note_exit(now, resource);
+    }
+
     fn reliability(&self, now: Now) -> Reliability {
         self.own_reliability(now)
     }

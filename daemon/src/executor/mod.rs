@@ -9,6 +9,7 @@ mod call_limits;
 mod call_record;
 mod concurrency;
 mod environment;
+mod exits;
 mod folders;
 mod heartbeat;
 mod launch;
@@ -34,11 +35,12 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use pengine::agent::SecretValues;
-use tokio::sync::{Mutex, watch};
+use tokio::sync::{Mutex, mpsc, watch};
 use tokio::time::{sleep, timeout};
 
 use self::call_limits::CallLimits;
 use self::concurrency::{ConcurrencyLimits, PLACE_TIME, Permit};
+use self::exits::Exits;
 use self::metadata::MetadataCache;
 use self::orphans::Orphans;
 use self::outcome::{CallOutcome, ocf_status};
@@ -61,6 +63,7 @@ pub struct Executor {
     inbox: Inbox,
     /// What cancels each call. Some calls may have ended.
     cancels: HashMap<CallId, watch::Sender<bool>>,
+    exits: Option<mpsc::UnboundedReceiver<String>>,
 }
 
 /// What calls share.
@@ -68,6 +71,7 @@ pub struct Executor {
 struct Context {
     settings: ExecutorSettings,
     orphans: Orphans,
+    exits: Exits,
     limits: ConcurrencyLimits,
     metadata: MetadataCache,
     systemd: Systemd,
@@ -86,7 +90,9 @@ impl Executor {
     pub fn new(settings: ExecutorSettings, inbox: Inbox) -> io::Result<Self> {
         folders::prepare(&settings)?;
         agent_log::prepare(&settings)?;
+        let (exits, hints) = Exits::new(&settings);
         let context = Context {
+            exits,
             orphans: Orphans::find(&settings)?,
             limits: ConcurrencyLimits::new(settings.most_at_once),
             metadata: MetadataCache::default(),
@@ -95,7 +101,12 @@ impl Executor {
             device_lists: Mutex::default(),
             settings,
         };
-        Ok(Self { context: Arc::new(context), inbox, cancels: HashMap::new() })
+        Ok(Self { context: Arc::new(context), inbox, cancels: HashMap::new(), exits: Some(hints) })
+    }
+
+    /// Takes the receiver of the resources whose processes have exited between two monitors. There is only one.
+    pub fn take_exits(&mut self) -> Option<mpsc::UnboundedReceiver<String>> {
+        self.exits.take()
     }
 
     /// Starts a call as soon as the limits allow it. An event brings its result.
@@ -104,8 +115,10 @@ impl Executor {
         self.cancels.retain(|_, cancel| !cancel.is_closed());
         self.cancels.insert(call.id, cancel);
         let (context, inbox) = (Arc::clone(&self.context), self.inbox.clone());
+        context.exits.before(&call);
         tokio::spawn(async move {
             let result = context.handle(&call, cancelled, &inbox).await;
+            context.exits.after(&context, &call, &result);
             tracing::debug!(resource = call.resource, action = call.action, ?result, "call ended");
             inbox.send(NodeEvent::CallEnded(call.id, result)).await;
         });

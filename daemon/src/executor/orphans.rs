@@ -4,7 +4,6 @@
 //! A process of a service must never be ended in an agent's place (NODE-37). So only a [`call_record`] makes it certain that a
 //! process is an agent. One that merely looks like an agent is waited for, and left alone.
 
-use std::borrow::Cow;
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -14,15 +13,13 @@ use rustix::process::{Pid, Signal, kill_process_group};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
-use super::process_info::ProcessInfo;
+use super::process_info::{ProcessInfo, TICK_MS, Variables};
 use super::{ExecutorSettings, call_record, environment, folders};
 
 /// How often to check whether an agent has ended.
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 /// The timeout of an agent that has none in its environment.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(60);
-/// The unit of the start times of processes.
-const TICK_MS: u64 = 10;
 /// The actions that a process without a record must have as its last argument to look like an agent.
 const ACTIONS: [&str; 11] =
     ["start", "stop", "monitor", "status", "notify", "promote", "demote", "reload", "reload-agent", "migrate_to", "migrate_from"];
@@ -111,9 +108,8 @@ fn find(settings: &ExecutorSettings) -> io::Result<Vec<Orphan>> {
         let Some(info) = ProcessInfo::of(process).filter(|info| info.group == process && info.session != process) else {
             continue;
         };
-        let environment = fs::read(format!("/proc/{process}/environ")).unwrap_or_default();
-        let variables: Vec<Cow<'_, str>> = environment.split(|&byte| byte == 0).map(String::from_utf8_lossy).collect();
-        let value = |name| variables.iter().find_map(|variable| variable.strip_prefix(name)?.strip_prefix('='));
+        let variables = Variables::of(process);
+        let value = |name| variables.get(name);
         let record = value(call_record::VARIABLE).map(Path::new);
         let is_certain = match record.map(|path| records.get(path)) {
             Some(Some(text)) if text.parse() == Ok(process) => true,

@@ -2,6 +2,31 @@
 
 use std::fs;
 
+use rustix::time::{ClockId, clock_gettime};
+
+/// The unit of the start times of processes.
+pub(super) const TICK_MS: u64 = 10;
+
+/// The present time, by the clock of [`ProcessInfo::started`].
+pub(super) fn ticks_since_boot() -> u64 {
+    let now = clock_gettime(ClockId::Boottime);
+    (now.tv_sec.unsigned_abs() * 1000 + now.tv_nsec.unsigned_abs() / 1_000_000) / TICK_MS
+}
+
+/// The environment of a process. It is empty if the process has ended, or belongs to another user.
+#[derive(Debug)]
+pub(super) struct Variables(String);
+
+impl Variables {
+    pub(super) fn of(process: i32) -> Self {
+        Self(String::from_utf8_lossy(&fs::read(format!("/proc/{process}/environ")).unwrap_or_default()).into_owned())
+    }
+
+    pub(super) fn get(&self, name: &str) -> Option<&str> {
+        self.0.split('\0').find_map(|variable| variable.strip_prefix(name)?.strip_prefix('='))
+    }
+}
+
 /// What the system knows about a process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct ProcessInfo {

@@ -124,6 +124,9 @@ pub trait Node: Send {
     /// Sets the time zone of the machine, before the first event and whenever it changes. That may change [`Node::deadline`].
     fn set_time_zone(&mut self, _now: Now, _zone: &TimeZone) {}
 
+    /// A process or the unit of a resource has exited. That may change [`Node::deadline`].
+    fn note_exit(&mut self, _now: Now, _resource: &str) {}
+
     /// Whether other nodes can rely on this one.
     fn reliability(&self, now: Now) -> Reliability;
 
@@ -161,6 +164,10 @@ impl Node for Box<dyn Node> {
 
     fn set_time_zone(&mut self, now: Now, zone: &TimeZone) {
         self.as_mut().set_time_zone(now, zone);
+    }
+
+    fn note_exit(&mut self, now: Now, resource: &str) {
+        self.as_mut().note_exit(now, resource);
     }
 
     fn reliability(&self, now: Now) -> Reliability {

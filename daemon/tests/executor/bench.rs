@@ -97,6 +97,11 @@ impl Bench {
         id
     }
 
+    /// The resources whose processes exit.
+    pub fn exits(&mut self) -> tokio::sync::mpsc::UnboundedReceiver<String> {
+        self.executor.take_exits().unwrap()
+    }
+
     pub fn cancel(&mut self, call: CallId) {
         self.executor.cancel(call);
     }

@@ -3,6 +3,7 @@
 mod agents;
 mod bench;
 mod debian;
+mod exits;
 mod fence;
 mod fence_agents;
 mod limits;

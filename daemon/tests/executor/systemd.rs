@@ -303,6 +303,31 @@ fn bench_on(bus: &Bus) -> Bench {
     })
 }
 
+/// EXEC-32: the signal that a monitored unit has failed is passed on at once.
+#[test]
+async fn a_failed_unit_is_noticed_between_its_monitors() {
+    needs::programs(&["dbus-daemon"]);
+    let bus = Bus::new();
+    let (mut bench, (systemd, _)) = (bench_on(&bus), systemd(&bus).await);
+    let (mut exits, web) = (bench.exits(), Resource::new("site", "systemd:web"));
+    bench.expect(&web, "start", 0).await;
+    bench.expect(&web.repeated(), "monitor", 0).await;
+    let changed = BTreeMap::from([("ActiveState", zbus::zvariant::Value::from("failed"))]);
+    let signal = ("org.freedesktop.systemd1.Unit", changed, Vec::<String>::new());
+    // The test can't see when the watch has begun.
+    let repeat = async {
+        loop {
+            let (path, interface) = (unit_path("web.service"), "org.freedesktop.DBus.Properties");
+            systemd.emit_signal(None::<&str>, path, interface, "PropertiesChanged", &signal).await.unwrap();
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    };
+    tokio::select! {
+        hint = tokio::time::timeout(super::bench::PATIENCE, exits.recv()) => assert_eq!(hint.unwrap().as_deref(), Some("site")),
+        () = repeat => {}
+    }
+}
+
 /// EXEC-27: a start ends with the result of systemd's job, and that of an unknown unit gives status 5.
 /// EXEC-28: `active` means running, `inactive` and `failed` don't, and a monitor waits for `activating`.
 #[test]

@@ -1,6 +1,7 @@
 //! Systemd units, through D-Bus.
 
 mod bus;
+mod changes;
 mod drop_in;
 mod unit;
 
@@ -12,6 +13,7 @@ use pengine_host::agents::unit_name;
 use tokio::time::timeout;
 
 use self::bus::{Bus, NO_SUCH_UNIT};
+use self::changes::UnitChanges;
 use self::drop_in::DropIns;
 use self::unit::{POLL_INTERVAL, Unit, not_installed};
 use super::call_limits::CallLimits;
@@ -26,12 +28,18 @@ const CANCEL_TIME: Duration = Duration::from_secs(2);
 pub(super) struct Systemd {
     bus: Bus,
     drop_ins: DropIns,
+    changes: UnitChanges,
 }
 
 impl Systemd {
     /// The systemd on the bus with this address, or on the system's bus, and its folder for drop-in files.
     pub(super) fn new(bus: Option<String>, unit_additions: PathBuf) -> Self {
-        Self { bus: Bus::new(bus), drop_ins: DropIns::new(unit_additions) }
+        Self { bus: Bus::new(bus), drop_ins: DropIns::new(unit_additions), changes: UnitChanges::default() }
+    }
+
+    /// Waits until a unit has stopped or failed.
+    pub(super) async fn wait_until_inactive(&self, unit: &str) -> zbus::Result<()> {
+        self.changes.wait_until_inactive(&self.bus, unit).await
     }
 
     /// Runs a call. If the bus or systemd is away, it tries again until the timeout: a failed stop would get the node fenced.

@@ -36,6 +36,10 @@ impl Node for CorosyncNode {
         self.node.set_time_zone(now, zone);
     }
 
+    fn note_exit(&mut self, now: Now, resource: &str) {
+        self.node.note_exit(now, resource);
+    }
+
     fn reliability(&self, now: Now) -> Reliability {
         self.node.reliability(now)
     }

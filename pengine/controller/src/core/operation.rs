@@ -6,7 +6,7 @@ use pengine::careful::PlanStep;
 use pengine::cib::{ElementRef, parse_bool};
 use serde::{Deserialize, Serialize};
 
-use super::agent::start_delay_ms;
+use super::agent::{is_repeated_on_exit, start_delay_ms};
 use super::fencing::action_timeout_ms;
 use super::{Agent, AgentCall, AgentClass, CallEnd, CallId, CallResult};
 
@@ -96,6 +96,11 @@ impl Operation {
         // The crm language makes it a parameter of the operation, unless it follows `op_meta`.
         let threshold = self.meta("CRM_meta_failure_threshold").or_else(|| self.meta(FAILURE_THRESHOLD));
         threshold.and_then(|text| text.parse().ok()).unwrap_or(1)
+    }
+
+    /// Whether it is a recurring monitor of an active role that also runs when a process of its resource exits.
+    pub(crate) fn is_repeated_on_exit(&self) -> bool {
+        self.expected != 7 && is_repeated_on_exit(&self.action, self.interval_ms, &self.parameters)
     }
 
     /// Whether it changes the parameters of a running instance.

@@ -7,12 +7,7 @@
 use pengine::record::is_instance;
 
 use super::{CallPurpose, Worker, WorkerEffect, unanswered};
-use crate::core::{CallEnd, CallResult, Command, Operation, RecurringKey, ReportSource, Work};
-
-/// Whether a monitor would take the effect of an operation for a failure.
-fn changes_resource(operation: &Operation) -> bool {
-    operation.interval_ms == 0 && !matches!(operation.action.as_str(), "monitor" | "status" | "notify")
-}
+use crate::core::{CallEnd, CallResult, Command, Operation, RecurringKey, ReportSource, Work, changes_resource};
 
 fn recurring_key(command: &Command) -> Option<RecurringKey> {
     match &command.work {
@@ -39,7 +34,7 @@ impl Worker {
 
     /// Suspends the recurring operations that an operation would disturb.
     pub(super) fn suspend_for(&mut self, operation: &Operation) {
-        if changes_resource(operation) {
+        if changes_resource(&operation.action, operation.interval_ms) {
             for key in self.recurring.of(&operation.resource) {
                 self.effects.extend(self.recurring.suspend(&key).map(WorkerEffect::Cancel));
             }
@@ -49,7 +44,7 @@ impl Worker {
     /// Lets suspended operations go on. After a migration there is nothing left to watch, and a stop follows.
     pub(super) fn resume_after(&mut self, operation: &Operation, result: &CallResult) {
         let has_left = operation.action == "migrate_to" && operation.is_expected(result);
-        if changes_resource(operation) && !has_left {
+        if changes_resource(&operation.action, operation.interval_ms) && !has_left {
             for key in self.recurring.of(&operation.resource) {
                 self.recurring.resume(self.now, &key);
             }

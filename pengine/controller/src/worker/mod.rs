@@ -224,6 +224,21 @@ impl Worker {
         }
     }
 
+    /// A process of a resource has exited, so its most frequent monitor is due now (EXEC-32).
+    pub fn note_exit(&mut self, now: Now, resource: &str) {
+        let mut keys = self.recurring.of(resource);
+        // After a failure, only the intervals may use up a `failure-threshold`.
+        if self.queues.running(resource).is_some() || keys.iter().any(|key| self.failures_in_a_row.contains_key(key)) {
+            return;
+        }
+        keys.sort_by_key(|key| key.interval_ms);
+        for key in keys {
+            if self.recurring.hurry(now, &key) {
+                return;
+            }
+        }
+    }
+
     /// Starts the operations that are due.
     pub fn tick(&mut self, now: Now) -> Vec<WorkerEffect> {
         self.now = now;

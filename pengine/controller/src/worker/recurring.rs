@@ -6,6 +6,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::core::{CallEnd, CallId, CallResult, Now, Operation, RecurringKey};
 
+/// How many extra runs a monitor may have between two regular ones.
+const EXTRA_RUNS: u8 = 2;
+
 /// A recurring operation.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 struct Recurring {
@@ -13,6 +16,10 @@ struct Recurring {
     state: State,
     /// The last result. None before the first run.
     last: Option<ResultSummary>,
+    /// How many extra runs it may have before its next regular one.
+    extra_runs: u8,
+    /// Its next or present run is an extra one.
+    is_hurried: bool,
 }
 
 /// A recurring operation with another result than before.
@@ -64,7 +71,22 @@ impl RecurringOperations {
         let Some(key) = operation.recurring_key() else { return };
         self.remove(&key);
         self.due.insert((due, key.clone()));
-        self.operations.insert(key, Recurring { operation: operation.clone(), state: State::Waiting(due), last });
+        let (state, extra_runs) = (State::Waiting(due), if last.is_some() { EXTRA_RUNS } else { 0 });
+        self.operations.insert(key, Recurring { operation: operation.clone(), state, last, extra_runs, is_hurried: false });
+    }
+
+    /// Makes a monitor due now, if it may have an extra run. Returns whether it did.
+    pub fn hurry(&mut self, now: Now, key: &RecurringKey) -> bool {
+        let may_hurry = |recurring: &&mut Recurring| recurring.extra_runs > 0 && recurring.operation.is_repeated_on_exit();
+        let Some(recurring) = self.operations.get_mut(key).filter(may_hurry) else { return false };
+        let State::Waiting(due) = recurring.state else { return false };
+        if due > now.monotonic_ms {
+            recurring.extra_runs -= 1;
+            (recurring.state, recurring.is_hurried) = (State::Waiting(now.monotonic_ms), true);
+            self.due.remove(&(due, key.clone()));
+            self.due.insert((now.monotonic_ms, key.clone()));
+        }
+        true
     }
 
     /// Whether the same operation is waiting for its first run.
@@ -94,7 +116,9 @@ impl RecurringOperations {
 
     /// Holds an operation back until it is resumed, and returns its running call. The result of that call won't count.
     pub fn suspend(&mut self, key: &RecurringKey) -> Option<CallId> {
-        let state = &mut self.operations.get_mut(key)?.state;
+        let Recurring { state, extra_runs, is_hurried, .. } = self.operations.get_mut(key)?;
+        // It may be the monitor of a former role, which a plan is about to replace.
+        (*extra_runs, *is_hurried) = (0, false);
         let (due, call) = match *state {
             State::Waiting(due) | State::Suspended(due) => (due, None),
             State::Queued => (0, None),
@@ -153,6 +177,9 @@ impl RecurringOperations {
         let due = now.monotonic_ms + u64::from(key.interval_ms);
         recurring.state = State::Waiting(due);
         self.due.insert((due, key.clone()));
+        if !std::mem::take(&mut recurring.is_hurried) {
+            recurring.extra_runs = EXTRA_RUNS;
+        }
         if result.end == CallEnd::Cancelled || Some(summary(result)) == recurring.last {
             return None;
         }

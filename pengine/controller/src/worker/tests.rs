@@ -263,3 +263,73 @@ fn a_stop_does_not_wait_for_ever() {
     bench.pass(15_000);
     assert_eq!(bench.running(), ["start_0", "stop_0"]);
 }
+
+impl Bench {
+    /// A process of the resource exits. Returns whether that starts a call.
+    fn exit(&mut self) -> bool {
+        let before = self.running.len();
+        self.worker.note_exit(self.now, "db");
+        self.pass(0);
+        self.running.len() > before
+    }
+}
+
+/// EXEC-32: an exit makes the most frequent monitor run at once, and that decides.
+#[test]
+fn an_exit_is_checked_at_once() {
+    let mut bench = Bench::monitoring();
+    bench.command(operation("monitor", 60_000));
+    bench.end(0);
+    assert!(bench.exit());
+    assert_eq!(bench.running(), ["monitor_1000"]);
+    bench.end(7);
+    assert_eq!(bench.ends().last(), Some(&(CallEnd::Exited, 7)));
+}
+
+/// EXEC-32: at most two extra runs come between two regular ones.
+#[test]
+fn processes_that_keep_exiting_cause_few_monitors() {
+    let mut bench = Bench::monitoring();
+    for _ in 0..2 {
+        for _ in 0..2 {
+            assert!(bench.exit());
+            bench.end(0);
+        }
+        assert!(!bench.exit());
+        bench.pass(1000);
+        bench.end(0);
+    }
+    assert!(bench.reports.is_empty());
+}
+
+/// EXEC-32: nothing extra runs without a monitor, beside or right after another operation, or against the monitor's setting.
+#[test]
+fn an_exit_may_cause_no_monitor() {
+    assert!(!Bench::new().exit());
+    for action in ["notify", "demote"] {
+        let mut bench = Bench::monitoring();
+        bench.command(operation(action, 0));
+        assert!(!bench.exit());
+        bench.end(0);
+        assert_eq!(bench.running(), [""; 0]);
+        assert_eq!(bench.exit(), action == "notify");
+    }
+    for name in ["CRM_meta_monitor_on_exit", "monitor-on-exit"] {
+        let mut bench = Bench::new();
+        bench.command(with(operation("monitor", 1000), name, "false"));
+        bench.end(0);
+        assert!(!bench.exit());
+    }
+}
+
+/// EXEC-32: after a tolerated failure, the monitor keeps its interval.
+#[test]
+fn exits_do_not_use_up_a_failure_threshold() {
+    let mut bench = Bench::new();
+    bench.command(with(operation("monitor", 1000), "CRM_meta_failure_threshold", "2"));
+    bench.end(0);
+    assert!(bench.exit());
+    bench.end(7);
+    assert!(!bench.exit());
+    assert_eq!(bench.ends(), [(CallEnd::Exited, 0)]);
+}

@@ -3,12 +3,12 @@
 
 pub(super) mod guard;
 mod held_changes;
+mod monitor_settings;
 mod own_settings;
 pub(super) mod removal;
 mod replaced_agents;
 mod restoration;
 pub(super) mod stuck_removal;
-mod thresholds;
 
 use std::collections::VecDeque;
 
@@ -34,11 +34,11 @@ use super::storable::check_configuration;
 use super::{Address, Answer, Authority, Caller, Checks, CoreOutput, StateChange, StuckRemoval, Terms};
 use guard::check_findings;
 use held_changes::HeldChanges;
+use monitor_settings::{monitor_settings, renew_monitors};
 use own_settings::{write_own_options, write_start_states};
 use removal::{check_removal_of_failed, check_stoppable, configured_primitives};
 use replaced_agents::forget_replaced_agents;
 use stuck_removal::Aftermath;
-use thresholds::{renew_monitors, thresholds};
 
 /// A change that is not saved yet.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -297,7 +297,7 @@ impl Configurator {
             }
             result => result,
         };
-        let thresholds = thresholds(context.document.cib());
+        let of_monitors = monitor_settings(context.document.cib());
         if result.is_ok() {
             note_stop_order(context, &draft.cib);
             // Somebody may have repaired the fencing.
@@ -319,7 +319,7 @@ impl Configurator {
                 self.keep_requested_stops(context, &pending);
                 pending.reply(context, Ok(version));
                 forget_replaced_agents(context);
-                renew_monitors(context, &thresholds);
+                renew_monitors(context, &of_monitors);
                 forget_removed_nodes(context);
                 context.members.forget_start_states(&context.document);
                 note_quorum_panic(context);

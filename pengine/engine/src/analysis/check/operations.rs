@@ -101,6 +101,10 @@ fn check_values<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>) {
     for pair in thresholds.filter(|pair| pair.attribute("value").is_none_or(|text| text.parse::<NonZeroU32>().is_err())) {
         collector.note(Code::InvalidValue, pair, "value", "failure-threshold must be a number from 1".to_owned());
     }
+    let switches = op.descendants().filter(|pair| pair.attribute("name") == Some("monitor-on-exit"));
+    for pair in switches.filter(|pair| pair.attribute("value").and_then(crate::cib::parse_bool).is_none()) {
+        collector.note(Code::InvalidValue, pair, "value", "monitor-on-exit must be true or false".to_owned());
+    }
     check_failed_stop(collector, op);
 }
 

@@ -137,8 +137,16 @@ const META: &[MetaAttribute] = &[
 pub(super) const ON_FAIL: [&str; 8] = ["ignore", "block", "stop", "restart", "standby", "fence", "demote", "restart-container"];
 
 /// Settings of operations that no resource has.
-pub(super) const OPERATION_SETTINGS: &[&str] =
-    &["timeout", "interval", "on-fail", "start-delay", "interval-origin", "record-pending", "failure-threshold"];
+pub(super) const OPERATION_SETTINGS: &[&str] = &[
+    "timeout",
+    "interval",
+    "on-fail",
+    "start-delay",
+    "interval-origin",
+    "record-pending",
+    "failure-threshold",
+    "monitor-on-exit",
+];
 
 /// Finds a meta-attribute by its name.
 pub(super) fn meta_attribute(name: &str) -> Option<&'static MetaAttribute> {

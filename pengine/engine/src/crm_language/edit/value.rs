@@ -37,7 +37,7 @@ fn value_path<'p>(cib: &EditableCib, path: &'p str) -> Result<ValuePath<'p>, Edi
         Some((*list, name))
     });
     if let Some((operation, name)) = rest.split_once('.').filter(|_| named.is_none())
-        && let Some(name) = name.strip_prefix("meta.").or((name == "failure-threshold").then_some(name))
+        && let Some(name) = name.strip_prefix("meta.").or(matches!(name, "failure-threshold" | "monitor-on-exit").then_some(name))
         && let Some(operation) = only_operation(element, operation)?
     {
         return Ok(ValuePath { element: operation.element_id(), list: Some("meta_attributes"), name });

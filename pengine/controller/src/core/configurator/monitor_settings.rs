@@ -1,32 +1,33 @@
-//! Gives a changed `failure-threshold` to monitors that repeat. The scheduler doesn't renew a monitor for a meta-attribute.
+//! Gives a changed `failure-threshold` or `monitor-on-exit` to monitors that repeat. The scheduler doesn't renew a monitor for a meta-attribute.
 
 use std::collections::BTreeSet;
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
 
+use crate::core::agent::MONITOR_ON_EXIT;
 use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::operation::FAILURE_THRESHOLD;
 use crate::core::{RecurringKey, StateChange};
 
-/// The thresholds of a configuration: the primitive, the id of the operation or set, and the value. Defaults and templates have no
+/// These settings of a configuration: the primitive, the id of the operation or set, and the value. Defaults and templates have no
 /// primitive.
-pub(super) type Thresholds = BTreeSet<[Option<String>; 3]>;
+pub(super) type MonitorSettings = BTreeSet<[Option<String>; 3]>;
 
-pub(super) fn thresholds(cib: &Cib) -> Thresholds {
+pub(super) fn monitor_settings(cib: &Cib) -> MonitorSettings {
     let elements =
         ["resources", "op_defaults"].into_iter().filter_map(|name| cib.section(name)).flat_map(ElementRef::descendants);
-    let threshold = |pair: ElementRef<'_>| {
+    let setting = |pair: ElementRef<'_>| {
         let primitive = std::iter::successors(pair.parent(), |above| above.parent()).find(|above| above.name() == "primitive");
         [primitive.and_then(ElementRef::id), pair.id(), pair.attr("value")].map(|text| text.map(str::to_owned))
     };
-    elements.filter(|pair| pair.attr("name") == Some(FAILURE_THRESHOLD)).map(threshold).collect()
+    elements.filter(|pair| matches!(pair.attr("name"), Some(FAILURE_THRESHOLD | MONITOR_ON_EXIT))).map(setting).collect()
 }
 
-/// Cancels the monitors whose thresholds may differ from these. The next plan starts them again.
-pub(super) fn renew_monitors(context: &mut Context, before: &Thresholds) {
-    let now = thresholds(context.document.cib());
+/// Cancels the monitors whose settings may differ from these. The next plan starts them again.
+pub(super) fn renew_monitors(context: &mut Context, before: &MonitorSettings) {
+    let now = monitor_settings(context.document.cib());
     let changed: BTreeSet<Option<&str>> = now.symmetric_difference(before).map(|[primitive, ..]| primitive.as_deref()).collect();
     if changed.is_empty() {
         return;

@@ -1,0 +1,55 @@
+//! The executor notices when a process of a service exits (EXEC-32).
+
+use std::fs;
+use std::time::Duration;
+
+use tokio::time::{sleep, timeout};
+
+use super::bench::{Bench, PATIENCE, Resource, kill_and_bury};
+
+/// A server that detaches itself. `$OCF_RESKEY_through` may clear its environment.
+const SERVER: &str = r#"#!/bin/sh
+file=$OCF_RESKEY_state$OCF_RESKEY_pidfile
+case $1 in
+start) setsid --fork $OCF_RESKEY_through sh -c 'echo $$ >"$0"; exec sleep 300' "$file" </dev/null >/dev/null 2>&1
+    until [ -s "$file" ]; do sleep 0.01; done ;;
+stop) kill "$(cat "$file")"; rm "$file" ;;
+monitor) kill -0 "$(cat "$file")" || exit 7 ;;
+esac
+"#;
+
+fn server(bench: &Bench, name: &str, parameter: &str, through: &str) -> Resource {
+    bench.script("ocf/resource.d/test/Server", SERVER);
+    Resource::new(name, "ocf:test:Server").with(parameter, bench.path(name)).with("through", through)
+}
+
+#[test]
+async fn a_crash_is_noticed_and_a_stop_is_not() {
+    for (parameter, through) in [("state", "env"), ("pidfile", "env -i")] {
+        let mut bench = Bench::new();
+        let mut exits = bench.exits();
+        let [stopped, crashed] = ["stopped", "crashed"].map(|name| server(&bench, name, parameter, through));
+        for resource in [&stopped, &crashed] {
+            bench.expect(resource, "start", 0).await;
+            // Processes that start in the same clock tick can't be told apart without their environments.
+            sleep(Duration::from_millis(30)).await;
+            bench.expect(&resource.clone().repeated(), "monitor", 0).await;
+        }
+        bench.expect(&stopped, "stop", 0).await;
+        // A crash before the search for the processes is left to the next monitor, so the test may need another try.
+        let hint = async {
+            for pause_ms in (1..).map(|attempt| attempt * 500) {
+                sleep(Duration::from_millis(pause_ms)).await;
+                kill_and_bury(&fs::read_to_string(bench.path("crashed")).unwrap()).await;
+                if let Ok(hint) = timeout(Duration::from_millis(pause_ms), exits.recv()).await {
+                    return hint;
+                }
+                fs::remove_file(bench.path("crashed")).unwrap();
+                bench.expect(&crashed, "start", 0).await;
+                bench.expect(&crashed.clone().repeated(), "monitor", 0).await;
+            }
+            None
+        };
+        assert_eq!(timeout(PATIENCE, hint).await.unwrap().as_deref(), Some("crashed"), "{parameter}");
+    }
+}
