@@ -38,7 +38,7 @@ primitive web ocf:drill:Server op monitor interval=10s
 group site disk address web
 location site-home site 100: n2
 primitive nginx ocf:drill:Nginx params configfile=/srv/nginx.conf op monitor interval=10s meta target-role=Stopped
-primitive postgres ocf:drill:Postgres params pgctl={BIN}/pg_ctl psql={BIN}/psql pgdata={DATA} pghost=/tmp \\
+primitive postgres ocf:drill:Postgres params pgctl={BIN}/pg_ctl psql={BIN}/psql pgdata={DATA} socketdir=/tmp \\
     op monitor interval=10s meta target-role=Stopped
 location nginx-home nginx resource-discovery=exclusive inf: n3
 location postgres-home postgres resource-discovery=exclusive inf: n3

@@ -1,4 +1,4 @@
-"""One machine runs systemd units that behave in awkward ways (EXEC-23, EXEC-27, EXEC-29, NODE-16, STON-13)."""
+"""One machine runs systemd units that behave in awkward ways (EXEC-23, EXEC-27, EXEC-29, EXEC-32, NODE-16, STON-13)."""
 
 import time
 
@@ -31,6 +31,19 @@ def stops(site):
     result = site.attempt(M, "pengine resource stop stuck --wait")
     site.expect(result.returncode and "live on" in result.stdout, f"stuck counts as stopped: {result}")
     site.run(M, "pkill -KILL --full 'slee[p] 77777'; pengine resource cleanup stuck --wait")
+
+
+def crash(site):
+    site.run(M, "pengine configure primitive victim systemd:tpl@victim op monitor interval=1h --wait; sleep 2")
+    main = "systemctl show --value --property MainPID tpl@victim"
+    old = site.run(M, main)
+    has_returned = f'! {main} | grep --quiet --line-regexp --extended-regexp "0|{old}"'
+    (site.shared / "return").write_text(f"until {has_returned}; do sleep 0.01; done\n")
+    result = site.attempt(M, f"date +%s.%N; kill -KILL {old}; timeout 100 sh /shared/return && date +%s.%N")
+    site.expect(result.returncode == 0, "the crash of a unit is not noticed before its next monitor")
+    began, ended = map(float, result.stdout.split())
+    print(f"figure: a crashed unit has a new process after {ended - began:.2f} s")
+    site.run(M, "pengine resource cleanup victim --wait; pengine resource delete victim --wait")
 
 
 def reexecution(site):
@@ -111,6 +124,7 @@ def steps(site):
     for part in [
         starts,
         stops,
+        crash,
         reexecution,
         restart_of_the_daemon,
         many_units,
