@@ -3,8 +3,8 @@
 //! It has no clock: each input comes with the time. The same inputs give the same outputs, so a test can play a whole run of the
 //! daemon, with any agents and at any speed.
 //!
-//! The work is done by parts that own their state: the [`Executor`], the [`Fencer`] and the [`Configurator`]. They share a
-//! [`Context`], and reach each other only by signals. [`Core`] routes the inputs and the signals.
+//! The work is done by parts that own their state: the `Executor`, the `Fencer` and the `Configurator`. They share a
+//! `Context`, and reach each other only by signals. [`Core`] routes the inputs and the signals.
 
 mod acl;
 mod agent;
