@@ -234,6 +234,16 @@ impl Moment {
         self.changes.iter().any(|change| !change.is_blocked() && self.has_inherited(change, before))
     }
 
+    /// Whether a step belongs to a change that the plan before didn't have.
+    pub(super) fn plans_anew(&self, name: &str, step: Step<'_>, before: &Self) -> bool {
+        self.changes.iter().any(|change| {
+            let PlannedAction::Resource(planned) = &change.action else { return false };
+            self.record_name(&planned.resource) == name
+                && steps_of(planned).contains(&step)
+                && !self.has_inherited(change, before)
+        })
+    }
+
     /// Whether a change is what is left of one in the plan before.
     fn has_inherited(&self, change: &PlannedChange, before: &Self) -> bool {
         let PlannedAction::Resource(planned) = &change.action else { return before.has_planned(change) };

@@ -104,7 +104,10 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
         let (operation, node) = step;
         // Fencing stops what ran on a node, and leaves no record.
         if matches!(operation, Operation::Demote | Operation::Stop) && self.now.plans_for_node(node, NodeVerb::Fence) {
-            return self.of_node(node, NodeVerb::Fence);
+            let pairs = once(self.now).chain(self.later.clone()).zip(self.later.clone());
+            let mut waiting = pairs.take_while(|(_, next)| next.plans_for_node(node, NodeVerb::Fence));
+            let is_replaced = waiting.any(|(before, next)| next.plans_anew(name, step, before));
+            return if is_replaced { Outcome::NotDone } else { self.of_node(node, NodeVerb::Fence) };
         }
         let mut planner = self.now;
         for next in self.later.clone() {
@@ -115,6 +118,8 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
                 Progress::Ended(outcome) => return outcome,
                 Progress::Untouched if !next.plans(name, step) => return Outcome::NotDone,
                 Progress::Untouched if next.confirmed_off.is_some() => return Outcome::Blocked,
+                // The line of that change shows it, and it happens only once.
+                Progress::Untouched if next.plans_anew(name, step, planner) => return Outcome::NotDone,
                 Progress::Untouched => planner = next,
                 Progress::Pending => {}
             }
