@@ -313,7 +313,7 @@ fn the_daemon_takes_its_stops_back_if_one_fails() {
     let mut world = running_site("");
     world.fail("files", "stop", 1, "busy");
     let reason = refused_removal(&mut world, None);
-    assert!(reason.contains("did not stop") && reason.ends_with("The old configuration is restored"), "{reason}");
+    assert!(reason.contains("the stop of files has failed") && reason.ends_with("The old configuration is restored"), "{reason}");
     assert!(world.saved().contains("site") && !world.saved().contains("Stopped"), "{}", world.saved());
 }
 

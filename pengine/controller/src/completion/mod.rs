@@ -9,7 +9,7 @@ mod miss;
 use std::collections::BTreeSet;
 
 use pengine::record::is_instance;
-use pengine::wanted::ConfigurationView;
+use pengine::wanted::{ConfigurationView, Shortfall, Wanted};
 use pengine::{Cib, Settings, base_name};
 use pengine_control::{Change, ClusterStatus, Failure, Forecast, ResourceChange, StepKind};
 
@@ -91,8 +91,12 @@ impl Expectation {
         let blame = &blame;
         let weighing = |weight| after.verdict.issues().iter().filter(move |issue| blame.weight(issue) == Some(weight)).cloned();
         let goals = Goals { cib, view: &view, before: &self.before.status, after };
-        let miss = weighing(Weight::Miss).next().map(|issue| Miss::Issue(Box::new(issue)));
-        let miss = miss.or_else(|| self.changes.iter().find_map(|change| goals.missed(change)));
+        // What was on a lost node before says less about this change than its own goal does.
+        let is_on_lost_node = |issue: &Issue| matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Recovery(_), .. }));
+        let (on_lost_nodes, others): (Vec<Issue>, Vec<Issue>) = weighing(Weight::Miss).partition(is_on_lost_node);
+        let first = |issues: Vec<Issue>| issues.into_iter().next().map(|issue| Miss::Issue(Box::new(issue)));
+        let miss = first(others).or_else(|| self.changes.iter().find_map(|change| goals.missed(change)));
+        let miss = miss.or_else(|| first(on_lost_nodes));
         let miss = miss.or_else(|| self.working_nodes().into_iter().find_map(|node| goals.lost(node)));
         Judgement { miss, warnings: weighing(Weight::Warning).collect() }
     }

@@ -154,7 +154,7 @@ impl Configurator {
                 removal.failed.extend(failed_stops(context, &removal.primitives));
             }
             let left = not_stopped(context, &removal.primitives);
-            if left.is_empty() && !removal.failed.is_empty() {
+            if (left.is_empty() || progress.is_at_rest) && !removal.failed.is_empty() {
                 let failed = removal.failed.clone();
                 self.give_up_removal(context, removal, failed, Trouble::StopFailed);
             } else if left.is_empty() || (progress.is_at_rest && removal.insists) {

@@ -90,7 +90,9 @@ impl fmt::Display for StuckRemoval {
                 "{names} did not stop, so nothing was removed; 'pengine status' may say why. To remove what doesn't stop, tell it to \
                  stop, and then make the change with --force"
             ),
-            (Trouble::StopFailed, _) => write!(out, "nothing was removed, because the stop of {names} has failed"),
+            (Trouble::StopFailed, _) => {
+                write!(out, "nothing was removed, because the stop of {names} has failed; see 'pengine status'")
+            }
             (Trouble::TimeIsUp, _) => {
                 write!(out, "{names} did not stop in time, so nothing was removed; repeat the change with a longer --timeout")
             }
