@@ -1,4 +1,5 @@
-//! Keeps the inputs of decisions. Each request of a person is in an input of its own, also if no action follows from it.
+//! Keeps the inputs of decisions. Each request of a person is in an input of its own, also if no action follows from it. Each failure
+//! is in one, too.
 
 use pengine::Cib;
 use pengine::careful::Policy;
@@ -22,6 +23,8 @@ pub(super) struct Journal {
     waiting: Option<[String; 4]>,
     /// The node that this request has confirmed to be off.
     confirmed_off: Option<String>,
+    /// An operation has failed since the last input. A cleanup would erase the only trace of that.
+    has_failure: bool,
     /// The configuration of the last input.
     last: Option<Version>,
     #[serde(skip)]
@@ -42,14 +45,19 @@ impl Journal {
         self.confirmed_off = Some(node.to_owned());
     }
 
-    /// Whether a request is in no input yet.
+    pub(super) fn note_failure(&mut self) {
+        self.has_failure = true;
+    }
+
+    /// Whether a request or a failure is in no input yet.
     pub(super) fn is_waiting(&self) -> bool {
-        self.waiting.is_some()
+        self.waiting.is_some() || self.has_failure
     }
 
     /// Takes the attributes for the next input, which has this version.
     fn take_attributes(&mut self, version: Version) -> Vec<(&'static str, String)> {
         self.last = Some(Version { num_updates: 0, ..version });
+        self.has_failure = false;
         let request = self.waiting.take().into_iter().flat_map(|values| Requested::ATTRIBUTES.into_iter().zip(values));
         let confirmation = self.confirmed_off.take().map(|node| (Requested::CONFIRMED_OFF, node));
         request.chain(confirmation).chain([(Policy::MARK.0, Policy::MARK.1.to_owned())]).collect()

@@ -9,6 +9,7 @@ pub(super) mod offline;
 pub(super) mod outcome;
 mod removal;
 mod restart;
+mod stuck_move;
 
 use pengine::Cib;
 use pengine::cib::write_xml;
@@ -68,6 +69,7 @@ fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Ref
         let forecast = Box::new(forecast::forecast(core, call, aim, vec![call.what.clone()])?);
         return Ok(Next::Answer(Answer::Forecast { status: core.overview().status_text("Current cluster status"), forecast }));
     }
+    stuck_move::rehearse(core, call)?;
     let (context, by) = (&mut core.context, &call.by);
     let version = context.document.version();
     Ok(Next::Answer(match &call.what {

@@ -154,6 +154,8 @@ impl Executor {
     pub(super) fn record(&mut self, context: &mut Context, mut operation: Operation, result: CallResult, mut digests: Digests) {
         if operation.is_expected(&result) {
             self.keep_running_parameters(context, &mut operation, &mut digests);
+        } else if !operation.is_probe() {
+            context.journal.note_failure();
         }
         note_arrival(context, &operation, &result);
         let Operation { node, resource, action, .. } = operation.clone();

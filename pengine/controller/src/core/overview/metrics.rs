@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::base_name;
+use pengine::wanted::ConfigurationView;
 use serde::{Deserialize, Serialize};
 
 use super::Overview;
@@ -35,7 +36,12 @@ impl Overview<'_> {
             |has_failed| status.resources.iter().filter(move |found| found.node.is_some() && found.failed == has_failed);
         let [failing, healthy]: [BTreeSet<&str>; 2] =
             [true, false].map(|has_failed| instances(has_failed).map(|found| base_name(&found.id)).collect());
-        let down = &verdict.down() | &(&failing - &healthy);
+        let mut failed_ones = &failing - &healthy;
+        if !failed_ones.is_empty() {
+            let view = ConfigurationView::of(self.context.document.cib(), &self.context.engine_settings());
+            failed_ones.retain(|primitive| !view.is_told_to_stop(primitive));
+        }
+        let down = &verdict.down() | &failed_ones;
         let online = status.nodes.iter().filter(|node| node.online).count();
         let values = [
             ("counter", "decisions_total", "How often it was decided what has to be done.", decisions),
