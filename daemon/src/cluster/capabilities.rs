@@ -48,9 +48,14 @@ impl Capabilities {
         self.protocol >= 6
     }
 
+    /// Whether all nodes know the wait for a crashed daemon.
+    pub(super) fn awaits_daemons(self) -> bool {
+        self.protocol >= 6
+    }
+
     /// Whether all nodes can read a change of the shared state.
     pub(super) fn can_share(self, change: &SharedChange) -> bool {
-        self.protocol >= 6 || !matches!(change, SharedChange::Removals(_))
+        self.protocol >= 6 || !matches!(change, SharedChange::Removals(_) | SharedChange::Restart { .. })
     }
 
     /// Whether a call can be sent to the coordinator. `is_limited`: access control lists apply to it, which an older one would ignore.

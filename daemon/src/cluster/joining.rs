@@ -54,6 +54,10 @@ impl Joining {
         configuration.into_iter().chain(state).collect()
     }
 
+    fn capabilities(&self, agreement: &Agreement) -> Capabilities {
+        Capabilities::new(agreement.protocol, self.details.contains_key(&agreement.term.coordinator))
+    }
+
     /// The shared state of the new term.
     fn shared_state(&self, agreement: &Agreement) -> SharedState {
         let known = self.joins.iter().filter_map(|(id, join)| Some((*id, join, &self.details.get(id)?.shared)));
@@ -67,6 +71,8 @@ impl Joining {
         shared.may_have_missed_changes = self.joins.len() == 1 && (shared.may_have_missed_changes || has_started_behind);
         if !self.details.contains_key(&agreement.term.coordinator) {
             shared.forget_current();
+        } else if !self.capabilities(agreement).awaits_daemons() {
+            shared.forget_restarts();
         }
         let daemons = self.joins.iter().map(|(id, join)| {
             let runs_nothing = self.details.get(id).is_some_and(|details| details.runs_nothing);
@@ -296,7 +302,7 @@ impl ClusterNode {
         if self.replica.shared().fencing.is_fenced(&self.settings.node) {
             return self.react_to_own_fencing();
         }
-        self.capabilities = Capabilities::new(agreement.protocol, joining.details.contains_key(&agreement.term.coordinator));
+        let before = std::mem::replace(&mut self.capabilities, joining.capabilities(agreement));
         if self.replica.replace_tickets(joining.tickets()) {
             self.effects.push(NodeEffect::KeepTickets(self.replica.tickets().clone()));
         }
@@ -319,6 +325,7 @@ impl ClusterNode {
                 nodes: details.collect(),
                 corosync: self.corosync.clone(),
                 keeps_pending_entries: self.capabilities.keeps_pending_entries(),
+                awaits_daemons: before.awaits_daemons() && self.capabilities.awaits_daemons(),
             };
             let resume_state = ResumeState {
                 term: agreement.term.number,

@@ -8,6 +8,7 @@ mod fencing;
 mod growth;
 mod instances;
 mod requests;
+mod restarts;
 mod tickets;
 mod time_zones;
 mod uncertain_nodes;

@@ -16,6 +16,8 @@ pub struct Takeover {
     pub corosync: Option<CorosyncState>,
     /// Some nodes are too old to remove the entry of a pending operation when its result comes.
     pub keeps_pending_entries: bool,
+    /// All nodes, also those that have just gone, know the wait for a crashed daemon (NODE-53).
+    pub awaits_daemons: bool,
 }
 
 /// What a node says about itself when a term begins.

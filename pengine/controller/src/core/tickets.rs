@@ -75,6 +75,15 @@ pub(super) fn replace_tickets(section: &mut StatusSection<'_>, before: &TicketSt
     }
 }
 
+/// Whether a change revokes a ticket, or puts it on standby.
+pub(super) fn takes_ticket_away(change: &StateChange) -> bool {
+    let StateChange::Ticket { attributes, .. } = change else { return false };
+    attributes.as_ref().is_none_or(|attributes| {
+        let flag = |name: &str| attributes.get(name).map(|value| value.as_deref().is_some_and(is_true));
+        flag(GRANTED) == Some(false) || flag("standby") == Some(true)
+    })
+}
+
 /// The change of the state that a request for a ticket means.
 pub(super) fn ticket_change(context: &Context, ticket: &str, change: &TicketChange) -> Result<StateChange, Refusal> {
     let known = ticket_states(context.document.cib());

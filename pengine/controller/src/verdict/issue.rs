@@ -43,6 +43,10 @@ pub enum IssueKind {
         node: String,
         is_being_fenced: bool,
     },
+    /// The daemon of a node has exited, and the cluster waits for the next one.
+    AwaitedDaemon {
+        node: String,
+    },
     /// `is_forecast` if only a rehearsal has tried it.
     FailedFencing {
         failure: FailedFencing,
@@ -199,6 +203,7 @@ impl Issue {
             Kind::UncleanNode { node, .. }
             | Kind::FailedFencing { failure: FailedFencing { node, .. }, .. }
             | Kind::MissingNode { node, .. }
+            | Kind::AwaitedDaemon { node }
             | Kind::LeftRunning { node }
             | Kind::UnsavedConfiguration { node, .. }
             | Kind::CannotLeave { node }
@@ -226,7 +231,7 @@ impl IssueKind {
     pub fn category(&self) -> ProblemKind {
         match self {
             Self::NoQuorum { .. } => ProblemKind::NoQuorum,
-            Self::UncleanNode { .. } => ProblemKind::UncleanNode,
+            Self::UncleanNode { .. } | Self::AwaitedDaemon { .. } => ProblemKind::UncleanNode,
             Self::FailedFencing { .. } => ProblemKind::FailedFencing,
             Self::NoFenceDevice { .. } => ProblemKind::NoFenceDevice,
             Self::Unmet(unmet) if unmet.wanted.is_outage() && unmet.hindrance.is_of_placement() => ProblemKind::StoppedResource,

@@ -59,6 +59,11 @@ impl fmt::Display for IssueKind {
                 "the nodes that are here have no quorum, and decide all the same, because no-quorum-policy is ignore".to_owned()
             }
             Self::NoQuorum { .. } => "the nodes that are here have no quorum, and may not decide for the others".to_owned(),
+            Self::AwaitedDaemon { node } => {
+                format!(
+                    "the daemon of {node} has exited; the cluster waits for its restart, and treats the node as lost after that"
+                )
+            }
             Self::UncleanNode { node, is_being_fenced: true } => format!("{node} is being fenced"),
             Self::UncleanNode { node, .. } => {
                 format!("nobody knows what {node} does until it is fenced, or somebody has made sure that it is off")

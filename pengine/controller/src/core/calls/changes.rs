@@ -16,8 +16,9 @@ use crate::core::executor::demotions::prepare_restart;
 use crate::core::fencing::permission::{may_be_fenced, may_confirm_off};
 use crate::core::fencing::{FencerInput, TERMINATE};
 use crate::core::journal::{record_request, record_state_before};
+use crate::core::members::restarts::end_waits;
 use crate::core::storable::transient_value;
-use crate::core::tickets::ticket_change;
+use crate::core::tickets::{takes_ticket_away, ticket_change};
 use crate::core::{Call, Caller, ClusterOption, Core, StateChange};
 
 pub(super) fn change(core: &mut Core, call: &Call, change: &Change) -> Result<Next, Refusal> {
@@ -32,6 +33,10 @@ pub(super) fn change(core: &mut Core, call: &Call, change: &Change) -> Result<Ne
     for state in states {
         if let StateChange::Attribute { node, name, .. } = &state {
             drop_waiting_value(&mut core.context, node, name);
+        }
+        // Another site may be about to get the ticket (NODE-21).
+        if takes_ticket_away(&state) {
+            end_waits(&mut core.context);
         }
         make_requested_state_change(&mut core.context, state, &call.by);
     }

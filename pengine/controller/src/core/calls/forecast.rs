@@ -18,6 +18,7 @@ use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::fencing::failures::fences_differently;
 use crate::core::fencing::{Fencer, fence_setup};
+use crate::core::members::restarts::awaited_daemons;
 use crate::core::rehearsal::Rehearsal;
 use crate::core::{Ask, Call, Core, Mode};
 use crate::verdict::{Issue, IssueKind, Level, Verdict, times};
@@ -45,6 +46,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let views = [before, after].map(|cib| ConfigurationView::of(cib, &settings));
     assumptions.extend(probe_assumptions(&core.context, &rehearsal, &views[0]));
     assumptions.extend(score_assumptions(&rehearsal.core.context, &actions));
+    assumptions.extend(awaited_daemons(&core.context).keys().map(|node| format!("the daemon of {node} doesn't restart in time")));
     assumptions.extend(fencing_assumptions(&core.fencer, &rehearsal, &actions));
     assumptions.extend(monitor_assumption(&rehearsal, &actions, &views[0]));
     assumptions.extend(maintenance_assumption(&views));

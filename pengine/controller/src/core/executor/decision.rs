@@ -20,6 +20,7 @@ use crate::core::fencing::{Fencer, FencerInput};
 use crate::core::journal::keep_input;
 use crate::core::load::Limits;
 use crate::core::members::changes::end_start_wait;
+use crate::core::members::restarts::{end_waits, probes_after_restart};
 use crate::core::overview::health::unheeded;
 use crate::core::{ClusterOption, NO_TRANSITION, unsupported};
 
@@ -61,6 +62,7 @@ impl Executor {
     pub fn decide_if_due(&mut self, context: &mut Context, fencer: &Fencer) {
         let Some(cause) = self.timer.take_due(context.now) else { return };
         end_start_wait(context);
+        end_waits(context);
         probe_after_lost_migrations(context);
         self.compare_demoted_instances(context);
         let (decision, changed) = self.ask_engine(context);
@@ -72,6 +74,7 @@ impl Executor {
         let targets = whole.steps.iter().filter(|step| step.fencing().is_some()).filter_map(PlanStep::node);
         context.tell(FencerInput::Decided { targets: targets.map(str::to_owned).collect(), reasons: decision.fence_reasons });
         allow_shutdowns(context, &self.transitions, &whole);
+        let whole = probes_after_restart(context, whole);
         let busy = self.busy_resources(context);
         let plan = independent_part(whole, context.document.cib(), &busy);
         // Ordering removed resources reads the whole document, so other decisions skip it.

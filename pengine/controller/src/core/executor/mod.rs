@@ -22,6 +22,7 @@ use pengine_control::{Happening, TransitionState, TransitionStatus, Version};
 use serde::{Deserialize, Serialize};
 
 use super::context::Context;
+use super::members::restarts::awaited_daemons;
 use super::saving::PlannerCache;
 use super::shared::TransitionKey;
 use super::{ClusterOption, Operation, WorkerReport};
@@ -139,7 +140,8 @@ impl Executor {
         let has_to_wait = context.shared.fencing.is_active()
             || self.transitions.current().is_some_and(|runner| runner.abort_cause().is_none())
             || context.commands.has_fencing();
-        if has_to_wait { None } else { self.timer.deadline(self.is_busy(context)) }
+        let due_ms = self.timer.deadline(self.is_busy(context)).filter(|_| !has_to_wait)?;
+        Some(due_ms.max(awaited_daemons(context).into_values().min().unwrap_or(0)))
     }
 
     /// Whether a transition, an agent or fencing is running.

@@ -9,6 +9,7 @@ use super::notifications::note_success;
 use super::{ActionPlace, Executor};
 use crate::core::context::Context;
 use crate::core::fencing::FencerInput;
+use crate::core::members::restarts::drop_restored_score;
 use crate::core::open_commands::Purpose;
 use crate::core::shared::{ActionKey, SharedChange};
 use crate::core::status_change::{SHUTDOWN_LOCK, StatusChange};
@@ -159,6 +160,10 @@ impl Executor {
         }
         note_arrival(context, &operation, &result);
         let Operation { node, resource, action, .. } = operation.clone();
+        // On a node without a history, a probe is expected to find nothing.
+        if operation.is_probe() && operation.is_expected(&result) {
+            drop_restored_score(context, &node, &resource);
+        }
         if context.members.keep_pending_entries() && operation.changes_role() && !operation.is_migration() {
             // An older node may have copied the entry of the pending operation, and only this change removes it there.
             let key = RecurringKey { resource: resource.clone(), action: action.clone(), interval_ms: 0 };

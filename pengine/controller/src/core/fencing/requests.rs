@@ -8,6 +8,7 @@ use super::record::{self, FencingRecord};
 use super::{Fencer, TERMINATE, UNFENCE, Waiter, share_fencing};
 use crate::core::change::Editor;
 use crate::core::context::Context;
+use crate::core::members::restarts::end_waits;
 use crate::core::shared::{FencingChange, SharedChange};
 use crate::core::{Address, Answer, Caller, FenceRequest, StateChange};
 
@@ -56,6 +57,7 @@ impl Fencer {
     /// Somebody has just asked the scheduler to fence a node. In maintenance it wouldn't, and the request would strike when
     /// nobody expects it any more. So then the node is fenced without it, and only once.
     pub(in crate::core) fn fence_unless_scheduled(&mut self, context: &mut Context, node: &str, by: &Caller) {
+        end_waits(context);
         let settings = context.engine_settings();
         let plan = decide(context.document.cib(), &settings, Policy::Careful).to_plan();
         if plan.steps.iter().any(|step| step.fencing().is_some() && step.node() == Some(node)) {

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::cib::ElementRef;
 use pengine_control::Happening;
 
+use super::restarts::{await_daemon, welcome_daemons};
 use crate::core::attributes::drop_hidden_attributes;
 use crate::core::configurator::ConfiguratorInput;
 use crate::core::context::Context;
@@ -34,11 +35,13 @@ pub(in crate::core) fn follow_membership(context: &mut Context) {
     }
     for gone in context.document.online_members() {
         if !context.members.online().has(&gone.name) {
+            await_daemon(context, &gone.name);
             drop_hidden_attributes(context, &gone.name);
         }
     }
     let coordinator = context.settings.node_id.clone();
     change_membership(context, StateChange::Members { membership: context.members.online().clone(), coordinator });
+    welcome_daemons(context);
     let has_quorum = context.members.online().quorum;
     context.members.without_quorum_since.take_if(|_| has_quorum);
     note_quorum_panic(context);

@@ -1,6 +1,7 @@
 //! The nodes of the cluster: which are online, what they have said about themselves, and which are leaving.
 
 pub(super) mod changes;
+pub(super) mod restarts;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,6 +22,8 @@ pub(super) struct Members {
     corosync: Option<CorosyncState>,
     /// See [`Takeover::keeps_pending_entries`].
     keeps_pending_entries: bool,
+    /// See [`Takeover::awaits_daemons`].
+    awaits_daemons: bool,
     /// Since when there has been no quorum, in milliseconds. None if there was quorum since the daemon was started.
     without_quorum_since: Option<u64>,
     /// The nodes that want to leave the cluster.
@@ -40,6 +43,7 @@ impl Members {
             watchdogs,
             corosync: takeover.corosync,
             keeps_pending_entries: takeover.keeps_pending_entries,
+            awaits_daemons: takeover.awaits_daemons,
             without_quorum_since,
             leaving: BTreeSet::new(),
             departed: BTreeSet::new(),
@@ -75,6 +79,10 @@ impl Members {
 
     pub fn keep_pending_entries(&self) -> bool {
         self.keeps_pending_entries
+    }
+
+    pub fn awaits_daemons(&self) -> bool {
+        self.awaits_daemons
     }
 
     /// The nodes that can be part of the cluster.

@@ -12,6 +12,7 @@ use crate::core::fencing::TERMINATE;
 use crate::core::fencing::self_reset::useless_watchdogs;
 use crate::core::known_nodes::configured_nodes;
 use crate::core::members::changes::is_pending;
+use crate::core::members::restarts::awaited_daemons;
 use crate::core::status_change::node_states;
 use crate::core::{Caller, ClusterOption, acls_are_enabled, unsupported};
 use crate::verdict::{Absence, Issue, IssueKind, Level, Remedy, Verdict};
@@ -94,7 +95,9 @@ impl Overview<'_> {
     /// Says more about an unclean node than the document can.
     fn add_node_issues(&self, verdict: &mut Verdict) {
         let failed = self.fencer.failures().cloned().map(|failure| self.failed_to_fence(failure));
-        let known: Vec<Issue> = failed.chain(self.missing_nodes()).collect();
+        let awaited = awaited_daemons(self.context).into_keys();
+        let awaited = awaited.map(|node| Issue::problem(IssueKind::AwaitedDaemon { node: node.to_owned() }, None));
+        let known: Vec<Issue> = failed.chain(awaited).chain(self.missing_nodes()).collect();
         verdict.retain(|issue| {
             let IssueKind::UncleanNode { node, is_being_fenced } = &mut issue.what else { return true };
             *is_being_fenced = self.context.shared.fencing.is_fencing(node);

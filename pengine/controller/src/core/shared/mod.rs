@@ -7,6 +7,7 @@ mod attributes;
 mod deadline;
 mod fencing;
 mod notifications;
+mod restarts;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,6 +17,7 @@ pub use attributes::{Attribute, NodeAttributes};
 pub use deadline::Deadline;
 pub use fencing::{FencingChange, JoinedDaemon, SharedFencing};
 pub use notifications::{ActionKey, NotificationChange, OwedNotifications, OwedStep, TransitionKey};
+pub use restarts::{DaemonRestart, RestartStage};
 
 use super::status_change::StatusChange;
 use super::{Caller, Document};
@@ -37,6 +39,9 @@ pub struct SharedState {
     /// The removals whose stops are taken back if they can't be finished.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) removals: Vec<RemovalUndo>,
+    /// The nodes whose daemons have crashed, by name.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) restarts: BTreeMap<String, DaemonRestart>,
     /// The only daemon has met no other one since its start, and its node was not the last to run.
     pub may_have_missed_changes: bool,
 }
@@ -97,6 +102,11 @@ pub enum SharedChange {
     StopOrder(Vec<String>),
     /// Nodes before version 6 of the protocol can't read this one.
     Removals(Vec<RemovalUndo>),
+    /// Nor can they read this one.
+    Restart {
+        node: String,
+        restart: DaemonRestart,
+    },
     /// A change of the document.
     Status(StatusChange),
 }
@@ -118,6 +128,7 @@ impl SharedState {
             SharedChange::CorosyncMembers(members) => self.corosync_members.clone_from(members),
             SharedChange::StopOrder(order) => self.stop_order.clone_from(order),
             SharedChange::Removals(removals) => self.removals.clone_from(removals),
+            SharedChange::Restart { node, restart } => drop(self.restarts.insert(node.clone(), restart.clone())),
             SharedChange::Status(change) => document.apply_status_change(change),
         }
     }
@@ -127,7 +138,8 @@ impl SharedState {
             StartWait::Until(deadline) => Some(deadline),
             StartWait::NotBegun | StartWait::Over => None,
         };
-        self.attributes.deadlines().chain(self.fencing.deadlines()).chain(start)
+        let restarts = self.restarts.values_mut().filter_map(DaemonRestart::deadline_mut);
+        self.attributes.deadlines().chain(self.fencing.deadlines()).chain(start).chain(restarts)
     }
 
     /// Adds what a node brings along that has just started, or comes from another partition. `run` is the run of its daemon.
@@ -135,6 +147,11 @@ impl SharedState {
         self.attributes.take_values_of(node, &theirs.attributes);
         self.notifications.take_transitions_of(run, &theirs.notifications);
         self.fencing.merge(&theirs.fencing);
+    }
+
+    /// Forgets the crashes of daemons, which would go out of date beside nodes that can't be told about them.
+    pub fn forget_restarts(&mut self) {
+        self.restarts.clear();
     }
 
     /// Forgets what would go out of date under a coordinator that doesn't keep this state.

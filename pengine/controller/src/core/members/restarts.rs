@@ -1,0 +1,151 @@
+//! Gives a crashed daemon time to come back, so that its node isn't fenced and its services aren't interrupted (NODE-50 to NODE-53).
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use pengine::base_name;
+use pengine::careful::{Plan, PlanStep};
+use pengine_control::Happening;
+
+use crate::core::ClusterOption;
+use crate::core::attributes::{newest_attribute, set_transient_attribute, transient_attributes, update_attribute};
+use crate::core::context::Context;
+use crate::core::fencing::TERMINATE;
+use crate::core::shared::{DaemonRestart, Deadline, RestartStage, SharedChange};
+use crate::core::status_change::{node_state, node_states};
+
+/// How long to wait, unless `daemon-restart-timeout` is set.
+const WAIT_MS: u32 = 10_000;
+/// The cluster waits after so many crashes of one node's daemon within [`RECENT_S`].
+const MOST_CRASHES: usize = 2;
+const RECENT_S: i64 = 10 * 60;
+
+/// A member has gone, and the document still has its attributes. Waits for it if only its daemon is missing.
+pub(super) fn await_daemon(context: &mut Context, node: &str) {
+    let wait_ms = context.document.time_ms(ClusterOption::DaemonRestartTimeout).unwrap_or(WAIT_MS);
+    if wait_ms == 0 || !context.members.awaits_daemons() || !may_return(context, node) {
+        return;
+    }
+    let now_s = context.now.epoch_s;
+    let earlier = context.shared.restarts.get(node).into_iter().flat_map(|restart| &restart.crashes);
+    let crashes: Vec<i64> = earlier.copied().filter(|crash_s| now_s.saturating_sub(*crash_s) < RECENT_S).chain([now_s]).collect();
+    let (text, stage) = if crashes.len() > MOST_CRASHES {
+        let (count, minutes) = (crashes.len(), RECENT_S / 60);
+        let text =
+            format!("the daemon of {node} has exited {count} times in {minutes} minutes, so the cluster doesn't wait for it");
+        (text, RestartStage::Over)
+    } else {
+        let text = format!("the daemon of {node} has exited; the cluster waits {} s for its restart", wait_ms.div_ceil(1000));
+        let until = Deadline::after(wait_ms.into(), &context.settings.run_id, context.now);
+        (text, RestartStage::Awaited { until, boot: boot_of(context, node), attributes: attributes_of(context, node) })
+    };
+    context.publish(Happening::Warning { text });
+    context.share(SharedChange::Restart { node: node.to_owned(), restart: DaemonRestart { crashes, stage } });
+}
+
+/// Gives the nodes their attributes back whose daemons have returned in time. Without its promotion scores, or the attributes that
+/// location rules test, a node would lose its services after all.
+pub(super) fn welcome_daemons(context: &mut Context) {
+    for (node, restart) in context.shared.restarts.clone() {
+        let RestartStage::Awaited { boot, attributes, .. } = restart.stage else { continue };
+        if !context.members.online().has(&node) {
+            continue;
+        }
+        if boot == boot_of(context, &node) {
+            for (name, value) in &attributes {
+                if context.shared.attributes.get(name).is_some_and(|attribute| attribute.is_private) {
+                    update_attribute(context, &node, name, Some(value), true, None);
+                } else {
+                    set_transient_attribute(context, &node, name, Some(value));
+                }
+            }
+        }
+        set_stage(context, &node, RestartStage::Probing);
+    }
+}
+
+/// The nodes that the cluster waits for, and until when, in milliseconds. It decides nothing meanwhile, because each plan would stop what
+/// depends on their services. So it can't wait while another node is lost, or without quorum.
+pub(in crate::core) fn awaited_daemons(context: &Context) -> BTreeMap<&str, u64> {
+    let awaited = context.shared.restarts.iter().filter_map(|(node, restart)| match &restart.stage {
+        RestartStage::Awaited { until, .. } if may_return(context, node) => Some((node.as_str(), until.at_ms())),
+        _ => None,
+    });
+    let awaited: BTreeMap<&str, u64> = awaited.collect();
+    let can_wait = || context.members.online().quorum && lost_nodes(context).all(|node| awaited.contains_key(node));
+    if !awaited.is_empty() && can_wait() { awaited } else { BTreeMap::new() }
+}
+
+/// Waits for no daemon any longer.
+pub(in crate::core) fn end_waits(context: &mut Context) {
+    for node in nodes_where(context, |stage| matches!(stage, RestartStage::Awaited { .. })) {
+        set_stage(context, &node, RestartStage::Over);
+    }
+}
+
+/// Only the probes of the nodes whose daemons have returned, as long as the plan has some. The rest of it takes the services of these
+/// nodes for stopped.
+pub(in crate::core) fn probes_after_restart(context: &mut Context, plan: Plan) -> Plan {
+    let returned = nodes_where(context, |stage| *stage == RestartStage::Probing);
+    if returned.is_empty() {
+        return plan;
+    }
+    for node in &returned {
+        let is_planned = plan.steps.iter().any(|step| step.is_probe() && step.node() == Some(node));
+        if !is_planned && !context.commands.operations().any(|open| open.is_probe() && open.node == *node) {
+            set_stage(context, node, RestartStage::Over);
+        }
+    }
+    let is_their_probe = |step: &PlanStep| step.is_probe() && step.node().is_some_and(|node| returned.contains(node));
+    let probes = plan.clone().without(|step| !is_their_probe(step));
+    let is_urgent = !context.members.online().quorum || plan.steps.iter().any(|step| step.fencing().is_some());
+    if probes.steps.is_empty() || is_urgent { plan } else { probes }
+}
+
+/// A probe has found an instance stopped. If it has died with the daemon, no stop has removed its promotion score, and it may have
+/// lost the data that the score stood for.
+pub(in crate::core) fn drop_restored_score(context: &mut Context, node: &str, instance: &str) {
+    if context.shared.restarts.get(node).is_none_or(|restart| restart.stage != RestartStage::Probing) {
+        return;
+    }
+    for name in [instance, base_name(instance)].map(|name| format!("master-{name}")) {
+        if newest_attribute(context, node, &name).is_some() {
+            update_attribute(context, node, &name, None, false, None);
+        }
+    }
+}
+
+/// Whether a node is lost although corosync still counts it, and nobody wants it to go.
+fn may_return(context: &Context, node: &str) -> bool {
+    let id = node_state(context.document.cib(), node).and_then(|state| state.id());
+    let is_counted = context.members.corosync().zip(id).is_some_and(|(corosync, id)| corosync.members.contains(id));
+    let is_set = |name| newest_attribute(context, node, name).is_some_and(|value| value != "0");
+    let has_to_go = is_set("shutdown") || is_set(TERMINATE) || context.shared.fencing.is_fencing(node);
+    is_counted && !has_to_go && lost_nodes(context).any(|lost| lost == node)
+}
+
+/// The nodes that are missing, and neither down nor fenced.
+fn lost_nodes(context: &Context) -> impl Iterator<Item = &str> {
+    let expected = node_states(context.document.cib()).filter(|state| state.attr("expected") == Some("member"));
+    expected.filter_map(|state| state.attr("uname")).filter(|name| !context.members.online().has(name))
+}
+
+/// The visible and the private attributes. A value that waits for its delay comes again with the agent's next monitor.
+fn attributes_of(context: &Context, node: &str) -> BTreeMap<String, String> {
+    let private = context.shared.attributes.iter().filter(|(_, attribute)| attribute.is_private);
+    let private = private.filter_map(|(name, attribute)| Some((name.as_str(), attribute.hidden.get(node)?.as_deref()?)));
+    let all = transient_attributes(context.document.cib(), node).chain(private);
+    all.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+}
+
+fn boot_of(context: &Context, node: &str) -> Option<String> {
+    context.shared.fencing.daemon(node)?.boot.clone()
+}
+
+fn nodes_where(context: &Context, is_meant: impl Fn(&RestartStage) -> bool) -> BTreeSet<String> {
+    context.shared.restarts.iter().filter(|(_, restart)| is_meant(&restart.stage)).map(|(node, _)| node.clone()).collect()
+}
+
+fn set_stage(context: &mut Context, node: &str, stage: RestartStage) {
+    let crashes = context.shared.restarts.get(node).map(|restart| restart.crashes.clone()).unwrap_or_default();
+    context.share(SharedChange::Restart { node: node.to_owned(), restart: DaemonRestart { crashes, stage } });
+}
