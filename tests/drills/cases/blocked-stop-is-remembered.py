@@ -1,7 +1,8 @@
 """A blocked resource leads to no further downtime, and its failure stays in the history.
 
 Situation: the stop of lock fails, with on-fail=block. lock must stop before disk, which is in a group with web.
-Right result: a move of the group is refused and stops nothing. After a cleanup, the history still shows the failed stop.
+Right result: a move of the group is refused and stops nothing. After a cleanup, the history still
+shows the failed stop.
 """
 
 NOT_UNDER_PACEMAKER = "it tests the commands of pengine"
@@ -32,4 +33,5 @@ def steps(c):
     c.make_work("n1", "lock", "stop")
     c.run("n1", "pengine resource cleanup lock --wait")
     coordinator = c.coordinator_first()[0]
-    c.wait(lambda: "stop lock on n1 [failed]" in c.run(coordinator, "pengine history"), "the history lacks the failed stop")
+    failure = "stop lock on n1 [failed]"
+    c.wait(lambda: failure in c.run(coordinator, "pengine history"), "the history lacks the failed stop")
