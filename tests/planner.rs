@@ -28,8 +28,10 @@ fn fixtures() -> Vec<Trial> {
 
 fn check(cib: Cib, settings: &Settings, seed: usize) -> Result<(), Failed> {
     // Multiplying by an odd number gives each number below a power of two once.
-    let steps = (0..STEPS).map(|at| Step::of(((at + seed) * 2_654_435_761) >> 7));
-    difference_on_walk(cib, settings, steps).map_or(Ok(()), |difference| Err(difference.into()))
+    let numbers = (0..STEPS).map(|at| ((at + seed) * 2_654_435_761) >> 7);
+    let of_state = difference_on_walk(cib.clone(), settings, numbers.clone().map(Step::of));
+    let with_changes = numbers.map(|number| if number % 5 < 3 { Step::Configure(number / 5) } else { Step::of(number / 5) });
+    of_state.or_else(|| difference_on_walk(cib, settings, with_changes)).map_or(Ok(()), |difference| Err(difference.into()))
 }
 
 /// Reading a history numbers an action for each running monitor. So equal numbers show that other resources aren't even read.
@@ -58,6 +60,19 @@ fn a_recovery_in_place_is_planned_alone_with_capacities() -> Result<(), Failed> 
             let partial_plans = partial_plans_on_walk(cib, &Settings { now: REAL_NOW, ..Settings::default() }, steps)?;
             assert_eq!(partial_plans, 2, "{kind:?}, {strategy}, stickiness {stickiness}");
         }
+    }
+    Ok(())
+}
+
+#[test]
+fn a_changed_resource_is_planned_alone() -> Result<(), Failed> {
+    for kind in [Kind::Primitives, Kind::Chains, Kind::Groups] {
+        let cib = Cib::parse(Synthetic { kind, nodes: 3, resources: 120, state: State::Warm }.cib())?;
+        let settings = Settings { now: REAL_NOW, ..Settings::default() };
+        // The first one stops a resource, and the second one adds a new one.
+        let steps = [0, 4].into_iter().flat_map(|choice| [Step::Configure(choice), Step::CarryOut]);
+        assert_eq!(partial_plans_on_walk(cib.clone(), &settings, steps)?, 2, "{kind:?}");
+        (0..4).try_for_each(|seed| check(cib.clone(), &settings, seed * STEPS))?;
     }
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! Lets the state of a cluster change in small steps, and plans after each of them.
+//! Lets a cluster change in small steps, and plans after each of them.
 
 use pengine::cib::ElementRef;
 use pengine::record::{StatusSection, remembers_failures};
@@ -29,6 +29,8 @@ pub enum Step {
     Edit(usize),
     /// The clock changes by so many seconds.
     Clock(i64),
+    /// A resource or a constraint is added, changed, moved or removed. The number chooses what happens, and to which one.
+    Configure(usize),
 }
 
 impl Step {
@@ -69,6 +71,7 @@ impl Step {
             Self::Attribute(choice) => return set_attribute(cib, choice),
             Self::Cleanup(choice) => return clean_up(cib, choice),
             Self::Edit(choice) => return edit(cib, choice),
+            Self::Configure(choice) => return configure(cib, choice),
             Self::Clock(seconds) => return settings.now += seconds,
             Self::Quorum(has_quorum) => {
                 let root = cib.root().element_id();
@@ -149,6 +152,48 @@ fn edit(cib: &mut Cib, choice: usize) {
     }
 }
 
+fn configure(cib: &mut Cib, choice: usize) {
+    let resources = configured(cib, &["primitive", "group", "clone"]);
+    let nodes = cib.section("nodes").into_iter().flat_map(ElementRef::children).filter_map(|node| node.attr("uname"));
+    let node = choose(&nodes.collect::<Vec<_>>(), choice / 7).unwrap_or_default().to_owned();
+    let (one, other) =
+        (choose(&resources, choice / 12).unwrap_or_default(), choose(&resources, choice / 500).unwrap_or_default());
+    let (id, score) = (format!("new-{choice}"), ["INFINITY", "-INFINITY", "50"][choice / 36 % 3]);
+    let mut next = cib.clone();
+    let section = |name| cib.section(name).map(ElementRef::element_id);
+    let (Some(list), Some(constraints)) = (section("resources"), section("constraints")) else { return };
+    let child = |list| choose(&cib.element(list).children().map(ElementRef::element_id).collect::<Vec<_>>(), choice / 12);
+    let chosen = cib.element(list).descendants().find(|at| at.id() == Some(&one)).map(ElementRef::element_id);
+    let tree = next.tree_mut();
+    let mut set_meta = |name, value| {
+        if let Some(resource) = chosen {
+            let set = tree.add_child_with(resource, "meta_attributes", &[("id", &id), ("score", &choice.to_string())]);
+            tree.add_child_with(set, "nvpair", &[("id", &format!("{id}-pair")), ("name", name), ("value", value)]);
+        }
+    };
+    match choice % 12 {
+        0 | 1 => set_meta("target-role", ["Stopped", "Started"][choice / 36 % 2]),
+        2 => set_meta("is-managed", ["false", "true"][choice / 36 % 2]),
+        3 => set_meta("priority", "5"),
+        4 => drop(tree.add_child_with(list, "primitive", &[("id", &id), ("class", "ocf"), ("provider", "p"), ("type", "t")])),
+        5 => drop(tree.add_child_with(
+            constraints,
+            "rsc_location",
+            &[("id", &id), ("rsc", &one), ("node", &node), ("score", score)],
+        )),
+        6 => {
+            let attributes = [("id", id.as_str()), ("rsc", &one), ("with-rsc", &other), ("score", score)];
+            tree.add_child_with(constraints, "rsc_colocation", &attributes);
+        }
+        7 => drop(tree.add_child_with(constraints, "rsc_order", &[("id", &id), ("first", &one), ("then", &other)])),
+        8 => child(constraints).into_iter().for_each(|constraint| tree.remove(constraint)),
+        9 => chosen.into_iter().for_each(|resource| tree.remove(resource)),
+        10 => chosen.into_iter().for_each(|resource| tree.move_to(resource, list)),
+        _ => child(constraints).into_iter().for_each(|constraint| tree.move_to(constraint, constraints)),
+    }
+    cib.take_configuration_of(&next);
+}
+
 /// Plans after each step, once with a planner that remembers the earlier plans, and once without. Returns the first difference.
 #[must_use]
 pub fn difference_on_walk(cib: Cib, settings: &Settings, steps: impl Iterator<Item = Step>) -> Option<String> {
@@ -163,8 +208,8 @@ pub fn difference_on_walk(cib: Cib, settings: &Settings, steps: impl Iterator<It
 pub fn partial_plans_on_walk(mut cib: Cib, settings: &Settings, steps: impl Iterator<Item = Step>) -> Result<usize, String> {
     let mut partial_plans = 0;
     let (mut planner, settings) = (Planner::default(), &mut settings.clone());
-    let resources = configured(&cib, &["primitive", "group", "clone"]);
     for (at, step) in steps.enumerate() {
+        let resources = configured(&cib, &["primitive", "group", "clone"]);
         let whole = schedule(&cib, settings);
         let diagnostics = whole.diagnostics().to_vec();
         let whole_graph = whole.graph();
@@ -191,6 +236,7 @@ fn decisions(mut schedule: Schedule<'_>, resources: &[String]) -> Vec<String> {
     let mut decisions = unnumbered(&schedule.transition());
     decisions.extend(schedule.summary().iter().map(|action| format!("{action:?}")));
     decisions.extend(resources.iter().map(|resource| format!("{resource} on {:?}", schedule.nodes_of(resource))));
+    decisions.push(format!("has unmanaged resources: {}", schedule.has_unmanaged_resources()));
     decisions.push(format!("next check at {:?}", schedule.next_check()));
     decisions
 }

@@ -234,6 +234,14 @@ impl Schedule<'_> {
         self.run.cluster.resources.iter().any(|(_, resource)| resource.removed)
     }
 
+    /// Whether any resource is unmanaged, in maintenance, or blocked by a failure.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_unmanaged_resources(&self) -> bool {
+        let own = || self.run.cluster.resources.iter().any(|(_, resource)| !resource.managed);
+        self.baseline.map_or_else(own, Baseline::has_unmanaged)
+    }
+
     /// Returns what is wrong with the configuration.
     #[must_use]
     pub fn diagnostics(&self) -> &[Diagnostic] {

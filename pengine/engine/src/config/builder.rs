@@ -179,7 +179,7 @@ impl ConfigBuilder {
     ///
     /// As for [`Self::build`]. Errors that the CIB had before block nothing.
     pub fn update(&self, cib: &Cib) -> Result<Config, ConfigError> {
-        let before = EditableCib::parse(&cib.to_xml())?;
+        let before = EditableCib::parse(&cib.without(|element| element.name() == "node_state").to_xml())?;
         let config = Config::with_findings(self.merged_into(before.clone())?)?;
         let mut errors = config.warnings.iter().filter(|finding| is_error_in_program(finding)).peekable();
         if errors.peek().is_some() {

@@ -5,7 +5,7 @@ use crate::cib::{ElementId, ElementRef};
 use crate::model::{ResourceId, Role};
 
 /// What is known about the histories of a CIB. It holds for copies of the CIB as long as the history itself isn't changed.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct KnownHistories {
     by_element: Vec<Option<KnownHistory>>,
     /// The time of the latest result, in seconds since the epoch.

@@ -7,7 +7,7 @@ use crate::model::{Cluster, Diagnostic, KnownHistories, Operations, Precautions,
 use crate::plan::known_histories::examine_all;
 
 /// What was read of the configuration. CIBs that differ only in their status sections share it.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Configuration {
     pub(super) cluster: Cluster,
     pub(super) used_limits: UsedLimits,
@@ -20,7 +20,8 @@ pub(crate) struct Configuration {
 
 impl Configuration {
     pub(crate) fn read(cib: &Cib, settings: &Settings) -> Self {
-        Self::of(&read_configuration(cib, settings, Precautions::default()))
+        let SchedulerState { cluster, used_limits, diagnostics, .. } = read_configuration(cib, settings, Precautions::default());
+        Self { cluster, used_limits, diagnostics, histories: None, operations: Operations::default() }
     }
 
     fn of(run: &SchedulerState<'_>) -> Self {

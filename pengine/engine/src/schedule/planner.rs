@@ -9,7 +9,7 @@ use crate::cib::{Cib, ElementId, ElementRef, TimeZone, Watch};
 use crate::model::Settings;
 use crate::plan::known_histories::has_rules;
 
-/// Plans for one cluster again and again, like [`schedule`](super::schedule()), but faster after a small change of the status section. It
+/// Plans for one cluster again and again, like [`schedule`](super::schedule()), but faster after a small change. It
 /// reads, places and plans only the resources that have changed, and those that depend on them.
 ///
 /// The decisions are the same. Only the numbers of the actions differ, and diagnostics about unchanged resources come only once.
@@ -38,8 +38,15 @@ pub struct Planner {
     excerpts: Box<[OnceLock<Excerpt>; TRIES]>,
 }
 
+/// A copy goes on with a copy of the CIB.
+impl Clone for Planner {
+    fn clone(&self) -> Self {
+        Self { memory: self.memory.clone(), excerpts: Box::default() }
+    }
+}
+
 /// What earlier plans have found out.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct Memory {
     configuration: Configuration,
     baseline: Option<Baseline>,
@@ -98,17 +105,26 @@ impl Memory {
     fn follow(&mut self, cib: &mut Cib, settings: &Settings) -> Outdated {
         let Some(changes) = cib.tree_mut().take_changes(&mut self.watch) else { return Outdated::Configuration };
         let root = cib.root().element_id();
-        if (self.sanitized, self.limits) != (settings.sanitized, settings.limits)
-            || self.root != RootContent::of(cib)
-            || changes.iter().any(|change| is_configuration(cib.element(change.place()), root))
-        {
+        if (self.sanitized, self.limits) != (settings.sanitized, settings.limits) || self.root != RootContent::of(cib) {
             return Outdated::Configuration;
         }
-        self.changes_left = self.changes_left.saturating_sub(changes.len());
+        let (of_configuration, of_state): (Vec<_>, Vec<_>) =
+            changes.into_iter().partition(|change| is_configuration(cib.element(change.place()), root));
+        self.changes_left = self.changes_left.saturating_sub(of_state.len());
         // If the clock goes back, failures that have expired count again.
         let goes_on = std::mem::replace(&mut self.now, settings.now) <= settings.now;
-        let baseline = self.baseline.as_mut().filter(|_| goes_on);
-        baseline.and_then(|baseline| baseline.follow(cib, &changes)).map_or(Outdated::State, Outdated::Components)
+        let mut baseline = self.baseline.as_mut().filter(|_| goes_on);
+        let concerned = baseline.as_mut().and_then(|baseline| baseline.follow(cib, &of_state));
+        if of_configuration.is_empty() {
+            return concerned.map_or(Outdated::State, Outdated::Components);
+        }
+        // Only the baseline follows, so the next plan for all resources has to begin anew.
+        self.changes_left = 0;
+        let Some((baseline, concerned)) = baseline.zip(concerned).filter(|_| !has_rules(cib)) else {
+            return Outdated::Configuration;
+        };
+        let formed = baseline.reconfigure(cib, &of_configuration, &Configuration::read(cib, settings));
+        formed.map_or(Outdated::Configuration, |formed| Outdated::Components(&formed | &concerned))
     }
 
     /// Plans for all resources, with the configuration that was read before.
@@ -142,7 +158,7 @@ fn plan_components<'c>(
 }
 
 /// What the options and the nodes depend on directly in the root element.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 struct RootContent {
     attributes: [Option<String>; 4],
     sections: Vec<ElementId>,

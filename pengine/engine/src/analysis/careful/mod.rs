@@ -71,8 +71,19 @@ impl Planner {
     /// Decides with the careful policy, and hands the result to a function.
     #[doc(hidden)]
     pub fn decide<T>(&mut self, cib: &mut Cib, settings: &Settings, read: impl FnOnce(&mut Schedule<'_>) -> T) -> T {
+        self.decide_under(Policy::Careful, cib, settings, read)
+    }
+
+    /// The same with any policy.
+    pub(crate) fn decide_under<T>(
+        &mut self,
+        policy: Policy,
+        cib: &mut Cib,
+        settings: &Settings,
+        read: impl FnOnce(&mut Schedule<'_>) -> T,
+    ) -> T {
         let mut quick = self.schedule(cib, settings);
-        if !quick.may_need_precautions() {
+        if policy == Policy::Pacemaker || !quick.may_need_precautions() {
             return read(&mut quick);
         }
         // The quick plan may have only some of the resources.

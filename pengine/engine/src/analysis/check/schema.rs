@@ -114,14 +114,14 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
 
 /// The attributes with wrong values, each with a message.
 fn wrong_values<'d>(element: Node<'d, 'd>) -> Vec<(&'d str, String)> {
-    let rows = || TYPES.iter().filter(|(elements, ..)| has_word(elements, element.tag_name().name()));
+    let rows: Vec<_> = TYPES.iter().filter(|(elements, ..)| has_word(elements, element.tag_name().name())).collect();
     let wrong = |attribute: roxmltree::Attribute<'d, 'd>| {
         let (name, text) = (attribute.name(), attribute.value());
         let hint = match name {
             "id" if defines_id(element) && !is_id(text) => {
                 "begin with a letter, and use letters, digits, '.', '-' and '_'".to_owned()
             }
-            _ => rows().find(|(_, names, _)| has_word(names, name))?.2.hint(text.trim())?,
+            _ => rows.iter().find(|(_, names, _)| has_word(names, name))?.2.hint(text.trim())?,
         };
         Some((name, format!("'{text}' is not a valid value for {name}; {hint}")))
     };

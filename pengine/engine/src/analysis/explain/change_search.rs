@@ -1,5 +1,7 @@
 //! Finds the smallest single change that moves a resource to another node. Each candidate is tried by scheduling again.
 
+use std::cell::{OnceCell, RefCell};
+
 use rustc_hash::FxHashSet;
 
 use super::context::ExplainContext;
@@ -7,6 +9,7 @@ use super::{Change, ChangeNote, NodeCondition};
 use crate::analysis::careful::{Policy, decide};
 use crate::cib::{Cib, Score, parse_integer};
 use crate::model::{Cause, Contribution, FailedOperation, NodeId, Resource, ResourceId, Settings};
+use crate::schedule::{Planner, Schedule};
 
 /// How many nodes are tried with a preference.
 const MAX_NODES: usize = 8;
@@ -29,7 +32,7 @@ pub(super) fn smallest_change(
     let others = context.run.cluster.node_order.iter().copied().filter(|node| context.score(resource, *node).is_none());
     let nodes: Vec<NodeId> = scored.into_iter().chain(others).filter(is_target).collect();
     let settings = Settings { keep_causes: false, ..settings.clone() };
-    let search = ChangeSearch { cib, settings: &settings, context, resource, nodes: &nodes };
+    let search = ChangeSearch { cib, settings: &settings, context, resource, nodes: &nodes, trials: OnceCell::new() };
     search.least_preference().or_else(|| search.first_helpful_change())
 }
 
@@ -40,6 +43,8 @@ struct ChangeSearch<'t, 's, 'c> {
     resource: ResourceId,
     /// The nodes that the resource may move to.
     nodes: &'t [NodeId],
+    /// The copy on which preferences are tried, and its planner. After the first one, each costs only a plan for what it concerns.
+    trials: OnceCell<RefCell<(Cib, Planner)>>,
 }
 
 impl ChangeSearch<'_, '_, '_> {
@@ -47,8 +52,21 @@ impl ChangeSearch<'_, '_, '_> {
     fn outcome(&self, change: Change) -> Option<ChangeNote> {
         let mut cib = self.cib.clone();
         change.apply(&mut cib, &self.context.run.cluster);
-        let changed = decide(&cib, self.settings, Policy::of(&cib));
-        let after = ExplainContext::of(&changed);
+        self.note(change, &decide(&cib, self.settings, Policy::of(&cib)))
+    }
+
+    /// The same for a preference.
+    fn outcome_of_preference(&self, change: Change) -> Option<ChangeNote> {
+        let (cib, planner) = &mut *self.trials.get_or_init(|| RefCell::new((self.cib.clone(), Planner::default()))).borrow_mut();
+        cib.take_configuration_of(self.cib);
+        change.apply(cib, &self.context.run.cluster);
+        let policy = Policy::of(cib);
+        planner.decide_under(policy, cib, self.settings, |changed| self.note(change, changed))
+    }
+
+    /// None if the resource is on none of the wanted nodes in the plan for a change.
+    fn note(&self, change: Change, changed: &Schedule<'_>) -> Option<ChangeNote> {
+        let after = ExplainContext::of(changed);
         let resource = after.resource(&self.context.run[self.resource].id).ok()?;
         let mut places = after.placed(resource).into_iter().map(|node| after.node_name(node));
         let assigned_to = places.find(|name| self.nodes.iter().any(|&at| self.context.run[at].name == *name))?;
@@ -58,17 +76,16 @@ impl ChangeSearch<'_, '_, '_> {
     /// The preference with the lowest score that helps, for the resource or for one that its placement depends on.
     fn least_preference(&self) -> Option<ChangeNote> {
         let preferable = self.relevant_resources().into_iter().filter(|&at| self.may_be_preferred(at));
-        let found = preferable.flat_map(|resource| {
+        let candidates = preferable.flat_map(|resource| {
             let may_help =
                 move |&node: &NodeId| self.context.run[node].is_available() && self.context.bans(resource, node).is_empty();
-            let nodes = self.nodes.iter().copied().filter(may_help).take(MAX_NODES);
-            nodes.filter_map(move |node| self.least_score(resource, node))
+            self.nodes.iter().copied().filter(may_help).take(MAX_NODES).map(move |node| (resource, node))
         });
         let mut least: Option<(i32, ChangeNote)> = None;
-        for (score, note) in found {
-            if least.as_ref().is_none_or(|(known, _)| score < *known) {
-                least = Some((score, note));
-            }
+        for (resource, node) in candidates {
+            let most = least.as_ref().map_or(Score::INFINITY.value(), |(known, _)| known - 1);
+            let Some((score, note)) = self.least_score(resource, node, most) else { continue };
+            least = Some((score, note));
             // No preference is lower, and each further one would cost several plans.
             if score <= 1 {
                 break;
@@ -82,17 +99,16 @@ impl ChangeSearch<'_, '_, '_> {
         cluster[resource].managed && cluster[resource].instance.is_none() && cluster.bundle_of(resource).is_none()
     }
 
-    /// The lowest score with which a preference for a node helps.
-    fn least_score(&self, preferring: ResourceId, node: NodeId) -> Option<(i32, ChangeNote)> {
+    /// The lowest score with which a preference for a node helps, up to a limit.
+    fn least_score(&self, preferring: ResourceId, node: NodeId, most: i32) -> Option<(i32, ChangeNote)> {
         let context = self.context;
         let score = |node: NodeId| context.score(preferring, node).map_or(0, Score::value);
         let gap = context.assigned(preferring).map_or(0, score) - score(node);
         let prefer = |score: i32| {
             let (resource, node) = (context.resource_name(preferring), context.node_name(node));
-            let note = self.outcome(Change::Prefer { resource, node, score: Score::new(score.into()) })?;
+            let note = self.outcome_of_preference(Change::Prefer { resource, node, score: Score::new(score.into()) })?;
             Some((score, note))
         };
-        let most = Score::INFINITY.value();
         let guess = gap.saturating_add(1).clamp(1, most);
         // `low` doesn't help, `best` does.
         let (mut low, mut best) = match prefer(guess) {
@@ -101,6 +117,7 @@ impl ChangeSearch<'_, '_, '_> {
                 Some(lower) => (0, lower),
                 None => return Some(found),
             },
+            None if guess == most => return None,
             None => (guess, prefer(most)?),
         };
         while best.0 - low > 1 {

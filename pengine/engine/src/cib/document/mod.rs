@@ -2,6 +2,7 @@
 
 mod error;
 mod open_element;
+mod parts;
 mod time_zone;
 
 use std::cmp::Ordering;

@@ -88,8 +88,16 @@ impl Tree {
     }
 
     /// Copies the comments before an element to its copy.
-    pub(super) fn copy_comments_before(&mut self, source: ElementRef<'_>, copy: ElementId) {
+    pub(in crate::cib) fn copy_comments_before(&mut self, source: ElementRef<'_>, copy: ElementId) {
         self.copy_comments(source.comments_before(), CommentPlace::Before(copy));
+    }
+
+    /// Gives an element the comments before another one, and those at its end, in place of its own.
+    pub(super) fn take_comments(&mut self, id: ElementId, source: ElementRef<'_>) {
+        self.comments.remove(&CommentPlace::Before(id));
+        self.comments.remove(&CommentPlace::AtEndOf(id));
+        self.copy_comments_before(source, id);
+        self.copy_inner_comments(source, id);
     }
 
     fn copy_comments<'t>(&mut self, comments: impl Iterator<Item = &'t str>, place: CommentPlace) {

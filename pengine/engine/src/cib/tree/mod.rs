@@ -3,6 +3,7 @@
 //! The tree has no text nodes, because they have no meaning in a CIB (CIB-2). Comments are kept for people. The buffer begins with the text
 //! of the document. So parsing copies only values that contain escapes.
 
+mod assimilate;
 mod attribute;
 mod child_index;
 mod comments;
@@ -17,6 +18,7 @@ use std::ops::Range;
 use rustc_hash::FxHashMap;
 
 use crate::base::arena::{Arena, Id};
+pub(in crate::cib) use assimilate::Treatment;
 use attribute::Attribute;
 use child_index::ChildIndex;
 use comments::CommentPlace;
@@ -54,6 +56,8 @@ pub struct Tree {
     attributes: Vec<Attribute>,
     /// The attributes with a long value, and those that come after 65,535 other names.
     large_attributes: Vec<(NameId, Span)>,
+    /// For each name, the last value that an added attribute has got. Histories repeat most values, which then share their text.
+    last_values: Vec<Span>,
     comments: FxHashMap<CommentPlace, Vec<Span>>,
     /// Whether each element, or something directly in it, has changed since [`Tree::watch`]. Empty if nobody wants to know.
     changed: Vec<bool>,
@@ -71,12 +75,24 @@ impl Clone for Tree {
 
     /// Copies a tree into the memory of this one. That is much faster than new memory.
     fn clone_from(&mut self, source: &Self) {
-        let Self { text, names, elements, attributes, large_attributes, comments, changed, journal, child_indexes: _ } = source;
+        let Self {
+            text,
+            names,
+            elements,
+            attributes,
+            large_attributes,
+            last_values,
+            comments,
+            changed,
+            journal,
+            child_indexes: _,
+        } = source;
         self.text.clone_from(text);
         self.names.clone_from(names);
         self.elements.clone_from(elements);
         self.attributes.clone_from(attributes);
         self.large_attributes.clone_from(large_attributes);
+        self.last_values.clone_from(last_values);
         self.comments.clone_from(comments);
         self.changed.clone_from(changed);
         self.journal.clone_from(journal);
@@ -101,8 +117,14 @@ impl Tree {
 
     /// Adds an attribute behind all others.
     fn push_attribute(&mut self, name: &str, value: &str) {
-        let (name, value) = (self.names.store(name), self.store(value));
-        let attribute = self.new_attribute(name, value);
+        let name = self.names.store(name);
+        if self.last_values.len() <= name.index() {
+            self.last_values.resize(name.index() + 1, 0..0);
+        }
+        if self.read(&self.last_values[name.index()]) != value {
+            self.last_values[name.index()] = self.store(value);
+        }
+        let attribute = self.new_attribute(name, self.last_values[name.index()].clone());
         self.attributes.push(attribute);
     }
 
@@ -311,10 +333,20 @@ impl Tree {
 
     /// Copies an element with its content from another tree behind the last child of `parent`, or as a new root.
     pub fn add_copy(&mut self, parent: Option<ElementId>, source: ElementRef<'_>) -> ElementId {
+        self.add_copy_without(parent, source, |_| false)
+    }
+
+    /// The same without some of the elements in it.
+    pub(in crate::cib) fn add_copy_without(
+        &mut self,
+        parent: Option<ElementId>,
+        source: ElementRef<'_>,
+        is_left_out: impl Fn(ElementRef<'_>) -> bool,
+    ) -> ElementId {
         let top = self.copy_one(parent, source);
         let mut open: Vec<(ElementRef<'_>, ElementId)> = vec![(source, top)];
         while let Some((from, to)) = open.pop() {
-            for child in from.children() {
+            for child in from.children().filter(|&child| !is_left_out(child)) {
                 let copy = self.copy_one(Some(to), child);
                 self.copy_comments_before(child, copy);
                 open.push((child, copy));

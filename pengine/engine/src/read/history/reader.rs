@@ -42,11 +42,18 @@ pub(super) fn read_resource<'c>(run: &mut SchedulerState<'c>, node: NodeId, hist
         None if is_empty => return None,
         None => crate::read::resources::removed::add_removed_resource(run, history)?,
     };
+    let is_quiet = run[id].failure_timeout_ms == 0 && is_quiet_probe(history);
+    let is_plain =
+        run[id].unique && run[id].history_name.is_none() && !run[id].is_connection && run.cluster.bundle_of(id).is_none();
+    if is_quiet && is_plain && !run[id].removed && !run.cluster.options.shutdown_lock {
+        leave_inactive(run, node, id, requested_role(run, id).unwrap_or_default());
+        return Some(id);
+    }
     let mut reader = HistoryReader { run, id, node, response: OnFail::Ignore, last_failure: None };
     if reader.run.cluster.options.shutdown_lock {
         reader.read_lock(history);
     }
-    if reader.resource().failure_timeout_ms == 0 && is_quiet_probe(history) {
+    if is_quiet {
         reader.finish(HistoryReader::read_quiet_probe);
     } else {
         reader.finish(|reader| {

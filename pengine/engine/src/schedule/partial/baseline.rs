@@ -9,6 +9,7 @@ use super::excerpt::{Excerpt, Surroundings, copy_with};
 use super::known::is_divisible;
 use super::nodes::NodeStates;
 use super::pieces::Pieces;
+use super::regrouping::Regrouping;
 use super::turns::Turns;
 use crate::cib::{Change, Cib, PlacementStrategy, is_instance, is_true};
 use crate::model::{ActionId, CapacityTrace, Cluster, LoadTrace, NodeId, ResourceId, Role, SchedulerState, Task, Turn};
@@ -23,7 +24,7 @@ const LARGEST_SHARE: usize = 4;
 const FEW_PIECES: usize = 64;
 
 /// What is known about each component of a cluster.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Baseline {
     components: Components,
     pieces: Pieces,
@@ -31,13 +32,15 @@ pub(crate) struct Baseline {
     turns: Turns,
     /// Nothing if the placement strategy doesn't count them.
     capacities: Option<Capacities>,
-    /// The component of each turn.
-    turn_owners: Vec<ComponentId>,
+    /// The resource of each turn.
+    turn_names: Vec<SmolStr>,
     turns_by_component: FxHashMap<ComponentId, Vec<usize>>,
     /// The components that have something to do, or a failure that will expire.
     unsettled: ComponentSet,
     /// The components that pair instances. They can depend on the load of any node, without a tie (INST-62).
     pairing: ComponentSet,
+    /// The components with a resource that is not managed.
+    unmanaged: ComponentSet,
     /// The ids of each component's resources, with the nodes that they or their parts are assigned to.
     places: FxHashMap<ComponentId, Vec<(SmolStr, NodeId)>>,
 }
@@ -70,21 +73,18 @@ impl Baseline {
         let turns = load_trace.take()?.finish(cluster, count)?;
         let nodes = NodeStates::of(cluster).filter(|nodes| nodes.fencing_device_exists == configured.fencing_device_exists)?;
         let components = Components::of(cib)?;
-        let turn_owners: Vec<_> = cluster.top.iter().take(count).map(|&top| components.of_name(&cluster[top].id)).collect();
-        let mut turns_by_component: FxHashMap<_, Vec<_>> = FxHashMap::default();
-        for (number, &owner) in turn_owners.iter().enumerate() {
-            turns_by_component.entry(owner).or_default().push(number);
-        }
+        let turn_names: Vec<SmolStr> = cluster.top.iter().take(count).map(|&top| cluster[top].id.as_str().into()).collect();
         let mut baseline = Self {
             pieces: Pieces::of(cib, &components)?,
+            turns_by_component: turns_by_component(&turn_names, &components),
             components,
             nodes,
             turns: Turns::new(turns.len(), cluster.nodes.iter().map(|(_, node)| node.name.clone()).collect()),
             capacities,
-            turn_owners,
-            turns_by_component,
+            turn_names,
             unsettled: ComponentSet::new(),
             pairing: ComponentSet::new(),
+            unmanaged: ComponentSet::new(),
             places: FxHashMap::default(),
         };
         baseline.remember(schedule, turns.into_iter().enumerate());
@@ -95,6 +95,40 @@ impl Baseline {
     /// Then the baseline is out of date.
     pub fn follow(&mut self, cib: &Cib, changes: &[Change]) -> Option<ComponentSet> {
         self.pieces.follow(cib, changes, &self.components)
+    }
+
+    /// The same for changes of the configuration, which has been read again.
+    pub fn reconfigure(&mut self, cib: &Cib, changes: &[Change], configuration: &Configuration) -> Option<ComponentSet> {
+        let cluster = &configuration.cluster;
+        // With capacities, the order of turns depends on the scores of all resources.
+        let is_alike = self.capacities.is_none() && cluster.fencing_device_exists == self.nodes.fencing_device_exists;
+        if !is_alike || !is_divisible(configuration) {
+            return None;
+        }
+        let regrouping = Regrouping::of(&self.components, cib, changes)?;
+        self.pieces.regroup(cib, &self.components, &regrouping)?;
+        let Regrouping { components, dissolved, formed } = regrouping;
+        let numbers: FxHashMap<&str, usize> = self.turn_names.iter().map(SmolStr::as_str).zip(0..).collect();
+        let names: Vec<SmolStr> = cluster.top.iter().map(|&top| cluster[top].id.as_str().into()).collect();
+        self.turns.rearrange(&names.iter().map(|name| numbers.get(name.as_str()).copied()).collect::<Vec<_>>())?;
+        self.turns_by_component = turns_by_component(&names, &components);
+        (self.turn_names, self.components) = (names, components);
+        self.forget(&dissolved);
+        Some(formed)
+    }
+
+    /// Forgets what the next plan has to find out again.
+    fn forget(&mut self, components: &ComponentSet) {
+        for component in components {
+            self.places.remove(component);
+            self.pairing.remove(component);
+            self.unmanaged.remove(component);
+        }
+    }
+
+    /// Whether any resource is not managed.
+    pub fn has_unmanaged(&self) -> bool {
+        !self.unmanaged.is_empty()
     }
 
     /// Returns the component that a failure of this resource concerns. Returns nothing if it may concern others, too.
@@ -136,7 +170,8 @@ impl Baseline {
         if adds_the_same {
             return Ok(turns);
         }
-        let moving = self.turns.with_other_winners(numbers, &turns).into_iter().map(|number| self.turn_owners[number]);
+        let moving = self.turns.with_other_winners(numbers, &turns).into_iter();
+        let moving = moving.map(|number| self.components.of_name(&self.turn_names[number]));
         let missing: ComponentSet = moving.chain(self.pairing.difference(&surroundings.components).copied()).collect();
         if missing.is_empty() { Ok(turns) } else { Err(Missing::Components(missing)) }
     }
@@ -144,9 +179,7 @@ impl Baseline {
     /// Takes over the plan of an excerpt, if it passes [`Baseline::check`].
     pub fn adopt(&mut self, surroundings: &Surroundings, schedule: &mut Schedule<'_>) -> Result<(), Missing> {
         let turns = self.check(surroundings, schedule)?;
-        for component in &surroundings.components {
-            self.places.remove(component);
-        }
+        self.forget(&surroundings.components);
         self.remember(schedule, surroundings.turns.iter().copied().zip(turns));
         Ok(())
     }
@@ -157,6 +190,7 @@ impl Baseline {
         turns.for_each(|(number, turn)| self.turns.replace(number, turn));
         self.unsettled = unsettled(schedule).map(component).collect();
         self.pairing.extend(pairing(cluster).map(component));
+        self.unmanaged.extend(cluster.resources.ids().filter(|&id| !cluster[id].managed).map(component));
         for (id, node) in schedule.places() {
             self.places.entry(component(id)).or_default().push((cluster[id].id.as_str().into(), node));
         }
@@ -167,6 +201,14 @@ impl Baseline {
         let places = self.places.get(&self.components.of_name(resource)).into_iter().flatten();
         places.filter(|(id, _)| is_instance(id, resource)).map(|&(_, node)| self.turns.node_name(node)).collect()
     }
+}
+
+fn turns_by_component(names: &[SmolStr], components: &Components) -> FxHashMap<ComponentId, Vec<usize>> {
+    let mut turns: FxHashMap<_, Vec<_>> = FxHashMap::default();
+    for (number, name) in names.iter().enumerate() {
+        turns.entry(components.of_name(name)).or_default().push(number);
+    }
+    turns
 }
 
 /// Returns the resources that the next plan needs even if they don't change. An action counts even if it can't run.

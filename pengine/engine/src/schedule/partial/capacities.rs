@@ -11,7 +11,7 @@ use crate::model::{ActionId, NodeId, OrderingKinds, OtherUsers, Precedence, Reso
 use crate::plan::ordering::implicit::primitive::is_load_stopped;
 
 /// What a top-level resource means for the others.
-#[derive(Debug, PartialEq)]
+#[derive(Debug, Clone, PartialEq)]
 struct Usage {
     resource: SmolStr,
     precedence: Precedence,
@@ -22,7 +22,7 @@ struct Usage {
 }
 
 /// The capacities in a plan for all resources.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Capacities {
     original: Vec<Room>,
     turns: Vec<Usage>,

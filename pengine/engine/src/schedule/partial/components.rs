@@ -25,7 +25,7 @@ impl ComponentId {
 pub(crate) type ComponentSet = BTreeSet<ComponentId>;
 
 /// The components of a configuration.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Components {
     pub by_name: ByStem<ComponentId>,
     /// The children of [`SECTIONS`] in the order of the document.
@@ -34,6 +34,8 @@ pub(super) struct Components {
     pub attribute_readers: ComponentSet,
     /// The components whose constraints read the time.
     pub time_readers: ComponentSet,
+    /// All numbers are below this one.
+    end: usize,
 }
 
 impl Components {
@@ -55,6 +57,21 @@ impl Components {
         }
         let components = links.finish(&elements);
         (!components.time_readers.contains(&ComponentId::COMMON)).then_some(components)
+    }
+
+    /// The number that a new component of the next configuration gets. None of these components has it.
+    pub fn number_after(&self, component: ComponentId) -> ComponentId {
+        if component == ComponentId::COMMON { component } else { ComponentId(self.end + component.0) }
+    }
+
+    /// Numbers the components of a changed configuration. `kept` has the old numbers of those that are as they were.
+    pub fn following(mut self, old: &Self, kept: &FxHashMap<ComponentId, ComponentId>) -> Self {
+        let number = |component: &ComponentId| kept.get(component).copied().unwrap_or_else(|| old.number_after(*component));
+        let components = self.by_name.values_mut().chain(self.elements.iter_mut().map(|(_, component)| component));
+        components.for_each(|component| *component = number(component));
+        self.attribute_readers = self.attribute_readers.iter().map(number).collect();
+        self.time_readers = self.time_readers.iter().map(number).collect();
+        Self { end: old.end + self.end, ..self }
     }
 
     /// Returns the component of a resource or one of its instances.
@@ -168,6 +185,7 @@ impl<'c> Links<'c> {
             elements: elements.iter().map(|&(element, set)| (element, component(set))).collect(),
             attribute_readers: self.attribute_readers.into_iter().map(component).collect(),
             time_readers: self.time_readers.into_iter().map(component).collect(),
+            end: labels.len(),
         }
     }
 }

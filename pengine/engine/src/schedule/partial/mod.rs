@@ -4,6 +4,8 @@
 //! change, the ordinary scheduler runs on an [`Excerpt`]: a small CIB with all nodes, but only the components that have changed or have
 //! something to do.
 //!
+//! A change of resources, constraints or tags forms new components in place of those that it touches (`regrouping.rs`).
+//!
 //! This holds only for what `known.rs` lists. Components still affect each other in three ways, and the baseline checks all of them afterwards:
 //!
 //! * A failure can fence a node or put it into standby. Then all resources need a new plan.
@@ -19,6 +21,7 @@ mod known;
 mod names;
 mod nodes;
 mod pieces;
+mod regrouping;
 mod turns;
 
 pub(crate) use baseline::{Baseline, Missing, TRIES};

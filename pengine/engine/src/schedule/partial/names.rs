@@ -24,7 +24,7 @@ pub(super) fn is_pattern(name: &str) -> bool {
 }
 
 /// A value for each stem.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct ByStem<T> {
     values: FxHashMap<SmolStr, T>,
     /// For each form of stems with dots: which characters are dots.
@@ -40,6 +40,15 @@ impl<T: Copy> ByStem<T> {
 
     pub fn get(&self, name: &str) -> Option<T> {
         self.values.get(stem(name)).copied()
+    }
+
+    /// The values of the stems that have dots.
+    pub fn with_dots(&self) -> impl Iterator<Item = T> {
+        self.values.iter().filter(|(stem, _)| stem.contains('.')).map(|(_, &value)| value)
+    }
+
+    pub fn values_mut(&mut self) -> impl Iterator<Item = &mut T> {
+        self.values.values_mut()
     }
 
     /// Whether an attribute's subject also matches another stem than its own. A dot matches any character (HIST-65).

@@ -3,7 +3,7 @@
 use crate::model::{Cluster, Node, NodeKind};
 
 /// The flags of all nodes, and whether they can be fenced.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct NodeStates {
     flags: Vec<[bool; 8]>,
     pub fencing_device_exists: bool,

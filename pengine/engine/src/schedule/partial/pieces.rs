@@ -8,6 +8,7 @@ use rustc_hash::FxHashMap;
 
 use super::components::{ComponentId, ComponentSet, Components, SECTIONS};
 use super::names::{is_pattern, subject};
+use super::regrouping::Regrouping;
 use crate::cib::{Change, Cib, ElementId, ElementRef};
 
 /// Whether the children of an element are pieces.
@@ -65,7 +66,7 @@ impl Readers {
 type Rank = usize;
 
 /// The pieces of a CIB.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct Pieces {
     by_element: FxHashMap<ElementId, (Rank, Readers)>,
     by_component: FxHashMap<ComponentId, BTreeMap<Rank, ElementId>>,
@@ -118,6 +119,24 @@ impl Pieces {
             found.extend(&components.attribute_readers);
         }
         (!concerned.contains(&Readers::All)).then_some(found)
+    }
+
+    /// Follows a change of the configuration. Returns nothing if the readers of a piece aren't clear any more.
+    pub fn regroup(&mut self, cib: &Cib, old: &Components, Regrouping { components, dissolved, .. }: &Regrouping) -> Option<()> {
+        for &(element, _) in &old.elements {
+            self.remove(element);
+        }
+        // The common component has the histories of resources that weren't configured.
+        for component in dissolved.iter().chain([&ComponentId::COMMON]) {
+            for (rank, element) in self.by_component.remove(component).unwrap_or_default() {
+                self.by_element.remove(&element);
+                self.insert(element, Some(rank), Readers::of(cib.element(element), components)?);
+            }
+        }
+        for &(element, component) in &components.elements {
+            self.insert(element, None, Readers::Component(component));
+        }
+        Some(())
     }
 
     fn follow_one(&mut self, cib: &Cib, change: Change, components: &Components, concerned: &mut Vec<Readers>) -> Option<()> {

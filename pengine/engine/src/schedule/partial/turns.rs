@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::model::{Loads, NodeId, Tie, Turn};
 
 /// The turns of all configured resources.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Turns {
     all: Vec<Turn>,
     /// A Fenwick tree of the added loads. It gives and changes the sum before a turn in logarithmic time.
@@ -20,6 +20,23 @@ impl Turns {
     pub fn new(count: usize, node_names: Vec<String>) -> Self {
         let sums = vec![vec![0; node_names.len()]; count];
         Self { all: vec![Turn::default(); count], sums, with_ties: BTreeSet::new(), node_names }
+    }
+
+    /// Rearranges the turns: each new one is an old one, or one in which nothing happens. Returns nothing if that changes the load
+    /// before any of the old ones.
+    pub fn rearrange(&mut self, origins: &[Option<usize>]) -> Option<()> {
+        if origins.iter().copied().eq((0..self.all.len()).map(Some)) {
+            return Some(());
+        }
+        if !origins.iter().flatten().is_sorted_by(|earlier, later| earlier < later) {
+            return None;
+        }
+        let mut old = std::mem::take(&mut self.all);
+        *self = Self::new(origins.len(), std::mem::take(&mut self.node_names));
+        for (number, origin) in origins.iter().enumerate() {
+            self.replace(number, origin.and_then(|origin| old.get_mut(origin)).map(std::mem::take).unwrap_or_default());
+        }
+        old.iter().all(|dropped| dropped.added.iter().all(|&(_, load)| load == 0)).then_some(())
     }
 
     pub fn node_name(&self, node: NodeId) -> &str {
