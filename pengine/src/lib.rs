@@ -76,6 +76,15 @@ pub mod controller {
     pub use pengine_engine::transition::Work;
 }
 
+/// Asks why a cluster doesn't do what you expect, and what would make it do so. Begin with [`Question`](why_not::Question).
+#[cfg(feature = "controller")]
+pub mod why_not {
+    #[doc(inline)]
+    pub use pengine_controller::scenario::{Question, QuestionError};
+    #[doc(inline)]
+    pub use pengine_engine::search::{Danger, Effort, Judged, SideEffect, Solution, WhyNot};
+}
+
 /// The options and the output of Pacemaker's `crm_mon`. `pengine_host::monitor` runs the command.
 #[cfg(feature = "monitor")]
 pub mod crm_mon {

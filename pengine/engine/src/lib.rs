@@ -58,6 +58,16 @@ pub mod simulate {
     pub use crate::report::session::{Shortcuts, simulate_with};
 }
 
+/// The search for changes that make a cluster do what somebody expects. The controller has the language of expectations.
+#[cfg(feature = "check")]
+#[doc(hidden)]
+pub mod search {
+    pub use crate::analysis::search::{
+        Act, Aim, Course, Danger, Effort, Events, Expectations, Future, Hold, Miss, Places, SideEffect, Step,
+    };
+    pub use crate::report::explain::why_not::{Judged, Solution, WhyNot};
+}
+
 /// What a cluster did and why, from the inputs that its scheduler saved.
 #[cfg(feature = "configure")]
 pub mod history {

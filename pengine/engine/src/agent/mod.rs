@@ -9,6 +9,7 @@ mod attributes;
 mod check;
 mod metadata;
 mod name;
+mod needs;
 mod parse;
 mod secret;
 mod time;
@@ -20,6 +21,7 @@ pub use attributes::{AfterStop, AgentAttribute};
 pub use check::{AgentFinding, check};
 pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, ValueType};
 pub use name::{AgentClass, AgentName, AgentNameError};
+pub(crate) use needs::{Need, has_need};
 pub use parse::MetadataError;
 #[doc(hidden)]
 pub use secret::{HIDDEN_VALUE, STORED_SECRET, SecretNames, SecretValues, SourceText};

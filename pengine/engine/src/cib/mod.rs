@@ -68,8 +68,10 @@ pub(crate) use rules::date_passes;
 pub use rules::{expand_submatches, rule_passes};
 #[doc(hidden)]
 pub use scalar::{LeadingInteger, leading_integer, parse_integer};
-#[doc(hidden)]
 pub use setting_table::{CLONE_ATTRIBUTES, FENCE_PARAMETERS, META_ATTRIBUTES};
+#[doc(hidden)]
+#[cfg(feature = "check")]
+pub(crate) use setting_table::{ELEMENT_ATTRIBUTES, ON_FAIL, RARE_ATTRIBUTES};
 #[doc(hidden)]
 pub use ties::{Tie, TieKind, tie};
 #[doc(hidden)]

@@ -37,6 +37,50 @@ pub const CLONE_ATTRIBUTES: &[KnownOption] = &[
     option("interleave", "false", Boolean, "Let an instance wait only for the instance of another clone on its own node"),
 ];
 
+/// Meta-attributes that few people choose. All are for clones, and `ordered` is for groups, too.
+#[cfg(feature = "check")]
+#[rustfmt::skip]
+pub(crate) const RARE_ATTRIBUTES: &[KnownOption] = &[
+    option("ordered", "", Boolean, "Start the members or instances one after the other"),
+    option("clone-min", "0", Integer, "How many instances must run before what is ordered after the clone starts"),
+    option("promoted-node-max", "1", Integer, "How many instances may be promoted on one node"),
+    option("globally-unique", "false", Boolean, "Give each instance a name of its own"),
+];
+
+/// The reactions to a failed operation.
+#[cfg(feature = "check")]
+pub(crate) const ON_FAIL: &[&str] = &["ignore", "block", "stop", "restart", "standby", "fence", "demote", "restart-container"];
+
+/// The XML attributes that change decisions, by the names of their elements. Those with the mildest effects come first.
+#[cfg(feature = "check")]
+#[rustfmt::skip]
+pub(crate) const ELEMENT_ATTRIBUTES: &[(&str, KnownOption)] = {
+    const SCORES: &[&str] = &["INFINITY", "100", "-100", "-INFINITY"];
+    const ROLES: &[&str] = &["Started", "Promoted", "Unpromoted"];
+    const ACTIONS: &[&str] = &["start", "promote", "demote", "stop"];
+    &[
+        ("rsc_location", option("role", "Started", Word(ROLES), "The role that the constraint is about")),
+        ("rsc_location", option("score", "", Word(SCORES), "How much the resource prefers the node")),
+        ("rsc_colocation", option("influence", "true", Boolean, "Let the resource move the one that it follows")),
+        ("rsc_colocation", option("with-rsc-role", "Started", Word(ROLES), "The role that is followed")),
+        ("rsc_colocation", option("rsc-role", "Started", Word(ROLES), "The role that follows")),
+        ("rsc_colocation", option("score", "", Word(SCORES), "How much the resources want to be together")),
+        ("rsc_order", option("symmetrical", "true", Boolean, "Stop in the opposite order")),
+        ("rsc_order", option("kind", "Mandatory", Word(&["Mandatory", "Optional", "Serialize"]), "How strict the order is")),
+        ("rsc_order", option("first-action", "start", Word(ACTIONS), "The earlier action")),
+        ("rsc_order", option("then-action", "", Word(ACTIONS), "The later action")),
+        ("rsc_ticket", option("loss-policy", "stop", Word(&["stop", "demote", "fence", "freeze"]), "What the loss of the ticket does")),
+        ("resource_set", option("sequential", "true", Boolean, "Let each member depend on the one before it")),
+        ("resource_set", option("require-all", "true", Boolean, "Wait for all members, not only for one")),
+        ("resource_set", option("role", "Started", Word(ROLES), "The role of the members")),
+        ("rule", option("boolean-op", "and", Word(&["and", "or"]), "How the conditions are combined")),
+        ("rule", option("score", "", Word(SCORES), "The score where the rule holds")),
+        ("expression", option("operation", "", Word(&["eq", "ne", "lt", "lte", "gt", "gte", "defined", "not_defined"]), "The comparison")),
+        ("op", option("on-fail", "", Word(ON_FAIL), "What a failure of the operation leads to")),
+        ("op", option("enabled", "true", Boolean, "Run the operation")),
+    ]
+};
+
 /// The parameters that each fence device has, except those for single actions.
 #[rustfmt::skip]
 pub const FENCE_PARAMETERS: &[KnownOption] = &[

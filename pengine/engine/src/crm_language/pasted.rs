@@ -18,6 +18,13 @@ pub enum ForeignText {
          name that file"
     )]
     PcsCommands,
+    #[error(
+        "this is a log, without the configuration; 'pengine history' explains the inputs that the cluster has saved, such as the \
+         pe-input files that a log names"
+    )]
+    Log,
+    #[error("this is a file for Ansible; run it, then run 'pcs cluster cib >cib.xml' on the cluster, and name that file")]
+    Ansible,
     #[error("this has only comments and prompts; if a '#' is a prompt, remove it")]
     NoCommands,
 }
@@ -41,6 +48,10 @@ impl ForeignText {
             Some(Self::Status)
         } else if is_language(text) {
             None
+        } else if has(&["ha_cluster_", "ansible.builtin.", "- hosts:", "\n  hosts:", "\n  tasks:", "- name:"]) {
+            Some(Self::Ansible)
+        } else if text.lines().any(is_of_log) {
+            Some(Self::Log)
         } else if has(&[" (class=", "Corosync Nodes:", "Location Constraints:"]) {
             Some(Self::PcsConfig)
         } else if text.lines().any(calls_pcs) {
@@ -49,6 +60,14 @@ impl ForeignText {
             parse(text).is_ok().then_some(Self::NoCommands)
         }
     }
+}
+
+/// Whether a line has a time and the name of a daemon of a cluster.
+fn is_of_log(line: &str) -> bool {
+    const DAEMONS: [&str; 8] = ["pacemaker-", "pacemakerd", "pengine", "crmd", "lrmd", "stonith-ng", "corosync", "attrd"];
+    let is_time =
+        |bytes: &[u8]| matches!(bytes, [a, b':', b, c, b':', d] if [a, b, c, d].iter().all(|digit| digit.is_ascii_digit()));
+    line.as_bytes().windows(6).any(is_time) && (DAEMONS.iter().any(|name| line.contains(name)) || line.contains("Z  INFO "))
 }
 
 /// Whether a text is meant to be XML.

@@ -1,5 +1,8 @@
 //! What people copy from a terminal or a guide along with their commands (LANG-1).
 
+/// The commands of a script for crmsh that change nothing in the configuration (LANG-80).
+pub(super) const SHELL_WORDS: [&str; 8] = ["configure", "commit", "verify", "quit", "exit", "bye", "end", "up"];
+
 /// Where a command was typed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum Origin {
@@ -29,13 +32,21 @@ impl Origin {
 /// empty if the line only opens crmsh or shows the configuration.
 pub(super) fn bare_command(line: &str) -> (&str, Origin) {
     let typed = behind_prompt(line).map_or(line, str::trim_start);
-    let command = behind("crm", behind("sudo", typed).unwrap_or(typed)).and_then(|rest| behind("configure", rest));
+    if SHELL_WORDS.contains(&line.trim()) {
+        return ("", Origin::File);
+    }
+    let command = behind("crm", behind("sudo", typed).unwrap_or(typed)).and_then(behind_configure);
     let (command, origin) = match command {
         Some(command) => (command, Origin::Shell),
         None if typed.is_empty() || line.starts_with("crm(") => (typed, Origin::Crmsh),
         None => return (line, Origin::File),
     };
-    (if behind("show", command).is_some() { "" } else { command }, origin)
+    (if behind("show", command).is_some() || SHELL_WORDS.contains(&command.trim()) { "" } else { command }, origin)
+}
+
+/// crmsh takes any beginning of `configure` that no other level has.
+fn behind_configure(text: &str) -> Option<&str> {
+    ["configure", "configur", "configu", "config", "confi", "conf"].into_iter().find_map(|word| behind(word, text))
 }
 
 /// Returns what follows a prompt such as `root@oak:~#`, `[root@oak ~]#`, `oak:~ #`, `$`, `oak%` or `crm(live)configure#`.

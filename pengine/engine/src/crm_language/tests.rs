@@ -21,7 +21,7 @@ fn messages_name_the_mistake_and_the_remedy() {
     for (line, expected) in [
         ("primitve x apache", "1: there is no command 'primitve'; did you mean 'primitive'?"),
         ("params ip=1", "1: 'params' is no command; if it belongs to the command before, that line needs a backslash at its end"),
-        ("commit", "1: this is a command of the shell, not of the configuration: leave out 'commit'"),
+        ("commit force", "1: this is a command of the shell, not of the configuration: leave out 'commit'"),
         ("location l web 100 alice", "16: '100' needs a colon behind it to count: write '100:'"),
         ("location l web infinty: alice", "16: 'infinty' is no score; write a number, 'inf' or '-inf'"),
         ("location l web rule 100 #uname eq alice", "21: '100' needs a colon behind it to count: write '100:'"),

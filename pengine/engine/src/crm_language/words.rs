@@ -51,6 +51,11 @@ pub(super) fn commands(text: &str) -> Vec<CommandText> {
 }
 
 impl CommandText {
+    /// Whether it was typed into a shell or into crmsh, and is no line of a file.
+    pub fn was_typed(&self) -> bool {
+        self.origin != Origin::File
+    }
+
     /// Where the command is in the whole text.
     pub fn span(&self) -> Range<usize> {
         self.place(0..self.text.trim_end().len())

@@ -54,4 +54,5 @@ to_json! {
 #[cfg(feature = "check")]
 to_json! {
     crate::analysis::check::Findings, "check";
+    super::explain::why_not::WhyNot, "why-not";
 }

@@ -10,7 +10,7 @@ mod comparison;
 pub mod document;
 pub(crate) mod execution;
 mod exit_text;
-mod explain;
+pub(crate) mod explain;
 mod failed_probes;
 mod failures;
 #[cfg(feature = "configure")]

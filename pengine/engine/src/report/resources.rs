@@ -303,7 +303,7 @@ impl ResourceList<'_> {
 
     fn primitive_line(&self, id: ResourceId, name: &str, node: Option<NodeId>) -> String {
         let resource = &self.cluster[id];
-        let mut line = self.primitive_state(id, name, node);
+        let mut line = self.primitive_state(id, name, node.filter(|_| resource.active_on.len() <= 1));
         if resource.active_on.len() > 1 {
             if let Some(description) = self.cluster.definitions.get(resource.xml).attr("description") {
                 line.push_str(&format!(" ({description})"));

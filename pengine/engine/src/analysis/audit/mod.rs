@@ -4,6 +4,8 @@
 
 mod agents;
 mod caveats;
+#[cfg(feature = "check")]
+pub(crate) mod course;
 mod environment;
 mod failed_stops;
 mod faults;
@@ -58,6 +60,8 @@ pub struct Audit {
     faults: Faults,
     failed_stops: FailedStops,
     unnoticed: Unnoticed,
+    /// The services whose loss is no fault.
+    accepted: BTreeSet<String>,
     environment: Environment,
     caveats: Vec<Caveat>,
     assumptions: Vec<Assumption>,
@@ -102,6 +106,11 @@ impl Audit {
         let failed_stops = if faults.is_large { FailedStops::of(&mut run, &environment) } else { FailedStops::default() };
         let cluster = run.cluster;
         let unnoticed = Unnoticed::of(&cluster);
+        let accepted = premises.accepted_services(&cluster);
+        assumptions.extend((!accepted.is_empty()).then(|| Assumption::AcceptedLosses(accepted.iter().cloned().collect())));
+        let without_monitor = services::leaves(&cluster).filter(|&leaf| monitors::must_have_none(&cluster[leaf]));
+        let without_monitor = Vec::from_iter(without_monitor.map(|leaf| cluster[leaf].xml_id.clone()).collect::<BTreeSet<_>>());
+        assumptions.extend((!without_monitor.is_empty()).then_some(Assumption::NeedNoMonitor(without_monitor)));
         let caveats = caveats::all(environment.fencing.as_ref(), &unnoticed);
         cib.tree_mut().watch();
         Self {
@@ -114,6 +123,7 @@ impl Audit {
             faults,
             failed_stops,
             unnoticed,
+            accepted,
             environment,
             caveats,
             assumptions,
@@ -131,12 +141,24 @@ impl Audit {
     /// The scenarios to try: single failures, and with a depth of 2 also the failure of each pair of nodes.
     #[must_use]
     pub fn scenarios(&self, depth: usize) -> Vec<Scenario> {
-        scenario::all(&self.cluster, depth)
+        let mut all = scenario::all(&self.cluster, depth);
+        let has_no_monitor =
+            |name: &str| self.cluster.find_for_constraint(name).is_some_and(|at| monitors::must_have_none(&self.cluster[at]));
+        all.retain(|scenario| !matches!(scenario, Scenario::ResourceFailure { resource, .. } if has_no_monitor(resource)));
+        all
     }
 
     /// Tries a scenario on a copy of the cluster, and carries out the transitions that follow.
     #[must_use]
     pub fn carry_out(&self, scenario: &Scenario) -> ScenarioReport {
+        let mut report = self.report_on(scenario);
+        [&mut report.lost, &mut report.demoted]
+            .into_iter()
+            .for_each(|losses| losses.retain(|service| !self.accepted.contains(service)));
+        report
+    }
+
+    fn report_on(&self, scenario: &Scenario) -> ScenarioReport {
         if self.unnoticed.cause_for(scenario).is_some() {
             return ScenarioReport::of(scenario, &StableState::new(self.stable.end.clone()), &self.services, &self.services);
         }

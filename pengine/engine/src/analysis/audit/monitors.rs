@@ -7,7 +7,8 @@ use rustc_hash::FxHashMap;
 use super::scenario::{Scenario, managed_places};
 use super::services::service_of;
 use super::verdict::Cause;
-use crate::model::{Cluster, Op, ResourceId, Role, Task};
+use crate::agent::{Need, has_need};
+use crate::model::{Cluster, Op, Resource, ResourceId, Role, Task};
 use crate::plan::recurring::{is_for_role, recurs};
 
 /// The running primitives whose failure nobody would notice, by their ids.
@@ -24,10 +25,13 @@ struct Unmonitored {
 impl Unnoticed {
     pub fn of(cluster: &Cluster) -> Self {
         let leaves = managed_places(cluster).map(|(leaf, _)| leaf);
-        let unmonitored = leaves.filter(|&leaf| !cluster[leaf].fencing_device && !is_noticed(cluster, leaf)).map(|leaf| {
-            let only_promoted = cluster[leaf].role == Role::Promoted && monitor_for(cluster, leaf, Role::Unpromoted).is_some();
-            (cluster[leaf].id.clone(), Unmonitored { service: service_of(cluster, leaf).to_owned(), only_promoted })
-        });
+        let unmonitored = leaves
+            .filter(|&leaf| !cluster[leaf].fencing_device && !must_have_none(&cluster[leaf]) && !is_noticed(cluster, leaf))
+            .map(|leaf| {
+                let only_promoted =
+                    cluster[leaf].role == Role::Promoted && monitor_for(cluster, leaf, Role::Unpromoted).is_some();
+                (cluster[leaf].id.clone(), Unmonitored { service: service_of(cluster, leaf).to_owned(), only_promoted })
+            });
         Self(unmonitored.collect())
     }
 
@@ -42,6 +46,11 @@ impl Unnoticed {
         let Unmonitored { service, only_promoted } = self.0.get(resource)?;
         Some(Cause::Unnoticed { service: service.clone(), only_promoted: *only_promoted })
     }
+}
+
+/// Whether the agent of a primitive forbids a monitor. Another resource then watches over it.
+pub(super) fn must_have_none(primitive: &Resource) -> bool {
+    primitive.meta("type").is_some_and(|agent| has_need(agent, Need::NoMonitor))
 }
 
 /// Whether the cluster notices the failure of a running primitive. A connection that breaks needs no monitor for that.

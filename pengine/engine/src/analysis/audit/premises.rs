@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use super::services::{leaves, service_of};
 use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::{Injections, SimulateError, TicketChange, inject};
 use crate::cib::{Cib, ElementRef};
-use crate::model::Settings;
+use crate::model::{Cluster, ResourceId, Settings};
 use crate::schedule::Snapshot;
 
 /// What the caller knows about a cluster beyond its CIB.
@@ -15,6 +16,7 @@ pub struct Premises {
     attributes: Vec<GivenAttribute>,
     pub(super) fencing_works: bool,
     pub(super) quorum: Option<usize>,
+    accepted: Vec<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -52,6 +54,10 @@ pub enum Assumption {
     },
     /// A quorum device decides between two nodes that only their watchdogs can fence (STON-12).
     QuorumDevice,
+    /// It is accepted that these services don't survive each failure.
+    AcceptedLosses(Vec<String>),
+    /// The agents of these services must have no monitor, so their own failures are not tried.
+    NeedNoMonitor(Vec<String>),
 }
 
 impl Premises {
@@ -79,6 +85,19 @@ impl Premises {
     #[must_use]
     pub fn quorum(self, nodes: usize) -> Self {
         Self { quorum: Some(nodes), ..self }
+    }
+
+    /// It is known and accepted that this resource doesn't survive each failure. For a group or clone, that holds for all in it.
+    #[must_use]
+    pub fn accepting_loss_of(mut self, resource: &str) -> Self {
+        self.accepted.push(resource.to_owned());
+        self
+    }
+
+    /// The services whose loss is accepted.
+    pub(super) fn accepted_services(&self, cluster: &Cluster) -> BTreeSet<String> {
+        let is_accepted = |&leaf: &ResourceId| cluster.ancestry(leaf).any(|at| self.accepted.contains(&cluster[at].xml_id));
+        leaves(cluster).filter(is_accepted).map(|leaf| service_of(cluster, leaf).to_owned()).collect()
     }
 
     /// Whether the caller has given an attribute for a node, or else for all of them.

@@ -59,6 +59,12 @@ impl Services {
         services
     }
 
+    /// The nodes of each service, with its role there.
+    #[cfg(feature = "check")]
+    pub fn into_places(self) -> BTreeMap<String, Places> {
+        self.places
+    }
+
     /// The names of all services.
     pub fn names(&self) -> impl Iterator<Item = &String> {
         self.places.keys()

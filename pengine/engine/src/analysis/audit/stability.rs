@@ -8,6 +8,7 @@ use super::environment::Environment;
 use super::scope::Scope;
 use super::services::{Services, leaves, service_of};
 use crate::analysis::careful::{Plan, Policy, decide};
+use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, PlannedTransition, SimulateError, execute_in_waves};
 use crate::cib::{Cib, ElementId, ElementRef, parse_integer};
 use crate::model::{Cluster, NodeId, ResourceId, Settings, Task};
@@ -103,7 +104,21 @@ struct Round {
     actions: Vec<String>,
     /// The numbers of actions that the controller leaves out.
     left_out: BTreeSet<u32>,
+    /// The attributes that nodes get when they are unfenced, as node, name and value (HIST-91).
+    unfencing: Vec<(NodeId, &'static str, String)>,
 }
+
+/// Sees what happens in each transition, and may keep actions from ending.
+pub(super) trait Observer {
+    /// The state that a transition is planned from. The last one is the stable state.
+    fn state(&mut self, _: &Cluster) {}
+    fn events(&mut self, _: &Cluster, _: &[Event]) {}
+    fn holds_back(&self, _: &Cluster, _: &ExecutableAction) -> bool {
+        false
+    }
+}
+
+impl Observer for () {}
 
 impl Round {
     fn plan<S: Scope>(cib: &Cib, settings: &Settings, scope: &S, is_own: bool) -> Result<Self, S::Exceeded> {
@@ -129,9 +144,17 @@ impl Round {
             transition.add_orderings(&planned.selection, &graph.fencing_before_stops());
         }
         let left_out = graph.as_ref().map(Plan::premature_monitors).unwrap_or_default();
+        let mut unfencing = Vec::new();
+        for action in transition.actions().iter().filter(|action| action.task == Task::Fence && action.fence_target().is_none()) {
+            let meta = &planned.run[action.action].meta;
+            let digests = ["#digests-all", "#digests-secure"].into_iter();
+            let digests = digests.filter_map(|name| Some((name, meta.get(name.trim_start_matches('#'))?.to_owned())));
+            let values = digests.chain([("#node-unfenced", "1".to_owned())]);
+            unfencing.extend(values.filter_map(|(name, value)| Some((action.node?, name, value))));
+        }
         let cluster = planned.run.cluster;
         let actions = transition.actions().iter().filter_map(|action| progress_key(&cluster, action)).collect();
-        Self { cluster, services, transition, actions, left_out }
+        Self { cluster, services, transition, actions, left_out, unfencing }
     }
 }
 
@@ -147,6 +170,18 @@ pub(super) fn run_until_stable<S: Scope>(
     environment: &Environment,
     failures: &[String],
 ) -> Result<(StableState, Services), S::Exceeded> {
+    run_observed(cib, settings, scope, environment, failures, &mut ())
+}
+
+/// The same before an observer.
+pub(super) fn run_observed<S: Scope>(
+    cib: &mut Cib,
+    settings: &Settings,
+    scope: &S,
+    environment: &Environment,
+    failures: &[String],
+    observer: &mut impl Observer,
+) -> Result<(StableState, Services), S::Exceeded> {
     let mut stable = StableState::new(End::Unsettled);
     let mut done: Vec<(Services, Vec<String>)> = Vec::new();
     let latest = scope.configuration().latest_result().max(latest_result(cib));
@@ -155,7 +190,9 @@ pub(super) fn run_until_stable<S: Scope>(
     while done.len() <= MAX_ROUNDS + interruptions.min(MAX_INTERRUPTIONS) {
         stable.rounds = done.len();
         environment.count_votes(cib);
-        let Round { cluster, services, transition, actions, left_out } = Round::plan(cib, settings, scope, environment.is_own)?;
+        let Round { cluster, services, transition, actions, left_out, unfencing } =
+            Round::plan(cib, settings, scope, environment.is_own)?;
+        observer.state(&cluster);
         let targets = transition.actions().iter().filter_map(ExecutableAction::fence_target);
         let unfenceable: Vec<NodeId> = targets.filter(|&node| !environment.can_fence(&cluster, node)).collect();
         stable.unfenced = unfenceable.iter().map(|&node| cluster[node].name.clone()).collect();
@@ -171,7 +208,9 @@ pub(super) fn run_until_stable<S: Scope>(
         done.push(now);
         let options = ExecutionOptions { failures, real_now, forgets: true, ..ExecutionOptions::default() };
         let is_left_out = |action: &ExecutableAction| {
-            left_out.contains(&action.number()) || action.fence_target().is_some_and(|node| unfenceable.contains(&node))
+            left_out.contains(&action.number())
+                || action.fence_target().is_some_and(|node| unfenceable.contains(&node))
+                || observer.holds_back(&cluster, action)
         };
         let interrupts = |action: &ExecutableAction| environment.agents.interrupt(&cluster, action);
         match execute_in_waves(cib, &cluster, transition, options, is_left_out, interrupts) {
@@ -188,6 +227,8 @@ pub(super) fn run_until_stable<S: Scope>(
                 }
                 interruptions += usize::from(!updates.is_empty());
                 updates.write(cib, &cluster);
+                record_unfencing(cib, &cluster, &unfencing, &events);
+                observer.events(&cluster, &events);
                 stable.record(&cluster, events);
             }
             Err(error) => {
@@ -197,6 +238,20 @@ pub(super) fn run_until_stable<S: Scope>(
         }
     }
     Ok((stable, Round::plan(cib, settings, scope, environment.is_own)?.services))
+}
+
+/// Notes which nodes were unfenced, as a controller does. Otherwise each plan would unfence them again.
+fn record_unfencing(cib: &mut Cib, cluster: &Cluster, attributes: &[(NodeId, &str, String)], events: &[Event]) {
+    for (node, name, value) in attributes {
+        let node = &cluster[*node];
+        if events.iter().any(|event| matches!(event, Event::Fenced { node: at, action } if *at == node.name && action == "on")) {
+            let mut section = StatusSection::new(cib, false);
+            if let Ok(state) = section.node_state(&node.name, Some(&node.id)) {
+                section.put_transient_attribute(state, name, value);
+            }
+            section.finish();
+        }
+    }
 }
 
 /// Whether an event of an execution is more than a point in the order, a notification or the begin of a recurring monitor.

@@ -71,7 +71,7 @@ impl<'c> Connections<'c> {
 }
 
 /// The resources, templates and tags that a constraint names.
-fn names_in(constraint: ElementRef<'_>) -> Vec<&str> {
+pub(crate) fn names_in(constraint: ElementRef<'_>) -> Vec<&str> {
     let references = constraint.descendants().filter(|element| element.name() == "resource_ref").filter_map(ElementRef::id);
     let attributes = REFERENCES.into_iter().filter_map(|name| constraint.attr(name));
     references.chain(attributes).collect()

@@ -16,6 +16,8 @@ mod step;
 mod surplus_primaries;
 
 pub use connections::Connections;
+#[cfg(feature = "check")]
+pub(crate) use connections::names_in;
 pub use failed_promotions::{failed_promotions, lasting_failure};
 pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;

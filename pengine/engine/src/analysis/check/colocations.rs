@@ -144,15 +144,26 @@ impl ColocatedSets {
 
 /// Finds resources that are placed with another one but start before it.
 fn check_orders(collector: &mut FindingCollector<'_>, view: &ConstraintView<'_>) {
-    let starts =
-        view.orders.iter().filter(|order| order.is_mandatory && order.first.1 == Task::Start && order.then.1 == Task::Start);
-    let by_ends: FxHashMap<_, _> = starts.map(|order| ((order.first.0, order.then.0), &order.id)).collect();
-    for colocation in view.plain_colocations().filter(|at| at.score.is_infinite()) {
+    let starts = view.orders.iter().filter(|order| order.is_mandatory && order.then.1 == Task::Start);
+    let mut by_ends = FxHashMap::default();
+    for order in starts {
+        // A group can't start without its first member.
+        let is_first = |&at: &ResourceId| view.cluster[at].is_group() && view.cluster[at].children.first() == Some(&order.then.0);
+        let group = view.cluster[order.then.0].parent.filter(is_first);
+        by_ends.extend([order.then.0].into_iter().chain(group).map(|then| ((order.first, then), &order.id)));
+    }
+    let on_nodes = view.colocations().filter(|at| at.attribute == "#uname" && at.primary_role.is_none());
+    for colocation in on_nodes.filter(|at| at.score.is_infinite()) {
         let (dependent, primary) = (colocation.dependent, colocation.primary);
-        let Some(order) = by_ends.get(&(dependent, primary)) else { continue };
+        let (task, verb) = match colocation.dependent_role {
+            None => (Task::Start, "start"),
+            Some(Role::Promoted) => (Task::Promote, "be promoted"),
+            Some(_) => continue,
+        };
+        let Some(order) = by_ends.get(&((dependent, task), primary)) else { continue };
         let (Some(element), Some(order)) = (collector.element(&colocation.id), collector.element(order)) else { continue };
         let (dependent, primary) = (&view.cluster[dependent].id, &view.cluster[primary].id);
-        let message = format!("{dependent} is placed where {primary} is, but {primary} waits for {dependent} to start");
+        let message = format!("{dependent} is placed where {primary} is, but {primary} waits for {dependent} to {verb}");
         collector.note_pair(Code::ColocationAgainstOrder, element, (order, "the order"), message);
     }
 }

@@ -4,14 +4,27 @@ use roxmltree::Node;
 use rustc_hash::FxHashSet;
 
 use super::vocabulary::{
-    Concern, ON_FAIL, OPERATION_SETTINGS, is_one_of, is_option, meta_attribute, meta_names, shortened_score,
+    Concern, Home, OPERATION_SETTINGS, home_of, is_one_of, is_option, meant_meta_attribute, meta_attribute, shortened_score,
 };
 use super::{Code, collector::FindingCollector};
 use crate::base::spelling::{nearest, suggestion};
-use crate::cib::parse_bool;
+use crate::cib::{ON_FAIL, parse_bool};
 
 /// The node attributes that switch something on.
 const NODE_SWITCHES: [&str; 2] = ["standby", "maintenance"];
+
+/// The meta-attributes that a clone doesn't take from what is in it.
+const READ_ON_CLONE: [&str; 9] = [
+    "clone-max",
+    "clone-node-max",
+    "clone-min",
+    "interleave",
+    "promotable",
+    "promoted-max",
+    "promoted-node-max",
+    "master-max",
+    "master-node-max",
+];
 
 /// The owner of a set of attributes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -40,7 +53,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
                 Owner::Resource { .. } => check_parameter(collector, pair, name),
                 Owner::Operation if is_meta => check_operation(collector, pair, name),
                 Owner::Node => check_node_attribute(collector, pair, name),
-                Owner::Operation => {}
+                Owner::Operation => check_parameter(collector, pair, name),
             }
         }
     }
@@ -90,6 +103,11 @@ fn check_meta<'d>(
         let message = format!("{name} is a meta-attribute of clones, and this resource is not cloned");
         collector.note(Code::MisplacedSetting, pair, "name", message);
     }
+    let owner = pair.ancestors().find(|at| at.has_tag_name("primitive") || is_collective(*at)).map(|at| at.tag_name().name());
+    if cloned && matches!(owner, Some("primitive" | "group")) && READ_ON_CLONE.contains(&name) {
+        let message = format!("{name} has no effect here, because the cluster reads it only from the clone itself");
+        collector.warn(Code::MisplacedSetting, pair, "name", message);
+    }
     if let Some(score) = shortened_score(name, value) {
         collector.typo(Code::InvalidValue, pair, "value", format!("{name}={value} counts as {score}; write a whole number"));
     } else if known.accepts.is_some_and(|accepts| !accepts(value)) && !value.eq_ignore_ascii_case("#default") {
@@ -103,9 +121,25 @@ fn check_meta<'d>(
 }
 
 fn check_parameter<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>, name: &str) {
-    if meta_attribute(name).is_some_and(|known| known.distinct) {
-        let message = format!("{name} is a meta-attribute, but is set as a parameter of the agent");
-        collector.typo(Code::MisplacedSetting, pair, "name", message);
+    let is_cloned = pair.ancestors().any(|at| matches!(at.tag_name().name(), "clone" | "master"));
+    match home_of(name).filter(|&(meant, _)| name.replace('_', "-").eq_ignore_ascii_case(meant)) {
+        Some((meant, _)) if meant == name && meta_attribute(name).is_some_and(|known| known.distinct) => {
+            let message = format!("{name} is a meta-attribute, but is set as a parameter of the agent");
+            collector.typo(Code::MisplacedSetting, pair, "name", message);
+        }
+        // Agents have parameters such as `timeout` and `priority`, but hardly any that is spelt like a longer setting.
+        Some((meant, home)) if meant.contains('-') || (meant == "notify" && is_cloned) => {
+            let place = match home {
+                Home::Cluster => "an option of the cluster",
+                Home::Resource => "a meta-attribute of the resource",
+                Home::Clone => "a meta-attribute of the clone",
+                Home::Operation => "a setting of the operation itself",
+            };
+            let message =
+                format!("{name} only goes to the agent as a parameter, and the cluster doesn't read it; {meant} is {place}");
+            collector.warn(Code::MisplacedSetting, pair, "name", message);
+        }
+        _ => {}
     }
     // Members inherit the parameters of a group or clone, unless they set them.
     let Some(owner) = pair.ancestors().find(|owner| owner.has_tag_name("primitive") || is_collective(*owner)) else { return };
@@ -124,14 +158,6 @@ fn check_parameter<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>,
 
 fn is_collective(element: Node<'_, '_>) -> bool {
     matches!(element.tag_name().name(), "group" | "clone" | "master")
-}
-
-/// The meta-attribute that an unknown name probably stands for. People also leave out the first word, as in `stickiness`.
-fn meant_meta_attribute(name: &str) -> Option<&'static str> {
-    const SHORTEST_DISTINCT_END: usize = 8;
-    let is_its_end =
-        |known: &&str| name.len() >= SHORTEST_DISTINCT_END && known.split_once('-').is_some_and(|(_, end)| end == name);
-    nearest(name, meta_names()).or_else(|| meta_names().find(is_its_end))
 }
 
 /// Checks the node attributes that the cluster takes for switches.
@@ -166,7 +192,7 @@ pub fn node_attribute_problem(name: &str, value: &str) -> Option<String> {
 fn check_operation<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>, name: &str) {
     let value = pair.attribute("value").filter(|value| !value.eq_ignore_ascii_case("#default"));
     let is_wrong = |value: &&str| match name {
-        "on-fail" => !is_one_of(value, &ON_FAIL),
+        "on-fail" => !is_one_of(value, ON_FAIL),
         "record-pending" | "enabled" => parse_bool(value).is_none(),
         _ => false,
     };

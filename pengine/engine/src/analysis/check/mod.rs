@@ -3,6 +3,7 @@
 //! The checks look at the text as it is written, even if it has an old schema. The checks of constraints use the scheduler's own
 //! parser. The result doesn't depend on the state of the cluster.
 
+mod agent_needs;
 mod attributes;
 mod change;
 mod clones;
@@ -58,6 +59,8 @@ pub use meta::{is_meta_attribute, node_attribute_doubt, node_attribute_problem};
 #[doc(hidden)]
 pub use monitors::unmonitored;
 
+pub(crate) use vocabulary::{Home, home_of};
+
 use collector::FindingCollector;
 use constraint_view::ConstraintView;
 
@@ -107,6 +110,7 @@ fn collect<'d>(document: &'d Document<'d>, cib: &Cib, now: i64) -> FindingCollec
     references::check(&mut collector);
     diagnostics::check(&mut collector, &run.cluster, &diagnostics);
     device_parameters::check(&mut collector, &run.cluster);
+    agent_needs::check(&mut collector, &run.cluster);
     utilization::check(&mut collector, &run.cluster);
     let view = ConstraintView::of(&mut run, &collector);
     locations::check(&mut collector, &view);

@@ -6,10 +6,11 @@ use std::num::NonZeroU32;
 use roxmltree::Node;
 use rustc_hash::FxHashMap;
 
-use super::vocabulary::{ON_FAIL, is_one_of};
+use super::vocabulary::is_one_of;
 use super::{Code, collector::FindingCollector};
 use crate::agent::ActionTime;
 use crate::base::spelling::{nearest, suggestion};
+use crate::cib::ON_FAIL;
 use crate::cib::{leading_integer, parse_bool, parse_interval_ms};
 use crate::model::Task;
 
@@ -89,7 +90,7 @@ fn check_values<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>) {
         }
     }
     let words: [(&str, &[&str]); 2] =
-        [("on-fail", &ON_FAIL), ("role", &["Stopped", "Started", "Unpromoted", "Promoted", "Slave", "Master"])];
+        [("on-fail", ON_FAIL), ("role", &["Stopped", "Started", "Unpromoted", "Promoted", "Slave", "Master"])];
     for (name, words) in words {
         let Some(text) = op.attribute(name) else { continue };
         if !is_one_of(text, words) {

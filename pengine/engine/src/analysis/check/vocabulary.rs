@@ -1,5 +1,6 @@
 //! The known names of options, meta-attributes and XML attributes.
 
+use crate::base::spelling::nearest;
 use crate::cib::{HealthWords, KnownOption, Score, leading_integer, parse_bool, parse_integer, parse_interval_ms};
 
 /// Options of old schemas, which an upgrade renames, moves or drops, and marks that programs leave.
@@ -133,9 +134,6 @@ const META: &[MetaAttribute] = &[
     of_clones("globally-unique", is_boolean),
 ];
 
-/// The reactions to a failed operation.
-pub(super) const ON_FAIL: [&str; 8] = ["ignore", "block", "stop", "restart", "standby", "fence", "demote", "restart-container"];
-
 /// Settings of operations that no resource has.
 pub(super) const OPERATION_SETTINGS: &[&str] = &[
     "timeout",
@@ -147,6 +145,36 @@ pub(super) const OPERATION_SETTINGS: &[&str] = &[
     "failure-threshold",
     "monitor-on-exit",
 ];
+
+/// What reads a setting.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Home {
+    Cluster,
+    Resource,
+    /// A clone, and for some settings a group.
+    Clone,
+    Operation,
+}
+
+/// The setting that a name is, or probably stands for, and where that belongs.
+pub(crate) fn home_of(name: &str) -> Option<(&'static str, Home)> {
+    let of_meta = META.iter().map(|known| {
+        let is_of_clone = known.concern == Concern::Clone || matches!(known.name, "notify" | "ordered");
+        (known.name, if is_of_clone { Home::Clone } else { Home::Resource })
+    });
+    let of_operations = OPERATION_SETTINGS.iter().map(|&name| (name, Home::Operation));
+    let all = || of_meta.clone().chain(of_operations.clone()).chain(all_options().map(|name| (name, Home::Cluster)));
+    let exact = |name: &str| all().find(|(known, _)| *known == name);
+    exact(name).or_else(|| exact(meant_meta_attribute(name).or_else(|| nearest(name, all().map(|(known, _)| known)))?))
+}
+
+/// The meta-attribute that an unknown name probably stands for. People also leave out the first word, as in `stickiness`.
+pub(super) fn meant_meta_attribute(name: &str) -> Option<&'static str> {
+    const SHORTEST_DISTINCT_END: usize = 8;
+    let is_its_end =
+        |known: &&str| name.len() >= SHORTEST_DISTINCT_END && known.split_once('-').is_some_and(|(_, end)| end == name);
+    nearest(name, meta_names()).or_else(|| meta_names().find(is_its_end))
+}
 
 /// Finds a meta-attribute by its name.
 pub(super) fn meta_attribute(name: &str) -> Option<&'static MetaAttribute> {
@@ -176,7 +204,6 @@ pub(super) fn is_option(name: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::spelling::nearest;
 
     #[test]
     fn slips_are_told_from_names_of_their_own() {

@@ -21,18 +21,24 @@ pub use action::{ActionExplanation, ActionLink, ActionReason, ActionReport, Verd
 pub use change::{Change, ChangeNote};
 pub(super) use context::ExplainContext;
 pub use context::{NodeCondition, Unknown};
+#[cfg(feature = "check")]
+pub(crate) use diagnosis::hints_about;
 pub use diagnosis::{
     Answer, AttributeTest, Bond, Companion, Condition, Dependency, Diagnosis, FailureNote, Hint, LaterAction, LocationNote,
     MainCause, Measure, NodeObstacle, Obstacle, PromotionNote, Remedy, SettingNote, SettingPlace, diagnose,
 };
 pub use diagnosis::{
-    Chain, DeviceObstacle, Effect, Fact, NodeDiagnosis, NodeEvent, Reach, Rule, Subject, Tool, Wait, chains, diagnose_node,
+    Chain, DeviceObstacle, Effect, Fact, NewConstraint, NodeDiagnosis, NodeEvent, Reach, Rule, Subject, Tool, ValueList, Wait,
+    chains, diagnose_node,
 };
 pub(crate) use diagnosis::{Doubt, Doubts, Spot, Troubles};
 pub use difference::{ActionNote, ClusterDifference, NodeDifference, ResourceDifference, ScoreDifference, explain_difference};
 pub use placement::{PlacementLink, PlacementReason};
 pub use resource::{Explanation, NodeVerdict, Part, ResourceKind, explain};
 pub use sheet::{CauseKind, ContributionNote, NodeScore, Relation, ScoreSheet};
+
+/// How the ids of constraints begin that DRBD's handler makes when it loses the other node.
+pub(crate) const DRBD_CONSTRAINT: &str = "drbd-fence-by-handler";
 
 /// The version of the output format. It grows when a field goes away or changes its meaning, not when one is added.
 pub const FORMAT: u32 = 1;

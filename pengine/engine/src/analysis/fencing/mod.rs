@@ -15,7 +15,8 @@ use rustc_hash::FxBuildHasher;
 
 use super::fence_devices::enabled_fence_devices;
 use crate::actions::unfencing_devices;
-use crate::cib::{Cib, NoQuorumPolicy};
+use crate::agent::{Need, has_need};
+use crate::cib::{Cib, NoQuorumPolicy, Score};
 use crate::model::{Cluster, NodeId, NodeTable, ResourceId, SchedulerState, Settings};
 use crate::place;
 use crate::read::{constraints, resources};
@@ -44,6 +45,7 @@ pub struct FenceSetup {
     /// The positions in `members`, by names in lower case.
     positions: BTreeMap<String, usize>,
     is_enabled: bool,
+    has_watchdogs: bool,
     has_watchdog_timeout: bool,
     ignores_quorum: bool,
     /// What the coordinator has recorded, by the names of nodes in lower case.
@@ -98,6 +100,7 @@ impl FenceSetup {
             members,
             watchdog_obstacles: watchdog_obstacles.collect(),
             is_enabled: options.fencing_enabled,
+            has_watchdogs: options.have_watchdog,
             has_watchdog_timeout: watchdog::timeout_ms(options).is_some(),
             ignores_quorum: options.no_quorum_policy == NoQuorumPolicy::Ignore,
         }
@@ -138,6 +141,9 @@ impl FenceSetup {
         match self.devices.get(id) {
             None if self.disabled.contains(id) => "it is disabled (target-role=Stopped)".to_owned(),
             None => "there is no such device".to_owned(),
+            Some(_) if self.needs_another(id) => {
+                "its agent can't switch a node off, so it needs another device after it".to_owned()
+            }
             Some(device) if device.may_serve(target) => with("no node that is there may use it", self.bans(device, target)),
             Some(device) => with(&format!("it does not know {target}"), device.general.host_settings()),
         }
@@ -163,10 +169,17 @@ impl FenceSetup {
         if devices.is_empty() {
             devices.extend(self.disabled.iter().chain(self.devices.keys()).cloned());
         }
-        let useless = devices.into_iter().filter(|id| !self.is_watchdog(id) && !self.can_be_called_by(id, target, callers));
+        let useless = devices
+            .into_iter()
+            .filter(|id| !self.is_watchdog(id) && (self.needs_another(id) || !self.can_be_called_by(id, target, callers)));
         let watchdog = self.watchdog_obstacle(target).filter(|_| self.relies_on_watchdog(target));
         let watchdog = watchdog.map(|obstacle| (WATCHDOG_DEVICE.to_owned(), obstacle.to_string()));
-        useless.map(|id| (id.clone(), self.obstacle(&id, target))).chain(watchdog).collect()
+        let unused = (self.has_watchdogs && !self.has_watchdog_timeout).then(|| {
+            let reason =
+                "it counts only if stonith-watchdog-timeout is not 0; set that to about twice the timeout of the watchdog";
+            (WATCHDOG_DEVICE.to_owned(), reason.to_owned())
+        });
+        useless.map(|id| (id.clone(), self.obstacle(&id, target))).chain(watchdog).chain(unused).collect()
     }
 
     /// Whether a device serves this cluster node, and no other.
@@ -250,7 +263,13 @@ impl FenceSetup {
     pub fn can_be_fenced_by(&self, target: &str, callers: &[&str]) -> bool {
         let resets = self.has_watchdog_timeout && self.watchdog_obstacle(target).is_none() && self.watchdog_covers(target);
         let works = |id: &String| if self.is_watchdog(id) { resets } else { self.can_be_called_by(id, target, callers) };
-        self.ways(target).iter().any(|way| way.iter().all(works)) || resets && self.falls_back_on_watchdog(target)
+        let is_enough = |way: &Vec<String>| way.iter().all(works) && !way.iter().all(|id| self.needs_another(id));
+        self.ways(target).iter().any(is_enough) || resets && self.falls_back_on_watchdog(target)
+    }
+
+    /// Whether a device does nothing to a node that hangs or has lost power, such as one that waits for a crash dump.
+    fn needs_another(&self, id: &str) -> bool {
+        self.devices.get(id).is_some_and(|device| has_need(&device.general.device.agent, Need::AnotherDevice))
     }
 
     /// Whether one of some nodes can call a device for a target.
@@ -268,6 +287,12 @@ impl FenceSetup {
 
 /// Takes back the bans that failures have put on devices. A device that failed as a resource may still fence (STON-15).
 fn forget_failures(run: &mut SchedulerState<'_>) {
+    // A node that is switched off may use its devices again when it is back.
+    for node in run.cluster.node_order.clone() {
+        if !run[node].online {
+            run[node].score = Score::ZERO;
+        }
+    }
     let devices = enabled_fence_devices(&run.cluster);
     let with_parents: BTreeSet<ResourceId> = devices.into_iter().flat_map(|device| run.cluster.ancestry(device)).collect();
     for resource in with_parents {

@@ -58,6 +58,8 @@ pub fn last_failure_entry(history: &str) -> String {
 
 /// The transient attribute in which our controller notes that a node could not be fenced.
 pub const FAILED_FENCING: &str = "#failed-fencing";
+/// The transient attribute that a lost node has while `pengined` waits for its crashed daemon (NODE-50).
+pub const AWAITED_DAEMON: &str = "#awaited-daemon";
 
 /// Whether a transient attribute holds the fail count or the last failure of a resource or one of its instances.
 #[must_use]

@@ -251,7 +251,9 @@ impl<'s, 'c> Search<'s, 'c> {
                 let primaries = known().filter(|&id| run[id].role == Role::Promoted).flat_map(online);
                 add(primaries.collect(), clone.promoted_max.max(1) as usize, true);
             }
-            for id in known().filter(|&id| run[id].partial_migration.is_none() && run[id].pending.is_none()) {
+            // A fence device has no data, and may start elsewhere before a node that has it is fenced.
+            let is_settled = |id: ResourceId| run[id].partial_migration.is_none() && run[id].pending.is_none();
+            for id in known().filter(|&id| is_settled(id) && !run[id].fencing_device) {
                 add(online(id).collect(), 1, false);
             }
         }

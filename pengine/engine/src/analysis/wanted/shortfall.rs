@@ -55,6 +55,8 @@ pub enum Hindrance {
     Held(String, Restraint),
     /// These nodes have to be fenced first.
     Fencing(Vec<String>),
+    /// The daemons of these nodes have crashed, and the controller waits for the next ones.
+    AwaitedDaemons(Vec<String>),
     /// These nodes have to be probed first, and their daemons have not joined.
     PendingNodes(Vec<String>),
     /// The partition has no quorum.

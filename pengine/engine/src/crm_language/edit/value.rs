@@ -7,6 +7,9 @@ use crate::crm_language::load::{elements, id_of};
 use crate::crm_language::nearest;
 use crate::crm_language::scores::score_attribute;
 
+/// The parts of resources and constraints that a path may name by their ids.
+const PARTS: [&str; 4] = ["op", "rule", "expression", "resource_set"];
+
 /// A place for a value: an element, the kind of its list if the user names one, and the name.
 struct ValuePath<'p> {
     element: ElementId,
@@ -17,10 +20,13 @@ struct ValuePath<'p> {
 /// Reads `ID.NAME`, `ID.LIST.NAME` or `ID.OPERATION.meta.NAME`. Ids may have dots too, so the longest one counts.
 fn value_path<'p>(cib: &EditableCib, path: &'p str) -> Result<ValuePath<'p>, EditError> {
     let all = elements(cib);
-    let mut known = all.iter().filter_map(|&(kind, element)| {
-        let id = id_of(kind, element);
-        Some((id.len(), element, path.strip_prefix(id)?.strip_prefix('.')?))
-    });
+    let parts =
+        cib.root().children_named("configuration").flat_map(ElementRef::descendants).filter(|at| PARTS.contains(&at.name()));
+    let named = all.iter().map(|&(kind, element)| (id_of(kind, element), element));
+    let mut known = parts
+        .filter_map(|part| Some((part.id()?, part)))
+        .chain(named)
+        .filter_map(|(id, element)| Some((id.len(), element, path.strip_prefix(id)?.strip_prefix('.')?)));
     let Some((_, element, rest)) = known.by_ref().max_by_key(|(length, ..)| *length) else {
         let (id, _) = path.split_once('.').ok_or_else(|| EditError::NoPath { path: path.to_owned() })?;
         let ids = all.iter().map(|&(kind, element)| id_of(kind, element));
@@ -120,7 +126,7 @@ fn xml_attribute<'p>(cib: &EditableCib, path: &ValuePath<'p>) -> Result<Option<(
             Err(EditError::UnknownAttribute { id: id(), name: name.to_owned(), known })
         }
     };
-    if element.name().starts_with("rsc_") {
+    if element.name().starts_with("rsc_") || (PARTS.contains(&element.name()) && path.list.is_none()) {
         return check(element, path.name);
     }
     let Some((operation, name)) = path.name.split_once('.').filter(|_| path.list.is_none()) else { return Ok(None) };

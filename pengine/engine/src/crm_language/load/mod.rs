@@ -88,7 +88,8 @@ pub fn load(cib: &mut EditableCib, text: &str, options: &LoadOptions<'_>) -> Res
         }
         let mut notes = Vec::new();
         match read_command(&command, &std::mem::take(&mut comments), &mut draft, language, &mut notes) {
-            Ok(command) => found.push(command),
+            Ok(read) if command.was_typed() && add_to_earlier_set(&read, &found, &mut draft) => {}
+            Ok(read) => found.push(read),
             Err(failure) => errors.push((failure, start)),
         }
         warnings.extend(notes.into_iter().map(|failure| (failure, start)));
@@ -110,6 +111,27 @@ pub fn load(cib: &mut EditableCib, text: &str, options: &LoadOptions<'_>) -> Res
         errors
     };
     if errors.is_empty() { Ok(sorted(warnings)) } else { Err(sorted(errors)) }
+}
+
+/// Commands that were typed one after the other may set options of the same set, and the later value wins (LANG-80). Returns whether
+/// an earlier command has taken the options of this one.
+fn add_to_earlier_set(command: &Command, earlier: &[Command], draft: &mut Tree) -> bool {
+    let set = draft.get(command.element);
+    let is_same =
+        |known: &&Command| known.kind == command.kind && id_of(known.kind, draft.get(known.element)) == id_of(command.kind, set);
+    let is_plain =
+        matches!(set.name(), "cluster_property_set" | "meta_attributes") && set.children().all(|at| at.name() == "nvpair");
+    let Some(first) = earlier.iter().find(is_same).filter(|_| is_plain).map(|known| known.element) else { return false };
+    let pairs: Vec<(ElementId, Option<String>)> =
+        set.children().map(|pair| (pair.element_id(), pair.attr("name").map(str::to_owned))).collect();
+    for (pair, name) in pairs {
+        let old = draft.get(first).children().find(|old| old.attr("name") == name.as_deref()).map(ElementRef::element_id);
+        if let Some(old) = old {
+            draft.remove(old);
+        }
+        draft.move_to(pair, first);
+    }
+    true
 }
 
 /// The text of an XML comment, which can't have two dashes side by side (LANG-2).

@@ -23,14 +23,12 @@ pub(super) use resource::has_usual_provider;
 use super::command::CommandKind;
 use super::dialect::Dialect;
 use super::error::{Failure, Problem};
+use super::prompts::SHELL_WORDS;
 use super::words::{CommandText, Word};
 use crate::cib::storable::check_element;
 use crate::cib::{ElementId, Tree};
 use attribute_list::KEYWORDS;
 use reader::CommandReader;
-
-/// Commands that people copy from scripts for the shell of crmsh (LANG-80).
-const SHELL_COMMANDS: [&str; 8] = ["configure", "commit", "verify", "quit", "exit", "bye", "end", "up"];
 
 /// What reading depends on, besides the text.
 #[derive(Clone, Copy)]
@@ -82,7 +80,7 @@ pub(super) fn read_command(
     };
     let Some(kind) = CommandKind::of_word(&first.text) else {
         let word = first.text.clone();
-        let problem = if SHELL_COMMANDS.contains(&word.as_str()) {
+        let problem = if SHELL_WORDS.contains(&word.as_str()) {
             Problem::ShellCommand { word }
         } else if KEYWORDS.iter().any(|keyword| keyword.eq_ignore_ascii_case(&word)) {
             Problem::MissingBackslash { word }

@@ -162,6 +162,10 @@ impl Display for Assumption {
             Self::Quorum { needed, nodes } => {
                 write!(f, "Quorum takes {needed} of the {nodes} nodes. --quorum gives another number.")
             }
+            Self::AcceptedLosses(services) => write!(f, "The loss of {} is accepted, and not listed.", services.join(", ")),
+            Self::NeedNoMonitor(services) => {
+                write!(f, "{} must have no monitor, as its agent says, so its own failure is not tried.", services.join(", "))
+            }
             Self::QuorumDevice => write!(f, "The two nodes have a quorum device. Without one, their watchdogs don't fence them."),
         }
     }

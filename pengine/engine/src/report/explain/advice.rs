@@ -58,6 +58,19 @@ fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
         Fact::ParametersChanged { resource, is_reloaded: false } => {
             vec![format!("to avoid the restart, give {resource} its old parameters back")]
         }
+        Fact::SeveralPrimaries { resource, .. } => vec![
+            "find out which node has the newer data; that is mostly the one that the cluster has promoted. Ban the other one, and rebuild it as a replica"
+                .to_owned(),
+            format!("make sure that nothing but the cluster starts {resource}, above all not the boot of a node"),
+        ],
+        Fact::Unfencing { devices, has_changed: true, .. } => vec![format!(
+            "to avoid the restart, give {} its old parameters back. On Pacemaker, 'pcs stonith update-scsi-devices' changes the disks without one",
+            names_text(devices)
+        )],
+        Fact::Unfencing { devices, .. } => vec![format!(
+            "if this doesn't change, the unfencing keeps failing: look at the history of fencing, and try {} by hand",
+            names_text(devices)
+        )],
         Fact::Unmonitored { resource, role } => {
             let example = match role {
                 Some(Role::Promoted) => "interval=29s role=Promoted",

@@ -106,6 +106,7 @@ fn shared_node(fact: &Fact) -> Option<&str> {
         | Fact::Location { node, .. }
         | Fact::NotAllowed { node, .. }
         | Fact::Colocation { node, .. }
+        | Fact::Unfencing { node, .. }
         | Fact::PromotionScore { node, .. } => Some(node),
         Fact::NotRunning { node, .. } => node.as_deref(),
         Fact::Obstacle { at, .. } => Some(&at.node),
@@ -192,6 +193,24 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         Fact::TooManyInstances { resource, most } => {
             format!("{resource} has more instances than it may have (clone-max is {most})")
         }
+        Fact::SeveralPrimaries { resource, nodes, found } => {
+            let found = match found.len() {
+                count if count == 0 || count == nodes.len() => String::new(),
+                _ => format!(
+                    ". A probe has found it promoted on {}, so it was started there outside the cluster",
+                    names_text(found)
+                ),
+            };
+            format!("{resource} is promoted on {} at the same time, so their data may differ{found}", names_text(nodes))
+        }
+        Fact::Unfencing { devices, has_changed: true, .. } => format!(
+            "the parameters of the fence device {} have changed, so the cluster unfences {nodes} again, and restarts all that requires unfencing there",
+            names_text(devices)
+        ),
+        Fact::Unfencing { devices, .. } => format!(
+            "the fence device {} has not unfenced {nodes} yet, and nothing that requires unfencing is probed or started there before that",
+            names_text(devices)
+        ),
         Fact::NoPrimary { resource } => format!("no instance of {resource} is promoted yet"),
         Fact::Stickiness { resource, node, members, sum, against, .. } => {
             let members = if *members > 1 { format!(", which counts for each of its {members} members,") } else { String::new() };
@@ -218,7 +237,7 @@ fn event_text(event: NodeEvent, nodes: &str, are_several: bool) -> String {
         NodeEvent::Refused => format!("the cluster has not let {nodes} join"),
         NodeEvent::FencingRequested => format!("somebody has asked to fence {nodes} (the node attribute terminate)"),
         NodeEvent::Offline => format!("{nodes} {is} offline"),
-        NodeEvent::Joining => format!("{nodes} {is} still joining the cluster"),
+        NodeEvent::Joining => format!("{nodes} {is} joining or leaving the cluster"),
         NodeEvent::ShuttingDown => format!("{nodes} {is} shutting down"),
         NodeEvent::Standby => format!("{nodes} {is} in standby (the node attribute standby)"),
         NodeEvent::Maintenance => format!("{nodes} {is} in maintenance, so the cluster leaves everything there as it is"),
@@ -290,6 +309,15 @@ fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
     }
 }
 
+/// Says that the plan isn't carried out yet, if the cluster waits for crashed daemons.
+pub(super) fn awaited_daemons_passage(nodes: &BTreeSet<String>) -> Option<Passage> {
+    let nodes = (!nodes.is_empty()).then(|| names_text(&Vec::from_iter(nodes)))?;
+    let text = format!(
+        "The cluster waits for the daemon of {nodes} to restart. What follows happens only if it doesn't return in time."
+    );
+    Some(Passage::new(PassageKind::Sentence, text))
+}
+
 /// Says which of the awaited fencings have failed so far. The plan takes each of them for a success.
 pub(super) fn failed_fencing_passages(waits: &[Wait], unfenced: &BTreeSet<String>) -> Vec<Passage> {
     let passage = |wait: &Wait| match wait {
@@ -297,7 +325,7 @@ pub(super) fn failed_fencing_passages(waits: &[Wait], unfenced: &BTreeSet<String
             PassageKind::Sentence,
             format!(
                 "The fencing of {node} has failed so far, and nothing that waits for it happens until it succeeds. 'pengine status' \
-                 shows the error, and what helps."
+                 shows the error, and what helps. The outcomes below assume that the fencing succeeds."
             ),
         )),
         _ => None,

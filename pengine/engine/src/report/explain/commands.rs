@@ -1,7 +1,8 @@
 //! The commands for remedies: those of `pengine`, or those of Pacemaker's tools.
 
-use crate::analysis::explain::{Change, Measure, Spot, Tool};
+use crate::analysis::explain::{Change, Measure, NewConstraint, Spot, Tool, ValueList};
 use crate::base::shell::shell_word;
+use crate::cib::{Escaped, KnownOption};
 
 /// What stands between two commands.
 const THEN: &str = ", then ";
@@ -106,8 +107,8 @@ fn command(tool: Tool, measure: &Measure, spot: &Spot) -> Option<String> {
     match measure {
         Measure::SetOption { name, value } => {
             // Only the newest Pacemaker knows the new name.
-            let needs_old_name = tool != Tool::Pengine && name == "fencing-enabled" && *spot != Spot::NewName;
-            let name = if needs_old_name { "stonith-enabled" } else { name };
+            let old_name = KnownOption::named(name).and_then(|option| option.old_name);
+            let name = old_name.filter(|_| tool != Tool::Pengine && *spot != Spot::NewName).unwrap_or(name);
             choose(["pengine property {0}={1}", "pcs property set {0}={1}", "crm configure property {0}={1}"], &[name, value])
         }
         Measure::SetDefault { name, value } => choose(
@@ -130,6 +131,16 @@ fn command(tool: Tool, measure: &Measure, spot: &Spot) -> Option<String> {
             let first = choose(["pengine configure set {0}.resource-discovery never"; 3], &[constraint])?;
             Some(format!("{first}{THEN}{}", cleanup(tool, resource, node)))
         }
+        Measure::SetValue { owner, list, name, value } => value_command(tool, (owner, *list, name), value.as_deref(), spot),
+        Measure::SetTransient { node, name, value: Some(value) } => {
+            let pacemaker = "crm_attribute --node {0} --name {1} --update {2} --lifetime reboot";
+            choose(["pengine node attribute set {0} {1} {2} --lifetime reboot", pacemaker, pacemaker], &[node, name, value])
+        }
+        Measure::SetTransient { node, name, value: None } => {
+            let pacemaker = "crm_attribute --node {0} --name {1} --delete --lifetime reboot";
+            choose(["pengine node attribute delete {0} {1} --lifetime reboot", pacemaker, pacemaker], &[node, name])
+        }
+        Measure::Add { id, constraint } => Some(constraint_command(tool, id, constraint)),
         Measure::StopChecks { .. } | Measure::SetPriorities { .. } | Measure::Several { .. } => None,
         Measure::SetPromotionScore { resource, node, score } => {
             let pacemaker = "crm_attribute --node {0} --name master-{1} --update {2} --lifetime reboot";
@@ -167,5 +178,75 @@ fn command(tool: Tool, measure: &Measure, spot: &Spot) -> Option<String> {
             ),
             Change::Online { .. } | Change::Quorum | Change::Recover { .. } | Change::Enlarge { .. } => None,
         },
+    }
+}
+
+/// The command that sets or removes a value. Pacemaker's own tools do that in the same way for users of `pcs` and `crm`.
+fn value_command(tool: Tool, (owner, list, name): (&str, ValueList, &str), value: Option<&str>, spot: &Spot) -> Option<String> {
+    let line = |pattern: &str, arguments: &[&str]| choose(tool, [pattern; 3], arguments);
+    let Spot::Element { name: element, pairs } = spot else { return None };
+    if tool == Tool::Pengine {
+        let list = match list {
+            ValueList::Own => "",
+            ValueList::Meta => "meta.",
+            ValueList::Parameters if element == "node" => "attributes.",
+            ValueList::Parameters => "params.",
+            ValueList::Utilization => "utilization.",
+        };
+        let path = format!("{owner}.{list}{name}");
+        return Some(match value {
+            // The command would take a negative score for an option.
+            Some(value) if value.starts_with('-') => line("pengine configure set {0} -- {1}", &[&path, value]),
+            Some(value) => line("pengine configure set {0} {1}", &[&path, value]),
+            None => line("pengine configure unset {0}", &[&path]),
+        });
+    }
+    let of_pair = |id: &String| match value {
+        Some(value) => line("cibadmin --modify --xml-text {0}", &[&format!(r#"<nvpair id="{id}" value="{}"/>"#, Escaped(value))]),
+        None => line("cibadmin --delete --xml-text {0}", &[&format!(r#"<nvpair id="{id}"/>"#)]),
+    };
+    let utilization = if list == ValueList::Utilization { " --utilization" } else { "" };
+    Some(match (value, list) {
+        _ if !pairs.is_empty() => pairs.iter().map(of_pair).collect::<Vec<_>>().join(THEN),
+        (Some(value), ValueList::Own) if element == "meta_attributes" => {
+            let pair = format!(r#"<nvpair id="{owner}-{name}" name="{name}" value="{}"/>"#, Escaped(value));
+            line("cibadmin --modify --xml-text {0}", &[&format!(r#"<{element} id="{owner}">{pair}</{element}>"#)])
+        }
+        (Some(value), ValueList::Own) => {
+            line("cibadmin --modify --xml-text {0}", &[&format!(r#"<{element} id="{owner}" {name}="{}"/>"#, Escaped(value))])
+        }
+        (Some(value), _) if element == "node" => {
+            line("crm_attribute --node {0} --name {1} --update {2}", &[owner, name, value]) + utilization
+        }
+        _ => return None,
+    })
+}
+
+fn constraint_command(tool: Tool, id: &str, constraint: &NewConstraint) -> String {
+    let either = |pcs: &str, language: &str, arguments: &[&str]| {
+        choose(tool, [&format!("pengine configure {language}"), pcs, &format!("crm configure {language}")], arguments)
+    };
+    match constraint {
+        NewConstraint::Location { resource, is_promoted, node, score } => {
+            let (pcs, language) = match is_promoted {
+                true => (
+                    "pcs constraint location {1} rule id={0} role=Promoted score={3} #uname eq {2}",
+                    "location {0} {1} role=Promoted {3}: {2}",
+                ),
+                false if score.is_negative() => ("pcs constraint location {1} avoids {2}", "location {0} {1} {3}: {2}"),
+                false => ("pcs constraint location {1} prefers {2}={3}", "location {0} {1} {3}: {2}"),
+            };
+            either(pcs, language, &[id, resource, node, &score.to_string()])
+        }
+        NewConstraint::Colocation { resource, with, with_promoted, score } => {
+            let (word, suffix) = if *with_promoted { ("Promoted ", ":Promoted") } else { ("", "") };
+            let pcs = format!("pcs constraint colocation add {{1}} with {word}{{2}} score={{3}}");
+            either(&pcs, &format!("colocation {{0}} {{3}}: {{1}} {{2}}{suffix}"), &[id, resource, with, &score.to_string()])
+        }
+        NewConstraint::Order { first, first_action, then, then_action, is_symmetrical } => {
+            let option = if *is_symmetrical { "" } else { " symmetrical=false" };
+            let (pcs, language) = ("pcs constraint order {2} {1} then {4} {3}", "order {0} Mandatory: {1}:{2} {3}:{4}");
+            either(pcs, language, &[id, first, first_action, then, then_action]) + option
+        }
     }
 }

@@ -1,7 +1,7 @@
 //! Shows the short answer: the main cause in one sentence, and what helps.
 
 use crate::analysis::explain::{
-    ActionNote, Answer, Chain, Diagnosis, Fact, MainCause, NodeObstacle, Obstacle, PromotionNote, Wait,
+    ActionNote, Answer, Chain, Diagnosis, Fact, Hint, MainCause, NodeObstacle, Obstacle, PromotionNote, Wait,
 };
 use crate::cib::Score;
 use crate::model::{PrintedKey, Role};
@@ -9,7 +9,7 @@ use crate::report::passage::{Item, Passage, PassageKind, Topic, page_of};
 
 use super::advice::advice;
 use super::cause::cause_text;
-use super::chain::{chain_passages, failed_fencing_passages, wait_passage};
+use super::chain::{awaited_daemons_passage, chain_passages, failed_fencing_passages, wait_passage};
 use super::difference::action_text;
 use super::facts::{failure_clause, obstacle_text, promotion_text};
 use super::remedy::{general_advice, remedy_item};
@@ -20,11 +20,25 @@ use super::words::names_text;
 /// How many nodes the text names. JSON has all of them.
 const SHOWN_NODES: usize = 8;
 
+impl Hint {
+    pub(super) fn to_text(&self) -> String {
+        let place = self.id.as_ref().map_or_else(String::new, |id| format!("{id}: "));
+        format!("{place}{} ({})", self.message, self.code)
+    }
+}
+
 impl Diagnosis {
     /// The diagnosis as readable text.
     #[must_use]
     pub fn to_text(&self) -> String {
         text_of(page_of(&self.passages()))
+    }
+
+    /// Whether the resource runs nowhere after the plan.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn stays_stopped(&self) -> bool {
+        !self.explanation.runs()
     }
 
     /// The parts of [`Diagnosis::to_text`].
@@ -42,7 +56,8 @@ impl Diagnosis {
         let cause = self.answer.as_ref().map(|answer| &answer.cause);
         let is_general = matches!(cause, Some(MainCause::NoFenceDevice | MainCause::MaintenanceMode | MainCause::Held { .. }));
         let caveats = Caveats { doubts: &self.doubts, troubles: &self.troubles, waits: &self.waits };
-        let mut passages = vec![Passage::new(PassageKind::Sentence, self.explanation.headline(!is_general, caveats))];
+        let mut passages = Vec::from_iter(awaited_daemons_passage(&self.troubles.awaited));
+        passages.push(Passage::new(PassageKind::Sentence, self.explanation.headline(!is_general, caveats)));
         passages.extend(chain_passages(&self.chains));
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, false)));
         passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced));
@@ -61,10 +76,7 @@ impl Diagnosis {
             || self.answer.as_ref().is_some_and(|answer| !answer.remedies.is_empty());
         let has_trouble = !self.explanation.runs() || self.explanation.failed || !self.waits.is_empty();
         passages.extend(Topic::Remedies.list(if has_trouble { "What helps" } else { "What would change that" }, remedies));
-        let hints = self.hints.iter().map(|hint| {
-            let place = hint.id.as_ref().map_or_else(String::new, |id| format!("{id}: "));
-            format!("{place}{} ({})", hint.message, hint.code)
-        });
+        let hints = self.hints.iter().map(Hint::to_text);
         passages.extend(Topic::Findings.list("What 'pengine check' says", hints));
         let is_held = matches!(cause, Some(MainCause::Held { .. }));
         let with_change = !has_remedy && !is_held && (self.explanation.change.is_some() || self.hints.is_empty());

@@ -2,7 +2,7 @@
 
 use super::words::{condition_text, contribution_text, source_text};
 use crate::analysis::explain::{
-    AttributeTest, FailureNote, LocationNote, NodeCondition, Obstacle, PromotionNote, SettingNote, SettingPlace,
+    AttributeTest, DRBD_CONSTRAINT, FailureNote, LocationNote, NodeCondition, Obstacle, PromotionNote, SettingNote, SettingPlace,
 };
 use crate::cib::Score;
 use crate::cib::edit::MoveKind;
@@ -10,8 +10,6 @@ use crate::model::BanReason;
 use crate::report::exit_text::{execution_text, exit_text, operation_name};
 use crate::report::failures::utc_text;
 
-/// How the ids of constraints begin that DRBD's handler makes when it loses the other node.
-pub(super) const DRBD_CONSTRAINT: &str = "drbd-fence-by-handler";
 /// What counts for an instance whose agent has set no promotion score.
 const NO_PROMOTION_SCORE: i64 = -1;
 /// How many resources the text names that use the capacity of a node.

@@ -12,6 +12,8 @@ mod node;
 mod placement;
 mod remedy;
 mod resource;
+#[cfg(feature = "check")]
+pub(crate) mod why_not;
 mod words;
 
 use super::{Chunk, Page};

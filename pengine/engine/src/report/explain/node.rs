@@ -4,7 +4,7 @@ use crate::analysis::explain::{NodeCondition, NodeDiagnosis, Wait};
 use crate::report::passage::{Passage, PassageKind, page_of};
 
 use super::advice::advice;
-use super::chain::{chain_passages, failed_fencing_passages, wait_passage};
+use super::chain::{awaited_daemons_passage, chain_passages, failed_fencing_passages, wait_passage};
 use super::resource::marked_part_text;
 use super::text_of;
 use super::words::condition_text;
@@ -29,7 +29,8 @@ impl NodeDiagnosis {
             NodeCondition::Unclean => "unclean, and the cluster can't fence it now",
             condition => condition_text(condition),
         };
-        let mut passages = vec![Passage::new(PassageKind::Sentence, format!("{} is {state}.", self.node))];
+        let mut passages = Vec::from_iter(awaited_daemons_passage(&self.troubles.awaited));
+        passages.push(Passage::new(PassageKind::Sentence, format!("{} is {state}.", self.node)));
         let mut chains = self.chains.clone();
         // The first line has said that already.
         chains.retain(|chain| !chain.is_plain_state());

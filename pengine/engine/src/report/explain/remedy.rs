@@ -1,14 +1,13 @@
 //! The texts for what an administrator can do, with the commands.
 
 use crate::analysis::explain::{
-    Answer, Bond, Change, Condition, LocationNote, MainCause, Measure, NodeCondition, NodeObstacle, Obstacle, Part,
-    PromotionNote, Remedy, Tool,
+    Answer, Bond, Change, Condition, DRBD_CONSTRAINT, LocationNote, MainCause, Measure, NodeCondition, NodeObstacle, Obstacle,
+    Part, PromotionNote, Remedy, Tool,
 };
 use crate::cib::Score;
 use crate::report::passage::Item;
 
 use super::commands::{commands, list_devices, refresh, set_attribute};
-use super::facts::DRBD_CONSTRAINT;
 use super::words::{change_text, place_text};
 
 /// Advice that can't be tried.
@@ -92,18 +91,21 @@ fn next_text(part: &Part) -> String {
     format!("{} {}", part.resource, place_text(part.next_role, part.assigned_to.as_slice()))
 }
 
-fn condition_text(condition: Condition) -> &'static str {
+pub(super) fn condition_text(condition: Condition) -> &'static str {
     match condition {
         Condition::Mended => "after mending the cause: ",
         Condition::TestCluster => "only in a test cluster: ",
         Condition::GoodData => "only if the data there are good: ",
         Condition::TicketIsFree => "if no other site has the ticket: ",
         Condition::NodeStaysAway => "if the node doesn't come back soon: ",
+        Condition::AgentMigrates => "if its agent can migrate: ",
+        Condition::NodeHasRoom => "if the node really has so much: ",
+        Condition::WatchdogIsFaster => "only with a time that is at least twice the timeout of the watchdogs: ",
         Condition::NotNeeded => "if the constraint isn't needed any more: ",
     }
 }
 
-fn measure_text(measure: &Measure) -> String {
+pub(super) fn measure_text(measure: &Measure) -> String {
     match measure {
         Measure::Change { change: Change::Quorum } => "starting more nodes, until there is quorum".to_owned(),
         Measure::Change { change } => change_text(change),
@@ -118,6 +120,11 @@ fn measure_text(measure: &Measure) -> String {
         Measure::SetPromotionScore { resource, node, score } => {
             format!("setting the promotion score of {resource} on {node} to {score}")
         }
+        Measure::SetValue { owner, name, value, .. } | Measure::SetTransient { node: owner, name, value } => match value {
+            Some(value) => format!("setting {name} of {owner} to {value}"),
+            None => format!("removing {name} of {owner}"),
+        },
+        Measure::Add { id, .. } => format!("adding the constraint {id}"),
         Measure::Several { measures } => measures.iter().map(measure_text).collect::<Vec<_>>().join(", and "),
     }
 }

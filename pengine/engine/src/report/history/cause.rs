@@ -7,7 +7,7 @@ use super::trial::AttributeChange;
 use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::CommandChange;
 use crate::model::PrintedKey;
-use crate::report::document::{FailedAction, NodeStatus, NodeType};
+use crate::report::document::{FailedAction, NodeStatus, NodeType, NodeVerb};
 
 /// A cause of a transition.
 #[derive(Debug, Clone, PartialEq)]
@@ -153,7 +153,22 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
 /// Whether a node has left and come back between two inputs. It has then lost all its records.
 fn has_rejoined(before: &Moment, now: &Moment, node: &str) -> bool {
     let since = before.member_since.get(node).zip(now.member_since.get(node));
-    since.is_some_and(|(old, new)| *old > 0 && new > old) && !now.records.places().any(|(_, other)| other == node)
+    (since.is_some_and(|(old, new)| *old > 0 && new > old) || was_fenced_and_is_back(before, now, node))
+        && !now.records.places().any(|(_, other)| other == node)
+}
+
+/// Whether a member that was to be fenced has lost its records and its attributes, and is a member again. A refresh would leave the
+/// attributes that don't count failures.
+pub(super) fn was_fenced_and_is_back(before: &Moment, now: &Moment, node: &str) -> bool {
+    let has_attributes = |moment: &Moment| {
+        let names = moment.attributes.keys().filter(|(own, _)| own == node).map(|(_, name)| name);
+        names.into_iter().any(|name| !name.starts_with("fail-count-") && !name.starts_with("last-failure-"))
+    };
+    before.plans_for_node(node, NodeVerb::Fence)
+        && [before, now].iter().all(|moment| moment.node(node).is_some_and(|node| node.online))
+        && !now.records.places().any(|(_, other)| other == node)
+        && has_attributes(before)
+        && !has_attributes(now)
 }
 
 /// The nodes that were members all the time. Others lose their records without a cleanup.
@@ -193,22 +208,28 @@ pub(super) fn erased_records<'m>(before: &'m Moment, now: &'m Moment) -> BTreeMa
 pub(super) fn new_failures<'m>(before: &'m Moment, now: &'m Moment) -> impl Iterator<Item = &'m FailedAction> {
     let old: BTreeSet<FailureId> =
         before.failures.iter().map(FailureId::of).chain(before.recorded_failures.iter().cloned()).collect();
-    now.failures.iter().filter(move |new| !old.contains(&FailureId::of(new)))
+    // After the restart of a daemon, the probes bring back the old failures of its node.
+    let is_restored =
+        |new: &FailedAction| before.crashed_daemons.contains(&new.node) && new.last_change.is_some_and(|time| time < before.time);
+    now.failures.iter().filter(move |new| !old.contains(&FailureId::of(new)) && !is_restored(new))
 }
 
 fn node_change(old: Option<&NodeStatus>, new: &NodeStatus) -> Option<NodeChange> {
     let was = |state: fn(&NodeStatus) -> bool| old.is_some_and(state);
+    let is_there = |node: &NodeStatus| node.online && !node.pending;
     // Without fencing, no node is unclean. A lost one is then known by not having said that it leaves.
     let is_member = new.kind == NodeType::Member && !was(|old| old.shutting_down);
     let changes = [
         // A node that is online, or has left before, is fenced because of a failure, a request or a change.
         (!new.online && (new.unclean || new.expected_up && is_member) && was(|old| old.online && !old.unclean), NodeChange::Lost),
-        (!new.online && was(|old| old.online), NodeChange::Left),
-        (new.online && !was(|old| old.online), NodeChange::Joined),
+        // The daemon of a node ends before its corosync does, and starts after it.
+        (!is_there(new) && was(is_there), NodeChange::Left),
+        (is_there(new) && !was(is_there), NodeChange::Joined),
         (new.shutting_down && !was(|old| old.shutting_down), NodeChange::ShuttingDown),
         // A standby after a failure is no event of its own.
-        (new.standby && !new.standby_on_fail && !was(|old| old.standby), NodeChange::Standby),
-        (!new.standby && was(|old| old.standby), NodeChange::Active),
+        // Nor is that of a node without a daemon, which only the scheduler takes for one.
+        (new.standby && !new.standby_on_fail && !new.pending && !was(|old| old.standby && !old.pending), NodeChange::Standby),
+        (!new.standby && was(|old| old.standby && !old.pending), NodeChange::Active),
         (new.maintenance && !was(|old| old.maintenance), NodeChange::Maintenance),
         (!new.maintenance && was(|old| old.maintenance), NodeChange::Managed),
     ];

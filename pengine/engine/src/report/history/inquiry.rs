@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::slice::from_ref;
 
-use super::cause::{Author, Cause, NodeChange, causes, changed_attributes, counted_resource, erased_records};
+use super::cause::{
+    Author, Cause, NodeChange, causes, changed_attributes, counted_resource, erased_records, was_fenced_and_is_back,
+};
 use super::decision::{FollowedChange, Selection};
 use super::facts::Facts;
 use super::moment::{Moment, PlannedChange};
@@ -21,6 +23,7 @@ use crate::report::document::{NodeVerb, PlannedAction, Verb};
 pub(super) fn is_event(before: &Moment, now: &Moment, selection: Selection<'_>) -> bool {
     causes(Some(before), now, Vec::new()).iter().any(|cause| is_selected_event(cause, selection))
         || fenced(before, now).any(|node| is_selected(selection, None, node))
+        || now.crashed_daemons.iter().any(|node| !before.crashed_daemons.contains(node) && is_selected(selection, None, node))
 }
 
 fn is_selected_event(cause: &Cause, selection: Selection<'_>) -> bool {
@@ -48,7 +51,9 @@ fn place_of_failure(chain: &Chain) -> Option<(&str, &str)> {
 }
 
 fn fenced<'m>(before: &'m Moment, now: &'m Moment) -> impl Iterator<Item = &'m str> {
-    let down = now.nodes.values().filter(|node| !node.online && !node.unclean).map(|node| node.name.as_str());
+    let down =
+        now.nodes.values().filter(|node| (!node.online && !node.unclean) || was_fenced_and_is_back(before, now, &node.name));
+    let down = down.map(|node| node.name.as_str());
     down.filter(|node| before.plans_for_node(node, NodeVerb::Fence))
 }
 
@@ -79,6 +84,8 @@ impl Inquiry<'_> {
             reasons.insert(0, Reason::Request(request));
         }
         reasons.extend(self.events_of_input(&reasons));
+        let is_back = |node: &str| self.now.node(node).is_some_and(|node| node.online);
+        reasons.extend(self.now.crashed_daemons.iter().map(|node| Reason::Crash { node: node.clone(), is_back: is_back(node) }));
         let is_aside = |reason: &Reason| matches!(reason, Reason::Change { bearing: Bearing::Aside, .. });
         if reasons.iter().all(is_aside) {
             reasons.push(self.without_event());
@@ -307,7 +314,7 @@ impl<'c> Told<'c> {
 fn erasures(before: &Moment, now: &Moment) -> Vec<Reason> {
     let with_records: BTreeSet<&String> = now.records.places().map(|(_, node)| node).collect();
     let mut groups: BTreeMap<Option<Vec<String>>, Vec<String>> = BTreeMap::new();
-    for (node, resources) in erased_records(before, now) {
+    for (node, resources) in erased_records(before, now).into_iter().filter(|(node, _)| !now.crashed_daemons.contains(node)) {
         let is_all = resources.len() > 1 && !with_records.contains(node);
         groups.entry((!is_all).then(|| resources.into_iter().cloned().collect())).or_default().push(node.clone());
     }

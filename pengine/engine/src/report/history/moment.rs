@@ -42,6 +42,8 @@ pub struct Moment {
     pub(super) request: Option<Requested>,
     /// The node that this request has confirmed to be off.
     pub(super) confirmed_off: Option<String>,
+    /// The nodes whose daemons have crashed. Nothing is planned until they are back and probed.
+    pub(super) crashed_daemons: Vec<String>,
     pub(super) records: Records,
     /// The parameters that its history marks as private.
     pub(super) secrets: SecretNames,
@@ -127,7 +129,8 @@ impl Moment {
         let mut snapshot = Snapshot::read(cib, settings);
         let status = snapshot.status();
         let mut schedule = snapshot.schedule().under(Policy::named_in(cib));
-        let actions = schedule.summary();
+        let crashed_daemons = Requested::crashed_daemons(cib);
+        let actions = if crashed_daemons.is_empty() { schedule.summary() } else { Vec::new() };
         let cluster = &schedule.run.cluster;
         let ids: FxHashMap<&str, ResourceId> =
             cluster.all_resources().into_iter().map(|id| (cluster[id].id.as_str(), id)).collect();
@@ -172,6 +175,7 @@ impl Moment {
             author: Author { user: text("update-user"), client: text("update-client"), node: text("update-origin") },
             request: Requested::of(cib),
             confirmed_off: Requested::confirmed_off(cib),
+            crashed_daemons,
             records,
             secrets: SecretNames::default().with_history(cib.root()),
             zone: cib.zone_or_utc(),

@@ -2,6 +2,7 @@
 
 use std::iter::once;
 
+use super::cause::was_fenced_and_is_back;
 use super::moment::{Moment, PlannedChange};
 use super::records::State;
 use super::steps::{Operation, Step, steps_of};
@@ -75,7 +76,8 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
     fn of_node(&self, name: &str, verb: NodeVerb) -> Outcome {
         let end = self.later.clone().find(|moment| !moment.plans_for_node(name, verb));
         let is_down = end.and_then(|end| end.node(name)).is_some_and(|node| !node.online && !node.unclean);
-        if is_down { Outcome::Done } else { Outcome::Unknown }
+        let is_back = verb == NodeVerb::Fence && end.is_some_and(|end| was_fenced_and_is_back(self.now, end, name));
+        if is_down || is_back { Outcome::Done } else { Outcome::Unknown }
     }
 
     /// Whether a person had to confirm that a node is off, because no device has fenced it.
@@ -107,7 +109,11 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
             let pairs = once(self.now).chain(self.later.clone()).zip(self.later.clone());
             let mut waiting = pairs.take_while(|(_, next)| next.plans_for_node(node, NodeVerb::Fence));
             let is_replaced = waiting.any(|(before, next)| next.plans_anew(name, step, before));
-            return if is_replaced { Outcome::NotDone } else { self.of_node(node, NodeVerb::Fence) };
+            return if is_replaced || self.is_confirmed_off(node) {
+                Outcome::NotDone
+            } else {
+                self.of_node(node, NodeVerb::Fence)
+            };
         }
         let mut planner = self.now;
         for next in self.later.clone() {

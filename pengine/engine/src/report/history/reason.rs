@@ -15,6 +15,8 @@ pub(super) enum Reason {
     Facts(Vec<Chain>),
     /// A node that had to be fenced is known to be down.
     Fenced(String),
+    /// The daemon of a node has crashed. The cluster waits for the next one, or probes the node because that is back.
+    Crash { node: String, is_back: bool },
     /// A ticket is no longer in standby.
     TicketActive(String),
     /// A condition about the time has another result than before. `id` is that of its constraint, resource or list of settings.

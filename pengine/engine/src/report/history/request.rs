@@ -25,6 +25,16 @@ impl Requested {
     #[doc(hidden)]
     pub const CONFIRMED_OFF: &str = "request-confirmed-off";
 
+    /// The name of the attribute with the nodes whose daemons have crashed. The cluster waits for them or probes them, and carries out
+    /// nothing else of the plan.
+    #[doc(hidden)]
+    pub const CRASHED_DAEMONS: &str = "crashed-daemons";
+
+    pub(super) fn crashed_daemons(cib: &Cib) -> Vec<String> {
+        let names = cib.root().child("status").and_then(|status| status.attr(Self::CRASHED_DAEMONS));
+        names.unwrap_or_default().split_whitespace().map(str::to_owned).collect()
+    }
+
     pub(super) fn confirmed_off(cib: &Cib) -> Option<String> {
         cib.root().child("status")?.attr(Self::CONFIRMED_OFF).map(str::to_owned)
     }

@@ -92,6 +92,8 @@ impl Reason {
             Self::Date { id, holds: true } => format!("the time in the rule of {id} has begun"),
             Self::Date { id, holds: false } => format!("the time in the rule of {id} has run out"),
             Self::Fenced(node) => format!("{node} was fenced"),
+            Self::Crash { node, is_back: false } => format!("the cluster waits for the daemon of {node}, which has exited"),
+            Self::Crash { node, is_back: true } => format!("the daemon of {node} has restarted, and the cluster probes the node"),
             Self::Erased { resources, nodes } => erased_text(
                 &resources.as_ref().map_or_else(|| "all resources".to_owned(), |some| listed(some, ", ")),
                 &listed(nodes, ", "),
@@ -114,6 +116,7 @@ impl Reason {
             Self::Facts(_) => "facts",
             Self::TicketActive(_) | Self::Date { .. } => "change",
             Self::Fenced(_) => "fenced",
+            Self::Crash { .. } => "daemon_crash",
             Self::Erased { .. } => "erased",
             Self::FoundRunning(_) => "found_running",
         }

@@ -36,9 +36,9 @@ pub(super) fn section(
 ) -> String {
     let changes = nodes.iter().any(Node::changes) || services.iter().any(Service::changes);
     let mut problems = problems(maintenance, failed, nodes, services);
-    if problems.is_empty() && !named.is_empty() {
-        problems.push("the cluster can't do all that its configuration asks for".to_owned());
-    }
+    // Without a count, the worst problem itself is the headline.
+    let (headline, named) = named.split_at(usize::from(problems.is_empty() && !named.is_empty()));
+    problems.extend(headline.iter().cloned());
     let named: String = named.iter().map(|problem| format!("<p>{}.</p>\n", Escaped(problem))).collect();
     let (class, verdict) = verdict(&problems, mistakes(found), changes);
     let mut page =

@@ -4,10 +4,17 @@ use rustc_hash::FxHashSet;
 
 use crate::analysis::check::{Code, Finding, check};
 use crate::cib::{Cib, ElementRef};
-use crate::model::ResourceId;
+use crate::model::{ResourceId, Settings};
 
 use super::super::context::ExplainContext;
 use super::Hint;
+
+/// The same as [`about`], for a resource with this name.
+pub(crate) fn hints_about(cib: &Cib, settings: &Settings, name: &str) -> Vec<Hint> {
+    let schedule = crate::schedule(cib, settings);
+    let context = ExplainContext::of(&schedule);
+    context.resource(name).map(|resource| about(cib, settings.now, &context, resource)).unwrap_or_default()
+}
 
 /// Finds mistakes in a resource's definition and in the constraints that name it.
 pub(super) fn about(cib: &Cib, now: i64, context: &ExplainContext<'_, '_>, resource: ResourceId) -> Vec<Hint> {

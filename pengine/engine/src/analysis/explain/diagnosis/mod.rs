@@ -3,6 +3,7 @@
 mod cause;
 mod chain;
 mod doubts;
+mod edits;
 mod facts;
 #[cfg(feature = "check")]
 mod hints;
@@ -22,6 +23,9 @@ pub use cause::{
 };
 pub use chain::{Chain, Effect, Fact, NodeEvent, Reach, Rule, Subject, chains};
 pub(crate) use doubts::{Doubt, Doubts};
+pub use edits::{NewConstraint, ValueList};
+#[cfg(feature = "check")]
+pub(crate) use hints::hints_about;
 pub use node::{NodeDiagnosis, diagnose_node};
 pub use remedy::{Condition, Measure, Remedy};
 pub(crate) use spot::Spot;

@@ -24,7 +24,7 @@ pub struct NodeDiagnosis {
     pub is_fenced: bool,
     /// Why it is fenced, or can't run resources.
     pub chains: Vec<Chain>,
-    /// Whether its fencing is possible.
+    /// Whether its fencing is possible, and what keeps its resources from leaving.
     pub waits: Vec<Wait>,
     /// The primitives that run there, or will.
     pub parts: Vec<Part>,
@@ -43,6 +43,7 @@ pub struct NodeDiagnosis {
 pub fn diagnose_node(cib: &Cib, settings: &Settings, name: &str) -> Result<NodeDiagnosis, Unknown> {
     let settings = with_causes(settings);
     let schedule = decide(cib, &settings, Policy::of(cib));
+    let blocked = schedule.blocked_changes();
     let context = ExplainContext::of(&schedule);
     let (run, node) = (context.run, context.node(name)?);
     let name = &run[node].name;
@@ -50,6 +51,9 @@ pub fn diagnose_node(cib: &Cib, settings: &Settings, name: &str) -> Result<NodeD
     let all = all.map(|leaf| (leaf, context.planned_part(leaf)));
     let (leaves, parts): (Vec<_>, _) =
         all.filter(|(_, part)| part.active_on.contains(name) || part.assigned_to.as_ref() == Some(name)).unzip();
+    let mut waits = context.fencing_waits(run[node].unclean.then_some(node).into_iter().collect());
+    let leaving = leaves.iter().filter(|&&leaf| run[leaf].active_on.contains(&node) && !run[node].is_available());
+    waits.extend(leaving.flat_map(|&leaf| context.obstacles(leaf, blocked.clone())));
     Ok(NodeDiagnosis {
         format: FORMAT,
         node: context.node_name(node),
@@ -57,7 +61,7 @@ pub fn diagnose_node(cib: &Cib, settings: &Settings, name: &str) -> Result<NodeD
         is_member: run[node].online,
         is_fenced: context.fencing_of(node).is_some_and(|action| context.verdict_of(action) == Verdict::Planned),
         chains: context.chains_of_node(node),
-        waits: context.fencing_waits(run[node].unclean.then_some(node).into_iter().collect()),
+        waits,
         parts,
         troubles: context.troubles(&leaves),
         tool: Tool::of(cib),

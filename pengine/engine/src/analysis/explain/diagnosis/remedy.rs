@@ -5,6 +5,7 @@ use rustc_hash::FxHashMap;
 use super::super::change::{section, set_meta_attribute};
 use super::super::context::ExplainContext;
 use super::super::{Change, NodeCondition, Part};
+use super::edits::{NewConstraint, ValueList, set_transient, set_value};
 use super::search::Found;
 use super::{MainCause, Obstacle, PromotionNote, Spot};
 use crate::analysis::careful::{Policy, decide};
@@ -55,6 +56,12 @@ pub enum Condition {
     NotNeeded,
     /// The node doesn't come back soon.
     NodeStaysAway,
+    /// The agent has to support live migration.
+    AgentMigrates,
+    /// The node really has so much capacity.
+    NodeHasRoom,
+    /// The watchdogs reset a node in half of the time.
+    WatchdogIsFaster,
 }
 
 /// A change of the cluster.
@@ -116,6 +123,36 @@ pub enum Measure {
         /// The score.
         score: Score,
     },
+    /// Set or remove a value of any element of the configuration.
+    #[non_exhaustive]
+    SetValue {
+        /// The id of the element, or the name of a node.
+        owner: String,
+        /// Where the element has the value.
+        list: ValueList,
+        /// The name of the value.
+        name: String,
+        /// The new value. `None` removes it.
+        value: Option<String>,
+    },
+    /// Set or remove a node attribute that lasts until the next boot.
+    #[non_exhaustive]
+    SetTransient {
+        /// The node.
+        node: String,
+        /// The attribute.
+        name: String,
+        /// Its new value. `None` removes it.
+        value: Option<String>,
+    },
+    /// Add a constraint.
+    #[non_exhaustive]
+    Add {
+        /// Its id.
+        id: String,
+        /// What it says.
+        constraint: NewConstraint,
+    },
     /// Make several changes that help only together.
     Several {
         /// The changes, in their order.
@@ -145,8 +182,11 @@ impl Measure {
         changed
     }
 
-    fn apply(&self, changed: &mut Cib, cluster: &Cluster) {
+    pub(crate) fn apply(&self, changed: &mut Cib, cluster: &Cluster) {
         match self {
+            Measure::SetValue { owner, list, name, value } => set_value(changed, owner, *list, name, value.as_deref()),
+            Measure::SetTransient { node, name, value } => set_transient(changed, node, name, value.as_deref()),
+            Measure::Add { id, constraint } => constraint.add_to(changed, id),
             Measure::Several { measures } => measures.iter().for_each(|step| step.apply(changed, cluster)),
             Measure::Change { change } => change.apply(changed, cluster),
             Measure::ActivateTicket { ticket } => {
@@ -366,6 +406,12 @@ impl ExplainContext<'_, '_> {
     fn against(&self, obstacle: &Obstacle, node: &str, resource: &str) -> Vec<(Measure, Option<Condition>)> {
         let node = node.to_owned();
         let (change, condition) = match obstacle {
+            // Only the cluster can connect a remote node.
+            Obstacle::Condition { condition: NodeCondition::Offline }
+                if self.run.cluster.node_named(&node).is_some_and(|node| self.run[node].is_remote_kind()) =>
+            {
+                return Vec::new();
+            }
             Obstacle::Condition { condition } => return back_in_service(*condition, node).into_iter().collect(),
             Obstacle::Failed { .. } => (Change::Cleanup { resource: resource.to_owned(), node }, Some(Condition::Mended)),
             Obstacle::Location { by } => (Change::Remove { constraint: by.id.clone() }, Some(Condition::NotNeeded)),

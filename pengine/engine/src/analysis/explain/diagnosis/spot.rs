@@ -4,10 +4,11 @@
 use std::iter::successors;
 
 use crate::cib::edit::{is_resource, pairs_named};
-use crate::cib::{Cib, ElementRef};
+use crate::cib::{Cib, ElementRef, KnownOption};
 
 use super::super::Change;
 use super::Measure;
+use super::edits::owner_named;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Spot {
@@ -26,10 +27,15 @@ pub(crate) enum Spot {
     },
     /// In an option under a name that only the newest Pacemaker knows.
     NewName,
+    /// In an element with this name. These are the ids of its pairs, if the value is in some.
+    Element {
+        name: String,
+        pairs: Vec<String>,
+    },
 }
 
 impl Spot {
-    pub(super) fn of(measure: &Measure, cib: &Cib) -> Self {
+    pub(crate) fn of(measure: &Measure, cib: &Cib) -> Self {
         let found = match measure {
             Measure::Change { change: Change::Start { resource } } => of_meta(cib, resource, "target-role", "Started"),
             Measure::Change { change: Change::Manage { resource } } => of_meta(cib, resource, "is-managed", "true"),
@@ -37,7 +43,13 @@ impl Spot {
             Measure::Change { change: Change::LeaveStandby { node } } => of_node(cib, node, "standby"),
             Measure::Change { change: Change::LeaveMaintenance { node } } => of_node(cib, node, "maintenance"),
             Measure::SetDefault { name, .. } => cib.section("rsc_defaults").and_then(|defaults| among_sets(defaults, name)),
-            Measure::SetOption { name, .. } if name == "fencing-enabled" => {
+            Measure::SetValue { owner, list, name, .. } => owner_named(cib, owner).map(|element| {
+                let in_sets = list.set_name().into_iter().flat_map(|kind| pairs_named(element, kind, name));
+                let own = element.children_named("nvpair").filter(|pair| pair.attr("name") == Some(name));
+                let pairs = in_sets.chain(own).filter_map(ElementRef::id).map(str::to_owned).collect();
+                Self::Element { name: element.name().to_owned(), pairs }
+            }),
+            Measure::SetOption { name, .. } if KnownOption::named(name).is_some_and(|option| option.old_name.is_some()) => {
                 let pairs =
                     cib.section("crm_config").and_then(|options| pairs_named(options, "cluster_property_set", name).next());
                 pairs.map(|_| Self::NewName)

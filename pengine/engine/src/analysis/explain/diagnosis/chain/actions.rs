@@ -1,8 +1,11 @@
 //! Why an action is required or impossible: the other actions that make it so.
 
+use std::collections::BTreeSet;
+
 use petgraph::Direction::Incoming;
 use petgraph::visit::EdgeRef;
 
+use crate::actions::unfencing_devices;
 use crate::analysis::reason::describe;
 use crate::model::{ActionId, OrderingKinds, Role, Task};
 use crate::transition::key_text;
@@ -32,6 +35,9 @@ impl ExplainContext<'_, '_> {
 
     pub(super) fn action_leads(&self, id: ActionId, leads: &mut Leads) {
         let (run, action) = (self.run, &self.run[id]);
+        if action.task == Task::Fence && action.meta.get("stonith_action") == Some("on") {
+            return leads.facts.extend(self.unfencing(id).map(Into::into));
+        }
         if action.task == Task::Fence {
             leads.next.extend(action.node.map(|node| (Question::Node(node), None)));
             let reason = action.reason.iter().map(|reason| describe(&run.cluster, reason));
@@ -56,6 +62,11 @@ impl ExplainContext<'_, '_> {
             let stopped = run.cluster.leaves(clone).into_iter().filter(|_| run.cluster.assigned_nodes(clone).is_empty());
             stopped.for_each(|leaf| leads.follow(Question::Change(leaf), Tie::Order));
         }
+        let unfencings =
+            self.selection.triggers(id).filter(|&first| run[first].task == Task::Fence && run[first].node == action.node);
+        unfencings
+            .filter(|&first| run[first].meta.get("stonith_action") == Some("on"))
+            .for_each(|first| leads.ask(Question::Action(first)));
         let causes = self.why(id).1.into_iter().chain(implied.map(|edge| edge.source())).chain(self.part_actions(id));
         for cause in causes {
             match run[cause].resource.filter(|&at| run[at].is_primitive()) {
@@ -63,6 +74,14 @@ impl ExplainContext<'_, '_> {
                 _ => leads.ask(Question::Action(cause)),
             }
         }
+    }
+
+    /// The reason for an unfencing that is required.
+    fn unfencing(&self, id: ActionId) -> Option<Fact> {
+        let node = &self.run[self.run[id].node.filter(|_| !self.run[id].optional)?];
+        let devices = unfencing_devices(self.run).into_iter().map(|device| self.run[device].xml_id.clone());
+        let has_changed = node.attribute("#node-unfenced").is_some_and(|text| text != "0");
+        Some(Fact::Unfencing { node: node.name.clone(), devices: Vec::from_iter(devices.collect::<BTreeSet<_>>()), has_changed })
     }
 
     /// An action, and the start of the group if it is that of a member. A group hands its orderings on to its members.

@@ -27,6 +27,32 @@ impl Chain {
         self.path.is_empty() && matches!(self.fact, Fact::Node { event: Offline | Joining | ShuttingDown | Maintenance, .. })
     }
 
+    /// Whether it may be the reason why something else than the plan doesn't happen.
+    #[cfg(feature = "check")]
+    pub(crate) fn is_obstacle(&self) -> bool {
+        !matches!(self.fact, Fact::Unmonitored { .. } | Fact::NotRunning { .. } | Fact::NoRecord { .. } | Fact::NoPrimary { .. })
+    }
+
+    /// The ids of the constraints that its fact names.
+    #[cfg(feature = "check")]
+    pub(crate) fn constraints(&self) -> Vec<&str> {
+        match &self.fact {
+            Fact::Location { by, rather, .. } => {
+                [by].into_iter().chain(rather.iter().map(|(_, by)| by)).map(|by| by.id.as_str()).collect()
+            }
+            Fact::Colocation {
+                by:
+                    Bond::Colocation { id, .. }
+                    | Bond::Set { id, .. }
+                    | Bond::Preferred { id }
+                    | Bond::Apart { id }
+                    | Bond::Followed { id },
+                ..
+            } => vec![id],
+            _ => Vec::new(),
+        }
+    }
+
     /// Whether it is only good to know, and explains no change and no stopped resource.
     #[must_use]
     pub fn is_remark(&self) -> bool {
@@ -174,6 +200,12 @@ pub enum Fact {
     NoNodeApart { resource: String, with: String, spared: String, by: Bond },
     /// The promotion score of a node is missing, negative, or lower than that of `rival`.
     PromotionScore { resource: String, node: String, score: Option<Score>, rival: Option<(String, Score)> },
+    /// A clone is promoted on more nodes than it may be. `found` are those where a probe has found it so.
+    #[non_exhaustive]
+    SeveralPrimaries { resource: String, nodes: Vec<String>, found: Vec<String> },
+    /// A node has to be unfenced first. `has_changed` if the devices had other parameters at its last unfencing.
+    #[non_exhaustive]
+    Unfencing { node: String, devices: Vec<String>, has_changed: bool },
     /// No instance is promoted yet.
     NoPrimary { resource: String },
     /// The stickiness of so many primitives outweighs a constraint. It would not if each had less than `limit`.
@@ -209,6 +241,7 @@ impl Fact {
             | Self::NoNodeApart { resource, .. }
             | Self::PromotionScore { resource, .. }
             | Self::NoPrimary { resource }
+            | Self::SeveralPrimaries { resource, .. }
             | Self::Stickiness { resource, .. }
             | Self::Obstacle { resource, .. }
             | Self::Decision {
@@ -221,7 +254,7 @@ impl Fact {
                     | MainCause::NotAllowed { resource },
             } => resource,
             Self::Decision { cause: MainCause::Scores { link } } => &link.resource,
-            Self::Node { node, .. } | Self::Health { node, .. } => node,
+            Self::Node { node, .. } | Self::Health { node, .. } | Self::Unfencing { node, .. } => node,
             Self::Ticket { ticket, .. } => ticket,
             Self::Decision { .. } | Self::Planned { .. } => "",
         }

@@ -1,6 +1,6 @@
 //! Why an instance is promoted or demoted, or none is promoted.
 
-use crate::cib::Score;
+use crate::cib::{ElementRef, Score, is_instance};
 use crate::model::{Cause, NodeId, Resource, ResourceId, Role, this_with, with_this};
 use crate::place::promotion_score::agent_score;
 
@@ -20,6 +20,9 @@ impl ExplainContext<'_, '_> {
     pub(super) fn role_leads(&self, leaf: ResourceId, leads: &mut Leads) {
         let (cluster, resource) = (&self.run.cluster, &self.run[leaf]);
         let clone = cluster.top_of(leaf);
+        if resource.role == Role::Promoted {
+            leads.facts.extend(self.several_primaries(leaf).map(Chain::from));
+        }
         match (resource.role == Role::Promoted, resource.next_role == Role::Promoted, resource.assigned) {
             (true, false, Some(node)) => leads.ask(Question::Primary(clone, node)),
             (false, true, _) => {
@@ -42,6 +45,27 @@ impl ExplainContext<'_, '_> {
             }
             _ => {}
         }
+    }
+
+    fn several_primaries(&self, leaf: ResourceId) -> Option<Fact> {
+        let (cluster, name) = (&self.run.cluster, &self.run[leaf].xml_id);
+        let clone = cluster.top_of(leaf);
+        let promoted =
+            cluster.leaves(clone).into_iter().map(|at| &cluster[at]).filter(|at| at.xml_id == *name && at.role == Role::Promoted);
+        let online = promoted.flat_map(|at| &at.active_on).filter(|&&node| cluster[node].online);
+        let nodes: Vec<String> = online.map(|&node| self.node_name(node)).collect();
+        if nodes.len() <= cluster[clone].clone_config()?.promoted_max.max(1) as usize {
+            return None;
+        }
+        let states = self.run.cib.section("status")?.children_named("node_state");
+        let is_found = |state: &ElementRef<'_>| {
+            let histories =
+                state.descendants().filter(|at| at.name() == "lrm_resource" && at.id().is_some_and(|id| is_instance(id, name)));
+            histories.flat_map(ElementRef::children).all(|entry| entry.attr("operation") == Some("monitor"))
+        };
+        let found =
+            states.filter(is_found).filter_map(|state| state.attr("uname")).filter(|node| nodes.iter().any(|at| at == node));
+        Some(Fact::SeveralPrimaries { resource: name.clone(), found: found.map(str::to_owned).collect(), nodes })
     }
 
     /// The lower promotion score of a former primary that also has to stop.

@@ -1,0 +1,79 @@
+//! What well-known agents need from the configuration, as their own documentation says. Their meta-data can't express it.
+
+/// Something that is true of an agent, or that it needs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Need {
+    /// Other services keep their data in it.
+    Storage,
+    /// As a promotable clone, it needs `notify=true`.
+    Notifications,
+    /// As a promotable clone, it needs a monitor for each role. Its monitors keep the promotion scores.
+    RoleMonitors,
+    /// It works only in a promotable clone.
+    Promotable,
+    /// It has to run on each node, as a clone.
+    Cloned,
+    /// It hangs without quorum, so it can't be stopped then: `no-quorum-policy` has to be `freeze`.
+    Freeze,
+    /// It waits for the fencing of each lost node, so fencing has to be on.
+    Fencing,
+    /// It must have no recurring monitor.
+    NoMonitor,
+    /// The device cuts a node off its storage, so it needs `provides=unfencing`.
+    Unfencing,
+    /// The device can't make sure that a node is off, so another one has to follow it.
+    AnotherDevice,
+}
+
+use Need::{AnotherDevice, Cloned, Fencing, Freeze, NoMonitor, Notifications, Promotable, RoleMonitors, Storage, Unfencing};
+
+/// The agents by their types.
+const AGENTS: &[(&str, &[Need])] = &[
+    ("Filesystem", &[Storage]),
+    ("LVM", &[Storage]),
+    ("LVM-activate", &[Storage]),
+    ("Raid1", &[Storage]),
+    ("mdraid", &[Storage]),
+    ("ZFS", &[Storage]),
+    ("crypt", &[Storage]),
+    ("iscsi", &[Storage]),
+    ("iSCSITarget", &[Storage]),
+    ("iSCSILogicalUnit", &[Storage]),
+    ("rbd", &[Storage]),
+    ("sfex", &[Storage]),
+    ("sg_persist", &[Storage]),
+    ("mpathpersist", &[Storage]),
+    ("drbddisk", &[Storage]),
+    ("drbd", &[Storage, Promotable, Notifications, RoleMonitors]),
+    ("controld", &[Storage, Cloned, Freeze, Fencing]),
+    ("Dlm", &[Storage, Cloned, Freeze, Fencing]),
+    ("lvmlockd", &[Storage, Cloned]),
+    ("clvm", &[Storage, Cloned]),
+    ("o2cb", &[Storage, Cloned]),
+    ("pgsqlms", &[Promotable, Notifications, RoleMonitors]),
+    ("pgsql", &[Notifications, RoleMonitors]),
+    ("mysql", &[Notifications, RoleMonitors]),
+    ("mariadb", &[Notifications, RoleMonitors]),
+    ("redis", &[Notifications, RoleMonitors]),
+    ("db2", &[Notifications, RoleMonitors]),
+    ("ovndb-servers", &[Promotable, Notifications, RoleMonitors]),
+    ("galera", &[Promotable, RoleMonitors]),
+    ("conntrackd", &[Promotable, Notifications, RoleMonitors]),
+    ("ag", &[Promotable, Notifications, RoleMonitors]),
+    ("SAPHana", &[Promotable, RoleMonitors]),
+    ("SAPHanaController", &[Promotable, RoleMonitors]),
+    ("SAPHanaTopology", &[Cloned]),
+    ("SAPStartSrv", &[NoMonitor]),
+    ("rabbitmq-cluster", &[Cloned]),
+    ("CTDB", &[Cloned]),
+    ("fence_scsi", &[Unfencing]),
+    ("fence_mpath", &[Unfencing]),
+    ("fence_kdump", &[AnotherDevice]),
+    ("fence_heuristics_ping", &[AnotherDevice]),
+    ("fence_heuristics_resource", &[AnotherDevice]),
+];
+
+/// Whether the agent with this type has a need.
+pub(crate) fn has_need(agent: &str, need: Need) -> bool {
+    AGENTS.iter().any(|(name, needs)| *name == agent && needs.contains(&need))
+}

@@ -1,0 +1,205 @@
+//! What a cluster does until it is stable, step by step, with agents that succeed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::environment::Environment;
+use super::premises::{Premises, has_live_state};
+use super::services::{Services, service_of};
+use super::stability::{End, Observer, run_observed, run_until_stable};
+use crate::actions::digest::{digest_of, parameter_set};
+use crate::analysis::simulate::{Event, Injections, ORIGIN, SimulateError, inject};
+use crate::cib::{Cib, ElementRef, is_true};
+use crate::model::{ActionKey, Cluster, Role, Settings};
+use crate::read::history::matching::base_name;
+use crate::schedule::{Configuration, Snapshot};
+use crate::transition::{ActionWork, ExecutableAction};
+
+/// What happens to a cluster before it plans.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Events {
+    /// The changes of its state.
+    pub injections: Injections,
+    /// Operations that fail when the cluster calls them: `RESOURCE_TASK_INTERVAL@NODE=STATUS`.
+    pub failures: Vec<String>,
+}
+
+/// An action that services or nodes notice.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[allow(missing_docs)]
+pub enum Act {
+    Start,
+    Stop,
+    Promote,
+    Demote,
+    Migrate,
+    Fence,
+    Unfence,
+}
+
+/// An action that the cluster has carried out.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Step {
+    /// The primitive, or the node for fencing.
+    pub subject: String,
+    /// What was done.
+    pub act: Act,
+    /// Where. For a migration, that is its target.
+    pub node: String,
+    /// It starts or stops a fence device.
+    pub is_of_device: bool,
+    /// False if it was told to fail.
+    pub has_succeeded: bool,
+}
+
+/// The nodes of each service, with its role there.
+pub type Places = BTreeMap<String, BTreeMap<String, Role>>;
+
+/// The way of a cluster to its stable state.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Course {
+    /// The actions in their order.
+    pub steps: Vec<Step>,
+    /// Where the services are at the end.
+    pub places: Places,
+    /// The nodes that are online at the end, each with whether it is in standby.
+    pub online: BTreeMap<String, bool>,
+    /// Whether there is quorum at the end.
+    pub has_quorum: bool,
+    /// Where the services were at first.
+    pub(crate) first_places: Places,
+    /// The nodes that wait for a fencing that nobody can carry out.
+    pub(crate) unfenced: BTreeSet<String>,
+    pub(crate) is_settled: bool,
+}
+
+/// Says which actions never end, by their subjects and nodes.
+pub type Hold<'h> = &'h dyn Fn(Act, &str, &str) -> bool;
+
+/// A cluster directly after some events.
+#[derive(Debug)]
+pub(crate) struct Start {
+    pub cib: Cib,
+    environment: Environment,
+}
+
+impl Start {
+    /// Lets the events happen. A configuration without live state has its first start before them.
+    pub fn of(mut cib: Cib, settings: &Settings, events: &Events) -> Result<Self, SimulateError> {
+        let (premises, is_new) = (Premises::default(), !has_live_state(&cib));
+        if is_new {
+            premises.apply(&mut cib, settings)?;
+        }
+        let (environment, _) = Environment::of(&cib, settings, &known_facts(&cib, events));
+        if events.injections != Injections::default() {
+            if is_new {
+                let configuration = Configuration::read(&cib, settings);
+                let Ok(_) = run_until_stable(&mut cib, settings, &configuration, &environment, &[]);
+            }
+            let cluster = Snapshot::read(&cib, settings).run.cluster;
+            inject(&mut cib, &cluster, &events.injections, settings.now)?;
+            if !events.injections.operations.is_empty() {
+                add_digests(&mut cib, settings);
+            }
+        }
+        Ok(Self { cib, environment })
+    }
+
+    /// What the cluster does from here, and the CIB at the end of that.
+    pub fn run(&self, settings: &Settings, events: &Events, hold: Option<Hold<'_>>) -> (Course, Cib) {
+        let (mut cib, mut recorder) = (self.cib.clone(), Recorder { course: None, hold });
+        let configuration = Configuration::read(&cib, settings);
+        let Ok((stable, services)) =
+            run_observed(&mut cib, settings, &configuration, &self.environment, &events.failures, &mut recorder);
+        let (places, is_settled) = (services.into_places(), stable.end == End::Settled);
+        (Course { places, is_settled, unfenced: stable.unfenced, ..recorder.course.unwrap_or_default() }, cib)
+    }
+}
+
+/// What the simulated surroundings must leave as it is: quorum that an event grants, and promotion scores in the configuration, which no
+/// stop removes.
+fn known_facts(cib: &Cib, events: &Events) -> Premises {
+    let has_quorum = events.injections.quorum.as_deref().is_some_and(is_true);
+    let mut premises = if has_quorum { Premises::default().quorum(1) } else { Premises::default() };
+    for node in cib.section("nodes").into_iter().flat_map(ElementRef::children) {
+        let pairs = node.descendants().filter_map(|pair| pair.attr("name").zip(pair.attr("value")));
+        for (name, value) in pairs.filter(|(name, _)| name.starts_with("master-")) {
+            premises = premises.attribute(node.attr("uname"), name, value);
+        }
+    }
+    premises
+}
+
+/// Gives injected results the digests of their parameters. The scheduler forgets a failure that has none (ACT-41).
+fn add_digests(cib: &mut Cib, settings: &Settings) {
+    let mut run = Snapshot::read(cib, settings).run;
+    let entries =
+        run.cib.root().descendants().filter(|at| at.attr("crm-debug-origin") == Some(ORIGIN) && at.attr("op-digest").is_none());
+    let digest = |entry: ElementRef<'_>| {
+        let (leaf, node) = (run.cluster.find(entry.parent()?.id()?)?, run.cluster.node_named(entry.attr("on_node")?)?);
+        let key = ActionKey::recurring(run.cluster.tasks.task(entry.attr("operation")?), entry.attr("interval")?.parse().ok()?);
+        Some((entry.element_id(), digest_of(&parameter_set(&mut run, leaf, node, key).parameters)))
+    };
+    let digests: Vec<_> = entries.collect::<Vec<_>>().into_iter().filter_map(digest).collect();
+    digests.iter().for_each(|(entry, digest)| cib.tree_mut().set(*entry, "op-digest", digest));
+}
+
+struct Recorder<'h> {
+    course: Option<Course>,
+    hold: Option<Hold<'h>>,
+}
+
+impl Act {
+    /// Only its second half completes a migration.
+    fn of_operation(operation: &str) -> Option<Self> {
+        Some(match operation {
+            "start" => Self::Start,
+            "stop" => Self::Stop,
+            "promote" => Self::Promote,
+            "demote" => Self::Demote,
+            "migrate_from" => Self::Migrate,
+            _ => return None,
+        })
+    }
+
+    fn of_fencing(action: &str) -> Self {
+        if action.eq_ignore_ascii_case("on") { Self::Unfence } else { Self::Fence }
+    }
+}
+
+impl Observer for Recorder<'_> {
+    fn state(&mut self, cluster: &Cluster) {
+        let first = || Course { first_places: Services::in_cluster(cluster).into_places(), ..Course::default() };
+        let course = self.course.get_or_insert_with(first);
+        let online = cluster.nodes.iter().map(|(_, node)| node).filter(|node| node.online);
+        course.online = online.map(|node| (node.name.clone(), node.standby)).collect();
+        course.has_quorum = cluster.has_quorum;
+    }
+
+    fn events(&mut self, cluster: &Cluster, events: &[Event]) {
+        let devices = cluster.resources.iter().filter(|(_, resource)| resource.fencing_device);
+        let devices: BTreeSet<&str> = devices.map(|(_, device)| device.xml_id.as_str()).collect();
+        let step = |(at, event): (usize, &Event)| {
+            let (act, subject, node) = match event {
+                Event::Resource { name, operation, node, .. } => (Act::of_operation(operation)?, base_name(name), node),
+                Event::Fenced { node, action } => (Act::of_fencing(action), node.as_str(), node),
+                _ => return None,
+            };
+            let is_of_device = matches!(event, Event::Resource { .. }) && devices.contains(subject);
+            let has_succeeded = !matches!(events.get(at + 1), Some(Event::Pretended { .. }));
+            Some(Step { subject: subject.to_owned(), act, node: node.to_string(), is_of_device, has_succeeded })
+        };
+        self.course.get_or_insert_default().steps.extend(events.iter().enumerate().filter_map(step));
+    }
+
+    fn holds_back(&self, cluster: &Cluster, action: &ExecutableAction) -> bool {
+        let (Some(hold), Some(node)) = (self.hold, action.node.map(|node| cluster[node].name.as_str())) else { return false };
+        match (&action.work, action.resource) {
+            (ActionWork::Fence(word), _) => hold(Act::of_fencing(word), node, node),
+            (ActionWork::Agent(_), Some(leaf)) => {
+                Act::of_operation(cluster.tasks.name(action.task)).is_some_and(|act| hold(act, service_of(cluster, leaf), node))
+            }
+            _ => false,
+        }
+    }
+}

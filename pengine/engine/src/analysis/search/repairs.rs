@@ -1,0 +1,134 @@
+//! Candidates that change the state of a cluster: failures, nodes, their attributes, and tickets.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::candidate::{Candidate, Kind, pairs, set_value};
+use super::ties::{Ties, failures};
+use super::{Aim, Events};
+use crate::analysis::explain::{Change, Condition, Measure, ValueList};
+use crate::cib::edit::MoveKind;
+use crate::cib::{ElementRef, parse_integer};
+use crate::model::Node;
+
+/// None of them takes back an event, because the question is what follows from it.
+pub(super) fn all(ties: &Ties<'_>, events: &Events) -> Vec<Candidate> {
+    let mut found = cleanups(ties, events);
+    let injected = &events.injections;
+    let nodes = ties.cluster.node_order.iter().map(|&node| &ties.cluster[node]);
+    for node in nodes.filter(|node| !injected.node_down.contains(&node.name) && !injected.node_fail.contains(&node.name)) {
+        found.extend(of_node(ties, node));
+    }
+    if !ties.cluster.has_quorum && injected.is_empty() {
+        found.push(Candidate::of_change(Kind::Repair, "quorum".to_owned(), Change::Quorum));
+    }
+    let tickets: BTreeSet<&str> = ties.constraints.iter().filter_map(|constraint| constraint.attr("ticket")).collect();
+    for ticket in tickets.into_iter().filter(|ticket| injected.tickets.iter().all(|(_, other)| other != ticket)) {
+        let (topic, ticket) = (format!("ticket {ticket}"), ticket.to_owned());
+        found.push(match ties.cluster.tickets.iter().any(|known| known.id == ticket && known.granted) {
+            true => Candidate::new(Kind::Repair, topic, Measure::ActivateTicket { ticket }),
+            false => Candidate::of_change(Kind::Repair, topic, Change::Grant { ticket }).only_if(Condition::TicketIsFree),
+        });
+    }
+    let moves = ties.constraints.iter().filter_map(|constraint| constraint.id()).filter(|id| MoveKind::of_id(id).is_some());
+    found.extend(moves.map(|id| Candidate::of_change(Kind::Repair, id.to_owned(), Change::Remove { constraint: id.to_owned() })));
+    found.extend(tested_attributes(ties));
+    found
+}
+
+/// A cleanup on each node, and on all of them.
+fn cleanups(ties: &Ties<'_>, events: &Events) -> Vec<Candidate> {
+    let mut by_primitive: BTreeMap<&str, Vec<Measure>> = BTreeMap::new();
+    for (resource, node) in failures(ties.cib) {
+        let is_injected = |text: &String| text.starts_with(&format!("{resource}_")) && text.contains(&format!("@{node}="));
+        let is_online = ties.cluster.node_named(node).is_some_and(|node| ties.cluster[node].online);
+        let is_tied = ties.resources.iter().any(|at| at.id() == Some(resource));
+        if is_online && is_tied && !events.injections.operations.iter().any(is_injected) {
+            let change = Change::Cleanup { resource: resource.to_owned(), node: node.to_owned() };
+            by_primitive.entry(resource).or_default().push(Measure::Change { change });
+        }
+    }
+    let of_primitive = |(resource, measures): (&str, Vec<Measure>)| {
+        let all = (measures.len() > 1).then(|| Measure::Several { measures: measures.clone() });
+        let topic = format!("failures {resource}");
+        measures
+            .into_iter()
+            .chain(all)
+            .map(move |measure| Candidate::new(Kind::Repair, topic.clone(), measure).only_if(Condition::Mended))
+    };
+    by_primitive.into_iter().flat_map(of_primitive).collect()
+}
+
+fn of_node(ties: &Ties<'_>, node: &Node) -> Vec<Candidate> {
+    let name = || node.name.clone();
+    let repair = |what: &str, measure| Candidate::new(Kind::Repair, format!("{what} {}", node.name), measure);
+    let change = |what: &str, change| repair(what, Measure::Change { change });
+    let transient = |attribute: &str, value: Option<&str>| {
+        repair(attribute, Measure::SetTransient { node: name(), name: attribute.to_owned(), value: value.map(str::to_owned) })
+    };
+    let is_unwell =
+        node.attributes.iter().any(|(name, value)| name.starts_with("#health") && !matches!(value.as_str(), "green" | "0"));
+    let entry = ties.nodes().find(|at| at.attr("uname") == Some(&node.name));
+    let wants_standby = entry.filter(|_| ties.aims.contains(&Aim::Standby(name())));
+    let mut found = Vec::from_iter(
+        [
+            (node.standby && !node.standby_on_fail).then(|| change("standby", Change::LeaveStandby { node: name() })),
+            node.maintenance.then(|| change("maintenance", Change::LeaveMaintenance { node: name() })),
+            is_unwell.then(|| change("health", Change::Recover { node: name() }).only_if(Condition::Mended)),
+            // An unclean node has to be fenced first, and only the cluster can connect a remote node.
+            (!node.online && !node.unclean && !node.is_remote_kind()).then(|| change("online", Change::Online { node: name() })),
+            node.attribute("terminate").map(|_| transient("terminate", None)),
+            wants_standby.map(|entry| repair("standby", set_value(entry, ValueList::Parameters, "standby", Some("on")))),
+        ]
+        .into_iter()
+        .flatten(),
+    );
+    let primitives = ties.near.iter().filter(|at| at.name() == "primitive").filter_map(|at| at.id());
+    for attribute in primitives.filter(|id| node.online && ties.is_promotable(id)).map(|id| format!("master-{id}")) {
+        if node.attribute(&attribute).and_then(parse_integer).is_none_or(|score| score < 0) {
+            found.push(transient(&attribute, Some("1000")).only_if(Condition::GoodData));
+        }
+    }
+    found
+}
+
+/// Other values for the node attributes that rules read: those of other nodes, and those that the rules name.
+fn tested_attributes(ties: &Ties<'_>) -> Vec<Candidate> {
+    let nodes = || ties.cluster.node_order.iter().map(|&node| &ties.cluster[node]).filter(|node| node.online);
+    let mut values: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    for (name, compared) in ties.tested_attributes() {
+        let above = compared.and_then(parse_integer).map(|number| number.saturating_add(1).to_string());
+        let known = nodes().filter_map(|node| node.attribute(name)).chain(compared).map(str::to_owned);
+        let all = values.entry(name).or_default();
+        for value in known.chain(above).chain(["1".to_owned()]) {
+            all.extend((!all.contains(&value)).then_some(value));
+        }
+    }
+    let mut found = Vec::new();
+    for (name, values) in values {
+        let has_it = |entry: ElementRef<'_>| pairs(entry, "instance_attributes").any(|(own, _)| own == name);
+        // An attribute that agents keep is in no node's configuration.
+        let is_measured = !ties.nodes().any(has_it) && nodes().any(|node| node.attribute(name).is_some());
+        for node in nodes() {
+            let entry = ties.nodes().find(|at| at.attr("uname") == Some(&node.name));
+            let values =
+                values.iter().map(|value| Some(value.as_str())).chain([None]).filter(|value| *value != node.attribute(name));
+            let topic = format!("{name} {}", node.name);
+            found.extend(values.map(|value| {
+                match entry.filter(|&entry| has_it(entry) || (!is_measured && node.attribute(name).is_none())) {
+                    Some(entry) => {
+                        Candidate::new(Kind::Revision, topic.clone(), set_value(entry, ValueList::Parameters, name, value))
+                    }
+                    None => {
+                        let measure = Measure::SetTransient {
+                            node: node.name.clone(),
+                            name: name.to_owned(),
+                            value: value.map(str::to_owned),
+                        };
+                        Candidate::new(Kind::Revision, topic.clone(), measure).only_if(Condition::Mended)
+                    }
+                }
+            }));
+        }
+    }
+    found
+}

@@ -1,0 +1,274 @@
+//! Candidates that give a setting another value. They come from the tables of options and attributes.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::candidate::{Candidate, Kind, pairs, pairs_in, set_meta, set_value};
+use super::corrections::operations;
+use super::ties::{Ties, below, failures, ids_in, is_device};
+use super::{Act, Aim};
+use crate::agent::SecretNames;
+use crate::analysis::careful::names_in;
+use crate::analysis::check::is_meta_attribute;
+use crate::analysis::explain::{Change, Condition, Measure, ValueList};
+use crate::cib::{
+    Accepts, CLONE_ATTRIBUTES, ELEMENT_ATTRIBUTES, ElementRef, KnownOption, META_ATTRIBUTES, RARE_ATTRIBUTES, SCHEDULER_OPTIONS,
+    parse_bool, parse_integer,
+};
+
+/// With more nodes, a location constraint is tried only with those of the expectations.
+const FEW_NODES: usize = 8;
+/// The cluster sets these itself.
+const OWN_OPTIONS: [&str; 1] = ["have-watchdog"];
+
+pub(super) fn all(ties: &Ties<'_>) -> Vec<Candidate> {
+    let mut found = Vec::new();
+    for &resource in &ties.resources {
+        found.extend(of_resource(ties, resource, ties.near.iter().any(|near| near.element_id() == resource.element_id())));
+    }
+    found.extend(ties.constraints.iter().flat_map(|&constraint| of_constraint(ties, constraint)));
+    found.extend(of_defaults(ties));
+    found.extend(of_options(ties));
+    found.extend(of_operations(ties));
+    found.extend(of_parameters(ties));
+    found.extend(of_capacities(ties));
+    found
+}
+
+/// The values to try for a setting, the mildest first.
+fn values(option: &KnownOption, present: Option<&str>) -> Vec<String> {
+    let present = present.unwrap_or(option.default);
+    let texts = |texts: &[&str]| texts.iter().map(|&text| text.to_owned()).collect::<Vec<_>>();
+    let is_count = option.name.ends_with("-max") || option.name.ends_with("-min");
+    let others = match option.accepts {
+        Accepts::Boolean => texts(&["true", "false"]),
+        Accepts::Word(words) | Accepts::ExactWord(words) => texts(words),
+        Accepts::Interval => texts(&["60s"]),
+        Accepts::Integer if is_count => {
+            let count = parse_integer(present).unwrap_or(2);
+            vec![count.saturating_add(1).to_string(), count.saturating_sub(1).max(0).to_string(), "2".to_owned()]
+        }
+        Accepts::Integer if option.name.ends_with("threshold") => texts(&["1"]),
+        Accepts::Integer => texts(&["0", "100", "1000", "INFINITY"]),
+        Accepts::Any => Vec::new(),
+    };
+    let is_present = |value: &str| match option.accepts {
+        Accepts::Boolean => parse_bool(value) == parse_bool(present),
+        _ => value.eq_ignore_ascii_case(present),
+    };
+    let mut all: Vec<String> = Vec::new();
+    for value in [option.default.to_owned()].into_iter().chain(others).filter(|value| !value.is_empty() && !is_present(value)) {
+        all.extend((!all.contains(&value)).then_some(value));
+    }
+    all
+}
+
+fn kind_for(present: Option<&str>) -> Kind {
+    if present.is_some() { Kind::Revision } else { Kind::Setting }
+}
+
+/// The meta-attributes that a resource of this kind reads.
+fn meta_attributes(element: &str) -> impl Iterator<Item = &'static KnownOption> {
+    let further = CLONE_ATTRIBUTES.iter().chain(RARE_ATTRIBUTES);
+    let applies =
+        move |option: &&KnownOption| matches!(element, "clone" | "master") || (element, option.name) == ("group", "ordered");
+    META_ATTRIBUTES.iter().chain(further.filter(applies))
+}
+
+fn of_resource(ties: &Ties<'_>, resource: ElementRef<'_>, is_near: bool) -> Vec<Candidate> {
+    let id = resource.id().unwrap_or_default();
+    let mut found = Vec::new();
+    for (name, _) in pairs(resource, "meta_attributes").filter(|(name, _)| is_meta_attribute(name)) {
+        let resource_id = || id.to_owned();
+        // These have commands of their own.
+        let usual = match name {
+            "target-role" => Some(Change::Start { resource: resource_id() }),
+            "is-managed" => Some(Change::Manage { resource: resource_id() }),
+            _ => None,
+        };
+        let measures =
+            usual.map(|change| Measure::Change { change }).into_iter().chain([set_value(resource, ValueList::Meta, name, None)]);
+        found.extend(measures.map(|measure| Candidate::new(Kind::Revision, format!("{id}.{name}"), measure)));
+    }
+    for option in meta_attributes(resource.name()) {
+        let present = pairs(resource, "meta_attributes").find(|(name, _)| *name == option.name).map(|(_, value)| value);
+        for value in values(option, present)
+            .into_iter()
+            .filter(|value| present.is_some() || (is_near && makes_sense(ties, resource, option.name, value)))
+        {
+            let candidate =
+                Candidate::new(kind_for(present), format!("{id}.{}", option.name), set_meta(resource, option.name, &value));
+            found.push(
+                candidate.only_if(((option.name, &*value) == ("allow-migrate", "true")).then_some(Condition::AgentMigrates)),
+            );
+        }
+    }
+    found
+}
+
+/// Whether somebody could mean to give a resource a setting that it lacks. Some would help only by upsetting a tie between nodes, or by
+/// taking a service out of the way.
+fn makes_sense(ties: &Ties<'_>, resource: ElementRef<'_>, name: &str, value: &str) -> bool {
+    let id = resource.id().unwrap_or_default();
+    match (name, value) {
+        _ if is_device(resource) && !ties.subjects.contains(id) => false,
+        ("requires", "unfencing") => ties.cluster.unfencing,
+        ("priority", _) => ties.course.places.values().any(BTreeMap::is_empty),
+        ("target-role", "Stopped" | "Unpromoted") => ids_in(resource).any(|id| ties.may_go_down(id)),
+        _ => true,
+    }
+}
+
+fn of_defaults(ties: &Ties<'_>) -> Vec<Candidate> {
+    let sets: Vec<ElementRef<'_>> = below(ties.cib, "rsc_defaults").filter(|at| at.name() == "meta_attributes").collect();
+    let mut found = Vec::new();
+    for (&set, (name, _)) in sets.iter().flat_map(|set| pairs_in(*set).map(move |pair| (set, pair))) {
+        found.push(Candidate::new(Kind::Revision, format!("default {name}"), set_value(set, ValueList::Own, name, None)));
+    }
+    for option in META_ATTRIBUTES {
+        let present = sets.iter().flat_map(|set| pairs_in(*set)).find(|(name, _)| *name == option.name).map(|(_, value)| value);
+        // A new default changes all resources, so it is tried only where it is the usual place.
+        for value in values(option, present).into_iter().filter(|_| present.is_some() || option.name == "resource-stickiness") {
+            let measure = Measure::SetDefault { name: option.name.to_owned(), value };
+            found.push(Candidate::new(kind_for(present), format!("default {}", option.name), measure));
+        }
+    }
+    found
+}
+
+fn of_options(ties: &Ties<'_>) -> Vec<Candidate> {
+    let set: Vec<(&str, &str)> = below(ties.cib, "crm_config").flat_map(pairs_in).collect();
+    // A watchdog counts only with a timeout.
+    let watchdog = KnownOption::named("fencing-watchdog-timeout").filter(|_| ties.cluster.options.have_watchdog);
+    let mut found = Vec::new();
+    for option in SCHEDULER_OPTIONS.iter().filter(|option| !OWN_OPTIONS.contains(&option.name)).chain(watchdog) {
+        let present = option.names().find_map(|name| set.iter().find(|(own, _)| *own == name));
+        let (name, present) = present.map_or((option.name, None), |&(name, value)| (name, Some(value)));
+        // Another strategy of placement upsets all ties, and so helps by chance.
+        let kind = if present.is_none() && name == "placement-strategy" { Kind::Pin } else { kind_for(present) };
+        let is_watchdog = watchdog.is_some_and(|watchdog| watchdog.name == option.name);
+        for value in if is_watchdog { vec!["30s".to_owned()] } else { values(option, present) } {
+            let candidate = Candidate::new(kind, format!("option {name}"), Measure::SetOption { name: name.to_owned(), value });
+            found.push(candidate.only_if(is_watchdog.then_some(Condition::WatchdogIsFaster)));
+        }
+    }
+    found
+}
+
+/// The changes of the XML attributes of an element.
+fn attribute_changes(element: ElementRef<'_>, applies: impl Fn(&KnownOption, &str) -> bool) -> Vec<Measure> {
+    let options = ELEMENT_ATTRIBUTES.iter().filter(|(name, _)| *name == element.name()).map(|(_, option)| option);
+    let values =
+        options.flat_map(|option| values(option, element.attr(option.name)).into_iter().map(move |value| (option, value)));
+    let values = values.filter(|(option, value)| applies(option, value));
+    values.map(|(option, value)| set_value(element, ValueList::Own, option.name, Some(&value))).collect()
+}
+
+fn of_constraint(ties: &Ties<'_>, constraint: ElementRef<'_>) -> Vec<Candidate> {
+    let Some(id) = constraint.id() else { return Vec::new() };
+    let has_roles = names_in(constraint).iter().any(|name| ties.is_promotable(name));
+    let is_down = |action: &str| matches!(action, "stop" | "demote");
+    let wants_distance = ties.aims.iter().any(|aim| matches!(aim, Aim::Together { is_wanted: false, .. }));
+    let mut measures = Vec::new();
+    for part in constraint.descendants().filter(|part| part.id().is_some()) {
+        let applies = |option: &KnownOption, value: &str| match option.name {
+            // A constraint with rules has its scores in them. One with sets has its roles and actions there.
+            "score" if value.starts_with('-') && !part.attr("score").is_some_and(|old| old.starts_with('-')) => {
+                part.attr("score").is_some() && wants_distance
+            }
+            "score" | "operation" => part.attr(option.name).is_some(),
+            _ if part.child("resource_set").is_some() => matches!(option.name, "influence" | "symmetrical" | "kind"),
+            "role" | "rsc-role" | "with-rsc-role" => has_roles && part.child("rule").is_none(),
+            // An order of a start and a stop is another constraint, and often a loop.
+            "first-action" | "then-action"
+                if is_down(value) != is_down(part.attr(option.name).or(part.attr("first-action")).unwrap_or_default()) =>
+            {
+                false
+            }
+            _ => has_roles || !matches!(value, "promote" | "demote"),
+        };
+        measures.extend(attribute_changes(part, applies));
+    }
+    let set = |name, value| set_value(constraint, ValueList::Own, name, value);
+    for (one, other) in [("rsc", "with-rsc"), ("first", "then")] {
+        let has_more =
+            constraint.attributes().any(|(name, value)| name.ends_with("-role") || name.ends_with("-action") && value != "start");
+        if constraint.attr(one).and(constraint.attr(other)).is_some() && !has_more {
+            measures
+                .push(Measure::Several { measures: vec![set(one, constraint.attr(other)), set(other, constraint.attr(one))] });
+        }
+    }
+    let is_asked = |name: &str| ties.aims.iter().any(|aim| matches!(aim, Aim::Place { node, .. } if node == name));
+    let nodes = ties
+        .nodes()
+        .filter_map(|node| node.attr("uname"))
+        .filter(|&name| ties.cluster.nodes.len() <= FEW_NODES || is_asked(name));
+    measures
+        .extend(nodes.filter(|&name| constraint.attr("node").is_some_and(|own| own != name)).map(|name| set("node", Some(name))));
+    let removal = Candidate::of_change(Kind::Revision, id.to_owned(), Change::Remove { constraint: id.to_owned() });
+    let changes = measures.into_iter().map(|measure| Candidate::new(Kind::Revision, id.to_owned(), measure));
+    let removal = [removal.only_if(Condition::NotNeeded)];
+    // Nobody turns a ban round. It goes.
+    match constraint.attr("score").is_some_and(|score| score.starts_with('-')) {
+        true => removal.into_iter().chain(changes).collect(),
+        false => changes.chain(removal).collect(),
+    }
+}
+
+/// The operations of what has failed, and the defaults of operations.
+fn of_operations(ties: &Ties<'_>) -> Vec<Candidate> {
+    let failed = failures(ties.cib).into_iter().map(|(primitive, _)| primitive);
+    let failing = ties.course.steps.iter().filter(|step| !step.has_succeeded).map(|step| step.subject.as_str());
+    let failed: BTreeSet<&str> = failed.chain(failing).collect();
+    let mut found = Vec::new();
+    let resources = ties.resources.iter().filter(|resource| resource.id().is_some_and(|id| failed.contains(id)));
+    for operation in resources.flat_map(|resource| operations(*resource)) {
+        let (topic, kind) = (operation.id().unwrap_or_default(), kind_for(operation.attr("on-fail")));
+        found.extend(
+            attribute_changes(operation, |_, _| true).into_iter().map(|measure| Candidate::new(kind, topic.to_owned(), measure)),
+        );
+    }
+    for set in
+        below(ties.cib, "op_defaults").filter(|set| !failed.is_empty() && pairs_in(*set).any(|(name, _)| name == "on-fail"))
+    {
+        found.push(Candidate::new(Kind::Revision, "default on-fail".to_owned(), set_value(set, ValueList::Own, "on-fail", None)));
+    }
+    found
+}
+
+/// Guesses the parameters that a restarting resource had: without one of them, or without the end of a list. Only the right guess
+/// prevents the restart, because the history has a digest of them.
+fn of_parameters(ties: &Ties<'_>) -> Vec<Candidate> {
+    let does = |id: &str, act| ties.course.steps.iter().any(|step| step.subject == id && step.act == act);
+    let secrets = SecretNames::default().with_history(ties.cib.root());
+    let mut found = Vec::new();
+    for &resource in ties.resources.iter().filter(|at| at.id().is_some_and(|id| does(id, Act::Stop) && does(id, Act::Start))) {
+        // A command would show a part of a password.
+        for (name, value) in pairs(resource, "instance_attributes").filter(|(name, _)| !secrets.hides(name)) {
+            let shorter = value.rsplit_once([',', ';', ' ']).map(|(before, _)| Some(before));
+            let topic = format!("{}.{name}", resource.id().unwrap_or_default());
+            let measures = shorter.into_iter().chain([None]).map(|value| set_value(resource, ValueList::Parameters, name, value));
+            found.extend(measures.map(|measure| Candidate::new(Kind::Revision, topic.clone(), measure)));
+        }
+    }
+    found
+}
+
+/// More capacity for a node, up to that of the largest node, by what a subject needs, or by all that it has.
+fn of_capacities(ties: &Ties<'_>) -> Vec<Candidate> {
+    let mut found = Vec::new();
+    for (name, need) in ties.near.iter().flat_map(|resource| pairs(*resource, "utilization")).collect::<BTreeSet<_>>() {
+        for node in ties.nodes() {
+            let has =
+                pairs(node, "utilization").find(|(own, _)| *own == name).and_then(|(_, has)| parse_integer(has)).unwrap_or(0);
+            let need = parse_integer(need).unwrap_or(0);
+            let others = ties.nodes().flat_map(|other| pairs(other, "utilization")).filter(|(own, _)| *own == name);
+            let most = others.filter_map(|(_, amount)| parse_integer(amount)).max().filter(|&most| most > has);
+            for amount in most.into_iter().chain([has.saturating_add(need), has.saturating_mul(2).saturating_add(need)]) {
+                let measure = set_value(node, ValueList::Utilization, name, Some(&amount.to_string()));
+                let topic = format!("{name} {}", node.attr("uname").unwrap_or_default());
+                found.push(Candidate::new(Kind::Revision, topic, measure).only_if(Condition::NodeHasRoom));
+            }
+        }
+    }
+    found
+}

@@ -1,0 +1,220 @@
+//! Tries the candidates, alone and in pairs, and ranks those that help.
+
+use std::collections::BTreeSet;
+
+use super::candidate::{Candidate, Kind};
+use super::effects::{SideEffect, loses_subject, side_effects};
+use super::harm::danger;
+use super::ties::Ties;
+use super::{Course, Effort, Events, Expectations, Future, Solution};
+use crate::analysis::explain::{Measure, Spot};
+use crate::cib::Cib;
+use crate::model::Settings;
+
+/// How many solutions are offered.
+const OFFERED: usize = 5;
+/// How many dangerous ones are named if there is no other.
+const WARNED: usize = 2;
+/// With so many solutions that disturb nothing, no later kind of change can come before them.
+const ENOUGH: usize = 3;
+/// The work that single changes may cost. A trial costs the number of elements in its CIB, and [`TRIAL_COST`].
+const SINGLES_BUDGET: usize = 4_000_000;
+/// The same for pairs.
+const PAIRS_BUDGET: usize = 300_000;
+const TRIAL_COST: usize = 100;
+
+pub(super) struct Trials<'t> {
+    /// The cluster before the events.
+    pub cib: &'t Cib,
+    pub settings: &'t Settings,
+    pub events: &'t Events,
+    pub expectations: &'t dyn Expectations,
+    pub ties: &'t Ties<'t>,
+    /// The ids of the constraints that stand in the way.
+    pub blamed: BTreeSet<&'t str>,
+}
+
+/// A CIB that changes are tried on, with its course without any.
+#[derive(Clone, Copy)]
+struct Bench<'b> {
+    cib: &'b Cib,
+    course: &'b Course,
+}
+
+/// A candidate that helps.
+struct Hit {
+    candidate: Candidate,
+    solution: Solution,
+    /// How many actions the cluster needs with it.
+    steps: usize,
+    /// It changes a constraint that the causes name.
+    is_blamed: bool,
+}
+
+impl Hit {
+    /// Repairs of the state come first, and then small effects before large ones.
+    fn rank(&self) -> impl Ord + use<> {
+        let Solution { also, danger, .. } = &self.solution;
+        let kind = self.candidate.kind;
+        (
+            danger.is_some(),
+            kind != Kind::Repair,
+            also.iter().any(SideEffect::is_loss),
+            also.len(),
+            kind > Kind::Tie && !self.is_blamed,
+            kind,
+            self.steps,
+        )
+    }
+
+    fn is_sweeping(&self) -> bool {
+        let is_global = |step: &Measure| matches!(step, Measure::SetOption { .. } | Measure::SetDefault { .. });
+        self.solution.also.iter().any(SideEffect::is_loss) && self.solution.measure.steps().iter().any(is_global)
+    }
+
+    fn is_harmless(&self) -> bool {
+        self.solution.danger.is_none()
+    }
+}
+
+impl Trials<'_> {
+    pub fn solve(&self, mut candidates: Vec<Candidate>, progress: &mut dyn FnMut(usize, usize)) -> (Vec<Solution>, Effort) {
+        candidates.sort_by_key(|candidate| candidate.kind);
+        let (whole, mut effort) = (Bench { cib: self.cib, course: self.ties.course }, Effort::default());
+        let mut hits = self.hits_by_excerpt(whole, &candidates, &mut effort, progress);
+        let hits = hits.get_or_insert_with(|| self.hits(whole, &candidates, &mut effort, progress));
+        hits.sort_by_key(Hit::rank);
+        let mut families = BTreeSet::new();
+        hits.retain(|hit| families.insert(hit.candidate.family().to_owned()));
+        // Nobody stops other services by an option of the whole cluster, if anything else helps.
+        if hits.first().is_some_and(|best| !best.is_sweeping()) {
+            hits.retain(|hit| !hit.is_sweeping());
+        }
+        let count = hits.iter().filter(|hit| hit.is_harmless()).count();
+        hits.truncate(if count > 0 { count.min(OFFERED) } else { WARNED });
+        (hits.drain(..).map(|hit| hit.solution).collect(), effort)
+    }
+
+    /// Searches in an excerpt, and confirms the best hits with the whole cluster. Other resources count as load, so the excerpt may
+    /// behave differently. Then there is no result.
+    fn hits_by_excerpt(
+        &self,
+        whole: Bench<'_>,
+        candidates: &[Candidate],
+        effort: &mut Effort,
+        progress: &mut dyn FnMut(usize, usize),
+    ) -> Option<Vec<Hit>> {
+        let excerpt = self.ties.excerpt(self.cib)?;
+        let (future, _) = Future::of(excerpt.clone(), self.settings, self.events).ok()?;
+        if self.expectations.misses(&future).is_empty() {
+            return None;
+        }
+        let mut hits = self.hits(Bench { cib: &excerpt, course: &future.course }, candidates, effort, progress);
+        hits.sort_by_key(Hit::rank);
+        let confirm = |hit: &Hit| self.try_on(whole, &hit.candidate).ok();
+        let confirmed: Vec<Hit> = hits.iter().take(2 * OFFERED).filter_map(confirm).take(OFFERED).collect();
+        (confirmed.iter().any(Hit::is_harmless) || !hits.iter().any(Hit::is_harmless)).then_some(confirmed)
+    }
+
+    fn hits(
+        &self,
+        bench: Bench<'_>,
+        candidates: &[Candidate],
+        effort: &mut Effort,
+        progress: &mut dyn FnMut(usize, usize),
+    ) -> Vec<Hit> {
+        let cost = bench.cib.root().descendants().count() + TRIAL_COST;
+        let (singles, left_out) = candidates.split_at(candidates.len().min(SINGLES_BUDGET / cost));
+        let (mut hits, mut effective) = (Vec::new(), Vec::new());
+        let planned = effort.tried + singles.len();
+        for of_kind in singles.chunk_by(|one, next| one.kind == next.kind) {
+            for candidate in of_kind {
+                effective.extend(self.consider(bench, candidate, &mut hits, effort).then_some(candidate));
+                progress(effort.tried, planned);
+            }
+            let best = hits.iter().filter(|hit| hit.is_harmless() && hit.solution.also.is_empty());
+            if best.map(|hit| hit.candidate.family()).collect::<BTreeSet<_>>().len() >= ENOUGH {
+                return hits;
+            }
+        }
+        effort.singles_left_out = left_out.len();
+        if !hits.iter().any(Hit::is_harmless) {
+            let pairs = pairs(singles, &effective);
+            let count = pairs.len().min(PAIRS_BUDGET / cost);
+            let planned = effort.tried + count;
+            for (first, second) in pairs.iter().take(count) {
+                self.consider(bench, &first.and(second), &mut hits, effort);
+                progress(effort.tried, planned);
+                if hits.iter().filter(|hit| hit.is_harmless()).count() >= ENOUGH {
+                    return hits;
+                }
+            }
+            effort.pairs_left_out = pairs.len() - count;
+        }
+        hits
+    }
+
+    /// Tries a candidate, unless its setting has a good value already. Returns whether it changes the course without being enough.
+    fn consider(&self, bench: Bench<'_>, candidate: &Candidate, hits: &mut Vec<Hit>, effort: &mut Effort) -> bool {
+        let known = hits.iter().position(|hit| hit.candidate.topic == candidate.topic);
+        if known.is_some_and(|at| hits[at].is_harmless() && hits[at].solution.also.is_empty()) {
+            return false;
+        }
+        effort.tried += 1;
+        match (self.try_on(bench, candidate), known) {
+            (Ok(hit), None) => hits.push(hit),
+            (Ok(hit), Some(at)) if hit.rank() < hits[at].rank() => hits[at] = hit,
+            (Ok(_), Some(_)) => {}
+            (Err(has_effect), _) => return has_effect,
+        }
+        false
+    }
+
+    /// Fails with whether the candidate has any effect.
+    fn try_on(&self, bench: Bench<'_>, candidate: &Candidate) -> Result<Hit, bool> {
+        let (mut changed, measure) = (bench.cib.clone(), &candidate.measure);
+        measure.apply(&mut changed, self.ties.cluster);
+        // If the events can't happen after a change, it is no answer.
+        let (future, _) = Future::of(changed, self.settings, self.events).map_err(|_| false)?;
+        let course = &future.course;
+        if (bench.course.is_settled && !course.is_settled) || !self.expectations.misses(&future).is_empty() {
+            return Err(course != bench.course);
+        }
+        if loses_subject(bench.course, course, self.ties) {
+            return Err(false);
+        }
+        let solution = Solution {
+            measure: measure.clone(),
+            spots: measure.steps().iter().map(|step| Spot::of(step, bench.cib)).collect(),
+            condition: candidate.condition,
+            also: side_effects(bench.course, course, &self.ties.subjects),
+            danger: danger(self.ties, measure, course),
+        };
+        Ok(Hit {
+            candidate: candidate.clone(),
+            solution,
+            steps: course.steps.len(),
+            is_blamed: self.blamed.contains(&*candidate.topic),
+        })
+    }
+}
+
+/// The pairs that are worth trying, the most promising first: room for a new constraint, two obstacles that hide each other, and
+/// anything after a change that has some effect.
+fn pairs<'c>(singles: &'c [Candidate], effective: &[&'c Candidate]) -> Vec<(&'c Candidate, &'c Candidate)> {
+    let those =
+        |is_meant: &dyn Fn(&Candidate) -> bool| singles.iter().filter(|&candidate| is_meant(candidate)).collect::<Vec<_>>();
+    let (undoing, all) = (those(&Candidate::is_undoing), those(&|_| true));
+    let (old, new) =
+        (those(&|at| at.kind <= Kind::Revision && at.kind != Kind::Tie), those(&|at| matches!(at.kind, Kind::Tie | Kind::Pin)));
+    let mut seen = BTreeSet::new();
+    let products = [(&undoing[..], &undoing[..]), (&old, &new), (effective, &undoing), (effective, &all)];
+    let products = products
+        .into_iter()
+        .flat_map(|(firsts, seconds)| firsts.iter().flat_map(move |&first| seconds.iter().map(move |&second| (first, second))));
+    let is_new = |&(first, second): &(&Candidate, &Candidate)| {
+        let [one, other] = [first, second].map(std::ptr::from_ref);
+        first.topic != second.topic && seen.insert((one.min(other), one.max(other)))
+    };
+    products.filter(is_new).collect()
+}

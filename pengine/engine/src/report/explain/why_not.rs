@@ -1,0 +1,202 @@
+//! The answer to "why not?": whether some expectations hold, what stands in their way, and what would make them hold.
+
+use super::chain::chain_passages;
+use super::commands::commands;
+use super::remedy::{condition_text, measure_text};
+use super::text_of;
+use super::words::names_text;
+use crate::analysis::explain::{Chain, Condition, FORMAT, Hint, Measure, Tool};
+use crate::analysis::search::{self, Danger, Effort, Events, Expectations, SideEffect};
+use crate::analysis::simulate::SimulateError;
+use crate::cib::Cib;
+use crate::model::Settings;
+use crate::report::passage::{Item, Passage, PassageKind, page_of};
+
+/// How many side effects the text names. JSON has all of them.
+const SHOWN_EFFECTS: usize = 4;
+
+/// Whether a cluster does what somebody expects, and if not, what would make it do so.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct WhyNot {
+    /// The version of the output format.
+    pub format: u32,
+    /// Whether all expectations hold.
+    pub holds: bool,
+    /// The expectations in their order.
+    pub expectations: Vec<Judged>,
+    /// The facts that lead to what the cluster does instead.
+    pub obstacles: Vec<Chain>,
+    /// What `check` finds about the resource that doesn't do what is expected.
+    pub hints: Vec<Hint>,
+    /// The smallest harmless changes that make all expectations hold, the best first. Each was tried.
+    pub solutions: Vec<Solution>,
+    /// Changes that would do so, too, but are dangerous. They are named only if there is no solution.
+    pub dangerous: Vec<Solution>,
+    /// How much was tried, and what was left out.
+    #[cfg_attr(feature = "serde", serde(flatten))]
+    pub effort: Effort,
+}
+
+/// An expectation with its result.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct Judged {
+    /// The expectation as it was given.
+    pub text: String,
+    /// What the cluster does instead. `None` if the expectation holds.
+    pub instead: Option<String>,
+}
+
+/// A change that makes the expectations hold.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct Solution {
+    /// What to do.
+    pub measure: Measure,
+    /// The same as commands. `None` if none does it, such as for switching a node on.
+    pub command: Option<String>,
+    /// What has to be repaired or checked first.
+    pub condition: Option<Condition>,
+    /// What it does to other resources.
+    pub also: Vec<SideEffect>,
+    /// Why it is dangerous.
+    pub danger: Option<Danger>,
+}
+
+impl WhyNot {
+    /// Searches for expectations that were read from these texts.
+    #[doc(hidden)]
+    pub fn of(
+        (cib, settings, events): (&Cib, &Settings, &Events),
+        (texts, expectations): (&[&str], &dyn Expectations),
+        tool: Tool,
+        progress: &mut dyn FnMut(usize, usize),
+    ) -> Result<Self, SimulateError> {
+        let search::Outcome { misses, obstacles, hints, solutions, effort } =
+            search::search(cib, settings, events, expectations, progress)?;
+        let judged = |(index, text): (usize, &&str)| Judged {
+            text: (*text).to_owned(),
+            instead: misses.iter().find(|miss| miss.index == index).map(|miss| miss.found.clone()),
+        };
+        let solutions = solutions.into_iter().map(|search::Solution { measure, spots, condition, also, danger }| Solution {
+            command: commands(tool, &measure, &spots),
+            measure,
+            condition,
+            also,
+            danger,
+        });
+        let (solutions, dangerous) = solutions.partition(|solution| solution.danger.is_none());
+        let expectations = texts.iter().enumerate().map(judged).collect();
+        Ok(Self { format: FORMAT, holds: misses.is_empty(), expectations, obstacles, hints, solutions, dangerous, effort })
+    }
+
+    /// The answer as readable text.
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        text_of(page_of(&self.passages()))
+    }
+
+    /// Only the solutions, as a paragraph for the end of another text. It is empty if there are none.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn advice(&self) -> String {
+        let list = Passage::list("What would make it run", self.solutions.iter().map(Solution::item));
+        list.map_or_else(String::new, |list| format!("\n{}", text_of(page_of(&[list]))))
+    }
+
+    /// The parts of [`WhyNot::to_text`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn passages(&self) -> Vec<Passage> {
+        let verdict = |Judged { text, instead }: &Judged| match instead {
+            Some(instead) => format!("'{text}' doesn't hold: {instead}."),
+            None => format!("'{text}' holds."),
+        };
+        let mut passages: Vec<Passage> =
+            self.expectations.iter().map(|judged| Passage::new(PassageKind::Sequel, verdict(judged))).collect();
+        let mut obstacles = chain_passages(&self.obstacles);
+        obstacles.first_mut().into_iter().for_each(|first| first.kind = PassageKind::Sentence);
+        passages.extend(obstacles);
+        passages.extend(self.solution_passages());
+        let hints = self.hints.iter().map(Hint::to_text);
+        passages.extend(Passage::list("What 'pengine check' says", hints));
+        passages
+    }
+
+    /// What would make the expectations hold, or that nothing would.
+    fn solution_passages(&self) -> Vec<Passage> {
+        let it = if self.expectations.len() > 1 { "them" } else { "it" };
+        let title = if self.solutions.len() > 1 { "Each of these changes makes" } else { "This change makes" };
+        let mut passages =
+            Vec::from_iter(Passage::list(&format!("{title} {it} hold"), self.solutions.iter().map(Solution::item)));
+        let Effort { tried, singles_left_out, pairs_left_out } = self.effort;
+        if !self.holds && self.solutions.is_empty() {
+            let kind = if self.dangerous.is_empty() { "" } else { "safe " };
+            passages.push(Passage::new(
+                PassageKind::Sentence,
+                format!("No {kind}change that was tried makes {it} hold ({tried} in all)."),
+            ));
+        }
+        let warnings = self.dangerous.iter().filter_map(|solution| {
+            Some(format!("{} would, but {}", measure_text(&solution.measure), danger_text(solution.danger?)))
+        });
+        passages.extend(Passage::list("Only dangerous changes would", warnings));
+        let left_out = [(singles_left_out, "single changes"), (pairs_left_out, "pairs of changes")];
+        let left_out: Vec<String> =
+            left_out.iter().filter(|(count, _)| *count > 0).map(|(count, what)| format!("{count} {what}")).collect();
+        if !left_out.is_empty() {
+            let text = format!("The search has left out {}, which are less likely to help.", left_out.join(" and "));
+            passages.push(Passage::new(PassageKind::Sentence, text));
+        }
+        passages
+    }
+}
+
+impl Solution {
+    /// The solution as an item of a list.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn item(&self) -> Item {
+        let more = self.also.len().checked_sub(SHOWN_EFFECTS).filter(|&more| more > 0).map(|more| format!("{more} more change"));
+        let effects: Vec<String> = self.also.iter().take(SHOWN_EFFECTS).map(effect_text).chain(more).collect();
+        Item::Remedy {
+            condition: self.condition.map_or("", condition_text),
+            measure: self.measure.clone(),
+            instruction: self.command.clone().unwrap_or_else(|| measure_text(&self.measure)),
+            effect: if effects.is_empty() {
+                "no other resource is affected".to_owned()
+            } else {
+                format!("also {}", effects.join("; "))
+            },
+        }
+    }
+}
+
+fn effect_text(effect: &SideEffect) -> String {
+    let (resource, words, nodes) = match effect {
+        SideEffect::Stop { resource, nodes } => (resource, "is stopped on", nodes),
+        SideEffect::Start { resource, nodes } => (resource, "starts on", nodes),
+        SideEffect::Move { resource, nodes } => (resource, "moves to", nodes),
+        SideEffect::Restart { resource, nodes } => (resource, "restarts on", nodes),
+        SideEffect::Promote { resource, nodes } => (resource, "is promoted on", nodes),
+        SideEffect::Demote { resource, nodes } => (resource, "has no primary on", nodes),
+    };
+    format!("{resource} {words} {}", names_text(nodes))
+}
+
+fn danger_text(danger: Danger) -> &'static str {
+    match danger {
+        Danger::NoFencing => "services could then start while a lost node still runs them, which corrupts data",
+        Danger::NoQuorum => "both sides of a split brain could then run services, which corrupts data",
+        Danger::SecondPrimary => "two primaries take writes that can't be merged",
+        Danger::SecondInstance => "a service could then run twice, which corrupts data",
+        Danger::NoStorage => "a service could then run without its storage, and lose what it writes",
+        Danger::OutdatedData => "a node could be promoted whose data may be old, which loses the newer data",
+        Danger::Neglect => "the cluster would then no longer recover a service that fails",
+        Danger::Fencing => "a node that works would be fenced",
+    }
+}
