@@ -12,7 +12,7 @@ const CHAPTER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/behaviour/01
 /// Options that a cluster records for people and tools, and its name, which rules can use as an attribute.
 const NOTES: [&str; 3] = ["dc-version", "cluster-infrastructure", "cluster-name"];
 /// Options that the daemon uses, and that the released `ClusterOption` has no variant for.
-const FURTHER: [&str; 2] = ["fencing-reaction", "fence-reaction"];
+const FURTHER: [&str; 3] = ["daemon-restart-timeout", "fencing-reaction", "fence-reaction"];
 
 fn primitive(id: &str) -> String {
     format!(

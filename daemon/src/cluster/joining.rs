@@ -286,7 +286,8 @@ impl ClusterNode {
 
     fn begin_term(&mut self, agreement: &Agreement) {
         let Stage::Joining(joining) = std::mem::replace(&mut self.stage, Stage::InTerm(agreement.term)) else { return };
-        let is_first = self.replica.position().is_none();
+        // The others may have removed a resource that runs here.
+        let has_missed_changes = self.replica.position().is_none() || !joining.is_informed(self.id, agreement);
         if !agreement.needs_synchronization {
             self.replica.begin_term(agreement);
         } else if let Err(error) = self.synchronize(agreement, &joining) {
@@ -348,7 +349,7 @@ impl ClusterNode {
         self.forget_start_state();
         self.repeat_shutdown_request();
         self.check_own_watchdog();
-        if is_first {
+        if has_missed_changes {
             self.look_for_unconfigured();
         }
     }

@@ -140,6 +140,7 @@ impl ClusterNode {
             return;
         }
         let reason = match self.term() {
+            Some(_) if self.coordinator.is_some() => "corosync delivers no messages at the moment".to_owned(),
             Some(_) => format!("the node that decides, {}, does not answer", self.coordinator_name),
             None => "the nodes are still agreeing on which of them decides".to_owned(),
         };

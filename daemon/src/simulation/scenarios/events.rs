@@ -224,8 +224,8 @@ fn questions_are_answered_though_the_coordinator_hangs() {
         }
         world.run_for(1_000);
     }
-    // Corosync pauses when the node is fenced.
-    world.run_for(10_000);
+    // The cluster waits for the next daemon, and corosync pauses when the node is fenced.
+    world.run_for(20_000);
     assert_eq!(world.health(asked).local_copy, None);
 }
 

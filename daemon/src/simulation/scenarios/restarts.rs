@@ -1,11 +1,11 @@
 //! Daemons that crash, and are restarted by their service manager (NODE-50 to NODE-53).
 
-use pengine_control::{Lifetime, NodeChange};
+use pengine_control::{Lifetime, NodeChange, ResourceChange};
 
 use super::{check_services, usual, whole};
 use crate::simulation::agents::Fault;
 use crate::simulation::site::Site;
-use crate::simulation::tools::{attribute_update, node_change, ticket_change};
+use crate::simulation::tools::{attribute_update, node_change, resource_change, ticket_change};
 use crate::simulation::world::World;
 
 /// `db` needs an attribute of its node, `queue` runs beside the primary, and `site` starts after `db`.
@@ -119,4 +119,105 @@ fn an_old_score_promotes_nothing() {
     assert_eq!(world.visible_attribute(other, primary, "master-stateful"), None);
     world.run_for(30_000);
     check_services(&world);
+}
+
+/// NODE-51: what has died with the daemon is started again, also if no probe finds anything unexpected.
+#[test]
+fn services_that_die_with_the_daemon_are_recovered() {
+    for node in 1..=3 {
+        let mut world = with_ties(Site::of(3));
+        world.crash_daemon(node);
+        for service in ["stateful", "ping", "db", "queue"] {
+            world.crash_service(node, service);
+        }
+        world.run_for(30_000);
+        check_services(&world);
+        assert_eq!(world.health(1).problems, [], "after the crash on n{node}");
+    }
+}
+
+/// NODE-51: failures outlast a crash, so nothing starts that was blocked or had to stay stopped, and nothing restarts that has recovered.
+#[test]
+fn failures_outlast_a_crash() {
+    let cases = [
+        ("op monitor interval=10s on-fail=block", false),
+        ("op monitor interval=10s on-fail=stop", false),
+        ("op monitor interval=10s op stop interval=0 on-fail=block", true),
+        ("op monitor interval=10s", false),
+    ];
+    for (operations, stop_fails) in cases {
+        let mut world = whole(&format!("primitive job Dummy {operations}\nlocation home job 100: n3"));
+        if stop_fails {
+            world.fault(3, "job", "stop", Fault::Exits(1));
+        }
+        world.crash_service(3, "job");
+        world.run_for(30_000);
+        world.mend();
+        let state = |world: &mut World| (interruptions(world), world.health(1).problems, world.fenced());
+        let before = state(&mut world);
+        assert!(!before.1.is_empty(), "{operations}");
+        for _ in 0..2 {
+            world.crash_daemon(3);
+            world.run_for(30_000);
+            assert_eq!(state(&mut world), before, "{operations}");
+        }
+        world.change(1, resource_change("job", ResourceChange::Cleanup { node: None }));
+        world.run_for(30_000);
+        assert_eq!((world.active("job"), world.health(1).problems), (vec![3], vec![]), "{operations}");
+    }
+}
+
+/// NODE-51: a cleanup during the wait counts.
+#[test]
+fn a_failure_that_is_cleaned_up_meanwhile_stays_away() {
+    let mut world = whole("location home db 100: n3");
+    world.crash_service(3, "db");
+    world.run_for(30_000);
+    world.kill_daemon(3);
+    world.run_for(1_000);
+    world.change(1, resource_change("db", ResourceChange::Cleanup { node: Some("n3".to_owned()) }));
+    world.start_daemon(3);
+    world.run_for(30_000);
+    assert_eq!((world.health(1).problems, world.fenced()), (vec![], vec![]));
+    assert_eq!(world.visible_attribute(1, 3, "fail-count-db#monitor_10000"), None);
+}
+
+/// NODE-51: a restart that a crash interrupts goes on afterwards.
+#[test]
+fn a_requested_restart_outlasts_a_crash() {
+    let mut world = whole("primitive a Dummy\nprimitive b Dummy\ngroup pair a b\nlocation home pair 100: n3");
+    world.fault(3, "b", "stop", Fault::Takes(3_000));
+    world.change(1, resource_change("pair", ResourceChange::Restart));
+    world.run_until(5_000, |world| world.is_calling("b", "stop"));
+    world.crash_daemon(3);
+    world.run_for(60_000);
+    assert_eq!((world.calls("a", "stop").len(), world.active("a"), world.active("b")), (1, vec![3], vec![3]));
+}
+
+/// NODE-51: a slow operation elsewhere keeps nothing from being monitored again.
+#[test]
+fn a_slow_operation_delays_no_recovery_after_a_crash() {
+    let slow = "primitive slow Dummy op start interval=0 timeout=1h meta target-role=Stopped\nlocation there slow 100: n2";
+    let mut world = whole(&format!("location home db 100: n3\n{slow}"));
+    world.fault(2, "slow", "start", Fault::Holds);
+    world.change(1, resource_change("slow", ResourceChange::Start));
+    world.run_until(5_000, |world| world.is_calling("slow", "start"));
+    world.crash_daemon(3);
+    world.run_for(10_000);
+    world.crash_service(3, "db");
+    world.run_for(20_000);
+    assert_eq!(world.active("db"), [3]);
+}
+
+/// NODE-52: a lost node that can't be fenced anyway doesn't end the wait.
+#[test]
+fn failing_fencing_gets_no_other_node_fenced() {
+    let mut world = Site::of(5).running(&usual(""));
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.power_off(5);
+    world.run_for(90_000);
+    world.mend();
+    world.crash_daemon(4);
+    world.run_for(90_000);
+    assert_eq!(world.fenced(), [5]);
 }

@@ -48,7 +48,7 @@ fn a_node_that_has_rebooted_during_the_delay_is_not_rebooted_again() {
 #[test]
 fn only_a_new_boot_outlives_the_answer_of_a_device() {
     for has_booted in [true, false] {
-        let mut world = whole("");
+        let mut world = whole("property daemon-restart-timeout=0");
         world.change(1, node_change(3, NodeChange::Standby { on: true }));
         world.run_for(5_000);
         world.fault(None, "power", "reboot", Fault::Holds);

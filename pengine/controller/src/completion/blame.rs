@@ -149,7 +149,9 @@ pub fn is_same(old: &Issue, new: &Issue) -> bool {
         _ if old.subject() != new.subject() => false,
         (IssueKind::Unmet(old), IssueKind::Unmet(new)) => {
             // If a change removes one hindrance, and the action then waits for the cluster, it is this change's action that waits.
-            let waits = |hindrance: &Hindrance| matches!(hindrance, Hindrance::Fencing(_) | Hindrance::Postponed);
+            let waits = |hindrance: &Hindrance| {
+                matches!(hindrance, Hindrance::Fencing(_) | Hindrance::AwaitedDaemons(_) | Hindrance::Postponed)
+            };
             old.wanted == new.wanted && (waits(&old.hindrance) || !waits(&new.hindrance))
         }
         // One takes the place of the other when a failure repeats.

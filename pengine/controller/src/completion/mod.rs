@@ -131,9 +131,11 @@ impl Expectation {
         )
     }
 
-    /// A change is not the cause if a monitor fails for a resource that ran before it.
+    /// A change is not the cause if a monitor fails for a resource that ran before it. Nor is it for one that was unmanaged, whose
+    /// failure only shows when it is managed again.
     fn may_have_caused(&self, Failure { resource, node, interval_ms, .. }: &Failure) -> bool {
-        let mut ran = self.before.status.resources.iter().filter(|instance| instance.node.as_ref() == Some(node));
+        let mut ran =
+            self.before.status.resources.iter().filter(|instance| instance.node.as_ref() == Some(node) || !instance.managed);
         *interval_ms == 0 || !ran.any(|instance| is_instance(&instance.id, resource) || is_instance(resource, &instance.id))
     }
 }

@@ -114,7 +114,7 @@ impl Controller {
 
 impl Status {
     pub(super) fn of(core: &Core) -> Self {
-        let status = core.overview().status();
+        let status = core.overview().status_without_text(&core.overview().recorded_status());
         let node = |node: pengine_control::NodeStatus| {
             let state = match (core.membership().has(&node.name), node.unclean) {
                 (true, _) => NodeState::Online,

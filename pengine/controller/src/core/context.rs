@@ -133,6 +133,7 @@ impl Context {
     /// Changes the state.
     pub fn change_state(&mut self, change: StateChange) {
         self.document.apply(&change);
+        super::members::kept_state::follow_state_change(self, &change);
         self.emit(CoreOutput::StateChanged(Box::new(change)));
     }
 

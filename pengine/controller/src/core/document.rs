@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 
 use pengine::TextPart;
 pub use pengine::base_name;
-use pengine::cib::{ElementId, ElementRef, Escaped, TimeZone, write_xml};
+use pengine::cib::{ElementRef, Escaped, TimeZone, write_xml};
 use pengine::record::{StatusSection, TicketStates, is_instance, ticket_states};
 use pengine::{Cib, CibError, Planner, Schedule, Settings};
 use pengine_control::Version;
@@ -20,12 +20,15 @@ use super::{Attributes, Author, Member, StateChange};
 
 /// The prefixes of attributes that count failures and keep their times.
 const FAILURES: [&str; 2] = ["fail-count-", "last-failure-"];
-/// Changes in place only ever add text, so the document is parsed again from time to time. That happens after so many changes, and one
+/// Changes in place only ever add text, so the document is copied from time to time. That happens after so many changes, and one
 /// more for each element. So the cost for each change doesn't grow with the document.
 const MIN_UPDATES: usize = 5_000;
 
 /// Attributes of the root element that belong to the state.
 const STATE: [&str; 3] = ["have-quorum", "dc-uuid", QUORUM_PANIC];
+
+/// Attributes of the root element that have the version.
+const VERSION: [&str; 3] = ["admin_epoch", "epoch", "num_updates"];
 
 /// Attributes of the root element that say when, where, with what program and by whom the configuration was changed last.
 const LAST_CHANGE: [&str; 4] = ["cib-last-written", "update-origin", "update-client", "update-user"];
@@ -36,7 +39,7 @@ pub const DAEMON: &str = "pengined";
 #[derive(Debug, Clone)]
 pub struct Document {
     cib: Cib,
-    /// How many changes of the state come before the document is parsed again.
+    /// How many changes come before the document is copied.
     updates_left: usize,
     /// The last version that was given up, though some disks may have it.
     abandoned: Version,
@@ -228,24 +231,20 @@ impl Document {
     pub fn apply(&mut self, change: &StateChange) {
         apply(&mut self.cib, change);
         self.inputs.note(change);
-        self.count_update();
+        self.count_updates(1);
     }
 
     /// Like [`Self::apply`], for the other kind of change.
     pub(super) fn apply_status_change(&mut self, change: &StatusChange) {
         change.apply(&mut self.cib);
         self.inputs.note_status_change(change);
-        self.count_update();
+        self.count_updates(1);
     }
 
-    fn count_update(&mut self) {
-        self.updates_left -= 1;
+    fn count_updates(&mut self, count: usize) {
+        self.updates_left = self.updates_left.saturating_sub(count);
         if self.updates_left == 0 {
-            // The text was just written, so it can be parsed. If it can't, the old document still works.
-            match Cib::parse(self.cib.to_xml()) {
-                Ok(fresh) => self.replace(fresh),
-                Err(_) => self.updates_left = MIN_UPDATES,
-            }
+            self.replace(self.cib.without(|_| false));
         }
     }
 
@@ -293,7 +292,20 @@ impl Document {
     ///
     /// The errors of `change`.
     pub fn draft<E>(&self, change: impl FnOnce(&mut Cib) -> Result<(), E>) -> Result<Draft, E> {
-        let mut cib = self.cib.clone();
+        self.draft_from(self.cib.clone(), change)
+    }
+
+    /// The same for a change that reads no history. The draft has none.
+    pub(super) fn draft_without_histories<E>(&self, change: impl FnOnce(&mut Cib) -> Result<(), E>) -> Result<Draft, E> {
+        self.draft_from(self.without_histories(), change)
+    }
+
+    /// A copy that costs only as much as the configuration.
+    pub(super) fn without_histories(&self) -> Cib {
+        self.cib.without(|element| element.name() == "lrm")
+    }
+
+    fn draft_from<E>(&self, mut cib: Cib, change: impl FnOnce(&mut Cib) -> Result<(), E>) -> Result<Draft, E> {
         change(&mut cib)?;
         let last = self.version().max(self.abandoned);
         let admin_epoch = version_of(&cib).admin_epoch.max(last.admin_epoch);
@@ -308,17 +320,11 @@ impl Document {
         self.abandoned = version;
     }
 
-    /// Whether a draft changes anything but the version and the record of the last change.
+    /// Whether a draft changes the configuration. The version and the record of the last change don't count.
     #[must_use]
     pub fn differs(&self, draft: &Draft) -> bool {
-        let text_of = |mut cib: Cib| {
-            let root = cib.root().element_id();
-            LAST_CHANGE.iter().for_each(|name| cib.tree_mut().unset(root, name));
-            cib.to_xml()
-        };
-        let mut same = draft.cib.clone();
-        set_version(&mut same, self.version());
-        text_of(same) != text_of(self.cib.clone())
+        let is_ignored = |name: &str| LAST_CHANGE.iter().chain(&STATE).chain(&VERSION).any(|ignored| *ignored == name);
+        !self.cib.has_configuration_of(&draft.cib, is_ignored)
     }
 
     /// The document with the configuration of a draft and the present state.
@@ -332,25 +338,43 @@ impl Document {
         Ok(next.cib)
     }
 
+    /// The present state with the configuration of another document.
+    pub(super) fn with_configuration(&self, other: &Cib) -> Cib {
+        self.part_with_configuration(other, |_| false)
+    }
+
+    /// The same without some elements of both.
+    pub(super) fn part_with_configuration(&self, other: &Cib, is_left_out: impl Fn(ElementRef<'_>) -> bool) -> Cib {
+        let mut other = other.without(|element| is_status(element) || is_left_out(element));
+        self.lend_state_attributes(&mut other);
+        let mut cib = self.cib.without(is_left_out);
+        cib.take_configuration_of(&other);
+        cib
+    }
+
+    fn lend_state_attributes(&self, other: &mut Cib) {
+        let root = other.root().element_id();
+        for name in STATE {
+            match self.cib.root().attr(name) {
+                Some(value) => other.tree_mut().set(root, name, value),
+                None => other.tree_mut().unset(root, name),
+            }
+        }
+    }
+
     /// Takes over the configuration of a draft, and keeps the present state.
     ///
     /// # Errors
     ///
     /// The result can't be parsed, and nothing is changed. This doesn't happen with drafts that the daemon made.
     pub fn adopt(&mut self, draft: &Draft) -> Result<(), CibError> {
-        let mut next = draft.cib.clone();
-        let root = next.root().element_id();
-        remove_status(&mut next);
-        for name in STATE {
-            match self.cib.root().attr(name) {
-                Some(value) => next.tree_mut().set(root, name, value),
-                None => next.tree_mut().unset(root, name),
-            }
-        }
-        if let Some(status) = self.cib.section("status") {
-            next.tree_mut().add_copy(Some(root), status);
-        }
-        self.replace(Cib::parse(next.to_xml())?);
+        // All nodes get the draft as text, and must come to the same document.
+        let mut next = Cib::parse(draft.configuration())?;
+        self.lend_state_attributes(&mut next);
+        let copied = self.cib.take_configuration_of(&next);
+        self.inputs.note_configuration();
+        (self.unsupported, self.options) = (OnceLock::new(), OptionValues::read(&self.cib, self.options.epoch_s()));
+        self.count_updates(copied + 1);
         Ok(())
     }
 }
@@ -419,32 +443,28 @@ fn apply(cib: &mut Cib, change: &StateChange) {
 
 /// A document as text, without its status section.
 fn configuration_text(cib: &Cib) -> String {
-    let mut kept = cib.clone();
-    remove_status(&mut kept);
+    let mut kept = cib.without(is_status);
     // A node that starts with it would fence itself, although it never had quorum.
     let root = kept.root().element_id();
     kept.tree_mut().unset(root, QUORUM_PANIC);
     kept.to_xml()
 }
 
-fn remove_status(cib: &mut Cib) {
-    let sections: Vec<ElementId> = cib.root().children_named("status").map(ElementRef::element_id).collect();
-    for section in sections {
-        cib.tree_mut().remove(section);
-    }
+fn is_status(element: ElementRef<'_>) -> bool {
+    element.name() == "status" && element.parent().is_some_and(|parent| parent.parent().is_none())
 }
 
 /// The version in the attributes of a document.
 #[must_use]
 pub fn version_of(cib: &Cib) -> Version {
     let number = |name| cib.root().attr(name).and_then(|text| text.parse().ok()).unwrap_or(0);
-    Version { admin_epoch: number("admin_epoch"), epoch: number("epoch"), num_updates: number("num_updates") }
+    let [admin_epoch, epoch, num_updates] = VERSION.map(number);
+    Version { admin_epoch, epoch, num_updates }
 }
 
 fn set_version(cib: &mut Cib, version: Version) {
     let root = cib.root().element_id();
-    let numbers = [("admin_epoch", version.admin_epoch), ("epoch", version.epoch), ("num_updates", version.num_updates)];
-    for (name, number) in numbers {
+    for (name, number) in VERSION.into_iter().zip([version.admin_epoch, version.epoch, version.num_updates]) {
         cib.tree_mut().set(root, name, &number.to_string());
     }
 }

@@ -73,6 +73,10 @@ pub fn effect_text(forecast: &Forecast) -> String {
 pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus) -> String {
     const OTHERWISE: &str = "the cluster has not ended up as planned, see 'pengine status'";
     match forecast.summary.iter().partition::<Vec<_>, _>(|step| has_come_true(step, after)) {
+        // A probe or a monitor may have found something else than the forecast took for granted.
+        _ if forecast.summary.is_empty() && !forecast.assumptions.is_empty() => {
+            "No start, stop or move was foreseen; 'pengine status' shows the present state".to_owned()
+        }
         (true_steps, others) if others.is_empty() => line_of(forecast, true_steps, true),
         (true_steps, _) if true_steps.is_empty() => format!("But {OTHERWISE}"),
         (true_steps, _) => format!("{}; otherwise {OTHERWISE}", line_of(forecast, true_steps, true)),

@@ -1,6 +1,8 @@
 //! Keeps the inputs of decisions. Each request of a person is in an input of its own, also if no action follows from it. Each failure
 //! is in one, too.
 
+use std::collections::BTreeSet;
+
 use pengine::Cib;
 use pengine::careful::Policy;
 use pengine::history::Requested;
@@ -9,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use super::context::Context;
 use super::input_writer::InputWriter;
+use super::members::restarts::awaited_daemons;
 use super::{Caller, TransitionInput};
 
 /// The number that an input has in place of a transition's, if none was planned from it.
@@ -64,12 +67,15 @@ impl Journal {
     }
 }
 
-/// Keeps the document that a decision was made from. That is the core's own, unless there is a changed one.
-pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option<&Cib>) {
+/// Keeps the document that a decision was made from. That is the core's own, unless there is a changed one. `returned`: the plan is cut
+/// down to the probes of these nodes.
+pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option<&Cib>, returned: &BTreeSet<String>) {
     if context.journal.is_off {
         return;
     }
-    let attributes = context.journal.take_attributes(context.document.version());
+    let mut attributes = context.journal.take_attributes(context.document.version());
+    let crashed: Vec<&str> = awaited_daemons(context).into_keys().chain(returned.iter().map(String::as_str)).collect();
+    attributes.extend((!crashed.is_empty()).then(|| (Requested::CRASHED_DAEMONS, crashed.join(" "))));
     let parts = match changed {
         None => context.document.input_parts(context.now.epoch_s, &attributes),
         Some(cib) => InputWriter::default().write(cib, context.now.epoch_s, &attributes),
@@ -81,7 +87,7 @@ pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option
 pub(super) fn record_state_before(context: &mut Context, by: &Caller) {
     let has_unrecorded_change = context.journal.last != Some(Version { num_updates: 0, ..context.document.version() });
     if context.journal.is_waiting() || by.author.is_some() && has_unrecorded_change {
-        keep_input(context, NO_TRANSITION, None);
+        keep_input(context, NO_TRANSITION, None, &BTreeSet::new());
     }
 }
 

@@ -24,6 +24,7 @@ mod executor;
 mod fencing;
 mod forecast_text;
 mod input_writer;
+mod instances;
 mod journal;
 mod known_nodes;
 mod load;

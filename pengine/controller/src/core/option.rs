@@ -36,7 +36,6 @@ macro_rules! cluster_options {
 
 cluster_options! {
     ClusterDelay ["cluster-delay"],
-    DaemonRestartTimeout ["daemon-restart-timeout"],
     DcDeadtime ["dc-deadtime"],
     EnableAcl ["enable-acl"],
     FencingEnabled ["fencing-enabled", "stonith-enabled"],

@@ -11,6 +11,7 @@ use pengine_control::Refusal;
 use super::calls::answer_unrehearsed;
 use super::document::base_name;
 use super::fencing::failures::has_fence_devices_of;
+use super::members::restarts::awaited_daemons;
 use super::{
     Address, AgentCall, Answer, Call, CallEnd, CallResult, Command, Core, CoreInput, CoreOutput, Digests, Now, OnStuckRemoval,
     Operation, ReportSource, RequestId, WorkerReport, command,
@@ -89,6 +90,19 @@ impl Rehearsal {
     pub(super) fn with_failing_fencing(self) -> Self {
         let failing_devices = self.core.fencer.has_failures().then(|| self.core.document().cib().clone());
         Self { failing_devices, ..self }
+    }
+
+    /// Lets the daemons that the cluster waits for come back, with all services as they were. Returns their nodes.
+    pub(super) fn let_daemons_return(&mut self) -> Vec<String> {
+        let awaited = awaited_daemons(&self.core.context);
+        let returning: Vec<_> = self.core.configured_members().filter(|node| awaited.contains_key(node.name.as_str())).collect();
+        let names = returning.iter().map(|node| node.name.clone()).collect();
+        if !returning.is_empty() {
+            let mut membership = self.core.membership().clone();
+            membership.members.extend(returning);
+            self.handle(CoreInput::MembershipChanged(membership));
+        }
+        names
     }
 
     fn has_failed(&self, target: &str) -> bool {

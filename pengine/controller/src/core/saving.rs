@@ -1,16 +1,4 @@
-//! How the engine's types in a core are copied and saved.
-
-use pengine::Planner;
-
-/// A planner only saves time, so a copy of a core begins with an empty one.
-#[derive(Debug, Default)]
-pub(super) struct PlannerCache(pub(super) Planner);
-
-impl Clone for PlannerCache {
-    fn clone(&self) -> Self {
-        Self::default()
-    }
-}
+//! How the engine's types in a core are saved.
 
 /// A CIB as its text.
 pub(super) mod cib {

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Operation;
 use super::recording::ORIGIN;
+use super::shared::KeptFailure;
 
 /// The attribute of the root element that says that the partition had quorum and lost it (CIB-95).
 pub(super) const QUORUM_PANIC: &str = "no-quorum-panic";
@@ -24,6 +25,9 @@ pub enum StatusChange {
     /// The last result of a resource on a node was a demotion, and counts as a start. The scheduler compares only the
     /// parameters of the latter.
     DemotionAsStart { node: String, resource: String },
+    /// A failure from before the crash of a daemon joins the result of the first probe after it. Only nodes that wait for crashed
+    /// daemons can read this (NODE-53).
+    FailureRestored { node: String, resource: String, failure: KeptFailure },
     /// Corosync counts a node since this time, and its daemon has not joined. Without a time, corosync counts it no longer.
     NodePending {
         node: String,
@@ -61,6 +65,7 @@ impl StatusChange {
                     set(cib, entry, "operation_key", Some(&format!("{resource}_start_0")));
                 }
             }
+            Self::FailureRestored { node, resource, failure } => drop(restore_failure(cib, node, resource, failure)),
             Self::NodePending { node, id, since, is_unseen } => {
                 let mut section = StatusSection::new(cib, false);
                 let state = section.node_state(node, Some(id)).ok();
@@ -86,6 +91,47 @@ fn set(cib: &mut Cib, element: ElementId, name: &str, value: Option<&str>) {
         Some(value) => cib.tree_mut().set(element, name, value),
         None => cib.tree_mut().unset(element, name),
     }
+}
+
+/// Puts a failure before or after the result of a probe, so that the scheduler sees it as it did before. None if there is no result.
+fn restore_failure(cib: &mut Cib, node: &str, resource: &str, failure: &KeptFailure) -> Option<()> {
+    let history = history_in(node_state(cib, node)?, resource)?;
+    let probe = pengine::record::last_entry(history)?;
+    let found = match probe.attr("rc-code")? {
+        "0" => Some("start"),
+        "8" => Some("promote"),
+        _ => None,
+    };
+    let owner = probe.attr("transition-key")?.rsplit(':').next()?.to_owned();
+    let probe = probe.element_id();
+    let value = |name: &str| failure.entry.get(name).map(String::as_str);
+    let call: i64 = value("call-id")?.parse().ok()?;
+    // Somebody has started by hand what a monitor had found stopped.
+    let is_over = !failure.is_newest || (found.is_some() && value("rc-code") == Some("7"));
+    set(cib, probe, "call-id", Some(&call.saturating_add(if is_over { 1 } else { -1 }).to_string()));
+    // A probe that finds an instance running ends no failure, but a start or a promotion does.
+    if let Some(operation) = found.filter(|_| is_over) {
+        // The key of the probe says that it was expected to find nothing.
+        let (name, key) = (format!("{resource}_{operation}_0"), format!("0:0:0:{owner}"));
+        let magic = format!("0:0;{key}");
+        let values = [
+            ("operation", operation),
+            ("operation_key", &name),
+            ("rc-code", "0"),
+            ("transition-key", &key),
+            ("transition-magic", &magic),
+        ];
+        values.into_iter().for_each(|(name, value)| set(cib, probe, name, Some(value)));
+    }
+    let mut section = StatusSection::new(cib, false);
+    let state = section.node_state(node, None).ok()?;
+    let history = section.find_history(state, resource, None)?;
+    let id = pengine::record::last_failure_entry(resource);
+    section.remove_entry(history, &id);
+    section.write_entry(history, &id, failure.entry.iter().map(|(name, value)| (name.as_str(), value.as_str())));
+    section.status_changed();
+    section.finish();
+    Some(())
 }
 
 /// The states of all nodes.

@@ -90,7 +90,7 @@ impl Remedy {
                 Self::Explain { resource: shortfall.resource.clone() }
             }
             Hindrance::PendingNodes(nodes) => Self::StartOrUnlist { node: nodes.first()?.clone() },
-            Hindrance::Fencing(_) | Hindrance::NoQuorum | Hindrance::NoFenceDevice => return None,
+            Hindrance::Fencing(_) | Hindrance::AwaitedDaemons(_) | Hindrance::NoQuorum | Hindrance::NoFenceDevice => return None,
         })
     }
 

@@ -201,6 +201,7 @@ pub fn hindrance_text(resource: &str, hindrance: &Hindrance) -> String {
         Hindrance::Held(by, restraint) if by == resource => format!("it {}", restraint_text(restraint)),
         Hindrance::Held(by, restraint) => format!("{by} is in the way, and {}", restraint_text(restraint)),
         Hindrance::Fencing(nodes) => format!("it waits for the fencing of {}", list(nodes)),
+        Hindrance::AwaitedDaemons(nodes) => format!("the cluster waits for the daemon of {}", list(nodes)),
         Hindrance::PendingNodes(nodes) => {
             format!("it may be running on {}, where pengined has to start first unless the node is fenced", list(nodes))
         }

@@ -74,7 +74,10 @@ class Causes:
     def is_cut_off(self, node: str, since: float, until: float) -> bool:
         """May corosync have been without this node? It notices neither a fault nor its end at once."""
         faults = self.history.find(node, "fault", "(network|freeze).*", since - self.regroup, until)
-        return sum(min(fault.end, until) - fault.begin for fault in faults) > TOKEN / 2
+        # While corosync regroups after a loss, even a short fault keeps a node out.
+        losses = self.history.find(subject="machine", what="off .*", since=since - self.regroup, until=until)
+        hits_regrouping = any(0 < fault.begin - loss.begin < self.regroup for fault in faults for loss in losses)
+        return hits_regrouping or sum(min(fault.end, until) - fault.begin for fault in faults) > TOKEN / 2
 
     def may_lack_quorum(self, node: str, since: float, until: float) -> bool:
         def votes(voter: str, time: float) -> bool:

@@ -32,7 +32,7 @@ def may_be_fenced(causes: Causes, caller: str, node: str, time: float) -> bool:
     if is_frozen or (causes.lacks_quorum(caller, time) and not is_requested and not gives_up):
         return False
     # If a cut has left neither side a majority, the side that gains one first fences the other.
-    for cut in causes.history.find(caller, "fault", "network.*", time - causes.regroup, time):
+    for cut in causes.history.find(".*", "fault", "network.*", time - causes.regroup, time):
         is_noticed = len(causes.nodes) > 2 and cut.begin + TOKEN < cut.end < time
         if is_noticed and causes.may_lack_quorum(node, cut.end, cut.end):
             return True

@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 TOKEN = 3  # corosync's token, in seconds
+PAIR_CONSENSUS_MS = 500  # what `pengine cluster init` gives a cluster of two
 TIMEOUT = 15  # of each action of an agent
 HEAD_START = 5  # in a cluster of two, the fencing of n1 waits so long
 FIERCE = 1000  # seeds from here on have 15 to 24 events in close groups
@@ -76,6 +77,7 @@ from weather.play import Player
 AGENTS = {{"Storm": AGENT}}
 NEEDS = ["nft"]
 NODES = {nodes}
+CONSENSUS_MS = {consensus}
 CONFIG = """
 {config}
 """
@@ -145,6 +147,13 @@ def make_drill(seed: int) -> str:
     else:
         events = [f"    {event}," for event in make_squalls(dice, nodes)]
     home = Path(__file__).resolve().parent.parent
+    consensus = PAIR_CONSENSUS_MS if len(nodes) == 2 else None
     return DRILL.format(
-        seed=seed, nodes=len(nodes), count=len(events), home=home, config=config, events="\n".join(events)
+        consensus=consensus,
+        seed=seed,
+        nodes=len(nodes),
+        count=len(events),
+        home=home,
+        config=config,
+        events="\n".join(events),
     )

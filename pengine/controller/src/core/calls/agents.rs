@@ -150,7 +150,7 @@ fn option_values(context: &Context, name: &str, set: Option<&str>) -> Result<Age
 }
 
 fn utilization(context: &Context, of: &UtilizationOwner, name: &str) -> Result<AgentAnswer, Refusal> {
-    let mut scratch = context.document.cib().clone();
+    let mut scratch = context.document.without_histories();
     let mut editor = Editor::new(&mut scratch);
     let owner = match of {
         UtilizationOwner::Node(node) => editor.node(node)?,
@@ -160,7 +160,7 @@ fn utilization(context: &Context, of: &UtilizationOwner, name: &str) -> Result<A
 }
 
 fn parameter(context: &Context, resource: &str, name: &str, meta: bool) -> Result<AgentAnswer, Refusal> {
-    let mut scratch = context.document.cib().clone();
+    let mut scratch = context.document.without_histories();
     let mut editor = Editor::new(&mut scratch);
     let element = editor.resource(base_name(resource))?;
     let kind = if meta { "meta_attributes" } else { "instance_attributes" };
@@ -190,7 +190,7 @@ fn node_names(context: &Context) -> AgentAnswer {
 }
 
 fn active_nodes(context: &Context, resource: &str) -> Result<AgentAnswer, Refusal> {
-    let mut scratch = context.document.cib().clone();
+    let mut scratch = context.document.without_histories();
     let mut editor = Editor::new(&mut scratch);
     let element = editor.resource(base_name(resource))?;
     let primitives = primitives_below(editor.tree().get(element));

@@ -79,7 +79,10 @@ fn make_requested_state_change(context: &mut Context, change: StateChange, by: &
 
 /// The change of the state that a request means. None if it is about the configuration.
 pub(super) fn state_change_for(context: &Context, change: &Change) -> Result<Option<StateChange>, Refusal> {
-    let mut scratch = context.document.cib().clone();
+    if !change.is_of_state() {
+        return Ok(None);
+    }
+    let mut scratch = context.document.without_histories();
     let mut editor = Editor::new(&mut scratch);
     Ok(Some(match change {
         Change::Resource { resource, change: ResourceChange::Cleanup { node } } => {

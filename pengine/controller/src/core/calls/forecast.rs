@@ -18,7 +18,6 @@ use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::fencing::failures::fences_differently;
 use crate::core::fencing::{Fencer, fence_setup};
-use crate::core::members::restarts::awaited_daemons;
 use crate::core::rehearsal::Rehearsal;
 use crate::core::{Ask, Call, Core, Mode};
 use crate::verdict::{Issue, IssueKind, Level, Verdict, times};
@@ -29,6 +28,10 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let mut assumptions: Vec<String> = changes.iter().filter_map(|change| fencing_doubt(&core.context, change)).collect();
     let command = aim.command.clone().unwrap_or(Change::Several { changes, base: None });
     let mut rehearsal = Rehearsal::of(core).with_failing_fencing();
+    if !asks.iter().any(may_end_wait_for_daemons) {
+        let awaited = rehearsal.let_daemons_return();
+        assumptions.extend(awaited.iter().map(|node| format!("the daemon of {node} restarts in time")));
+    }
     for what in asks {
         rehearsal.call(Call { what, mode: Mode::Do, terms: call.terms.clone(), by: call.by.clone() })?;
     }
@@ -46,7 +49,6 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let views = [before, after].map(|cib| ConfigurationView::of(cib, &settings));
     assumptions.extend(probe_assumptions(&core.context, &rehearsal, &views[0]));
     assumptions.extend(score_assumptions(&rehearsal.core.context, &actions));
-    assumptions.extend(awaited_daemons(&core.context).keys().map(|node| format!("the daemon of {node} doesn't restart in time")));
     assumptions.extend(fencing_assumptions(&core.fencer, &rehearsal, &actions));
     assumptions.extend(monitor_assumption(&rehearsal, &actions, &views[0]));
     assumptions.extend(maintenance_assumption(&views));
@@ -85,6 +87,15 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let judgement = Expectation::new(command, old, Some(&forecast)).naming(&aim.named).judge(&new, after, &settings);
     forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string());
     Ok(forecast)
+}
+
+/// Whether a request may make the cluster fence a node although its daemon could still come back (NODE-52).
+fn may_end_wait_for_daemons(ask: &Ask) -> bool {
+    matches!(ask, Ask::Fence(_))
+        || matches!(
+            ask.command(),
+            Some(Change::Node { change: NodeChange::Fence | NodeChange::ConfirmOff, .. } | Change::Ticket { .. })
+        )
 }
 
 /// Says that a requested fencing will hardly succeed.

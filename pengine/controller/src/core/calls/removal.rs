@@ -11,7 +11,7 @@ use crate::core::{Ask, Call, Core, Mode, Rehearsal};
 pub(super) fn rehearse(core: &Core, call: &Call) -> Result<(), Refusal> {
     let context = &core.context;
     let Ask::Change(change) = &call.what else { return Ok(()) };
-    if call.mode != Mode::Do || !context.situation.is_at_rest || !may_write_anything(change) {
+    if call.mode != Mode::Do || !context.situation.is_at_rest || !may_write_anything(change) || can_stop_anything(core) {
         return Ok(());
     }
     // The change itself reports any other error.
@@ -22,4 +22,11 @@ pub(super) fn rehearse(core: &Core, call: &Call) -> Result<(), Refusal> {
     let mut rehearsal = Rehearsal::of(core).with_failing_fencing();
     let outcome = rehearsal.call(call.clone());
     if rehearsal.has_stuck_removal { outcome } else { Ok(()) }
+}
+
+/// Whether nothing could hold up a stop: all resources are managed, all nodes are there, and none waits to be fenced.
+fn can_stop_anything(core: &Core) -> bool {
+    let online = core.membership();
+    let is_whole = online.quorum && core.configured_members().all(|node| online.has(&node.name));
+    is_whole && core.is_settled() && core.executor.manages_all() && !core.fencer.has_failures()
 }

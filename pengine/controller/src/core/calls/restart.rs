@@ -17,7 +17,7 @@ use crate::verdict::{Issue, hindrance_text};
 
 /// Restarts the instances of a resource on one node.
 pub(super) fn restart_on(core: &mut Core, by: &Caller, resource: &str, node: &str) -> Result<Answer, Refusal> {
-    let node = Editor::new(&mut core.context.document.cib().clone()).node_name(node)?;
+    let node = Editor::new(&mut core.context.document.without_histories()).node_name(node)?;
     let restart = Change::Resource { resource: resource.to_owned(), change: ResourceChange::Restart };
     let Some(StateChange::Forgotten { primitives, what, .. }) = state_change_for(&core.context, &restart)? else {
         return Ok(core.context.changed());

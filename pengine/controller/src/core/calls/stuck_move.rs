@@ -13,10 +13,7 @@ pub(super) fn rehearse(core: &Core, call: &Call) -> Result<(), Refusal> {
         Ask::Change(change) => matches!(change, Change::Resource { change: ResourceChange::Move { .. }, .. }),
         _ => false,
     };
-    if !is_move || call.terms.checks != Checks::All || !core.is_settled() {
-        return Ok(());
-    }
-    if core.context.active_in(core.document().cib()).iter().all(|instance| instance.managed) {
+    if !is_move || call.terms.checks != Checks::All || !core.is_settled() || core.executor.manages_all() {
         return Ok(());
     }
     let mut rehearsal = Rehearsal::of(core);

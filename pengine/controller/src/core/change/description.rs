@@ -32,7 +32,7 @@ fn of_node(change: &NodeChange) -> &'static str {
         NodeChange::Maintenance { on: true } => "maintenance",
         NodeChange::Maintenance { on: false } => "end of maintenance",
         NodeChange::Fence => "fencing",
-        NodeChange::ConfirmOff => "confirmation that it is off",
+        NodeChange::ConfirmOff => "the confirmation of the power-off",
         NodeChange::Attribute { .. } => "an attribute",
     }
 }

@@ -15,7 +15,7 @@ use pengine::cib::edit::MoveLimits;
 use pengine::record::is_instance;
 use pengine::report::document::Role;
 use pengine::{Cib, Settings, Snapshot};
-use pengine_control::{Change, CibChange, Refusal, Version};
+use pengine_control::{Change, CibChange, Refusal, ResourceChange, Version};
 
 pub(super) use crate::verdict::short_list;
 pub use description::describe;
@@ -89,6 +89,15 @@ pub fn configure(cib: &mut Cib, change: &Change, active: &ActiveResources, prese
             check_several(changes)?;
             changes.iter().try_for_each(|change| configure(cib, change, active, present))
         }
+    }
+}
+
+/// Whether [`configure`] has to know where resources are active: a move or a ban without a node is about the present one.
+pub(super) fn reads_places(change: &Change) -> bool {
+    match change {
+        Change::Resource { change: ResourceChange::Move { node } | ResourceChange::Ban { node }, .. } => node.is_none(),
+        Change::Several { changes, .. } => changes.iter().any(reads_places),
+        _ => false,
     }
 }
 

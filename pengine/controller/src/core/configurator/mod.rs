@@ -37,7 +37,7 @@ use held_changes::HeldChanges;
 use monitor_settings::{monitor_settings, renew_monitors};
 use own_settings::{write_own_options, write_start_states};
 use removal::{check_removal_of_failed, check_stoppable, configured_primitives};
-use replaced_agents::forget_replaced_agents;
+use replaced_agents::{configured_agents, forget_replaced_agents};
 use stuck_removal::Aftermath;
 
 /// A change that is not saved yet.
@@ -297,11 +297,12 @@ impl Configurator {
             }
             result => result,
         };
-        let of_monitors = monitor_settings(context.document.cib());
+        let (of_monitors, agents) = (monitor_settings(context.document.cib()), configured_agents(context.document.cib()));
         if result.is_ok() {
             note_stop_order(context, &draft.cib);
             // Somebody may have repaired the fencing.
-            if context.situation.fencing_fails && !has_fence_devices_of(context, &draft.cib) {
+            if context.situation.fencing_fails && !has_fence_devices_of(context, &context.document.with_configuration(&draft.cib))
+            {
                 context.tell(FencerInput::RetryAll);
             }
             record_state_before(context, &pending.by);
@@ -318,7 +319,7 @@ impl Configurator {
                 end_transient_switches(context, &pending.change);
                 self.keep_requested_stops(context, &pending);
                 pending.reply(context, Ok(version));
-                forget_replaced_agents(context);
+                forget_replaced_agents(context, &agents);
                 renew_monitors(context, &of_monitors);
                 forget_removed_nodes(context);
                 context.members.forget_start_states(&context.document);
@@ -353,7 +354,8 @@ pub(super) fn expects_authority(context: &Context) -> bool {
 }
 
 fn repairs_fencing(context: &Context, pending: &PendingChange) -> bool {
-    draft(context, &pending.change).is_ok_and(|draft| fences_differently(context, &draft.cib))
+    draft(context, &pending.change)
+        .is_ok_and(|draft| fences_differently(context, &context.document.with_configuration(&draft.cib)))
 }
 
 /// Fails if a change may be lost later. One that repairs fencing is let through, because only fencing can end the doubt. If it is
@@ -403,10 +405,11 @@ pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<D
     let present = context.document.version();
     let mut reconciliation = Reconciliation::Change(context.document.cib());
     let mut corrections = Vec::new();
-    let draft = context.document.draft(|cib| {
+    let make = |cib: &mut Cib| {
         match change {
             ConfigurationChange::Command(change) | ConfigurationChange::AgentCommand(change) => {
-                change::configure(cib, change, &context.active_resources(), present)?;
+                let active = change::reads_places(change).then(|| context.active_resources());
+                change::configure(cib, change, &active.unwrap_or_default(), present)?;
             }
             ConfigurationChange::Move(wish, checks) => wish.make(cib, *checks == Checks::All, context.now.epoch_s)?,
             ConfigurationChange::Agent(request) => configure_for_agent(context, cib, request)?,
@@ -421,7 +424,11 @@ pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<D
             write_start_states(context, cib);
         }
         Ok(())
-    })?;
+    };
+    let draft = match change {
+        ConfigurationChange::Move(..) => context.document.draft(make)?,
+        _ => context.document.draft_without_histories(make)?,
+    };
     check_removal_of_failed(context, &draft.cib)?;
     Ok(Draft { corrections, ..draft })
 }

@@ -15,6 +15,7 @@ use std::convert::Infallible;
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::record::has_failed_stop;
 use pengine::report::document::PrimitiveStatus;
+use pengine::wanted::ConfigurationView;
 use pengine::{Cib, Snapshot};
 use pengine_control::{Change, CibChange, Refusal, ResourceChange, Version};
 use serde::{Deserialize, Serialize};
@@ -27,8 +28,7 @@ use crate::core::context::Context;
 use crate::core::document::{Draft, base_name};
 use crate::core::shared::RemovalUndo;
 use crate::core::{
-    Answer, Author, Caller, Checks, DAEMON, Document, OnStuckRemoval, StuckRemoval, Terms, Unstoppable, Work,
-    stops_before_removal,
+    Answer, Author, Caller, Checks, DAEMON, OnStuckRemoval, StuckRemoval, Terms, Unstoppable, Work, stops_before_removal,
 };
 
 /// The ids of primitives.
@@ -51,7 +51,7 @@ pub(super) struct Removal {
     until_ms: Option<u64>,
     /// The primitives whose stops have failed meanwhile.
     failed: Ids,
-    /// How far the core was when it last looked at the primitives. A look reads the whole document.
+    /// How far the core was when it last looked at the primitives.
     seen_at: Option<Progress>,
 }
 
@@ -158,7 +158,11 @@ impl Configurator {
                 let failed = removal.failed.clone();
                 self.give_up_removal(context, removal, failed, Trouble::StopFailed);
             } else if left.is_empty() || (progress.is_at_rest && removal.insists) {
-                let Removal { requested, stopping: (stopping, _), wanted, .. } = removal;
+                let Removal { mut requested, stopping: (stopping, version), wanted, .. } = removal;
+                // Without another change in between, the result is the very configuration that was checked.
+                if version == (Version { num_updates: version.num_updates, ..context.document.version() }) {
+                    requested.terms.checks = Checks::Nothing;
+                }
                 self.replace_stops(context, PendingChange { stage: Stage::AfterStops, ..requested }, &stopping, &wanted);
             } else if progress.is_at_rest || is_late {
                 self.give_up_removal(
@@ -193,7 +197,7 @@ impl Configurator {
     /// Makes a configuration take the place of the one with the stops. What others have changed since then stays.
     pub(super) fn replace_stops(&mut self, context: &mut Context, pending: PendingChange, stopping: &str, next: &str) {
         let merged = EditableCib::parse(next).and_then(|mut next| {
-            next.merge(&EditableCib::parse(stopping)?, &EditableCib::parse(&context.document.cib().to_xml())?);
+            next.merge(&EditableCib::parse(stopping)?, &EditableCib::parse(&context.document.configuration())?);
             Ok(next.to_xml())
         });
         match merged {
@@ -208,9 +212,14 @@ impl Configurator {
 
 /// Whether a primitive is blocked, or all were told to stop before. Then the user can only remove them while they run.
 fn is_known_not_to_stop(context: &Context, primitives: &Ids, stopping: &Draft) -> bool {
-    let is_blocked = |primitive: &PrimitiveStatus| primitive.blocked && primitives.contains(base_name(&primitive.name));
-    (!context.document.differs(stopping) && context.situation.is_at_rest)
-        || context.active_in(context.document.cib()).iter().any(is_blocked)
+    // A group or a clone may have been told to stop as a whole.
+    let are_told_to_stop = || {
+        let view = ConfigurationView::of(context.document.cib(), &context.engine_settings());
+        let is_told = |id: &String| view.primitives().get(id).is_some_and(|primitive| primitive.is_told_to_stop);
+        primitives.iter().all(is_told) && instances(context, primitives).iter().all(|instance| instance.managed)
+    };
+    (context.situation.is_at_rest && (!context.document.differs(stopping) || are_told_to_stop()))
+        || instances(context, primitives).iter().any(|instance| instance.blocked)
 }
 
 /// Fails if a change removes what runs and is blocked or unmanaged, and its caller wants everything stopped in order.
@@ -219,27 +228,22 @@ pub(super) fn check_stoppable(context: &Context, pending: &PendingChange, change
         return Ok(());
     }
     let removed = &configured_primitives(context.document.cib()) - &configured_primitives(changed);
-    let active = if removed.is_empty() { Vec::new() } else { context.active_in(context.document.cib()) };
+    let active = context.present_instances_of(&removed);
     let running = active.iter().filter(|instance| stops_before_removal(&instance.agent));
     let running = running.map(|instance| (base_name(&instance.name), instance.managed, instance.blocked));
-    let found = Unstoppable::among(running.filter(|(primitive, ..)| removed.contains(primitive)));
+    let found = Unstoppable::among(running);
     found.map_or(Ok(()), |found| Err(Refusal::Invalid { reason: found.to_string() }))
 }
 
 /// Fails if a change removes a blocked primitive, and so gets its node fenced: the primitive loses its `on-fail=block`.
 pub(super) fn check_removal_of_failed(context: &Context, changed: &Cib) -> Result<(), Refusal> {
-    let removed = running_and_removed(context, changed);
-    if removed.is_empty() {
-        return Ok(());
-    }
-    let active = context.active_in(context.document.cib());
-    let mut blocked =
-        active.iter().filter(|primitive| primitive.blocked && removed.contains(base_name(&primitive.name))).peekable();
+    let active = instances(context, &running_and_removed(context, changed));
+    let mut blocked = active.iter().filter(|primitive| primitive.blocked).peekable();
     if blocked.peek().is_none() {
         return Ok(());
     }
     let (before, after) =
-        (unclean_nodes(context, context.document.cib()), unclean_nodes(context, &with_state(changed, context.document.cib())?));
+        (unclean_nodes(context, context.document.cib()), unclean_nodes(context, &context.document.with_configuration(changed)));
     let mut places = blocked.flat_map(|primitive| primitive.nodes.iter().map(|node| (base_name(&primitive.name), &node.name)));
     let Some((primitive, node)) = places.find(|(_, node)| after.contains(*node) && !before.contains(*node)) else {
         return Ok(());
@@ -258,9 +262,9 @@ fn unclean_nodes(context: &Context, cib: &Cib) -> BTreeSet<String> {
 }
 
 fn failed_stops(context: &Context, primitives: &Ids) -> Ids {
-    let failed = context.document.histories().filter(|(_, history)| has_failed_stop(*history));
-    let names = failed.filter_map(|(_, history)| history.id()).map(base_name);
-    names.filter(|name| primitives.contains(*name)).map(str::to_owned).collect()
+    let histories = context.document.histories().filter_map(|(_, history)| Some((base_name(history.id()?), history)));
+    let failed = histories.filter(|(name, history)| primitives.contains(*name) && has_failed_stop(*history));
+    failed.map(|(name, _)| name.to_owned()).collect()
 }
 
 /// The primitives that run, and that the cluster would stop because a changed document lacks them or their instances.
@@ -273,8 +277,7 @@ pub(in crate::core) fn running_and_removed(context: &Context, changed: &Cib) -> 
     if removed.is_empty() {
         return Ids::new();
     }
-    let Ok(changed) = with_state(changed, context.document.cib()) else { return Ids::new() };
-    let active_after = context.active_in(&changed);
+    let active_after = context.instances_of(&removed.keys().copied().collect(), changed);
     let misfits =
         active_after.iter().filter(|instance| after.get(base_name(&instance.name)).is_some_and(|shape| !shape.fits(instance)));
     let misfits: BTreeSet<&str> = misfits.map(|instance| base_name(&instance.name)).collect();
@@ -283,7 +286,7 @@ pub(in crate::core) fn running_and_removed(context: &Context, changed: &Cib) -> 
     for primitive in active_after.iter().filter(|primitive| is_left_alone(primitive)) {
         removed.remove(base_name(&primitive.name));
     }
-    let active = context.active_in(context.document.cib());
+    let active = context.present_instances_of(&removed.keys().copied().collect());
     let running =
         active.iter().filter(|primitive| stops_before_removal(&primitive.agent)).map(|primitive| base_name(&primitive.name));
     running.chain(starting(context)).filter(|id| removed.contains_key(id)).map(str::to_owned).collect()
@@ -295,11 +298,11 @@ fn draft_that_stops(context: &Context, primitives: &Ids) -> Option<Draft> {
         stop_primitives(cib, primitives);
         Ok::<(), Infallible>(())
     };
-    (!primitives.is_empty()).then(|| context.document.draft(stop).ok()).flatten()
+    (!primitives.is_empty()).then(|| context.document.draft_without_histories(stop).ok()).flatten()
 }
 
 fn not_stopped(context: &Context, primitives: &Ids) -> Ids {
-    let active = context.active_in(context.document.cib());
+    let active = instances(context, primitives);
     let active = active.iter().map(|primitive| base_name(&primitive.name));
     active.chain(starting(context)).filter(|id| primitives.contains(*id)).map(str::to_owned).collect()
 }
@@ -355,8 +358,6 @@ pub(in crate::core) fn configured_primitives(cib: &Cib) -> BTreeSet<&str> {
     resources.filter(|element| element.name() == "primitive").filter_map(ElementRef::id).collect()
 }
 
-/// The configuration of one document with the state of another.
-fn with_state(configuration: &Cib, state: &Cib) -> Result<Cib, Refusal> {
-    let draft = Draft { cib: configuration.clone(), version: Version::default(), corrections: Vec::new() };
-    Document::of(state.clone()).with_draft(&draft).map_err(|error| Refusal::Invalid { reason: error.to_string() })
+fn instances(context: &Context, primitives: &Ids) -> Vec<PrimitiveStatus> {
+    context.present_instances_of(&primitives.iter().map(String::as_str).collect())
 }

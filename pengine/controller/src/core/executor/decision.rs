@@ -20,7 +20,7 @@ use crate::core::fencing::{Fencer, FencerInput};
 use crate::core::journal::keep_input;
 use crate::core::load::Limits;
 use crate::core::members::changes::end_start_wait;
-use crate::core::members::restarts::{end_waits, probes_after_restart};
+use crate::core::members::restarts::{end_waits, keep_only_probes, nodes_being_probed};
 use crate::core::overview::health::unheeded;
 use crate::core::{ClusterOption, NO_TRANSITION, unsupported};
 
@@ -33,6 +33,7 @@ struct Decision {
     /// When the result may change though nothing happens, in seconds since the epoch.
     next_check: Option<i64>,
     has_removed_resources: bool,
+    has_unmanaged_resources: bool,
     warnings: Vec<String>,
     /// Why nodes must be fenced, by name.
     fence_reasons: BTreeMap<String, String>,
@@ -51,6 +52,7 @@ impl Decision {
             plan,
             next_check: schedule.next_check(),
             has_removed_resources: schedule.has_removed_resources(),
+            has_unmanaged_resources: schedule.has_unmanaged_resources(),
             warnings: diagnostics.map(ToString::to_string).collect(),
             fence_reasons: fence_reasons.collect(),
         }
@@ -68,15 +70,20 @@ impl Executor {
         let (decision, changed) = self.ask_engine(context);
         let whole = without_harmful_steps(context, decision.plan);
         context.counters.decisions += 1;
+        self.manages_all = !decision.has_unmanaged_resources;
         publish_warnings(context, decision.warnings);
         self.plan_next_check(context, decision.next_check);
         cancel_unwanted_delayed(context, &whole);
         let targets = whole.steps.iter().filter(|step| step.fencing().is_some()).filter_map(PlanStep::node);
         context.tell(FencerInput::Decided { targets: targets.map(str::to_owned).collect(), reasons: decision.fence_reasons });
         allow_shutdowns(context, &self.transitions, &whole);
-        let whole = probes_after_restart(context, whole);
+        let mut returned = nodes_being_probed(context, &whole);
+        let is_urgent = !context.members.online().quorum || whole.steps.iter().any(|step| step.fencing().is_some());
         let busy = self.busy_resources(context);
-        let plan = independent_part(whole, context.document.cib(), &busy);
+        let mut plan = independent_part(whole, context.document.cib(), &busy);
+        if is_urgent || !keep_only_probes(&mut plan, &returned) {
+            returned.clear();
+        }
         // Ordering removed resources reads the whole document, so other decisions skip it.
         let (plan, stop_order) = if decision.has_removed_resources {
             removed_order::in_order(plan, &context.document, &context.shared.stop_order, &busy)
@@ -86,12 +93,12 @@ impl Executor {
         self.transitions.replace_current();
         if plan.steps.is_empty() || self.postpone_repeated(context, fencer, &plan) {
             if context.journal.is_waiting() {
-                keep_input(context, NO_TRANSITION, changed.as_ref());
+                keep_input(context, NO_TRANSITION, changed.as_ref(), &returned);
             }
             return;
         }
         let number = self.transitions.count() + 1;
-        keep_input(context, number, changed.as_ref());
+        keep_input(context, number, changed.as_ref(), &returned);
         note_owed_notifications(context, number, &plan);
         context.publish(Happening::Planned { number, actions: plan.steps.len(), cause });
         let (orderings, limits) = ([plan.orderings(context.document.cib()), stop_order].concat(), limits(context, &plan));
@@ -102,7 +109,7 @@ impl Executor {
     fn ask_engine(&mut self, context: &mut Context) -> (Decision, Option<Cib>) {
         let (settings, unsupported) = (context.engine_settings(), context.document.unsupported());
         if unsupported.is_empty() {
-            return (context.document.decide(&mut self.planner.0, &settings, Decision::of), None);
+            return (context.document.decide(&mut self.planner, &settings, Decision::of), None);
         }
         let changed = unsupported::with_placeholders(unsupported, context.document.cib().clone());
         let decision = Decision::of(&mut decide(&changed, &settings, Policy::Careful));

@@ -21,7 +21,8 @@ impl Executor {
         if context.commands.iter().next().is_none() {
             self.compared_configuration = configuration;
         }
-        let mut demoted = demoted_instances(context);
+        let mut demoted = if self.has_no_demotions { Vec::new() } else { demoted_instances(context) };
+        self.has_no_demotions = demoted.is_empty();
         if !demoted.is_empty() {
             // A start would end the failure, and with it the recovery.
             let failed = context.active_in(context.document.cib()).into_iter().filter(|instance| instance.failed);

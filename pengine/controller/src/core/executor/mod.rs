@@ -18,12 +18,12 @@ mod transitions;
 
 use std::collections::BTreeSet;
 
+use pengine::Planner;
 use pengine_control::{Happening, TransitionState, TransitionStatus, Version};
 use serde::{Deserialize, Serialize};
 
 use super::context::Context;
 use super::members::restarts::awaited_daemons;
-use super::saving::PlannerCache;
 use super::shared::TransitionKey;
 use super::{ClusterOption, Operation, WorkerReport};
 use backoff::Backoff;
@@ -35,8 +35,15 @@ use transitions::Transitions;
 /// The part of the core that plans and runs transitions.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct Executor {
+    /// It only saves time, so a restored core begins with an empty one.
     #[serde(skip)]
-    planner: PlannerCache,
+    planner: Planner,
+    /// The last decision has found all resources managed.
+    #[serde(skip)]
+    manages_all: bool,
+    /// No history ended with a demotion when they were last searched, and none was reported since.
+    #[serde(skip)]
+    has_no_demotions: bool,
     transitions: Transitions,
     timer: DecisionTimer,
     backoff: Backoff,
@@ -85,7 +92,9 @@ impl Executor {
     /// An executor that continues after this number of transitions.
     pub fn new(context: &Context, transitions: u32) -> Self {
         Self {
-            planner: PlannerCache::default(),
+            planner: Planner::default(),
+            manages_all: false,
+            has_no_demotions: false,
             transitions: Transitions::new(transitions),
             timer: DecisionTimer::new(context.now),
             backoff: Backoff::default(),
@@ -102,13 +111,21 @@ impl Executor {
             ExecutorInput::DecideAfter { delay_ms, cause } => self.timer.request(context.now, delay_ms, &cause),
             ExecutorInput::DecideNotBefore(moment_ms) => self.timer.wait_until(moment_ms),
             ExecutorInput::ForgetRepetitions => self.backoff.reset(),
-            ExecutorInput::Report(report) => self.handle_report(context, *report),
+            ExecutorInput::Report(report) => {
+                self.has_no_demotions &= report.source.operation().is_none_or(|operation| operation.action != "demote");
+                self.handle_report(context, *report);
+            }
             ExecutorInput::ActionEnded { place, success } => self.end_action(context, place, success),
             ExecutorInput::NodeFenced(node) => self.give_up_operations_on(context, &node),
             ExecutorInput::GiveUpLateCommands => self.give_up_late_commands(context),
             ExecutorInput::SendInheritedNotifications => self.send_inherited_notifications(context),
             ExecutorInput::BeginTerm => self.begin_term(context),
         }
+    }
+
+    /// Whether it is known that no resource is unmanaged, in maintenance or blocked.
+    pub fn manages_all(&self) -> bool {
+        self.manages_all
     }
 
     fn interrupt(&mut self, context: &Context, cause: &str) {
@@ -161,7 +178,7 @@ impl Executor {
 
     /// Whether some resources may have no history only because they aren't probed yet.
     pub fn is_probing(&self, context: &Context) -> bool {
-        (context.counters.decisions == 0 && self.timer.is_due(context.now))
+        (context.counters.decisions == 0 && self.timer.is_due(context.now) && awaited_daemons(context).is_empty())
             || self.transitions.current().is_some_and(TransitionRunner::has_open_probes)
             || context.commands.operations().any(Operation::is_probe)
     }

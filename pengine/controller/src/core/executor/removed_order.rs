@@ -22,14 +22,11 @@ const TIMEOUT_MS: u32 = 600_000;
 /// Notes the order of stops, if the next configuration lacks a primitive that runs.
 pub(in crate::core) fn note_stop_order(context: &mut Context, next: &Cib) {
     let (configured, kept) = (configured_primitives(context.document.cib()), configured_primitives(next));
-    if configured.is_subset(&kept) {
+    if context.present_instances_of(&(&configured - &kept)).is_empty() {
         return;
     }
     let active = context.active_in(context.document.cib());
     let active: BTreeSet<&str> = active.iter().map(|primitive| base_name(&primitive.name)).collect();
-    if !configured.difference(&kept).any(|id| active.contains(id)) {
-        return;
-    }
     // The present configuration lacks what an earlier change has removed, so keep the earlier order.
     let earlier = context.shared.stop_order.iter().filter(|_| !active.is_subset(&configured));
     let earlier: Vec<String> = earlier.filter(|id| active.contains(id.as_str())).cloned().collect();

@@ -9,7 +9,7 @@ use super::notifications::note_success;
 use super::{ActionPlace, Executor};
 use crate::core::context::Context;
 use crate::core::fencing::FencerInput;
-use crate::core::members::restarts::drop_restored_score;
+use crate::core::members::kept_state::restore_after_probe;
 use crate::core::open_commands::Purpose;
 use crate::core::shared::{ActionKey, SharedChange};
 use crate::core::status_change::{SHUTDOWN_LOCK, StatusChange};
@@ -161,9 +161,7 @@ impl Executor {
         note_arrival(context, &operation, &result);
         let Operation { node, resource, action, .. } = operation.clone();
         // On a node without a history, a probe is expected to find nothing.
-        if operation.is_probe() && operation.is_expected(&result) {
-            drop_restored_score(context, &node, &resource);
-        }
+        let is_found_running = (operation.is_probe() && !operation.is_failure(&result)).then(|| !operation.is_expected(&result));
         if context.members.keep_pending_entries() && operation.changes_role() && !operation.is_migration() {
             // An older node may have copied the entry of the pending operation, and only this change removes it there.
             let key = RecurringKey { resource: resource.clone(), action: action.clone(), interval_ms: 0 };
@@ -178,6 +176,9 @@ impl Executor {
             && context.document.indexed_history(&node, &resource).is_some_and(pengine::record::has_healed_failure);
         let recorded = RecordedResult { operation, result, digests, at: context.now.epoch_s };
         context.change_state(StateChange::Result(Box::new(recorded)));
+        if let Some(is_running) = is_found_running {
+            restore_after_probe(context, &node, &resource, is_running);
+        }
         if revives_failure {
             record_as_starts(context, vec![(node.clone(), resource.clone())]);
         }

@@ -163,7 +163,12 @@ pub(in crate::core) fn fences_differently(context: &Context, other: &Cib) -> boo
 /// Whether another configuration has the same devices and levels.
 pub(in crate::core) fn has_fence_devices_of(context: &Context, other: &Cib) -> bool {
     let settings = context.engine_settings();
-    let means = |cib: &Cib| (Snapshot::read(cib, &settings).fence_devices(), cib.section("fencing-topology").map(write_xml));
+    let means = |cib: &Cib| {
+        let mut devices = Snapshot::read(cib, &settings).fence_devices();
+        // A device fails wherever it is active.
+        devices.iter_mut().for_each(|device| device.active_on.clear());
+        (devices, cib.section("fencing-topology").map(write_xml))
+    };
     means(other) == means(context.document.cib())
 }
 

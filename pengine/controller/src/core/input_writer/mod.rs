@@ -82,6 +82,11 @@ impl InputWriter {
         }
     }
 
+    /// Notes that the configuration has changed.
+    pub fn note_configuration(&mut self) {
+        self.configurations.clear();
+    }
+
     fn note_entry(&mut self, node: &str, name: &str) {
         self.changed.entry(node.to_ascii_lowercase()).or_default().insert(key(name));
     }

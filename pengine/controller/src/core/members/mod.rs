@@ -1,6 +1,7 @@
 //! The nodes of the cluster: which are online, what they have said about themselves, and which are leaving.
 
 pub(super) mod changes;
+pub(super) mod kept_state;
 pub(super) mod restarts;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -2,15 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::base_name;
 use pengine::careful::{Plan, PlanStep};
+use pengine::cib::parse_interval_ms;
+use pengine::record::{AWAITED_DAEMON, FAILED_FENCING};
 use pengine_control::Happening;
 
-use crate::core::ClusterOption;
-use crate::core::attributes::{newest_attribute, set_transient_attribute, transient_attributes, update_attribute};
+use super::kept_state::kept_state;
+use crate::core::attributes::{newest_attribute, set_transient_attribute, update_attribute};
 use crate::core::context::Context;
 use crate::core::fencing::TERMINATE;
-use crate::core::shared::{DaemonRestart, Deadline, RestartStage, SharedChange};
+use crate::core::shared::{DaemonRestart, Deadline, KeptState, RestartStage, SharedChange};
 use crate::core::status_change::{node_state, node_states};
 
 /// How long to wait, unless `daemon-restart-timeout` is set.
@@ -21,7 +22,7 @@ const RECENT_S: i64 = 10 * 60;
 
 /// A member has gone, and the document still has its attributes. Waits for it if only its daemon is missing.
 pub(super) fn await_daemon(context: &mut Context, node: &str) {
-    let wait_ms = context.document.time_ms(ClusterOption::DaemonRestartTimeout).unwrap_or(WAIT_MS);
+    let wait_ms = context.document.named_option(&["daemon-restart-timeout"]).and_then(parse_interval_ms).unwrap_or(WAIT_MS);
     if wait_ms == 0 || !context.members.awaits_daemons() || !may_return(context, node) {
         return;
     }
@@ -36,7 +37,7 @@ pub(super) fn await_daemon(context: &mut Context, node: &str) {
     } else {
         let text = format!("the daemon of {node} has exited; the cluster waits {} s for its restart", wait_ms.div_ceil(1000));
         let until = Deadline::after(wait_ms.into(), &context.settings.run_id, context.now);
-        (text, RestartStage::Awaited { until, boot: boot_of(context, node), attributes: attributes_of(context, node) })
+        (text, RestartStage::Awaited { until, boot: boot_of(context, node), kept: kept_state(context, node) })
     };
     context.publish(Happening::Warning { text });
     context.share(SharedChange::Restart { node: node.to_owned(), restart: DaemonRestart { crashes, stage } });
@@ -46,32 +47,35 @@ pub(super) fn await_daemon(context: &mut Context, node: &str) {
 /// location rules test, a node would lose its services after all.
 pub(super) fn welcome_daemons(context: &mut Context) {
     for (node, restart) in context.shared.restarts.clone() {
-        let RestartStage::Awaited { boot, attributes, .. } = restart.stage else { continue };
+        let RestartStage::Awaited { boot, kept, .. } = restart.stage else { continue };
         if !context.members.online().has(&node) {
+            // This tells the readers of the CIB that the node may not be fenced after all.
+            set_transient_attribute(context, &node, AWAITED_DAEMON, Some("true"));
             continue;
         }
-        if boot == boot_of(context, &node) {
-            for (name, value) in &attributes {
-                if context.shared.attributes.get(name).is_some_and(|attribute| attribute.is_private) {
-                    update_attribute(context, &node, name, Some(value), true, None);
-                } else {
-                    set_transient_attribute(context, &node, name, Some(value));
-                }
+        let mut kept = if boot == boot_of(context, &node) { kept } else { KeptState::default() };
+        for (name, value) in std::mem::take(&mut kept.attributes) {
+            if context.shared.attributes.get(&name).is_some_and(|attribute| attribute.is_private) {
+                update_attribute(context, &node, &name, Some(&value), true, None);
+            } else {
+                set_transient_attribute(context, &node, &name, Some(&value));
             }
         }
-        set_stage(context, &node, RestartStage::Probing);
+        set_stage(context, &node, RestartStage::Probing { kept });
     }
 }
 
 /// The nodes that the cluster waits for, and until when, in milliseconds. It decides nothing meanwhile, because each plan would stop what
-/// depends on their services. So it can't wait while another node is lost, or without quorum.
+/// depends on their services. So it can't wait without quorum, or while another node is lost, unless the fencing of that one fails anyway.
 pub(in crate::core) fn awaited_daemons(context: &Context) -> BTreeMap<&str, u64> {
     let awaited = context.shared.restarts.iter().filter_map(|(node, restart)| match &restart.stage {
         RestartStage::Awaited { until, .. } if may_return(context, node) => Some((node.as_str(), until.at_ms())),
         _ => None,
     });
     let awaited: BTreeMap<&str, u64> = awaited.collect();
-    let can_wait = || context.members.online().quorum && lost_nodes(context).all(|node| awaited.contains_key(node));
+    let is_stuck = |node: &str| newest_attribute(context, node, FAILED_FENCING).is_some();
+    let can_wait =
+        || context.members.online().quorum && lost_nodes(context).all(|node| awaited.contains_key(node) || is_stuck(node));
     if !awaited.is_empty() && can_wait() { awaited } else { BTreeMap::new() }
 }
 
@@ -82,36 +86,24 @@ pub(in crate::core) fn end_waits(context: &mut Context) {
     }
 }
 
-/// Only the probes of the nodes whose daemons have returned, as long as the plan has some. The rest of it takes the services of these
-/// nodes for stopped.
-pub(in crate::core) fn probes_after_restart(context: &mut Context, plan: Plan) -> Plan {
-    let returned = nodes_where(context, |stage| *stage == RestartStage::Probing);
-    if returned.is_empty() {
-        return plan;
-    }
-    for node in &returned {
-        let is_planned = plan.steps.iter().any(|step| step.is_probe() && step.node() == Some(node));
-        if !is_planned && !context.commands.operations().any(|open| open.is_probe() && open.node == *node) {
-            set_stage(context, node, RestartStage::Over);
-        }
-    }
-    let is_their_probe = |step: &PlanStep| step.is_probe() && step.node().is_some_and(|node| returned.contains(node));
-    let probes = plan.clone().without(|step| !is_their_probe(step));
-    let is_urgent = !context.members.online().quorum || plan.steps.iter().any(|step| step.fencing().is_some());
-    if probes.steps.is_empty() || is_urgent { plan } else { probes }
+/// The nodes whose daemons have returned, and whose probes are planned or running. The others have recovered.
+pub(in crate::core) fn nodes_being_probed(context: &mut Context, plan: &Plan) -> BTreeSet<String> {
+    let is_probed = |node: &String| {
+        plan.steps.iter().any(|step| step.is_probe() && step.node() == Some(node))
+            || context.commands.operations().any(|open| open.is_probe() && open.node == *node)
+    };
+    let returned = nodes_where(context, |stage| matches!(stage, RestartStage::Probing { .. }));
+    let (probed, recovered): (BTreeSet<String>, _) = returned.into_iter().partition(is_probed);
+    recovered.iter().for_each(|node| set_stage(context, node, RestartStage::Over));
+    probed
 }
 
-/// A probe has found an instance stopped. If it has died with the daemon, no stop has removed its promotion score, and it may have
-/// lost the data that the score stood for.
-pub(in crate::core) fn drop_restored_score(context: &mut Context, node: &str, instance: &str) {
-    if context.shared.restarts.get(node).is_none_or(|restart| restart.stage != RestartStage::Probing) {
-        return;
-    }
-    for name in [instance, base_name(instance)].map(|name| format!("master-{name}")) {
-        if newest_attribute(context, node, &name).is_some() {
-            update_attribute(context, node, &name, None, false, None);
-        }
-    }
+/// Cuts a plan down to its probes on some nodes, if it has any. The rest of it takes the services of these nodes for stopped. The
+/// result of each probe leads to the next decision.
+pub(in crate::core) fn keep_only_probes(plan: &mut Plan, nodes: &BTreeSet<String>) -> bool {
+    let is_their_probe = |step: &PlanStep| step.is_probe() && step.node().is_some_and(|node| nodes.contains(node));
+    let probes = (!nodes.is_empty()).then(|| plan.clone().without(|step| !is_their_probe(step)));
+    probes.filter(|probes| !probes.steps.is_empty()).map(|probes| *plan = probes).is_some()
 }
 
 /// Whether a node is lost although corosync still counts it, and nobody wants it to go.
@@ -129,14 +121,6 @@ fn lost_nodes(context: &Context) -> impl Iterator<Item = &str> {
     expected.filter_map(|state| state.attr("uname")).filter(|name| !context.members.online().has(name))
 }
 
-/// The visible and the private attributes. A value that waits for its delay comes again with the agent's next monitor.
-fn attributes_of(context: &Context, node: &str) -> BTreeMap<String, String> {
-    let private = context.shared.attributes.iter().filter(|(_, attribute)| attribute.is_private);
-    let private = private.filter_map(|(name, attribute)| Some((name.as_str(), attribute.hidden.get(node)?.as_deref()?)));
-    let all = transient_attributes(context.document.cib(), node).chain(private);
-    all.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
-}
-
 fn boot_of(context: &Context, node: &str) -> Option<String> {
     context.shared.fencing.daemon(node)?.boot.clone()
 }
@@ -145,7 +129,10 @@ fn nodes_where(context: &Context, is_meant: impl Fn(&RestartStage) -> bool) -> B
     context.shared.restarts.iter().filter(|(_, restart)| is_meant(&restart.stage)).map(|(node, _)| node.clone()).collect()
 }
 
-fn set_stage(context: &mut Context, node: &str, stage: RestartStage) {
+pub(super) fn set_stage(context: &mut Context, node: &str, stage: RestartStage) {
+    if !matches!(stage, RestartStage::Awaited { .. }) && newest_attribute(context, node, AWAITED_DAEMON).is_some() {
+        set_transient_attribute(context, node, AWAITED_DAEMON, None);
+    }
     let crashes = context.shared.restarts.get(node).map(|restart| restart.crashes.clone()).unwrap_or_default();
     context.share(SharedChange::Restart { node: node.to_owned(), restart: DaemonRestart { crashes, stage } });
 }

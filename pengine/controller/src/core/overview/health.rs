@@ -95,10 +95,16 @@ impl Overview<'_> {
     /// Says more about an unclean node than the document can.
     fn add_node_issues(&self, verdict: &mut Verdict) {
         let failed = self.fencer.failures().cloned().map(|failure| self.failed_to_fence(failure));
-        let awaited = awaited_daemons(self.context).into_keys();
-        let awaited = awaited.map(|node| Issue::problem(IssueKind::AwaitedDaemon { node: node.to_owned() }, None));
+        let daemons = awaited_daemons(self.context);
+        let awaited = daemons.keys().map(|&node| Issue::problem(IssueKind::AwaitedDaemon { node: node.to_owned() }, None));
         let known: Vec<Issue> = failed.chain(awaited).chain(self.missing_nodes()).collect();
         verdict.retain(|issue| {
+            if let IssueKind::Unmet(Shortfall { hindrance, .. }) = &mut issue.what
+                && let Hindrance::Fencing(nodes) = hindrance
+                && nodes.iter().any(|node| daemons.contains_key(node.as_str()))
+            {
+                *hindrance = Hindrance::AwaitedDaemons(std::mem::take(nodes));
+            }
             let IssueKind::UncleanNode { node, is_being_fenced } = &mut issue.what else { return true };
             *is_being_fenced = self.context.shared.fencing.is_fencing(node);
             issue.remedy.take_if(|_| *is_being_fenced);

@@ -12,16 +12,25 @@ impl Overview<'_> {
     pub(crate) fn status(&self) -> ClusterStatus {
         let settings = self.context.engine_settings();
         let mut snapshot = Snapshot::read(self.context.document.cib(), &settings).with_all_failures();
-        let status = snapshot.status();
+        let status = self.status_without_text(&snapshot.status());
+        ClusterStatus { text: self.text_of_status(&mut snapshot, "Cluster status"), ..status }
+    }
+
+    /// The state as the document has it.
+    pub(crate) fn recorded_status(&self) -> document::ClusterStatus {
+        Snapshot::read(self.context.document.cib(), &self.context.engine_settings()).with_all_failures().status()
+    }
+
+    pub(crate) fn status_without_text(&self, status: &document::ClusterStatus) -> ClusterStatus {
         ClusterStatus {
             local_node: self.context.settings.node.clone(),
             nodes: status.nodes.iter().map(|node| self.node_status(node)).collect(),
             resources: status.primitives().into_iter().flat_map(|primitive| self.resource_status(primitive)).collect(),
-            failures: failures(&status),
+            failures: failures(status),
             have_quorum: self.context.members.online().quorum,
             transition: self.executor.status(self.context),
             version: self.context.document.version(),
-            text: self.text_of_status(&mut snapshot, "Cluster status"),
+            text: String::new(),
         }
     }
 

@@ -17,7 +17,7 @@ pub use attributes::{Attribute, NodeAttributes};
 pub use deadline::Deadline;
 pub use fencing::{FencingChange, JoinedDaemon, SharedFencing};
 pub use notifications::{ActionKey, NotificationChange, OwedNotifications, OwedStep, TransitionKey};
-pub use restarts::{DaemonRestart, RestartStage};
+pub use restarts::{DaemonRestart, KeptFailure, KeptState, RestartStage};
 
 use super::status_change::StatusChange;
 use super::{Caller, Document};

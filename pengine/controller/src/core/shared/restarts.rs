@@ -1,6 +1,6 @@
 //! What the cluster remembers about a node whose daemon has crashed (NODE-50).
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -20,21 +20,42 @@ pub enum RestartStage {
     /// The cluster waits for the next daemon.
     Awaited {
         until: Deadline,
-        /// The boot of the machine that the attributes belong to.
+        /// The boot of the machine at the crash.
         boot: Option<String>,
-        /// The transient attributes that the node had.
-        attributes: BTreeMap<String, String>,
+        kept: KeptState,
     },
     /// The next daemon has joined, and the cluster finds out what runs on its node.
-    Probing,
+    Probing {
+        kept: KeptState,
+    },
     Over,
+}
+
+/// What the cluster knew about the node, and probes can't find out again.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeptState {
+    /// The transient attributes, until the node has them again.
+    pub(crate) attributes: BTreeMap<String, String>,
+    /// The last failures, by the names of their histories.
+    pub(crate) failures: BTreeMap<String, KeptFailure>,
+    /// The primitives that have to restart there.
+    pub(crate) restarts: BTreeSet<String>,
+}
+
+/// The last failure of an instance.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeptFailure {
+    /// The attributes of its entry in the history.
+    pub(crate) entry: BTreeMap<String, String>,
+    /// No result came after it, so the instance is still failed or blocked.
+    pub(crate) is_newest: bool,
 }
 
 impl DaemonRestart {
     pub(super) fn deadline_mut(&mut self) -> Option<&mut Deadline> {
         match &mut self.stage {
             RestartStage::Awaited { until, .. } => Some(until),
-            RestartStage::Probing | RestartStage::Over => None,
+            RestartStage::Probing { .. } | RestartStage::Over => None,
         }
     }
 }
