@@ -174,7 +174,7 @@ impl Plan {
     }
 }
 
-fn parse(document: &str) -> Result<Cib, Problem> {
+pub(crate) fn parse(document: &str) -> Result<Cib, Problem> {
     Cib::parse(document).map(with_assumed_zone).map_err(|error| Problem::Internal(error.to_string()))
 }
 

@@ -2,12 +2,17 @@
 
 use axum::extract::{Query, State};
 use maud::{Markup, html};
+use pengine::search::WhyNot;
 use pengine::simulate::Injections;
+use pengine::{Cib, Settings};
 use pengine_control::{Change, NodeChange, Reply, Request};
+use pengine_controller::scenario::{Question, QuestionError};
 
 use crate::access::Visitor;
 use crate::app::Shared;
+use crate::clock::now;
 use crate::cluster::{in_background, off_topic};
+use crate::diagnosis::passages;
 use crate::document::editable;
 use crate::layout::page;
 use crate::overview::{Board, Condition, Service};
@@ -25,6 +30,8 @@ const FEW: usize = 8;
 
 /// The name of the field for quorum.
 const QUORUM: &str = "quorum";
+/// The name of the field for an expectation.
+const EXPECTED: &str = "expect";
 
 pub(super) async fn show(
     Visitor(session): Visitor,
@@ -53,7 +60,8 @@ pub(super) async fn show(
     let gone = injections.node_fail.len() + injections.node_down.len();
     let is_minority = gone > 0 && !loses_quorum && !has_majority(online.saturating_sub(gone), online);
     let is_unknown = !failing.is_empty() && injections.operations.is_empty();
-    let is_asked = !injections.is_empty() || !standby.is_empty() || loses_quorum;
+    let expected = value(EXPECTED).trim().to_owned();
+    let is_asked = !injections.is_empty() || !standby.is_empty() || loses_quorum || !expected.is_empty();
     let plan = if is_asked {
         let standby = standby.into_iter().map(|node| Change::Node { node, change: NodeChange::Standby { on: true } });
         let document = match app.cluster.ask(&session.user, Request::Outcome { changes: standby.collect() }).await? {
@@ -62,10 +70,19 @@ pub(super) async fn show(
         };
         let plan = in_background(move || {
             let document = if loses_quorum { without_quorum(&document)? } else { document };
-            Plan::of(&document, injections, PlannedFor::Now)
+            let answer = (!expected.is_empty()).then(|| why_not(&document, &expected, injections.clone())).transpose()?;
+            Ok::<_, Problem>((Plan::of(&document, injections, PlannedFor::Now)?, answer))
         });
-        let plan = plan.await??;
-        Some(plan::element(&plan))
+        let (plan, answer) = plan.await??;
+        Some(html! {
+            @match answer {
+                Some(Ok((answer, cib))) => section #expectation { h2 { "Your expectation" } (passages(&session, &answer.passages(), &cib)) },
+                Some(Err(error)) => p.verdict.notable role="alert" { (error) },
+                None => {},
+            }
+            h2 { "What the cluster would do" }
+            (plan::element(&plan))
+        })
     } else {
         None
     };
@@ -95,15 +112,26 @@ pub(super) async fn show(
                         option value="lost" selected[value(QUORUM) == "lost"] { "is lost" }
                     }
                 }
+                div {
+                    label for=(EXPECTED) { "I expect" }
+                    input #(EXPECTED) name=(EXPECTED) value=(value(EXPECTED)) placeholder="such as: web on alice";
+                }
             }
             div.buttons { button.main { "Try it" } a href=(super::audit::PATH) { "Try every failure" } }
         }
         @if is_unknown { p.verdict.notable role="alert" { (no_failure(failing, &parts)) } }
         @if is_minority { p.verdict.notable { "So many nodes are gone that the others normally lose the quorum. Choose that, too." } }
         @if !is_asked && !chosen.is_empty() && !is_unknown { p { "Choose something that fails." } }
-        @if let Some(plan) = plan { h2 { "What the cluster would do" } (plan) }
+        @if let Some(plan) = plan { (plan) }
     };
     Ok(page(&session, PATH, "What if", &content))
+}
+
+/// The answer to an expectation with the CIB that it is for, or the mistake in the expectation.
+fn why_not(document: &str, expected: &str, injections: Injections) -> Result<Result<(WhyNot, Cib), QuestionError>, Problem> {
+    let (cib, settings) = (plan::parse(document)?, Settings { now: now(), ..Settings::default() });
+    let question = Question::default().expect(expected).after(injections);
+    Ok(question.answer(&cib, &settings).map(|answer| (answer, cib)))
 }
 
 /// The same document without quorum.

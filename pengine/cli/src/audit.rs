@@ -4,6 +4,8 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 use pengine::audit::{Audit, Premises, Scenario};
+use pengine::cib::ElementRef;
+use pengine::cib::edit::is_resource;
 use pengine_host::files::NewFile;
 
 use super::answer;
@@ -64,6 +66,9 @@ pub struct AuditArgs {
     /// Assume that each node can be fenced, even without a fence device
     #[arg(long)]
     assume_fencing: bool,
+    /// Accept that these resources don't survive each failure, such as helpers that belong to one node
+    #[arg(long, value_name = "RESOURCE,...", value_delimiter = ',')]
+    accept_loss: Vec<String>,
     /// Number of nodes that have quorum [default: more than half of them, or one of two]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     quorum: Option<u16>,
@@ -129,6 +134,7 @@ impl AuditArgs {
         for Attribute { node, name, value } in &self.attribute {
             premises = premises.attribute(node.as_deref(), name, value);
         }
+        premises = self.accept_loss.iter().fold(premises, |premises, resource| premises.accepting_loss_of(resource));
         if self.assume_fencing {
             premises = premises.working_fencing();
         }
@@ -156,6 +162,10 @@ pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandErr
     args.output.iter().try_for_each(|output| source.refuse_as_output(output))?;
     let mut cib = source.parse_excerpt(source.read_text()?)?;
     let settings = answer::settings(&source, &mut cib, args.set_datetime.as_deref());
+    let resources = || cib.resources().into_iter().flat_map(ElementRef::descendants).filter(|at| is_resource(at.name()));
+    if let Some(unknown) = args.accept_loss.iter().find(|name| resources().all(|at| at.id() != Some(name))) {
+        return Err(CommandError::new(status::USAGE, format_args!("--accept-loss: there is no resource '{unknown}'")));
+    }
     let audit = Audit::begin_with(&cib, &settings, &args.premises()).map_err(|error| {
         let status = if args.premises() == Premises::default() { status::UNUSABLE } else { status::USAGE };
         CommandError::new(status, format_args!("{}: {error}", source.name()))

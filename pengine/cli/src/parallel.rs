@@ -41,7 +41,7 @@ pub(super) fn map<T: Sync, R: Send + Sync>(
 }
 
 /// Returns a progress bar. It is hidden unless standard error is a terminal.
-fn progress_bar(length: usize, noun: &str) -> ProgressBar {
+pub(super) fn progress_bar(length: usize, noun: &str) -> ProgressBar {
     if !io::stderr().is_terminal() {
         return ProgressBar::hidden();
     }

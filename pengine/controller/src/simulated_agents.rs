@@ -84,6 +84,13 @@ impl Agents {
         self.attributes.retain(|(_, own), _| own != node);
     }
 
+    /// Takes over what runs on a node in another world.
+    pub(crate) fn take_node_of(&mut self, other: &Self, node: &str) {
+        self.active.retain(|(_, own), _| own != node);
+        self.active
+            .extend(other.active.iter().filter(|((_, own), _)| own == node).map(|(place, found)| (place.clone(), found.clone())));
+    }
+
     /// Changes an instance without the cluster.
     pub(crate) fn set(&mut self, place: Place, found: Outcome) {
         match found {

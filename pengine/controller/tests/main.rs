@@ -11,4 +11,5 @@ mod situations;
 mod texts;
 mod time_zones;
 mod verdicts;
+mod why_not;
 mod world;

@@ -99,7 +99,9 @@ fn transition(palette: Palette, transition: &TransitionStatus, is_healthy: bool)
     let TransitionStatus { state, number, done, total, running, next_check } = transition;
     let progress = format!("{done} of {} done", counted(*total, "action"));
     let (tone, words) = match state {
-        TransitionState::Starting => (Tone::Notable, "The daemon is starting".to_owned()),
+        TransitionState::Starting => {
+            (Tone::Notable, "No decision is known yet: the daemon is starting, or waits for other nodes".to_owned())
+        }
         TransitionState::Idle if is_healthy => (Tone::Good, "Idle: nothing to do".to_owned()),
         TransitionState::Idle => {
             (Tone::Notable, "Idle: nothing can be done now, but something needs attention: see above".to_owned())

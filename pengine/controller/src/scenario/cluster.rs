@@ -5,15 +5,17 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use pengine::Cib;
+use pengine::agent::AgentAttribute;
 use pengine::transition::Work;
 use pengine_control::Happening;
 
 use super::diary::{Action, Diary, Key, Plan, Selection, describe};
 use super::faults::{Faults, state_after};
+use super::judge::Judge;
 use super::names::Names;
-use super::step::{End, Quorum};
+use super::step::{End, NodeCondition, Quorum};
 use crate::controller::{Controller, Error, Event, Job, JobId, Message, Notice, Outcome, Time};
-use crate::core::{WATCHDOG_AGENT, split_fencing_key};
+use crate::core::{WATCHDOG_AGENT, base_name, split_fencing_key};
 use crate::simulated_agents::{self, Agents, Place, place_of};
 
 /// How often the time goes on for one line at most.
@@ -42,7 +44,11 @@ pub(super) struct Cluster {
     pub faults: Faults,
     pub diary: Diary,
     pub online: BTreeSet<String>,
+    /// The nodes that the online ones can't reach. Their services go on.
+    pub cut_off: BTreeSet<String>,
     pub quorum: Quorum,
+    /// The promotion scores that agents set when they fail, by primitive and node.
+    pub scores_after_failure: BTreeMap<(String, String), Option<String>>,
     /// The instances whose next monitor will find something new.
     pub watched: BTreeSet<Place>,
     /// These actions take nearly all of their timeout.
@@ -67,7 +73,9 @@ impl Cluster {
             faults: Faults::default(),
             diary: Diary::default(),
             online: BTreeSet::new(),
+            cut_off: BTreeSet::new(),
             quorum: Quorum::ByVotes,
+            scores_after_failure: BTreeMap::new(),
             watched: BTreeSet::new(),
             slow: None,
             refusal: None,
@@ -87,12 +95,33 @@ impl Cluster {
         votes > 0 && if self.quorum == Quorum::ByVotes { 2 * votes > all || all == 2 } else { self.quorum == Quorum::Kept }
     }
 
+    pub fn judge(&self) -> Judge<'_> {
+        let condition_of = Box::new(|node: &str| {
+            if !self.online.contains(node) {
+                NodeCondition::Offline
+            } else if self.controller.status().nodes.iter().any(|known| known.name == node && known.standby) {
+                NodeCondition::Standby
+            } else {
+                NodeCondition::Online
+            }
+        });
+        Judge {
+            names: &self.names,
+            agents: &self.agents,
+            diary: &self.diary,
+            has_quorum: self.has_quorum(),
+            condition_of,
+            is_forecast: false,
+        }
+    }
+
     pub fn report_members(&mut self) {
         self.tell(Event::members(&self.online, self.has_quorum()));
     }
 
     pub fn switch_on(&mut self, nodes: &BTreeSet<&str>) {
         self.online.extend(nodes.iter().map(|&node| node.to_owned()));
+        self.cut_off.retain(|node| !nodes.contains(node.as_str()));
         self.report_members();
         for ((node, name), value) in self.attributes.clone().into_iter().filter(|((node, _), _)| nodes.contains(node.as_str())) {
             self.tell(Event::Attribute { node, name, value });
@@ -105,6 +134,14 @@ impl Cluster {
             self.agents.switch_off(node);
             self.running.retain(|_, (job, _)| job.work().resource().is_none() || job.work().node() != node);
         }
+        self.report_members();
+    }
+
+    /// Loses the contact with some nodes, whose services go on.
+    pub fn lose_contact(&mut self, nodes: BTreeSet<String>) {
+        self.online.retain(|node| !nodes.contains(node));
+        self.running.retain(|_, (job, _)| job.work().resource().is_none() || !nodes.contains(job.work().node()));
+        self.cut_off.extend(nodes);
         self.report_members();
     }
 
@@ -150,6 +187,7 @@ impl Cluster {
             let job_end = self.running.keys().next().map(|(at, _)| *at);
             let times = [job_end, self.controller.poll_timeout(), is_waiting.then_some(end)];
             let Some(next) = times.into_iter().flatten().min() else { return Ok(()) };
+            self.diary.elapsed += next.max(self.now).since(self.now);
             self.now = self.now.max(next);
             self.tell(Event::Tick);
             while let Some(entry) = self.running.first_entry().filter(|entry| entry.key().0 <= self.now) {
@@ -207,6 +245,14 @@ impl Cluster {
                 if let End::Exit(status) = end { Err(status) } else { Ok(Outcome::TimedOut) }
             }
         };
+        let is_dead = matches!((work, &outcome), (Work::Monitor { interval: Some(_), .. }, Ok(Outcome::Stopped)));
+        let primitive = base_name(&place.0);
+        if (is_dead || failure.is_some())
+            && let Some(score) = self.scores_after_failure.remove(&(primitive.to_owned(), place.1.clone()))
+        {
+            // The node is online, because it has run the job.
+            let _ = self.set_attribute(&place.1, &AgentAttribute::promotion_score(primitive).name, score.as_deref());
+        }
         for update in self.agents.update_attributes(job) {
             if !matches!(&update, Event::Attribute { node, name, .. } if self.attributes.contains_key(&(node.clone(), name.clone())))
             {
@@ -251,6 +297,7 @@ impl Cluster {
             }
         }
         self.diary.end_fencing_unless(|node| self.controller.core().is_being_fenced(node));
+        gone.iter().filter(|node| self.cut_off.remove(*node)).for_each(|node| self.agents.switch_off(node));
         gone.retain(|node| self.online.contains(node));
         if !gone.is_empty() {
             self.switch_off(gone.iter().map(String::as_str));

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use std::time::Duration;
 
 use pengine::Settings;
 use pengine::transition::Work;
@@ -31,6 +32,8 @@ pub(super) struct Action {
     /// The numbers of its beginning and its end among those of all actions.
     pub began: usize,
     pub ended: Option<usize>,
+    /// How long after the last event it has ended.
+    pub took: Duration,
     pub has_succeeded: bool,
     pub plan: Option<Rc<Plan>>,
 }
@@ -56,6 +59,8 @@ pub(super) struct Diary {
     pub story: Vec<String>,
     /// The newest plan.
     pub plan: Option<Rc<Plan>>,
+    /// The time since the last event.
+    pub elapsed: Duration,
     open: BTreeMap<Key, usize>,
     moments: usize,
 }
@@ -80,6 +85,12 @@ impl Diary {
         *self = Self { plan: self.plan.take(), ..Self::default() };
     }
 
+    /// Counts the time from now on. What has ended before has taken none of it.
+    pub fn note_event(&mut self) {
+        self.elapsed = Duration::ZERO;
+        self.actions.iter_mut().for_each(|action| action.took = Duration::ZERO);
+    }
+
     /// One fencing may call several devices, or none. So it is noted as a whole, and its jobs are not.
     pub fn begin_job(&mut self, job: &Job) {
         if job.work().resource().is_some() {
@@ -100,6 +111,7 @@ impl Diary {
             is_of_device,
             began: self.moments,
             ended: None,
+            took: Duration::ZERO,
             has_succeeded: false,
             plan: self.plan.clone(),
         });
@@ -123,14 +135,16 @@ impl Diary {
     /// Ends the fencing that the controller has called off.
     pub fn end_fencing_unless(&mut self, goes_on: impl Fn(&str) -> bool) {
         let fencing = self.open.range(Key::Fencing(String::new())..);
-        let over = fencing.filter(|&(_, &index)| self.actions.get(index).is_some_and(|action| !goes_on(&action.node)));
+        let over = fencing.filter(|&(_, &index)| {
+            self.actions.get(index).is_some_and(|action| action.verb == Verb::Fence && !goes_on(&action.node))
+        });
         over.map(|(key, _)| key.clone()).collect::<Vec<_>>().iter().for_each(|key| self.end(key, false));
     }
 
     pub fn end(&mut self, key: &Key, has_succeeded: bool) {
         if let Some(action) = self.open.remove(key).and_then(|index| self.actions.get_mut(index)) {
             self.moments += 1;
-            (action.ended, action.has_succeeded) = (Some(self.moments), has_succeeded);
+            (action.ended, action.took, action.has_succeeded) = (Some(self.moments), self.elapsed, has_succeeded);
         }
     }
 }

@@ -21,7 +21,9 @@ impl Cluster {
     /// Tells the cluster of an event. Returns how long it must run at least.
     pub(super) fn begin_event(&mut self, event: &Event<'_>, line: Word<'_>, files: &dyn Files) -> Result<Duration, Objection> {
         let refused = |error: controller::Error| Mistake::Refused(error.to_string()).at(line.span());
+        self.diary.note_event();
         match event {
+            Event::Isolate(nodes) => self.isolate(&self.online_nodes(nodes)?),
             Event::Begin => self.switch_on(&self.names.nodes.clone().iter().map(String::as_str).collect()),
             Event::Crash(nodes) => self.crash(nodes)?,
             Event::Fail(Target { name, node: None }) if self.names.is_node(*name)? => self.crash(&[*name])?,
@@ -47,9 +49,14 @@ impl Cluster {
                     self.set_attribute(node, name, *value).map_err(refused)?;
                 }
             }
-            Event::PromotionScore { resource, score, nodes } => {
+            Event::PromotionScore { resource, score, nodes, is_after_failure } => {
                 let nodes = self.names.all_nodes(nodes)?;
                 for primitive in self.names.promotable_primitives(*resource)?.to_vec() {
+                    if *is_after_failure {
+                        let places = nodes.iter().map(|&node| (primitive.clone(), node.to_owned()));
+                        self.scores_after_failure.extend(places.map(|place| (place, score.map(str::to_owned))));
+                        continue;
+                    }
                     let name = AgentAttribute::promotion_score(&primitive).name;
                     nodes.iter().try_for_each(|node| self.set_attribute(node, &name, *score)).map_err(refused)?;
                 }

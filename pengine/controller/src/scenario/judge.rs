@@ -1,12 +1,14 @@
 //! Decides whether an expectation holds. It looks at what really runs, and not at what the controller believes.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
-use super::cluster::Cluster;
-use super::diary::{Action, Selection};
+use super::diary::{Action, Diary, Selection};
+use super::names::Names;
 use super::objection::Objection;
 use super::step::{Expectation, NodeCondition, Nodes, Pattern, Role, Verb, Word};
 use crate::controller::Outcome;
+use crate::simulated_agents::Agents;
 
 /// How the cluster differs from an expectation.
 #[derive(Debug)]
@@ -27,15 +29,33 @@ pub(super) enum Question {
 }
 
 impl Miss {
+    /// An order has held only because all simulated agents are equally quick.
+    pub(super) fn by_chance(late: &Action, early: &Action) -> Self {
+        let message = format!("nothing makes '{}' wait for '{}': it came later only by chance", early.text, late.text);
+        Self { message, question: Question::Cluster }
+    }
+
     fn of_action(message: String, action: &Action) -> Self {
         Self { message, question: Question::Action(Box::new(action.clone())) }
     }
 }
 
-impl Cluster {
+/// A cluster that has come to rest, and what it has done on the way.
+pub(super) struct Judge<'j> {
+    pub names: &'j Names,
+    pub agents: &'j Agents,
+    pub diary: &'j Diary,
+    pub has_quorum: bool,
+    /// All this has yet to happen.
+    pub is_forecast: bool,
+    pub condition_of: Box<dyn Fn(&str) -> NodeCondition + 'j>,
+}
+
+impl<'j> Judge<'j> {
     /// Returns None if an expectation holds. Fails if it has unknown names.
     pub(super) fn judge(&self, expectation: &Expectation<'_>) -> Result<Option<Miss>, Objection> {
-        let unwanted = |action: &Action| Miss::of_action(format!("the cluster has begun to {}", action.text), action);
+        let begins = self.tense("has begun to", "is going to");
+        let unwanted = |action: &Action| Miss::of_action(format!("the cluster {begins} {}", action.text), action);
         let mut actions = self.diary.actions.iter();
         Ok(match expectation {
             Expectation::Placed { resource, role, nodes } => {
@@ -60,22 +80,29 @@ impl Cluster {
                         if *is_wanted { !found.is_empty() && found.is_subset(&there) } else { found.is_disjoint(&there) }
                     };
                     let miss = self.find_misplaced(*resource, Role::Running, fits)?;
-                    misses.extend(
-                        miss.map(|miss| Miss { message: format!("{}, and {}", miss.message, self.state_of(primitive)), ..miss }),
-                    );
+                    misses.extend(miss.map(|miss| Miss {
+                        message: format!("{}, and {}", miss.message, self.present_state_of(primitive)),
+                        ..miss
+                    }));
                 }
                 misses.into_iter().next()
             }
             Expectation::Node { node, state } => {
-                let (found, text) = self.condition_of(self.names.node(*node)?);
+                let found = (self.condition_of)(self.names.node(*node)?);
+                let text = match found {
+                    NodeCondition::Offline => "offline",
+                    NodeCondition::Standby => "in standby",
+                    NodeCondition::Online => "online",
+                };
                 (found != *state).then(|| Miss { message: format!("{node} is {text}"), question: Question::Cluster })
             }
-            Expectation::Quorum(is_wanted) => (self.has_quorum() != *is_wanted).then(|| {
-                let (online, all, has) = (self.online.len(), self.names.nodes.len(), if *is_wanted { "has no" } else { "has" });
+            Expectation::Quorum(is_wanted) => (self.has_quorum != *is_wanted).then(|| {
+                let online = self.names.nodes.iter().filter(|node| (self.condition_of)(node) != NodeCondition::Offline).count();
+                let (all, has) = (self.names.nodes.len(), if *is_wanted { "has no" } else { "has" });
                 Miss { message: format!("the cluster {has} quorum, with {online} of {all} nodes"), question: Question::Cluster }
             }),
             Expectation::Actions(patterns) => self.find_disorder(patterns)?,
-            Expectation::NoAction(pattern) => self.select(pattern)?.among(&self.diary).next().map(unwanted),
+            Expectation::NoAction(pattern) => self.select(pattern)?.among(self.diary).next().map(unwanted),
             Expectation::NoActions(None) => actions.find(|action| !action.is_of_device).map(unwanted),
             Expectation::NoActions(Some(resource)) => {
                 let primitives = self.names.primitives(*resource)?;
@@ -83,6 +110,28 @@ impl Cluster {
             }
             Expectation::NoFencing => actions.find(|action| action.verb == Verb::Fence).map(unwanted),
         })
+    }
+
+    /// Finds an action that an expectation is about, and that has ended too late.
+    pub(super) fn find_delay(&self, expectation: &Expectation<'_>, limit: Duration) -> Result<Option<Miss>, Objection> {
+        let actions = self.diary.actions.iter();
+        let meant: Vec<&Action> = match expectation {
+            Expectation::Placed { resource, .. }
+            | Expectation::Absent { resource, .. }
+            | Expectation::Together { resource, .. } => {
+                let primitives = self.names.primitives(*resource)?;
+                actions.filter(|action| !action.verb.is_of_node() && primitives.contains(&action.subject)).collect()
+            }
+            Expectation::Node { node, .. } => actions.filter(|action| action.node == node.text).collect(),
+            Expectation::Actions(patterns) => {
+                let selections = patterns.iter().map(|pattern| self.select(pattern)).collect::<Result<Vec<_>, _>>()?;
+                selections.iter().flat_map(|selection| selection.among(self.diary)).collect()
+            }
+            Expectation::Quorum(_) | Expectation::NoAction(_) | Expectation::NoActions(_) | Expectation::NoFencing => Vec::new(),
+        };
+        let last = meant.into_iter().max_by_key(|action| action.took).filter(|action| action.took > limit);
+        let message = |late: &Action| format!("'{}' has ended only after {:.1} s", late.text, late.took.as_secs_f64());
+        Ok(last.map(|late| Miss { message: message(late), question: Question::Cluster }))
     }
 
     /// The actions that a pattern describes.
@@ -96,29 +145,34 @@ impl Cluster {
     }
 
     /// An action of `first` that had not ended when one of `then` began, and that one.
-    pub(super) fn overlap(&self, first: &Selection, then: &Selection) -> Option<(&Action, &Action)> {
-        let early = then.among(&self.diary).next()?;
-        first.among(&self.diary).find(|late| late.ended.is_none_or(|ended| ended > early.began)).map(|late| (late, early))
+    pub(super) fn overlap(&self, first: &Selection, then: &Selection) -> Option<(&'j Action, &'j Action)> {
+        let early = then.among(self.diary).next()?;
+        first.among(self.diary).find(|late| late.ended.is_none_or(|ended| ended > early.began)).map(|late| (late, early))
     }
 
     fn find_disorder(&self, patterns: &[Pattern<'_>]) -> Result<Option<Miss>, Objection> {
         let selections = patterns.iter().map(|pattern| self.select(pattern)).collect::<Result<Vec<_>, _>>()?;
         for (pattern, selection) in patterns.iter().zip(&selections) {
-            let done = selection.among(&self.diary).filter(|action| action.has_succeeded);
+            let done = selection.among(self.diary).filter(|action| action.has_succeeded);
             let done: BTreeSet<&String> = done.map(|action| &action.subject).collect();
             if let Some(subject) = selection.subjects.iter().find(|subject| !done.contains(subject)) {
-                let message = match selection.among(&self.diary).any(|action| action.subject == *subject) {
-                    true => format!("the {pattern} has not succeeded"),
-                    false if done.is_empty() => format!("there was no {pattern}"),
-                    false => format!("the {pattern} did not include {subject}"),
+                let message = match selection.among(self.diary).any(|action| action.subject == *subject) {
+                    true => format!("the {pattern} {}", self.tense("has not succeeded", "fails")),
+                    false if done.is_empty() => format!("there {} no {pattern}", self.tense("was", "is")),
+                    false => format!("the {pattern} {} not include {subject}", self.tense("did", "does")),
                 };
                 let question = if pattern.verb.is_of_node() { Question::Cluster } else { Question::Primitive(subject.clone()) };
                 return Ok(Some(Miss { message, question }));
             }
         }
         let overlap = selections.iter().zip(selections.iter().skip(1)).find_map(|(first, then)| self.overlap(first, then));
+        let (begins, ends) = (self.tense("began", "begins"), self.tense("had ended", "has ended"));
         Ok(overlap
-            .map(|(late, early)| Miss::of_action(format!("'{}' began before '{}' had ended", early.text, late.text), early)))
+            .map(|(late, early)| Miss::of_action(format!("'{}' {begins} before '{}' {ends}", early.text, late.text), early)))
+    }
+
+    fn tense(&self, past: &'static str, future: &'static str) -> &'static str {
+        if self.is_forecast { future } else { past }
     }
 
     /// Finds a primitive of a resource whose instances in a role are on nodes that don't fit.
@@ -146,12 +200,19 @@ impl Cluster {
         Ok(wrong.map(|primitive| Miss { message: self.state_of(primitive), question: Question::Primitive(primitive.clone()) }))
     }
 
-    pub(super) fn nodes_of<'c>(&'c self, primitive: &'c str, role: Role) -> BTreeSet<&'c str> {
+    pub(super) fn nodes_of<'c>(&self, primitive: &'c str, role: Role) -> BTreeSet<&'c str>
+    where
+        'j: 'c,
+    {
         self.agents.instances(primitive).filter(|(_, found)| has_role(found, role)).map(|((_, node), _)| node.as_str()).collect()
     }
 
     /// For example `db is promoted on alice, and is running on bob, carol`.
     fn state_of(&self, primitive: &str) -> String {
+        format!("{}{}", self.tense("", "in the end "), self.present_state_of(primitive))
+    }
+
+    fn present_state_of(&self, primitive: &str) -> String {
         let broken = self.agents.instances(primitive).filter(|(_, found)| !has_role(found, Role::Running));
         let states = [
             ("is promoted", self.nodes_of(primitive, Role::Promoted)),
@@ -161,17 +222,8 @@ impl Cluster {
         let states = states.into_iter().filter(|(_, nodes)| !nodes.is_empty());
         let parts: Vec<String> =
             states.map(|(state, nodes)| format!("{state} on {}", Vec::from_iter(nodes).join(", "))).collect();
-        if parts.is_empty() { format!("{primitive} is stopped") } else { format!("{primitive} {}", parts.join(", and ")) }
-    }
-
-    fn condition_of(&self, node: &str) -> (NodeCondition, &'static str) {
-        if !self.online.contains(node) {
-            (NodeCondition::Offline, "offline")
-        } else if self.controller.status().nodes.iter().any(|known| known.name == node && known.standby) {
-            (NodeCondition::Standby, "in standby")
-        } else {
-            (NodeCondition::Online, "online")
-        }
+        let state = if parts.is_empty() { "is stopped".to_owned() } else { parts.join(", and ") };
+        format!("{primitive} {state}")
     }
 }
 

@@ -14,11 +14,14 @@ mod names;
 mod objection;
 mod play;
 mod read;
+mod split;
 mod step;
+mod why_not;
 
 use pengine::Cib;
 
 pub use objection::Objection;
+pub use why_not::{Question, QuestionError};
 
 /// The files that a scenario names. An error is a message for people.
 pub trait Files {

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::Cib;
 use pengine::cib::edit::{is_resource, pairs_named};
 use pengine::cib::{ElementRef, is_true};
+use pengine::{Cib, Settings, Snapshot};
 
 use super::objection::{Mistake, Objection, name_hint};
 use super::step::Word;
@@ -38,6 +38,21 @@ impl Names {
         self.attributes.extend(["attribute", "score-attribute", "node-attribute"].into_iter().flat_map(values));
         let resources = elements().filter(|element| is_resource(element.name()));
         self.resources.extend(resources.filter_map(|element| Some((element.id()?.to_owned(), Resource::of(element)))));
+    }
+
+    /// Adds what only a question may name: remote nodes, and the roles of any clone. It may just lack `promotable`.
+    pub fn learn_possible(&mut self, cib: &Cib, settings: &Settings) {
+        let all = cib.resources().into_iter().flat_map(ElementRef::descendants);
+        let cloned =
+            all.filter(|at| std::iter::successors(Some(*at), |at| at.parent()).any(|at| matches!(at.name(), "clone" | "bundle")));
+        for id in cloned.filter_map(ElementRef::id) {
+            self.resources.entry(id.to_owned()).and_modify(|resource| resource.is_promotable = true);
+        }
+        let remotes = cib.resources().into_iter().flat_map(ElementRef::descendants);
+        let mut remotes = remotes.filter(|at| at.attr("type") == Some("remote") || at.attr("name") == Some("remote-node"));
+        if remotes.next().is_some() {
+            self.nodes.extend(Snapshot::read(cib, settings).status().nodes.into_iter().map(|node| node.name));
+        }
     }
 
     pub fn node<'t>(&self, word: Word<'t>) -> Result<&'t str, Objection> {

@@ -78,6 +78,8 @@ pub(super) enum Mistake {
     TooLong(usize),
     #[error("the nodes have started without watchdogs; set the watchdog's timeout in the file of 'cluster'")]
     NoWatchdogs,
+    #[error("plans have no times; 'within' works only in the scenarios of 'pengine test'")]
+    NoTime,
     #[error("the cluster refuses this: {0}")]
     Refused(String),
     /// The reader of a file or of the configuration language has made the message.

@@ -38,12 +38,13 @@ pub(super) fn play(scenario: &Scenario<'_>, files: &dyn Files) -> Result<(), Obj
                 episode.events.push((event, *line));
                 episode.happen(&mut cluster, event, *line, files)?;
             }
-            StepKind::Expect(expectation) => {
+            StepKind::Expect(expectation, limit) => {
                 is_over = true;
-                let miss = match (cluster.judge(expectation)?, expectation) {
+                let miss = match (cluster.judge().judge(expectation)?, expectation) {
                     (None, Expectation::Actions(patterns)) => episode.find_accident(&cluster, patterns, files)?,
                     (miss, _) => miss,
                 };
+                let miss = miss.or(limit.map(|limit| cluster.judge().find_delay(expectation, limit)).transpose()?.flatten());
                 miss.map_or(Ok(()), |miss| Err(episode.failure(&cluster, &miss, *line)))?;
             }
         }
@@ -97,14 +98,13 @@ impl Episode<'_, '_> {
     /// slow first action.
     fn find_accident(&self, cluster: &Cluster, patterns: &[Pattern<'_>], files: &dyn Files) -> Result<Option<Miss>, Objection> {
         for (first, then) in patterns.iter().zip(patterns.iter().skip(1)) {
-            let (slow, later) = (cluster.select(first)?, cluster.select(then)?);
+            let (slow, later) = (cluster.judge().select(first)?, cluster.judge().select(then)?);
             let mut again = self.before.clone();
             again.slow = Some(slow.clone());
             // A later event may not fit what the delay has led to. The actions until then still count.
             let _ = self.events.iter().try_for_each(|&(event, line)| self.happen(&mut again, event, line, files));
-            if let Some((late, early)) = again.overlap(&slow, &later) {
-                let message = format!("nothing makes '{}' wait for '{}': it came later only by chance", early.text, late.text);
-                return Ok(Some(Miss { message, question: Question::Cluster }));
+            if let Some((late, early)) = again.judge().overlap(&slow, &later) {
+                return Ok(Some(Miss::by_chance(late, early)));
             }
         }
         Ok(None)

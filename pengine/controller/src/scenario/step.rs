@@ -40,7 +40,7 @@ pub(super) struct Scenario<'t> {
 
 impl Scenario<'_> {
     pub fn has_expectation(&self) -> bool {
-        self.steps.iter().any(|step| matches!(step.kind, StepKind::Expect(_)))
+        self.steps.iter().any(|step| matches!(step.kind, StepKind::Expect(..)))
     }
 }
 
@@ -53,7 +53,8 @@ pub(super) struct Step<'t> {
 #[derive(Debug)]
 pub(super) enum StepKind<'t> {
     Event(Event<'t>),
-    Expect(Expectation<'t>),
+    /// With the time in which it has to come true.
+    Expect(Expectation<'t>, Option<Duration>),
 }
 
 /// Something that happens to the cluster.
@@ -63,6 +64,8 @@ pub(super) enum Event<'t> {
     Begin,
     /// These nodes lose their power at the same moment.
     Crash(Vec<Word<'t>>),
+    /// The network between these nodes and the others fails.
+    Isolate(Vec<Word<'t>>),
     /// A service dies, or a node with this name.
     Fail(Target<'t>),
     Fault(FaultLine<'t>),
@@ -80,6 +83,8 @@ pub(super) enum Event<'t> {
         resource: Word<'t>,
         score: Option<&'t str>,
         nodes: Vec<Word<'t>>,
+        /// The agent sets it when it fails there next.
+        is_after_failure: bool,
     },
     Ticket(Word<'t>, TicketChange),
     Node(Vec<Word<'t>>, NodeChange),

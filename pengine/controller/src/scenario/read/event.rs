@@ -62,6 +62,9 @@ pub(super) fn read<'t>(words: &mut Words<'t>) -> Result<Event<'t>, Objection> {
         words.skip(&["of"]);
         return Ok(Event::Repair(target(words)?));
     }
+    if words.command(&["isolate"], "isolate NODE...") {
+        return Ok(Event::Isolate(nodes(words)?));
+    }
     if words.command(&["join"], "join NODE...") {
         return Ok(Event::Join(nodes(words)?));
     }
@@ -80,7 +83,7 @@ pub(super) fn read<'t>(words: &mut Words<'t>) -> Result<Event<'t>, Objection> {
     if words.command(&["attribute", "set"], "attribute NAME=VALUE on NODE...") {
         return attribute(words);
     }
-    if words.command(&["promotion"], "promotion score RESOURCE SCORE on NODE...") {
+    if words.command(&["promotion"], "promotion score RESOURCE SCORE on NODE... [after failure]") {
         return promotion_score(words);
     }
     if words.command(&["configure"], "configure COMMAND") || words.peek(0).is_some_and(|word| OF_LANGUAGE.contains(&word)) {
@@ -204,7 +207,11 @@ fn promotion_score<'t>(words: &mut Words<'t>) -> Result<Event<'t>, Objection> {
         number if number.parse::<i32>().is_ok() => Some(number),
         _ => return Err(word.is_not("a score", "'promotion score db 100 on alice', or 'none' for the score")),
     };
-    Ok(Event::PromotionScore { resource, score, nodes: nodes_after_on(words)? })
+    let is_after_failure = match words.take_end("after") {
+        Some(end) if !matches!(end.text, "failure" | "a failure") => return Err(end.is_not("an occasion", "'after failure'")),
+        end => end.is_some(),
+    };
+    Ok(Event::PromotionScore { resource, score, nodes: nodes_after_on(words)?, is_after_failure })
 }
 
 fn edit<'t>(words: &mut Words<'t>) -> Result<Edit<'t>, Objection> {
@@ -225,8 +232,11 @@ fn wait<'t>(words: &mut Words<'t>) -> Result<Event<'t>, Objection> {
         return words.rest("the time").map(Event::WaitUntil);
     }
     words.skip(&["for"]);
-    let time = words.rest("the duration")?;
+    duration(words.rest("the duration")?).map(Event::Wait)
+}
+
+pub(super) fn duration(time: Word<'_>) -> Result<Duration, Objection> {
     let with_unit = || time.text.parse::<Span>().ok()?.to_duration(SpanRelativeTo::days_are_24_hours()).ok()?.try_into().ok();
     let duration = time.text.parse().ok().map(Duration::from_secs).or_else(with_unit);
-    duration.map(Event::Wait).ok_or_else(|| time.is_not("a duration", "90s, 5min or 1h30m"))
+    duration.ok_or_else(|| time.is_not("a duration", "90s, 5min or 1h30m"))
 }

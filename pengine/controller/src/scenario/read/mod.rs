@@ -7,7 +7,7 @@ mod words;
 use pengine::cib::parse_epoch_seconds;
 
 use super::objection::{Mistake, Objection};
-use super::step::{Event, Scenario, Step, StepKind, Word};
+use super::step::{Event, Expectation, Scenario, Step, StepKind, Word};
 use words::{Words, lines};
 
 /// What the lines before this one have said.
@@ -44,6 +44,17 @@ pub(super) fn scenario(text: &str) -> Result<Scenario<'_>, Vec<Objection>> {
     }
 }
 
+/// Reads a single expectation. The word `expect` may come before it.
+pub(super) fn lone_expectation(text: &str) -> Result<Expectation<'_>, Objection> {
+    let mut words = Words::of(Word { text, start: 0 }).after_command(expectation::FORM);
+    words.skip(&["expect"]);
+    if let Some(time) = words.take_end("within") {
+        return Err(Mistake::NoTime.at(time.span()));
+    }
+    let expectation = expectation::read(&mut words)?;
+    words.end().map(|()| expectation)
+}
+
 impl<'t> Reader<'t> {
     fn read(&mut self, line: Word<'t>) -> Result<(), Objection> {
         let mut words = Words::of(line);
@@ -66,7 +77,8 @@ impl<'t> Reader<'t> {
             return Ok(());
         }
         let kind = if words.command(&["expect"], expectation::FORM) {
-            StepKind::Expect(expectation::read(&mut words)?)
+            let limit = words.take_end("within").map(event::duration).transpose()?;
+            StepKind::Expect(expectation::read(&mut words)?, limit)
         } else {
             StepKind::Event(event::read(&mut words)?)
         };

@@ -53,6 +53,11 @@ impl<'t> Words<'t> {
         Self { line, rest: words.map(|word| line.part(word)).collect(), tried: Vec::new(), form: "" }
     }
 
+    /// The same words as the rest of a command that is written as `form`.
+    pub fn after_command(self, form: &'static str) -> Self {
+        Self { form, ..self }
+    }
+
     pub fn peek(&self, ahead: usize) -> Option<&'t str> {
         self.rest.get(ahead).map(|word| word.text)
     }
@@ -136,6 +141,14 @@ impl<'t> Words<'t> {
         Ok(self.line.part(&self.line.text[first.start - self.line.start..end - self.line.start]))
     }
 
+    /// Takes the end of the line from a word on, and returns what follows that word.
+    pub fn take_end(&mut self, word: &str) -> Option<Word<'t>> {
+        let at = self.rest.iter().rposition(|known| known.text == word).filter(|&at| at > 0 && at + 1 < self.rest.len())?;
+        let end = self.rest.split_off(at);
+        let span = end.get(1)?.start - self.line.start..end.back()?.span().end - self.line.start;
+        Some(self.line.part(&self.line.text[span]))
+    }
+
     pub fn end(&self) -> Result<(), Objection> {
         if self.is_over() { Ok(()) } else { Err(self.wrong("")) }
     }
@@ -144,7 +157,7 @@ impl<'t> Words<'t> {
     pub fn wrong(&self, what: &'static str) -> Objection {
         let Some(next) = self.rest.front() else { return self.missing(what) };
         let (word, tried) = (next.text.to_owned(), self.tried.iter().copied());
-        let mistake = if next.start == self.line.start {
+        let mistake = if next.start == self.line.start && self.form.is_empty() {
             let usual = "; a line begins with a word such as expect, fail, join, standby, configure or wait";
             Mistake::UnknownCommand { hint: hint(&word, tried, || usual.to_owned()), word }
         } else {

@@ -1,0 +1,90 @@
+//! Breaks working clusters with one random mutation each, expects the old outcome, and looks at what the search answers.
+//!
+//! `PENGINE_MUTATIONS=3000` or `PENGINE_MUTATIONS=17..18` chooses the seeds. The mutations and the outcomes share no code with the search:
+//! an outcome comes from simulations, as `pengine simulate` makes them.
+
+mod clusters;
+mod mutations;
+mod outcome;
+
+use std::ops::Range;
+
+use fastrand::Rng;
+use pengine::search::Solution;
+use pengine::{Cib, Settings};
+use pengine_controller::scenario::Question;
+
+use mutations::Mutation;
+use outcome::Outcome;
+
+const NOW: i64 = 1_767_614_400;
+const QUICK_SEEDS: Range<u64> = 0..24;
+
+fn seeds() -> Range<u64> {
+    let Ok(text) = std::env::var("PENGINE_MUTATIONS") else { return QUICK_SEEDS };
+    let (first, end) = text.split_once("..").unwrap_or(("0", &text));
+    let number = |text: &str| text.parse().expect("PENGINE_MUTATIONS must be a number, or a range such as 17..18");
+    number(first)..number(end)
+}
+
+/// A cluster that a mutation has broken, and what it did before.
+fn broken_cluster(seed: u64) -> (Cib, Mutation, Vec<String>) {
+    let mut rng = Rng::with_seed(seed);
+    loop {
+        let working = clusters::working(&mut rng);
+        let old = Outcome::of(&working);
+        for _ in 0..12 {
+            let mut broken = working.clone();
+            let Some(mutation) = mutations::mutate(&mut broken, &mut rng) else { continue };
+            let broken = Cib::parse(broken.to_xml()).unwrap();
+            let expectations = old.lost_in(&Outcome::of(&broken), &working);
+            if !expectations.is_empty() {
+                return (broken, mutation, expectations);
+            }
+        }
+    }
+}
+
+/// What is wrong with an answer, if anything is.
+fn fault(broken: &Cib, solution: &Solution, expectations: &[&str], settings: &Settings) -> Option<String> {
+    let changed = Cib::parse(solution.measure.carry_out(broken, settings).to_xml()).unwrap();
+    let outcome = Outcome::of(&changed);
+    let unmet = expectations.iter().find(|text| !outcome.has(text)).map(|text| format!("'{text}' doesn't hold after it"));
+    unmet.or_else(|| outcome::harm(broken, &changed, &outcome))
+}
+
+#[test]
+fn the_search_finds_what_a_mutation_has_changed() {
+    let settings = Settings { now: NOW, ..Settings::default() };
+    let (mut missed, mut faults) = (Vec::new(), Vec::new());
+    for seed in seeds() {
+        let (broken, mutation, expectations) = broken_cluster(seed);
+        let texts: Vec<&str> = expectations.iter().map(String::as_str).collect();
+        let answer =
+            texts.iter().fold(Question::default(), |question, text| question.expect(text)).answer(&broken, &settings).unwrap();
+        let is_named = answer.solutions.iter().take(3).any(|solution| mutation.is_undone_by(solution));
+        let wrong = answer.solutions.iter().filter_map(|solution| Some((solution, fault(&broken, solution, &texts, &settings)?)));
+        let wrong: Vec<String> = wrong.map(|(solution, fault)| format!("{:?}: {fault}", solution.command)).collect();
+        if !is_named || !wrong.is_empty() {
+            println!(
+                "=== seed {seed}: {}\n{}{}",
+                mutation.story,
+                answer.to_text(),
+                wrong.iter().map(|text| format!("FAULT {text}\n")).collect::<String>()
+            );
+        }
+        if seeds().count() == 1 {
+            println!("{}", broken.to_xml());
+        }
+        missed.extend((!is_named).then_some(seed));
+        faults.extend((!wrong.is_empty()).then_some(seed));
+    }
+    let count = seeds().count();
+    println!(
+        "{} of {count} mutations are among the first three answers; {} have a wrong answer",
+        count - missed.len(),
+        faults.len()
+    );
+    assert_eq!(faults, [0; 0], "these seeds have answers that don't work, or do harm");
+    assert!(missed.len() * 20 <= count, "more than 5 % are missed: {missed:?}");
+}
