@@ -1,5 +1,7 @@
 """corosync.conf in three styles: plain, and with the keys and layout that pcs and crmsh leave at real sites."""
 
+import re
+
 from .dress import Dress
 from .drill import Drill
 
@@ -136,14 +138,27 @@ def quorum_options(drill: Drill) -> str:
     return f"{expected}    two_node: {int(drill.nodes == 2)}\n"
 
 
+def with_quick_links(conf: str) -> str:
+    """Test each link as often as `pengine cluster init` does beside a short consensus."""
+    pings = "\n        knet_ping_interval: 200\n        knet_ping_timeout: 1500"
+    if "interface {" in conf:
+        return re.sub(r"ringnumber: \d+", rf"\g<0>{pings}", conf)
+    links = sorted(set(re.findall(r"ring(\d+)_addr", conf)))
+    sections = "".join(f"\n    interface {{\n        linknumber: {link}{pings}\n    }}" for link in links)
+    return conf.replace("totem {", "totem {" + sections, 1)
+
+
 def text(drill: Drill) -> str:
     dress = Dress.of(drill)
     nodes = [node_section(dress, number + 1) for number in range(drill.nodes)]
+    consensus = f"\n    consensus: {drill.consensus_ms}" if drill.consensus_ms else ""
     filled = {"plain": PLAIN, "pcs": PCS, "crmsh": CRMSH}[drill.dress].format(
         cluster=dress.cluster_name,
-        token=drill.token * 1000,
+        token=f"{drill.token * 1000}{consensus}",
         confined=CONFINED,
         quorum=quorum_options(drill),
         nodes=("" if dress.is_plain else "\n").join(nodes),
     )
+    if drill.consensus_ms:
+        filled = with_quick_links(filled)
     return filled.replace("    ", "\t") if drill.dress == "crmsh" else filled

@@ -4,6 +4,14 @@ use std::fmt;
 
 use super::node::{MAX_LINKS, Node};
 
+/// Corosync's default `token`, in milliseconds.
+const TOKEN_MS: u64 = 3000;
+/// The `consensus` of a new cluster of two nodes, in milliseconds. Corosync's manual calls anything above `join` (50 ms) safe for them.
+const PAIR_CONSENSUS_MS: u64 = 500;
+/// How often such a cluster tests its links, in milliseconds. With knet's default, a link that was down for a second comes back only
+/// after the short consensus has ended.
+const PAIR_PING_MS: u64 = 200;
+
 /// A section, or the whole file.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct Section {
@@ -54,6 +62,35 @@ impl Section {
         }
         nodes.iter().for_each(|node| all.add_node(node));
         all
+    }
+
+    /// Shortens the time for agreeing on the members, if there are two nodes. The one that is left has nobody to agree with.
+    pub(super) fn with_consensus_of_pair(mut self) -> Self {
+        if self.nodes().len() == 2 {
+            self.set("totem", "consensus", &PAIR_CONSENSUS_MS.to_string());
+            let links: Vec<usize> = self.node_sections().take(1).flat_map(links).map(|(link, _)| link).collect();
+            for link in links {
+                // Corosync takes the interval only together with a timeout. This one is its default.
+                let values =
+                    [("linknumber", link as u64), ("knet_ping_interval", PAIR_PING_MS), ("knet_ping_timeout", TOKEN_MS / 2)];
+                let entries = values.map(|(name, value)| Entry::Value(name.to_owned(), value.to_string(), None)).into();
+                let interface = Entry::Section("interface".to_owned(), Self { entries, braces: None });
+                if let Some(totem) = self.section_mut("totem") {
+                    totem.entries.push(interface);
+                }
+            }
+        }
+        self
+    }
+
+    /// With more than two nodes, a `consensus` below the token can drop healthy ones. Corosync's default applies again.
+    fn drop_short_consensus(&mut self) {
+        if self.nodes().len() > 2
+            && let Some(totem) = self.section_mut("totem")
+            && totem.number("consensus").is_some_and(|consensus| consensus < totem.number("token").unwrap_or(TOKEN_MS))
+        {
+            totem.entries.retain(|entry| !matches!(entry, Entry::Value(name, ..) if name == "consensus"));
+        }
     }
 
     /// Parses the text of a file.
@@ -216,6 +253,7 @@ impl Section {
             list.entries.push(Entry::Section("node".to_owned(), Self { entries, braces: None }));
         }
         self.update_quorum(1);
+        self.drop_short_consensus();
         self.raise_version();
     }
 
@@ -327,6 +365,19 @@ mod tests {
         all.add_node(&node("c=192.0.2.3"));
         let text = all.to_string();
         assert!(!text.contains("two_node") && text.contains("nodeid: 6"), "{text}");
+    }
+
+    #[test]
+    fn only_two_nodes_have_a_short_consensus() {
+        let nodes = [node("a"), node("b"), node("c")];
+        assert!(!Section::new("web", &nodes).with_consensus_of_pair().to_string().contains("consensus"));
+        let mut pair = Section::new("web", &nodes[..2]).with_consensus_of_pair();
+        assert!(pair.to_string().contains("  consensus: 500\n"), "{pair}");
+        assert!(pair.to_string().contains("knet_ping_interval: 200"), "{pair}");
+        let mut tuned = pair.clone();
+        tuned.set("totem", "consensus", "4000");
+        [&mut pair, &mut tuned].into_iter().for_each(|all| all.add_node(&nodes[2]));
+        assert!(!pair.to_string().contains("consensus") && tuned.to_string().contains("consensus: 4000"), "{pair}{tuned}");
     }
 
     #[test]

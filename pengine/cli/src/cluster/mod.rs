@@ -141,7 +141,8 @@ impl ClusterArgs {
         if !is_forced && folder.current_configuration()?.is_some_and(|text| is_in_use(&text)) {
             return Err(self.already_in_cluster());
         }
-        let files = Files { configuration: Section::new(name, nodes).to_string(), key: files::new_key()? };
+        let configuration = Section::new(name, nodes).with_consensus_of_pair().to_string();
+        let files = Files { configuration, key: files::new_key()? };
         self.install(&files, &[folder])?;
         let option = if self.directory == Path::new(DIRECTORY) {
             String::new()

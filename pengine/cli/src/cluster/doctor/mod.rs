@@ -36,7 +36,8 @@ pub(super) fn run(members: &[Member<'_>]) -> Result<u8, CommandError> {
         return Ok(status::INCOMPLETE);
     }
     let names: Vec<&str> = members.iter().map(|member| member.name).collect();
-    print_line(&format!("No problem found on {}", names.join(", "))).map(|()| 0)
+    print_line(&format!("No problem found on {}", names.join(", ")))?;
+    times::downtime(&own, &cib).map_or(Ok(()), |text| print_line(&text)).map(|()| 0)
 }
 
 fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> Result<Vec<String>, CommandError> {

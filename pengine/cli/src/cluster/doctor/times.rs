@@ -9,7 +9,7 @@ use super::super::handover::Manager;
 use super::super::setup::Setup;
 
 pub(super) fn problems(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String> {
-    let mut problems = Vec::new();
+    let mut problems = Vec::from_iter(of_consensus(setup, cib));
     let has_own_watchdog = manager == Manager::Pengined && setup.has_option("--watchdog");
     if has_own_watchdog {
         let fencing = FenceSetup::read(cib, &Settings { now: real_now(), ..Settings::default() });
@@ -25,13 +25,52 @@ pub(super) fn problems(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String
     problems
 }
 
+/// Corosync's `token` and `consensus`, in milliseconds.
+fn corosync_times(setup: &Setup) -> Option<(u64, u64)> {
+    setup.number("token-ms").zip(setup.number("consensus-ms"))
+}
+
+/// Remote nodes are no members of corosync.
+fn member_count(cib: &Cib) -> usize {
+    let nodes = cib.section("nodes").into_iter().flat_map(|nodes| nodes.children_named("node"));
+    nodes.filter(|node| node.attr("type") != Some("remote")).count()
+}
+
+/// What corosync's settings add to the downtime after the loss of a node.
+pub(super) fn downtime(setup: &Setup, cib: &Cib) -> Option<String> {
+    let (token_ms, consensus_ms) = corosync_times(setup)?;
+    let seconds = |ms: u64| format!("{}.{} s", (ms + 50) / 1000, (ms + 50) % 1000 / 100);
+    let advice = if member_count(cib) == 2 && consensus_ms >= token_ms {
+        " With two nodes, 'consensus: 500' in the totem section of corosync.conf shortens that, but the cluster then tolerates only shorter outages of its network."
+    } else {
+        ""
+    };
+    Some(format!(
+        "When a node fails, its services are down for {} (corosync's token of {} and consensus of {}), plus the time for fencing and \
+         starting them.{advice}",
+        seconds(token_ms + consensus_ms),
+        seconds(token_ms),
+        seconds(consensus_ms)
+    ))
+}
+
+fn of_consensus(setup: &Setup, cib: &Cib) -> Option<String> {
+    let (token_ms, consensus_ms) = corosync_times(setup)?;
+    (member_count(cib) > 2 && consensus_ms < token_ms).then(|| {
+        format!(
+            "corosync's consensus ({consensus_ms} ms) is shorter than its token ({token_ms} ms), which is safe only for two nodes; \
+             remove consensus from corosync.conf"
+        )
+    })
+}
+
 fn of_watchdog(setup: &Setup) -> Vec<String> {
     let mut problems = Vec::new();
     let Some(watchdog_s) = setup.number("watchdog-s") else {
         problems.push("the watchdog of --watchdog doesn't exist, or doesn't tell its timeout".to_owned());
         return problems;
     };
-    let pause_ms = setup.number("token-ms").zip(setup.number("consensus-ms")).map(|(token, consensus)| token + consensus);
+    let pause_ms = corosync_times(setup).map(|(token, consensus)| token + consensus);
     if let Some(pause_ms) = pause_ms.filter(|&pause_ms| watchdog_s * 1000 <= pause_ms) {
         problems.push(format!(
             "the watchdog's timeout ({watchdog_s} s) isn't above corosync's token plus consensus ({pause_ms} ms), so a healthy node may reset"
@@ -118,6 +157,20 @@ mod tests {
         );
         let found = problems(&Setup::parse("options=--watchdog /dev/watchdog0\nwatchdog-s=30"), &cib.unwrap(), Manager::Pengined);
         assert!(matches!(&found[..], [only] if only.contains("two_node")), "{found:?}");
+    }
+
+    #[test]
+    fn the_consensus_must_fit_the_number_of_nodes() {
+        let judged = |nodes: usize, consensus_ms: u64| {
+            let nodes: String = (1..=nodes).map(|id| format!("<node id='{id}' uname='n{id}'/>")).collect();
+            let cib = format!("<cib validate-with='pacemaker-4.0'><configuration><nodes>{nodes}</nodes></configuration></cib>");
+            let (cib, setup) = (Cib::parse(cib).unwrap(), Setup::parse(&format!("token-ms=3000\nconsensus-ms={consensus_ms}")));
+            (problems(&setup, &cib, Manager::Pengined).len(), downtime(&setup, &cib).unwrap())
+        };
+        assert!(matches!(judged(2, 500), (0, text) if text.contains("down for 3.5 s") && !text.contains("shortens")));
+        assert!(matches!(judged(2, 3600), (0, text) if text.contains("down for 6.6 s") && text.contains("shortens")));
+        assert!(matches!(judged(3, 3600), (0, text) if !text.contains("shortens")));
+        assert_eq!(judged(3, 500).0, 1);
     }
 
     #[test]
