@@ -158,7 +158,9 @@ fn fixtures_have_no_unexpected_findings() {
             _ => &[Code::NoFencing, Code::NoTimeout, Code::MutualFencing],
         };
         let found = check(&text, 0).unwrap().findings;
-        let wrong: Vec<_> = found.iter().filter(|finding| !accepted.contains(&finding.code)).collect();
+        // A fixture shows one feature, and leaves out what its agents would need besides.
+        let of_cluster = found.iter().filter(|finding| !finding.message.starts_with("the agent "));
+        let wrong: Vec<_> = of_cluster.filter(|finding| !accepted.contains(&finding.code)).collect();
         assert!(wrong.is_empty(), "{}: {wrong:#?}", path.display());
     }
 }

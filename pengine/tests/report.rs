@@ -65,7 +65,7 @@ fn the_summary_says_whether_everything_is_well() {
             "failure-block",
             "bad\">Not everything is well: 1 service stays failed, 1 operation has failed, check finds 2 likely mistakes.",
         ),
-        ("ticket-demote", "bad\">Not everything is well: 1 service is no longer promoted, check finds 3 likely mistakes."),
+        ("ticket-demote", "bad\">Not everything is well: 1 service is no longer promoted, check finds 4 likely mistakes."),
         ("colocation-apart", "bad\">Not everything is well: 1 service doesn't run afterwards, check finds 3 likely mistakes."),
         ("web-node-lost-no-fencing", "bad\">Not everything is well: 1 node is down, check finds 1 likely mistake."),
     ];

@@ -82,6 +82,42 @@ fn the_scenarios_of_the_fixtures_pass() {
 }
 
 #[test]
+fn the_examples_for_users_pass() {
+    let (status, output) = pengine(&Path::new(env!("CARGO_MANIFEST_DIR")).join(".."), &["test", "scenarios"]);
+    assert_eq!(status, 0, "{output}");
+}
+
+#[test]
+fn the_side_of_a_split_that_fences_first_goes_on() {
+    all_pass(&[
+        "cluster db.crm; isolate alice; expect fenced alice before promote db; expect db not on alice",
+        "cluster db.crm; isolate bob carol; expect fenced alice; expect mail on carol",
+        "cluster web.crm; isolate alice; expect web stopped; expect alice offline; expect bob offline",
+        "cluster web.crm; configure set fence-alice.pcmk_delay_base 10s; isolate alice; expect fenced bob; expect web on alice",
+    ]);
+}
+
+#[test]
+fn a_recovery_that_takes_too_long_fails() {
+    let scenario = |limit| {
+        run(&format!(
+            "cluster web.crm; configure set fence-alice.pcmk_delay_base 20s; fail node alice; expect web on bob within {limit}"
+        ))
+    };
+    assert_eq!(scenario("30s").0, 0);
+    let (status, output) = scenario("10s");
+    assert!(status == 1 && output.contains("has ended only after 2"), "{output}");
+}
+
+#[test]
+fn an_agent_may_lower_its_score_when_it_fails() {
+    all_pass(&[
+        "cluster db.crm; fail db on alice; expect db promoted on alice",
+        "cluster db.crm; promotion score db -100 on alice after failure; expect db promoted on alice; fail db on alice; expect db promoted on bob or carol",
+    ]);
+}
+
+#[test]
 fn the_first_example_of_the_manual_passes() {
     let page = include_str!("../../docs/test.md").lines().skip_while(|line| !line.starts_with("    cluster "));
     let example: Vec<&str> = page.take_while(|line| !line.is_empty()).collect();

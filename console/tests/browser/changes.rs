@@ -116,6 +116,20 @@ fn a_plan_says_that_a_cluster_without_fence_device_does_nothing() {
 }
 
 #[test]
+fn an_expectation_gets_its_answer() {
+    in_browser(CONFIGURATION, async |page, cluster| {
+        cluster.enter(page).await;
+        page.open(&cluster.url("/what-if?expect=web+on+bob")).await;
+        page.shows("'web on bob' doesn't hold").await;
+        page.shows("it hold").await;
+        page.open(&cluster.url("/what-if?node:alice=fails&expect=web+on+bob")).await;
+        page.shows("'web on bob' holds").await;
+        page.open(&cluster.url("/what-if?expect=web+on+nobody")).await;
+        page.shows("in the expectation 'web on nobody'").await;
+    });
+}
+
+#[test]
 fn fencing_stands_out_in_a_plan() {
     in_browser(CONFIGURATION, async |page, cluster| {
         cluster.enter(page).await;

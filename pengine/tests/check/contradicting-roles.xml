@@ -15,7 +15,7 @@
         <meta_attributes id="mail-store-meta">
           <nvpair id="mail-store-promotable" name="promotable" value="true"/>
         </meta_attributes>
-        <primitive id="disk" class="ocf" provider="linbit" type="drbd"/>
+        <primitive id="disk" class="ocf" provider="pacemaker" type="Stateful"/>
       </clone>
       <primitive id="web" class="ocf" provider="heartbeat" type="apache">
         <meta_attributes id="web-meta">

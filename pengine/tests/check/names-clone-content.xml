@@ -12,7 +12,7 @@
     <resources>
       <primitive id="fence" class="stonith" type="fence_ipmilan"/>
       <clone id="locks">
-        <primitive id="lock" class="ocf" provider="pacemaker" type="controld"/>
+        <primitive id="lock" class="ocf" provider="pacemaker" type="Dummy"/>
       </clone>
       <primitive id="web" class="ocf" provider="heartbeat" type="apache">
         <meta_attributes id="web-meta">

@@ -12,7 +12,7 @@
     <resources>
       <primitive id="fence" class="stonith" type="fence_ipmilan"/>
       <clone id="locks">
-        <primitive id="lock" class="ocf" provider="pacemaker" type="controld"/>
+        <primitive id="lock" class="ocf" provider="pacemaker" type="Dummy"/>
       </clone>
       <clone id="volumes">
         <primitive id="volume" class="ocf" provider="heartbeat" type="LVM-activate"/>

@@ -31,7 +31,7 @@ fn lacks(cluster: &Cluster, leaf: ResourceId, needs: impl Fn(Need) -> bool) -> V
     let unnotified = clone.filter(|clone| is_promotable && !clone.meta("notify").is_some_and(is_true));
     let has_others = cluster.nodes.len() > 1;
     let id = &resource.xml_id;
-    let setting = |need: Need, lack: Option<String>| lack.filter(|_| needs(need)).map(|lack| (Code::MisplacedSetting, lack));
+    let setting = |need: Need, lack: Option<String>| lack.filter(|_| needs(need)).map(|lack| (Code::InvalidValue, lack));
     let fencing = |need: Need, lack: Option<String>| lack.filter(|_| needs(need)).map(|lack| (Code::NoFencing, lack));
     let found = [
         setting(Need::Notifications, unnotified.map(|clone| format!("needs notify=true as a meta-attribute of {}", clone.xml_id))),

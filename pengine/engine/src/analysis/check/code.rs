@@ -54,11 +54,12 @@ codes! {
     MisplacedSetting, "misplaced-setting", Warning,
     "A setting is in a place where it has no effect: a meta-attribute among the parameters of an agent, a clone option on a resource \
      that isn't cloned, the promoted role of a resource that isn't promotable, or an option of the cluster or of an operation among the meta-attributes of a resource. Move it to the right \
-     place. This also names a setting that is missing where a well-known agent needs it, by the agent's own documentation.";
+     place.";
     /// A value that the option or attribute doesn't accept.
     InvalidValue, "invalid-value", Error,
     "The option or attribute doesn't accept this value, or an element lacks something that it needs. The cluster uses the default in \
-     its place, which may be the opposite of what was meant, or it ignores the element.";
+     its place, which may be the opposite of what was meant, or it ignores the element. As a warning, this also names a setting that a \
+     well-known agent needs by its own documentation.";
     /// A reference to something that doesn't exist.
     DanglingReference, "dangling-reference", Error,
     "The configuration refers to something that doesn't exist: a resource, template or tag in a constraint, an element by id-ref, \

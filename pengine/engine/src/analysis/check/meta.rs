@@ -13,6 +13,14 @@ use crate::cib::{ON_FAIL, parse_bool};
 /// The node attributes that switch something on.
 const NODE_SWITCHES: [&str; 2] = ["standby", "maintenance"];
 
+/// Whether a setting of an operation also counts among its parameters. The crm language puts our own ones there, and the upgrade of an
+/// old schema moves the others to their place.
+fn is_read_from_parameters(pair: Node<'_, '_>, name: &str) -> bool {
+    let schema = pair.document().root_element().attribute("validate-with").unwrap_or_default();
+    let is_upgraded = schema.strip_prefix("pacemaker-").is_some_and(|version| version.starts_with(['0', '1', '2']));
+    matches!(name, "failure-threshold" | "monitor-on-exit") || (is_upgraded && OPERATION_SETTINGS.contains(&name))
+}
+
 /// The meta-attributes that a clone doesn't take from what is in it.
 const READ_ON_CLONE: [&str; 9] = [
     "clone-max",
@@ -53,6 +61,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
                 Owner::Resource { .. } => check_parameter(collector, pair, name),
                 Owner::Operation if is_meta => check_operation(collector, pair, name),
                 Owner::Node => check_node_attribute(collector, pair, name),
+                Owner::Operation if is_read_from_parameters(pair, name) => {}
                 Owner::Operation => check_parameter(collector, pair, name),
             }
         }

@@ -50,8 +50,9 @@ impl ExplainContext<'_, '_> {
     fn several_primaries(&self, leaf: ResourceId) -> Option<Fact> {
         let (cluster, name) = (&self.run.cluster, &self.run[leaf].xml_id);
         let clone = cluster.top_of(leaf);
-        let promoted =
-            cluster.leaves(clone).into_iter().map(|at| &cluster[at]).filter(|at| at.xml_id == *name && at.role == Role::Promoted);
+        // An instance that has failed in the promoted role has its failure as its fact.
+        let is_primary = |at: &&Resource| at.xml_id == *name && at.role == Role::Promoted && !at.failed;
+        let promoted = cluster.leaves(clone).into_iter().map(|at| &cluster[at]).filter(is_primary);
         let online = promoted.flat_map(|at| &at.active_on).filter(|&&node| cluster[node].online);
         let nodes: Vec<String> = online.map(|&node| self.node_name(node)).collect();
         if nodes.len() <= cluster[clone].clone_config()?.promoted_max.max(1) as usize {

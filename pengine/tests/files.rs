@@ -1,0 +1,100 @@
+//! Files in `files/` that are easy to misjudge: sound clusters that look wrong, wrong ones that look sound, and texts that people paste.
+
+use std::path::Path;
+use std::process::Command;
+
+/// Runs the program in `files/`, and returns its status and all that it has printed.
+pub fn pengine(words: &[&str]) -> (i32, String) {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/files");
+    let output = Command::new(env!("CARGO_BIN_EXE_pengine")).args(words).current_dir(folder).output().unwrap();
+    (output.status.code().unwrap(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
+}
+
+#[track_caller]
+pub fn assert_says(words: &[&str], status: i32, parts: &[&str]) -> String {
+    let (found, output) = pengine(words);
+    assert_eq!(found, status, "{words:?}: {output}");
+    for part in parts {
+        assert!(output.contains(part), "{words:?} doesn't say '{part}':\n{output}");
+    }
+    output
+}
+
+#[test]
+fn an_audit_passes_with_an_accepted_loss() {
+    let audit = |accepted, status, part| {
+        assert_says(&["audit", "audit-helper-of-one-node.crm", "--accept-loss", accepted], status, &[part])
+    };
+    audit("link-oak,link-elm", 0, "The loss of link-elm, link-oak is accepted");
+    audit("link-oak", 1, "elm fails: link-elm is lost");
+    audit("link", 64, "there is no resource 'link'");
+}
+
+#[test]
+fn kdump_alone_fences_nothing() {
+    assert_says(&["audit", "audit-kdump-only.crm"], 1, &["oak fails: vip is lost", "can't switch a node off"]);
+    assert_says(&["check", "audit-kdump-only.crm"], 1, &["no-fencing"]);
+}
+
+#[test]
+fn an_agent_may_forbid_a_monitor() {
+    assert_says(&["audit", "audit-monitor-forbidden.crm"], 0, &["starter must have no monitor"]);
+    assert!(!pengine(&["check", "audit-monitor-forbidden.crm"]).1.contains("starter"));
+}
+
+#[test]
+fn a_cluster_with_disk_fencing_comes_to_rest() {
+    assert_says(&["audit", "audit-unfencing-never-rests.crm"], 0, &["PASSED"]);
+    assert_says(&["test", "test-expect-unfenced.scenario"], 0, &["1 passed"]);
+}
+
+#[test]
+fn a_primary_must_not_follow_what_waits_for_it() {
+    assert_says(&["check", "check-colocation-backwards.crm"], 1, &["colocation-against-order"]);
+}
+
+#[test]
+fn a_node_that_is_off_is_no_fault_of_the_fence_device() {
+    assert_says(&["check", "check-while-a-node-is-off.xml"], 0, &["nothing found"]);
+}
+
+#[test]
+fn a_connection_never_runs_on_its_own_node() {
+    let output = assert_says(&["explain", "far", "explain-connection-on-itself.xml"], 0, &["cleanup far"]);
+    assert!(!output.contains("far started on far"), "{output}");
+}
+
+#[test]
+fn a_history_names_no_event_that_did_not_happen() {
+    assert!(!assert_says(&["history", "history-fenced-as-refresh"], 0, &["oak was fenced; oak came online"]).contains("refresh"));
+    assert!(!assert_says(&["history", "history-shutdown-as-standby"], 0, &["oak went offline"]).contains("standby"));
+}
+
+#[test]
+fn a_log_and_a_file_for_ansible_are_recognized() {
+    assert_says(&["check", "paste-log.txt"], 2, &["this is a log", "pengine history"]);
+    assert_says(&["check", "paste-ansible.yml"], 2, &["for Ansible", "pcs cluster cib"]);
+}
+
+#[test]
+fn scripts_for_crmsh_are_read() {
+    assert_says(&["check", "paste-commit.txt"], 1, &["0 errors"]);
+    assert_says(&["check", "paste-short-command.txt"], 0, &["nothing found"]);
+    let output = assert_says(&["configure", "-x", "paste-property-twice.txt", "show"], 0, &["maintenance-mode=false"]);
+    assert!(!output.contains("maintenance-mode=true"), "{output}");
+}
+
+#[test]
+fn a_report_begins_with_two_primaries() {
+    let folder = tempfile::tempdir().unwrap();
+    let page = folder.path().join("report.html");
+    assert_says(&["report", "../questions/old-primary-returns.xml", "-o", page.to_str().unwrap()], 0, &[]);
+    let page = std::fs::read_to_string(page).unwrap();
+    assert!(page.contains("db is promoted on several nodes at once") && !page.contains("Nothing is wrong"));
+}
+
+#[test]
+fn a_resource_that_is_active_twice_names_its_nodes_once() {
+    let words = ["simulate", "-S", "-x", "status-active-twice.xml", "-t", "2026-11-24 12:00:00"];
+    assert_says(&words, 0, &["FAILED [ node1 node2 ]"]);
+}

@@ -1,0 +1,114 @@
+//! What people ask when a cluster doesn't do what they expect. Each answer has to name the cause and the remedy.
+
+use serde_json::Value;
+
+use crate::files::{assert_says, pengine};
+use crate::schema_check::assert_valid;
+
+/// Runs a command on `questions/NAME.xml`. The JSON of an explanation has to follow the schema.
+#[track_caller]
+fn assert_answer(name: &str, words: &[&str], status: i32, parts: &[&str]) {
+    let file = format!("../questions/{name}.xml");
+    let words = [words, &["-x", &file]].concat();
+    assert_says(&words, status, parts);
+    if words[0] == "explain" {
+        let answer: Value = serde_json::from_str(&pengine(&[&words[..], &["--output-as=json"]].concat()).1).unwrap();
+        assert_valid("explain", &answer, name);
+    }
+}
+
+#[track_caller]
+fn assert_why_not(name: &str, expectation: &str, parts: &[&str]) {
+    assert_answer(name, &["explain", "--expect", expectation], 1, parts);
+}
+
+#[test]
+fn a_symmetrical_order_takes_the_address_before_the_demotion() {
+    let remedy = [r#"id="db-then-vip" symmetrical="false""#, "order demote db-clone then stop vip"];
+    assert_why_not("address-goes-before-demotion", "demote db before stop vip", &remedy);
+}
+
+#[test]
+fn a_new_disk_of_a_fence_device_restarts_all_services() {
+    assert_answer("disk-added-restarts-all", &["explain", "app"], 0, &["unfences oak again", "update-scsi-devices"]);
+}
+
+#[test]
+fn a_guest_migrates_only_if_that_is_allowed() {
+    assert_why_not("guest-is-rebooted-not-migrated", "migrate guest", &["guest set allow-migrate true"]);
+}
+
+#[test]
+fn a_failed_helper_moves_the_primary() {
+    let parts = ["The start of exporter failed on oak", "exporter-with-db", "cleanup exporter oak", "critical false"];
+    assert_why_not("helper-causes-takeover", "db promoted on oak", &parts);
+}
+
+#[test]
+fn the_lock_manager_needs_a_frozen_partition() {
+    assert_answer("lock-manager-without-freeze", &["check"], 1, &["controld needs no-quorum-policy=freeze"]);
+}
+
+#[test]
+fn a_misspelt_setting_only_goes_to_the_agent() {
+    assert_answer(
+        "misspelt-on-fail",
+        &["check"],
+        1,
+        &["on_fail only goes to the agent", "on-fail is a setting of the operation"],
+    );
+}
+
+#[test]
+fn nothing_starts_before_the_unfencing() {
+    assert_answer("never-unfenced", &["explain", "app"], 0, &["disks has not unfenced oak yet", "the history of fencing"]);
+}
+
+#[test]
+fn notify_belongs_to_the_clone() {
+    assert_answer(
+        "notify-in-wrong-place",
+        &["explain", "db-clone"],
+        0,
+        &["not installed", "notify is a meta-attribute of the clone"],
+    );
+}
+
+#[test]
+fn an_old_primary_was_started_outside_the_cluster() {
+    let parts = ["db is promoted on oak and elm at the same time", "found it promoted on oak", "rebuild it as a replica"];
+    assert_answer("old-primary-returns", &["explain", "db-clone"], 0, &parts);
+}
+
+#[test]
+fn an_order_says_nothing_about_the_node() {
+    assert_why_not("ordered-but-not-together", "watcher with store", &["colocation add watcher with store"]);
+}
+
+#[test]
+fn a_shutdown_waits_for_an_unmanaged_member() {
+    assert_why_not("shutdown-hangs-on-unmanaged", "stop files", &["is-managed=false of server", "resource manage server"]);
+}
+
+#[test]
+fn a_watchdog_counts_only_with_a_timeout() {
+    assert_why_not("watchdog-does-not-count", "vip running", &["oak is lost", "stonith-watchdog-timeout="]);
+}
+
+#[test]
+fn events_come_before_the_expectations() {
+    let ask = |events: &[&str], status, part| {
+        let words = [&["explain", "--expect", "watcher with store"], events].concat();
+        assert_answer("ordered-but-not-together", &words, status, &[part]);
+    };
+    ask(&["--node-fail", "oak"], 0, "'watcher with store' holds.");
+    ask(&[], 1, "doesn't hold");
+}
+
+#[test]
+fn a_wrong_question_gets_an_error() {
+    let ask = |words: &[&str], part| assert_says(&[&["explain", "../questions/never-unfenced.xml"], words].concat(), 64, &[part]);
+    ask(&["--expect", "vip on nowhere"], "'nowhere'");
+    ask(&["--expect", "vip running", "--node-fail", "nowhere"], "in the event 'nowhere'");
+    ask(&["--expect", "vip running within 10s"], "in the expectation");
+}
