@@ -84,13 +84,15 @@ fn similar_configurations_have_no_findings() {
         r#"<rsc_colocation id="c" rsc="ip" with-rsc="mail-store" with-rsc-role="Promoted" score="INFINITY"/></constraints>"#;
     let interleave =
         r#"<clone id="volumes"><meta_attributes id="m"><nvpair id="i" name="interleave" value="true"/></meta_attributes>"#;
+    let by_disk =
+        r#"type="fence_scsi"><meta_attributes id="m{n}"><nvpair id="p{n}" name="provides" value="unfencing"/></meta_attributes>"#;
     let node = r##"<expression id="on-bob-{n}" attribute="#uname" operation="eq" value="bob"/><date_expression"##;
     for (code, from, to) in [
         (Code::OrderWithoutColocation, "</constraints>", promoted),
         (Code::StartBeforePromotion, r#"first="mail-store""#, r#"first="mail-store" first-action="promote" then-action="start""#),
         (Code::ContradictingRoles, "INFINITY", "1000"),
         (Code::NoInterleave, r#"<clone id="volumes">"#, interleave),
-        (Code::MutualFencing, "fence_ipmilan", "fence_scsi"),
+        (Code::MutualFencing, r#"type="fence_ipmilan">"#, by_disk),
         (Code::LeftoverConstraint, r#"id="cli-"#, r#"id="my-"#),
         (Code::RuleWithoutNode, "<date_expression", node),
     ] {
@@ -198,7 +200,7 @@ fn slips_that_would_stop_a_service_are_found() {
         ("node n1 attributes stanby=on", (Severity::Warning, "did you mean 'standby'")),
         ("location l a rule -inf: #unam ne n1", (Severity::Error, "did you mean '#uname'")),
         ("order o Mandatory: a:promote b:start", (Severity::Error, "no promotable clone, so b can't run")),
-        ("colocation c inf: b a:Promoted", (Severity::Error, "no promotable clone, so b can't run")),
+        ("colocation c inf: b a:Promoted", (Severity::Warning, "no promotable clone")),
         ("colocation c 5: b a:Promoted", (Severity::Warning, "no promotable clone")),
     ] {
         let text = format!("primitive a ocf:heartbeat:Dummy\nprimitive b ocf:heartbeat:Dummy\n{text}");

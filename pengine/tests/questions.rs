@@ -112,3 +112,37 @@ fn a_wrong_question_gets_an_error() {
     ask(&["--expect", "vip running", "--node-fail", "nowhere"], "in the event 'nowhere'");
     ask(&["--expect", "vip running within 10s"], "in the expectation");
 }
+
+/// Asks about a cluster of three nodes with a fence device and these resources, and returns the answer.
+#[track_caller]
+fn answer_for(resources: &str, words: &[&str], parts: &[&str]) -> String {
+    let file = tempfile::Builder::new().suffix(".crm").tempfile().unwrap();
+    let text = format!("node a; node b; node c; primitive fence stonith:fence_sbd; op_defaults timeout=60; {resources}");
+    std::fs::write(&file, text.replace("; ", "\n")).unwrap();
+    assert_says(&[&["explain", "-x", file.path().to_str().unwrap()], words].concat(), 1, parts)
+}
+
+#[test]
+fn no_answer_takes_an_address_away_from_its_primary() {
+    let resources = "primitive db Stateful; clone dbs db meta promotable=true; primitive vip IPaddr2; location home dbs role=Promoted 100: a; \
+                     colocation with-db inf: vip dbs:Promoted; order after-db Mandatory: dbs:promote vip:start";
+    let answer = answer_for(resources, &["-e", "vip on b", "-e", "db promoted on a"], &["without the primary that it needs"]);
+    assert!(!answer.contains("makes them hold:"), "{answer}");
+}
+
+#[test]
+fn a_weaker_dependency_comes_with_a_warning_and_after_a_start() {
+    let resources = "primitive vip IPaddr2; primitive web apache meta target-role=Stopped; colocation with-web inf: vip web";
+    let answer = answer_for(resources, &["-e", "vip running"], &["hold:\n  * pengine resource start web"]);
+    assert!(
+        answer.contains("only if the resources work without this dependency: pengine configure set with-web.score"),
+        "{answer}"
+    );
+}
+
+#[test]
+fn a_service_on_a_node_that_is_not_fenced_is_not_stopped() {
+    let resources = "primitive web apache; location home web 100: a; location nowhere fence rule -inf: defined #uname";
+    let parts = ["web may still be active on a", "No device can fence a"];
+    answer_for(resources, &["--node-fail", "a", "-e", "web stopped"], &parts);
+}

@@ -91,6 +91,7 @@ fn the_examples_for_users_pass() {
 fn the_side_of_a_split_that_fences_first_goes_on() {
     all_pass(&[
         "cluster db.crm; isolate alice; expect fenced alice before promote db; expect db not on alice",
+        "cluster web.crm; fail fencing alice; fail fencing bob; isolate alice; expect web on alice",
         "cluster db.crm; isolate bob carol; expect fenced alice; expect mail on carol",
         "cluster web.crm; isolate alice; expect web stopped; expect alice offline; expect bob offline",
         "cluster web.crm; configure set fence-alice.pcmk_delay_base 10s; isolate alice; expect fenced bob; expect web on alice",

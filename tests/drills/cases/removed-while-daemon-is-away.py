@@ -1,7 +1,7 @@
 """A resource that is removed while its node is away is stopped when the node returns.
 
-Situation: fencing is off, and web runs on n2. Corosync is killed there, so the daemon ends. n1 restarts its daemon, which
-forgets what n2 ran, and removes web. n2 starts again, and is alone with its old configuration before it meets n1.
+Situation: fencing is off, and web runs on n2. Corosync is killed there, so the daemon ends. n1 restarts its daemon,
+which forgets what n2 ran, and removes web. n2 starts again, and is alone with its old configuration before it meets n1.
 Right result: web is stopped on n2.
 """
 

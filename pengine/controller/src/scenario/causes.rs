@@ -18,6 +18,10 @@ impl Cluster {
         let story = list(&format!("What has happened since '{since}':"), &self.diary.story);
         let story = story.unwrap_or_else(|| format!("The cluster has done nothing since '{since}'."));
         let answer = match question {
+            _ if self.online.is_empty() => vec!["All nodes are off.".to_owned()],
+            Question::Primitive(name) if self.runs_beyond_split(name) => {
+                vec![format!("This is a split brain: {name} also runs on a node that is cut off, and that nobody has fenced.")]
+            }
             Question::Primitive(name) => self.unnoticed_death(name).map_or_else(
                 || self.controller.explain(name).map(|diagnosis| essence(&diagnosis)).unwrap_or_default(),
                 |text| vec![text],
@@ -31,6 +35,11 @@ impl Cluster {
         let unused: Vec<String> = self.faults.unused().map(|fault| fault.line.clone()).collect();
         let unused = list("These lines have had no effect, because the cluster has not called the operation:", &unused);
         [story].into_iter().chain(unused).chain(answer).collect()
+    }
+
+    fn runs_beyond_split(&self, primitive: &str) -> bool {
+        let nodes = self.judge().nodes_of(primitive, Role::Running);
+        nodes.iter().any(|&node| self.cut_off.contains(node)) && nodes.iter().any(|&node| self.online.contains(node))
     }
 
     /// The controller can't explain what it doesn't know.

@@ -57,6 +57,11 @@ impl Faults {
         open.map(|fault| fault.left = Some(0)).count() > 0
     }
 
+    /// Notes the faults that have struck on the other side of a split.
+    pub fn add_strikes_of(&mut self, other: &Self) {
+        self.all.iter_mut().zip(&other.all).for_each(|(own, other)| own.has_struck |= other.has_struck);
+    }
+
     /// The faults that have made nothing fail.
     pub fn unused(&self) -> impl Iterator<Item = &Fault> {
         self.all.iter().filter(|fault| !fault.has_struck)

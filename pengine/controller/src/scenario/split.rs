@@ -23,12 +23,15 @@ impl Cluster {
         let is_first =
             |own: Option<Duration>, other: Option<Duration>| own.is_some_and(|own| other.is_none_or(|other| own < other));
         if rest.1.is_some() && rest.1 == alone.1 {
-            self.diary.story.push("both sides fence each other at the same moment".to_owned());
+            self.diary.story.push(
+                "both sides fence each other at the same moment, which pcmk_delay_max on the devices would prevent".to_owned(),
+            );
             return self.switch_off(isolated.iter().chain(&others).map(String::as_str));
         }
         let is_alone_stronger = is_first(alone.1, rest.1) || (rest.1.is_none() && alone.0.has_quorum() && !rest.0.has_quorum());
         let ((winner, fences, _), (.., loser)) = if is_alone_stronger { (alone, rest) } else { (rest, alone) };
         *self = winner;
+        self.faults.add_strikes_of(&loser.faults);
         // Without fencing, the other side runs what it decides.
         for node in loser.online.iter().filter(|_| fences.is_none()) {
             self.agents.take_node_of(&loser.agents, node);

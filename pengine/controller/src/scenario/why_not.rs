@@ -243,6 +243,17 @@ impl Expected<'_> {
         Judge { names: &self.names, agents, diary, has_quorum: course.has_quorum, condition_of, is_forecast: true }
     }
 
+    /// Finds a resource that isn't known to run on these nodes, or on any, but isn't known to be stopped either.
+    fn find_remnant(&self, course: &Course, resource: Word<'_>, nodes: &[Word<'_>]) -> Option<Miss> {
+        let primitives = self.names.primitives(resource).ok()?;
+        let is_asked = |node: &str| nodes.is_empty() || nodes.iter().any(|asked| asked.text == node);
+        let is_placed = |name: &str, node: &str| course.places.get(name).is_some_and(|places| places.contains_key(node));
+        let (name, node) =
+            course.remnants.iter().find(|(name, node)| primitives.contains(name) && is_asked(node) && !is_placed(name, node))?;
+        let message = format!("in the end {name} may still be active on {node}");
+        Some(Miss { message, question: judge::Question::Primitive(name.clone()) })
+    }
+
     /// Finds an order that holds only by chance: the later action also comes while the earlier one hasn't ended.
     fn find_accident(judge: &Judge<'_>, future: &Future<'_>, patterns: &[Pattern<'_>]) -> Option<Miss> {
         let selections: Vec<Selection> = patterns.iter().filter_map(|pattern| judge.select(pattern).ok()).collect();
@@ -265,8 +276,11 @@ impl Expectations for Expected<'_> {
         let miss = |(index, expectation): (usize, &Expectation<'_>)| {
             let Miss { message, question } = match (judge.judge(expectation).ok()?, expectation) {
                 (None, Expectation::Actions(patterns)) => Self::find_accident(&judge, future, patterns)?,
+                (None, Expectation::Absent { resource, nodes, .. }) => self.find_remnant(&future.course, *resource, nodes)?,
                 (miss, _) => miss?,
             };
+            let failed = world.diary.actions.iter().find(|action| !action.has_succeeded && !message.contains(" fails"));
+            let message = failed.map_or(message.clone(), |failed| format!("{message}, after '{}' has failed", failed.text));
             let subject = match (question, expectation) {
                 (judge::Question::Primitive(name), _) => Some(name),
                 (judge::Question::Action(action), _) => Some(action.subject),

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::environment::Environment;
 use super::premises::{Premises, has_live_state};
-use super::services::{Services, service_of};
+use super::services::{Services, leaves, service_of};
 use super::stability::{End, Observer, run_observed, run_until_stable};
 use crate::actions::digest::{digest_of, parameter_set};
 use crate::analysis::simulate::{Event, Injections, ORIGIN, SimulateError, inject};
@@ -62,6 +62,9 @@ pub struct Course {
     pub steps: Vec<Step>,
     /// Where the services are at the end.
     pub places: Places,
+    /// The services that may still be active at the end, with their nodes, although they serve nobody. Their stop has failed or is not
+    /// allowed, or the node isn't fenced.
+    pub remnants: BTreeSet<(String, String)>,
     /// The nodes that are online at the end, each with whether it is in standby.
     pub online: BTreeMap<String, bool>,
     /// Whether there is quorum at the end.
@@ -107,11 +110,14 @@ impl Start {
 
     /// What the cluster does from here, and the CIB at the end of that.
     pub fn run(&self, settings: &Settings, events: &Events, hold: Option<Hold<'_>>) -> (Course, Cib) {
-        let (mut cib, mut recorder) = (self.cib.clone(), Recorder { course: None, hold });
+        let (mut cib, mut recorder) = (self.cib.clone(), Recorder { course: None, surplus: Vec::new(), hold });
         let configuration = Configuration::read(&cib, settings);
         let Ok((stable, services)) =
             run_observed(&mut cib, settings, &configuration, &self.environment, &events.failures, &mut recorder);
-        let (places, is_settled) = (services.into_places(), stable.end == End::Settled);
+        let (mut places, is_settled) = (services.into_places(), stable.end == End::Settled);
+        for (service, node, role) in recorder.surplus {
+            places.entry(service).or_default().entry(node).or_insert(role);
+        }
         (Course { places, is_settled, unfenced: stable.unfenced, ..recorder.course.unwrap_or_default() }, cib)
     }
 }
@@ -146,6 +152,8 @@ fn add_digests(cib: &mut Cib, settings: &Settings) {
 
 struct Recorder<'h> {
     course: Option<Course>,
+    /// The instances that are active although their clones have no room for them. If they are unmanaged, they stay.
+    surplus: Vec<(String, String, Role)>,
     hold: Option<Hold<'h>>,
 }
 
@@ -174,6 +182,16 @@ impl Observer for Recorder<'_> {
         let online = cluster.nodes.iter().map(|(_, node)| node).filter(|node| node.online);
         course.online = online.map(|node| (node.name.clone(), node.standby)).collect();
         course.has_quorum = cluster.has_quorum;
+        let clones = cluster.top.iter().filter(|&&top| cluster[top].is_clone() && !cluster[top].removed);
+        let surplus = clones.flat_map(|&clone| cluster.leaves(clone)).filter(|&leaf| cluster[leaf].removed);
+        self.surplus = surplus
+            .flat_map(|leaf| cluster[leaf].active_on.iter().filter(|&&node| cluster[node].online).map(move |&node| (leaf, node)))
+            .map(|(leaf, node)| (service_of(cluster, leaf).to_owned(), cluster[node].name.clone(), cluster[leaf].role))
+            .collect();
+        let active = leaves(cluster).flat_map(|leaf| cluster[leaf].active_on.iter().map(move |&node| (leaf, node)));
+        let remnants = active.filter(|&(leaf, node)| cluster[leaf].failed || cluster[node].unclean);
+        course.remnants =
+            remnants.map(|(leaf, node)| (service_of(cluster, leaf).to_owned(), cluster[node].name.clone())).collect();
     }
 
     fn events(&mut self, cluster: &Cluster, events: &[Event]) {

@@ -5,7 +5,6 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::Code;
 use super::collector::FindingCollector;
 use super::constraint_view::ConstraintView;
-use crate::cib::Score;
 use crate::model::{ResourceId, Role, Task};
 
 pub(super) fn check(collector: &mut FindingCollector<'_>, view: &ConstraintView<'_>) {
@@ -21,10 +20,7 @@ fn check_promotable(collector: &mut FindingCollector<'_>, view: &ConstraintView<
     // Each with the resource that can't run without the promotion.
     let mut found: Vec<(&str, ResourceId, Option<ResourceId>)> = Vec::new();
     for at in view.colocations() {
-        found.extend(
-            is_promoted(at.primary_role)
-                .then(|| (at.id.as_str(), at.primary, (at.score == Score::INFINITY).then_some(at.dependent))),
-        );
+        found.extend(is_promoted(at.primary_role).then_some((at.id.as_str(), at.primary, None)));
         found.extend(is_promoted(at.dependent_role).then_some((at.id.as_str(), at.dependent, None)));
     }
     let locations = cluster.locations.iter().map(|(_, location)| location).filter(|at| is_promoted(at.role));
@@ -46,6 +42,7 @@ fn check_promotable(collector: &mut FindingCollector<'_>, view: &ConstraintView<
             Some(other) => {
                 collector.note(Code::RunsNowhere, element, "", format!("{message}, so {} can't run", cluster[other].id))
             }
+            None if element.has_tag_name("rsc_colocation") => collector.typo(Code::MisplacedSetting, element, "", message),
             None => collector.note(Code::MisplacedSetting, element, "", message),
         }
     }

@@ -21,8 +21,6 @@ pub use action::{ActionExplanation, ActionLink, ActionReason, ActionReport, Verd
 pub use change::{Change, ChangeNote};
 pub(super) use context::ExplainContext;
 pub use context::{NodeCondition, Unknown};
-#[cfg(feature = "check")]
-pub(crate) use diagnosis::hints_about;
 pub use diagnosis::{
     Answer, AttributeTest, Bond, Companion, Condition, Dependency, Diagnosis, FailureNote, Hint, LaterAction, LocationNote,
     MainCause, Measure, NodeObstacle, Obstacle, PromotionNote, Remedy, SettingNote, SettingPlace, diagnose,
@@ -32,6 +30,8 @@ pub use diagnosis::{
     chains, diagnose_node,
 };
 pub(crate) use diagnosis::{Doubt, Doubts, Spot, Troubles};
+#[cfg(feature = "check")]
+pub(crate) use diagnosis::{hints_about, unfenceable};
 pub use difference::{ActionNote, ClusterDifference, NodeDifference, ResourceDifference, ScoreDifference, explain_difference};
 pub use placement::{PlacementLink, PlacementReason};
 pub use resource::{Explanation, NodeVerdict, Part, ResourceKind, explain};

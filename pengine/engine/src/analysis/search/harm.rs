@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 
 use super::candidate::pairs;
-use super::ties::{Ties, ids_in, is_device};
+use super::dependencies::{ends_without_primary, stops_under_another};
+use super::ties::{Ties, below, ids_in, is_device};
 use super::{Act, Aim, Course, Step};
 use crate::agent::{Need, has_need};
 use crate::analysis::careful::names_in;
 use crate::analysis::explain::{Change, DRBD_CONSTRAINT, Measure, ValueList};
-use crate::cib::{ElementRef, KnownOption, is_true, parse_integer};
+use crate::cib::{ElementRef, KnownOption, is_instance, is_true, parse_integer};
 use crate::model::Role;
 
 /// Why a change is dangerous.
@@ -26,6 +27,8 @@ pub enum Danger {
     SecondInstance,
     /// A service would no longer depend on its storage.
     NoStorage,
+    /// A service would run without the primary that it needs.
+    NoPrimary,
     /// A node could be promoted although its data may be old.
     OutdatedData,
     /// The cluster would no longer look after a service.
@@ -89,6 +92,9 @@ fn of_meta(ties: &Ties<'_>, resource: Option<ElementRef<'_>>, name: &str, value:
         ("requires", "quorum") | ("provides", "") => Some(Danger::NoFencing),
         ("requires", "fencing") if ties.cluster.unfencing => Some(Danger::NoFencing),
         ("target-role", "Stopped") if resource.is_some_and(is_device) => Some(Danger::NoFencing),
+        ("promotable", value) if old.is_some_and(is_true) && !is_true(value) => Some(Danger::NoPrimary),
+        // The cluster would forget that the service may still run.
+        ("failure-timeout", _) if value.is_some() && has_failed_stop(ties, resource) => Some(Danger::SecondInstance),
         ("is-managed", "false") | ("maintenance", "true") => Some(Danger::Neglect),
         ("multiple-active", "block") | ("globally-unique", "true") => Some(Danger::SecondInstance),
         ("clone-node-max", _) if value.is_some() && is_more_than_one() => Some(Danger::SecondInstance),
@@ -102,6 +108,15 @@ fn of_meta(ties: &Ties<'_>, resource: Option<ElementRef<'_>>, name: &str, value:
         }
         _ => None,
     }
+}
+
+/// Whether the stop of anything in a resource has failed, or that of any resource.
+fn has_failed_stop(ties: &Ties<'_>, resource: Option<ElementRef<'_>>) -> bool {
+    let is_failed_stop = |entry: &ElementRef<'_>| {
+        entry.attr("operation") == Some("stop") && entry.attr("rc-code").is_some_and(|status| !matches!(status, "0" | "193"))
+    };
+    let mut failed = below(ties.cib, "status").filter(is_failed_stop).filter_map(|entry| entry.parent()?.id());
+    failed.any(|name| resource.is_none_or(|resource| ids_in(resource).any(|id| is_instance(name, id))))
 }
 
 /// The danger of removing or loosening a constraint.
@@ -196,11 +211,21 @@ fn of_course(ties: &Ties<'_>, course: &Course) -> Option<Danger> {
         old.first_places.get(&step.subject).is_some_and(|places| places.contains_key(&step.node))
             && score.is_none_or(|score| score.starts_with('-'))
     };
+    let runs = |course: &Course, name: &str| course.places.get(name).is_some_and(|places| !places.is_empty());
+    let is_lost_device = |name: &String| {
+        ties.resource(name).is_some_and(is_device) && runs(old, name) && !runs(course, name) && !ties.may_go_down(name)
+    };
+    let pulls_storage =
+        |course: &Course| stops_under_another(ties, course, |name| ties.resource(name).is_some_and(|at| has_storage(ties, at)));
     let mut new_steps = course.steps.iter().filter(is_new);
     if course.places.keys().any(has_more_primaries) {
         Some(Danger::SecondPrimary)
-    } else if !course.unfenced.is_subset(&old.unfenced) {
+    } else if !course.unfenced.is_subset(&old.unfenced) || old.places.keys().any(is_lost_device) {
         Some(Danger::NoFencing)
+    } else if pulls_storage(course) && !pulls_storage(old) {
+        Some(Danger::NoStorage)
+    } else if ends_without_primary(ties, course) && !ends_without_primary(ties, old) {
+        Some(Danger::NoPrimary)
     } else {
         new_steps.find_map(|step| match step.act {
             Act::Promote if is_unoffered(step) => Some(Danger::OutdatedData),

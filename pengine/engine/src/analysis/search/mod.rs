@@ -7,6 +7,7 @@
 mod additions;
 mod candidate;
 mod corrections;
+mod dependencies;
 mod effects;
 mod harm;
 mod repairs;
@@ -19,7 +20,7 @@ pub use effects::SideEffect;
 pub use harm::Danger;
 
 use super::audit::course::Start;
-use super::explain::{Chain, Condition, Hint, Measure, Spot, Subject, chains, hints_about};
+use super::explain::{Chain, Condition, Hint, Measure, Spot, Subject, Wait, chains, hints_about, unfenceable};
 use super::simulate::SimulateError;
 use crate::cib::Cib;
 use crate::model::Settings;
@@ -112,6 +113,7 @@ pub(crate) struct Outcome {
     pub misses: Vec<Miss>,
     /// The facts that lead to what the cluster does instead.
     pub obstacles: Vec<Chain>,
+    pub waits: Vec<Wait>,
     pub hints: Vec<Hint>,
     /// The best first. They are dangerous only if no harmless one was found.
     pub solutions: Vec<Solution>,
@@ -157,7 +159,8 @@ pub(crate) fn search(
     let blamed = obstacles.iter().flat_map(Chain::constraints).collect();
     let (solutions, effort) = Trials { cib, settings, events, expectations, ties: &ties, blamed }.solve(candidates, progress);
     let hints = subjects.first().map(|subject| hints_about(start, settings, subject)).unwrap_or_default();
-    Ok(Outcome { misses, obstacles, hints, solutions, effort })
+    let waits = unfenceable(&end, settings, &future.course.unfenced);
+    Ok(Outcome { misses, obstacles, waits, hints, solutions, effort })
 }
 
 fn obstacles(cib: &Cib, settings: &Settings, ties: &Ties<'_>, subjects: &[&str]) -> Vec<Chain> {

@@ -6,7 +6,7 @@ use super::candidate::{Candidate, Kind, pairs, pairs_in, set_meta, set_value};
 use super::corrections::operations;
 use super::ties::{Ties, below, failures, ids_in, is_device};
 use super::{Act, Aim};
-use crate::agent::SecretNames;
+use crate::agent::{Need, SecretNames, has_need};
 use crate::analysis::careful::names_in;
 use crate::analysis::check::is_meta_attribute;
 use crate::analysis::explain::{Change, Condition, Measure, ValueList};
@@ -85,9 +85,8 @@ fn of_resource(ties: &Ties<'_>, resource: ElementRef<'_>, is_near: bool) -> Vec<
             "is-managed" => Some(Change::Manage { resource: resource_id() }),
             _ => None,
         };
-        let measures =
-            usual.map(|change| Measure::Change { change }).into_iter().chain([set_value(resource, ValueList::Meta, name, None)]);
-        found.extend(measures.map(|measure| Candidate::new(Kind::Revision, format!("{id}.{name}"), measure)));
+        found.extend(usual.map(|change| Candidate::of_change(Kind::Repair, format!("{id}.{name}"), change)));
+        found.push(Candidate::new(Kind::Revision, format!("{id}.{name}"), set_value(resource, ValueList::Meta, name, None)));
     }
     for option in meta_attributes(resource.name()) {
         let present = pairs(resource, "meta_attributes").find(|(name, _)| *name == option.name).map(|(_, value)| value);
@@ -97,9 +96,11 @@ fn of_resource(ties: &Ties<'_>, resource: ElementRef<'_>, is_near: bool) -> Vec<
         {
             let candidate =
                 Candidate::new(kind_for(present), format!("{id}.{}", option.name), set_meta(resource, option.name, &value));
-            found.push(
-                candidate.only_if(((option.name, &*value) == ("allow-migrate", "true")).then_some(Condition::AgentMigrates)),
-            );
+            found.push(candidate.only_if(match (option.name, &*value) {
+                ("allow-migrate", "true") => Some(Condition::AgentMigrates),
+                ("failure-timeout", _) => Some(Condition::Mended),
+                _ => None,
+            }));
         }
     }
     found
@@ -112,6 +113,7 @@ fn makes_sense(ties: &Ties<'_>, resource: ElementRef<'_>, name: &str, value: &st
     match (name, value) {
         _ if is_device(resource) && !ties.subjects.contains(id) => false,
         ("requires", "unfencing") => ties.cluster.unfencing,
+        ("allow-migrate", "true") => resource.attr("type").is_none_or(|agent| !has_need(agent, Need::Storage)),
         ("priority", _) => ties.course.places.values().any(BTreeMap::is_empty),
         ("target-role", "Stopped" | "Unpromoted") => ids_in(resource).any(|id| ties.may_go_down(id)),
         _ => true,
@@ -147,8 +149,9 @@ fn of_options(ties: &Ties<'_>) -> Vec<Candidate> {
         let kind = if present.is_none() && name == "placement-strategy" { Kind::Pin } else { kind_for(present) };
         let is_watchdog = watchdog.is_some_and(|watchdog| watchdog.name == option.name);
         for value in if is_watchdog { vec!["30s".to_owned()] } else { values(option, present) } {
+            let overloads = (name == "placement-strategy" && value == "default").then_some(Condition::MayOverload);
             let candidate = Candidate::new(kind, format!("option {name}"), Measure::SetOption { name: name.to_owned(), value });
-            found.push(candidate.only_if(is_watchdog.then_some(Condition::WatchdogIsFaster)));
+            found.push(candidate.only_if(is_watchdog.then_some(Condition::WatchdogIsFaster).or(overloads)));
         }
     }
     found
@@ -220,12 +223,13 @@ fn of_operations(ties: &Ties<'_>) -> Vec<Candidate> {
     let failing = ties.course.steps.iter().filter(|step| !step.has_succeeded).map(|step| step.subject.as_str());
     let failed: BTreeSet<&str> = failed.chain(failing).collect();
     let mut found = Vec::new();
+    let wants_standby = ties.aims.iter().any(|aim| matches!(aim, Aim::Standby(_)));
     let resources = ties.resources.iter().filter(|resource| resource.id().is_some_and(|id| failed.contains(id)));
     for operation in resources.flat_map(|resource| operations(*resource)) {
         let (topic, kind) = (operation.id().unwrap_or_default(), kind_for(operation.attr("on-fail")));
-        found.extend(
-            attribute_changes(operation, |_, _| true).into_iter().map(|measure| Candidate::new(kind, topic.to_owned(), measure)),
-        );
+        // Nobody empties a whole node to move one service.
+        let changes = attribute_changes(operation, |_, value| value != "standby" || wants_standby);
+        found.extend(changes.into_iter().map(|measure| Candidate::new(kind, topic.to_owned(), measure)));
     }
     for set in
         below(ties.cib, "op_defaults").filter(|set| !failed.is_empty() && pairs_in(*set).any(|(name, _)| name == "on-fail"))

@@ -55,8 +55,10 @@ impl<'c> Ties<'c> {
         let is_open = |constraint: ElementRef<'_>| {
             constraint.attr("rsc-pattern").is_some() || names_in(constraint).iter().any(|name| !by_id.contains_key(name))
         };
+        let may_fence = |constraint: ElementRef<'_>| fences && constraint.attr("loss-policy") == Some("fence");
         let constraints = cib.section("constraints").into_iter().flat_map(ElementRef::children);
-        let mut constraints: Vec<ElementRef<'c>> = constraints.filter(|&at| is_on(at, &tied) || is_open(at)).collect();
+        let mut constraints: Vec<ElementRef<'c>> =
+            constraints.filter(|&at| is_on(at, &tied) || is_open(at) || may_fence(at)).collect();
 
         let family = named.iter().flat_map(|at| at.ancestry()).filter(|at| is_resource(at.name())).filter_map(ElementRef::id);
         let family: BTreeSet<&str> = family.chain(subjects.iter().copied()).collect();
@@ -96,6 +98,7 @@ impl<'c> Ties<'c> {
     }
 
     pub fn is_promotable(&self, id: &str) -> bool {
+        let id = self.placeable(id).and_then(ElementRef::id).unwrap_or(id);
         self.cluster.find_for_constraint(id).is_some_and(|resource| self.cluster.is_promotable(resource))
     }
 

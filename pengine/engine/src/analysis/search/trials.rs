@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::candidate::{Candidate, Kind};
+use super::dependencies::loosens;
 use super::effects::{SideEffect, loses_subject, side_effects};
 use super::harm::danger;
 use super::ties::Ties;
 use super::{Course, Effort, Events, Expectations, Future, Solution};
-use crate::analysis::explain::{Measure, Spot};
+use crate::analysis::explain::{Condition, Measure, Spot};
 use crate::cib::Cib;
 use crate::model::Settings;
 
@@ -183,10 +184,11 @@ impl Trials<'_> {
         if loses_subject(bench.course, course, self.ties) {
             return Err(false);
         }
+        let loosens = measure.steps().iter().any(|step| loosens(self.ties, step));
         let solution = Solution {
             measure: measure.clone(),
             spots: measure.steps().iter().map(|step| Spot::of(step, bench.cib)).collect(),
-            condition: candidate.condition,
+            condition: candidate.condition.or(loosens.then_some(Condition::Independent)),
             also: side_effects(bench.course, course, &self.ties.subjects),
             danger: danger(self.ties, measure, course),
         };

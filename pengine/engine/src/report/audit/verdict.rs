@@ -1,6 +1,6 @@
 //! Shows the verdict of an audit. For a healthy cluster of any size it fits one screen.
 
-use crate::analysis::audit::{Cause, Caveat, End, Scenario, ScenarioReport, Verdict, WeakPoint};
+use crate::analysis::audit::{Assumption, Cause, Caveat, End, Scenario, ScenarioReport, Verdict, WeakPoint};
 use crate::analysis::explain::{Chain, Fact};
 use crate::report::Page;
 use crate::report::explain::{section, text_of};
@@ -29,12 +29,14 @@ impl Verdict {
         ];
         let problems: Vec<String> = problems.into_iter().flatten().collect();
         let tried = format!("{}, {}", counted(report.services.len(), "service"), counted(report.scenarios.len(), "scenario"));
+        let has_gaps = self.assumptions.iter().any(|assumption| matches!(assumption, Assumption::AcceptedLosses(_)));
+        let every = if has_gaps { "except for the accepted losses, every" } else { "every" };
         let verdict = if self.sound && self.without_fencing {
             format!(
-                "PASSED without fencing: every service survives each single failure that was tried, but only if a lost node is really off ({tried})."
+                "PASSED without fencing: {every} service survives each single failure that was tried, but only if a lost node is really off ({tried})."
             )
         } else if self.sound {
-            format!("PASSED: every service survives each single failure that was tried ({tried}).")
+            format!("PASSED: {every} service survives each single failure that was tried ({tried}).")
         } else {
             format!("FAILED: {} ({tried}).", problems.join(", "))
         };

@@ -101,6 +101,8 @@ pub(super) fn condition_text(condition: Condition) -> &'static str {
         Condition::AgentMigrates => "if its agent can migrate: ",
         Condition::NodeHasRoom => "if the node really has so much: ",
         Condition::WatchdogIsFaster => "only with a time that is at least twice the timeout of the watchdogs: ",
+        Condition::Independent => "only if the resources work without this dependency: ",
+        Condition::MayOverload => "only if the nodes may be overloaded: ",
         Condition::NotNeeded => "if the constraint isn't needed any more: ",
     }
 }

@@ -1,11 +1,11 @@
 //! The answer to "why not?": whether some expectations hold, what stands in their way, and what would make them hold.
 
-use super::chain::chain_passages;
+use super::chain::{chain_passages, wait_passage};
 use super::commands::commands;
 use super::remedy::{condition_text, measure_text};
 use super::text_of;
 use super::words::names_text;
-use crate::analysis::explain::{Chain, Condition, FORMAT, Hint, Measure, Tool};
+use crate::analysis::explain::{Chain, Condition, FORMAT, Hint, Measure, Tool, Wait};
 use crate::analysis::search::{self, Danger, Effort, Events, Expectations, SideEffect};
 use crate::analysis::simulate::SimulateError;
 use crate::cib::Cib;
@@ -28,6 +28,8 @@ pub struct WhyNot {
     pub expectations: Vec<Judged>,
     /// The facts that lead to what the cluster does instead.
     pub obstacles: Vec<Chain>,
+    /// The nodes that have to be fenced, and why no device can do that.
+    pub waits: Vec<Wait>,
     /// What `check` finds about the resource that doesn't do what is expected.
     pub hints: Vec<Hint>,
     /// The smallest harmless changes that make all expectations hold, the best first. Each was tried.
@@ -76,7 +78,7 @@ impl WhyNot {
         tool: Tool,
         progress: &mut dyn FnMut(usize, usize),
     ) -> Result<Self, SimulateError> {
-        let search::Outcome { misses, obstacles, hints, solutions, effort } =
+        let search::Outcome { misses, obstacles, waits, hints, solutions, effort } =
             search::search(cib, settings, events, expectations, progress)?;
         let judged = |(index, text): (usize, &&str)| Judged {
             text: (*text).to_owned(),
@@ -91,7 +93,7 @@ impl WhyNot {
         });
         let (solutions, dangerous) = solutions.partition(|solution| solution.danger.is_none());
         let expectations = texts.iter().enumerate().map(judged).collect();
-        Ok(Self { format: FORMAT, holds: misses.is_empty(), expectations, obstacles, hints, solutions, dangerous, effort })
+        Ok(Self { format: FORMAT, holds: misses.is_empty(), expectations, obstacles, waits, hints, solutions, dangerous, effort })
     }
 
     /// The answer as readable text.
@@ -121,6 +123,7 @@ impl WhyNot {
         let mut obstacles = chain_passages(&self.obstacles);
         obstacles.first_mut().into_iter().for_each(|first| first.kind = PassageKind::Sentence);
         passages.extend(obstacles);
+        passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, true)));
         passages.extend(self.solution_passages());
         let hints = self.hints.iter().map(Hint::to_text);
         passages.extend(Passage::list("What 'pengine check' says", hints));
@@ -195,6 +198,7 @@ fn danger_text(danger: Danger) -> &'static str {
         Danger::SecondPrimary => "two primaries take writes that can't be merged",
         Danger::SecondInstance => "a service could then run twice, which corrupts data",
         Danger::NoStorage => "a service could then run without its storage, and lose what it writes",
+        Danger::NoPrimary => "a service would then run without the primary that it needs",
         Danger::OutdatedData => "a node could be promoted whose data may be old, which loses the newer data",
         Danger::Neglect => "the cluster would then no longer recover a service that fails",
         Danger::Fencing => "a node that works would be fenced",

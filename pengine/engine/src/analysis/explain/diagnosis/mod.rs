@@ -31,6 +31,8 @@ pub use remedy::{Condition, Measure, Remedy};
 pub(crate) use spot::Spot;
 pub use tool::Tool;
 pub(crate) use troubles::Troubles;
+#[cfg(feature = "check")]
+pub(crate) use waits::unfenceable;
 pub use waits::{DeviceObstacle, Wait};
 
 use super::context::{ExplainContext, with_causes};

@@ -62,6 +62,10 @@ pub enum Condition {
     NodeHasRoom,
     /// The watchdogs reset a node in half of the time.
     WatchdogIsFaster,
+    /// The resources work without a dependency between them.
+    Independent,
+    /// The nodes may get more than their capacities.
+    MayOverload,
 }
 
 /// A change of the cluster.

@@ -164,3 +164,16 @@ impl ExplainContext<'_, '_> {
         nodes.into_iter().map(wait).collect()
     }
 }
+
+/// Says why no device can fence these nodes.
+#[cfg(feature = "check")]
+pub(crate) fn unfenceable(cib: &crate::Cib, settings: &crate::Settings, nodes: &BTreeSet<String>) -> Vec<Wait> {
+    if nodes.is_empty() {
+        return Vec::new();
+    }
+    let schedule = crate::schedule(cib, settings);
+    let context = ExplainContext::of(&schedule);
+    let mut waits = context.fencing_waits(nodes.iter().filter_map(|node| context.run.cluster.node_named(node)).collect());
+    waits.retain(|wait| matches!(wait, Wait::Fencing { obstacles: Some(_), .. }));
+    waits
+}
