@@ -26,6 +26,30 @@ fn a_leaving_node_first_stops_its_services_though_fencing_fails() {
     assert!(world.machine(2).services.is_empty());
 }
 
+/// STON-15: a node can use a fence device while it shuts down.
+#[test]
+fn leaving_nodes_fence_a_lost_one() {
+    let mut world = whole("");
+    world.power_off(3);
+    world.stop_daemon(1);
+    world.stop_daemon(2);
+    world.run_until(60_000, |world| world.daemon(1).is_none() && world.daemon(2).is_none());
+    assert_eq!(world.fenced(), [3]);
+}
+
+#[test]
+fn a_leaving_node_is_not_notified_again_and_again_while_fencing_fails() {
+    let mut world = whole("primitive cache Dummy\nclone caches cache meta notify=true");
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.power_off(3);
+    world.run_for(10_000);
+    world.stop_daemon(2);
+    let before = world.calls("cache", "notify").len();
+    world.run_for(30_000);
+    let count = world.calls("cache", "notify").len() - before;
+    assert!(count < 40, "{count} notifications");
+}
+
 /// NODE-10: a node doesn't leave while the stop of one of its services has failed.
 #[test]
 fn a_node_stays_while_its_stop_has_failed() {

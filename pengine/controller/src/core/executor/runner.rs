@@ -159,10 +159,15 @@ impl TransitionRunner {
         steps.filter(|(_, state)| **state == ActionState::Ended).map(|(step, _)| step)
     }
 
+    /// The steps that have not ended.
+    pub fn open_steps(&self) -> impl Iterator<Item = &PlanStep> {
+        let steps = self.plan.steps.iter().zip(&self.states);
+        steps.filter(|(_, state)| **state != ActionState::Ended).map(|(step, _)| step)
+    }
+
     /// Whether a probe has not ended yet.
     pub fn has_open_probes(&self) -> bool {
-        let mut steps = self.plan.steps.iter().zip(&self.states);
-        steps.any(|(step, state)| *state != ActionState::Ended && step.is_probe())
+        self.open_steps().any(PlanStep::is_probe)
     }
 
     /// Whether all actions have succeeded.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::Snapshot;
-use pengine::careful::{Plan, PlanStep};
+use pengine::careful::{Plan, PlanStep, Verb};
 use pengine::report::document::PrimitiveStatus;
 use pengine_control::Happening;
 
@@ -24,9 +24,11 @@ pub(super) fn allow_shutdowns(context: &mut Context, transitions: &Transitions, 
 }
 
 /// Decides again if a transition did work on a node that is still there. Its shutdown may have waited for something else.
-/// Work that could not begin doesn't count: the next decision would be the same.
+/// Work that could not begin doesn't count, and neither do the notifications about it: the next decision would be the same.
 pub(super) fn look_at_leaving_nodes_after(context: &mut Context, fencer: &Fencer, runner: &TransitionRunner) {
-    let leaving = runner.ended_steps().filter_map(working_node).find(|node| context.members.is_leaving(node));
+    let unfinished: BTreeSet<&str> = runner.open_steps().filter_map(working_node).collect();
+    let is_progress = |step: &&PlanStep| step.verb != Verb::Notify || step.node().is_none_or(|node| !unfinished.contains(node));
+    let leaving = runner.ended_steps().filter(is_progress).filter_map(working_node).find(|node| context.members.is_leaving(node));
     if let Some(node) = leaving.filter(|node| fencer.failures().all(|failed| failed.node != *node)) {
         context.decide_after(0, &format!("{node} is to end"));
     }

@@ -287,9 +287,9 @@ impl FenceSetup {
 
 /// Takes back the bans that failures have put on devices. A device that failed as a resource may still fence (STON-15).
 fn forget_failures(run: &mut SchedulerState<'_>) {
-    // A node that is switched off may use its devices again when it is back.
+    // A node that shuts down still fences, and one that is switched off may use its devices again when it is back.
     for node in run.cluster.node_order.clone() {
-        if !run[node].online {
+        if !run[node].online || run[node].shutting_down {
             run[node].score = Score::ZERO;
         }
     }
