@@ -120,7 +120,7 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
     let Some(before) = before else { return vec![Cause::Beginning] };
     let mut found: Vec<Cause> =
         new_failures(before, now).map(|operation| Cause::Failure { operation: operation.clone() }).collect();
-    for node in now.nodes.values() {
+    for node in now.nodes.values().filter(|node| !now.unseen.contains(&node.name)) {
         let change = node_change(before.node(&node.name), node)
             .or_else(|| has_rejoined(before, now, &node.name).then_some(NodeChange::Joined));
         found.extend(change.map(|change| Cause::Node { node: node.name.clone(), change }));
@@ -164,7 +164,11 @@ pub(super) fn was_fenced_and_is_back(before: &Moment, now: &Moment, node: &str) 
         let names = moment.attributes.keys().filter(|(own, _)| own == node).map(|(_, name)| name);
         names.into_iter().any(|name| !name.starts_with("fail-count-") && !name.starts_with("last-failure-"))
     };
+    // Another coordinator, or a new daemon of the node, begins without both, too.
     before.plans_for_node(node, NodeVerb::Fence)
+        && before.coordinator() == now.coordinator()
+        && now.coordinator() != Some(node)
+        && !now.crashed_daemons.iter().any(|crashed| crashed == node)
         && [before, now].iter().all(|moment| moment.node(node).is_some_and(|node| node.online))
         && !now.records.places().any(|(_, other)| other == node)
         && has_attributes(before)

@@ -318,5 +318,8 @@ fn erasures(before: &Moment, now: &Moment) -> Vec<Reason> {
         let is_all = resources.len() > 1 && !with_records.contains(node);
         groups.entry((!is_all).then(|| resources.into_iter().cloned().collect())).or_default().push(node.clone());
     }
-    groups.into_iter().map(|(resources, nodes)| Reason::Erased { resources, nodes }).collect()
+    groups
+        .into_iter()
+        .map(|(resources, nodes)| Reason::Erased { resources, nodes, may_be_refresh: !now.names_requests })
+        .collect()
 }

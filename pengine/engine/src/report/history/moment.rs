@@ -44,6 +44,10 @@ pub struct Moment {
     pub(super) confirmed_off: Option<String>,
     /// The nodes whose daemons have crashed. Nothing is planned until they are back and probed.
     pub(super) crashed_daemons: Vec<String>,
+    /// The nodes that a new coordinator has not seen yet. Nothing need have happened to them.
+    pub(super) unseen: BTreeSet<String>,
+    /// `pengined` has saved the input, so it names each request.
+    pub(super) names_requests: bool,
     pub(super) records: Records,
     /// The parameters that its history marks as private.
     pub(super) secrets: SecretNames,
@@ -160,6 +164,10 @@ impl Moment {
         let root = |name: &str| cib.root().attr(name);
         let number = |name| root(name).and_then(|text| text.parse().ok()).unwrap_or(0);
         let text = |name| root(name).filter(|text| !text.is_empty()).map(str::to_owned);
+        let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+        let seen: BTreeSet<&str> = states.filter_map(|state| state.attr("uname")).collect();
+        let unseen = status.nodes.iter().filter(|node| node.unclean && !seen.contains(node.name.as_str()));
+        let unseen = unseen.map(|node| node.name.clone()).collect();
         let mut moment = Self {
             time: settings.now,
             changes,
@@ -176,6 +184,8 @@ impl Moment {
             request: Requested::of(cib),
             confirmed_off: Requested::confirmed_off(cib),
             crashed_daemons,
+            unseen,
+            names_requests: Policy::named_in(cib) == Policy::Careful,
             records,
             secrets: SecretNames::default().with_history(cib.root()),
             zone: cib.zone_or_utc(),

@@ -22,7 +22,7 @@ pub(super) enum Reason {
     /// A condition about the time has another result than before. `id` is that of its constraint, resource or list of settings.
     Date { id: String, holds: bool },
     /// The records of resources are gone. `resources` is `None` for all that these nodes had.
-    Erased { resources: Option<Vec<String>>, nodes: Vec<String> },
+    Erased { resources: Option<Vec<String>>, nodes: Vec<String>, may_be_refresh: bool },
     /// The planned starts of these resources were not needed.
     FoundRunning(Vec<String>),
 }

@@ -94,10 +94,10 @@ impl Reason {
             Self::Fenced(node) => format!("{node} was fenced"),
             Self::Crash { node, is_back: false } => format!("the cluster waits for the daemon of {node}, which has exited"),
             Self::Crash { node, is_back: true } => format!("the daemon of {node} has restarted, and the cluster probes the node"),
-            Self::Erased { resources, nodes } => erased_text(
-                &resources.as_ref().map_or_else(|| "all resources".to_owned(), |some| listed(some, ", ")),
-                &listed(nodes, ", "),
-            ),
+            Self::Erased { resources, nodes, may_be_refresh } => {
+                let resources = resources.as_ref().map_or_else(|| "all resources".to_owned(), |some| listed(some, ", "));
+                erased_text(&resources, &listed(nodes, ", ")) + if *may_be_refresh { ", as by a refresh" } else { "" }
+            }
             Self::FoundRunning(resources) => {
                 format!("the probes found {} running, so no start was needed", listed(resources, ", "))
             }
@@ -142,7 +142,7 @@ fn summary(chains: &[Chain], has_dates: bool) -> String {
 }
 
 fn erased_text(resources: &str, nodes: &str) -> String {
-    format!("the records of {resources} on {nodes} were erased, as by a refresh")
+    format!("the records of {resources} on {nodes} were erased")
 }
 
 /// Formats a time in UTC.
