@@ -29,25 +29,32 @@ fn a_leaving_node_first_stops_its_services_though_fencing_fails() {
 /// STON-15: a node can use a fence device while it shuts down.
 #[test]
 fn leaving_nodes_fence_a_lost_one() {
-    let mut world = whole("");
+    let mut world = whole("primitive cache Dummy\nclone caches cache meta notify=true");
+    world.fault(None, "power", "reboot", Fault::Exits(1));
     world.power_off(3);
+    world.run_for(10_000);
     world.stop_daemon(1);
     world.stop_daemon(2);
+    world.run_for(5_000);
+    assert!(world.daemon(1).is_some() && world.daemon(2).is_some());
+    world.mend();
     world.run_until(60_000, |world| world.daemon(1).is_none() && world.daemon(2).is_none());
     assert_eq!(world.fenced(), [3]);
 }
 
 #[test]
 fn a_leaving_node_is_not_notified_again_and_again_while_fencing_fails() {
-    let mut world = whole("primitive cache Dummy\nclone caches cache meta notify=true");
+    let mut world = whole(
+        "primitive cache Stateful\nclone caches cache meta promotable=true notify=true\nlocation home caches role=Promoted inf: n3",
+    );
     world.fault(None, "power", "reboot", Fault::Exits(1));
     world.power_off(3);
     world.run_for(10_000);
     world.stop_daemon(2);
-    let before = world.calls("cache", "notify").len();
+    let before = world.calls("cache", "pre-demote").len();
     world.run_for(30_000);
-    let count = world.calls("cache", "notify").len() - before;
-    assert!(count < 40, "{count} notifications");
+    let count = world.calls("cache", "pre-demote").len() - before;
+    assert!((1..40).contains(&count), "{count} notifications");
 }
 
 /// NODE-10: a node doesn't leave while the stop of one of its services has failed.
