@@ -146,3 +146,12 @@ fn a_service_on_a_node_that_is_not_fenced_is_not_stopped() {
     let parts = ["web may still be active on a", "No device can fence a"];
     answer_for(resources, &["--node-fail", "a", "-e", "web stopped"], &parts);
 }
+
+#[test]
+fn no_answer_starts_a_service_again_after_a_failed_stop() {
+    let resources =
+        "primitive files Filesystem op monitor interval=10 op stop interval=0 on-fail=block; location home files 10: a";
+    let events = ["--op-inject", "files_stop_0@a=1", "-e", "files on b"];
+    let answer = answer_for(resources, &events, &["The stop of files failed on a"]);
+    assert!(!answer.contains("on-fail restart"), "{answer}");
+}

@@ -49,6 +49,7 @@ const AGENTS: &[(&str, &[Need])] = &[
     ("Dlm", &[Storage, Cloned, Freeze, Fencing]),
     ("lvmlockd", &[Storage, Cloned]),
     ("clvm", &[Storage, Cloned]),
+    ("ping", &[Cloned]),
     ("o2cb", &[Storage, Cloned]),
     ("pgsqlms", &[Promotable, Notifications, RoleMonitors]),
     ("pgsql", &[Notifications, RoleMonitors]),

@@ -101,10 +101,8 @@ impl Start {
             }
             let cluster = Snapshot::read(&cib, settings).run.cluster;
             inject(&mut cib, &cluster, &events.injections, settings.now)?;
-            if !events.injections.operations.is_empty() {
-                add_digests(&mut cib, settings);
-            }
         }
+        add_digests(&mut cib, settings);
         Ok(Self { cib, environment })
     }
 
@@ -138,9 +136,14 @@ fn known_facts(cib: &Cib, events: &Events) -> Premises {
 
 /// Gives injected results the digests of their parameters. The scheduler forgets a failure that has none (ACT-41).
 fn add_digests(cib: &mut Cib, settings: &Settings) {
+    let lacks_digest = |at: &ElementRef<'_>| {
+        at.name() == "lrm_rsc_op" && at.attr("op-digest").is_none() && at.attr("crm-debug-origin") == Some(ORIGIN)
+    };
+    if !cib.section("status").into_iter().flat_map(ElementRef::descendants).any(|at| lacks_digest(&at)) {
+        return;
+    }
     let mut run = Snapshot::read(cib, settings).run;
-    let entries =
-        run.cib.root().descendants().filter(|at| at.attr("crm-debug-origin") == Some(ORIGIN) && at.attr("op-digest").is_none());
+    let entries = run.cib.root().descendants().filter(lacks_digest);
     let digest = |entry: ElementRef<'_>| {
         let (leaf, node) = (run.cluster.find(entry.parent()?.id()?)?, run.cluster.node_named(entry.attr("on_node")?)?);
         let key = ActionKey::recurring(run.cluster.tasks.task(entry.attr("operation")?), entry.attr("interval")?.parse().ok()?);

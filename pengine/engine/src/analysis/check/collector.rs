@@ -72,6 +72,12 @@ impl<'d> FindingCollector<'d> {
         version.is_some_and(|version| !version.starts_with(['0', '1']))
     }
 
+    /// Whether the document follows a schema before 3.0, whose upgrade moves old settings to their present places.
+    pub(super) fn is_upgraded(&self) -> bool {
+        let version = self.root.attribute("validate-with").and_then(|schema| schema.strip_prefix("pacemaker-"));
+        version.is_some_and(|version| version.starts_with(['0', '1', '2']))
+    }
+
     /// Where the errors begin that were found so far.
     pub(super) fn places_of_errors(&self) -> FxHashSet<usize> {
         self.findings

@@ -15,9 +15,7 @@ const NODE_SWITCHES: [&str; 2] = ["standby", "maintenance"];
 
 /// Whether a setting of an operation also counts among its parameters. The crm language puts our own ones there, and the upgrade of an
 /// old schema moves the others to their place.
-fn is_read_from_parameters(pair: Node<'_, '_>, name: &str) -> bool {
-    let schema = pair.document().root_element().attribute("validate-with").unwrap_or_default();
-    let is_upgraded = schema.strip_prefix("pacemaker-").is_some_and(|version| version.starts_with(['0', '1', '2']));
+fn is_read_from_parameters(name: &str, is_upgraded: bool) -> bool {
     matches!(name, "failure-threshold" | "monitor-on-exit") || (is_upgraded && OPERATION_SETTINGS.contains(&name))
 }
 
@@ -61,7 +59,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
                 Owner::Resource { .. } => check_parameter(collector, pair, name),
                 Owner::Operation if is_meta => check_operation(collector, pair, name),
                 Owner::Node => check_node_attribute(collector, pair, name),
-                Owner::Operation if is_read_from_parameters(pair, name) => {}
+                Owner::Operation if is_read_from_parameters(name, collector.is_upgraded()) => {}
                 Owner::Operation => check_parameter(collector, pair, name),
             }
         }

@@ -18,6 +18,9 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, is_of_pengined: bool) 
                     let message = format!("pengined ignores the option {name}: {}", option.instead);
                     collector.note(Code::UnheededOption, pair, "name", message);
                 }
+                if let Some(place) = successor(name).filter(|_| collector.follows_modern_schema() && !collector.is_upgraded()) {
+                    collector.warn(Code::InvalidValue, pair, "name", format!("{name} no longer has an effect; set {place}"));
+                }
                 if accepts(name, value) == Some(false) && !value.eq_ignore_ascii_case("#default") {
                     collector.note(
                         Code::InvalidValue,
@@ -42,4 +45,15 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, is_of_pengined: bool) 
             }
         }
     }
+}
+
+/// Where the value of a former option belongs today.
+fn successor(name: &str) -> Option<&'static str> {
+    Some(match name {
+        "default-resource-stickiness" => "resource-stickiness in rsc_defaults",
+        "default-migration-threshold" => "migration-threshold in rsc_defaults",
+        "is-managed-default" => "is-managed in rsc_defaults",
+        "default-action-timeout" => "timeout in op_defaults",
+        _ => return None,
+    })
 }

@@ -12,6 +12,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
         let offered = most.entry(name).or_default();
         *offered = amount(value).max(*offered);
     }
+    check_strategy(collector, cluster, |name| most.contains_key(name));
     let mut reported = FxHashSet::default();
     for (_, resource) in cluster.resources.iter().filter(|(_, resource)| resource.is_primitive() && !resource.removed) {
         for (name, value) in &resource.utilization {
@@ -49,5 +50,16 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
             };
             collector.note(Code::UnofferedUtilization, place, "name", message);
         }
+    }
+}
+
+/// Nodes have capacities and resources need them, but nobody has chosen a strategy.
+fn check_strategy(collector: &mut FindingCollector<'_>, cluster: &Cluster, is_offered: impl Fn(&str) -> bool) {
+    let mut resources = cluster.resources.iter().map(|(_, resource)| resource);
+    let needy = resources.find(|resource| resource.utilization.iter().any(|(name, _)| is_offered(name)));
+    let Some(element) = needy.and_then(|resource| collector.element(&resource.xml_id)) else { return };
+    if !element.document().descendants().any(|pair| pair.attribute("name") == Some("placement-strategy")) {
+        let message = "the capacities and needs have no effect until the option placement-strategy is set, such as to balanced";
+        collector.warn(Code::InvalidValue, element, "", message.to_owned());
     }
 }

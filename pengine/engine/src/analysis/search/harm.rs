@@ -55,6 +55,13 @@ fn of_step(ties: &Ties<'_>, step: &Measure) -> Option<Danger> {
         {
             Some(Danger::Neglect)
         }
+        // After a failed stop, only fencing makes sure that the service is down.
+        Measure::SetValue { owner, list: ValueList::Own, name, value }
+            if name == "on-fail" && value.as_deref() != Some("fence") =>
+        {
+            let is_stop = |op: ElementRef<'_>| op.id() == Some(owner) && op.attr("name") == Some("stop");
+            below(ties.cib, "resources").any(is_stop).then_some(Danger::SecondInstance)
+        }
         Measure::SetValue { owner, list: ValueList::Own, name, value } => {
             let has_it = |constraint: &&ElementRef<'_>| constraint.descendants().any(|part| part.id() == Some(owner));
             let constraint = *ties.constraints.iter().find(has_it)?;
@@ -86,6 +93,10 @@ fn of_option(name: &str, value: &str) -> Option<Danger> {
 fn of_meta(ties: &Ties<'_>, resource: Option<ElementRef<'_>>, name: &str, value: Option<&str>) -> Option<Danger> {
     let old = resource.and_then(|resource| pairs(resource, "meta_attributes").find(|(own, _)| *own == name)).map(|(_, old)| old);
     let is_asked_twice = || resource.is_some_and(|resource| ids_in(resource).any(|id| asked_nodes(ties, id, false) > 1));
+    let is_unique = || {
+        let mut all = resource.into_iter().flat_map(|resource| pairs(resource, "meta_attributes"));
+        all.any(|(name, value)| name == "globally-unique" && is_true(value))
+    };
     let is_more_than_one = || value.and_then(parse_integer).is_none_or(|count| count > 1);
     match (name, value.unwrap_or_default()) {
         ("requires", "nothing") => Some(Danger::NoQuorum),
@@ -97,7 +108,7 @@ fn of_meta(ties: &Ties<'_>, resource: Option<ElementRef<'_>>, name: &str, value:
         ("failure-timeout", _) if value.is_some() && has_failed_stop(ties, resource) => Some(Danger::SecondInstance),
         ("is-managed", "false") | ("maintenance", "true") => Some(Danger::Neglect),
         ("multiple-active", "block") | ("globally-unique", "true") => Some(Danger::SecondInstance),
-        ("clone-node-max", _) if value.is_some() && is_more_than_one() => Some(Danger::SecondInstance),
+        ("clone-node-max", _) if value.is_some() && is_more_than_one() && !is_unique() => Some(Danger::SecondInstance),
         ("clone-max", _) if old == Some("1") && is_more_than_one() && !is_asked_twice() => Some(Danger::SecondInstance),
         ("promoted-max" | "promoted-node-max", _) if value.is_some() && is_more_than_one() => {
             let is_asked = resource.is_some_and(|resource| ids_in(resource).any(|id| asked_nodes(ties, id, true) > 1));
@@ -215,6 +226,8 @@ fn of_course(ties: &Ties<'_>, course: &Course) -> Option<Danger> {
     let is_lost_device = |name: &String| {
         ties.resource(name).is_some_and(is_device) && runs(old, name) && !runs(course, name) && !ties.may_go_down(name)
     };
+    let is_only_demoted =
+        |name: &String| primaries(old, name) > 0 && primaries(course, name) == 0 && runs(course, name) && !ties.may_go_down(name);
     let pulls_storage =
         |course: &Course| stops_under_another(ties, course, |name| ties.resource(name).is_some_and(|at| has_storage(ties, at)));
     let mut new_steps = course.steps.iter().filter(is_new);
@@ -224,7 +237,7 @@ fn of_course(ties: &Ties<'_>, course: &Course) -> Option<Danger> {
         Some(Danger::NoFencing)
     } else if pulls_storage(course) && !pulls_storage(old) {
         Some(Danger::NoStorage)
-    } else if ends_without_primary(ties, course) && !ends_without_primary(ties, old) {
+    } else if old.places.keys().any(is_only_demoted) || (ends_without_primary(ties, course) && !ends_without_primary(ties, old)) {
         Some(Danger::NoPrimary)
     } else {
         new_steps.find_map(|step| match step.act {

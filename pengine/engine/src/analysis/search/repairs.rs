@@ -116,7 +116,8 @@ fn tested_attributes(ties: &Ties<'_>) -> Vec<Candidate> {
             found.extend(values.map(|value| {
                 match entry.filter(|&entry| has_it(entry) || (!is_measured && node.attribute(name).is_none())) {
                     Some(entry) => {
-                        Candidate::new(Kind::Revision, topic.clone(), set_value(entry, ValueList::Parameters, name, value))
+                        let measure = set_value(entry, ValueList::Parameters, name, value);
+                        Candidate::new(Kind::Revision, topic.clone(), measure).only_if(Condition::TrueOfNode)
                     }
                     None => {
                         let measure = Measure::SetTransient {

@@ -92,6 +92,7 @@ fn of_resource(ties: &Ties<'_>, resource: ElementRef<'_>, is_near: bool) -> Vec<
         let present = pairs(resource, "meta_attributes").find(|(name, _)| *name == option.name).map(|(_, value)| value);
         for value in values(option, present)
             .into_iter()
+            .filter(|value| option.name != "clone-max" || may_have_instances(ties, resource, present, value))
             .filter(|value| present.is_some() || (is_near && makes_sense(ties, resource, option.name, value)))
         {
             let candidate =
@@ -104,6 +105,16 @@ fn of_resource(ties: &Ties<'_>, resource: ElementRef<'_>, is_near: bool) -> Vec<
         }
     }
     found
+}
+
+/// A clone gets fewer instances only if the expectations say where it runs, or that it stops. Nobody gives up a replica for less.
+fn may_have_instances(ties: &Ties<'_>, clone: ElementRef<'_>, present: Option<&str>, value: &str) -> bool {
+    let old = present.and_then(|count| count.parse().ok()).unwrap_or(ties.cluster.nodes.len());
+    let is_placed =
+        |aim: &Aim| matches!(aim, Aim::Place { resource, is_promoted: false, .. } if ids_in(clone).any(|id| id == resource));
+    value.parse().is_ok_and(|new: usize| new >= old)
+        || ties.aims.iter().any(is_placed)
+        || ids_in(clone).any(|id| ties.may_go_down(id))
 }
 
 /// Whether somebody could mean to give a resource a setting that it lacks. Some would help only by upsetting a tie between nodes, or by
@@ -172,11 +183,17 @@ fn of_constraint(ties: &Ties<'_>, constraint: ElementRef<'_>) -> Vec<Candidate> 
     let is_down = |action: &str| matches!(action, "stop" | "demote");
     let wants_distance = ties.aims.iter().any(|aim| matches!(aim, Aim::Together { is_wanted: false, .. }));
     let mut measures = Vec::new();
-    for part in constraint.descendants().filter(|part| part.id().is_some()) {
+    // The first change that helps is offered, and one of a set is smaller than one of its whole constraint.
+    let mut parts: Vec<ElementRef<'_>> = constraint.descendants().filter(|part| part.id().is_some()).collect();
+    parts.sort_by_key(|part| part.name() != "resource_set");
+    for part in parts {
         let applies = |option: &KnownOption, value: &str| match option.name {
             // A constraint with rules has its scores in them. One with sets has its roles and actions there.
             "score" if value.starts_with('-') && !part.attr("score").is_some_and(|old| old.starts_with('-')) => {
                 part.attr("score").is_some() && wants_distance
+            }
+            "score" if part.name() != "rsc_location" && !value.starts_with('-') => {
+                part.attr("score").is_some_and(|old| !old.starts_with('-'))
             }
             "score" | "operation" => part.attr(option.name).is_some(),
             _ if part.child("resource_set").is_some() => matches!(option.name, "influence" | "symmetrical" | "kind"),
@@ -208,10 +225,11 @@ fn of_constraint(ties: &Ties<'_>, constraint: ElementRef<'_>) -> Vec<Candidate> 
     measures
         .extend(nodes.filter(|&name| constraint.attr("node").is_some_and(|own| own != name)).map(|name| set("node", Some(name))));
     let removal = Candidate::of_change(Kind::Revision, id.to_owned(), Change::Remove { constraint: id.to_owned() });
-    let changes = measures.into_iter().map(|measure| Candidate::new(Kind::Revision, id.to_owned(), measure));
+    let of_rule = constraint.child("rule").map(|_| Condition::RuleIsWrong);
+    let changes = measures.into_iter().map(|measure| Candidate::new(Kind::Revision, id.to_owned(), measure).only_if(of_rule));
     let removal = [removal.only_if(Condition::NotNeeded)];
     // Nobody turns a ban round. It goes.
-    match constraint.attr("score").is_some_and(|score| score.starts_with('-')) {
+    match constraint.name() == "rsc_location" && constraint.attr("score").is_some_and(|score| score.starts_with('-')) {
         true => removal.into_iter().chain(changes).collect(),
         false => changes.chain(removal).collect(),
     }

@@ -41,8 +41,8 @@ impl<'c> Ties<'c> {
         let subjects: BTreeSet<&str> = named.iter().flat_map(|at| ids_in(*at)).collect();
         let failed = failed_primitives(cib);
         let fences = !course.unfenced.is_empty() || course.steps.iter().any(|step| matches!(step.act, Act::Fence | Act::Unfence));
-        // A node is fenced for the failure of any resource, and by any device.
-        if fences || named.is_empty() {
+        // A node is fenced or put into standby for the failure of any resource. Any device may fence it.
+        if fences || cluster.nodes.iter().any(|(_, node)| node.standby_on_fail) || named.is_empty() {
             named.extend(all.iter().filter(|at| is_device(**at) || at.id().is_some_and(|id| failed.contains(id))));
         }
         let connections = Connections::of(cib);

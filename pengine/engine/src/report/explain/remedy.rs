@@ -103,6 +103,8 @@ pub(super) fn condition_text(condition: Condition) -> &'static str {
         Condition::WatchdogIsFaster => "only with a time that is at least twice the timeout of the watchdogs: ",
         Condition::Independent => "only if the resources work without this dependency: ",
         Condition::MayOverload => "only if the nodes may be overloaded: ",
+        Condition::RuleIsWrong => "only if the rule doesn't say what you meant: ",
+        Condition::TrueOfNode => "only if that is true of the node: ",
         Condition::NotNeeded => "if the constraint isn't needed any more: ",
     }
 }

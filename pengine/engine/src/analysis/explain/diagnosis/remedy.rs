@@ -66,6 +66,10 @@ pub enum Condition {
     Independent,
     /// The nodes may get more than their capacities.
     MayOverload,
+    /// The rule doesn't say what was meant.
+    RuleIsWrong,
+    /// The value of the attribute is true of the node.
+    TrueOfNode,
 }
 
 /// A change of the cluster.
