@@ -167,7 +167,7 @@ impl ExplainContext<'_, '_> {
 
 /// Says why no device can fence these nodes.
 #[cfg(feature = "check")]
-pub(crate) fn unfenceable(cib: &crate::Cib, settings: &crate::Settings, nodes: &BTreeSet<String>) -> Vec<Wait> {
+pub(crate) fn unfenceable(cib: &crate::cib::Cib, settings: &crate::model::Settings, nodes: &BTreeSet<String>) -> Vec<Wait> {
     if nodes.is_empty() {
         return Vec::new();
     }
