@@ -33,7 +33,10 @@ fn commands_in_code_blocks_are_valid() {
         parts.filter_map(|part| part.strip_prefix("pengine ").or_else(|| part.strip_prefix("cargo run -- "))).collect();
     assert!(commands.len() >= 10, "{commands:?}");
     for command in commands {
-        let words: Vec<OsString> = std::iter::once("pengine").chain(words(command)).map(OsString::from).collect();
+        // What is in quotes is one word.
+        let join = |(index, part): (usize, &str)| if index % 2 == 1 { part.replace(' ', "_") } else { part.to_owned() };
+        let joined: String = command.split('\'').enumerate().map(join).collect();
+        let words: Vec<OsString> = std::iter::once("pengine").chain(words(&joined)).map(OsString::from).collect();
         let mut definition = Cli::command();
         definition.build();
         if let Err(error) = definition.clone().try_get_matches_from(options_first(&definition, &words)) {
