@@ -26,6 +26,18 @@ fn a_leaving_node_first_stops_its_services_though_fencing_fails() {
     assert!(world.machine(2).services.is_empty());
 }
 
+/// NODE-6: a node whose daemon stays away after all have crashed may still have the primary.
+#[test]
+fn nothing_is_promoted_beside_an_unseen_pending_node() {
+    let mut world = whole("location home stateful-clone role=Promoted inf: n3");
+    let before = world.calls("stateful", "promote").len();
+    world.crash_daemon(1);
+    world.crash_daemon(2);
+    world.kill_daemon(3);
+    world.run_for(60_000);
+    assert_eq!((world.online(), world.calls("stateful", "promote").len()), (vec![1, 2], before));
+}
+
 /// STON-15: a node can use a fence device while it shuts down.
 #[test]
 fn leaving_nodes_fence_a_lost_one() {

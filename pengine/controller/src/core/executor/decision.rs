@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::careful::{Plan, PlanStep, Policy, decide};
+use pengine::careful::{Plan, PlanStep, Policy, Verb, decide};
 use pengine::cib::unheeded_options;
 use pengine::report::document::{NodeAction, PlannedAction};
 use pengine::{Cib, Schedule, Severity};
@@ -19,7 +19,7 @@ use crate::core::context::Context;
 use crate::core::fencing::{Fencer, FencerInput};
 use crate::core::journal::keep_input;
 use crate::core::load::Limits;
-use crate::core::members::changes::end_start_wait;
+use crate::core::members::changes::{end_start_wait, has_unseen_pending_node};
 use crate::core::members::restarts::{end_waits, keep_only_probes, nodes_being_probed};
 use crate::core::overview::health::unheeded;
 use crate::core::{ClusterOption, NO_TRANSITION, unsupported};
@@ -161,6 +161,8 @@ fn without_harmful_steps(context: &Context, plan: Plan) -> Plan {
             && !step.node().is_some_and(|node| context.members.online().has(node))
     };
     let plan = plan.without(|step| unsupported::is_for_placeholder(step) || unfences_absent_node(step));
+    // Starts wait for the probes on a pending node, but promotions don't. Its daemon may have crashed and left a primary (NODE-6).
+    let plan = plan.without(|step| step.verb == Verb::Promote && has_unseen_pending_node(context));
     let hiding = clears_that_hide_failures(context, &plan);
     plan.without(|step| starts_departed_guest(context, step) || hiding.contains(&step.id))
 }

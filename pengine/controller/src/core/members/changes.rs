@@ -28,6 +28,11 @@ pub(in crate::core) fn is_pending(state: ElementRef<'_>) -> bool {
     state.attr("in_ccm").is_some_and(|since| since.parse::<i64>().is_ok())
 }
 
+/// Whether corosync counts a node of which nobody knows what runs there.
+pub(in crate::core) fn has_unseen_pending_node(context: &Context) -> bool {
+    node_states(context.document.cib()).any(|state| is_pending(state) && state.attr("expected").is_none())
+}
+
 /// The members have changed, and fenced daemons are taken out of them.
 pub(in crate::core) fn follow_membership(context: &mut Context) {
     if is_fencing_off(context) && has_lost_node(context) {
