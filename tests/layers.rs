@@ -79,6 +79,8 @@ const DAEMON: &[&str] = &[
     "membership",
     "server",
     "observability",
+    "remote",
+    "remoted",
     "event_loop",
     "cli",
     "mode",
@@ -88,6 +90,7 @@ const DAEMON: &[&str] = &[
     "simulation",
     "lib",
     "main",
+    "bin",
 ];
 
 /// The module that has only aliases of items in all layers.

@@ -9,7 +9,7 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, sleep_until};
 
 use crate::alerts::Alert;
-use crate::core::{AgentCall, Attributes, CallId, Now, RequestId, Step, Tickets, TransitionInput};
+use crate::core::{AgentCall, Attributes, CallId, ChannelEvent, Now, RequestId, Step, Tickets, TransitionInput};
 use crate::inbox::{InboxReceiver, Input};
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability};
 use crate::observability::{Notifier, Reloader, Signal, Signals, Watchdog, event_log};
@@ -61,6 +61,10 @@ pub trait EffectHandler {
     fn cancel(&mut self, call: CallId);
     /// Takes the receiver of the resources whose processes have exited, if it watches them.
     fn take_exits(&mut self) -> Option<mpsc::UnboundedReceiver<String>> {
+        None
+    }
+    /// Takes the receiver of what happens on the channels to remote nodes, if it has any.
+    fn take_channel_events(&mut self) -> Option<mpsc::UnboundedReceiver<(String, ChannelEvent)>> {
         None
     }
     /// Saves a configuration.
@@ -131,6 +135,7 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
         let mut zone = crate::time_zone::follow();
         running.set_time_zone(&zone.borrow_and_update());
         let mut exits = running.parts.effect_handler.take_exits();
+        let mut channels = running.parts.effect_handler.take_channel_events();
         let mut waiting = Vec::with_capacity(BATCH);
         loop {
             let due = running.next_due();
@@ -140,6 +145,7 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
                 signal = signals.next() => running.handle_signal(signal),
                 Ok(()) = zone.changed() => running.set_time_zone(&zone.borrow_and_update()),
                 1.. = running.parts.receiver.inputs.recv_many(&mut waiting, BATCH) => waiting.drain(..).for_each(|input| running.handle_input(input)),
+                Some((remote, event)) = async { channels.as_mut()?.recv().await } => running.handle_channel_event(&remote, event),
                 Some(resource) = async { exits.as_mut()?.recv().await } => running.parts.node.note_exit(running.parts.clock.now(), &resource),
                 () = until(due) => {}
             }
@@ -256,6 +262,11 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
             inputs.into_iter().for_each(|input| self.parts.effect_handler.archive_input(input));
             effects.into_iter().for_each(|effect| self.handle_effect(effect));
         }
+    }
+
+    fn handle_channel_event(&mut self, remote: &str, event: ChannelEvent) {
+        let effects = self.parts.node.handle_channel_event(self.parts.clock.now(), remote, event);
+        effects.into_iter().for_each(|effect| self.handle_effect(effect));
     }
 
     fn handle_effect(&mut self, effect: NodeEffect) {

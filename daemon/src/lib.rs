@@ -43,6 +43,12 @@ pub mod node;
 pub mod observability;
 mod other_manager;
 mod preflight;
+#[cfg(feature = "remote")]
+#[doc(hidden)]
+pub mod remote;
+#[cfg(feature = "remote")]
+#[doc(hidden)]
+pub mod remoted;
 #[doc(hidden)]
 pub mod server;
 #[cfg(test)]

@@ -23,7 +23,9 @@ pub(crate) fn obstacles(options: &Options, xml: &str, epoch_s: i64) -> Result<Ve
         Ok(watchdog) => found.extend(watchdog_problem(&cib, epoch_s, &options.node, watchdog.as_ref().map(Watchdog::timeout_ms))),
         Err(error) => found.push(error.to_string()),
     }
-    found.extend(unsupported_resources(&cib).iter().map(|resource| format!("{}: {}", resource.resource, resource.reason())));
+    if !cfg!(feature = "remote") {
+        found.extend(unsupported_resources(&cib).iter().map(|resource| format!("{}: {}", resource.resource, resource.reason())));
+    }
 
     let settings = ExecutorSettings::new(options.state.clone(), options.server.path.clone());
     let kept: BTreeSet<&str> = resources(cib.section("resources")).map(|(id, _)| id).collect();

@@ -9,11 +9,11 @@ use pengine_controller::{Controller, Input, Output};
 
 use crate::alerts::{self, Alerts};
 use crate::core::{
-    Answer, Attributes, Banishment, Core, CoreInput, CoreOutput, Document, Now, RequestId, RequestSource, Settings, StateChange,
-    Step, Tickets, metric,
+    Answer, Attributes, Banishment, ChannelEvent, Core, CoreInput, CoreOutput, Document, Now, RequestId, RequestSource,
+    ResumeState, Settings, StateChange, Step, Takeover, Tickets, metric,
 };
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
-use crate::worker::{StartedInstance, Worker, WorkerEffect};
+use crate::worker::{Host, StartedInstance, WorkerEffect};
 
 /// A node without a cluster.
 #[derive(Debug)]
@@ -35,8 +35,10 @@ impl StandaloneNode {
     /// The configuration can't be parsed again. This doesn't happen with one that was parsed before.
     pub fn new(settings: Settings, cib: &Cib, now: Now) -> Result<Self, CibError> {
         let name = settings.node.clone();
+        let takeover = Takeover { lacks_remotes: !cfg!(feature = "remote"), ..Takeover::default() };
+        let core = Core::take_over(settings, Document::new(cib)?, ResumeState::default(), takeover, now);
         Ok(Self {
-            controller: Controller::around(Core::new(settings, cib, now)?, [name.clone()]),
+            controller: Controller::around(core, [name.clone()]),
             name,
             alerts: Alerts::default(),
             shutdown_timeout: ShutdownTimeout::default(),
@@ -52,7 +54,7 @@ impl StandaloneNode {
     fn stop(&mut self, now: Now, leave_running: bool) -> CoreInput {
         if leave_running {
             self.leaves_services = true;
-            self.controller.workers_mut().for_each(Worker::stop_starting);
+            self.controller.hosts_mut().for_each(Host::stop_starting);
             return CoreInput::LeaveServices;
         }
         self.shutdown_timeout.start(now, self.controller.core().document());
@@ -118,7 +120,7 @@ impl StandaloneNode {
     }
 
     fn worker_metrics(&self) -> String {
-        let repetitions = self.controller.workers().map(Worker::repetitions).sum();
+        let repetitions = self.controller.hosts().map(Host::repetitions).sum();
         metric("counter", "repetitions_total", "Repetitions of recurring operations.", repetitions)
     }
 }
@@ -130,7 +132,7 @@ fn call(source: RequestSource, request: RequestId, what: Request) -> Input {
 
 impl Node for StandaloneNode {
     fn restore_instances(&mut self, instances: Vec<StartedInstance>) {
-        self.controller.workers_mut().for_each(|worker| worker.restore_instances(instances.clone()));
+        self.controller.hosts_mut().for_each(|worker| worker.restore_instances(instances.clone()));
     }
 
     /// No other node needs to know it.
@@ -141,11 +143,21 @@ impl Node for StandaloneNode {
     }
 
     fn note_exit(&mut self, now: Now, resource: &str) {
-        self.controller.workers_mut().for_each(|worker| worker.note_exit(now, resource));
+        self.controller.hosts_mut().for_each(|worker| worker.note_exit(now, resource));
+    }
+
+    fn handle_channel_event(&mut self, now: Now, remote: &str, event: ChannelEvent) -> Vec<NodeEffect> {
+        let mut effects = Vec::new();
+        self.run(now, Input::Channel { host: self.name.clone(), remote: remote.to_owned(), event }, &mut effects);
+        effects
     }
 
     fn reliability(&self, _: Now) -> Reliability {
-        if self.controller.workers().all(Worker::runs_nothing) { Reliability::NothingRuns } else { Reliability::Connected }
+        if self.controller.hosts().all(|host| host.own().runs_nothing()) {
+            Reliability::NothingRuns
+        } else {
+            Reliability::Connected
+        }
     }
 
     fn banishment(&self) -> Option<Banishment> {
@@ -176,7 +188,7 @@ impl Node for StandaloneNode {
             NodeEvent::Saved(version, result) => Some(Input::Core(CoreInput::Saved(version, result))),
             NodeEvent::CallEnded(call, result) => Some(Input::CallEnded(self.name.clone(), call, result)),
             NodeEvent::MetadataRead(agent, metadata) => {
-                self.controller.workers_mut().for_each(|worker| worker.set_metadata(agent.clone(), metadata.clone()));
+                self.controller.hosts_mut().for_each(|worker| worker.set_metadata(&agent, &metadata));
                 None
             }
             NodeEvent::Tick if self.shutdown_timeout.is_due(now) => {
@@ -198,7 +210,7 @@ impl Node for StandaloneNode {
             }
         };
         input.into_iter().for_each(|input| self.run(now, input, &mut effects));
-        if self.leaves_services && self.controller.workers().all(Worker::is_idle) {
+        if self.leaves_services && self.controller.hosts().all(Host::is_idle) {
             effects.push(NodeEffect::Exit);
         }
         Step { effects, inputs: self.controller.core_mut().take_inputs() }

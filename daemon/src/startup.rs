@@ -23,7 +23,7 @@ use crate::core::{AgentCall, Attributes, Banishment, CallId, Member, Settings, T
 use crate::core::{CorosyncState, StartState};
 use crate::disk::{self, Archive, CibFile, Disk, InstanceStore, Lock, RuntimeChange, RuntimeFile, RuntimeWriter, Store};
 use crate::event_loop::{Clock, EffectHandler, EventLoop, Exit};
-use crate::executor::{self, AlertRunner, Executor, ExecutorSettings};
+use crate::executor::{AlertRunner, Executor, ExecutorSettings};
 use crate::inbox::Inbox;
 use crate::membership::{self, Standalone};
 #[cfg(feature = "corosync")]
@@ -37,7 +37,6 @@ use crate::preflight;
 use crate::server::Server;
 use crate::standalone::StandaloneNode;
 use crate::term::LastTerm;
-use crate::tools;
 use crate::worker::InstanceChange;
 
 /// The variable that says in which state the node joins (NODE-38).
@@ -163,6 +162,8 @@ struct Daemon {
 #[derive(Debug)]
 struct Machine {
     executor: Executor,
+    #[cfg(feature = "remote")]
+    channels: crate::remote::Channels,
     alerts: AlertRunner,
     runtime: RuntimeWriter,
     disk: Disk,
@@ -199,11 +200,22 @@ impl EffectHandler for Machine {
     }
 
     fn call(&mut self, call: AgentCall) {
+        #[cfg(feature = "remote")]
+        if crate::remote::Channels::handle(&call) {
+            return self.channels.call(call);
+        }
         self.executor.call(call);
     }
 
     fn cancel(&mut self, call: CallId) {
+        #[cfg(feature = "remote")]
+        self.channels.cancel(call);
         self.executor.cancel(call);
+    }
+
+    #[cfg(feature = "remote")]
+    fn take_channel_events(&mut self) -> Option<tokio::sync::mpsc::UnboundedReceiver<(String, crate::core::ChannelEvent)>> {
+        self.channels.take_events()
     }
 
     fn take_exits(&mut self) -> Option<tokio::sync::mpsc::UnboundedReceiver<String>> {
@@ -313,16 +325,8 @@ fn open(options: &Options) -> Result<OpenedState, StartError> {
 }
 
 fn executor_settings(options: &Options) -> Result<ExecutorSettings, StartError> {
-    // Agents run in another folder, so they need absolute paths.
-    let absolute = |path: &PathBuf| std::path::absolute(path).map_err(StartError::io("can't tell where the current folder is"));
-    let state = absolute(&options.state)?;
-    let (tools, own_agents) = (state.join("tools"), state.join("ocf"));
-    tools::install(&tools).map_err(StartError::io("can't offer tools to agents"))?;
-    executor::write_own_agents(&own_agents).map_err(StartError::io("can't offer our own agents"))?;
-    let mut settings = ExecutorSettings::new(state.join("agents"), absolute(&options.server.path)?);
-    let first_roots: Vec<PathBuf> = options.agent_roots.iter().map(absolute).collect::<Result<_, _>>()?;
-    settings.ocf_roots = [first_roots, settings.ocf_roots, vec![own_agents]].concat();
-    settings.tools = Some(tools);
+    let settings = ExecutorSettings::prepare(&options.state, &options.server.path, &options.agent_roots);
+    let mut settings = settings.map_err(StartError::io("can't offer tools and our own agents"))?;
     settings.debug = options.log.verbosity > 0;
     settings.most_at_once = options.most_agents.unwrap_or(settings.most_at_once);
     Ok(settings)
@@ -385,7 +389,10 @@ impl OwnNode {
                 let (node, node_id) = (name.clone(), corosync.id.to_string());
                 let settings = Settings { node, node_id, node_limit, run_id, has_cluster: true };
                 let mut node = cluster::ClusterNode::new(settings, corosync.id, cib, *last_term, clock.now())?;
-                node.set_origin(lineage.clone(), executor::boot().map_err(StartError::io("can't identify the present boot"))?);
+                node.set_origin(
+                    lineage.clone(),
+                    crate::executor::boot().map_err(StartError::io("can't identify the present boot"))?,
+                );
                 start_state.iter().for_each(|&start_state| node.set_start_state(start_state));
                 Ok(Box::new(membership::CorosyncNode { node, state: state.subscribe() }))
             }
@@ -457,7 +464,15 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
     }));
     let runtime = RuntimeWriter::start(instances, tickets, attributes);
     memory::lock_if_protected();
-    let machine = Machine { executor, alerts, runtime, disk: Disk::start(store, archive, inbox.clone()), network };
+    let machine = Machine {
+        #[cfg(feature = "remote")]
+        channels: crate::remote::Channels::new(inbox.clone(), executor.local_agents()),
+        executor,
+        alerts,
+        runtime,
+        disk: Disk::start(store, archive, inbox.clone()),
+        network,
+    };
     let notifier = Notifier::from_environment();
     notifier.ready();
     info!(version = env!("CARGO_PKG_VERSION"), node = name, socket = %options.server.path.display(), "ready");

@@ -44,7 +44,7 @@ impl ClusterNode {
         let is_connected = || self.view.quorum && self.heartbeats.is_connected(now.monotonic_ms, &self.corosync());
         match self.watchdog_duty {
             WatchdogDuty::None => Reliability::NothingRuns,
-            WatchdogDuty::Guard if self.worker.runs_nothing() => Reliability::NothingRuns,
+            WatchdogDuty::Guard if self.worker.own().runs_nothing() => Reliability::NothingRuns,
             WatchdogDuty::Guard if is_connected() => Reliability::Connected,
             WatchdogDuty::Guard | WatchdogDuty::Reset => Reliability::Unreliable,
         }

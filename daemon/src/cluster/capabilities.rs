@@ -3,7 +3,8 @@
 use pengine_control::{Change, NodeChange};
 
 use super::OLDEST_PROTOCOL;
-use crate::core::{Ask, Call, SharedChange};
+use super::wire::WITH_REMOTES;
+use crate::core::{Ask, Call, Document, SharedChange, has_remote_states};
 
 /// The version of the protocol that has brought access control lists.
 const ACLS: u32 = 3;
@@ -53,6 +54,17 @@ impl Capabilities {
         self.protocol >= 6
     }
 
+    /// Whether all nodes can run remote nodes.
+    pub(super) fn runs_remotes(self) -> bool {
+        self.protocol >= WITH_REMOTES
+    }
+
+    /// The oldest version of the protocol that a node with this document can work with. An older coordinator would take the services
+    /// of remote nodes for stopped, and start them a second time.
+    pub(super) fn oldest_protocol_for(document: &Document) -> u32 {
+        if has_remote_states(document.cib()) { WITH_REMOTES } else { OLDEST_PROTOCOL }
+    }
+
     /// Whether all nodes can read a change of the shared state.
     pub(super) fn can_share(self, change: &SharedChange) -> bool {
         self.protocol >= 6 || !matches!(change, SharedChange::Removals(_) | SharedChange::Restart { .. })
@@ -87,6 +99,7 @@ impl Capabilities {
                 1
             }
             Ask::Move(_) => 6,
+            Ask::RemoteShutdown => WITH_REMOTES,
         };
         self.protocol >= if is_limited { since.max(ACLS) } else { since }
     }

@@ -101,7 +101,7 @@ impl ClusterNode {
                 if command.requests_reset() {
                     self.set_watchdog_duty(WatchdogDuty::Reset);
                 }
-                let effects = self.worker.handle_command(self.now, *command);
+                let effects = self.worker.handle_command(self.now, *command, self.replica.shared());
                 self.handle_worker_effects(effects);
             }
             Message::StateChanged(change) => {

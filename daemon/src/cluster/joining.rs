@@ -9,10 +9,11 @@ use super::agreement::{incompatible, outdated};
 use super::capabilities::Capabilities;
 use super::lineage::{self, Claim};
 use super::supplement::{Envelope, JoinDetails, Supplement};
-use super::wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
+use super::wire::NEWEST_PROTOCOL;
 use super::{Agreement, ClusterNode, Coordinator, Join, Message, NodeId, Stage, TermStart, View};
 use crate::core::{Core, HEARTBEAT_MS, JoinedDaemon, ResumeState, SharedState, Takeover, Tickets, name_in_state};
 use crate::node::NodeEffect;
+use crate::worker::Worker;
 
 /// A term that is being agreed on.
 #[derive(Debug, Default)]
@@ -126,7 +127,7 @@ impl ClusterNode {
         let until_ms = Some(self.now.monotonic_ms + self.corosync().response_limit_ms());
         self.first_view_ms.get_or_insert(self.now.monotonic_ms);
         self.stage = Stage::Joining(Joining { sent_ms: self.now.monotonic_ms, until_ms, ..Joining::default() });
-        let open_commands = self.worker.open_commands().cloned().collect();
+        let open_commands = self.worker.workers().flat_map(Worker::open_commands).cloned().collect();
         self.views += 1;
         let members = self.term_members.clone();
         let watchdog_ms = self.watchdog_ms;
@@ -139,8 +140,8 @@ impl ClusterNode {
         let details = JoinDetails {
             node: self.details.clone(),
             shared: self.replica.shared().clone(),
-            runs_nothing: self.worker.runs_nothing(),
-            ended_fencing: self.worker.ended_fencing().collect(),
+            runs_nothing: self.worker.own().runs_nothing(),
+            ended_fencing: self.worker.own().ended_fencing().collect(),
             former_tickets: (*self.replica.tickets() == Tickets::default()).then(|| self.former_tickets.clone()),
             claim: Some(self.replica.claim(&self.node_list)),
             boot: self.boot.clone(),
@@ -183,7 +184,7 @@ impl ClusterNode {
         }
         let incompatible = incompatible(&joining.joins);
         if incompatible.contains(&self.id) {
-            let ours = format!("{OLDEST_PROTOCOL} to {NEWEST_PROTOCOL}");
+            let ours = format!("{} to {NEWEST_PROTOCOL}", Capabilities::oldest_protocol_for(self.replica.document()));
             self.warn(format!(
                 "the others don't speak the versions of the protocol that this node does, {ours}: update one or the other"
             ));
@@ -327,6 +328,7 @@ impl ClusterNode {
                 corosync: self.corosync.clone(),
                 keeps_pending_entries: self.capabilities.keeps_pending_entries(),
                 awaits_daemons: before.awaits_daemons() && self.capabilities.awaits_daemons(),
+                lacks_remotes: !self.capabilities.runs_remotes(),
             };
             let resume_state = ResumeState {
                 term: agreement.term.number,

@@ -47,11 +47,11 @@ pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 
 use crate::alerts::Alerts;
 use crate::core::{
-    Attributes, Banishment, CorosyncState, NodeDetails, NodeList, Now, RequestSource, Settings, Step, Tickets, TransitionInput,
-    metric,
+    Attributes, Banishment, ChannelEvent, CorosyncState, NodeDetails, NodeList, Now, RequestSource, Settings, Step, Tickets,
+    TransitionInput, metric,
 };
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
-use crate::worker::{StartedInstance, Worker, WorkerEffect};
+use crate::worker::{Host, StartedInstance, WorkerEffect};
 
 use banishment::WatchdogDuty;
 use capabilities::Capabilities;
@@ -93,7 +93,7 @@ pub struct ClusterNode {
     capabilities: Capabilities,
     /// The name of the last term's coordinator.
     coordinator_name: String,
-    worker: Worker,
+    worker: Host,
     replica: Replica,
     /// The coordinator's part, if this node is the coordinator.
     coordinator: Option<Coordinator>,
@@ -142,7 +142,7 @@ impl ClusterNode {
     /// The configuration can't be parsed again. This doesn't happen with one that was parsed before.
     pub fn new(settings: Settings, id: NodeId, cib: &Cib, last: Option<LastTerm>, now: Now) -> Result<Self, CibError> {
         Ok(Self {
-            worker: Worker::new(settings.node.clone()),
+            worker: Host::new(settings.node.clone()),
             details: NodeDetails { action_limit: settings.node_limit, ..NodeDetails::default() },
             corosync: None,
             boot: None,
@@ -370,6 +370,14 @@ impl Node for ClusterNode {
         self.worker.note_exit(now, resource);
     }
 
+    fn handle_channel_event(&mut self, now: Now, remote: &str, event: ChannelEvent) -> Vec<NodeEffect> {
+        self.now = now;
+        let effects = self.worker.handle_channel_event(now, remote, event);
+        self.handle_worker_effects(effects);
+        self.send();
+        std::mem::take(&mut self.effects)
+    }
+
     fn reliability(&self, now: Now) -> Reliability {
         self.own_reliability(now)
     }
@@ -409,7 +417,7 @@ impl Node for ClusterNode {
                 let effects = self.worker.handle_result(now, call, result);
                 self.handle_worker_effects(effects);
             }
-            NodeEvent::MetadataRead(agent, metadata) => self.worker.set_metadata(agent, metadata),
+            NodeEvent::MetadataRead(agent, metadata) => self.worker.set_metadata(&agent, &metadata),
             NodeEvent::Tick if self.shutdown_timeout.is_due(now) => {
                 self.warn(ShutdownTimeout::REASON.to_owned());
                 self.effects.push(NodeEffect::Abort);

@@ -7,6 +7,7 @@ use pengine::record::ticket_states;
 use pengine::{Cib, CibError};
 use pengine_control::Version;
 
+use super::capabilities::Capabilities;
 use super::lineage::{Claim, Lineage, digest_of};
 use super::{Agreement, Join, LastTerm, Term, TermStart, wire};
 use crate::core::{Authority, Document, Draft, NodeList, SharedChange, SharedState, StateChange, Tickets, version_of};
@@ -182,7 +183,7 @@ impl Replica {
     pub fn join(&self, name: &str, run: (String, u64)) -> Join {
         let states = self.document.states().into_iter();
         Join {
-            protocol: (wire::OLDEST_PROTOCOL, wire::NEWEST_PROTOCOL),
+            protocol: (Capabilities::oldest_protocol_for(&self.document), wire::NEWEST_PROTOCOL),
             name: name.to_owned(),
             run,
             term: self.term,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use pengine::cib::write_xml;
 use pengine_control::{AgentAnswer, AgentRequest, Lifetime, Refusal, Reply, Request, Version};
 use pengine_controller::compat::{RequestDetails, call_of, reply_for};
 
@@ -78,6 +79,14 @@ impl ClusterNode {
                 let may_follow =
                     call.by.limited.map_or(Ok(()), |requester| may_follow(self.replica.document().cib(), &requester));
                 let reply = may_follow.map_or_else(Reply::Refused, |()| Reply::Following);
+                return self.effects.push(NodeEffect::Reply(request, reply));
+            }
+            // Pacemaker's tools read the whole CIB for each attribute. Through the coordinator it would travel to all nodes.
+            Ask::Cib { section: None }
+                if call.by.remote.is_some() && self.requests.open.values().all(|open| !open.is_accepted) =>
+            {
+                let document = self.replica.document();
+                let reply = Reply::Cib { xml: write_xml(document.cib().root()), version: document.version() };
                 return self.effects.push(NodeEffect::Reply(request, reply));
             }
             Ask::Fence(_) => source.details.key = Some(format!("{} {}", self.settings.run_id, request.0)),

@@ -8,7 +8,9 @@ use super::supplement::{Envelope, Reader};
 /// The oldest version of the protocol that this program speaks.
 pub const OLDEST_PROTOCOL: u32 = 1;
 /// The newest version of the protocol that this program speaks.
-pub const NEWEST_PROTOCOL: u32 = 6;
+pub const NEWEST_PROTOCOL: u32 = if cfg!(feature = "remote") { WITH_REMOTES } else { WITH_REMOTES - 1 };
+/// The version that has brought remote nodes, and nothing else.
+pub(super) const WITH_REMOTES: u32 = 7;
 
 /// The size of a part.
 const MAX_PART_BYTES: usize = 256 * 1024;

@@ -13,6 +13,8 @@ mod exits;
 mod folders;
 mod heartbeat;
 mod launch;
+#[cfg(feature = "remote")]
+mod local_agents;
 mod lsb;
 mod metadata;
 mod ocf;
@@ -50,6 +52,8 @@ use crate::inbox::Inbox;
 use crate::node::NodeEvent;
 
 pub use self::alert::AlertRunner;
+#[cfg(feature = "remote")]
+pub(crate) use self::local_agents::{LocalAgents, tidy};
 pub use self::own_agents::write_own_agents;
 pub use self::settings::ExecutorSettings;
 pub(crate) use self::stonith::why_no_fence_agent;

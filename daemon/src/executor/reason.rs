@@ -33,14 +33,14 @@ pub(super) fn of_agent(stderr: &str, secrets: &SecretValues) -> Option<String> {
 }
 
 /// The last error in a text, or else its last line.
-fn last_words(text: &str, secrets: &SecretValues) -> Option<String> {
+pub(super) fn last_words(text: &str, secrets: &SecretValues) -> Option<String> {
     let mut errors = text.lines().rev().filter_map(|line| line.split_once(ERROR).map(|(_, error)| error));
     let error = errors.find(|error| error.trim() != USAGE);
     error.or_else(|| text.lines().rev().find(|line| !line.trim().is_empty())).map(|line| shown(line, secrets))
 }
 
 /// A line for messages: without secrets and control characters, and not too long.
-fn shown(line: &str, secrets: &SecretValues) -> String {
+pub(super) fn shown(line: &str, secrets: &SecretValues) -> String {
     secrets.hide(line).trim().chars().filter(|&letter| is_text(letter)).take(LONGEST).collect()
 }
 

@@ -34,9 +34,7 @@ pub(super) fn reveal(
             }
         }
     });
-    let private = metadata.into_iter().flat_map(|metadata| &metadata.parameters).filter(|parameter| parameter.private);
-    let marked = private.map(|parameter| &parameter.name).chain(&stored).map(String::as_str);
-    let secrets = SecretValues::of(&call.parameters, &SecretNames::default().with_marked(marked));
+    let secrets = values(call, metadata, &stored);
     if unusable.is_empty() {
         return Ok(secrets);
     }
@@ -47,6 +45,13 @@ pub(super) fn reveal(
     // If the resource couldn't start without the secret, nothing has to stop, and a failed stop would fence the node.
     tracing::warn!(resource = call.resource, "is stopped without a parameter: {reason}");
     Ok(secrets)
+}
+
+/// The values in a call that no message may show. `stored` names the parameters that come from files.
+pub(super) fn values(call: &AgentCall, metadata: Option<&AgentMetadata>, stored: &[String]) -> SecretValues {
+    let private = metadata.into_iter().flat_map(|metadata| &metadata.parameters).filter(|parameter| parameter.private);
+    let marked = private.map(|parameter| &parameter.name).chain(stored).map(String::as_str);
+    SecretValues::of(&call.parameters, &SecretNames::default().with_marked(marked))
 }
 
 /// Leaves only the program of a command line if there are secrets. Its arguments may have them in any encoding.

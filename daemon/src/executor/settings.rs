@@ -1,7 +1,8 @@
 //! Where agents are, and how they run.
 
 use std::ffi::OsString;
-use std::path::PathBuf;
+use std::io;
+use std::path::{Path, PathBuf, absolute};
 use std::time::Duration;
 
 use pengine_host::agents::{self, AgentFolders};
@@ -68,6 +69,18 @@ impl ExecutorSettings {
             secrets: PathBuf::from(pengine_host::agents::SECRETS_FOLDER),
             debug: false,
         }
+    }
+
+    /// The settings of a daemon with this state folder. It gets the tools and our own agents. `first_roots` have further agents.
+    pub(crate) fn prepare(state: &Path, socket: &Path, first_roots: &[PathBuf]) -> io::Result<Self> {
+        // Agents run in another folder, so they need absolute paths.
+        let state = absolute(state)?;
+        let (tools, own_agents) = (state.join("tools"), state.join("ocf"));
+        crate::tools::install(&tools)?;
+        super::write_own_agents(&own_agents)?;
+        let usual = Self::new(state.join("agents"), absolute(socket)?);
+        let first_roots: Vec<PathBuf> = first_roots.iter().map(absolute).collect::<Result<_, _>>()?;
+        Ok(Self { ocf_roots: [first_roots, usual.ocf_roots.clone(), vec![own_agents]].concat(), tools: Some(tools), ..usual })
     }
 
     /// The `PATH` of agents.

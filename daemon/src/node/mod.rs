@@ -9,8 +9,8 @@ use pengine_control::{Event as ClusterEvent, Reply, Request, Version};
 
 use crate::alerts::Alert;
 use crate::core::{
-    Agent, AgentCall, AgentMetadata, Attributes, Banishment, CallId, CallResult, Membership, NodeList, Now, RequestId,
-    RequestSource, Step, Tickets,
+    Agent, AgentCall, AgentMetadata, Attributes, Banishment, CallId, CallResult, ChannelEvent, Membership, NodeList, Now,
+    RequestId, RequestSource, Step, Tickets,
 };
 use crate::term::{LastTerm, NodeId, View};
 use crate::worker::{InstanceChange, StartedInstance};
@@ -127,6 +127,11 @@ pub trait Node: Send {
     /// A process or the unit of a resource has exited. That may change [`Node::deadline`].
     fn note_exit(&mut self, _now: Now, _resource: &str) {}
 
+    /// Handles what has happened on the channel to a remote node. Returns the effects.
+    fn handle_channel_event(&mut self, _now: Now, _remote: &str, _event: ChannelEvent) -> Vec<NodeEffect> {
+        Vec::new()
+    }
+
     /// Whether other nodes can rely on this one.
     fn reliability(&self, now: Now) -> Reliability;
 
@@ -168,6 +173,10 @@ impl Node for Box<dyn Node> {
 
     fn note_exit(&mut self, now: Now, resource: &str) {
         self.as_mut().note_exit(now, resource);
+    }
+
+    fn handle_channel_event(&mut self, now: Now, remote: &str, event: ChannelEvent) -> Vec<NodeEffect> {
+        self.as_mut().handle_channel_event(now, remote, event)
     }
 
     fn reliability(&self, now: Now) -> Reliability {

@@ -58,7 +58,11 @@ impl Tool for CrmNode {
         if !(self.list || self.partition || self.quorum) {
             return Err(ToolError::usage("say what to print: --name, --cluster-id, --list, --partition or --quorum"));
         }
-        let (nodes, have_quorum) = session.nodes()?;
+        let (mut nodes, have_quorum) = session.nodes()?;
+        // A remote node comes first in its own list, and has its name as its id. Agents expect only cluster nodes (REMOTE-49).
+        if matches!(&nodes[..], [own, _, ..] if own.id == own.name) && session.file().is_none() {
+            nodes.remove(0);
+        }
         if self.quorum {
             return Ok(format!("{}\n", u8::from(have_quorum)));
         }

@@ -29,6 +29,7 @@ mod installed;
 mod link;
 mod option_lists;
 mod pacemakerd;
+mod remote;
 mod session;
 mod stonith_admin;
 mod xml;
@@ -45,6 +46,11 @@ use pengine_host::files::NewFile;
 
 pub use install::install;
 pub use session::Environment;
+#[doc(hidden)]
+pub use {
+    remote::{IpcAnswer, IpcRequest, IpcService},
+    session::Relay,
+};
 
 use session::{Session, ToolError};
 

@@ -9,6 +9,7 @@ use pengine_control::{
     AgentAnswer, AgentRequest, Change, Client, ClientError, DEFAULT_SOCKET, ExtendedRequest, Lifetime, NodeName, NodeValue,
     Refusal, Reply, ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, StepKind, TransitionState, exit_status,
 };
+use pengine_controller::compat::RequestDetails;
 
 /// How long to wait before looking again.
 const PAUSE: Duration = Duration::from_millis(200);
@@ -121,10 +122,14 @@ impl From<ClientError> for ToolError {
     }
 }
 
+/// Hands a request to a daemon in the same process.
+pub type Relay<'r> = &'r dyn Fn(Request, RequestDetails) -> Reply;
+
 /// A tool's connection to the daemon.
-#[derive(Debug)]
 pub(super) struct Session<'e> {
     environment: &'e Environment,
+    /// It takes the place of the socket for the tools of a remote node.
+    relay: Option<Relay<'e>>,
     client: Option<Client>,
     /// What goes with each change.
     options: RequestOptions,
@@ -139,7 +144,12 @@ impl<'e> Session<'e> {
     pub(super) fn new(environment: &'e Environment, tool: &str) -> Self {
         let mut options = RequestOptions::default();
         (options.without_quorum, options.lenient, options.program) = (true, true, Some(tool.to_owned()));
-        Self { environment, client: None, options, warnings: String::new(), is_xml: false }
+        Self { environment, relay: None, client: None, options, warnings: String::new(), is_xml: false }
+    }
+
+    /// A session inside the daemon.
+    pub(super) fn relayed(environment: &'e Environment, relay: Relay<'e>) -> Self {
+        Self { relay: Some(relay), ..Self::new(environment, "") }
     }
 
     /// Lets changes pass that give the configuration errors.
@@ -178,6 +188,12 @@ impl<'e> Session<'e> {
         if let Some(path) = self.file() {
             return Ok(self.ask_file(path, request)?.map(|reply| (reply, ReplyDetails::default())).map_err(ClientError::Refused));
         }
+        if let Some(relay) = self.relay {
+            return Ok(match relay(request.clone(), RequestDetails::of(request, &self.options)) {
+                Reply::Refused(refusal) => Err(ClientError::Refused(refusal)),
+                reply => Ok((reply, ReplyDetails::default())),
+            });
+        }
         let options = self.options.clone();
         Ok(self.client()?.ask_with(request, &options))
     }
@@ -215,7 +231,7 @@ impl<'e> Session<'e> {
 
     /// Sends a request to the daemon, or answers it from the file.
     pub(super) fn ask(&mut self, request: &Request) -> Result<Reply, ToolError> {
-        if self.file().is_some() {
+        if self.file().is_some() || self.relay.is_some() {
             return Ok(self.send(request)??.0);
         }
         Ok(self.client()?.ask(request)?)
@@ -223,6 +239,13 @@ impl<'e> Session<'e> {
 
     /// Sends an extended request. Returns false if the daemon is too old to know it.
     pub(super) fn try_extended(&mut self, request: &ExtendedRequest) -> Result<bool, ToolError> {
+        if let Some(relay) = self.relay {
+            let details = RequestDetails { extended: Some(Box::new(request.clone())), ..RequestDetails::default() };
+            return match relay(request.with_same_rights(), details) {
+                Reply::Refused(refusal) => Err(refusal.into()),
+                _ => Ok(true),
+            };
+        }
         match self.client()?.ask_extended(request) {
             Ok(_) => Ok(true),
             Err(ClientError::Refused(Refusal::Malformed { reason })) if reason.starts_with("unknown variant") => Ok(false),

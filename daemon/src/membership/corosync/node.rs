@@ -4,7 +4,7 @@ use pengine::cib::TimeZone;
 use tokio::sync::watch;
 
 use crate::cluster::ClusterNode;
-use crate::core::{Attributes, Banishment, CorosyncState, Now, Step, Tickets};
+use crate::core::{Attributes, Banishment, ChannelEvent, CorosyncState, Now, Step, Tickets};
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability};
 use crate::worker::StartedInstance;
 
@@ -38,6 +38,10 @@ impl Node for CorosyncNode {
 
     fn note_exit(&mut self, now: Now, resource: &str) {
         self.node.note_exit(now, resource);
+    }
+
+    fn handle_channel_event(&mut self, now: Now, remote: &str, event: ChannelEvent) -> Vec<NodeEffect> {
+        self.node.handle_channel_event(now, remote, event)
     }
 
     fn reliability(&self, now: Now) -> Reliability {

@@ -24,7 +24,7 @@ const OF_THE_DAEMON: &str = "of the state, only node attributes can be changed i
 type Attributes<'c> = BTreeMap<(&'c str, &'c str), &'c str>;
 
 impl Session<'_> {
-    pub(super) fn cluster_cib(&mut self) -> Result<(String, Version), ToolError> {
+    pub(crate) fn cluster_cib(&mut self) -> Result<(String, Version), ToolError> {
         match self.ask(&Request::Cib { section: None })? {
             Reply::Cib { xml, version } => Ok((xml, version)),
             other => Err(unexpected_reply(other)),

@@ -6,12 +6,12 @@
 mod agents;
 mod event;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Cib;
 use pengine_control::Event as ClusterEvent;
 
-use crate::core::{Member, Now, StateChange};
+use crate::core::{Member, Now, RemoteState, StateChange};
 
 use agents::AlertAgent;
 use event::AlertEvent;
@@ -35,11 +35,38 @@ pub struct Alert {
 #[derive(Debug, Default)]
 pub struct Alerts {
     members: Vec<Member>,
+    /// The remote nodes that are up. None before the first change.
+    remotes: Option<BTreeSet<String>>,
 }
 
 impl Alerts {
     /// The alerts for a change of the state. The document already has the change.
     pub fn of_state_change(&mut self, here: &str, cib: &Cib, now: Now, change: &StateChange) -> Vec<Alert> {
+        let mut alerts = self.of_own_change(here, cib, now, change);
+        let may_change_remotes = match change {
+            StateChange::Result(recorded) => recorded.operation.is_connection(),
+            change => matches!(change, StateChange::Members { .. } | StateChange::Fenced { .. }),
+        };
+        if may_change_remotes {
+            alerts.extend(self.of_remotes(cib, now));
+        }
+        alerts
+    }
+
+    /// The alerts for remote nodes that have come up or gone down (REMOTE-45).
+    fn of_remotes(&mut self, cib: &Cib, now: Now) -> Vec<Alert> {
+        let up: BTreeSet<String> =
+            RemoteState::all(cib).filter(|remote| remote.is_up()).map(|remote| remote.name().to_owned()).collect();
+        let Some(before) = self.remotes.replace(up.clone()) else { return Vec::new() };
+        let alerts = |name: &String| {
+            let node = Member { name: name.clone(), id: "0".to_owned() };
+            calls(cib, now, &AlertEvent::Node { node: &node, there: up.contains(name) })
+        };
+        before.symmetric_difference(&up).flat_map(alerts).collect()
+    }
+
+    fn of_own_change(&mut self, here: &str, cib: &Cib, now: Now, change: &StateChange) -> Vec<Alert> {
+        let runs_here = |node: &str| node == here || RemoteState::of(cib, node).and_then(RemoteState::host) == Some(here);
         match change {
             StateChange::Members { membership, .. } => {
                 let before = std::mem::replace(&mut self.members, membership.members.clone());
@@ -50,7 +77,7 @@ impl Alerts {
                 lost.chain(new).flat_map(|happened| calls(cib, now, &happened)).collect()
             }
             // A notification of an instance is no event.
-            StateChange::Result(recorded) if recorded.operation.node == here && recorded.operation.action != "notify" => {
+            StateChange::Result(recorded) if runs_here(&recorded.operation.node) && recorded.operation.action != "notify" => {
                 calls(cib, now, &AlertEvent::Resource(recorded))
             }
             StateChange::Attribute { node, name, value } => {

@@ -47,6 +47,9 @@ pub struct RequestDetails {
     pub ask: Option<Box<AskLine>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_stuck_removal: Option<OnStuckRemoval>,
+    /// See [`Caller::remote`]. The host sets it, and never the remote node itself.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub remote: Option<String>,
 }
 
 /// Any [`Ask`] as a line of the socket. Only our own programs send it. An older daemon refuses it as malformed.
@@ -118,6 +121,14 @@ pub fn parse_line(line: &[u8]) -> Result<(Request, RequestDetails, Option<String
     Ok((request, details, options.program))
 }
 
+impl AskLine {
+    /// The released request that carries it, and its details.
+    #[must_use]
+    pub fn into_request(self) -> (Request, RequestDetails) {
+        (stand_in(&self), RequestDetails { ask: Some(Box::new(self)), ..RequestDetails::default() })
+    }
+}
+
 /// A request that needs the same rights, and that a node would refuse if it didn't know the real one.
 fn stand_in(line: &AskLine) -> Request {
     Request::Change {
@@ -130,8 +141,18 @@ fn stand_in(line: &AskLine) -> Request {
 #[must_use]
 pub fn call_of(source: RequestSource, request: RequestId, what: Request) -> (Address, Call) {
     let RequestSource { limited, author, node, details } = source;
-    let RequestDetails { needs_no_quorum, checks, takes_details, wants_forecast, extended, key, aim, ask, on_stuck_removal } =
-        details;
+    let RequestDetails {
+        needs_no_quorum,
+        checks,
+        takes_details,
+        wants_forecast,
+        extended,
+        key,
+        aim,
+        ask,
+        on_stuck_removal,
+        remote,
+    } = details;
     let (what, is_tried) = match (ask, extended) {
         (Some(line), _) => (line.ask, line.dry_run),
         (None, Some(extended)) => of_extended(*extended),
@@ -141,7 +162,7 @@ pub fn call_of(source: RequestSource, request: RequestId, what: Request) -> (Add
         what,
         mode: if is_tried { Mode::Try(aim.map(|aim| *aim).unwrap_or_default()) } else { Mode::Do },
         terms: Terms { checks, needs_no_quorum, on_stuck_removal: on_stuck_removal.unwrap_or_default(), key },
-        by: Caller { limited, author, node },
+        by: Caller { limited, author, node, remote },
     };
     (Address { request, takes_details }, call)
 }

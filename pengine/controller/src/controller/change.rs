@@ -217,7 +217,6 @@ impl State {
 
     fn replacement(&self, cib: &Cib) -> Result<control::Change, Error> {
         let document = Document::new(cib).map_err(Error::refused)?;
-        document.unsupported().first().map_or(Ok(()), |found| Err(Error::refused(found)))?;
         let nodes = cib.section("nodes").into_iter().flat_map(|nodes| nodes.children());
         let kept: BTreeSet<&str> = nodes.filter_map(|node| node.attr("uname")).collect();
         if self.core.configured_members().any(|node| !kept.contains(node.name.as_str())) {

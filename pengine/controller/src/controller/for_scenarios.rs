@@ -6,7 +6,7 @@ use pengine::fencing::watchdog_timeout_ms;
 use super::job::result;
 use super::{Clock, Controller, Error, Job, JobId, Time, on_no_node};
 use crate::core::{AgentClass, CallEnd, Core, CorosyncState, Document, ResumeState};
-use crate::worker::Worker;
+use crate::worker::{Host, Worker};
 
 /// The usual timeout of a watchdog, in milliseconds.
 const WATCHDOG_MS: u64 = 5000;
@@ -21,7 +21,7 @@ impl Controller {
         let document = Document::new(cib).map_err(Error::refused)?;
         let mut core = Core::resume(on_no_node(), document, ResumeState { watchdogs, ..ResumeState::default() }, begin);
         core.set_corosync(CorosyncState { has_exclusive_quorum, ..CorosyncState::default() });
-        let mut controller = Self::with_core(core, now).if_supported()?;
+        let mut controller = Self::with_core(core, now);
         controller.state.clients.keep_messages();
         Ok(controller)
     }
@@ -33,12 +33,12 @@ impl Controller {
 
     /// Whether an instance has a recurring operation on a node.
     pub(crate) fn watches(&self, instance: &str, node: &str) -> bool {
-        self.state.workers.get(node).is_some_and(|worker| worker.watches(instance))
+        self.hosts().filter_map(|host| host.worker_of(node)).any(|worker| worker.watches(instance))
     }
 
     /// Whether a monitor has failed, but not yet as often as its `failure-threshold`.
     pub(crate) fn tolerates_failures(&self) -> bool {
-        self.workers().any(Worker::tolerates_failures)
+        self.hosts().flat_map(Host::workers).any(Worker::tolerates_failures)
     }
 }
 

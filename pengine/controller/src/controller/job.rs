@@ -40,7 +40,7 @@ impl Job {
         let detail = |name: &str| call.parameters.get(name).map(String::as_str);
         let work = match detail(AgentCall::USER).and(detail(AgentCall::TARGET)) {
             Some(target) => Work::of_fencing(&call.action, target),
-            None => Work::of_operation(&call.action, &call.resource, &node, detail),
+            None => Work::of_operation(&call.action, &call.resource, call.remote().unwrap_or(&node), detail),
         };
         Self { id, work, node, call }
     }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Error, Input, Notice, State};
 use crate::core::{Core, CoreInput, Member, Membership, NodeList};
-use crate::worker::{StartedInstance, Worker};
+use crate::worker::{Host, StartedInstance};
 
 /// What a controller knows about its nodes.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -48,8 +48,11 @@ impl State {
 
     /// The name of an online node, as the configuration spells it.
     pub(super) fn online_node(&self, name: &str) -> Result<String, Error> {
-        let name = self.configured_node(name)?.name;
-        if self.core.membership().has(&name) { Ok(name) } else { Err(Error::Offline(name)) }
+        let name = match self.core.remote_named(name) {
+            Some(remote) => remote.to_owned(),
+            None => self.configured_node(name)?.name,
+        };
+        if self.core.is_online(&name) { Ok(name) } else { Err(Error::Offline(name)) }
     }
 
     pub(super) fn set_members(&mut self, online: &[String], quorum: bool) -> Result<(), Error> {
@@ -80,7 +83,7 @@ impl State {
             return Some(Input::Core(CoreInput::NodeListChanged(NodeList::default())));
         }
         let node = online.members.iter().find(|node| !self.workers.contains_key(&node.name))?.name.clone();
-        let mut worker = Worker::new(node.clone());
+        let mut worker = Host::new(node.clone());
         worker.restore_instances(self.members.away.remove(&node).unwrap_or_default());
         self.members.fenced.remove(&node);
         self.workers.insert(node.clone(), worker);
@@ -101,7 +104,7 @@ impl State {
     }
 
     fn retire_worker(&mut self, node: &str) {
-        let instances = self.workers.remove(node).map(|worker| worker.instances()).unwrap_or_default();
+        let instances = self.workers.remove(node).map(|worker| worker.own().instances()).unwrap_or_default();
         if !self.members.fenced.remove(node) {
             self.members.away.insert(node.to_owned(), instances);
         }

@@ -24,7 +24,7 @@ use pengine::transition::Work;
 use serde::{Deserialize, Serialize};
 
 use crate::core::{CallResult, Core, CoreInput, CoreOutput, Settings, StateChange};
-use crate::worker::{Worker, WorkerEffect};
+use crate::worker::{Host, WorkerEffect};
 
 pub use change::Change;
 pub use clients::Message;
@@ -78,7 +78,7 @@ pub struct Controller {
 struct State {
     core: Core,
     /// The workers that are in this process, by node. Commands for other nodes are an [`Output`].
-    workers: BTreeMap<String, Worker>,
+    workers: BTreeMap<String, Host>,
     clock: Clock,
     members: Members,
     jobs: JobList,
@@ -92,15 +92,10 @@ impl Controller {
     ///
     /// # Errors
     ///
-    /// The configuration has nodes or resources that need Pacemaker's own daemons.
+    /// The configuration can't be read again. This doesn't happen with one that was built or parsed before.
     pub fn new(config: &Config, now: Time) -> Result<Self, Error> {
         let core = Core::new(on_no_node(), config.cib(), Clock::starting_at(now).now()).map_err(Error::refused)?;
-        Self::with_core(core.without_inputs(), now).if_supported()
-    }
-
-    fn if_supported(self) -> Result<Self, Error> {
-        self.state.core.document().unsupported().first().map_or(Ok(()), |found| Err(Error::refused(found)))?;
-        Ok(self)
+        Ok(Self::with_core(core.without_inputs(), now))
     }
 
     fn with_core(core: Core, now: Time) -> Self {

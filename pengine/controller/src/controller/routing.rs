@@ -8,8 +8,8 @@ use std::collections::VecDeque;
 use pengine_control::{Event as ClusterEvent, Happening};
 
 use super::{Controller, State};
-use crate::core::{CallId, CallResult, Core, CoreInput, CoreOutput, Now};
-use crate::worker::{Worker, WorkerEffect};
+use crate::core::{CallId, CallResult, ChannelEvent, Core, CoreInput, CoreOutput, Now};
+use crate::worker::{Host, WorkerEffect};
 
 /// Something that has happened.
 #[derive(Debug)]
@@ -20,6 +20,12 @@ pub enum Input {
     CallEnded(String, CallId, CallResult),
     /// The worker of this node has begun. It may have instances that aren't configured any more.
     WorkerStarted(String),
+    /// Something has happened on the channel from a host to a remote node.
+    Channel {
+        host: String,
+        remote: String,
+        event: ChannelEvent,
+    },
     Tick,
 }
 
@@ -40,7 +46,7 @@ struct Traffic {
 }
 
 impl Traffic {
-    fn take(&mut self, now: Now, node: &str, worker: &mut Worker, act: impl FnOnce(&mut Worker) -> Vec<WorkerEffect>) {
+    fn take(&mut self, now: Now, node: &str, worker: &mut Host, act: impl FnOnce(&mut Host) -> Vec<WorkerEffect>) {
         let effects = act(worker);
         let warning = |text| CoreOutput::Publish(ClusterEvent { at: now.epoch_s, what: Happening::Warning { text } });
         self.outputs.extend(worker.take_warnings().into_iter().map(warning).map(Output::Core));
@@ -57,7 +63,7 @@ impl Traffic {
 impl Controller {
     /// A controller with this core, and with the workers of these nodes.
     pub fn around(core: Core, nodes: impl IntoIterator<Item = String>) -> Self {
-        let workers = nodes.into_iter().map(|node| (node.clone(), Worker::new(node))).collect();
+        let workers = nodes.into_iter().map(|node| (node.clone(), Host::new(node))).collect();
         let (clock, members, jobs, notices, clients) = Default::default();
         Self { state: State { core, workers, clock, members, jobs, notices, clients } }
     }
@@ -82,18 +88,18 @@ impl Controller {
         &mut self.state.core
     }
 
-    pub fn workers(&self) -> impl Iterator<Item = &Worker> {
+    pub fn hosts(&self) -> impl Iterator<Item = &Host> {
         self.state.workers.values()
     }
 
-    pub fn workers_mut(&mut self) -> impl Iterator<Item = &mut Worker> {
+    pub fn hosts_mut(&mut self) -> impl Iterator<Item = &mut Host> {
         self.state.workers.values_mut()
     }
 }
 
 impl State {
     pub(super) fn deadline(&self) -> Option<u64> {
-        self.workers.values().filter_map(Worker::deadline).chain(self.core.deadline()).min()
+        self.workers.values().filter_map(Host::deadline).chain(self.core.deadline()).min()
     }
 
     pub(super) fn step(&mut self, now: Now, input: Input) -> Vec<Output> {
@@ -108,6 +114,11 @@ impl State {
             Input::WorkerStarted(node) => {
                 if let Some(worker) = self.workers.get_mut(&node) {
                     traffic.take(now, &node, worker, |worker| look_for_unconfigured(&self.core, now, worker));
+                }
+            }
+            Input::Channel { host, remote, event } => {
+                if let Some(worker) = self.workers.get_mut(&host) {
+                    traffic.take(now, &host, worker, |worker| worker.handle_channel_event(now, &remote, event));
                 }
             }
             Input::Tick => {
@@ -126,7 +137,10 @@ impl State {
     fn route(&mut self, now: Now, effect: CoreOutput, traffic: &mut Traffic) {
         match effect {
             CoreOutput::Command(command) => match self.workers.get_mut(&command.node) {
-                Some(worker) => traffic.take(now, &command.node.clone(), worker, |worker| worker.handle_command(now, *command)),
+                Some(worker) => {
+                    let (node, shared) = (command.node.clone(), self.core.shared());
+                    traffic.take(now, &node, worker, |worker| worker.handle_command(now, *command, shared));
+                }
                 None => traffic.outputs.push(Output::Core(CoreOutput::Command(command))),
             },
             CoreOutput::ReportHandled { node, number } => match self.workers.get_mut(&node) {
@@ -148,7 +162,7 @@ impl State {
     }
 }
 
-fn look_for_unconfigured(core: &Core, now: Now, worker: &mut Worker) -> Vec<WorkerEffect> {
+fn look_for_unconfigured(core: &Core, now: Now, worker: &mut Host) -> Vec<WorkerEffect> {
     let primitives = core.document().primitives();
     worker.look_for_unconfigured(now, |instance| primitives.have(instance))
 }

@@ -11,7 +11,7 @@ use super::{Controller, Error, State, Time};
 const MARK: &[u8] = b"pengine controller\n";
 const CHECKSUM_BYTES: usize = 16;
 /// The number after the version grows with each change of a saved type.
-const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), "/5");
+const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), "/6");
 
 impl Controller {
     /// All that the controller knows, with its open jobs and timers. This includes the parameters of resources, so it may have passwords.

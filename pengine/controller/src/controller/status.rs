@@ -116,7 +116,7 @@ impl Status {
     pub(super) fn of(core: &Core) -> Self {
         let status = core.overview().status_without_text(&core.overview().recorded_status());
         let node = |node: pengine_control::NodeStatus| {
-            let state = match (core.membership().has(&node.name), node.unclean) {
+            let state = match (core.is_online(&node.name), node.unclean) {
                 (true, _) => NodeState::Online,
                 (false, true) => NodeState::Lost,
                 (false, false) => NodeState::Off,

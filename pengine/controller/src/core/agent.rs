@@ -36,6 +36,14 @@ pub struct Agent {
     pub name: String,
 }
 
+impl Agent {
+    /// Whether it stands for the connection to a remote node. No program has this name: the daemon does its work.
+    #[must_use]
+    pub fn is_connection(&self) -> bool {
+        pengine::record::is_connection_agent(self.class.as_str(), self.provider.as_deref(), &self.name)
+    }
+}
+
 /// The class of an agent: how it is found and called, and what its exit statuses mean.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, PartialOrd, Ord)]
 pub enum AgentClass {
@@ -117,6 +125,16 @@ impl AgentCall {
     pub const AFTER_OFF: &'static str = "CRM_meta_after_off";
     /// The parameter with the timeout of a fence action in milliseconds, if the device has no timeout of its own.
     pub const TIMEOUT: &'static str = "CRM_meta_timeout";
+    /// The parameter with the name of the remote node on which the agent has to run.
+    pub const REMOTE: &'static str = "CRM_meta_on_remote";
+    /// The parameter of a probe that may open its connection again, because the cluster has this node as its host (REMOTE-23).
+    pub const MAY_RECONNECT: &'static str = "CRM_meta_may_reconnect";
+
+    /// The remote node on which the agent has to run. None if it runs on this machine.
+    #[must_use]
+    pub fn remote(&self) -> Option<&str> {
+        self.parameters.get(Self::REMOTE).map(String::as_str)
+    }
 
     /// How long to wait before the agent is called. For a recurring action the worker delays the first call.
     #[must_use]
@@ -188,6 +206,12 @@ pub struct CallResult {
 impl CallResult {
     /// How much output of a call is kept.
     pub const MAX_OUTPUT: usize = 16 * 1024;
+
+    /// Whether the agent has exited with status 0.
+    #[must_use]
+    pub fn is_success(&self) -> bool {
+        self.end == CallEnd::Exited && self.exit_status == 0
+    }
 }
 
 /// The action that changes parameters of a running instance. The engine plans it for all agents, though those of OCF 1.0 have

@@ -77,6 +77,8 @@ pub enum Ask {
     ClearFencingHistory {
         node: Option<String>,
     },
+    /// The daemon of the calling remote node wants to shut down.
+    RemoteShutdown,
     /// Something that this version can only refuse.
     Unsupported {
         reason: String,
@@ -138,6 +140,9 @@ pub struct Caller {
     pub author: Option<Author>,
     /// The node that received the request. None if it is the one that decides.
     pub node: Option<String>,
+    /// The remote node that has sent it there. Such callers may do only what agents need.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub remote: Option<String>,
 }
 
 /// The user and the program that request something, for the record of the last change in the configuration.
@@ -226,6 +231,7 @@ impl Ask {
             | Self::SetMatchingAttributes { .. }
             | Self::ReleaseAttributes
             | Self::Fence(_)
+            | Self::RemoteShutdown
             | Self::ClearFencingHistory { .. } => true,
         }
     }

@@ -91,6 +91,21 @@ impl Command {
         (self.id, self.node.clone())
     }
 
+    /// The operation, unless it is about fencing.
+    #[must_use]
+    pub fn operation(&self) -> Option<&Operation> {
+        match &self.work {
+            Work::Operation(operation) => Some(operation),
+            Work::Fencing { .. } => None,
+        }
+    }
+
+    /// The node where the agent runs. For a remote node that is not [`Self::node`], which is its host.
+    #[must_use]
+    pub fn place(&self) -> &str {
+        self.operation().map_or(&self.node, |operation| &operation.node)
+    }
+
     /// How long the worker may take, in milliseconds.
     #[must_use]
     pub fn timeout_ms(&self) -> u64 {

@@ -143,8 +143,9 @@ impl Context {
         self.emit(CoreOutput::Share(change));
     }
 
-    /// Commands a node to do something. With a purpose, the result is waited for.
+    /// Commands a node to do something. With a purpose, the result is waited for. The host of a remote node acts for it.
     pub fn command(&mut self, node: String, work: Work, purpose: Option<Purpose>) {
+        let node = if self.members.online().has(&node) { node } else { self.host_of(&node).map_or(node, str::to_owned) };
         let command = self.commands.add(node, work, purpose, &self.document, self.now);
         self.emit(CoreOutput::Command(Box::new(command)));
     }
@@ -187,7 +188,8 @@ impl Context {
     pub fn node_name(&self, given: Option<&str>) -> String {
         let Some(given) = given else { return self.settings.node.clone() };
         let members = self.members.online().members.iter().map(|member| member.name.as_str());
-        let mut names = members.chain(configured_nodes(self.document.cib()).filter_map(|node| node.attr("uname")));
+        let configured = configured_nodes(self.document.cib()).filter_map(|node| node.attr("uname"));
+        let mut names = members.chain(configured).chain(self.document.remotes().iter().map(|remote| remote.name.as_str()));
         names.find(|name| name.eq_ignore_ascii_case(given)).unwrap_or(given).to_owned()
     }
 

@@ -6,7 +6,9 @@ use std::sync::OnceLock;
 use pengine::TextPart;
 pub use pengine::base_name;
 use pengine::cib::{ElementRef, Escaped, TimeZone, write_xml};
-use pengine::record::{StatusSection, TicketStates, is_instance, ticket_states};
+use pengine::record::{
+    ConfiguredRemote, StatusSection, TicketStates, configured_remotes, guest_of, is_instance, is_made_for, ticket_states,
+};
 use pengine::{Cib, CibError, Planner, Schedule, Settings};
 use pengine_control::Version;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -45,18 +47,25 @@ pub struct Document {
     abandoned: Version,
     inputs: InputWriter,
     unsupported: OnceLock<Vec<Unsupported>>,
+    remotes: OnceLock<Vec<ConfiguredRemote>>,
     pub(super) options: OptionValues,
 }
 
 /// The ids of the primitives that are configured.
 #[derive(Debug)]
-pub struct Primitives<'d>(BTreeSet<&'d str>);
+pub struct Primitives<'d> {
+    ids: BTreeSet<&'d str>,
+    /// The resources for which the scheduler makes further primitives.
+    bundles_and_launchers: Vec<ElementRef<'d>>,
+}
 
 impl Primitives<'_> {
     /// Whether one of them has an instance with this name.
     #[must_use]
     pub fn have(&self, instance: &str) -> bool {
-        self.0.contains(instance) || self.0.contains(base_name(instance))
+        self.ids.contains(instance)
+            || self.ids.contains(base_name(instance))
+            || self.bundles_and_launchers.iter().any(|&resource| is_made_for(instance, resource))
     }
 }
 
@@ -90,7 +99,15 @@ impl Document {
     pub(super) fn of(cib: Cib) -> Self {
         let updates_left = MIN_UPDATES + cib.root().descendants().count();
         let (inputs, options) = (InputWriter::default(), OptionValues::read(&cib, 0));
-        Self { cib, updates_left, abandoned: Version::default(), inputs, unsupported: OnceLock::new(), options }
+        Self {
+            cib,
+            updates_left,
+            abandoned: Version::default(),
+            inputs,
+            unsupported: OnceLock::new(),
+            remotes: OnceLock::new(),
+            options,
+        }
     }
 
     fn replace(&mut self, cib: Cib) {
@@ -137,8 +154,22 @@ impl Document {
     /// The primitives that are configured.
     #[must_use]
     pub fn primitives(&self) -> Primitives<'_> {
-        let resources = self.cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-        Primitives(resources.filter(|element| element.name() == "primitive").filter_map(ElementRef::id).collect())
+        let resources = || self.cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+        Primitives {
+            ids: resources().filter(|element| element.name() == "primitive").filter_map(ElementRef::id).collect(),
+            bundles_and_launchers: resources()
+                .filter(|&element| element.name() == "bundle" || guest_of(element).is_some())
+                .collect(),
+        }
+    }
+
+    /// The remote, guest and bundle nodes that are configured.
+    pub(crate) fn remotes(&self) -> &[ConfiguredRemote] {
+        self.remotes.get_or_init(|| configured_remotes(self.cib.root()))
+    }
+
+    pub(super) fn defines_remote(&self, node: &str) -> bool {
+        self.remotes().iter().any(|remote| remote.name.eq_ignore_ascii_case(node))
     }
 
     /// Whether a primitive has a history, even if it isn't configured.
@@ -193,8 +224,8 @@ impl Document {
         &self.cib
     }
 
-    /// The resources that the daemon doesn't support.
-    pub(crate) fn unsupported(&self) -> &[Unsupported] {
+    /// The resources that need remote nodes.
+    pub(super) fn unsupported(&self) -> &[Unsupported] {
         self.unsupported.get_or_init(|| unsupported(&self.cib))
     }
 
@@ -374,6 +405,7 @@ impl Document {
         let copied = self.cib.take_configuration_of(&next);
         self.inputs.note_configuration();
         (self.unsupported, self.options) = (OnceLock::new(), OptionValues::read(&self.cib, self.options.epoch_s()));
+        self.remotes = OnceLock::new();
         self.count_updates(copied + 1);
         Ok(())
     }

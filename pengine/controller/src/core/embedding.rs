@@ -10,7 +10,7 @@ use super::fencing::FencerInput;
 use super::journal::Journal;
 use super::known_nodes::configured_nodes;
 use super::status_change::{SHUTDOWN_LOCK, StatusChange, histories_in, node_state, node_states};
-use super::{Core, Member, Membership, SharedChange, StateChange};
+use super::{Core, Member, Membership, RemoteState, SharedChange, StateChange};
 
 impl Core {
     /// Nobody wants the inputs of transitions, so the core doesn't write them.
@@ -31,6 +31,16 @@ impl Core {
     /// The nodes that count as online.
     pub(crate) fn membership(&self) -> &Membership {
         self.context.members.online()
+    }
+
+    /// The name of a remote node as the configuration spells it.
+    pub(crate) fn remote_named(&self, name: &str) -> Option<&str> {
+        self.document().remotes().iter().map(|remote| remote.name.as_str()).find(|known| known.eq_ignore_ascii_case(name))
+    }
+
+    /// Whether operations can run on a node of any kind.
+    pub(crate) fn is_online(&self, node: &str) -> bool {
+        self.context.is_online(node)
     }
 
     /// The engine's settings for a decision.
@@ -81,7 +91,8 @@ impl Core {
     /// The configuration had these nodes before. A new one needs no fencing (NODE-2), and a removed one no state (NODE-41).
     pub(crate) fn note_configured_nodes(&mut self, before: &BTreeSet<String>) {
         let nodes: Vec<Member> = self.configured_members().collect();
-        let states = node_states(self.document().cib()).filter_map(|state| state.attr("uname"));
+        let states = node_states(self.document().cib()).filter(|&state| RemoteState::in_element(state).is_none());
+        let states = states.filter_map(|state| state.attr("uname"));
         let removed = states.filter(|name| nodes.iter().all(|node| node.name != *name));
         let removed: Vec<StatusChange> = removed.map(|name| StatusChange::NodeRemoved { node: name.to_owned() }).collect();
         let added = nodes.into_iter().filter(|node| !before.contains(&node.name));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use pengine::careful::{PlanStep, Verb};
+use pengine::careful::{AgentInput, PlanStep, Verb};
 use serde::{Deserialize, Serialize};
 
 use super::Operation;
@@ -36,9 +36,9 @@ pub enum Demand {
 }
 
 impl Demand {
-    /// Only the work of workers has one.
+    /// Only the work of workers has one. A connection calls no agent, and may wait long for its remote node.
     pub fn of_step(step: &PlanStep) -> Option<Self> {
-        let node = step.node().filter(|_| step.needs_worker())?;
+        let node = step.node().filter(|_| step.needs_worker() && !step.call().is_some_and(AgentInput::is_connection))?;
         let Some(call) = step.call() else { return Some(Self::Node(node.to_owned())) };
         Some(Self::new(&call.class, node, (step.verb == Verb::Migrate).then(|| call.migration_ends())))
     }

@@ -37,9 +37,11 @@ mod overview;
 mod own_schema;
 mod recording;
 mod rehearsal;
+mod remotes;
 mod saving;
 mod settings;
 mod shared;
+mod started;
 mod state_change;
 mod status_change;
 mod step;
@@ -85,8 +87,12 @@ pub use own_schema::{own_schema, parse_noting_schema, set_own_schema, with_own_s
 pub use recording::execution_status;
 pub(crate) use recording::reason_of;
 pub(crate) use rehearsal::{Rehearsal, ideal_device_answer};
+pub use remotes::channel::{ChannelEnd, ChannelEvent, Greeting};
+pub use remotes::state::{RemoteState, has_remote_states};
 pub use settings::{ResumeState, Settings};
 pub use shared::{JoinedDaemon, SharedChange, SharedState};
+pub(crate) use started::StartedInstances;
+pub use started::{InstanceChange, StartedInstance};
 pub use state_change::{RecordedResult, StateChange};
 pub use status_change::name_in_state;
 pub use step::{Step, TransitionInput};
@@ -140,6 +146,11 @@ impl Core {
     #[must_use]
     pub fn document(&self) -> &Document {
         &self.context.document
+    }
+
+    /// The state that all nodes have beside the document.
+    pub(crate) fn shared(&self) -> &SharedState {
+        &self.context.shared
     }
 
     /// Restores the tickets of an earlier run.

@@ -49,14 +49,11 @@ impl OpenCommand {
     }
 
     fn operation(&self) -> Option<&Operation> {
-        match &self.command.work {
-            Work::Operation(operation) => Some(operation),
-            Work::Fencing { .. } => None,
-        }
+        self.command.operation()
     }
 
     fn demand(&self) -> Option<Demand> {
-        self.operation().map(Demand::of_operation)
+        self.operation().filter(|operation| !operation.is_connection()).map(Demand::of_operation)
     }
 }
 
@@ -174,7 +171,7 @@ impl OpenCommands {
 
     /// Waits no longer for the operations on a node, and returns them.
     pub fn give_up_operations_on(&mut self, node: &str) -> Vec<(Purpose, Command)> {
-        self.give_up(|open| open.operation().is_some() && open.command.node == node)
+        self.give_up(|open| open.operation().is_some_and(|operation| operation.node == node || open.command.node == node))
     }
 
     /// Waits no longer for the commands whose time is over, and returns them.

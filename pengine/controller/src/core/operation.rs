@@ -23,6 +23,9 @@ const LOCK: &str = "CRM_meta_shutdown_lock";
 /// The attribute of a monitor that says how many failures in a row count as one.
 pub(super) const FAILURE_THRESHOLD: &str = "failure-threshold";
 
+/// The action in a history for a failure that no monitor has found.
+pub(super) const REPORTED_FAILURE: &str = "asyncmon";
+
 /// An operation of a resource on a node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Operation {
@@ -90,7 +93,8 @@ impl Operation {
     pub(crate) fn failure_threshold(&self, result: &CallResult) -> u32 {
         let has_other_role =
             result.end == CallEnd::Exited && matches!((result.exit_status, self.expected), (0 | 8 | 190 | 191, _) | (9, 0));
-        if self.interval_ms == 0 || self.expected == 7 || has_other_role {
+        // A failed monitor of a connection has closed its channel.
+        if self.interval_ms == 0 || self.expected == 7 || has_other_role || self.is_connection() {
             return 1;
         }
         // The crm language makes it a parameter of the operation, unless it follows `op_meta`.
@@ -107,6 +111,43 @@ impl Operation {
     #[must_use]
     pub fn is_reload(&self) -> bool {
         matches!(self.action.as_str(), "reload" | "reload-agent")
+    }
+
+    /// Whether it is for the connection to a remote node, which has the name of the resource.
+    pub(crate) fn is_connection(&self) -> bool {
+        pengine::record::is_connection_agent(&self.class, self.provider.as_deref(), &self.kind)
+    }
+
+    /// The resource that runs the guest or bundle node which this operation connects or runs on.
+    pub(super) fn launcher(&self) -> Option<&str> {
+        self.meta("CRM_meta_container")
+    }
+
+    /// An operation that no transition has planned, for a resource with this history.
+    pub(super) fn unplanned(history: ElementRef<'_>, node: &str, action: &str, owner: &str) -> Self {
+        let text = |name| history.attr(name).unwrap_or_default().to_owned();
+        Self {
+            resource: text("id"),
+            class: text("class"),
+            provider: history.attr("provider").map(str::to_owned),
+            kind: text("type"),
+            action: action.to_owned(),
+            interval_ms: 0,
+            timeout_ms: DEFAULT_TIMEOUT_MS,
+            node: node.to_owned(),
+            expected: 0,
+            digest: String::new(),
+            parameters: BTreeMap::new(),
+            number: 0,
+            transition: 0,
+            owner: owner.to_owned(),
+            is_fatal: false,
+        }
+    }
+
+    /// What stands in the history for a failure of the same resource that no monitor has found (EXEC-13).
+    pub(crate) fn as_reported_failure(&self) -> Self {
+        Self { action: REPORTED_FAILURE.to_owned(), interval_ms: 0, expected: 0, is_fatal: false, ..self.clone() }
     }
 
     /// Whether it is one of the two halves of a live migration.

@@ -14,7 +14,7 @@ use super::fencing::failures::has_fence_devices_of;
 use super::members::restarts::awaited_daemons;
 use super::{
     Address, AgentCall, Answer, Call, CallEnd, CallResult, Command, Core, CoreInput, CoreOutput, Digests, Now, OnStuckRemoval,
-    Operation, ReportSource, RequestId, WorkerReport, command,
+    Operation, ReportSource, RequestId, StateChange, WorkerReport, command,
 };
 use crate::verdict::{hindrance_text, short_list};
 
@@ -187,6 +187,11 @@ impl Rehearsal {
             match output {
                 CoreOutput::Command(command) => self.commands.push_back((*command, true)),
                 CoreOutput::Save { version, .. } => inputs.push(CoreInput::Saved(version, Ok(()))),
+                CoreOutput::StateChanged(change) => {
+                    if let StateChange::Fenced { node: fenced } = *change {
+                        self.active.retain(|(_, node), _| *node != fenced);
+                    }
+                }
                 CoreOutput::Adopted(_) => inputs.extend(self.follow_nodes()),
                 CoreOutput::Answer(OWN, answer) => match *answer {
                     Answer::Stuck(stuck) => {
@@ -272,9 +277,6 @@ impl Rehearsal {
             return (None, CallResult { reason: "it has failed so far".to_owned(), ..exited(1) });
         }
         let work = Work::of_fencing(&call.action, target);
-        if matches!(work, Work::Fence { .. }) {
-            self.active.retain(|(_, node), _| node != target);
-        }
         (Some(work), exited(0))
     }
 

@@ -114,7 +114,9 @@ impl StateChange {
             Self::Result(recorded) => recorded.apply(section),
             Self::Fenced { node } => {
                 if let Ok(state) = section.node_state(node, None) {
-                    section.set_membership(state, false, ORIGIN);
+                    if !section.is_remote(state) {
+                        section.set_membership(state, false, ORIGIN);
+                    }
                     section.forget(state);
                 }
             }
@@ -158,7 +160,7 @@ fn change_members(section: &mut StatusSection<'_>, membership: &Membership, coor
     section.set_quorum(if membership.quorum { "1" } else { "0" });
     section.set_coordinator(coordinator);
     for (state, name) in section.states() {
-        if !membership.has(&name) && section.is_there(state) {
+        if !membership.has(&name) && section.is_there(state) && !section.is_remote(state) {
             section.set_lost(state, ORIGIN);
             section.remove_transient_attributes(state, |_| true);
         }
@@ -213,6 +215,7 @@ impl RecordedResult {
         let agent = AgentName { class: &operation.class, provider: operation.provider.as_deref(), kind: &operation.kind };
         let history = section.find_history(state, &operation.resource, None);
         let history = history.unwrap_or_else(|| section.add_history(state, &operation.resource, agent));
+        operation.launcher().into_iter().for_each(|launcher| section.set_launcher(history, launcher));
         if operation.changes_role() && !operation.is_migration() {
             // This entry said that the operation is pending. The result of a migration replaces it.
             section.remove_entry(history, &operation.key());

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Operation;
 use super::recording::ORIGIN;
+use super::remotes::state::RemoteChange;
 use super::shared::KeptFailure;
 
 /// The attribute of the root element that says that the partition had quorum and lost it (CIB-95).
@@ -41,6 +42,8 @@ pub enum StatusChange {
     NodeRemoved { node: String },
     /// Whether the partition had quorum and lost it.
     QuorumPanic(bool),
+    /// The state of a remote node changes. Only nodes that run remote nodes can read this.
+    Remote { node: String, change: RemoteChange },
 }
 
 impl StatusChange {
@@ -81,12 +84,13 @@ impl StatusChange {
                     cib.tree_mut().remove(state);
                 }
             }
+            Self::Remote { node, change } => change.apply(cib, node),
             Self::QuorumPanic(panics) => set(cib, cib.root().element_id(), QUORUM_PANIC, panics.then_some("1")),
         }
     }
 }
 
-fn set(cib: &mut Cib, element: ElementId, name: &str, value: Option<&str>) {
+pub(super) fn set(cib: &mut Cib, element: ElementId, name: &str, value: Option<&str>) {
     match value {
         Some(value) => cib.tree_mut().set(element, name, value),
         None => cib.tree_mut().unset(element, name),
@@ -177,6 +181,7 @@ fn record_pending(section: &mut StatusSection<'_>, operation: &Operation, at: i6
     let agent = AgentName { class: &operation.class, provider: operation.provider.as_deref(), kind: &operation.kind };
     let history = section.find_history(state, &operation.resource, None);
     let history = history.unwrap_or_else(|| section.add_history(state, &operation.resource, agent));
+    operation.launcher().into_iter().for_each(|launcher| section.set_launcher(history, launcher));
     let (id, call, at) = (operation.key(), section.next_call(history).to_string(), at.to_string());
     let key = format!("{}:{}:{}:{}", operation.number, operation.transition, operation.expected, operation.owner);
     let magic = format!("-1:193;{key}");

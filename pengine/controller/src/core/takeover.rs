@@ -18,6 +18,8 @@ pub struct Takeover {
     pub keeps_pending_entries: bool,
     /// All nodes, also those that have just gone, know the wait for a crashed daemon (NODE-53).
     pub awaits_daemons: bool,
+    /// Some nodes are too old to run remote nodes, or were built without them.
+    pub lacks_remotes: bool,
 }
 
 /// What a node says about itself when a term begins.

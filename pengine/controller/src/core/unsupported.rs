@@ -1,4 +1,4 @@
-//! Resources that the daemon doesn't support, because it has no protocol for remote nodes.
+//! Resources that a cluster can't run while one of its daemons is too old for remote nodes, or was built without them.
 //!
 //! They are left alone. Resources that depend on them wait, as for any resource that doesn't run. Everything else works.
 
@@ -46,7 +46,7 @@ impl Unsupported {
             Kind::Guest => "guest nodes (remote-node)",
             Kind::Bundle => "bundles",
         };
-        format!("pengined doesn't support {what}")
+        format!("{what} need a pengined on every node that is new enough, and was built with the feature 'remote'")
     }
 }
 
@@ -73,8 +73,8 @@ pub fn unsupported(cib: &Cib) -> Vec<Unsupported> {
 }
 
 fn is_remote_connection(primitive: ElementRef<'_>) -> bool {
-    let is = |name, value: &str| primitive.attr(name).is_some_and(|at| at.eq_ignore_ascii_case(value));
-    is("class", "ocf") && is("provider", "pacemaker") && is("type", "remote")
+    let text = |name| primitive.attr(name).unwrap_or_default();
+    pengine::record::is_connection_agent(text("class"), primitive.attr("provider"), text("type"))
 }
 
 fn is_guest(resource: ElementRef<'_>) -> bool {

@@ -3,9 +3,9 @@
 
 mod cancellation;
 mod digests;
+mod host;
 mod queue;
 mod recurring;
-mod started;
 #[cfg(test)]
 mod tests;
 mod tolerance;
@@ -17,14 +17,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::core::{
     Agent, AgentCall, AgentMetadata, CallEnd, CallId, CallResult, Command, Now, Operation, RecurringKey, ReportSource,
-    StateChange, Work, WorkerReport,
+    StartedInstances, StateChange, Work, WorkerReport,
 };
 
-pub use started::{InstanceChange, StartedInstance};
+pub use crate::core::{InstanceChange, StartedInstance};
+pub use host::Host;
 
 use queue::{Job, Queues};
 use recurring::{ChangedResult, RecurringOperations};
-use started::StartedInstances;
 
 /// The executor waits for the start delay of a call that has this parameter.
 const START_DELAY: &str = "CRM_meta_start_delay";
@@ -48,6 +48,8 @@ pub enum WorkerEffect {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Worker {
     node: String,
+    /// The cluster node that sends its reports, if it works for a remote node.
+    host: Option<String>,
     now: Now,
     last_call: u64,
     /// Running calls, by the numbers that the executor has.
@@ -123,6 +125,7 @@ impl Worker {
     pub fn new(node: String) -> Self {
         Self {
             node,
+            host: None,
             now: Now::default(),
             last_call: 0,
             calls: BTreeMap::new(),
@@ -473,7 +476,8 @@ impl Worker {
         let metadata = operation.and_then(Operation::agent).and_then(|agent| self.metadata.get(&agent));
         let digests = operation.zip(metadata).map(|(operation, metadata)| digests::of(operation, metadata)).unwrap_or_default();
         self.unconfirmed_recurring.extend(operation.and_then(Operation::recurring_key).map(|key| (key, self.last_report)));
-        let report = WorkerReport { node: self.node.clone(), number: self.last_report, source, result, digests };
+        let node = self.host.as_ref().unwrap_or(&self.node).clone();
+        let report = WorkerReport { node, number: self.last_report, source, result, digests };
         self.unconfirmed.insert(self.last_report, report.clone());
         self.effects.push(WorkerEffect::Report(Box::new(report)));
     }

@@ -145,6 +145,13 @@ impl RecurringOperations {
         }
     }
 
+    /// Takes a failure that became known between two runs for the last result. Returns the operation.
+    pub fn note_failure(&mut self, key: &RecurringKey, result: &CallResult) -> Option<Operation> {
+        let recurring = self.operations.get_mut(key)?;
+        recurring.last = Some(summary(result));
+        Some(recurring.operation.clone())
+    }
+
     /// When the next operation is due, in milliseconds.
     #[must_use]
     pub fn deadline(&self) -> Option<u64> {

@@ -56,6 +56,9 @@ pub fn request_fencing(run: &mut SchedulerState<'_>, node: NodeId, reason: Fence
         }
         return;
     }
+    if run.precautions.idle_remotes.contains(&run[node].name) {
+        return;
+    }
     if let Some(launcher) = run.cluster.launcher_of(node) {
         if run[launcher].managed && !run[launcher].failed {
             run[node].reset_needed = true;

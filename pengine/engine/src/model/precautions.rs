@@ -16,6 +16,10 @@ pub struct Precautions {
     pub holds: Vec<Hold>,
     /// The nodes whose histories are read first, so that they get the instances of a clone first.
     pub first_nodes: BTreeSet<String>,
+    /// The remote nodes on which nothing can be running, so that they need no fencing.
+    pub idle_remotes: BTreeSet<String>,
+    /// Those of them that get no resources and no probes until they are connected.
+    pub absent_remotes: BTreeSet<String>,
 }
 
 /// Why a precaution bans a clone from a node.
@@ -27,6 +31,8 @@ pub enum BanReason {
     FailedPromotion,
     /// The primary elsewhere can't be demoted.
     HeldPrimary,
+    /// The remote node was fenced or has shut down, and is not connected again yet.
+    AbsentRemote,
 }
 
 /// A primary that stays, and the resource that holds it.
@@ -72,7 +78,7 @@ impl Precautions {
 impl BanReason {
     /// The role that is banned. None means all roles.
     pub fn role(self) -> Option<Role> {
-        (self != Self::FailedStop).then_some(Role::Promoted)
+        matches!(self, Self::FailedPromotion | Self::HeldPrimary).then_some(Role::Promoted)
     }
 
     /// What lists of scores show in place of a constraint's id.
@@ -81,6 +87,7 @@ impl BanReason {
             Self::FailedStop => "pengine:failed-stop",
             Self::FailedPromotion => "pengine:failed-promotion",
             Self::HeldPrimary => "pengine:held-primary",
+            Self::AbsentRemote => "pengine:absent-remote",
         }
     }
 

@@ -81,9 +81,17 @@ pub(super) fn create_implicit_nodes(run: &mut SchedulerState<'_>) -> Vec<Element
 }
 
 /// Whether an element defines a connection (agent `ocf:pacemaker:remote`).
-pub(super) fn is_connection(element: ElementRef<'_>) -> bool {
-    let is = |name: &str, value: &str| element.attr(name).is_some_and(|text| text.eq_ignore_ascii_case(value));
-    is("class", "ocf") && is("provider", "pacemaker") && is("type", "remote")
+pub(crate) fn is_connection(element: ElementRef<'_>) -> bool {
+    let text = |name| element.attr(name).unwrap_or_default();
+    is_connection_agent(text("class"), element.attr("provider"), text("type"))
+}
+
+/// Whether an agent is `ocf:pacemaker:remote`.
+#[must_use]
+pub fn is_connection_agent(class: &str, provider: Option<&str>, kind: &str) -> bool {
+    kind.eq_ignore_ascii_case("remote")
+        && class.eq_ignore_ascii_case("ocf")
+        && provider.is_some_and(|provider| provider.eq_ignore_ascii_case("pacemaker"))
 }
 
 /// Creates the guest node that a resource launches, and its connection. Only the text of the meta-attributes counts, not rules;

@@ -4,6 +4,7 @@
 
 mod comparison;
 mod digests;
+mod remotes;
 mod rights;
 #[cfg(test)]
 mod tests;
@@ -23,6 +24,7 @@ use super::context::Context;
 use super::{Ask, Call, Draft, Mode, StateChange};
 use rights::{Rights, Table};
 
+pub(super) use remotes::check_draft as check_draft_of_remote;
 pub use rights::are_enabled;
 
 /// A user who requests something.
@@ -57,6 +59,9 @@ pub(super) enum Permitted {
 
 /// Judges a call by the access control lists. If it replaces the document, adds the parts that the user couldn't see.
 pub(super) fn permit(context: &Context, call: &mut Call) -> Result<Permitted, Refusal> {
+    if let Some(remote) = &call.by.remote {
+        remotes::check_call(context, remote, call)?;
+    }
     let Some(requester) = call.by.limited.clone() else { return Ok(Permitted::Fully) };
     let Some(rights) = Rights::of(context.document.cib(), &requester)? else { return Ok(Permitted::Fully) };
     let changes = match &mut call.what {

@@ -54,7 +54,7 @@ fn ask_about(cib: &str, seconds: u64, user: &str, what: Ask) -> Answer {
     let mut core = Core::new(settings, &Cib::parse(cib).unwrap(), now).unwrap();
     let members = vec![Member { name: "here".to_owned(), id: "1".to_owned() }];
     let mut events = vec![(0, CoreInput::MembershipChanged(Membership { members, quorum: true }))];
-    let by = Caller { limited: Some(requester(user)), author: Some(Author::new(user, "console")), node: None };
+    let by = Caller { limited: Some(requester(user)), author: Some(Author::new(user, "console")), ..Caller::default() };
     let ticks = (1..=seconds).map(|second| (second, CoreInput::Tick));
     let mut later = ticks.chain([(seconds, CoreInput::Call(Address::of(RequestId(7)), Box::new(Call { by, ..Call::of(what) })))]);
     loop {

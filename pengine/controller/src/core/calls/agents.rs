@@ -78,7 +78,8 @@ fn matching_attributes(context: &Context, node: &str, pattern: &str, lifetime: L
     let names: Vec<&str> = match lifetime {
         Lifetime::Reboot => attribute_names(context, node).collect(),
         Lifetime::Forever => {
-            let entries = configured_nodes(context.document.cib()).filter(|entry| entry.attr("uname") == Some(node));
+            let entries = context.document.cib().section("nodes").into_iter().flat_map(ElementRef::children);
+            let entries = entries.filter(|entry| entry.attr("uname") == Some(node));
             let sets = entries.flat_map(|entry| entry.children_named("instance_attributes"));
             sets.flat_map(ElementRef::children).filter_map(|pair| pair.attr("name")).collect()
         }
@@ -103,7 +104,7 @@ pub(in crate::core) fn configure_for_agent(context: &Context, cib: &mut Cib, req
             let mut editor = Editor::new(cib);
             let mut sets = match of {
                 UtilizationOwner::Node(node) => {
-                    let owner = editor.node(node)?;
+                    let owner = editor.node_entry(node)?;
                     editor.sets(owner, "utilization").with_new_id(&format!("nodes-{node}-utilization"))
                 }
                 UtilizationOwner::Resource(resource) => {
@@ -122,7 +123,10 @@ fn attribute(context: &Context, name: &str, node: Option<&str>, lifetime: Option
     let cib = context.document.cib();
     let nodes = match node {
         Some(_) => vec![context.node_name(node)],
-        None => known_nodes(context).into_iter().map(|node| node.name).collect(),
+        None => {
+            let remotes = context.document.remotes().iter().map(|remote| remote.name.clone());
+            known_nodes(context).into_iter().map(|node| node.name).chain(remotes).collect()
+        }
     };
     let value = |node: &str| {
         let permanent = || permanent_attribute(cib, node, name);
@@ -153,7 +157,7 @@ fn utilization(context: &Context, of: &UtilizationOwner, name: &str) -> Result<A
     let mut scratch = context.document.without_histories();
     let mut editor = Editor::new(&mut scratch);
     let owner = match of {
-        UtilizationOwner::Node(node) => editor.node(node)?,
+        UtilizationOwner::Node(node) => editor.node_entry(node)?,
         UtilizationOwner::Resource(resource) => editor.resource(resource)?,
     };
     Ok(single_value(named_value(editor.tree().get(owner), "utilization", name)))
@@ -170,12 +174,11 @@ fn parameter(context: &Context, resource: &str, name: &str, meta: bool) -> Resul
     Ok(single_value(values.next()))
 }
 
-/// All nodes that are configured or online: this node first, the others by name.
+/// All cluster nodes that are configured or online: this node first, the others by name.
 pub(in crate::core) fn known_nodes(context: &Context) -> Vec<NodeName> {
     let members = context.members.online().members.iter().map(|member| (member.name.clone(), member.id.clone()));
     let mut nodes: Vec<NodeName> = members.map(|(name, id)| NodeName { name, id, online: true }).collect();
-    let configured = context.document.cib().section("nodes").into_iter().flat_map(|nodes| nodes.children_named("node"));
-    for node in configured {
+    for node in configured_nodes(context.document.cib()) {
         let (Some(name), Some(id)) = (node.attr("uname"), node.id()) else { continue };
         if !nodes.iter().any(|known| known.name.eq_ignore_ascii_case(name)) {
             nodes.push(NodeName { name: name.to_owned(), id: id.to_owned(), online: false });

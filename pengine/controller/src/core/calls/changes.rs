@@ -1,6 +1,10 @@
 //! Carries out the commands of administrators that change the state. Those that change the configuration go to the configurator.
 
+use std::collections::BTreeSet;
+
 use pengine::Snapshot;
+use pengine::cib::ElementRef;
+use pengine::record::{guest_of, is_made_for};
 use pengine_control::{Change, Lifetime, NodeChange, Refusal, ResourceChange};
 
 use super::Next;
@@ -86,9 +90,9 @@ pub(super) fn state_change_for(context: &Context, change: &Change) -> Result<Opt
     let mut editor = Editor::new(&mut scratch);
     Ok(Some(match change {
         Change::Resource { resource, change: ResourceChange::Cleanup { node } } => {
-            node.as_ref().map(|node| editor.node(node)).transpose()?;
+            node.as_ref().map(|node| editor.node_name(node)).transpose()?;
             let primitives = match editor.resource(resource) {
-                Ok(element) => primitives_below(editor.tree().get(element)),
+                Ok(element) => with_implicit_primitives(context, editor.tree().get(element)),
                 // It may have been removed from the configuration, and still have a history.
                 Err(_) if context.document.has_history(resource) => vec![resource.clone()],
                 Err(refusal) => return Err(refusal),
@@ -126,6 +130,19 @@ pub(super) fn state_change_for(context: &Context, change: &Change) -> Result<Opt
         Change::Ticket { ticket, change } => ticket_change(context, ticket, change)?,
         _ => return Ok(None),
     }))
+}
+
+/// The primitives of a resource, with those that the scheduler makes for bundles and guests.
+fn with_implicit_primitives(context: &Context, resource: ElementRef<'_>) -> Vec<String> {
+    let makers: Vec<ElementRef<'_>> =
+        resource.descendants().filter(|&at| at.name() == "bundle" || guest_of(at).is_some()).collect();
+    let mut primitives = primitives_below(resource);
+    if !makers.is_empty() {
+        let names = context.document.histories().filter_map(|(_, history)| history.id());
+        let made: BTreeSet<&str> = names.filter(|name| makers.iter().any(|&maker| is_made_for(name, maker))).collect();
+        primitives.extend(made.into_iter().map(str::to_owned));
+    }
+    primitives
 }
 
 /// Fails if none of a resource's primitives is managed, because then nothing restarts them.

@@ -28,7 +28,7 @@ pub(super) fn cleanup_changes(context: &Context, primitives: &[String], node: Op
     let failed = failed_primitives(context);
     let (mut changes, unprobed) = (Vec::new(), recovered_on_unclean_nodes(context));
     for node in nodes_to_clean(context, node) {
-        let may_drop = context.members.online().has(&node) || !is_lost(context, &node);
+        let may_drop = context.is_online(&node) || !is_lost(context, &node);
         let (dropped, kept): (Vec<String>, Vec<String>) = primitives.iter().cloned().partition(|primitive| {
             let place = (primitive.clone(), node.clone());
             may_drop && failed.contains(&place) && !unprobed.contains(&place)
@@ -92,7 +92,7 @@ fn primitives_to_refresh(context: &Context, resource: &str, node: Option<&str>) 
 fn nodes_to_clean(context: &Context, node: Option<&str>) -> Vec<String> {
     match node {
         Some(_) => vec![context.node_name(node)],
-        None => context.members.online().members.iter().map(|member| member.name.clone()).collect(),
+        None => context.online_nodes().map(str::to_owned).collect(),
     }
 }
 

@@ -102,13 +102,13 @@ fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Ref
         Ask::Refresh { resource, node } => cleanup::refresh(context, by, resource, node.as_deref())?,
         Ask::RestartOn { resource, node } => restart::restart_on(core, by, resource, node)?,
         Ask::FailResource { resource, node } => {
-            let node = context.node_name(node.as_deref().or(by.node.as_deref()));
+            let node = context.node_name(node.as_deref().or(by.remote.as_deref()).or(by.node.as_deref()));
             core.executor.fail_resource(context, resource, &node)?;
             context.changed()
         }
         Ask::Agent(request) => return agents::answer_agent(context, call.terms.checks, request),
         Ask::SetMatchingAttributes { pattern, value, node, lifetime } => {
-            let node = context.node_name(node.as_deref().or(by.node.as_deref()));
+            let node = context.node_name(node.as_deref().or(by.remote.as_deref()).or(by.node.as_deref()));
             return agents::set_matching_attributes(context, &node, pattern, value.as_deref(), *lifetime);
         }
         Ask::ReleaseAttributes => {
@@ -126,6 +126,7 @@ fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Ref
             fencing::clear_history(context, node.clone());
             context.changed()
         }
+        Ask::RemoteShutdown => super::remotes::connections::request_shutdown(context, by)?,
         Ask::Unsupported { reason } => return Err(Refusal::Invalid { reason: reason.clone() }),
     }))
 }

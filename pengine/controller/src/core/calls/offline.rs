@@ -28,7 +28,7 @@ pub fn answer_offline(cib: &mut Cib, node: &str, epoch_s: i64, what: &Ask) -> Op
         Ask::Agent(AgentRequest::SetAttribute { name, value, node, lifetime: Lifetime::Reboot, private: false, .. }) => {
             let node = context.node_name(node.as_deref());
             let value = value.as_deref().map(|value| new_value(newest_attribute(context, &node, name), value));
-            let known = change::Editor::new(cib).node(&node);
+            let known = change::Editor::new(cib).node_name(&node);
             done(known.map(|_| apply(cib, [StateChange::Attribute { node, name: name.clone(), value }])))
         }
         Ask::Agent(AgentRequest::SetAttribute { private: true, .. }) => None,

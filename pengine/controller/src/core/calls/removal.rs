@@ -11,7 +11,12 @@ use crate::core::{Ask, Call, Core, Mode, Rehearsal};
 pub(super) fn rehearse(core: &Core, call: &Call) -> Result<(), Refusal> {
     let context = &core.context;
     let Ask::Change(change) = &call.what else { return Ok(()) };
-    if call.mode != Mode::Do || !context.situation.is_at_rest || !may_write_anything(change) || can_stop_anything(core) {
+    if call.mode != Mode::Do
+        || call.by.remote.is_some()
+        || !context.situation.is_at_rest
+        || !may_write_anything(change)
+        || can_stop_anything(core)
+    {
         return Ok(());
     }
     // The change itself reports any other error.

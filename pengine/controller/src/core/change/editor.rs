@@ -3,6 +3,7 @@
 use pengine::Cib;
 use pengine::cib::edit::{self, Sets, is_resource};
 use pengine::cib::{ElementId, ElementRef, Tree};
+use pengine::record::configured_remotes;
 use pengine_control::Refusal;
 
 use crate::verdict::short_list;
@@ -82,9 +83,30 @@ impl<'c> Editor<'c> {
         let nodes = || nodes().flat_map(|nodes| nodes.children_named("node"));
         let is_meant = |node: &ElementRef<'_>| node.attr("uname").is_some_and(|uname| uname.eq_ignore_ascii_case(name));
         nodes().find(is_meant).map(ElementRef::element_id).ok_or_else(|| {
-            let known = nodes().filter_map(|node| node.attr("uname"));
-            Refusal::Unknown { what: "node".to_owned(), id: name.to_owned(), known: short_list(known) }
+            let remotes = configured_remotes(self.root());
+            let mut known: Vec<&str> = nodes().filter_map(|node| node.attr("uname")).collect();
+            let unlisted: Vec<&str> =
+                remotes.iter().map(|remote| remote.name.as_str()).filter(|name| !known.contains(name)).collect();
+            known.extend(unlisted);
+            Refusal::Unknown { what: "node".to_owned(), id: name.to_owned(), known: short_list(known.into_iter()) }
         })
+    }
+
+    /// The same for a change. A remote node gets its element with its first attribute.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::Unknown`].
+    pub fn node_entry(&mut self, name: &str) -> Result<ElementId, Refusal> {
+        self.node(name).or_else(|unknown| {
+            let name = self.remote_name(name).ok_or(unknown)?;
+            let nodes = self.section("nodes");
+            Ok(self.tree.add_child_with(nodes, "node", &[("id", &name), ("uname", &name), ("type", "remote")]))
+        })
+    }
+
+    fn remote_name(&self, name: &str) -> Option<String> {
+        configured_remotes(self.root()).into_iter().map(|remote| remote.name).find(|known| known.eq_ignore_ascii_case(name))
     }
 
     /// The name of a node as it is configured, which may differ in case.
@@ -93,8 +115,10 @@ impl<'c> Editor<'c> {
     ///
     /// [`Refusal::Unknown`].
     pub fn node_name(&self, name: &str) -> Result<String, Refusal> {
-        let node = self.node(name)?;
-        Ok(self.tree.get(node).attr("uname").unwrap_or(name).to_owned())
+        match self.node(name) {
+            Ok(node) => Ok(self.tree.get(node).attr("uname").unwrap_or(name).to_owned()),
+            Err(unknown) => self.remote_name(name).ok_or(unknown),
+        }
     }
 
     /// An element's sets of one kind, such as `meta_attributes`.

@@ -16,7 +16,7 @@ pub(super) fn configure(editor: &mut Editor<'_>, node: &str, change: &NodeChange
             set_permanent_attribute(editor, node, name, value.as_deref())
         }
         NodeChange::Fence | NodeChange::ConfirmOff | NodeChange::Attribute { lifetime: Lifetime::Reboot, .. } => {
-            editor.node(node).map(|_| ())
+            editor.node_name(node).map(|_| ())
         }
     }
 }
@@ -30,7 +30,10 @@ pub fn set_permanent_attribute(editor: &mut Editor<'_>, node: &str, name: &str, 
     if name.is_empty() {
         return Err(Refusal::Invalid { reason: "an attribute needs a name".to_owned() });
     }
-    let element = editor.node(node)?;
+    if value.is_none() && editor.node(node).is_err() {
+        return editor.node_name(node).map(|_| ());
+    }
+    let element = editor.node_entry(node)?;
     let id = format!("nodes-{}", editor.tree().get(element).id().unwrap_or(node));
     editor.sets(element, "instance_attributes").with_new_id(&id).set(name, value);
     Ok(())

@@ -83,7 +83,10 @@ pub(super) fn check_findings(context: &Context, pending: &PendingChange, draft: 
     let is_checked = match &pending.change {
         ConfigurationChange::Command(change) => may_write_anything(change),
         ConfigurationChange::Agent(request) => matches!(request, AgentRequest::SetOption { .. }),
-        ConfigurationChange::Move(..) | ConfigurationChange::AgentCommand(_) | ConfigurationChange::ReconcileNodes => false,
+        ConfigurationChange::Move(..)
+        | ConfigurationChange::AgentCommand(_)
+        | ConfigurationChange::ReconcileNodes
+        | ConfigurationChange::StartState { .. } => false,
     };
     if !is_checked || checks == Checks::Nothing {
         return Ok(());

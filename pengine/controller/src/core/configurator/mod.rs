@@ -16,7 +16,7 @@ use pengine::Cib;
 use pengine_control::{AgentAnswer, AgentRequest, Change, CibChange, Happening, NodeChange, Refusal, Version};
 use serde::{Deserialize, Serialize};
 
-use super::acl::{check_draft, check_new_version, without_names};
+use super::acl::{check_draft, check_draft_of_remote, check_new_version, without_names};
 use super::attributes::newest_attribute;
 use super::calls::agents::configure_for_agent;
 use super::change::{self, Move};
@@ -31,7 +31,7 @@ use super::known_nodes::Reconciliation;
 use super::members::changes::{forget_removed_nodes, note_quorum_panic};
 use super::option::align_renamed_options;
 use super::storable::check_configuration;
-use super::{Address, Answer, Authority, Caller, Checks, CoreOutput, StateChange, StuckRemoval, Terms};
+use super::{Address, Answer, Authority, Caller, Checks, CoreOutput, StartState, StateChange, StuckRemoval, Terms};
 use guard::check_findings;
 use held_changes::HeldChanges;
 use monitor_settings::{monitor_settings, renew_monitors};
@@ -99,6 +99,8 @@ pub(super) enum ConfigurationChange {
     AgentCommand(Change),
     /// Makes the configured nodes match the nodes of the cluster.
     ReconcileNodes,
+    /// Puts a remote node into the state that its daemon asks for (REMOTE-44).
+    StartState { node: String, state: StartState },
 }
 
 impl ConfigurationChange {
@@ -164,7 +166,9 @@ impl Configurator {
     /// Whether a change of the configured nodes is not saved yet.
     pub(super) fn reconciles_nodes(&self) -> bool {
         let pending = self.current.iter().map(|(pending, _)| pending).chain(&self.waiting);
-        pending.into_iter().any(|pending| matches!(pending.change, ConfigurationChange::ReconcileNodes))
+        pending
+            .into_iter()
+            .any(|pending| matches!(pending.change, ConfigurationChange::ReconcileNodes | ConfigurationChange::StartState { .. }))
     }
 
     /// When a change has waited long enough for a fencing or a stop, in milliseconds.
@@ -254,6 +258,9 @@ impl Configurator {
                         check_new_version(context, requester, &draft)?;
                     }
                 }
+                if let Some(remote) = &pending.by.remote {
+                    check_draft_of_remote(context, remote, &draft)?;
+                }
                 check_findings(context, &pending, &draft)?;
                 check_stoppable(context, &pending, &draft.cib).map(|()| draft)
             };
@@ -298,6 +305,7 @@ impl Configurator {
             result => result,
         };
         let (of_monitors, agents) = (monitor_settings(context.document.cib()), configured_agents(context.document.cib()));
+        let remotes = context.document.remotes().to_vec();
         if result.is_ok() {
             note_stop_order(context, &draft.cib);
             // Somebody may have repaired the fencing.
@@ -322,6 +330,7 @@ impl Configurator {
                 forget_replaced_agents(context, &agents);
                 renew_monitors(context, &of_monitors);
                 forget_removed_nodes(context);
+                super::remotes::note_added(context, &remotes);
                 context.members.forget_start_states(&context.document);
                 note_quorum_panic(context);
                 context.request_decision("the configuration changed");
@@ -413,6 +422,7 @@ pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<D
             }
             ConfigurationChange::Move(wish, checks) => wish.make(cib, *checks == Checks::All, context.now.epoch_s)?,
             ConfigurationChange::Agent(request) => configure_for_agent(context, cib, request)?,
+            ConfigurationChange::StartState { node, state } => state.write(context, cib, node)?,
             ConfigurationChange::ReconcileNodes => reconciliation = Reconciliation::Present,
         }
         check_configuration(context.document.cib(), cib)?;
@@ -463,6 +473,7 @@ fn what_changed(change: &ConfigurationChange) -> String {
         ConfigurationChange::Move(wish, _) => change::describe(&wish.command()),
         ConfigurationChange::Agent(_) | ConfigurationChange::AgentCommand(_) => "an attribute, by an agent".to_owned(),
         ConfigurationChange::ReconcileNodes => "members".to_owned(),
+        ConfigurationChange::StartState { node, .. } => format!("the start state of {node}"),
     }
 }
 

@@ -34,7 +34,7 @@ pub(super) fn renew_monitors(context: &mut Context, before: &MonitorSettings) {
     }
     let histories = context.document.histories().filter_map(|(node, history)| Some((node, history, history.id()?)));
     let meant = histories.filter(|(node, _, name)| {
-        context.members.online().has(node) && (changed.contains(&None) || changed.contains(&Some(base_name(name))))
+        context.is_online(node) && (changed.contains(&None) || changed.contains(&Some(base_name(name))))
     });
     let monitors =
         meant.flat_map(|(node, history, name)| RecurringKey::all_in(history, name).map(move |key| (node.to_owned(), key)));

@@ -2,6 +2,7 @@
 
 use pengine::Cib;
 use pengine::cib::is_true;
+use pengine_control::Refusal;
 
 use crate::core::calls::agents::permanent_attribute;
 use crate::core::change::{Editor, set_option, set_permanent_attribute};
@@ -16,6 +17,14 @@ impl StartState {
     /// Whether a configuration has a node in this state.
     pub fn holds(self, document: &Document, node: &str) -> bool {
         permanent_attribute(document.cib(), node, "standby").is_some_and(is_true) == (self == Self::Standby)
+    }
+
+    /// Puts a node into this state.
+    pub(super) fn write(self, context: &Context, cib: &mut Cib, node: &str) -> Result<(), Refusal> {
+        if self.holds(&context.document, node) {
+            return Ok(());
+        }
+        set_permanent_attribute(&mut Editor::new(cib), node, "standby", (self == Self::Standby).then_some("on"))
     }
 }
 
@@ -39,10 +48,7 @@ pub(super) fn write_own_options(context: &Context, cib: &mut Cib) {
 /// Puts the nodes that have just joined into the state that they ask for (NODE-38).
 pub(super) fn write_start_states(context: &Context, cib: &mut Cib) {
     for (node, state) in context.members.details().iter().filter_map(|(node, details)| Some((node, details.start_state?))) {
-        if !state.holds(&context.document, node) {
-            // This fails only for a node that isn't configured, and online nodes were just added.
-            let _ =
-                set_permanent_attribute(&mut Editor::new(cib), node, "standby", (state == StartState::Standby).then_some("on"));
-        }
+        // This fails only for a node that isn't configured, and online nodes were just added.
+        let _ = state.write(context, cib, node);
     }
 }

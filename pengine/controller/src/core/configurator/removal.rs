@@ -271,7 +271,7 @@ fn failed_stops(context: &Context, primitives: &Ids) -> Ids {
 pub(in crate::core) fn running_and_removed(context: &Context, changed: &Cib) -> Ids {
     let (mut removed, after) = (shapes(context.document.cib()), shapes(changed));
     removed.retain(|id, shape| after.get(id) != Some(shape));
-    for unsupported in context.document.unsupported() {
+    for unsupported in context.unsupported() {
         removed.remove(unsupported.resource.as_str());
     }
     if removed.is_empty() {

@@ -15,6 +15,8 @@ use super::{ActionPlace, Executor};
 use crate::core::context::Context;
 use crate::core::fencing::{Fencer, FencerInput};
 use crate::core::open_commands::Purpose;
+use crate::core::remotes::planning::allow_reconnection;
+use crate::core::remotes::record_maintenance;
 use crate::core::shared::{ActionKey, SharedChange};
 use crate::core::status_change::StatusChange;
 use crate::core::{Operation, RecurringKey, StateChange, Work, base_name};
@@ -44,7 +46,9 @@ impl Executor {
                 let action = ActionKey { transition: context.transition_key(place.transition), action: step.id };
                 return context.tell(FencerInput::Action { place, action, target: node, order: order.clone() });
             }
+            StepWork::Milestone if step.verb == Verb::Fence => context.tell(FencerInput::GuestStopped(node)),
             StepWork::Milestone => {}
+            StepWork::Maintenance(nodes) => record_maintenance(context, nodes),
             StepWork::Shutdown => allow_shutdowns_among(context, &self.transitions, [node].into()),
             StepWork::ClearFailures => clear_failures_of_action(context, resource, &node),
             StepWork::DropHistory { alias, may_end_lock } => {
@@ -79,7 +83,12 @@ impl Executor {
         let Some(mut operation) = Operation::of_step(step, place.transition, &context.settings.run_id) else {
             return self.end_action(context, place, false);
         };
+        if context.is_remote(&operation.node) && !context.is_online(&operation.node) {
+            context.request_decision(&format!("{} is not connected", operation.node));
+            return self.end_action(context, place, false);
+        }
         operation.is_fatal = call.is_fatal;
+        allow_reconnection(context, &mut operation);
         if let Some(since) = &call.lock_since {
             operation.set_lock(since);
         }

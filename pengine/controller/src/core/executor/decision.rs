@@ -22,6 +22,7 @@ use crate::core::load::Limits;
 use crate::core::members::changes::{end_start_wait, has_unseen_pending_node};
 use crate::core::members::restarts::{end_waits, keep_only_probes, nodes_being_probed};
 use crate::core::overview::health::unheeded;
+use crate::core::remotes::planning::{may_fence_remotes, retry_left_nodes, urgent_probes};
 use crate::core::{ClusterOption, NO_TRANSITION, unsupported};
 
 /// How often to decide even if nothing happens, in seconds, unless `cluster-recheck-interval` is set.
@@ -66,6 +67,7 @@ impl Executor {
         end_start_wait(context);
         end_waits(context);
         probe_after_lost_migrations(context);
+        retry_left_nodes(context);
         self.compare_demoted_instances(context);
         let (decision, changed) = self.ask_engine(context);
         let whole = without_harmful_steps(context, decision.plan);
@@ -78,10 +80,15 @@ impl Executor {
         context.tell(FencerInput::Decided { targets: targets.map(str::to_owned).collect(), reasons: decision.fence_reasons });
         allow_shutdowns(context, &self.transitions, &whole);
         let mut returned = nodes_being_probed(context, &whole);
+        let mut first = urgent_probes(context, &whole);
         let is_urgent = !context.members.online().quorum || whole.steps.iter().any(|step| step.fencing().is_some());
         let busy = self.busy_resources(context);
         let mut plan = independent_part(whole, context.document.cib(), &busy);
-        if is_urgent || !keep_only_probes(&mut plan, &returned) {
+        let on_returned =
+            plan.steps.iter().filter(|step| step.is_probe() && step.node().is_some_and(|node| returned.contains(node)));
+        first.extend(on_returned.map(|step| step.id));
+        let has_only_probes = !is_urgent && keep_only_probes(&mut plan, &first);
+        if !has_only_probes {
             returned.clear();
         }
         // Ordering removed resources reads the whole document, so other decisions skip it.
@@ -90,6 +97,9 @@ impl Executor {
         } else {
             (plan, Vec::new())
         };
+        if has_only_probes {
+            self.timer.request(context.now, 0, "the probes that had to come first have ended");
+        }
         self.transitions.replace_current();
         if plan.steps.is_empty() || self.postpone_repeated(context, fencer, &plan) {
             if context.journal.is_waiting() {
@@ -107,7 +117,7 @@ impl Executor {
 
     /// The decision, and the document that it was made from if that has placeholders for unsupported resources.
     fn ask_engine(&mut self, context: &mut Context) -> (Decision, Option<Cib>) {
-        let (settings, unsupported) = (context.engine_settings(), context.document.unsupported());
+        let (settings, unsupported) = (context.engine_settings(), context.unsupported());
         if unsupported.is_empty() {
             return (context.document.decide(&mut self.planner, &settings, Decision::of), None);
         }
@@ -158,9 +168,11 @@ fn without_harmful_steps(context: &Context, plan: Plan) -> Plan {
     // The scheduler also unfences a pending node. That has to wait for its daemon, whose join leads to a new decision.
     let unfences_absent_node = |step: &PlanStep| {
         step.fencing().is_some_and(|order| order.unfences())
-            && !step.node().is_some_and(|node| context.members.online().has(node))
+            && !step.node().is_some_and(|node| context.members.online().has(node) || context.is_remote(node))
     };
     let plan = plan.without(|step| unsupported::is_for_placeholder(step) || unfences_absent_node(step));
+    let fences_remote = |step: &PlanStep| step.fencing().is_some() && step.node().is_some_and(|node| context.is_remote(node));
+    let plan = plan.without(|step| fences_remote(step) && !may_fence_remotes(context));
     // Starts wait for the probes on a pending node, but promotions don't. Its daemon may have crashed and left a primary (NODE-6).
     let plan = plan.without(|step| step.verb == Verb::Promote && has_unseen_pending_node(context));
     let hiding = clears_that_hide_failures(context, &plan);
@@ -169,7 +181,7 @@ fn without_harmful_steps(context: &Context, plan: Plan) -> Plan {
 
 fn publish_warnings(context: &mut Context, of_engine: Vec<String>) {
     let unheeded = unheeded_options(context.document.cib()).map(|option| unheeded(option).to_string());
-    let warnings: Vec<String> = context.document.unsupported().iter().map(ToString::to_string).chain(unheeded).collect();
+    let warnings: Vec<String> = context.unsupported().iter().map(ToString::to_string).chain(unheeded).collect();
     for text in warnings.into_iter().chain(of_engine) {
         context.warn_once(text);
     }

@@ -10,6 +10,7 @@ use super::Executor;
 use crate::core::attributes::{INFINITY, number, transient_attributes};
 use crate::core::context::Context;
 use crate::core::document::base_name;
+use crate::core::operation::REPORTED_FAILURE;
 use crate::core::{CallEnd, CallResult, Digests, Operation, StateChange};
 
 impl Executor {
@@ -17,29 +18,12 @@ impl Executor {
     pub fn fail_resource(&mut self, context: &mut Context, resource: &str, node: &str) -> Result<(), Refusal> {
         let active = context.active_resources().active;
         let instance = active.iter().find(|(name, on)| on == node && (name == resource || base_name(name) == resource));
-        let history = instance.and_then(|(name, _)| Some((name, context.document.history(node, name)?)));
-        let Some((name, history)) = history.filter(|_| context.members.online().has(node)) else {
+        let history = instance.and_then(|(name, _)| context.document.history(node, name));
+        let Some(history) = history.filter(|_| context.is_online(node)) else {
             let reason = format!("no primitive '{resource}' runs on {node}; name a primitive, and the node where it has failed");
             return Err(Refusal::Invalid { reason });
         };
-        let text = |name| history.attr(name).unwrap_or_default().to_owned();
-        let operation = Operation {
-            resource: name.clone(),
-            class: text("class"),
-            provider: history.attr("provider").map(str::to_owned),
-            kind: text("type"),
-            action: "asyncmon".to_owned(),
-            interval_ms: 0,
-            timeout_ms: 0,
-            node: node.to_owned(),
-            expected: 0,
-            digest: String::new(),
-            parameters: [].into(),
-            number: 0,
-            transition: 0,
-            owner: context.settings.run_id.clone(),
-            is_fatal: false,
-        };
+        let operation = Operation::unplanned(history, node, REPORTED_FAILURE, &context.settings.run_id);
         let reason = "somebody has reported a failure".to_owned();
         let result = CallResult { end: CallEnd::Exited, exit_status: 1, reason, output: String::new(), exec_ms: 0, queue_ms: 0 };
         self.publish_result(context, &operation, &result, false);

@@ -5,7 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use pengine::careful::{Connections, Plan, Verb};
+use pengine::careful::{AgentInput, Connections, Plan, PlanStep, Verb};
+use pengine::record::configured_remotes;
 use pengine::{Cib, base_name};
 
 /// A resource that an agent is working on, with its node.
@@ -26,7 +27,17 @@ pub fn independent_part(plan: Plan, cib: &Cib, busy: &BTreeSet<BusyResource<'_>>
     let busy_nodes: BTreeSet<&str> = busy.iter().map(|busy| busy.node).collect();
     let connections = Connections::of(cib);
     let connected = (!connections.are_universal()).then(|| connections.reach(busy.iter().map(|busy| base_name(busy.resource))));
+    // A connection has the name of its node. It waits for the work on that node, and that work waits for it.
+    let busy_resources: BTreeSet<&str> = busy.iter().map(|busy| busy.resource).collect();
+    let remotes: BTreeSet<String> = configured_remotes(cib.root()).into_iter().map(|remote| remote.name).collect();
+    let is_connecting = |node: &str| remotes.contains(node) && busy_resources.contains(node);
+    let disconnects = |step: &PlanStep| {
+        (step.verb == Verb::Migrate || step.verb == Verb::Stop)
+            && step.call().is_some_and(AgentInput::is_connection)
+            && busy_nodes.contains(step.primitive())
+    };
     plan.without(|step| match step.instance {
+        Some(_) if step.node().is_some_and(is_connecting) || disconnects(step) => true,
         Some(_) => connected.as_ref().is_none_or(|connected| connected.contains(step.primitive())),
         None => step.verb == Verb::Shutdown && step.node().is_some_and(|node| busy_nodes.contains(node)),
     })

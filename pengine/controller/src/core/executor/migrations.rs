@@ -42,7 +42,7 @@ pub(super) fn note_arrival(context: &mut Context, operation: &Operation, result:
 /// source start it again, although nobody can fence the target.
 pub(super) fn starts_departed_guest(context: &Context, step: &PlanStep) -> bool {
     let migration = step.instance().and_then(|resource| context.shared.migrations.get(resource));
-    migration.is_some_and(|migration| !context.members.online().has(&migration.target))
+    migration.is_some_and(|migration| !context.is_online(&migration.target))
         && step.verb == Verb::Start
         && !context.acts_as_with_quorum()
 }
@@ -61,7 +61,7 @@ pub(super) fn probe_after_lost_migrations(context: &mut Context) {
         if context.commands.operations().any(|operation| operation.resource == resource) {
             continue;
         }
-        if context.members.online().has(&target) {
+        if context.is_online(&target) {
             context.change_state(StateChange::HistoriesRemoved { node: target, names: vec![resource.clone()] });
         }
         context.share(SharedChange::Migration { resource, migration: None });

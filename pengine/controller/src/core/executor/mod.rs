@@ -80,8 +80,8 @@ pub(super) enum ExecutorInput {
         place: ActionPlace,
         success: bool,
     },
-    /// No operation on this node will report any more.
-    NodeFenced(String),
+    /// No operation that was commanded on this node will report any more: it was fenced, or its connection has changed.
+    NodeUnreachable(String),
     GiveUpLateCommands,
     SendInheritedNotifications,
     /// Members are gone. The transitions end here, except for the notifications that they owe.
@@ -116,7 +116,7 @@ impl Executor {
                 self.handle_report(context, *report);
             }
             ExecutorInput::ActionEnded { place, success } => self.end_action(context, place, success),
-            ExecutorInput::NodeFenced(node) => self.give_up_operations_on(context, &node),
+            ExecutorInput::NodeUnreachable(node) => self.give_up_operations_on(context, &node),
             ExecutorInput::GiveUpLateCommands => self.give_up_late_commands(context),
             ExecutorInput::SendInheritedNotifications => self.send_inherited_notifications(context),
             ExecutorInput::BeginTerm => self.begin_term(context),
@@ -138,7 +138,8 @@ impl Executor {
     }
 
     fn begin_term(&mut self, context: &mut Context) {
-        context.commands.begin_term(|node| context.members.online().has(node));
+        let online: BTreeSet<String> = context.online_nodes().map(str::to_owned).collect();
+        context.commands.begin_term(|node| online.contains(node));
         let next = Transitions::new(self.transitions.count());
         for number in std::mem::replace(&mut self.transitions, next).numbers() {
             context.publish(Happening::Ended { number, complete: false });
@@ -206,7 +207,7 @@ impl Executor {
     /// The same with its progress.
     pub fn status(&self, context: &Context) -> TransitionStatus {
         let (done, total) = self.transitions.current().map_or((0, 0), TransitionRunner::progress);
-        let running = context.commands.iter().map(|command| format!("{} on {}", command.key(), command.node));
+        let running = context.commands.iter().map(|command| format!("{} on {}", command.key(), command.place()));
         TransitionStatus {
             state: self.state(context),
             number: self.transitions.count(),

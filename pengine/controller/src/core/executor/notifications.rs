@@ -108,5 +108,5 @@ fn take_ready_steps(context: &mut Context, transition: &TransitionKey) -> bool {
 
 /// A node that was away meanwhile has lost its history, and isn't probed yet.
 fn may_be_notified(context: &Context, operation: &Operation) -> bool {
-    context.members.online().has(&operation.node) && context.document.history(&operation.node, &operation.resource).is_some()
+    context.is_online(&operation.node) && context.document.history(&operation.node, &operation.resource).is_some()
 }

@@ -11,6 +11,7 @@ use crate::core::context::Context;
 use crate::core::fencing::FencerInput;
 use crate::core::members::kept_state::restore_after_probe;
 use crate::core::open_commands::Purpose;
+use crate::core::remotes::connections::{counts, follow_result};
 use crate::core::shared::{ActionKey, SharedChange};
 use crate::core::status_change::{SHUTDOWN_LOCK, StatusChange};
 use crate::core::{
@@ -31,6 +32,9 @@ impl Executor {
         match source {
             // A history on a fenced node would be a reason to fence it again.
             _ if source.operation().is_some() && context.shared.fencing.is_fenced(&node) => {}
+            _ if source.operation().is_some_and(|operation| !counts(context, &node, operation, &result)) => {
+                self.discard(context, &source);
+            }
             ReportSource::Recurring { operation, is_first } => {
                 self.handle_recurring_result(context, *operation, is_first, result, digests)
             }
@@ -47,6 +51,16 @@ impl Executor {
         }
     }
 
+    /// Handles a result that says nothing, because a connection has ended.
+    fn discard(&mut self, context: &mut Context, source: &ReportSource) {
+        if let ReportSource::Command(command) = source
+            && let (Some(Purpose::Action(place)), _) = context.commands.finish(command)
+        {
+            self.end_action(context, place, false);
+        }
+        context.request_decision("a connection to a remote node has ended");
+    }
+
     fn handle_result(&mut self, context: &mut Context, purpose: Purpose, command: Command, result: CallResult, digests: Digests) {
         match (purpose, command.work) {
             (Purpose::Action(place), Work::Operation(operation)) => {
@@ -59,13 +73,13 @@ impl Executor {
         }
     }
 
-    /// Waits no longer for the operations on a node that was fenced.
+    /// Waits no longer for the operations on a node that was fenced, or whose connection has changed.
     pub(super) fn give_up_operations_on(&mut self, context: &mut Context, node: &str) {
         for (purpose, command) in context.commands.give_up_operations_on(node) {
             if let Purpose::Action(place) = purpose {
                 self.end_action(context, place, false);
             }
-            context.request_decision(&format!("{node} was fenced during {}", command.key()));
+            context.request_decision(&format!("{node} became unreachable during {}", command.key()));
         }
     }
 
@@ -159,6 +173,7 @@ impl Executor {
             context.journal.note_failure();
         }
         note_arrival(context, &operation, &result);
+        follow_result(context, &operation, &result);
         let Operation { node, resource, action, .. } = operation.clone();
         // On a node without a history, a probe is expected to find nothing.
         let is_found_running = (operation.is_probe() && !operation.is_failure(&result)).then(|| !operation.is_expected(&result));

@@ -11,6 +11,7 @@ use super::{Fencer, SCHEDULER, UNFENCED, share_fencing};
 use crate::core::attributes::{drop_hidden_attributes, newest_attribute, set_transient_attribute};
 use crate::core::context::Context;
 use crate::core::executor::ExecutorInput;
+use crate::core::remotes::{self, planning::may_fence_remotes};
 use crate::core::shared::{FencingChange, SharedChange};
 use crate::core::status_change::node_state;
 use crate::core::{AgentCall, CallId, Command, Document, StateChange, Work};
@@ -47,10 +48,18 @@ impl Fencer {
 
     /// Records that a node was fenced. Its daemon may have survived, and never counts as online again.
     pub(super) fn shut_out(&mut self, context: &mut Context, target: &str) {
-        context.share(SharedChange::Fencing(FencingChange::Fenced(target.to_owned())));
-        self.mark_fenced(context, target);
-        context.members.depart(target);
-        context.tell(ExecutorInput::NodeFenced(target.to_owned()));
+        for guest in remotes::guests_on(context, target) {
+            remotes::mark_fenced(context, &guest);
+        }
+        if context.is_remote(target) {
+            self.forget_failed_fencing(context, target);
+            remotes::mark_fenced(context, target);
+        } else {
+            context.share(SharedChange::Fencing(FencingChange::Fenced(target.to_owned())));
+            self.mark_fenced(context, target);
+            context.members.depart(target);
+        }
+        context.tell(ExecutorInput::NodeUnreachable(target.to_owned()));
     }
 
     /// Takes fenced daemons out of a new membership. They may come from another partition, with their old states.
@@ -125,7 +134,11 @@ fn forget_unfencing_of_returned_nodes(context: &mut Context) {
 /// Whether this partition may go on with a fencing of the scheduler. Without quorum it can't know whether an absent target was
 /// fenced meanwhile, and is a healthy member of the majority by now (STON-2).
 fn may_continue(context: &Context, fencing: &Fencing) -> bool {
-    context.acts_as_with_quorum() || context.members.online().has(&fencing.record.target)
+    let target = &fencing.record.target;
+    if context.is_remote(target) {
+        return may_fence_remotes(context);
+    }
+    context.acts_as_with_quorum() || context.members.online().has(target)
 }
 
 /// Why a fencing of the scheduler must not take another step.
@@ -133,7 +146,7 @@ pub(super) fn reason_to_call_off(context: &Context, fencing: &Fencing) -> Option
     let record = &fencing.record;
     if !fencing.can_be_planned_again() || fencing.step().is_none() {
         None
-    } else if record.unfences() && !context.members.online().has(&record.target) {
+    } else if record.unfences() && !context.members.online().has(&record.target) && !context.is_remote(&record.target) {
         Some("it is no longer online")
     } else if !may_continue(context, fencing) {
         Some(NO_QUORUM)

@@ -92,6 +92,8 @@ pub(super) enum FencerInput {
     FenceUnlessScheduled { node: String, by: Caller },
     /// An administrator states that a node is off.
     ConfirmOff { node: String, by: Caller },
+    /// The launcher of this guest node has stopped, or its node was fenced (REMOTE-38).
+    GuestStopped(String),
     /// A call of a device has ended.
     StepEnded(Box<(Command, CallResult)>),
     /// Go on with each fencing that waits for nothing.
@@ -128,6 +130,7 @@ impl Fencer {
             }
             FencerInput::FenceUnlessScheduled { node, by } => self.fence_unless_scheduled(context, &node, &by),
             FencerInput::ConfirmOff { node, by } => self.confirm_off(context, &node, &by),
+            FencerInput::GuestStopped(node) => self.shut_out(context, &node),
             FencerInput::StepEnded(ended) => self.handle_fencing_result(context, &ended.0, &ended.1),
             FencerInput::Continue => self.continue_fencing(context),
             FencerInput::ShutOutFenced => self.shut_out_fenced_nodes(context),
@@ -229,7 +232,7 @@ impl Fencer {
     fn fencing_succeeded(&mut self, context: &mut Context, fencing: Fencing) {
         let Fencing { record, options, actions, .. } = fencing;
         self.forget_failed_fencing(context, &record.target);
-        if context.members.online().has(&record.target) {
+        if context.is_online(&record.target) {
             for (name, value) in options.unfencing_attributes {
                 set_transient_attribute(context, &record.target, &name, Some(&value));
             }

@@ -161,6 +161,9 @@ pub(super) fn wait_for_reset(context: &mut Context, fencing: &mut Fencing, is_as
 fn watchdog_ms(context: &Context, target: &str) -> Result<u64, String> {
     let (cib, epoch_s) = (context.document.cib(), context.now.epoch_s);
     let configured_ms = watchdog_timeout_ms(cib, epoch_s).ok_or("fencing-watchdog-timeout is not set")?;
+    if context.is_remote(target) {
+        return Err(format!("{target} is a remote node, and no watchdog can fence those"));
+    }
     if !is_covered(cib, epoch_s, target) {
         return Err(format!("no device of {WATCHDOG_AGENT} is for {target}"));
     }

@@ -15,7 +15,7 @@ use crate::core::fencing::self_reset::{change_membership, note_watchdog_obstacle
 use crate::core::known_nodes::configured_nodes;
 use crate::core::shared::{Deadline, SharedChange, StartWait};
 use crate::core::status_change::{QUORUM_PANIC, StatusChange, is_down, name_in_state, node_state, node_states};
-use crate::core::{ClusterOption, NodeList, StateChange};
+use crate::core::{ClusterOption, NodeList, RemoteState, StateChange};
 
 /// How long to wait for nodes at the first start, unless `dc-deadtime` is set.
 const DEAD_TIME_MS: u32 = 20_000;
@@ -161,11 +161,13 @@ fn note_pending_nodes(context: &mut Context) {
 pub(in crate::core) fn forget_removed_nodes(context: &mut Context) {
     let (cib, known) = (context.document.cib(), context.members.known(context.settings.has_cluster));
     let is_configured = |name: &str| configured_nodes(cib).any(|node| node.attr("uname") == Some(name));
-    let states = node_states(cib).filter_map(|state| state.attr("uname").zip(state.id()));
+    let states = node_states(cib).filter(|&state| RemoteState::in_element(state).is_none());
+    let states = states.filter_map(|state| state.attr("uname").zip(state.id()));
     let removed = states.filter(|(name, id)| !is_configured(name) && known.excludes(name, id));
     for node in removed.map(|(name, _)| name.to_owned()).collect::<Vec<_>>() {
         context.share(SharedChange::Status(StatusChange::NodeRemoved { node }));
     }
+    crate::core::remotes::forget_removed(context);
 }
 
 /// Waits for nodes that may be starting, once for the whole cluster (NODE-7). Without quorum it waits only if there has been
@@ -197,7 +199,7 @@ fn is_fencing_off(context: &Context) -> bool {
 }
 
 /// Whether a node is missing that did not leave in order.
-fn has_lost_node(context: &Context) -> bool {
+pub(in crate::core) fn has_lost_node(context: &Context) -> bool {
     let is_expected = |state: ElementRef<'_>| ["join", "expected"].iter().all(|name| state.attr(name) == Some("member"));
     let expected = node_states(context.document.cib()).filter(|state| is_expected(*state));
     expected.filter_map(|state| state.attr("uname")).any(|name| !context.members.online().has(name))

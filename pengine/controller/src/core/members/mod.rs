@@ -25,6 +25,8 @@ pub(super) struct Members {
     keeps_pending_entries: bool,
     /// See [`Takeover::awaits_daemons`].
     awaits_daemons: bool,
+    /// See [`Takeover::lacks_remotes`].
+    lacks_remotes: bool,
     /// Since when there has been no quorum, in milliseconds. None if there was quorum since the daemon was started.
     without_quorum_since: Option<u64>,
     /// The nodes that want to leave the cluster.
@@ -45,6 +47,7 @@ impl Members {
             corosync: takeover.corosync,
             keeps_pending_entries: takeover.keeps_pending_entries,
             awaits_daemons: takeover.awaits_daemons,
+            lacks_remotes: takeover.lacks_remotes,
             without_quorum_since,
             leaving: BTreeSet::new(),
             departed: BTreeSet::new(),
@@ -84,6 +87,10 @@ impl Members {
 
     pub fn awaits_daemons(&self) -> bool {
         self.awaits_daemons
+    }
+
+    pub fn lack_remotes(&self) -> bool {
+        self.lacks_remotes
     }
 
     /// The nodes that can be part of the cluster.

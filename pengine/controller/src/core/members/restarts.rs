@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::careful::{Plan, PlanStep};
+use pengine::careful::{AgentInput, Plan, PlanStep};
 use pengine::cib::parse_interval_ms;
 use pengine::record::{AWAITED_DAEMON, FAILED_FENCING};
 use pengine_control::Happening;
@@ -98,12 +98,13 @@ pub(in crate::core) fn nodes_being_probed(context: &mut Context, plan: &Plan) ->
     probed
 }
 
-/// Cuts a plan down to its probes on some nodes, if it has any. The rest of it takes the services of these nodes for stopped. The
-/// result of each probe leads to the next decision.
-pub(in crate::core) fn keep_only_probes(plan: &mut Plan, nodes: &BTreeSet<String>) -> bool {
-    let is_their_probe = |step: &PlanStep| step.is_probe() && step.node().is_some_and(|node| nodes.contains(node));
-    let probes = (!nodes.is_empty()).then(|| plan.clone().without(|step| !is_their_probe(step)));
-    probes.filter(|probes| !probes.steps.is_empty()).map(|probes| *plan = probes).is_some()
+/// Cuts a plan down to some of its probes, and the connections that are to start. The rest of it takes services for stopped that these
+/// probes may find. Returns false if it has none of them.
+pub(in crate::core) fn keep_only_probes(plan: &mut Plan, probes: &BTreeSet<u32>) -> bool {
+    let connects = |step: &PlanStep| !step.verb.takes_down() && step.call().is_some_and(AgentInput::is_connection);
+    let is_kept = |step: &PlanStep| probes.contains(&step.id) || connects(step);
+    let part = (!probes.is_empty()).then(|| plan.clone().without(|step| !is_kept(step)));
+    part.filter(|part| part.steps.iter().any(|step| probes.contains(&step.id))).map(|part| *plan = part).is_some()
 }
 
 /// Whether a node is lost although corosync still counts it, and nobody wants it to go.

@@ -56,9 +56,9 @@ impl Overview<'_> {
     }
 
     fn verdict_on_document(&self) -> Verdict {
-        let unsupported = unsupported::unsupported(self.context.document.cib());
+        let unsupported = self.context.unsupported();
         let changed =
-            (!unsupported.is_empty()).then(|| unsupported::with_placeholders(&unsupported, self.context.document.cib().clone()));
+            (!unsupported.is_empty()).then(|| unsupported::with_placeholders(unsupported, self.context.document.cib().clone()));
         let mut verdict = Verdict::of(
             changed.as_ref().unwrap_or(self.context.document.cib()),
             &self.context.engine_settings(),
@@ -114,7 +114,7 @@ impl Overview<'_> {
     }
 
     fn failed_to_fence(&self, failure: FailedFencing) -> Issue {
-        let (node, is_online) = (failure.node.clone(), self.context.members.online().has(&failure.node));
+        let (node, is_online) = (failure.node.clone(), self.context.is_online(&failure.node));
         let remedy = if is_online {
             newest_attribute(self.context, &node, TERMINATE).is_some().then_some(Remedy::WithdrawFencing { node })
         } else {

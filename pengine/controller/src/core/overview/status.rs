@@ -96,7 +96,7 @@ impl Overview<'_> {
     /// What is being done with a resource, on a node or, without a node, anywhere.
     fn pending(&self, resource: &str, node: Option<&str>) -> Option<String> {
         let is_there = |at: &str| node.is_none_or(|node| node == at);
-        let commands = self.context.commands.iter().filter(|command| is_there(&command.node));
+        let commands = self.context.commands.iter().filter(|command| is_there(command.place()));
         let mut tasks = commands.filter_map(|command| {
             let key = command.key();
             let task = key.strip_prefix(resource)?.strip_prefix('_')?.strip_suffix("_0")?;

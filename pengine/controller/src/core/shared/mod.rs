@@ -7,6 +7,7 @@ mod attributes;
 mod deadline;
 mod fencing;
 mod notifications;
+mod remotes;
 mod restarts;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,6 +18,7 @@ pub use attributes::{Attribute, NodeAttributes};
 pub use deadline::Deadline;
 pub use fencing::{FencingChange, JoinedDaemon, SharedFencing};
 pub use notifications::{ActionKey, NotificationChange, OwedNotifications, OwedStep, TransitionKey};
+pub use remotes::{RemotesChange, SharedRemotes};
 pub use restarts::{DaemonRestart, KeptFailure, KeptState, RestartStage};
 
 use super::status_change::StatusChange;
@@ -42,6 +44,8 @@ pub struct SharedState {
     /// The nodes whose daemons have crashed, by name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) restarts: BTreeMap<String, DaemonRestart>,
+    #[serde(skip_serializing_if = "SharedRemotes::is_empty")]
+    pub(crate) remotes: SharedRemotes,
     /// The only daemon has met no other one since its start, and its node was not the last to run.
     pub may_have_missed_changes: bool,
 }
@@ -107,6 +111,8 @@ pub enum SharedChange {
         node: String,
         restart: DaemonRestart,
     },
+    /// Only nodes that run remote nodes can read this one.
+    Remotes(RemotesChange),
     /// A change of the document.
     Status(StatusChange),
 }
@@ -129,6 +135,7 @@ impl SharedState {
             SharedChange::StopOrder(order) => self.stop_order.clone_from(order),
             SharedChange::Removals(removals) => self.removals.clone_from(removals),
             SharedChange::Restart { node, restart } => drop(self.restarts.insert(node.clone(), restart.clone())),
+            SharedChange::Remotes(change) => self.remotes.apply(change),
             SharedChange::Status(change) => document.apply_status_change(change),
         }
     }

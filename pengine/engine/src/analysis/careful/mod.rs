@@ -8,6 +8,7 @@ mod connections;
 mod failed_promotions;
 mod fencing_first;
 pub(crate) mod held_primaries;
+mod idle_remotes;
 mod plan;
 mod probes_first;
 mod removed_order;
@@ -19,6 +20,7 @@ pub use connections::Connections;
 #[cfg(feature = "check")]
 pub(crate) use connections::names_in;
 pub use failed_promotions::{failed_promotions, lasting_failure};
+pub use idle_remotes::Idleness;
 pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;
 pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
@@ -105,9 +107,13 @@ impl<'c> Schedule<'c> {
         if policy == Policy::Pacemaker || !self.may_need_precautions() {
             return None;
         }
-        let blocked = blocked_instances::started_again(&self.run.cluster);
-        let banned =
-            (!blocked.is_empty()).then(|| self.again_with(Precautions::default().banning(BanReason::FailedStop, blocked)));
+        let (cib, cluster) = (self.run.cib, &self.run.cluster);
+        let precautions = Precautions {
+            idle_remotes: idle_remotes::all(cib, cluster),
+            absent_remotes: idle_remotes::absent(cib, cluster),
+            ..Precautions::default().banning(BanReason::FailedStop, blocked_instances::started_again(cluster))
+        };
+        let banned = (precautions != Precautions::default()).then(|| self.again_with(precautions));
         banned.as_ref().unwrap_or(self).with_kept_primaries().or(banned)
     }
 
@@ -116,7 +122,9 @@ impl<'c> Schedule<'c> {
         let cluster = &self.run.cluster;
         let has_primaries = cluster.resources.iter().any(|(_, resource)| resource.promotable);
         let may_keep = || may_keep_primary(self.run.cib, cluster) && !self.all_steps().places_of(Verb::Demote).is_empty();
-        (has_primaries && may_keep()) || !blocked_instances::started_again(cluster).is_empty()
+        (has_primaries && may_keep())
+            || !blocked_instances::started_again(cluster).is_empty()
+            || !idle_remotes::all(self.run.cib, cluster).is_empty()
     }
 
     /// The decision without the demotions of primaries that should stay. None if there are none.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use smol_str::SmolStr;
 
 use crate::read::history::matching::base_name;
+use crate::read::nodes::is_connection_agent;
 use crate::transition::{ElementKind, GraphAction, Synapse, Transition};
 
 /// One step of a plan.
@@ -43,6 +44,8 @@ pub enum Verb {
     /// Either half of a live migration.
     Migrate,
     Shutdown,
+    /// Fencing or unfencing. For a guest node it is a milestone, which follows the stop of its launcher.
+    Fence,
     Other,
 }
 
@@ -58,6 +61,8 @@ pub enum StepWork {
     Fence(Box<FenceOrder>),
     /// Lets the node leave.
     Shutdown,
+    /// Records which remote nodes are in maintenance, by their names (REMOTE-43).
+    Maintenance(Vec<(String, bool)>),
     /// Clears the failures of the resource on the node.
     ClearFailures,
     /// Drops the history of the resource on the node.
@@ -137,6 +142,7 @@ impl Verb {
             "notify" => Self::Notify,
             "migrate_to" | "migrate_from" => Self::Migrate,
             "do_shutdown" => Self::Shutdown,
+            "stonith" => Self::Fence,
             _ => Self::Other,
         }
     }
@@ -217,6 +223,9 @@ impl StepWork {
             (ElementKind::Cluster, "do_shutdown") => Self::Shutdown,
             (ElementKind::Cluster, "clear_failcount") => Self::ClearFailures,
             (ElementKind::Cluster, "lrm_delete") => drop_history(true),
+            (ElementKind::Pseudo, "maintenance_nodes") => {
+                Self::Maintenance(action.details.and_then(|details| details.maintenance).unwrap_or_default())
+            }
             (ElementKind::Cluster | ElementKind::Pseudo, _) => Self::Milestone,
             (ElementKind::Resource, "delete") => drop_history(false),
             (ElementKind::Resource, "cancel") => Self::CancelRecurring {
@@ -254,6 +263,12 @@ impl AgentInput {
         let parameters = self.parameters.iter().map(|(name, value)| (&**name, value.as_str()));
         let others = self.other_parameters.iter().map(|(name, value)| (name.as_str(), value.as_str()));
         crate::actions::digest::parameter_digest(parameters.chain(others), self.interval_ms)
+    }
+
+    /// Whether it is for the connection to a remote, guest or bundle node.
+    #[must_use]
+    pub fn is_connection(&self) -> bool {
+        is_connection_agent(&self.class, self.provider.as_deref(), &self.kind)
     }
 
     /// Whether it tells an instance about something that has happened.

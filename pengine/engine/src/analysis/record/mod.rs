@@ -7,6 +7,7 @@ mod failure;
 mod histories;
 mod last_entry;
 mod outcome;
+mod remotes;
 mod section;
 mod tickets;
 
@@ -15,6 +16,8 @@ pub use crate::actions::digest::WITHHELD;
 pub use crate::actions::digest::parameter_digest;
 pub use crate::cib::is_instance;
 #[doc(hidden)]
+pub use crate::read::nodes::is_connection_agent;
+#[doc(hidden)]
 pub use failure::{AWAITED_DAEMON, FAILED_FENCING};
 pub use failure::{Failure, last_failure_entry, remembers_failures};
 pub use histories::{History, HistoryId};
@@ -22,6 +25,8 @@ pub(crate) use last_entry::LAST_ENTRY;
 #[doc(hidden)]
 pub use last_entry::{has_failed_stop, has_healed_failure, last_entry};
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
+#[doc(hidden)]
+pub use remotes::{ConfiguredRemote, configured_remotes, guest_of, is_made_for};
 #[doc(hidden)]
 pub use section::OUTDATED;
 pub use section::{AgentName, StateError, StatusSection};

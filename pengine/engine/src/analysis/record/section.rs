@@ -189,6 +189,19 @@ impl<'c> StatusSection<'c> {
         self.status_changed();
     }
 
+    /// Whether a state is that of a remote, guest or bundle node.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_remote(&self, state: ElementId) -> bool {
+        self.tree.get(state).attr("remote_node").is_some_and(is_true)
+    }
+
+    /// Notes the launcher of a resource. The scheduler needs it to stop the resource after both were removed from the configuration.
+    #[doc(hidden)]
+    pub fn set_launcher(&mut self, history: HistoryId, launcher: &str) {
+        self.tree.set(self.histories.element(history), "container", launcher);
+    }
+
     /// Whether a node is marked as a member.
     #[must_use]
     pub fn is_there(&self, state: ElementId) -> bool {

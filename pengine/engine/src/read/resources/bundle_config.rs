@@ -34,6 +34,11 @@ pub(super) struct Mount {
     pub per_replica: bool,
 }
 
+/// How many nodes a bundle has. Without a resource inside it has none.
+pub(crate) fn node_count(bundle: ElementRef<'_>) -> u32 {
+    BundleConfig::read(bundle).filter(|config| config.content.is_some()).map_or(0, |config| config.replica_count)
+}
+
 impl<'c> BundleConfig<'c> {
     pub fn read(element: ElementRef<'c>) -> Option<Self> {
         let technology = ["docker", "podman"].into_iter().find(|name| element.child(name).is_some())?;

@@ -36,7 +36,8 @@ fn read_states(run: &mut SchedulerState<'_>) {
                     continue;
                 };
                 if run[node].is_remote_kind() {
-                    run[node].fenced = remote::is_positive(child.attr("node_fenced"));
+                    run[node].fenced =
+                        remote::is_positive(child.attr("node_fenced")) || run.precautions.idle_remotes.contains(&run[node].name);
                     continue;
                 }
                 let now = run.cluster.now;

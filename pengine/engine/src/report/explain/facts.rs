@@ -91,6 +91,7 @@ pub(super) fn location_text(by: &LocationNote) -> String {
     match by.precaution {
         Some(BanReason::FailedPromotion) => "it is not tried again before a cleanup, because the primary is healthy".to_owned(),
         Some(BanReason::HeldPrimary) => "the present primary can't be demoted".to_owned(),
+        Some(BanReason::AbsentRemote) => "the remote node is not connected again yet".to_owned(),
         Some(BanReason::FailedStop) => "its stop has failed there, and it is blocked until a cleanup".to_owned(),
         None => format!("the constraint {} gives it {}{}{}", by.id, by.score, location_facts(by), location_origin(by)),
     }

@@ -54,19 +54,28 @@ pub fn add_precautions(run: &mut SchedulerState<'_>) {
             let leaves = run.cluster.leaves(resource);
             let names: BTreeSet<&String> = leaves.iter().filter_map(|&leaf| places.get(&run[leaf].xml_id)).flatten().collect();
             for node in names.into_iter().filter_map(|name| run.cluster.node_named(name)).collect::<Vec<_>>() {
-                let ban = Location {
-                    id: reason.label().to_owned(),
-                    resource,
-                    nodes: vec![(node, Score::MINUS_INFINITY)],
-                    role: reason.role(),
-                    discovery: Discovery::Always,
-                    is_health: false,
-                    precaution: Some(reason),
-                };
-                add_location(run, ban);
+                add_precaution(run, reason, resource, &[node]);
             }
         }
     }
+    let absent: Vec<NodeId> = run.precautions.absent_remotes.iter().filter_map(|name| run.cluster.node_named(name)).collect();
+    if !absent.is_empty() {
+        absent.iter().for_each(|&node| run[node].probes = false);
+        run.cluster.top.clone().into_iter().for_each(|resource| add_precaution(run, BanReason::AbsentRemote, resource, &absent));
+    }
+}
+
+fn add_precaution(run: &mut SchedulerState<'_>, reason: BanReason, resource: ResourceId, nodes: &[NodeId]) {
+    let ban = Location {
+        id: reason.label().to_owned(),
+        resource,
+        nodes: nodes.iter().map(|&node| (node, Score::MINUS_INFINITY)).collect(),
+        role: reason.role(),
+        discovery: Discovery::Always,
+        is_health: false,
+        precaution: Some(reason),
+    };
+    add_location(run, ban);
 }
 
 fn add_locations_of_sets<'c>(run: &mut SchedulerState<'c>, constraint: Constraint<'c>, sets: &Sets<'c>) {

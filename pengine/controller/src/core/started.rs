@@ -162,7 +162,7 @@ impl StartedInstances {
     }
 
     /// A parameter that a reload was to change, although the agent can't reload it. The agent was upgraded since the start.
-    pub(super) fn missed_by_reload<'m>(&self, operation: &Operation, metadata: &'m AgentMetadata) -> Option<&'m str> {
+    pub(crate) fn missed_by_reload<'m>(&self, operation: &Operation, metadata: &'m AgentMetadata) -> Option<&'m str> {
         let started = &self.instances.get(&operation.resource)?.parameters;
         let fixed = metadata.parameters.iter().filter(|parameter| !metadata.takes_by_reload(parameter));
         fixed.map(|parameter| parameter.name.as_str()).find(|&name| started.get(name) != operation.parameters.get(name))
@@ -170,7 +170,7 @@ impl StartedInstances {
 
     /// Whether the agent can neither stop nor probe an instance with the parameters of its start. A probe follows a failed stop only
     /// after a cleanup, so an administrator has dealt with the instance, and the corrected parameters must get their turn.
-    pub(super) fn has_useless_parameters(&self, probe: &Operation, result: &CallResult) -> bool {
+    pub(crate) fn has_useless_parameters(&self, probe: &Operation, result: &CallResult) -> bool {
         self.unstoppable.contains(&probe.resource) && probe.is_failure(result)
     }
 

@@ -1,0 +1,52 @@
+//! What the executor does for a call that runs on a remote node.
+
+use std::sync::Arc;
+
+use pengine::agent::SecretValues;
+
+use super::outcome::ocf_status;
+use super::process::is_text;
+use super::{Context, Executor, reason, secrets};
+use crate::core::{AgentCall, CallEnd, CallResult, RELOAD_AGENT};
+use crate::inbox::Inbox;
+use crate::node::NodeEvent;
+
+/// The agents of this machine. Their meta-data stand for those of the agents on remote nodes (REMOTE-17).
+#[derive(Debug, Clone)]
+pub(crate) struct LocalAgents(Arc<Context>);
+
+impl Executor {
+    pub(crate) fn local_agents(&self) -> LocalAgents {
+        LocalAgents(Arc::clone(&self.context))
+    }
+}
+
+impl LocalAgents {
+    /// Tells the node the agent's meta-data, and adapts the call to them. Returns the values that its result must not show.
+    pub(crate) async fn prepare(&self, call: &mut AgentCall, inbox: &Inbox) -> SecretValues {
+        let taken = self.0.metadata.take(&self.0.settings, &call.agent).await;
+        if let Some((metadata, true)) = &taken {
+            inbox.send(NodeEvent::MetadataRead(call.agent.clone(), metadata.clone())).await;
+        }
+        let metadata = taken.map(|(metadata, _)| metadata);
+        if call.action == RELOAD_AGENT {
+            metadata.as_ref().and_then(|metadata| metadata.reload()).unwrap_or(RELOAD_AGENT).clone_into(&mut call.action);
+        }
+        secrets::values(call, metadata.as_ref(), &[])
+    }
+}
+
+/// Gives a result from a remote node the texts that a local one has: with a reason, without secrets, and not too long.
+pub(crate) fn tidy(call: &AgentCall, result: CallResult, secrets: &SecretValues) -> CallResult {
+    let hidden = secrets.hide(&result.output);
+    let begin = (hidden.len().saturating_sub(CallResult::MAX_OUTPUT)..).find(|&at| hidden.is_char_boundary(at)).unwrap_or(0);
+    let output: String = hidden[begin..].chars().filter(|&letter| letter == '\n' || is_text(letter)).collect();
+    let has_failed = !matches!(result.exit_status, ocf_status::FINE | ocf_status::NOT_RUNNING | ocf_status::PROMOTED);
+    let said = match reason::shown(&result.reason, secrets) {
+        // Remote daemons have their own words for a timeout.
+        _ if result.end == CallEnd::TimedOut => reason::of_agent(&output, secrets).unwrap_or_default(),
+        said if said.is_empty() && has_failed => reason::last_words(&output, secrets).unwrap_or_default(),
+        said => said,
+    };
+    CallResult { reason: reason(call, result.end, said), output, ..result }
+}

@@ -1,0 +1,63 @@
+//! What a coordinator adds to the scheduler's decisions about remote nodes.
+
+use std::collections::BTreeSet;
+
+use pengine::careful::{Idleness, Plan, PlanStep};
+use pengine::cib::is_true;
+
+use super::state::RemoteState;
+use crate::core::attributes::{newest_attribute, number};
+use crate::core::context::Context;
+use crate::core::executor::failure_counts::clear_fail_counts;
+use crate::core::shared::{RemotesChange, SharedChange};
+use crate::core::{AgentCall, Operation};
+
+/// How long after its last failed start the connection to a node that has shut down may be tried again, in seconds.
+const RETRY_S: i64 = 5 * 60;
+
+/// Lets the scheduler try again to connect the nodes that have shut down gracefully. They may stay off for any time (REMOTE-42).
+pub(in crate::core) fn retry_left_nodes(context: &mut Context) {
+    let left = RemoteState::all(context.document.cib()).filter(|remote| remote.idleness() == Some(Idleness::Left));
+    for node in left.map(|remote| remote.name().to_owned()).collect::<Vec<_>>() {
+        let attribute = format!("last-failure-{node}#start_0");
+        let hosts = context.members.online().members.iter();
+        let last_s = hosts.filter_map(|host| number(newest_attribute(context, &host.name, &attribute)?)).max();
+        if last_s.is_some_and(|last_s| last_s + RETRY_S <= context.now.epoch_s) {
+            clear_fail_counts(context, &node, None);
+        }
+    }
+}
+
+/// Whether this partition may fence a remote node. Without quorum it can't know that the others don't use it (REMOTE-33).
+pub(in crate::core) fn may_fence_remotes(context: &Context) -> bool {
+    context.acts_as_with_quorum() || context.document.named_option(&["fence-remote-without-quorum"]).is_some_and(is_true)
+}
+
+/// Lets the probe of a connection open it again on the node that had it last. Otherwise a restart of that node's daemon would
+/// restart its guests.
+pub(in crate::core) fn allow_reconnection(context: &Context, operation: &mut Operation) {
+    let is_host = || context.host_of(&operation.resource) == Some(&operation.node);
+    let is_wanted_elsewhere =
+        || context.commands.operations().any(|open| open.resource == operation.resource && !open.is_probe());
+    if operation.is_probe() && operation.is_connection() && context.acts_as_with_quorum() && is_host() && !is_wanted_elsewhere() {
+        operation.parameters.insert(AgentCall::MAY_RECONNECT.to_owned(), "true".to_owned());
+    }
+}
+
+/// The probes that have to come before all else, because the plan takes running services on remote nodes for stopped: those on nodes
+/// that were connected again, and those of the connections and launchers of connected nodes.
+pub(in crate::core) fn urgent_probes(context: &mut Context, plan: &Plan) -> BTreeSet<u32> {
+    let planned = plan.steps.iter().filter(|step| step.is_probe()).filter_map(PlanStep::node);
+    let running = context.commands.operations().filter(|open| open.is_probe()).map(|open| open.node.as_str());
+    let probed: BTreeSet<&str> = planned.chain(running).collect();
+    let recovered = context.shared.remotes.probing().iter().filter(|node| !probed.contains(node.as_str()));
+    for node in recovered.cloned().collect::<Vec<_>>() {
+        context.share(SharedChange::Remotes(RemotesChange::Probing { node, is_on: false }));
+    }
+    let mut unknown = BTreeSet::new();
+    for (remote, host) in RemoteState::all(context.document.cib()).filter_map(|remote| Some((remote, remote.host()?))) {
+        unknown.extend([remote.name()].into_iter().chain(remote.launcher()).map(|resource| (resource, host)));
+    }
+    let is_urgent = |place: (&str, &str)| unknown.contains(&place) || context.shared.remotes.probing().contains(place.1);
+    plan.steps.iter().filter(|step| step.is_probe() && step.place().is_some_and(is_urgent)).map(|step| step.id).collect()
+}

@@ -1,0 +1,70 @@
+//! What the next host of a remote node has to know.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use crate::core::StartedInstance;
+
+/// What all nodes know about remote nodes beside the document.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct SharedRemotes {
+    /// The instances that may be running, by node and name.
+    instances: BTreeMap<String, BTreeMap<String, StartedInstance>>,
+    /// The nodes that were connected again while they had such instances, and whose probes have not ended.
+    probing: BTreeSet<String>,
+}
+
+/// A change of that.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RemotesChange {
+    /// An instance runs with these parameters, or has stopped.
+    Instance {
+        node: String,
+        resource: String,
+        instance: Option<StartedInstance>,
+    },
+    Probing {
+        node: String,
+        is_on: bool,
+    },
+    /// Nothing runs on a node any more.
+    Forgotten {
+        node: String,
+    },
+}
+
+impl SharedRemotes {
+    pub(crate) fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+
+    pub(crate) fn instances_on<'s>(&'s self, node: &str) -> impl Iterator<Item = &'s StartedInstance> + use<'s> {
+        self.instances.get(node).into_iter().flat_map(BTreeMap::values)
+    }
+
+    pub(crate) fn instance(&self, node: &str, resource: &str) -> Option<&StartedInstance> {
+        self.instances.get(node)?.get(resource)
+    }
+
+    pub(crate) fn probing(&self) -> &BTreeSet<String> {
+        &self.probing
+    }
+
+    pub(super) fn apply(&mut self, change: &RemotesChange) {
+        match change {
+            RemotesChange::Instance { node, resource, instance } => {
+                let instances = self.instances.entry(node.clone()).or_default();
+                instances.remove(resource);
+                instances.extend(instance.clone().map(|instance| (resource.clone(), instance)));
+            }
+            RemotesChange::Probing { node, is_on: true } => drop(self.probing.insert(node.clone())),
+            RemotesChange::Probing { node, is_on: false } => drop(self.probing.remove(node)),
+            RemotesChange::Forgotten { node } => {
+                self.instances.remove(node);
+                self.probing.remove(node);
+            }
+        }
+    }
+}

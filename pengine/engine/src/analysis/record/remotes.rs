@@ -1,0 +1,58 @@
+//! The nodes and primitives that resources define without an element of their own (STATE-15, RSC-106).
+
+use crate::cib::ElementRef;
+use crate::read::nodes::is_connection;
+use crate::read::resources::bundle_config::node_count;
+
+/// The scheduler uses far fewer replicas, so a mistyped number must not cost memory here.
+const MOST_REPLICAS: u32 = 1_000;
+
+/// A remote, guest or bundle node of a configuration.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ConfiguredRemote {
+    /// Its name, which is also that of its connection.
+    pub name: String,
+    /// A resource starts it.
+    pub is_guest: bool,
+}
+
+/// The remote, guest and bundle nodes that the resources below the root of a CIB define.
+#[must_use]
+pub fn configured_remotes(root: ElementRef<'_>) -> Vec<ConfiguredRemote> {
+    let resources = root.child("configuration").and_then(|configuration| configuration.child("resources"));
+    let mut remotes = Vec::new();
+    for resource in resources.into_iter().flat_map(ElementRef::children) {
+        let id = resource.id().unwrap_or_default();
+        let guests: Vec<String> = match resource.name() {
+            "primitive" if is_connection(resource) => {
+                remotes.push(ConfiguredRemote { name: id.to_owned(), is_guest: false });
+                continue;
+            }
+            "primitive" => guest_of(resource).map(str::to_owned).into_iter().collect(),
+            "group" => resource.children().filter_map(guest_of).map(str::to_owned).collect(),
+            "bundle" => (0..node_count(resource).min(MOST_REPLICAS)).map(|offset| format!("{id}-{offset}")).collect(),
+            _ => continue,
+        };
+        remotes.extend(guests.into_iter().map(|name| ConfiguredRemote { name, is_guest: true }));
+    }
+    remotes
+}
+
+/// Whether the scheduler makes a primitive with this name for a resource: the connection of a guest, or a container, address or
+/// connection of a bundle.
+#[must_use]
+pub fn is_made_for(primitive: &str, resource: ElementRef<'_>) -> bool {
+    if resource.name() != "bundle" {
+        return guest_of(resource) == Some(primitive);
+    }
+    let Some(part) = resource.id().and_then(|id| primitive.strip_prefix(id)?.strip_prefix('-')) else { return false };
+    let offset = ["podman-", "docker-"].into_iter().find_map(|kind| part.strip_prefix(kind)).unwrap_or(part);
+    offset.parse::<u32>().is_ok() || part.starts_with("ip-")
+}
+
+/// The guest node that a resource launches.
+#[must_use]
+pub fn guest_of(launcher: ElementRef<'_>) -> Option<&str> {
+    let pairs = launcher.children_named("meta_attributes").flat_map(ElementRef::children);
+    pairs.filter(|pair| pair.attr("name") == Some("remote-node")).filter_map(|pair| pair.attr("value")).last()
+}
