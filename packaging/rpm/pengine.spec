@@ -25,6 +25,15 @@ Suggests: resource-agents
 pengined runs the services of a machine or of a cluster through resource
 agents. It starts them in the right order, notices failures and recovers.
 
+%package remoted
+Summary: Daemon for remote nodes of high-availability clusters
+Conflicts: pengined
+Suggests: resource-agents
+
+%description remoted
+pengine-remoted runs services for a cluster of pengined, on a machine or in a
+container that is no member of corosync.
+
 %package pacemaker-compat
 Summary: Pacemaker's tools for clusters of pengined
 Requires: pengined >= %{version}
@@ -37,7 +46,7 @@ With these links to pengined, pcs, crmsh and scripts that call cibadmin,
 crm_mon or crm_resource work on a cluster that pengined manages.
 
 %install
-for package in pengine-pacemaker-compat pengine pengined; do
+for package in pengine-pacemaker-compat pengine pengined pengine-remoted; do
   "%{checkout}/packaging/stage" $package "%{programs}" "%{buildroot}"
   install -D -m 644 -t "%{buildroot}/usr/share/licenses/$package" "%{checkout}"/LICENSE-*
 done
@@ -78,6 +87,14 @@ if [ "$1" = 0 ]; then
   find /usr/sbin /usr/lib/pacemaker -maxdepth 1 -type l -lname '*/pengined' -delete 2>/dev/null || :
 fi
 
+%post remoted
+[ ! -d /run/systemd/system ] || systemctl daemon-reload
+
+%preun remoted
+if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
+  systemctl disable --now pengine-remoted.service
+fi
+
 %post pacemaker-compat
 if [ -d /run/systemd/system ]; then
   systemctl daemon-reload
@@ -115,9 +132,18 @@ fi
 /usr/sbin/pengine_dlm_fence
 /usr/lib/systemd/system/pengined.service
 /usr/lib/systemd/system/pengined-units.target
+/usr/lib/systemd/system/libpod-.scope.d
 /usr/lib/systemd/system/pacemaker.service.d
 /usr/share/man/man8/pengined.8.gz
 /usr/share/man/man8/pengine_dlm_fence.8.gz
+
+%files remoted
+%license /usr/share/licenses/pengine-remoted
+%config(noreplace) /etc/default/pengine-remoted
+/usr/sbin/pengine-remoted
+/usr/lib/systemd/system/pengine-remoted.service
+/usr/lib/systemd/system/pengined-units.target
+/usr/share/man/man8/pengine-remoted.8.gz
 
 %files pacemaker-compat
 %license /usr/share/licenses/pengine-pacemaker-compat

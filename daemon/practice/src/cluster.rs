@@ -104,6 +104,10 @@ impl PracticeCluster {
     /// Lets something happen to a node or a service.
     pub(crate) fn suffer(&mut self, now: Now, incident: Incident) -> Result<(), IncidentError> {
         match incident {
+            Incident::NodeFails { node } if self.is_remote(&node) && self.controller.core().is_online(&node) => {
+                self.agents.switch_remote_off(&node);
+                self.damage.nodes.insert(node);
+            }
             Incident::NodeFails { node } if !self.online.contains(&node) => return Err(IncidentError::NotOnline(node)),
             Incident::NodeFails { node } if self.online.len() == 1 => return Err(IncidentError::LastNode(node)),
             Incident::NodeFails { node } => {
@@ -113,7 +117,7 @@ impl PracticeCluster {
             }
             Incident::NodeReturns { node } => {
                 let node = self.damage.nodes.take(&node).ok_or(IncidentError::NotBroken(node))?;
-                self.online.insert(node);
+                self.switch_on(node);
                 self.report_members(now);
             }
             Incident::ServiceCrashes { service, node } => {
@@ -190,7 +194,7 @@ impl PracticeCluster {
         let booted: Vec<_> = self.returning.iter().take_while(|(at, _)| *at <= now.monotonic_ms).cloned().collect();
         for boot in booted {
             self.returning.remove(&boot);
-            self.online.insert(boot.1);
+            self.switch_on(boot.1);
             self.report_members(now);
         }
         while let Some(job) = self.controller.poll_job() {
@@ -210,7 +214,7 @@ impl PracticeCluster {
         let _ = self.controller.finish(time(now), job.id(), outcome);
         if let Work::Fence { node, .. } = job.work()
             && is_done
-            && self.online.contains(node)
+            && (self.online.contains(node) || self.is_remote(node) && !self.damage.nodes.contains(node))
         {
             self.switch_off(node);
             self.returning.insert((now.monotonic_ms + BOOT_MS, node.clone()));
@@ -218,14 +222,30 @@ impl PracticeCluster {
         }
     }
 
+    fn is_remote(&self, node: &str) -> bool {
+        self.controller.core().remote_named(node).is_some()
+    }
+
+    fn switch_on(&mut self, node: String) {
+        if self.is_remote(&node) {
+            self.agents.switch_remote_on(&node);
+        } else {
+            self.online.insert(node);
+        }
+    }
+
     fn switch_off(&mut self, node: &str) {
+        if self.is_remote(node) {
+            return self.agents.switch_remote_off(node);
+        }
         self.online.remove(node);
         self.agents.switch_off(node);
         self.running.retain(|_, job| job.work().resource().is_none() || job.work().node() != node);
     }
 
     fn report_members(&mut self, now: Now) {
-        let all = self.online.len() + self.returning.len() + self.damage.nodes.len();
+        let absent = self.returning.iter().map(|(_, node)| node).chain(&self.damage.nodes);
+        let all = self.online.len() + absent.filter(|node| !self.is_remote(node)).count();
         // One of two nodes has quorum, as with corosync's `two_node`.
         let has_quorum = all == 2 || self.online.len() * 2 > all;
         self.tell(now, Event::members(&self.online, has_quorum));

@@ -143,7 +143,7 @@ impl Channel {
                 ));
             }
         }
-        Ok((channel, Greeting { run, start_state }))
+        Ok((channel, Greeting { run, start_state, is_ours: welcome.attr(protocol::TAKES_EXITS).is_some() }))
     }
 
     /// A text that the first host has left with this run of the remote daemon.

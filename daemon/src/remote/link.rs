@@ -5,6 +5,7 @@ use std::time::Duration;
 use tokio::net::TcpStream;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, timeout};
+use tracing::warn;
 
 use super::channel::{Channel, RemoteCall, Surroundings, ended};
 use super::framing::ReadError;
@@ -103,7 +104,10 @@ impl Link {
             }
             ("monitor", None) if is_probe && call.parameters.contains_key(AgentCall::MAY_RECONNECT) => {
                 let opened = self.attempt(call, Instant::now() + Duration::from_millis(call.timeout_ms.into())).await;
-                opened.map_or_else(|_| ended(CallEnd::Exited, NOT_RUNNING, ""), |greeting| greeting.result())
+                opened.map(|greeting| greeting.result()).unwrap_or_else(|error| {
+                    warn!("can't connect to {} again: {error}", call.resource);
+                    ended(CallEnd::Exited, NOT_RUNNING, "")
+                })
             }
             ("monitor", None) => match self.end.as_ref().filter(|_| !is_probe) {
                 Some(end) => end.result(),

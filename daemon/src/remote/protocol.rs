@@ -8,7 +8,7 @@ use crate::core::{Agent, AgentClass, CallEnd, CallResult, execution_status};
 pub(crate) const USUAL_PORT: u16 = 3121;
 /// A host that says 1.2 is asked for schema files.
 pub(crate) const VERSION: &str = "1.1";
-/// The attribute of `register` by which a host of ours asks for the notice [`op::EXIT`].
+/// The attribute of `register` by which a host of ours asks for the notice [`op::EXIT`]. Only `pengine-remoted` repeats it.
 pub(crate) const TAKES_EXITS: &str = "pengine_takes_exits";
 /// The IPC service through which `pengine-remoted` passes the requests of our own tools.
 pub(crate) const OWN_SERVICE: &str = "pengine";

@@ -127,7 +127,7 @@ impl Service {
                 let reply = reply.with(name::OP, op::REGISTER).with("lrmd_clientid", self.requests);
                 let reply =
                     reply.with("lrmd_protocol_version", protocol::VERSION).with("uptime", self.started.elapsed().as_secs());
-                reply.with_optional(name::START_STATE, self.start_state.as_ref())
+                reply.with(protocol::TAKES_EXITS, true).with_optional(name::START_STATE, self.start_state.as_ref())
             }
             op::ADD_RESOURCE => match protocol::agent_in(arguments) {
                 Some(agent) => {

@@ -1,6 +1,6 @@
 //! Agents that exist only in memory, for scenarios and for the practice cluster. They know what really runs.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use pengine::agent::AgentAttribute;
@@ -24,6 +24,12 @@ pub struct Agents {
     active: BTreeMap<Place, Outcome>,
     /// The attributes that agents have set, by name and node.
     attributes: BTreeMap<(String, String), String>,
+    /// The launcher of each guest or bundle node.
+    launchers: BTreeMap<String, String>,
+    /// The remote, guest and bundle nodes that are off.
+    dead_remotes: BTreeSet<String>,
+    /// The remote nodes that go off when their connection stops.
+    leaving_remotes: BTreeSet<String>,
 }
 
 /// How long a job takes.
@@ -39,7 +45,11 @@ pub(crate) fn place_of(job: &Job) -> Place {
 impl Agents {
     /// Carries out a job on a resource.
     pub fn act(&mut self, job: &Job) -> Outcome {
+        if self.is_unreachable(job) {
+            return Outcome::TimedOut;
+        }
         let place = place_of(job);
+        self.follow_machines(job, &place);
         match job.work() {
             Work::Monitor { .. } => return self.active.get(&place).cloned().unwrap_or(Outcome::Stopped),
             Work::Promote { .. } | Work::MigrateTo { .. } if !self.is_active(job) => return Outcome::failed("it is not running"),
@@ -50,6 +60,63 @@ impl Agents {
             _ => {}
         }
         Outcome::Done
+    }
+
+    /// Whether a job needs a remote node that is off, and so gets no answer.
+    pub(crate) fn is_unreachable(&self, job: &Job) -> bool {
+        match job.work() {
+            Work::Start { resource, .. } | Work::MigrateFrom { resource, .. } if self.dead_remotes.contains(&**resource) => true,
+            work => work.resource().is_some() && self.dead_remotes.contains(work.node()),
+        }
+    }
+
+    /// Switches the remote nodes on and off that a job launches, ends or disconnects.
+    fn follow_machines(&mut self, job: &Job, place: &Place) {
+        if let Some(launcher) = job.meta("container") {
+            self.launchers.insert(place.0.clone(), launcher.to_owned());
+        }
+        match job.work() {
+            Work::Start { .. } => self.dead_remotes.retain(|guest| self.launchers.get(guest) != Some(&place.0)),
+            Work::Stop { .. } if self.leaving_remotes.remove(&place.0) => self.switch_remote_off(&place.0),
+            Work::Stop { .. } if self.active.contains_key(place) => self.end_guests_of(&place.0),
+            _ => {}
+        }
+    }
+
+    fn end_guests_of(&mut self, launcher: &str) {
+        let guests = self.launchers.iter().filter(|(_, own)| *own == launcher).map(|(guest, _)| guest.clone());
+        for guest in guests.collect::<Vec<_>>() {
+            self.switch_remote_off(&guest);
+        }
+    }
+
+    /// Ends all that runs on a remote node, and breaks its connection.
+    pub fn switch_remote_off(&mut self, node: &str) {
+        if self.dead_remotes.insert(node.to_owned()) {
+            self.switch_off(node);
+        }
+        for (_, found) in self.active.iter_mut().filter(|((resource, _), _)| resource == node) {
+            *found = Outcome::failed("the remote node doesn't answer");
+        }
+    }
+
+    /// Boots a remote node. Returns whether it was off.
+    pub fn switch_remote_on(&mut self, node: &str) -> bool {
+        self.dead_remotes.remove(node)
+    }
+
+    /// Lets a remote node go off as soon as the cluster has disconnected it.
+    pub(crate) fn shut_remote_down(&mut self, node: &str) {
+        self.leaving_remotes.insert(node.to_owned());
+    }
+
+    pub(crate) fn is_dead_remote(&self, node: &str) -> bool {
+        self.dead_remotes.contains(node)
+    }
+
+    /// The connections whose next monitor will fail.
+    pub(crate) fn broken_connections(&self) -> impl Iterator<Item = &Place> {
+        self.dead_remotes.iter().flat_map(|node| self.instances(node)).map(|(place, _)| place)
     }
 
     /// Whether the instance of a job is active.
@@ -80,6 +147,11 @@ impl Agents {
 
     /// Ends all that runs on a node.
     pub fn switch_off(&mut self, node: &str) {
+        let launchers =
+            self.launchers.values().filter(|&launcher| self.active.contains_key(&(launcher.clone(), node.to_owned())));
+        for launcher in launchers.cloned().collect::<Vec<_>>() {
+            self.end_guests_of(&launcher);
+        }
         self.active.retain(|(_, own), _| own != node);
         self.attributes.retain(|(_, own), _| own != node);
     }
@@ -93,6 +165,9 @@ impl Agents {
 
     /// Changes an instance without the cluster.
     pub(crate) fn set(&mut self, place: Place, found: Outcome) {
+        if found == Outcome::Stopped && self.active.contains_key(&place) {
+            self.end_guests_of(&place.0);
+        }
         match found {
             Outcome::Stopped => self.active.remove(&place),
             found => self.active.insert(place, found),

@@ -2,6 +2,7 @@
 
 import os
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
@@ -21,6 +22,17 @@ esac
 }
 
 
+SERVICES_PER_REMOTE = 5
+
+
+def is_of_remote(program: str) -> bool:
+    return "remote" in program
+
+
+def is_of_cluster_node(program: str) -> bool:
+    return program.startswith(("pengined", "pacemaker")) and not is_of_remote(program)
+
+
 def configuration(nodes: int, services: int) -> str:
     lines = [f"node {n}: n{n}" for n in range(1, nodes + 1)]
     lines += [f"primitive s{n} ocf:drill:Quick op monitor interval=60s timeout=120s" for n in range(services)]
@@ -28,12 +40,29 @@ def configuration(nodes: int, services: int) -> str:
     return "\n".join([*lines, "rsc_defaults resource-stickiness=100", ""])
 
 
-def usage() -> tuple[float, float]:
-    """CPU seconds and megabytes of all cluster daemons together, without corosync and agents."""
+def configuration_with_remotes(remotes: int) -> str:
+    """Three nodes, and five services for each remote node. Each is probed only on its own node, as large sites do."""
+    names = [f"r{n}" for n in range(1, remotes + 1)]
+    lines = [f"node {n}: n{n}" for n in range(1, 4)]
+    lines += [f'primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3 {" ".join(names)}"']
+    for name in names:
+        lines += [f"primitive {name} ocf:pacemaker:remote op monitor interval=60s timeout=120s"]
+        lines += [f"location {name}-hosts {name} rule 0: #kind eq cluster"]
+        services = [f"{name}-s{n}" for n in range(SERVICES_PER_REMOTE)]
+        lines += [f"primitive {service} ocf:drill:Quick op monitor interval=60s timeout=120s" for service in services]
+        lines += [f"group {name}-all {' '.join(services)}"]
+        lines += [f"location {name}-home {name}-all resource-discovery=exclusive 100: {name}"]
+    lines += ["location power-hosts power rule 0: #kind eq cluster"]
+    lines += ["property symmetric-cluster=false stop-all-resources=false load-threshold=10000%"]
+    return "\n".join([*lines, "rsc_defaults resource-stickiness=100", "op_defaults timeout=120s", ""])
+
+
+def usage(is_meant: Callable[[str], bool] = is_of_cluster_node) -> tuple[float, float]:
+    """CPU seconds and megabytes of some daemons together, without corosync and agents."""
     ticks = kilobytes = 0
     for process in Path("/proc").glob("[0-9]*"):
         with suppress(OSError, IndexError):  # it has ended meanwhile
-            if (process / "comm").read_text().startswith(("pengined", "pacemaker")):
+            if is_meant((process / "comm").read_text()):
                 ticks += sum(map(int, (process / "stat").read_text().split()[13:15]))
                 kilobytes += int((process / "smaps_rollup").read_text().split("Pss:")[1].split()[0])
     return ticks / os.sysconf("SC_CLK_TCK"), kilobytes / 1024
@@ -63,3 +92,41 @@ def measure(c: Cluster, services: int) -> None:
     seconds, megabytes = usage()
     record(f"# figure cpu-seconds {seconds:.2f}")
     record(f"# figure megabytes {megabytes:.0f}")
+
+
+def measure_remotes(c: Cluster) -> None:
+    """Connect all remote nodes and start their services. Then a host loses power."""
+
+    def wait(name: str, condition: Callable[[], bool]) -> None:
+        began = time.monotonic()
+        c.wait(condition, f"{name} are not enough", within=400)
+        record(f"# figure {name} {time.monotonic() - began:.1f}")
+
+    def all_run() -> bool:
+        runs = (c.file(remote, f"../quick-{remote}-s{SERVICES_PER_REMOTE - 1}").exists() for remote in c.remotes)
+        return all(runs)
+
+    def are_monitored(hosts: list[str]) -> bool:
+        """The hosts have all connections, and the cluster has nothing left to do."""
+        count = "ss -Htn state established dport = 3121 | wc -l"
+        if sum(int(c.attempt(host, count).output) for host in hosts) < len(c.remotes):
+            return False
+        return c.attempt(hosts[0], "crm_resource --wait --timeout 100s").status == 0
+
+    c.boot_remote(*c.remotes)
+    c.boot(*c.nodes)
+    c.watch(5)
+    record(f"# figure idle-remote-megabytes {usage(is_of_remote)[1] / len(c.remotes):.2f}")
+    c.start_daemon(*c.nodes)
+    wait("start-seconds", all_run)
+    c.wait(lambda: are_monitored(c.nodes), "the cluster does not come to rest", within=300)
+    record(f"# figure remote-megabytes {usage(is_of_remote)[1] / len(c.remotes):.2f}")
+    seconds, megabytes = usage()
+    record(f"# figure cpu-seconds {seconds:.2f}")
+    record(f"# figure megabytes {megabytes:.0f}")
+
+    *hosts, lost = c.coordinator_first()
+    c.may_fence(lost)
+    c.power_off(lost)
+    wait("lost-host-seconds", lambda: are_monitored(hosts))
+    c.expect(all_run(), "a service has stopped")

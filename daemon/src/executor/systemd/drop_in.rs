@@ -11,6 +11,8 @@ use super::bus::Bus;
 
 /// The unit of the daemon itself.
 pub(super) const DAEMON_UNIT: &str = "pengined.service";
+/// Its unit on a remote node.
+pub(super) const REMOTE_DAEMON_UNIT: &str = "pengine-remoted.service";
 /// It stops after the daemon, and stays active when the daemon restarts. So no job of a unit holds that restart up.
 const UNITS_TARGET: &str = "pengined-units.target";
 /// The name of the drop-in file. Systemd reads such files by their names, and the last one wins.

@@ -10,7 +10,7 @@ use zbus::zvariant::OwnedObjectPath;
 
 use super::super::outcome::{CallOutcome, ocf_status};
 use super::bus::{Bus, NO_SUCH_UNIT, UnitProxy};
-use super::drop_in::DAEMON_UNIT;
+use super::drop_in::{DAEMON_UNIT, REMOTE_DAEMON_UNIT};
 
 /// How often to check a unit that is starting or stopping.
 pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(250);
@@ -151,7 +151,8 @@ impl<'a> Unit<'a> {
         };
         self.job = Some(job.clone());
         // When systemd is ending the daemon, it would stop the unit only after that. This continues the same job at once.
-        if kind == JobKind::Stop && self.bus.unit(DAEMON_UNIT).await?.job().await?.0 != 0 {
+        let has_job = async |unit| Ok::<_, zbus::Error>(self.bus.unit(unit).await?.job().await?.0 != 0);
+        if kind == JobKind::Stop && (has_job(DAEMON_UNIT).await? || has_job(REMOTE_DAEMON_UNIT).await?) {
             manager.stop_unit(self.name, "ignore-dependencies").await?;
         }
         let mut is_gone = false;

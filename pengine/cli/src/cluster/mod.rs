@@ -8,6 +8,8 @@ mod files;
 mod handover;
 mod machine;
 mod node;
+mod remote_key;
+mod remote_nodes;
 mod setup;
 
 use std::path::{Path, PathBuf};
@@ -19,6 +21,8 @@ use self::files::{Files, Folder};
 use self::handover::{Handover, Kind, Manager};
 use self::machine::{Machine, Member};
 use self::node::{Node, NodeError};
+use self::remote_key::RemoteKey;
+use self::remote_nodes::AddRemoteArgs;
 use super::live::node_removal;
 use super::output::print_stdout;
 use super::socket::SocketArg;
@@ -42,6 +46,8 @@ Examples:
     pengine cluster propagate --dry-run
   Add a third machine; this one is carol:
     pengine cluster join 192.0.2.11 --address 192.0.2.13
+  Add a machine without corosync as a remote node:
+    pengine cluster add-remote dave=192.0.2.21
   Take a running cluster over from Pacemaker:
     pengine cluster adopt --dry-run
     pengine cluster adopt";
@@ -97,6 +103,17 @@ enum ClusterCommand {
         /// The node's name; it must be off, or have left in order
         node: String,
     },
+    /// Add a machine without corosync as a remote node: give it the key, start its daemon, and connect it
+    AddRemote(AddRemoteArgs),
+    /// Make the key for remote nodes, guest nodes and bundles if there is none, and copy it to all nodes
+    RemoteKey {
+        /// Further machines that need it, such as guests
+        #[arg(value_name = "ADDRESS")]
+        machines: Vec<String>,
+        /// Replace another key on these machines, and keep a copy of it
+        #[arg(long)]
+        force: bool,
+    },
     /// Replace a running Pacemaker by pengined on all nodes, while services go on
     Adopt,
     /// Replace pengined by Pacemaker on all nodes, with the present configuration, while services go on
@@ -114,6 +131,10 @@ impl ClusterArgs {
             ClusterCommand::Init { name, force, nodes } => self.init(name, nodes, *force),
             ClusterCommand::Join { member, address, force } => self.join(member, address, *force),
             ClusterCommand::Remove { node } => self.remove(node, socket),
+            ClusterCommand::AddRemote(args) => self.with_members(|members| args.run(members, socket, self.dry_run)),
+            ClusterCommand::RemoteKey { machines, force } => {
+                self.with_members(|members| remote_key::hand_out(members, machines, *force, self.dry_run))
+            }
             ClusterCommand::Adopt => self.with_members(|members| Handover::new(Kind::Adopt, members)?.run(self.dry_run)),
             ClusterCommand::HandBack => self.with_members(|members| Handover::new(Kind::HandBack, members)?.run(self.dry_run)),
             ClusterCommand::RestartDaemon => {
@@ -201,6 +222,12 @@ impl ClusterArgs {
             } else {
                 self.folder(Some(member)).reload()?;
             }
+        }
+        // With another directory, this may not be the machine's real configuration.
+        if self.directory == Path::new(DIRECTORY)
+            && let Some(key) = RemoteKey::of(Machine { address: Some(member) }, self.dry_run)?
+        {
+            key.install(Member { name: &name, machine: Machine { address: None } })?;
         }
         print_line("Next: restart corosync, and start pengined, on this machine")
     }

@@ -8,6 +8,9 @@ use super::machine::Machine;
 /// Prints lines of the form `name=value`.
 const SCRIPT: &str = include_str!("setup.sh");
 
+/// The unit of Pacemaker's remote daemon.
+pub(super) const STOCK_REMOTE_UNIT: &str = "pacemaker_remote";
+
 /// What no CIB shows about a machine.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Setup(BTreeMap<String, String>);
@@ -55,6 +58,18 @@ impl Setup {
 
     pub(super) fn sbd_disks(&self) -> usize {
         self.text("sbd-disks").split(';').filter(|disk| !disk.trim().is_empty()).count()
+    }
+
+    /// Why `pengined` must not manage this machine as a remote node (REMOTE-40).
+    pub(super) fn remote_obstacle(&self) -> Option<&'static str> {
+        self.is_active("sbd")
+            .then_some("sbd runs, and pengined doesn't support it on remote nodes. Disable it, and use a fence device")
+    }
+
+    /// The unit of its remote daemon, if it has one. One that runs comes first.
+    pub(super) fn remote_unit(&self) -> Option<&'static str> {
+        let units = ["pengine-remoted", STOCK_REMOTE_UNIT];
+        units.into_iter().find(|unit| self.is_active(unit)).or_else(|| units.into_iter().find(|unit| self.is_installed(unit)))
     }
 
     /// Why `pengined` must not run beside this machine's sbd.

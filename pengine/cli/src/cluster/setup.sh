@@ -2,7 +2,7 @@
 # Prints how this machine is set up, as lines of the form name=value. A value is empty if it is unknown.
 exec 2>/dev/null
 
-for unit in pengined pacemaker corosync sbd; do
+for unit in pengined pacemaker corosync sbd pengine-remoted pacemaker_remote; do
   # Beside our tools, the unit of Pacemaker is only a stand-in.
   case $unit:$(readlink /usr/sbin/pacemakerd) in pacemaker:*pengined) continue ;; esac
   echo "$unit-loaded=$(systemctl show --property=LoadState --value "$unit.service")"
@@ -39,6 +39,8 @@ echo "zone=$(offset_on 'January 15') $(offset_on 'July 15')"
 corosync_value() { corosync-cmapctl -g "$1" | sed -n 's/.* = //p'; }
 key=$(sed -n 's/^[[:space:]]*keyfile:[[:space:]]*//p' /etc/corosync/corosync.conf | tail -n 1)
 echo "corosync-files=$(cat /etc/corosync/corosync.conf "${key:-/etc/corosync/authkey}" | sha256sum)"
+[ ! -s /etc/pacemaker/authkey ] || echo "remote-key=$(sha256sum </etc/pacemaker/authkey)"
+echo "remote-hosts=$(ss -Htn state established sport = 3121 | wc -l)"
 echo "token-ms=$(corosync_value runtime.config.totem.token)"
 echo "consensus-ms=$(corosync_value runtime.config.totem.consensus)"
 

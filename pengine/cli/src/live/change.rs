@@ -22,7 +22,7 @@ use super::{Daemon, end_last_line, preview, unexpected_reply};
 const RESTORE_TIME: Duration = Duration::from_secs(10);
 
 /// Options of all commands that change something.
-#[derive(Debug, Clone, Args)]
+#[derive(Debug, Clone, Default, Args)]
 pub(super) struct ChangeArgs {
     /// Change nothing, but show what the cluster would do
     #[arg(long, conflicts_with = "wait")]
@@ -150,6 +150,11 @@ pub(super) struct Saved {
 }
 
 impl ChangeArgs {
+    /// Only `--dry-run`.
+    pub(super) fn dry_run() -> Self {
+        Self { dry_run: true, ..Self::default() }
+    }
+
     /// Whether the command must not change anything.
     pub(super) fn is_dry_run(&self) -> bool {
         self.dry_run

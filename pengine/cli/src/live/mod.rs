@@ -15,6 +15,7 @@ mod node;
 pub(super) mod node_removal;
 mod palette;
 mod preview;
+pub(super) mod remote_addition;
 mod resource;
 mod selection;
 mod status;

@@ -10,7 +10,7 @@ use super::super::socket::SocketArg;
 use super::super::{CommandError, status};
 use super::{CommonArgs, Daemon, OutputFormat};
 
-fn daemon_at(socket: &SocketArg) -> Daemon {
+pub(super) fn daemon_at(socket: &SocketArg) -> Daemon {
     Daemon::of(&CommonArgs { socket: None, output_as: OutputFormat::Text }, socket)
 }
 

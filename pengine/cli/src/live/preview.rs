@@ -56,10 +56,11 @@ impl Preview {
     fn newly_unclean(&self) -> Vec<String> {
         let Some((before, after)) = self.documents() else { return Vec::new() };
         let settings = Settings { now: real_now(), ..Settings::default() };
-        let unclean = |cib: &Cib| -> BTreeSet<String> {
-            Snapshot::read(cib, &settings).status().nodes.into_iter().filter(|node| node.unclean).map(|node| node.name).collect()
+        let nodes = |cib: &Cib, is_unclean: bool| -> BTreeSet<String> {
+            let all = Snapshot::read(cib, &settings).status().nodes.into_iter();
+            all.filter(|node| node.unclean == is_unclean).map(|node| node.name).collect()
         };
-        unclean(&after).difference(&unclean(&before)).cloned().collect()
+        nodes(&after, true).intersection(&nodes(&before, false)).cloned().collect()
     }
 
     /// Whether the change leaves a resource without any node to run on.

@@ -20,7 +20,7 @@ use super::status::failed_operation;
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The options that say whether and how long to wait.
-#[derive(Debug, Clone, Copy, Args)]
+#[derive(Debug, Clone, Copy, Default, Args)]
 pub(super) struct WaitArgs {
     /// Wait until the cluster has carried out the change; fail if an action fails
     #[arg(long)]

@@ -34,12 +34,14 @@ impl Core {
     }
 
     /// The name of a remote node as the configuration spells it.
-    pub(crate) fn remote_named(&self, name: &str) -> Option<&str> {
+    #[must_use]
+    pub fn remote_named(&self, name: &str) -> Option<&str> {
         self.document().remotes().iter().map(|remote| remote.name.as_str()).find(|known| known.eq_ignore_ascii_case(name))
     }
 
     /// Whether operations can run on a node of any kind.
-    pub(crate) fn is_online(&self, node: &str) -> bool {
+    #[must_use]
+    pub fn is_online(&self, node: &str) -> bool {
         self.context.is_online(node)
     }
 

@@ -88,6 +88,7 @@ pub use recording::execution_status;
 pub(crate) use recording::reason_of;
 pub(crate) use rehearsal::{Rehearsal, ideal_device_answer};
 pub use remotes::channel::{ChannelEnd, ChannelEvent, Greeting};
+pub use remotes::planning::FORMER_REMOTES;
 pub use remotes::state::{RemoteState, has_remote_states};
 pub use settings::{ResumeState, Settings};
 pub use shared::{JoinedDaemon, SharedChange, SharedState};

@@ -179,9 +179,10 @@ impl Operation {
         self.parameters.insert(LOCK.to_owned(), since.to_owned());
     }
 
-    /// Whether the history shows it while it runs.
+    /// Whether the history shows it while it runs. A pending start of a connection would show its node as online.
     pub(super) fn is_recorded_as_pending(&self) -> bool {
-        self.meta("CRM_meta_record_pending").and_then(parse_bool) != Some(false)
+        let connects = self.is_connection() && self.action == "start";
+        !connects && self.meta("CRM_meta_record_pending").and_then(parse_bool) != Some(false)
     }
 
     /// The node where its live migration begins.

@@ -95,9 +95,15 @@ impl Cluster {
         votes > 0 && if self.quorum == Quorum::ByVotes { 2 * votes > all || all == 2 } else { self.quorum == Quorum::Kept }
     }
 
+    /// Whether a node of any kind is on, and in the cluster.
+    pub fn is_online(&self, node: &str) -> bool {
+        let is_connected = || !self.agents.is_dead_remote(node) && self.controller.core().is_online(node);
+        if self.names.remotes.contains_key(node) { is_connected() } else { self.online.contains(node) }
+    }
+
     pub fn judge(&self) -> Judge<'_> {
         let condition_of = Box::new(|node: &str| {
-            if !self.online.contains(node) {
+            if !self.is_online(node) {
                 NodeCondition::Offline
             } else if self.controller.status().nodes.iter().any(|known| known.name == node && known.standby) {
                 NodeCondition::Standby
@@ -120,9 +126,18 @@ impl Cluster {
     }
 
     pub fn switch_on(&mut self, nodes: &BTreeSet<&str>) {
-        self.online.extend(nodes.iter().map(|&node| node.to_owned()));
+        for &node in nodes {
+            if !self.agents.switch_remote_on(node) {
+                self.online.insert(node.to_owned());
+            }
+        }
         self.cut_off.retain(|node| !nodes.contains(node.as_str()));
         self.report_members();
+        self.restore_attributes(nodes);
+    }
+
+    /// Gives the attributes of the scenario to nodes that have come online.
+    fn restore_attributes(&mut self, nodes: &BTreeSet<&str>) {
         for ((node, name), value) in self.attributes.clone().into_iter().filter(|((node, _), _)| nodes.contains(node.as_str())) {
             self.tell(Event::Attribute { node, name, value });
         }
@@ -130,6 +145,10 @@ impl Cluster {
 
     pub fn switch_off<'n>(&mut self, nodes: impl IntoIterator<Item = &'n str>) {
         for node in nodes {
+            if self.names.remotes.contains_key(node) {
+                self.agents.switch_remote_off(node);
+                continue;
+            }
             self.online.remove(node);
             self.agents.switch_off(node);
             self.running.retain(|_, (job, _)| job.work().resource().is_none() || job.work().node() != node);
@@ -149,11 +168,7 @@ impl Cluster {
     pub fn set_attribute(&mut self, node: &str, name: &str, value: Option<&str>) -> Result<(), Error> {
         let (node, name, value) = (node.to_owned(), name.to_owned(), value.map(str::to_owned));
         self.attributes.insert((node.clone(), name.clone()), value.clone());
-        if self.online.contains(&node) {
-            self.controller.handle(self.now, Event::Attribute { node, name, value })
-        } else {
-            Ok(())
-        }
+        if self.is_online(&node) { self.controller.handle(self.now, Event::Attribute { node, name, value }) } else { Ok(()) }
     }
 
     /// Runs for some time, and then until the cluster has done all that it can.
@@ -200,6 +215,7 @@ impl Cluster {
     }
 
     fn is_at_rest(&mut self, has_acted: bool) -> bool {
+        self.watched.extend(self.agents.broken_connections().cloned());
         self.watched.retain(|(instance, node)| self.controller.watches(instance, node));
         let is_done = self.controller.is_settled() || has_acted && self.only_retries_fencing();
         self.online.is_empty() || is_done && self.watched.is_empty() && !self.controller.tolerates_failures()
@@ -229,6 +245,7 @@ impl Cluster {
         let slowed = describe(job.work()).zip(self.slow.as_ref());
         let time = match failure {
             Some(End::Timeout) => job.timeout(),
+            _ if self.agents.is_unreachable(&job) => job.timeout(),
             _ if slowed.is_some_and(|((verb, subject, node), slow)| slow.includes(verb, subject, node)) => job.timeout() * 9 / 10,
             _ => simulated_agents::duration(&job),
         };
@@ -269,6 +286,9 @@ impl Cluster {
             Ok(outcome) => self.controller.finish(self.now, job.id(), outcome),
             Err(status) => self.controller.finish_with_status(self.now, job.id(), status, REASON),
         };
+        if matches!(work, Work::Start { .. }) && self.names.remotes.contains_key(&place.0) {
+            self.restore_attributes(&[place.0.as_str()].into());
+        }
         if job.kind() == WATCHDOG_AGENT && job.action() == "reboot" && matches!(work, Work::Other { .. }) {
             self.switch_off([work.node()]);
         }
@@ -298,7 +318,7 @@ impl Cluster {
         }
         self.diary.end_fencing_unless(|node| self.controller.core().is_being_fenced(node));
         gone.iter().filter(|node| self.cut_off.remove(*node)).for_each(|node| self.agents.switch_off(node));
-        gone.retain(|node| self.online.contains(node));
+        gone.retain(|node| self.online.contains(node) || self.names.remotes.contains_key(node));
         if !gone.is_empty() {
             self.switch_off(gone.iter().map(String::as_str));
         }

@@ -23,7 +23,12 @@ impl Cluster {
         let refused = |error: controller::Error| Mistake::Refused(error.to_string()).at(line.span());
         self.diary.note_event();
         match event {
-            Event::Isolate(nodes) => self.isolate(&self.online_nodes(nodes)?),
+            Event::Isolate(nodes) => {
+                if let Some(remote) = nodes.iter().find(|node| self.names.remotes.contains_key(node.text)) {
+                    return Err(Mistake::IsolatedRemote(remote.to_string()).at(remote.span()));
+                }
+                self.isolate(&self.online_nodes(nodes)?);
+            }
             Event::Begin => self.switch_on(&self.names.nodes.clone().iter().map(String::as_str).collect()),
             Event::Crash(nodes) => self.crash(nodes)?,
             Event::Fail(Target { name, node: None }) if self.names.is_node(*name)? => self.crash(&[*name])?,
@@ -32,6 +37,9 @@ impl Cluster {
             Event::Repair(target) => self.repair(*target)?,
             Event::Leave(nodes) => {
                 for node in self.online_nodes(nodes)? {
+                    if self.names.remotes.contains_key(node) {
+                        self.agents.shut_remote_down(node);
+                    }
                     self.controller.handle(self.now, controller::Event::Leaving { node: node.to_owned() }).map_err(refused)?;
                 }
             }
@@ -83,7 +91,7 @@ impl Cluster {
 
     fn online_nodes<'t>(&self, words: &[Word<'t>]) -> Result<BTreeSet<&'t str>, Objection> {
         let nodes = self.names.all_nodes(words)?;
-        let off = words.iter().find(|word| !self.online.contains(word.text));
+        let off = words.iter().find(|word| !self.is_online(word.text));
         off.map_or(Ok(nodes), |word| Err(Mistake::Off(word.to_string()).at(word.span())))
     }
 
@@ -95,7 +103,11 @@ impl Cluster {
     fn join(&mut self, words: &[Word<'_>]) -> Result<(), Objection> {
         let nodes = self.names.all_nodes(words)?;
         for word in words {
-            if self.online.contains(word.text) {
+            let is_guest = self.names.remotes.get(word.text);
+            if is_guest == Some(&true) {
+                return Err(Mistake::Launched(word.to_string()).at(word.span()));
+            }
+            if self.online.contains(word.text) || is_guest.is_some() && !self.agents.is_dead_remote(word.text) {
                 return Err(Mistake::Joined(word.to_string()).at(word.span()));
             }
             if self.online.is_empty() {

@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::Cib;
 use pengine::cib::edit::{is_resource, pairs_named};
 use pengine::cib::{ElementRef, is_true};
-use pengine::{Cib, Settings, Snapshot};
+use pengine::record::configured_remotes;
 
 use super::objection::{Mistake, Objection, name_hint};
 use super::step::Word;
@@ -15,7 +16,10 @@ const BUILT_IN: [&str; 4] = ["standby", "maintenance", "terminate", "site-name"]
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Names {
+    /// The nodes that have a vote.
     pub nodes: BTreeSet<String>,
+    /// The remote, guest and bundle nodes, and whether a resource launches them.
+    pub remotes: BTreeMap<String, bool>,
     /// Removed resources stay here, so that a scenario can expect their stop.
     resources: BTreeMap<String, Resource>,
     tickets: BTreeSet<String>,
@@ -34,29 +38,27 @@ impl Names {
         let elements = || cib.root().child("configuration").into_iter().flat_map(ElementRef::descendants);
         let values = |name| elements().filter_map(move |element| element.attr(name)).map(str::to_owned);
         self.nodes = configured_nodes(cib).filter_map(|node| node.attr("uname")).map(str::to_owned).collect();
+        self.remotes = configured_remotes(cib.root()).into_iter().map(|remote| (remote.name, remote.is_guest)).collect();
+        self.nodes.retain(|node| !self.remotes.contains_key(node));
         self.tickets.extend(values("ticket"));
         self.attributes.extend(["attribute", "score-attribute", "node-attribute"].into_iter().flat_map(values));
         let resources = elements().filter(|element| is_resource(element.name()));
         self.resources.extend(resources.filter_map(|element| Some((element.id()?.to_owned(), Resource::of(element)))));
     }
 
-    /// Adds what only a question may name: remote nodes, and the roles of any clone. It may just lack `promotable`.
-    pub fn learn_possible(&mut self, cib: &Cib, settings: &Settings) {
+    /// Adds what only a question may name: the roles of any clone. It may just lack `promotable`.
+    pub fn learn_possible(&mut self, cib: &Cib) {
         let all = cib.resources().into_iter().flat_map(ElementRef::descendants);
         let cloned =
             all.filter(|at| std::iter::successors(Some(*at), |at| at.parent()).any(|at| matches!(at.name(), "clone" | "bundle")));
         for id in cloned.filter_map(ElementRef::id) {
             self.resources.entry(id.to_owned()).and_modify(|resource| resource.is_promotable = true);
         }
-        let remotes = cib.resources().into_iter().flat_map(ElementRef::descendants);
-        let mut remotes = remotes.filter(|at| at.attr("type") == Some("remote") || at.attr("name") == Some("remote-node"));
-        if remotes.next().is_some() {
-            self.nodes.extend(Snapshot::read(cib, settings).status().nodes.into_iter().map(|node| node.name));
-        }
     }
 
     pub fn node<'t>(&self, word: Word<'t>) -> Result<&'t str, Objection> {
-        if self.nodes.contains(word.text) { Ok(word.text) } else { Err(unknown("node", word, self.nodes.iter())) }
+        let is_known = self.nodes.contains(word.text) || self.remotes.contains_key(word.text);
+        if is_known { Ok(word.text) } else { Err(unknown("node", word, self.nodes.iter().chain(self.remotes.keys()))) }
     }
 
     pub fn all_nodes<'t>(&self, words: &[Word<'t>]) -> Result<BTreeSet<&'t str>, Objection> {
@@ -70,6 +72,8 @@ impl Names {
     /// Whether a word that may name a resource or a node names a node.
     pub fn is_node(&self, word: Word<'_>) -> Result<bool, Objection> {
         match (self.resources.contains_key(word.text), self.nodes.contains(word.text)) {
+            // A connection has the name of its node.
+            _ if self.remotes.contains_key(word.text) => Ok(true),
             (false, false) => Err(unknown("resource or node", word, self.resources.keys().chain(&self.nodes))),
             (is_resource, _) => Ok(!is_resource),
         }
@@ -108,7 +112,14 @@ impl Resource {
         let primitives = element.descendants().filter(|below| below.name() == "primitive").filter_map(ElementRef::id);
         let is_promotable = std::iter::successors(Some(element), |at| at.parent()).any(|at| {
             let mut settings = pairs_named(at, "meta_attributes", "promotable").filter_map(|pair| pair.attr("value"));
-            at.name() == "master" || at.name() == "clone" && settings.any(is_true)
+            let has_primaries = |runtime: ElementRef<'_>| {
+                runtime.attr("promoted-max").or(runtime.attr("masters")).is_some_and(|count| count != "0")
+            };
+            match at.name() {
+                "clone" => settings.any(is_true),
+                "bundle" => at.children().any(has_primaries),
+                name => name == "master",
+            }
         });
         Self { primitives: primitives.map(str::to_owned).collect(), is_promotable }
     }

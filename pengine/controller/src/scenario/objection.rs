@@ -62,6 +62,10 @@ pub(super) enum Mistake {
     Off(String),
     #[error("{0} is in the cluster already; 'online {0}' ends a standby")]
     Joined(String),
+    #[error("{0} is a guest or bundle node, so only its resource can start it")]
+    Launched(String),
+    #[error("only cluster nodes can be isolated. To the cluster, 'crash {0}' looks the same")]
+    IsolatedRemote(String),
     #[error("no node is left that {0} could join; begin another scenario for a new start")]
     NobodyLeft(String),
     #[error("{0} is not running, so it can't fail")]

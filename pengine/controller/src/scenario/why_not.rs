@@ -114,7 +114,7 @@ impl Question {
     ) -> Result<WhyNot, QuestionError> {
         let mut expected = Expected { names: Names::default(), expectations: Vec::new() };
         expected.names.learn(cib);
-        expected.names.learn_possible(cib, settings);
+        expected.names.learn_possible(cib);
         expected.names.nodes.extend(self.events.injections.node_up.iter().cloned());
         self.check_events(&expected.names)?;
         for text in &self.expectations {

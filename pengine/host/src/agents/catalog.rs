@@ -153,10 +153,18 @@ impl AgentCatalog {
         if let AgentClass::Systemd | AgentClass::Lsb | AgentClass::Service = agent.class {
             return self.folders.service_summary(agent.into()).map(AgentMetadata::of_service).map_err(error);
         }
-        let text = self.folders.metadata(agent.into()).map_err(error)?;
+        let text = match self.folders.metadata(agent.into()) {
+            Err(MetadataError::NotInstalled) if is_connection(agent) => include_str!("connection.xml").to_owned(),
+            text => text.map_err(error)?,
+        };
         let metadata = AgentMetadata::parse_in(&text, &self.language);
         metadata.map_err(|problem| error(MetadataError::NoMetadata(problem.to_string())))
     }
+}
+
+/// Whether an agent stands for the connection to a remote node, which needs no program.
+fn is_connection(agent: &AgentName) -> bool {
+    pengine::record::is_connection_agent(&agent.class.to_string(), agent.provider.as_deref(), &agent.type_name)
 }
 
 /// The agent of a primitive. `None` if it has none of its own, because it uses a template.

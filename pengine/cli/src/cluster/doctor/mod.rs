@@ -6,11 +6,13 @@ mod times;
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Cib;
+use pengine::record::configured_remotes;
 
 use super::super::{CommandError, status};
 use super::handover::Manager;
 use super::machine::{Machine, Member};
 use super::print_line;
+use super::remote_nodes::addresses;
 use super::setup::Setup;
 
 /// Prints each problem with the nodes that have it. Returns the exit status.
@@ -29,13 +31,26 @@ pub(super) fn run(members: &[Member<'_>]) -> Result<u8, CommandError> {
             problems.entry(problem).or_default().insert(member.name);
         }
     }
+    let mut names: Vec<&str> = members.iter().map(|member| member.name).collect();
+    let remotes = addresses(&cib);
+    for (name, address) in &remotes {
+        // Many sites allow no ssh to their remote nodes. Connecting to their daemons would get them fenced (REMOTE-29).
+        match Setup::of(Machine { address: Some(address) }) {
+            Ok(setup) => {
+                names.push(name);
+                for problem in examine_remote(&setup, &own) {
+                    problems.entry(problem).or_default().insert(name);
+                }
+            }
+            Err(error) => print_line(&format!("{name}: not examined: {}", error.message))?,
+        }
+    }
     for (problem, nodes) in &problems {
         print_line(&format!("{}: {problem}", nodes.iter().copied().collect::<Vec<_>>().join(", ")))?;
     }
     if !problems.is_empty() {
         return Ok(status::INCOMPLETE);
     }
-    let names: Vec<&str> = members.iter().map(|member| member.name).collect();
     print_line(&format!("No problem found on {}", names.join(", ")))?;
     times::downtime(&own, &cib).map_or(Ok(()), |text| print_line(&text)).map(|()| 0)
 }
@@ -57,10 +72,33 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
     problems.extend(times::problems(&setup, cib, manager));
     problems.extend((!setup.is_active(manager.unit())).then(|| format!("{} doesn't run", manager.unit())));
     problems.extend(setup.unfinished_handover());
+    problems.extend(key_problem(&setup, own).filter(|_| !configured_remotes(cib.root()).is_empty()));
     if setup.text("pengine").is_empty() {
         problems.push("pengine is not installed, so agents, units and devices are not examined".to_owned());
     } else {
         problems.extend(services::problems(member, cib)?);
     }
     Ok(problems)
+}
+
+fn examine_remote(setup: &Setup, own: &Setup) -> Vec<String> {
+    let of_daemon = match setup.remote_unit() {
+        None => Some("no remote daemon is installed. Install the package pengine-remoted".to_owned()),
+        Some(unit) if !setup.is_active(unit) => Some(format!("{unit} doesn't run")),
+        Some(unit) if !setup.is_enabled(unit) => Some(format!("{unit} doesn't start at boot. Run 'systemctl enable {unit}'")),
+        Some(_) => None,
+    };
+    [of_daemon, key_problem(setup, own), setup.remote_obstacle().map(str::to_owned)].into_iter().flatten().collect()
+}
+
+fn key_problem(setup: &Setup, own: &Setup) -> Option<String> {
+    let problem = match (setup.text("remote-key"), own.text("remote-key")) {
+        ("", _) => "is missing",
+        (key, own) if key != own && !own.is_empty() => "differs from the one here",
+        _ => return None,
+    };
+    Some(format!(
+        "the key {} {problem}, so connections to remote nodes fail. See 'pengine cluster remote-key'",
+        super::remote_key::PATH
+    ))
 }

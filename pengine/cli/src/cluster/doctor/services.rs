@@ -31,7 +31,9 @@ pub(super) fn problems(member: Member<'_>, cib: &Cib) -> Result<Vec<String>, Com
 }
 
 fn of_agent(resource: ElementRef<'_>) -> Tests {
-    let Some(agent) = agent_of(resource) else { return Tests::new() };
+    // The agent of a bundle is in its image.
+    let is_in_bundle = resource.parent().is_some_and(|parent| parent.name() == "bundle");
+    let Some(agent) = agent_of(resource).filter(|_| !is_in_bundle) else { return Tests::new() };
     // The cluster manager handles such a device itself.
     if agent.class == AgentClass::Stonith && agent.type_name == WATCHDOG_AGENT {
         return Tests::new();

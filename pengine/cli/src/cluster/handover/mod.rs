@@ -5,6 +5,7 @@
 mod manager;
 mod obstacles;
 mod record;
+mod remotes;
 mod state;
 
 use std::collections::BTreeMap;
@@ -24,6 +25,8 @@ use super::setup::Setup;
 /// How long a cluster may take to become quiet, and how often to look.
 const PATIENCE: Duration = Duration::from_secs(600);
 const PAUSE: Duration = Duration::from_secs(1);
+/// How long Pacemaker may go without connecting a further remote node. It restarts a guest whose connection has timed out.
+const CONNECT_TIME: Duration = Duration::from_secs(30);
 /// The machine where the command runs.
 const HERE: Machine<'static> = Machine { address: None };
 
@@ -108,7 +111,8 @@ impl<'a> Handover<'a> {
         }
         for (member, setup) in &self.members {
             for manager in [self.from, self.to].into_iter().filter(|manager| setup.is_active(manager.unit())) {
-                if !state::is_in_maintenance(&manager.cib(member.machine)?) {
+                let cib = manager.cib(member.machine)?;
+                if !state::is_in_maintenance(&cib) && !remotes::has_holds(&cib) {
                     return Ok(false);
                 }
             }
@@ -135,6 +139,8 @@ impl<'a> Handover<'a> {
             found.extend(self.unrest(&cib).map(|unrest| format!("the cluster isn't quiet: {unrest}")));
             if !self.is_restart() {
                 found.extend(self.refusals(&cib)?);
+                found.extend(remotes::obstacles(&cib, self.to == Manager::Pacemaker));
+                found.extend(obstacles::on_remotes(&cib, self.to)?);
             }
         }
         if found.is_empty() {
@@ -220,10 +226,13 @@ impl<'a> Handover<'a> {
     /// Tells the new manager what no probe finds out. Returns its CIB after that.
     fn restore(&self, frozen: &Cib) -> Result<Cib, CommandError> {
         print_line("Waiting for the probes")?;
+        self.connect_remotes(frozen)?;
+        let connected = remotes::hosts(&self.to.cib(HERE)?);
+        let nodes: Vec<&str> = self.names().into_iter().chain(connected.keys().map(String::as_str)).collect();
         let lost = |cib: &Cib| {
             // In a restart the other nodes keep the tickets, and may revoke one.
             let tickets = if self.is_restart() { Vec::new() } else { state::lost_tickets(frozen, cib) };
-            [state::lost_attributes(frozen, cib, &self.names()), tickets].concat()
+            [state::lost_attributes(frozen, cib, &nodes), tickets].concat()
         };
         for command in lost(&self.wait_until_quiet(self.to)?) {
             self.to.tools(HERE, &command)?;
@@ -231,6 +240,50 @@ impl<'a> Handover<'a> {
         self.wait(self.to, |cib| {
             self.unrest(cib).or_else(|| lost(cib).pop().map(|command| format!("'{command}' has no effect yet")))
         })
+    }
+
+    fn connect_remotes(&self, frozen: &Cib) -> Result<(), CommandError> {
+        let cib = self.wait(self.to, |cib| self.unrest(cib).filter(|_| !remotes::has_holds(cib)))?;
+        let missing = remotes::missing(frozen, &cib);
+        // Pacemaker would have to leave a maintenance that the administrator has begun.
+        let is_possible = self.to == Manager::Pengined || self.record.owns_maintenance()?;
+        if !is_possible || missing.is_empty() && !remotes::has_holds(&cib) {
+            return Ok(());
+        }
+        print_line("Connecting the remote nodes")?;
+        let (begin, end) = if self.to == Manager::Pengined {
+            remotes::by_probes(&missing)
+        } else {
+            HERE.run("cibadmin --modify --scope resources --xml-pipe", remotes::holds(&cib).as_bytes())?;
+            let maintenance = |is_on: bool| format!("crm_attribute --name {MAINTENANCE} --update {is_on}");
+            (vec![maintenance(false)], vec![maintenance(true), remotes::release_holds()])
+        };
+        let run = |commands: &[String]| commands.iter().try_for_each(|command| self.to.tools(HERE, command).map(drop));
+        let left = run(&begin).and_then(|()| self.wait_for_remotes(frozen));
+        run(&end)?;
+        let left: Vec<String> = left?.iter().map(|(remote, host)| format!("{host} can't connect to {remote}")).collect();
+        if left.is_empty() {
+            return self.wait_until_quiet(self.to).map(drop);
+        }
+        let advice = "The log of the cluster says why. pacemaker-remoted may need PCMK_tls_priorities=NORMAL:+ECDHE-PSK; a restart \
+                      for that stops no service now";
+        Err(CommandError::new(status::INCOMPLETE, format_args!("{}. {advice}", left.join(", "))))
+    }
+
+    /// Waits as long as further remote nodes are connected. Returns those that aren't.
+    fn wait_for_remotes(&self, frozen: &Cib) -> Result<BTreeMap<String, String>, CommandError> {
+        let (mut fewest, mut since) = (usize::MAX, Instant::now());
+        loop {
+            sleep(PAUSE);
+            let cib = self.to.cib(HERE)?;
+            let missing = remotes::missing(frozen, &cib);
+            if missing.len() < fewest {
+                (fewest, since) = (missing.len(), Instant::now());
+            }
+            if missing.is_empty() && self.unrest(&cib).is_none() || since.elapsed() > CONNECT_TIME {
+                return Ok(missing);
+            }
+        }
     }
 
     fn finish(&self, cib: &Cib) -> Result<(), CommandError> {

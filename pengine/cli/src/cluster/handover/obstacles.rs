@@ -6,6 +6,8 @@ use pengine::cib::ElementRef;
 use super::super::super::CommandError;
 use super::super::corosync_check::quote;
 use super::super::machine::{Machine, Member};
+use super::super::print_line;
+use super::super::remote_nodes::addresses;
 use super::super::setup::Setup;
 use super::Manager;
 
@@ -41,4 +43,16 @@ pub(super) fn on_machine(setup: &Setup, next: Manager) -> Vec<String> {
     let options = options.filter(|option| setup.has_option(option));
     let options = options.map(|option| format!("a handover doesn't work with {option} in /etc/default/pengined"));
     missing.into_iter().chain(sbd).chain(options).collect()
+}
+
+/// Looks at the remote nodes by ssh. It never connects to their daemons, because that would get them fenced (REMOTE-29).
+pub(super) fn on_remotes(cib: &Cib, next: Manager) -> Result<Vec<String>, CommandError> {
+    let mut found = Vec::new();
+    for (name, address) in addresses(cib).into_iter().filter(|_| next == Manager::Pengined) {
+        match Setup::of(Machine { address: Some(&address) }) {
+            Ok(setup) => found.extend(setup.remote_obstacle().map(|obstacle| format!("{name}: {obstacle}"))),
+            Err(_) => print_line(&format!("{name} can't be reached by ssh. Make sure that sbd doesn't run there"))?,
+        }
+    }
+    Ok(found)
 }

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use pengine::cib::{ElementRef, is_true};
+use pengine::record::configured_remotes;
 use pengine::transition::{Action, Work};
 use pengine::{Cib, Settings, Snapshot, schedule};
-use pengine_controller::core::base_name;
 use pengine_controller::core::change::{Editor, set_option};
+use pengine_controller::core::{FORMER_REMOTES, base_name};
 
 use super::super::super::real_now;
 use super::super::corosync_check::quote;
@@ -14,9 +15,9 @@ use super::super::corosync_check::quote;
 /// The option that makes a cluster leave all services alone.
 pub(super) const MAINTENANCE: &str = "maintenance-mode";
 /// These transient attributes are about the manager, not about services.
-const OF_THE_MANAGER: [&str; 3] = ["shutdown", "terminate", "probe_complete"];
+const OF_THE_MANAGER: [&str; 4] = ["shutdown", "terminate", "probe_complete", FORMER_REMOTES];
 
-fn settings() -> Settings {
+pub(super) fn settings() -> Settings {
     Settings { now: real_now(), ..Settings::default() }
 }
 
@@ -37,7 +38,16 @@ pub(super) fn unrest(cib: &Cib, nodes: &[&str]) -> Option<String> {
     let status = Snapshot::read(cib, &settings()).status();
     let is_online = |name: &&&str| status.nodes.iter().any(|node| node.name.eq_ignore_ascii_case(name) && node.online);
     let offline = nodes.iter().find(|name| !is_online(name)).map(|name| format!("{name} is not online"));
-    let lost = || status.nodes.iter().find(|node| node.unclean).map(|node| format!("{} is lost, and not fenced", node.name));
+    // A new manager in maintenance has not connected them yet.
+    let is_unseen_remote =
+        |name: &str| status.maintenance_mode && configured_remotes(cib.root()).iter().any(|remote| remote.name == name);
+    let lost = || {
+        status
+            .nodes
+            .iter()
+            .find(|node| node.unclean && !is_unseen_remote(&node.name))
+            .map(|node| format!("{} is lost, and not fenced", node.name))
+    };
     let pending = || {
         let entry = state_of(cib).find(|entry| entry.attr("op-status") == Some("-1"))?;
         Some(format!("{} is running", entry.attr("operation_key").unwrap_or("an operation")))

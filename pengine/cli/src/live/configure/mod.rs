@@ -301,6 +301,11 @@ impl ConfigureArgs {
     }
 }
 
+/// Adds what a text defines to the running cluster.
+pub(super) fn add_text(daemon: &Daemon, text: &str, change: ChangeArgs) -> Result<(), CommandError> {
+    load_text(&Document::Cluster(daemon), text, COMMAND, LoadMode::Add, &EditArgs { strict: false, change })
+}
+
 impl WordArgs {
     /// The command as a text. The shell has removed the quotation marks, so words may need new ones.
     fn text(&self, word: &str) -> String {

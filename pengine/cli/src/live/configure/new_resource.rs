@@ -6,6 +6,7 @@ use pengine::agent::{AgentFinding, AgentMetadata, AgentName, advised_operations,
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::crm_language::draft::Operation;
 use pengine::crm_language::{LoadMode, LoadOptions, load};
+use pengine::record::configured_remotes;
 use pengine_host::agents::{AgentCatalog, MetadataError, agent_of, is_own_agent, parameters_of};
 
 use super::super::super::output::print_message;
@@ -39,7 +40,9 @@ impl NewResource {
             Answer::Known(agent, metadata) => (agent, metadata),
             Answer::Unknown => return Ok(text),
             Answer::Missing { problem, meant } => {
-                let is_added = self.force || meant.is_none() && !self.is_live;
+                // An agent may exist only on remote nodes (REMOTE-17).
+                let may_be_elsewhere = !self.is_live || !configured_remotes(cib.root()).is_empty();
+                let is_added = self.force || meant.is_none() && may_be_elsewhere;
                 // When the text is loaded, an agent with a similar name is pointed out.
                 if !is_added || meant.is_none() {
                     print_message(&problem);

@@ -86,7 +86,10 @@ pub(in crate::core) fn request_shutdown(context: &mut Context, node: String) {
     context.change_state(StateChange::Attribute { node: node.clone(), name: "shutdown".to_owned(), value });
     context.tell(ExecutorInput::ForgetRepetitions);
     context.request_decision(&format!("{node} is to end"));
-    context.members.leaving.insert(node);
+    // A remote node needs no leave: it may go when its connection has stopped.
+    if !context.is_remote(&node) {
+        context.members.leaving.insert(node);
+    }
 }
 
 /// Starts nothing more. Agents that are running continue: a service whose start is interrupted would neither run nor be stopped.

@@ -16,6 +16,8 @@ pub struct Greeting {
     pub run: String,
     /// The state in which its node wants to join (REMOTE-44).
     pub start_state: Option<StartState>,
+    /// It is `pengine-remoted`.
+    pub is_ours: bool,
 }
 
 /// Something that happens on a channel without a call.

@@ -125,6 +125,9 @@ fn set_host(context: &mut Context, operation: &Operation, greeting: Option<&Gree
     let run = greeting.map(|greeting| greeting.run.as_str()).or(known).map(str::to_owned);
     let (host, launcher) = (operation.node.clone(), operation.launcher().map(str::to_owned));
     context.change_remote(node, RemoteChange::Connected { host, run, launcher });
+    if let Some(greeting) = greeting {
+        context.change_remote(node, RemoteChange::OwnDaemon(greeting.is_ours));
+    }
     context.tell(ExecutorInput::NodeUnreachable(node.clone()));
 }
 

@@ -15,6 +15,9 @@ use crate::core::{AgentCall, Operation};
 /// How long after its last failed start the connection to a node that has shut down may be tried again, in seconds.
 const RETRY_S: i64 = 5 * 60;
 
+/// The transient attribute with which a handover lists the remote nodes that a node had under the last manager.
+pub const FORMER_REMOTES: &str = "pengine-former-remotes";
+
 /// Lets the scheduler try again to connect the nodes that have shut down gracefully. They may stay off for any time (REMOTE-42).
 pub(in crate::core) fn retry_left_nodes(context: &mut Context) {
     let left = RemoteState::all(context.document.cib()).filter(|remote| remote.idleness() == Some(Idleness::Left));
@@ -36,7 +39,11 @@ pub(in crate::core) fn may_fence_remotes(context: &Context) -> bool {
 /// Lets the probe of a connection open it again on the node that had it last. Otherwise a restart of that node's daemon would
 /// restart its guests.
 pub(in crate::core) fn allow_reconnection(context: &Context, operation: &mut Operation) {
-    let is_host = || context.host_of(&operation.resource) == Some(&operation.node);
+    let was_host = || {
+        let listed = newest_attribute(context, &operation.node, FORMER_REMOTES);
+        listed.is_some_and(|remotes| remotes.split(' ').any(|remote| remote == operation.resource))
+    };
+    let is_host = || context.host_of(&operation.resource).map_or_else(was_host, |host| host == operation.node);
     let is_wanted_elsewhere =
         || context.commands.operations().any(|open| open.resource == operation.resource && !open.is_probe());
     if operation.is_probe() && operation.is_connection() && context.acts_as_with_quorum() && is_host() && !is_wanted_elsewhere() {

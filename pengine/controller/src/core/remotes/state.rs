@@ -11,6 +11,7 @@ use crate::core::status_change::{node_state, node_states, set};
 
 const HOST: &str = "connection_host";
 const RUN: &str = "daemon_run";
+const OWN_DAEMON: &str = "pengine_remoted";
 const LAUNCHER: &str = "launcher";
 const FENCED: &str = "node_fenced";
 const MAINTENANCE: &str = "node_in_maintenance";
@@ -59,6 +60,12 @@ impl<'c> RemoteState<'c> {
         self.0.attr("in_ccm").is_some_and(is_true)
     }
 
+    /// Whether its daemon was `pengine-remoted` when it was last connected.
+    #[must_use]
+    pub fn has_own_daemon(self) -> bool {
+        self.0.attr(OWN_DAEMON).is_some()
+    }
+
     pub(super) fn run(self) -> Option<&'c str> {
         self.0.attr(RUN)
     }
@@ -96,6 +103,8 @@ pub enum RemoteChange {
         at: i64,
     },
     Maintenance(bool),
+    /// Whether its daemon is `pengine-remoted`.
+    OwnDaemon(bool),
     /// The transient attributes end.
     AttributesDropped,
 }
@@ -128,6 +137,7 @@ impl RemoteChange {
                 write(&[(FENCED, Some(&at.to_string())), (idle, Some(Idleness::Fenced.as_str()))]);
             }
             Self::Maintenance(is_on) => write(&[(MAINTENANCE, Some(if *is_on { "1" } else { "0" }))]),
+            Self::OwnDaemon(is_ours) => write(&[(OWN_DAEMON, is_ours.then_some("true"))]),
             Self::AttributesDropped => {}
         }
     }

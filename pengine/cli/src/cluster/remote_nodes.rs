@@ -1,0 +1,95 @@
+//! `pengine cluster add-remote`: prepares a machine, and adds it to the running cluster as a remote node.
+
+use clap::Args;
+use pengine::Cib;
+use pengine::cib::ElementRef;
+use pengine::crm_language::quote_word;
+use pengine::record::configured_remotes;
+use pengine_host::agents::parameters_of;
+
+use super::super::live::remote_addition::Addition;
+use super::super::socket::SocketArg;
+use super::super::{CommandError, status};
+use super::machine::{Machine, Member};
+use super::node::Node;
+use super::print_line;
+use super::remote_key::RemoteKey;
+use super::setup::{STOCK_REMOTE_UNIT, Setup};
+
+/// Lets Pacemaker's daemon use elliptic curves, unless the site has chosen priorities itself (REMOTE-3b).
+const ALLOW_CURVES: &str = r#"file=/etc/default/pacemaker; [ ! -d /etc/sysconfig ] || [ -e $file ] || file=/etc/sysconfig/pacemaker
+grep -qs '^ *PCMK_tls_priorities=' $file || printf '\nPCMK_tls_priorities=NORMAL:+ECDHE-PSK\n' >>$file"#;
+
+#[derive(Debug, Args)]
+pub(super) struct AddRemoteArgs {
+    /// The name of the new node; add its address if the name can't be resolved
+    #[arg(value_name = "NODE[=ADDRESS]")]
+    node: Node,
+    /// Replace another key on that machine, and keep a copy of it
+    #[arg(long)]
+    force: bool,
+}
+
+impl AddRemoteArgs {
+    pub(super) fn run(&self, members: &[Member<'_>], socket: &SocketArg, is_dry_run: bool) -> Result<(), CommandError> {
+        let (name, address) = (self.node.name.as_str(), self.node.address());
+        let refuse = |problem: String| Err(CommandError::new(status::INCOMPLETE, format_args!("nothing was changed: {problem}")));
+        if self.node.addresses.len() > 1 {
+            return Err(CommandError::new(status::USAGE, "a remote node has only one address"));
+        }
+        if members.iter().any(|member| member.name.eq_ignore_ascii_case(name) || member.machine.address == Some(address)) {
+            return refuse(format!("{name} is a cluster node already"));
+        }
+        // With reconnect_interval, a node that was fenced comes back by itself.
+        let text = format!(
+            "primitive {} ocf:pacemaker:remote params {} reconnect_interval=60s op monitor interval=10s timeout=30s",
+            quote_word(name),
+            quote_word(&format!("server={address}"))
+        );
+        let addition = Addition::check(socket, name, text)?;
+        let remote = Member { name, machine: Machine { address: Some(address) } };
+        let setup = Setup::of(remote.machine)?;
+        let Some(unit) = setup.remote_unit() else {
+            return refuse(format!("{name} has no remote daemon. Install the package pengine-remoted there"));
+        };
+        if let Some(obstacle) = setup.remote_obstacle() {
+            return refuse(format!("{name}: {obstacle}"));
+        }
+        if setup.is_active("pengined")
+            || setup.is_active("pacemaker")
+            || setup.number("remote-hosts").is_some_and(|hosts| hosts > 0)
+        {
+            return refuse(format!("a cluster manages {address} already. Take the machine out of that cluster first"));
+        }
+        let key = RemoteKey::of_cluster(members, is_dry_run)?;
+        if !self.force {
+            key.refuse_other_key(remote)?;
+        }
+        for member in members.iter().chain([&remote]) {
+            key.install(*member)?;
+        }
+        if is_dry_run {
+            print_line(&format!("Would enable and start {unit} on {name}"))?;
+        } else {
+            if unit == STOCK_REMOTE_UNIT {
+                remote.machine.text(ALLOW_CURVES)?;
+            }
+            remote.machine.text(&format!("systemctl enable {unit} && systemctl restart {unit}"))?;
+            print_line(&format!("Started {unit} on {name}"))?;
+        }
+        addition.make(is_dry_run)
+    }
+}
+
+/// The remote nodes that no resource launches, each with the address of its machine.
+pub(super) fn addresses(cib: &Cib) -> Vec<(String, String)> {
+    let remotes = configured_remotes(cib.root()).into_iter().filter(|remote| !remote.is_guest);
+    let with_address = |name: String| {
+        let connection = cib.section("resources").into_iter().flat_map(ElementRef::children).find(|at| at.id() == Some(&name));
+        let server =
+            connection.into_iter().flat_map(parameters_of).find(|(parameter, _)| matches!(*parameter, "server" | "addr"));
+        let address = server.map_or_else(|| name.clone(), |(_, address)| address.to_owned());
+        (name, address)
+    };
+    remotes.map(|remote| with_address(remote.name)).collect()
+}
