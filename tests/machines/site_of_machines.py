@@ -66,7 +66,7 @@ class Site:
         """Write a file in /shared."""
         (self.shared / name).write_text(self.dress.put_on(text))
 
-    def boot(self, *names: str, packages: str = "new", named_as_nodes: bool = False) -> None:
+    def boot(self, *names: str, packages: str | None = "new", named_as_nodes: bool = False) -> None:
         """Boot new machines that reach each other by ssh, and install the packages.
 
         Their host names differ from the names of their nodes, unless `named_as_nodes` is set.
@@ -77,7 +77,8 @@ class Site:
             if not self.dress.is_plain:
                 self.run(name, f"uname -n | grep -x {host}; date +%z | grep 30$; echo 'echo Welcome' >/root/.bashrc")
             self.run(name, "install /shared/fence_note /usr/sbin")
-            self.run(name, f"dpkg --install /shared/{packages}/*.deb")
+            if packages:
+                self.run(name, f"dpkg --install /shared/{packages}/*.deb")
             self.run(name, "[ -e /shared/key ] || ssh-keygen -q -N '' -t ed25519 -f /shared/key")
             self.run(name, "cd /root/.ssh; install -m 600 /shared/key id_ed25519; cp /shared/key.pub authorized_keys")
             self.run(name, "echo StrictHostKeyChecking accept-new >/root/.ssh/config")
@@ -107,9 +108,9 @@ class Site:
         file = self.shared / "fenced"
         return self.dress.take_off(file.read_text()).split() if file.exists() else []
 
-    def follow_guide(self, heading: str, *names: str, only: slice = slice(None)) -> None:
-        """Run the commands of a section of the guide for a cluster on these machines."""
-        text = (CHECKOUT / "docs/cluster-setup.md").read_text()
+    def follow_guide(self, heading: str, *names: str, only: slice = slice(None), guide: str = "cluster-setup") -> None:
+        """Run the commands of a section of a guide on these machines."""
+        text = (CHECKOUT / f"docs/{guide}.md").read_text()
         section = text.split(f"\n## {heading}\n")[1].split("\n## ")[0]
         for command in re.findall(r"^    (.*)", section, re.MULTILINE)[only]:
             for name in names:

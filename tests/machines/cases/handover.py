@@ -97,7 +97,7 @@ def steps(site):
     plugin = '<primitive id="old" class="stonith" type="external/sbd">{}</primitive>'
     remote = '<primitive id="far" class="ocf" provider="pacemaker" type="remote">{}</primitive>'
     stopped = '<meta_attributes id="m"><nvpair id="n" name="target-role" value="Stopped"/></meta_attributes>'
-    for resource, words in [(remote, "far: pengined doesn't support remote"), (plugin, "use fence_sbd")]:
+    for resource, words in [(remote, "the remote node far is offline"), (plugin, "use fence_sbd")]:
         site.run("alice", f"cibadmin --create --scope resources --xml-text '{resource.format(stopped)}'")
         refusal = site.attempt("alice", "pengine cluster adopt")
         site.expect(refusal.returncode == 1 and words in refusal.stdout, str(refusal))

@@ -6,6 +6,7 @@ use pengine::agent::{HIDDEN_VALUE, SecretNames};
 use pengine::cib::edit::is_resource;
 use pengine::cib::{EditableCib, ElementId, ElementRef, write_xml};
 use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, element, load, remove, write, write_hiding};
+use pengine::record::configured_remotes;
 use pengine_host::agents::AgentCatalog;
 use serde_json::json;
 
@@ -36,7 +37,10 @@ impl DeleteArgs {
     pub(super) fn run(&self, daemon: &Daemon, document: &Document<'_>) -> Result<(), CommandError> {
         if matches!(document, Document::Cluster(_)) && !self.edit.change.is_forced() {
             let online = daemon.status()?.nodes.into_iter().filter(|node| node.online).map(|node| node.name);
-            if let Some(node) = online.into_iter().find(|node| self.ids.contains(node)) {
+            // The name of a remote node also stands for its connection, which the cluster stops.
+            let remotes = configured_remotes(document.read()?.0.root());
+            let mut members = online.filter(|node| remotes.iter().all(|remote| remote.name != *node));
+            if let Some(node) = members.find(|node| self.ids.contains(node)) {
                 let reason =
                     format_args!("{node} is online, and would come back without its attributes; stop pengined there first");
                 return Err(CommandError::new(status::INCOMPLETE, reason));

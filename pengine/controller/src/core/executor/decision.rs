@@ -22,6 +22,7 @@ use crate::core::load::Limits;
 use crate::core::members::changes::{end_start_wait, has_unseen_pending_node};
 use crate::core::members::restarts::{end_waits, keep_only_probes, nodes_being_probed};
 use crate::core::overview::health::unheeded;
+use crate::core::remotes::forget_removed;
 use crate::core::remotes::planning::{may_fence_remotes, retry_left_nodes, urgent_probes};
 use crate::core::{ClusterOption, NO_TRANSITION, unsupported};
 
@@ -68,9 +69,10 @@ impl Executor {
         end_waits(context);
         probe_after_lost_migrations(context);
         retry_left_nodes(context);
+        forget_removed(context);
         self.compare_demoted_instances(context);
         let (decision, changed) = self.ask_engine(context);
-        let whole = without_harmful_steps(context, decision.plan);
+        let mut whole = without_harmful_steps(context, decision.plan);
         context.counters.decisions += 1;
         self.manages_all = !decision.has_unmanaged_resources;
         publish_warnings(context, decision.warnings);
@@ -80,7 +82,7 @@ impl Executor {
         context.tell(FencerInput::Decided { targets: targets.map(str::to_owned).collect(), reasons: decision.fence_reasons });
         allow_shutdowns(context, &self.transitions, &whole);
         let mut returned = nodes_being_probed(context, &whole);
-        let mut first = urgent_probes(context, &whole);
+        let mut first = urgent_probes(context, &mut whole);
         let is_urgent = !context.members.online().quorum || whole.steps.iter().any(|step| step.fencing().is_some());
         let busy = self.busy_resources(context);
         let mut plan = independent_part(whole, context.document.cib(), &busy);

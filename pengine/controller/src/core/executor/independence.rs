@@ -6,7 +6,8 @@
 use std::collections::BTreeSet;
 
 use pengine::careful::{AgentInput, Connections, Plan, PlanStep, Verb};
-use pengine::record::configured_remotes;
+use pengine::cib::ElementRef;
+use pengine::record::{configured_remotes, guest_of, is_made_for};
 use pengine::{Cib, base_name};
 
 /// A resource that an agent is working on, with its node.
@@ -18,6 +19,22 @@ pub struct BusyResource<'a> {
     pub node: &'a str,
 }
 
+/// The bundles and launchers, for which the scheduler makes primitives that the configuration doesn't name.
+struct Owners<'c>(Vec<ElementRef<'c>>);
+
+impl<'c> Owners<'c> {
+    fn of(cib: &'c Cib) -> Self {
+        let tops = cib.section("resources").into_iter().flat_map(ElementRef::children);
+        let resources = tops.flat_map(|top| top.children_named("primitive").chain([top]));
+        Self(resources.filter(|resource| resource.name() == "bundle" || guest_of(*resource).is_some()).collect())
+    }
+
+    /// The id that stands for a primitive in the configuration.
+    fn id_for(&self, primitive: &'c str) -> &'c str {
+        self.0.iter().find(|owner| is_made_for(primitive, **owner)).and_then(|owner| owner.id()).unwrap_or(primitive)
+    }
+}
+
 /// The part of a plan that doesn't depend on running agents.
 #[must_use]
 pub fn independent_part(plan: Plan, cib: &Cib, busy: &BTreeSet<BusyResource<'_>>) -> Plan {
@@ -26,7 +43,9 @@ pub fn independent_part(plan: Plan, cib: &Cib, busy: &BTreeSet<BusyResource<'_>>
     }
     let busy_nodes: BTreeSet<&str> = busy.iter().map(|busy| busy.node).collect();
     let connections = Connections::of(cib);
-    let connected = (!connections.are_universal()).then(|| connections.reach(busy.iter().map(|busy| base_name(busy.resource))));
+    let owners = Owners::of(cib);
+    let busy_ids = busy.iter().map(|busy| owners.id_for(base_name(busy.resource)));
+    let connected = (!connections.are_universal()).then(|| connections.reach(busy_ids));
     // A connection has the name of its node. It waits for the work on that node, and that work waits for it.
     let busy_resources: BTreeSet<&str> = busy.iter().map(|busy| busy.resource).collect();
     let remotes: BTreeSet<String> = configured_remotes(cib.root()).into_iter().map(|remote| remote.name).collect();
@@ -38,7 +57,7 @@ pub fn independent_part(plan: Plan, cib: &Cib, busy: &BTreeSet<BusyResource<'_>>
     };
     plan.without(|step| match step.instance {
         Some(_) if step.node().is_some_and(is_connecting) || disconnects(step) => true,
-        Some(_) => connected.as_ref().is_none_or(|connected| connected.contains(step.primitive())),
+        Some(_) => connected.as_ref().is_none_or(|connected| connected.contains(owners.id_for(step.primitive()))),
         None => step.verb == Verb::Shutdown && step.node().is_some_and(|node| busy_nodes.contains(node)),
     })
 }

@@ -183,7 +183,6 @@ fn disconnected(context: &mut Context, node: &str, was_healthy: bool) {
     context.change_remote(node, RemoteChange::Down { idleness });
     drop_attributes(context, node);
     context.tell(ExecutorInput::NodeUnreachable(node.to_owned()));
-    super::forget_removed(context);
     if has_left {
         context.decide_after(0, &format!("{node} has shut down"));
     }

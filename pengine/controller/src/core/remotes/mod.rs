@@ -106,6 +106,11 @@ pub(super) fn forget_removed(context: &mut Context) {
     let is_removed = |remote: &RemoteState<'_>| remote.host().is_none() && !context.document.defines_remote(remote.name());
     let removed = RemoteState::all(context.document.cib()).filter(is_removed).filter(|remote| !remote.is_up());
     for node in removed.map(|remote| remote.name().to_owned()).collect::<Vec<_>>() {
+        // For a history of its connection, the scheduler would make up a node that nobody has seen, and fence it.
+        let hosts = context.document.histories().filter(|(_, history)| history.id() == Some(&node));
+        for host in hosts.map(|(host, _)| host.to_owned()).collect::<Vec<_>>() {
+            context.change_state(StateChange::HistoriesRemoved { node: host, names: vec![node.clone()] });
+        }
         context.share(SharedChange::Remotes(RemotesChange::Forgotten { node: node.clone() }));
         context.share(SharedChange::Status(StatusChange::NodeRemoved { node }));
     }

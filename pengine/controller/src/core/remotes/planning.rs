@@ -53,7 +53,7 @@ pub(in crate::core) fn allow_reconnection(context: &Context, operation: &mut Ope
 
 /// The probes that have to come before all else, because the plan takes running services on remote nodes for stopped: those on nodes
 /// that were connected again, and those of the connections and launchers of connected nodes.
-pub(in crate::core) fn urgent_probes(context: &mut Context, plan: &Plan) -> BTreeSet<u32> {
+pub(in crate::core) fn urgent_probes(context: &mut Context, plan: &mut Plan) -> BTreeSet<u32> {
     let planned = plan.steps.iter().filter(|step| step.is_probe()).filter_map(PlanStep::node);
     let running = context.commands.operations().filter(|open| open.is_probe()).map(|open| open.node.as_str());
     let probed: BTreeSet<&str> = planned.chain(running).collect();
@@ -64,6 +64,11 @@ pub(in crate::core) fn urgent_probes(context: &mut Context, plan: &Plan) -> BTre
     let mut unknown = BTreeSet::new();
     for (remote, host) in RemoteState::all(context.document.cib()).filter_map(|remote| Some((remote, remote.host()?))) {
         unknown.extend([remote.name()].into_iter().chain(remote.launcher()).map(|resource| (resource, host)));
+    }
+    // The scheduler takes a bundle node without a connection for failed, and would probe that only after a restart of the container.
+    for step in plan.steps.iter_mut().filter(|step| step.is_probe() && step.place().is_some_and(|place| unknown.contains(&place)))
+    {
+        step.inputs.clear();
     }
     let is_urgent = |place: (&str, &str)| unknown.contains(&place) || context.shared.remotes.probing().contains(place.1);
     plan.steps.iter().filter(|step| step.is_probe() && step.place().is_some_and(is_urgent)).map(|step| step.id).collect()
