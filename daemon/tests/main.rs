@@ -22,6 +22,8 @@ mod problems;
 mod promptness;
 mod real_cluster;
 mod recovery;
+#[cfg(feature = "remote")]
+mod remote_messages;
 mod secrets;
 mod service;
 mod simulation;

@@ -48,18 +48,19 @@ impl Element {
     ///
     /// See [`ParseError`].
     pub fn parse(text: &str) -> Result<Self, ParseError> {
+        if is_too_deep(text) {
+            return Err(ParseError::TooDeep);
+        }
         let options = roxmltree::ParsingOptions { nodes_limit: MAX_ELEMENTS, ..roxmltree::ParsingOptions::default() };
-        Self::of(roxmltree::Document::parse_with_options(text, options)?.root_element(), MAX_DEPTH)
+        Ok(Self::of(roxmltree::Document::parse_with_options(text, options)?.root_element()))
     }
 
-    fn of(node: roxmltree::Node<'_, '_>, levels: usize) -> Result<Self, ParseError> {
-        let levels = levels.checked_sub(1).ok_or(ParseError::TooDeep)?;
-        let children = node.children().filter(roxmltree::Node::is_element).map(|child| Self::of(child, levels));
-        Ok(Self {
+    fn of(node: roxmltree::Node<'_, '_>) -> Self {
+        Self {
             attributes: node.attributes().map(|attribute| (attribute.name().to_owned(), attribute.value().to_owned())).collect(),
-            children: children.collect::<Result<_, _>>()?,
+            children: node.children().filter(roxmltree::Node::is_element).map(Self::of).collect(),
             ..Self::new(node.tag_name().name())
-        })
+        }
     }
 
     /// The same element with an attribute.
@@ -105,6 +106,33 @@ impl Element {
     pub fn child(&self, name: &str) -> Option<&Self> {
         self.children.iter().find(|child| child.name == name)
     }
+}
+
+/// The parser calls itself for each level, so a deep text would overflow the stack before it is refused.
+fn is_too_deep(mut text: &str) -> bool {
+    let mut depth = 0_usize;
+    while let Some((_, tag)) = text.split_once('<') {
+        let skipped = [("!--", "-->"), ("![CDATA[", "]]>"), ("?", "?>")].into_iter();
+        let mut skipped = skipped.filter_map(|(begin, end)| Some(tag.strip_prefix(begin)?.split_once(end).unwrap_or_default().1));
+        text = skipped.next().unwrap_or_else(|| {
+            let mut quote = None;
+            let end = tag.find(|letter| {
+                match quote {
+                    None if matches!(letter, '"' | '\'') => quote = Some(letter),
+                    Some(open) if open == letter => quote = None,
+                    _ => {}
+                }
+                quote.is_none() && letter == '>'
+            });
+            let (inside, rest) = tag.split_at(end.unwrap_or(tag.len()));
+            depth = if inside.starts_with('/') { depth.saturating_sub(1) } else { depth + usize::from(!inside.ends_with('/')) };
+            rest
+        });
+        if depth > MAX_DEPTH {
+            return true;
+        }
+    }
+    false
 }
 
 impl fmt::Display for Element {

@@ -6,6 +6,7 @@ mod changes;
 mod jobs;
 mod lives;
 mod members;
+mod remotes;
 mod same_as_xml;
 mod situations;
 mod texts;

@@ -21,13 +21,17 @@ primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3"
 op_defaults timeout=180s
 """
 SETTINGS = """
+[client]
+socket = /var/lib/galera/socket
 [mysqld]
 bind-address = 0.0.0.0
+socket = /var/lib/galera/socket
 skip-name-resolve
 binlog_format = ROW
 innodb_buffer_pool_size = 32M
 innodb_log_file_size = 8M
 wsrep_on = ON
+wsrep_cluster_address = gcomm://n1,n2,n3
 wsrep_provider = /usr/lib/galera/libgalera_smm.so
 wsrep_provider_options = gcache.size=8M
 wsrep_node_address = 192.0.2.{number}
@@ -52,7 +56,8 @@ BUNDLE = f"""
   </meta_attributes>
   <podman image="localhost/drill" replicas="3" promoted-max="3" network="host" run-command="/srv/remoted"/>
   <network control-port="3123"/>
-  <storage>{MAPPINGS}</storage>
+  <storage>{MAPPINGS}
+    <storage-mapping id="box-client" source-dir="/var/lib/galera/my.cnf" target-dir="/etc/my.cnf"/></storage>
   <primitive id="db" class="ocf" provider="heartbeat" type="galera">
     <instance_attributes id="db-parameters">{PAIRS}</instance_attributes>
     <meta_attributes id="db-meta"><nvpair id="db-ordered" name="ordered" value="true"/></meta_attributes>

@@ -29,7 +29,7 @@ bundle box podman image=localhost/box replicas=2 promoted-max=1 network=host run
     network control-port=3123 \\
     storage storage-mapping id=box-usr source-dir=/usr target-dir=/usr \\
     storage-mapping id=box-shared source-dir=/shared target-dir=/shared primitive db
-location box-home box rule resource-discovery=never -inf: #uname eq dave
+location box-home box resource-discovery=never -inf: dave
 primitive address ocf:site:Noted op monitor interval=5s
 colocation address-with-primary inf: address box:Promoted
 rsc_defaults resource-stickiness=10

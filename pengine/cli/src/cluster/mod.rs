@@ -110,9 +110,6 @@ enum ClusterCommand {
         /// Further machines that need it, such as guests
         #[arg(value_name = "ADDRESS")]
         machines: Vec<String>,
-        /// Replace another key on these machines, and keep a copy of it
-        #[arg(long)]
-        force: bool,
     },
     /// Replace a running Pacemaker by pengined on all nodes, while services go on
     Adopt,
@@ -132,8 +129,8 @@ impl ClusterArgs {
             ClusterCommand::Join { member, address, force } => self.join(member, address, *force),
             ClusterCommand::Remove { node } => self.remove(node, socket),
             ClusterCommand::AddRemote(args) => self.with_members(|members| args.run(members, socket, self.dry_run)),
-            ClusterCommand::RemoteKey { machines, force } => {
-                self.with_members(|members| remote_key::hand_out(members, machines, *force, self.dry_run))
+            ClusterCommand::RemoteKey { machines } => {
+                self.with_members(|members| remote_key::hand_out(members, machines, self.dry_run))
             }
             ClusterCommand::Adopt => self.with_members(|members| Handover::new(Kind::Adopt, members)?.run(self.dry_run)),
             ClusterCommand::HandBack => self.with_members(|members| Handover::new(Kind::HandBack, members)?.run(self.dry_run)),

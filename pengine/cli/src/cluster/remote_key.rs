@@ -2,8 +2,10 @@
 
 use super::super::{CommandError, status};
 use super::files::new_key;
+use super::handover::{Manager, hosts};
 use super::machine::{Machine, Member};
 use super::print_line;
+use super::setup::Setup;
 
 /// Bundles mount exactly this file into their containers.
 pub(super) const PATH: &str = "/etc/pacemaker/authkey";
@@ -25,39 +27,33 @@ impl RemoteKey {
         Ok(read(machine)?.map(|bytes| Self { bytes, is_dry_run }))
     }
 
-    /// The key of the cluster's nodes, or a new one if none of them has one.
+    /// The key of the cluster, or a new one. Debian's Pacemaker makes a random key on each machine, so the nodes may differ. Then
+    /// that of a node with a working connection wins, or else that of this machine.
     pub(super) fn of_cluster(members: &[Member<'_>], is_dry_run: bool) -> Result<Self, CommandError> {
-        let mut found: Option<(&str, Vec<u8>)> = None;
+        let here = Machine { address: None };
+        let setup = Setup::of(here)?;
+        let running = [Manager::Pengined, Manager::Pacemaker].into_iter().find(|manager| setup.is_active(manager.unit()));
+        let hosts = running.map(|manager| manager.cib(here)).transpose()?.as_ref().map(hosts).unwrap_or_default();
+        let mut members = members.to_vec();
+        members.sort_by_key(|member| (!hosts.values().any(|host| host == member.name), member.machine.address.is_some()));
         for member in members {
-            match (read(member.machine)?, &found) {
-                (Some(bytes), None) => found = Some((member.name, bytes)),
-                (Some(bytes), Some((first, known))) if bytes != *known => {
-                    let problem = format_args!(
-                        "nothing was changed, because {first} and {} have different keys in {PATH}. Remove the one that the remote \
-                         nodes don't have",
-                        member.name
-                    );
-                    return Err(CommandError::new(status::INCOMPLETE, problem));
-                }
-                _ => {}
+            if let Some(key) = Self::of(member.machine, is_dry_run)? {
+                return Ok(key);
             }
         }
-        Ok(Self { bytes: found.map_or_else(new_key, |(_, bytes)| Ok(bytes))?, is_dry_run })
+        Ok(Self { bytes: new_key()?, is_dry_run })
     }
 
-    /// Fails if a machine has another key. It may belong to another cluster.
-    pub(super) fn refuse_other_key(&self, member: Member<'_>) -> Result<(), CommandError> {
-        if read(member.machine)?.is_none_or(|bytes| bytes == self.bytes) {
+    /// Fails if another cluster uses a machine with its own key.
+    fn refuse_foreign(&self, member: Member<'_>) -> Result<(), CommandError> {
+        if read(member.machine)?.is_none_or(|bytes| bytes == self.bytes) || !Setup::of(member.machine)?.is_managed() {
             return Ok(());
         }
-        let problem = format_args!(
-            "nothing was changed, because {} has another key in {PATH}. --force replaces it, and keeps a copy",
-            member.name
-        );
+        let problem = format_args!("nothing was changed, because {} has another key, and a cluster manages it", member.name);
         Err(CommandError::new(status::INCOMPLETE, problem))
     }
 
-    /// Writes the key on a machine, unless it is there. Returns whether it was missing.
+    /// Writes the key on a machine, unless it is there. Another one is kept as a copy. Returns whether it was missing.
     pub(super) fn install(&self, member: Member<'_>) -> Result<bool, CommandError> {
         if read(member.machine)?.as_ref() == Some(&self.bytes) {
             return Ok(false);
@@ -78,16 +74,11 @@ impl RemoteKey {
 }
 
 /// `pengine cluster remote-key`: gives the key to all nodes, and to the machines at some addresses.
-pub(super) fn hand_out(
-    members: &[Member<'_>],
-    addresses: &[String],
-    is_forced: bool,
-    is_dry_run: bool,
-) -> Result<(), CommandError> {
+pub(super) fn hand_out(members: &[Member<'_>], addresses: &[String], is_dry_run: bool) -> Result<(), CommandError> {
     let key = RemoteKey::of_cluster(members, is_dry_run)?;
     let others: Vec<Member<'_>> =
         addresses.iter().map(|name| Member { name, machine: Machine { address: Some(name) } }).collect();
-    others.iter().filter(|_| !is_forced).try_for_each(|other| key.refuse_other_key(*other))?;
+    others.iter().try_for_each(|other| key.refuse_foreign(*other))?;
     let written = members.iter().chain(&others).map(|member| key.install(*member)).collect::<Result<Vec<bool>, _>>()?;
     if written.contains(&true) { Ok(()) } else { print_line("Nothing to do: all of these machines have the same key") }
 }

@@ -25,9 +25,6 @@ pub(super) struct AddRemoteArgs {
     /// The name of the new node; add its address if the name can't be resolved
     #[arg(value_name = "NODE[=ADDRESS]")]
     node: Node,
-    /// Replace another key on that machine, and keep a copy of it
-    #[arg(long)]
-    force: bool,
 }
 
 impl AddRemoteArgs {
@@ -55,16 +52,10 @@ impl AddRemoteArgs {
         if let Some(obstacle) = setup.remote_obstacle() {
             return refuse(format!("{name}: {obstacle}"));
         }
-        if setup.is_active("pengined")
-            || setup.is_active("pacemaker")
-            || setup.number("remote-hosts").is_some_and(|hosts| hosts > 0)
-        {
+        if setup.is_managed() {
             return refuse(format!("a cluster manages {address} already. Take the machine out of that cluster first"));
         }
         let key = RemoteKey::of_cluster(members, is_dry_run)?;
-        if !self.force {
-            key.refuse_other_key(remote)?;
-        }
         for member in members.iter().chain([&remote]) {
             key.install(*member)?;
         }

@@ -66,6 +66,11 @@ impl Setup {
             .then_some("sbd runs, and pengined doesn't support it on remote nodes. Disable it, and use a fence device")
     }
 
+    /// Whether it is a running cluster node, or a remote node with a host.
+    pub(super) fn is_managed(&self) -> bool {
+        self.is_active("pengined") || self.is_active("pacemaker") || self.number("remote-hosts").is_some_and(|hosts| hosts > 0)
+    }
+
     /// The unit of its remote daemon, if it has one. One that runs comes first.
     pub(super) fn remote_unit(&self) -> Option<&'static str> {
         let units = ["pengine-remoted", STOCK_REMOTE_UNIT];

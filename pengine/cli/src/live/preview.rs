@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use pengine::check::{self, Finding};
 use pengine::cib::{ElementId, ElementRef};
+use pengine::record::configured_remotes;
 use pengine::{Cib, Settings, Severity, Snapshot, schedule};
 use pengine_control::{Change, ClientError, NodeChange, Refusal, Reply, Request, ResourceChange, exit_status};
 use pengine_host::agents::{AgentCatalog, Remark, RemarkKind};
@@ -58,7 +59,10 @@ impl Preview {
         let settings = Settings { now: real_now(), ..Settings::default() };
         let nodes = |cib: &Cib, is_unclean: bool| -> BTreeSet<String> {
             let all = Snapshot::read(cib, &settings).status().nodes.into_iter();
-            all.filter(|node| node.unclean == is_unclean).map(|node| node.name).collect()
+            // A remote node is connected again instead.
+            let remotes = configured_remotes(cib.root());
+            let members = all.filter(|node| remotes.iter().all(|remote| remote.name != node.name));
+            members.filter(|node| node.unclean == is_unclean).map(|node| node.name).collect()
         };
         nodes(&after, true).intersection(&nodes(&before, false)).cloned().collect()
     }

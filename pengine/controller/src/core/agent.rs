@@ -40,7 +40,7 @@ impl Agent {
     /// Whether it stands for the connection to a remote node. No program has this name: the daemon does its work.
     #[must_use]
     pub fn is_connection(&self) -> bool {
-        pengine::record::is_connection_agent(self.class.as_str(), self.provider.as_deref(), &self.name)
+        pengine::agent::is_connection_agent(self.class.as_str(), self.provider.as_deref(), &self.name)
     }
 }
 

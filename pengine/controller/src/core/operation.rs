@@ -115,7 +115,7 @@ impl Operation {
 
     /// Whether it is for the connection to a remote node, which has the name of the resource.
     pub(crate) fn is_connection(&self) -> bool {
-        pengine::record::is_connection_agent(&self.class, self.provider.as_deref(), &self.kind)
+        pengine::agent::is_connection_agent(&self.class, self.provider.as_deref(), &self.kind)
     }
 
     /// The resource that runs the guest or bundle node which this operation connects or runs on.

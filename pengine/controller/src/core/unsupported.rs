@@ -74,7 +74,7 @@ pub fn unsupported(cib: &Cib) -> Vec<Unsupported> {
 
 fn is_remote_connection(primitive: ElementRef<'_>) -> bool {
     let text = |name| primitive.attr(name).unwrap_or_default();
-    pengine::record::is_connection_agent(text("class"), primitive.attr("provider"), text("type"))
+    pengine::agent::is_connection_agent(text("class"), primitive.attr("provider"), text("type"))
 }
 
 fn is_guest(resource: ElementRef<'_>) -> bool {

@@ -7,6 +7,7 @@ mod advice;
 mod attributes;
 #[cfg(feature = "check")]
 mod check;
+mod connection;
 mod metadata;
 mod name;
 mod needs;
@@ -19,6 +20,8 @@ pub use advice::{AdvisedOperation, advised_operations};
 pub use attributes::{AfterStop, AgentAttribute};
 #[cfg(feature = "check")]
 pub use check::{AgentFinding, check};
+#[doc(hidden)]
+pub use connection::is_connection_agent;
 pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, ValueType};
 pub use name::{AgentClass, AgentName, AgentNameError};
 pub(crate) use needs::{Need, has_need};

@@ -2,6 +2,7 @@
 
 use std::cmp::Ordering;
 
+use crate::agent::is_connection_agent;
 use crate::cib::{ElementId, ElementRef, NameValues, Score, compare_names};
 use crate::model::{Cluster, Node, NodeId, NodeKind, SchedulerState};
 use crate::read::resources::connection_element::Connection;
@@ -84,14 +85,6 @@ pub(super) fn create_implicit_nodes(run: &mut SchedulerState<'_>) -> Vec<Element
 pub(crate) fn is_connection(element: ElementRef<'_>) -> bool {
     let text = |name| element.attr(name).unwrap_or_default();
     is_connection_agent(text("class"), element.attr("provider"), text("type"))
-}
-
-/// Whether an agent is `ocf:pacemaker:remote`.
-#[must_use]
-pub fn is_connection_agent(class: &str, provider: Option<&str>, kind: &str) -> bool {
-    kind.eq_ignore_ascii_case("remote")
-        && class.eq_ignore_ascii_case("ocf")
-        && provider.is_some_and(|provider| provider.eq_ignore_ascii_case("pacemaker"))
 }
 
 /// Creates the guest node that a resource launches, and its connection. Only the text of the meta-attributes counts, not rules;

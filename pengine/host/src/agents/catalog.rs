@@ -164,7 +164,7 @@ impl AgentCatalog {
 
 /// Whether an agent stands for the connection to a remote node, which needs no program.
 fn is_connection(agent: &AgentName) -> bool {
-    pengine::record::is_connection_agent(&agent.class.to_string(), agent.provider.as_deref(), &agent.type_name)
+    pengine::agent::is_connection_agent(&agent.class.to_string(), agent.provider.as_deref(), &agent.type_name)
 }
 
 /// The agent of a primitive. `None` if it has none of its own, because it uses a template.

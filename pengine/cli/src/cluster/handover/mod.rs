@@ -16,6 +16,7 @@ use pengine::Cib;
 
 pub(super) use self::manager::Manager;
 use self::record::Record;
+pub(super) use self::remotes::hosts;
 use self::state::MAINTENANCE;
 use super::super::{CommandError, status};
 use super::machine::{Machine, Member};

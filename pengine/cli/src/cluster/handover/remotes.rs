@@ -15,7 +15,7 @@ use super::state::settings;
 const HOLD: &str = "pengine-handover-";
 
 /// The connected remote nodes of all kinds, each with the node that runs its connection.
-pub(super) fn hosts(cib: &Cib) -> BTreeMap<String, String> {
+pub(in crate::cluster) fn hosts(cib: &Cib) -> BTreeMap<String, String> {
     let remotes: BTreeSet<String> = configured_remotes(cib.root()).into_iter().map(|remote| remote.name).collect();
     if remotes.is_empty() {
         return BTreeMap::new();

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use smol_str::SmolStr;
 
+use crate::agent::is_connection_agent;
 use crate::read::history::matching::base_name;
-use crate::read::nodes::is_connection_agent;
 use crate::transition::{ElementKind, GraphAction, Synapse, Transition};
 
 /// One step of a plan.

@@ -16,7 +16,6 @@ pub use crate::actions::digest::WITHHELD;
 pub use crate::actions::digest::parameter_digest;
 pub use crate::cib::is_instance;
 #[doc(hidden)]
-pub use crate::read::nodes::is_connection_agent;
 #[doc(hidden)]
 pub use failure::{AWAITED_DAEMON, FAILED_FENCING};
 pub use failure::{Failure, last_failure_entry, remembers_failures};

@@ -3,6 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use super::{EditError, REFERENCES, find};
+use crate::agent::is_connection_agent;
 use crate::cib::edit::is_resource;
 use crate::cib::{EditableCib, ElementId, ElementRef};
 use crate::crm_language::command::CommandKind;
@@ -17,6 +18,7 @@ pub fn remove(cib: &mut EditableCib, ids: &[String]) -> Result<Vec<String>, Edit
     let named: Vec<(CommandKind, ElementId)> = ids.iter().map(|id| find(cib, id)).collect::<Result<_, _>>()?;
     let mut removed = Vec::new();
     let mut open: Vec<ElementId> = named.into_iter().map(|(_, element)| element).collect();
+    open.extend(ids.iter().flat_map(|id| of_remote_node(cib, id)));
     open.reverse();
     while let Some(element) = open.pop() {
         let at = cib.element(element);
@@ -32,9 +34,23 @@ pub fn remove(cib: &mut EditableCib, ids: &[String]) -> Result<Vec<String>, Edit
             open.push(parent);
         }
     }
+    removed.dedup();
     let gone: FxHashSet<String> = removed.iter().cloned().collect();
     removed.extend(remove_references(cib, &gone));
     Ok(removed)
+}
+
+/// If a name is that of a remote node: its connection, its entry among the nodes, and the constraints and fencing levels about it.
+fn of_remote_node(cib: &EditableCib, name: &str) -> Vec<ElementId> {
+    let in_section = |section| cib.section(section).into_iter().flat_map(ElementRef::children);
+    let is_connection = |at: &ElementRef<'_>| {
+        at.id() == Some(name)
+            && is_connection_agent(at.attr("class").unwrap_or_default(), at.attr("provider"), at.attr("type").unwrap_or_default())
+    };
+    let Some(connection) = in_section("resources").find(is_connection) else { return Vec::new() };
+    let others = ["nodes", "constraints", "fencing-topology"].into_iter().flat_map(in_section);
+    let about_it = others.filter(|at| ["uname", "node", "target"].into_iter().any(|attribute| at.attr(attribute) == Some(name)));
+    std::iter::once(connection).chain(about_it).map(ElementRef::element_id).collect()
 }
 
 /// Removes constraints and tags that name removed elements. Sets lose only the members that are gone.
