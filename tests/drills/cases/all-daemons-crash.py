@@ -1,6 +1,7 @@
-"""With a short node-pending-timeout, a node whose daemon alone stays away is fenced before its service starts elsewhere.
+"""With a short node-pending-timeout, a node without a daemon is fenced before its service starts elsewhere.
 
-Situation: the daemons of all nodes are killed at once, and those of n1 and n2 start again. Corosync and web go on running on n3.
+Situation: the daemons of all nodes are killed at once, and those of n1 and n2 start again.
+Corosync and web keep running on n3.
 Right result: n3 is fenced, and only then web starts elsewhere.
 Rules: NODE-6 (a pending node is fenced after its timeout), NODE-7 (new daemons wait dc-deadtime).
 """

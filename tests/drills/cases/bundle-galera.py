@@ -70,7 +70,8 @@ BUNDLE = f"""
 """
 SQL = "mariadb --no-defaults --batch --skip-column-names --connect-timeout=2 --user=client"
 CLIENT = f"""id=0; while sleep 0.1; do id=$((id + 1))
-    timeout 5 {SQL} --host=192.0.2.$((id % 3 + 1)) -e "insert into shop.sales values ($id)" && echo $id >>/srv/acknowledged
+    timeout 5 {SQL} --host=192.0.2.$((id % 3 + 1)) -e "insert into shop.sales values ($id)" &&
+        echo $id >>/srv/acknowledged
 done"""
 
 

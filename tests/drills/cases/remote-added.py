@@ -41,4 +41,6 @@ def steps(c):
     c.admin("n1", "resource clear web --wait")
     c.admin("n1", "configure delete r1 --wait")
     c.wait_running("web", "n1")
-    c.wait(lambda: "r1" not in c.run("n2", "crm_mon --one-shot --include nodes --exclude failures"), "r1 is still listed")
+    c.wait(
+        lambda: "r1" not in c.run("n2", "crm_mon --one-shot --include nodes --exclude failures"), "r1 is still listed"
+    )

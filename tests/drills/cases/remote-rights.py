@@ -21,7 +21,7 @@ location other-home other 100: n1
 """
 FORBIDDEN = [
     """cibadmin --modify --allow-create --scope resources --xml-text '<primitive id="x" class="lsb" type="x"/>'""",
-    """cibadmin --modify --allow-create --scope configuration --xml-text '<alerts><alert id="x" path="/x"/></alerts>'""",
+    """cibadmin --modify --allow-create --scope configuration -X '<alerts><alert id="x" path="/x"/></alerts>'""",
     """cibadmin --delete --xml-text '<primitive id="power"/>'""",
     "crm_resource --resource web --set-parameter level --parameter-value 2",
     "crm_resource --resource other --ban --node n1",

@@ -20,7 +20,9 @@ def steps(site):
     refusal = site.attempt("alice", "pengine cluster add-remote dave=192.0.2.3")
     site.expect(refusal.returncode == 1 and "has no remote daemon" in refusal.stdout, str(refusal))
 
-    site.run("dave", "apt-get remove --yes pacemaker pacemaker-remote pacemaker-cli-utils; cp /shared/new/remote/*.deb /")
+    site.run(
+        "dave", "apt-get remove --yes pacemaker pacemaker-remote pacemaker-cli-utils; cp /shared/new/remote/*.deb /"
+    )
     follow("Prepare the machine", "dave")
     for name in ["bob", "dave"]:  # as Debian's packages of Pacemaker do
         site.run(name, "head --bytes=4096 /dev/urandom >/etc/pacemaker/authkey")
@@ -32,7 +34,9 @@ def steps(site):
     site.expect("dave" in site.run("bob", "pengine cluster doctor"), "doctor doesn't examine dave")
 
     site.run("dave", "cp /shared/units/fork.service /etc/systemd/system; systemctl daemon-reload")
-    site.run("alice", "pengine configure primitive --force unit systemd:fork meta target-role=Stopped op monitor interval=5s")
+    site.run(
+        "alice", "pengine configure primitive --force unit systemd:fork meta target-role=Stopped op monitor interval=5s"
+    )
     site.run("alice", "pengine configure location unit-only unit rule -inf: '#uname' ne dave")
     site.run("alice", "pengine resource start unit --wait")
     process = site.run("dave", "systemctl show --property MainPID fork")

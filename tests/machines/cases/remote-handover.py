@@ -4,8 +4,9 @@ BOTH = ["alice", "bob"]
 TLS = "PCMK_tls_priorities=NORMAL:+ECDHE-PSK"
 # The machines have neither overlays nor control groups to hand out.
 PODMAN = r"""
-printf '[storage]\ndriver = "vfs"\ngraphroot = "/var/lib/containers"\nrunroot = "/run/containers"\n' >/etc/containers/storage.conf
-printf '[containers]\ncgroups = "disabled"\nkeyring = false\ndefault_ulimits = []\n' >/etc/containers/containers.conf
+cd /etc/containers
+printf '[storage]\ndriver = "vfs"\ngraphroot = "/var/lib/containers"\nrunroot = "/run/containers"\n' >storage.conf
+printf '[containers]\ncgroups = "disabled"\nkeyring = false\ndefault_ulimits = []\n' >containers.conf
 mkdir /tmp/image; cd /tmp/image; mkdir -p etc/libqb etc/pacemaker tmp run var/run var/lib/pacemaker/cores
 touch etc/libqb/force-filesystem-sockets; echo {tls} >etc/pacemaker/pcmk-init.env
 cp -P /bin /sbin /lib /lib64 .; cp -a /etc/passwd /etc/group /etc/alternatives etc; cp /shared/pacemaker-remoted .
@@ -41,7 +42,9 @@ def start_pacemaker(site):
     site.boot(*BOTH)
     site.boot("dave", packages=None)
     site.write("Noted", AGENT)
-    site.run("dave", "apt-get install --yes --no-install-recommends pacemaker-remote; cp /usr/sbin/pacemaker-remoted /shared")
+    site.run(
+        "dave", "apt-get install --yes --no-install-recommends pacemaker-remote; cp /usr/sbin/pacemaker-remoted /shared"
+    )
     site.follow_guide("Make a cluster", "alice")
     site.run("dave", f"rm -f /etc/pacemaker/authkey; echo {TLS} >>/etc/default/pacemaker")
     site.run("alice", "pengine cluster remote-key 192.0.2.3")

@@ -11,7 +11,9 @@ FIRST_SEED = 20000
 REMOTES = ["r1", "r2", "r3"]
 AGENTS = {
     "Scored": """#!/bin/sh
-case $1 in start | monitor) [ "$1" = monitor ] && [ ! -e /run/drill/db.state ] || crm_attribute --promotion --update 10 ;; esac
+if [ "$1" = start ] || { [ "$1" = monitor ] && [ -e /run/drill/db.state ]; }; then
+    crm_attribute --promotion --update 10
+fi
 exec /usr/lib/ocf/resource.d/drill/Trace "$@"
 """
 }
@@ -66,7 +68,15 @@ class Storm:
     def play(self) -> None:
         c = self.c
         c.start(inner="g1", app="r1", db="r1 r2 r3")
-        events = [self.harm_node, self.harm_node, self.harm_remote, self.harm_guest, self.crash, self.change, self.change]
+        events = [
+            self.harm_node,
+            self.harm_node,
+            self.harm_remote,
+            self.harm_guest,
+            self.crash,
+            self.change,
+            self.change,
+        ]
         for _ in range(self.random.randint(8, 14)):
             self.random.choice(events)()
             self.pass_time(self.random.choice([0, 0.5, 1, 3, 6, 10]))
@@ -166,7 +176,10 @@ class Storm:
         while True:
             self.c.watch(0.1)
             now = time.monotonic()
-            due, self.later = [work for at, work in self.later if at <= now], [job for job in self.later if job[0] > now]
+            due, self.later = (
+                [work for at, work in self.later if at <= now],
+                [job for job in self.later if job[0] > now],
+            )
             for work in due:
                 work()
             for machine in self.c.nodes + REMOTES:
