@@ -64,6 +64,8 @@ class Storm:
         self.down_since: dict[str, float] = {}
         self.cut: set[str] = set()
         self.frozen: set[str] = set()
+        self.leaving: set[str] = set()  # a second SIGTERM would end their daemons at once
+        self.unavailable: set[str] = set()  # the nodes that have been away or in standby
 
     def play(self) -> None:
         c = self.c
@@ -92,12 +94,26 @@ class Storm:
         self.excused.add(machine)
         self.c.may_fence(*self.faulty)
 
+    def note_unavailable(self, machine: str) -> None:
+        """A remote node with services is fenced if its host is lost, and no node is left for its connection."""
+        self.unavailable.add(machine)
+        if self.unavailable >= set(self.c.nodes):
+            for remote in REMOTES:
+                self.blame(remote)
+
     def healthy(self, machines: list[str]) -> list[str]:
-        return [machine for machine in machines if self.c.runs(machine) and machine not in self.cut | self.frozen]
+        return [
+            machine
+            for machine in machines
+            if self.c.runs(machine) and machine not in self.cut | self.frozen | self.leaving
+        ]
 
     def harm(self, machine: str, kinds: list[str]) -> str:
         c, kind = self.c, self.random.choice(kinds)
-        if kind != "TERM":
+        self.note_unavailable(machine)
+        if kind == "TERM":
+            self.leaving.add(machine)
+        else:
             self.blame(machine)
         if kind == "power":
             c.power_off(machine)
@@ -141,6 +157,8 @@ class Storm:
 
     def harm_guest(self) -> None:
         if self.c.runs("g1"):
+            if host := self.c.read("g1/host").strip():
+                record(f"{host} vm crashes")
             self.c.power_off("g1")
 
     def crash(self) -> None:
@@ -157,6 +175,7 @@ class Storm:
             self.command(f"crm_resource --resource {target} --move --node {node}")
             return self.after(8, lambda: self.command(f"crm_resource --resource {target} --clear"))
         if kind == "standby":
+            self.note_unavailable(target)
             # With several nodes in standby, none may be left for the connections.
             self.excused.update([target] if target == remote else REMOTES)
         self.command(f"crm_attribute --node {target} --name {kind} --update true")
@@ -194,6 +213,7 @@ class Storm:
             self.down_since.pop(machine, None)
         elif now - self.down_since.setdefault(machine, now) > (2 if c.is_on(machine) else 12):
             self.frozen.discard(machine)
+            self.leaving.discard(machine)
             if not c.is_on(machine):
                 self.cut.discard(machine)
                 c.boot(machine, corosync=False)
