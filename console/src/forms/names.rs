@@ -35,7 +35,13 @@ pub(super) fn nodes(cib: &EditableCib) -> impl Iterator<Item = ElementRef<'_>> {
 }
 
 pub(super) fn node_names(cib: &EditableCib) -> Vec<&str> {
-    nodes(cib).filter_map(|node| node.attr("uname")).collect()
+    let mut names: Vec<&str> = nodes(cib).filter_map(|node| node.attr("uname")).collect();
+    // A remote node has an entry only if it has attributes.
+    let remotes = pengine::record::configured_remotes(cib.root());
+    let connections = outermost(cib).filter_map(ElementRef::id).filter(|id| remotes.iter().any(|remote| remote.name == *id));
+    let unlisted: Vec<&str> = connections.filter(|id| !names.contains(id)).collect();
+    names.extend(unlisted);
+    names
 }
 
 pub(super) fn is_device(element: &ElementRef<'_>) -> bool {

@@ -39,6 +39,10 @@ def steps(c):
     c.expect(c.where("web") == ["r1"], "--wait returns before web has moved")
 
     c.admin("n1", "resource clear web --wait")
+    c.expect("no node" not in c.admin("n1", "configure location web-there web 50: r1 --wait"), "r1 is unknown")
+    c.admin("n1", "node maintenance r1 on --wait")
+    c.expect(c.attempt("n1", "pengine configure delete r1").status, "r1 is deleted in maintenance")
+    c.admin("n1", "node maintenance r1 off --wait")
     c.admin("n1", "configure delete r1 --wait")
     c.wait_running("web", "n1")
     c.wait(

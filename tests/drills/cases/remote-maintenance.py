@@ -25,7 +25,9 @@ def steps(c):
     c.forbid(".. web (start|stop) begins", "web is disturbed")
     c.run("n1", "crm_attribute --node r1 --name maintenance --update true && crm_resource --wait")
     c.stop_daemon("r1")
-    c.watch(6)
+    c.watch(6 if c.under_pacemaker else 25)  # longer than a start of the connection on each node
+    if not c.under_pacemaker:
+        c.expect(c.attempt("n1", "pengine configure delete r1").status, "r1 is deleted while web runs there")
     c.start_daemon("r1")
     c.run("n1", "crm_attribute --node r1 --name maintenance --delete")
     c.wait_online("r1")

@@ -80,6 +80,7 @@ def steps(site):
     before = state()
     site.run("alice", "pengine cluster adopt")
     is_undisturbed("/var/lib/pengine/tools/")
+    site.run("dave", "crm_resource --resource worker --locate | grep 'running on: dave'")
     site.run("bob", "pengine cluster hand-back")
     is_undisturbed("")
     site.run("alice", "! cibadmin --query | grep pengine-")

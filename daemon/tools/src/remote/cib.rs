@@ -1,7 +1,7 @@
 //! The IPC services for the CIB (REMOTE-50, REMOTE-51).
 
 use pengine::Cib;
-use pengine::cib::{ElementId, ElementRef, FEATURE_SET, write_xml};
+use pengine::cib::{ElementId, ElementRef, write_xml};
 use pengine_control::exit_status;
 use pengine_controller::core::change::SECTIONS;
 use pengine_controller::core::{section, set_own_schema};
@@ -13,6 +13,8 @@ use crate::xml::element;
 
 /// The tools of Pacemaker 2.1 fail with a newer schema.
 const SCHEMA: &str = "pacemaker-3.9";
+/// That of Pacemaker 2.1.5. The tools of 3.0 take a CIB with a newer one than theirs for empty.
+const FEATURE_SET: &str = "3.16.1";
 /// The longest `XPath` expression. Those of the tools have less than 1,000 characters.
 const LONGEST_EXPRESSION: usize = 2_000;
 

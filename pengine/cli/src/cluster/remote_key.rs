@@ -80,5 +80,11 @@ pub(super) fn hand_out(members: &[Member<'_>], addresses: &[String], is_dry_run:
         addresses.iter().map(|name| Member { name, machine: Machine { address: Some(name) } }).collect();
     others.iter().try_for_each(|other| key.refuse_foreign(*other))?;
     let written = members.iter().chain(&others).map(|member| key.install(*member)).collect::<Result<Vec<bool>, _>>()?;
-    if written.contains(&true) { Ok(()) } else { print_line("Nothing to do: all of these machines have the same key") }
+    match written.iter().rposition(|is_written| *is_written) {
+        None => print_line("Nothing to do: all of these machines have the same key"),
+        Some(last) if last >= members.len() => {
+            print_line("Next: restart pacemaker_remote where it runs, because it keeps its old key")
+        }
+        Some(_) => Ok(()),
+    }
 }

@@ -1,15 +1,18 @@
 //! `pengine cluster add-remote`: prepares a machine, and adds it to the running cluster as a remote node.
 
 use clap::Args;
-use pengine::Cib;
 use pengine::cib::ElementRef;
 use pengine::crm_language::quote_word;
+use pengine::fencing::FenceSetup;
 use pengine::record::configured_remotes;
+use pengine::{Cib, Settings};
 use pengine_host::agents::parameters_of;
 
 use super::super::live::remote_addition::Addition;
+use super::super::output::print_message;
 use super::super::socket::SocketArg;
-use super::super::{CommandError, status};
+use super::super::{CommandError, real_now, status};
+use super::handover::Manager;
 use super::machine::{Machine, Member};
 use super::node::Node;
 use super::print_line;
@@ -34,8 +37,9 @@ impl AddRemoteArgs {
         if self.node.addresses.len() > 1 {
             return Err(CommandError::new(status::USAGE, "a remote node has only one address"));
         }
-        if members.iter().any(|member| member.name.eq_ignore_ascii_case(name) || member.machine.address == Some(address)) {
-            return refuse(format!("{name} is a cluster node already"));
+        let is_same = |member: &&Member<'_>| member.name.eq_ignore_ascii_case(name) || member.machine.address == Some(address);
+        if let Some(member) = members.iter().find(is_same) {
+            return refuse(format!("the cluster node {} has this name or address", member.name));
         }
         // With reconnect_interval, a node that was fenced comes back by itself.
         let text = format!(
@@ -67,6 +71,15 @@ impl AddRemoteArgs {
             }
             remote.machine.text(&format!("systemctl enable {unit} && systemctl restart {unit}"))?;
             print_line(&format!("Started {unit} on {name}"))?;
+        }
+        let fencing = FenceSetup::read(
+            &Manager::Pengined.cib(Machine { address: None })?,
+            &Settings { now: real_now(), ..Settings::default() },
+        );
+        if fencing.candidates(name).next().is_none() {
+            print_message(&format!(
+                "no fence device can fence {name}. Add it to one, or its resources can't be recovered when it fails"
+            ));
         }
         addition.make(is_dry_run)
     }

@@ -202,7 +202,9 @@ impl Goals<'_> {
     pub(super) fn lost(&self, name: &str) -> Option<Miss> {
         let is_online =
             |status: &ClusterStatus| status.nodes.iter().any(|node| node.online && node.name.eq_ignore_ascii_case(name));
-        (is_online(self.before) && !is_online(&self.after.status)).then(|| Miss::NodeLost(name.to_owned()))
+        let is_removed = self.after.status.nodes.iter().all(|node| !node.name.eq_ignore_ascii_case(name));
+        let is_wanted = is_removed || crate::core::RemoteState::of(self.cib, name).is_some_and(|remote| remote.is_disconnected());
+        (is_online(self.before) && !is_online(&self.after.status) && !is_wanted).then(|| Miss::NodeLost(name.to_owned()))
     }
 
     /// Says so if these instances are on lost nodes only.

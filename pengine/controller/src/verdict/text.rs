@@ -247,7 +247,7 @@ impl fmt::Display for Remedy {
             Self::ShowTickets => pengine_command(&["ticket", "list"]),
             Self::RestoreQuorum => "start the other nodes, or fix the network between them".to_owned(),
             Self::StartOrUnlist { node } => format!("start pengined on {node}, or take it out of corosync's list"),
-            Self::StartBeforeManaging { node } => format!("start pengined on {node} before you end the maintenance"),
+            Self::StartBeforeManaging { node } => format!("start the daemon on {node} before you end the maintenance"),
             Self::RepairOrUnmanage => {
                 "repair these services, or make them unmanaged so that they go on without the daemon".to_owned()
             }

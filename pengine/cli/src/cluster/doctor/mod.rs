@@ -5,10 +5,11 @@ mod times;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::Cib;
+use pengine::fencing::FenceSetup;
 use pengine::record::configured_remotes;
+use pengine::{Cib, Settings};
 
-use super::super::{CommandError, status};
+use super::super::{CommandError, real_now, status};
 use super::handover::Manager;
 use super::machine::{Machine, Member};
 use super::print_line;
@@ -33,7 +34,15 @@ pub(super) fn run(members: &[Member<'_>]) -> Result<u8, CommandError> {
     }
     let mut names: Vec<&str> = members.iter().map(|member| member.name).collect();
     let remotes = addresses(&cib);
+    let fencing = FenceSetup::read(&cib, &Settings { now: real_now(), ..Settings::default() });
+    let has_devices = members.iter().any(|member| fencing.candidates(member.name).next().is_some());
     for (name, address) in &remotes {
+        if has_devices && fencing.candidates(name).next().is_none() {
+            problems
+                .entry("no fence device can fence it, so its resources can't be recovered".to_owned())
+                .or_default()
+                .insert(name);
+        }
         // Many sites allow no ssh to their remote nodes. Connecting to their daemons would get them fenced (REMOTE-29).
         match Setup::of(Machine { address: Some(address) }) {
             Ok(setup) => {

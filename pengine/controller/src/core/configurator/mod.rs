@@ -30,6 +30,7 @@ use super::journal::{record_request, record_state_before};
 use super::known_nodes::Reconciliation;
 use super::members::changes::{forget_removed_nodes, note_quorum_panic};
 use super::option::align_renamed_options;
+use super::remotes::removal::check_removed_remotes;
 use super::storable::check_configuration;
 use super::{Address, Answer, Authority, Caller, Checks, CoreOutput, StartState, StateChange, StuckRemoval, Terms};
 use guard::check_findings;
@@ -262,6 +263,9 @@ impl Configurator {
                     check_draft_of_remote(context, remote, &draft)?;
                 }
                 check_findings(context, &pending, &draft)?;
+                if pending.terms.checks != guard::Checks::Nothing {
+                    check_removed_remotes(context, &draft.cib, matches!(pending.stage, Stage::Requested))?;
+                }
                 check_stoppable(context, &pending, &draft.cib).map(|()| draft)
             };
             match draft(context, &pending.change).and_then(check) {

@@ -4,6 +4,7 @@
 pub(super) mod channel;
 pub(super) mod connections;
 pub(super) mod planning;
+pub(super) mod removal;
 pub(super) mod state;
 
 use pengine::careful::Idleness;
@@ -11,6 +12,7 @@ use pengine::record::ConfiguredRemote;
 
 use super::attributes::drop_hidden_attributes;
 use super::context::Context;
+use super::executor::failure_counts::clear_fail_counts;
 use super::shared::{RemotesChange, SharedChange};
 use super::status_change::StatusChange;
 use super::unsupported::Unsupported;
@@ -106,6 +108,7 @@ pub(super) fn forget_removed(context: &mut Context) {
     let is_removed = |remote: &RemoteState<'_>| remote.host().is_none() && !context.document.defines_remote(remote.name());
     let removed = RemoteState::all(context.document.cib()).filter(is_removed).filter(|remote| !remote.is_up());
     for node in removed.map(|remote| remote.name().to_owned()).collect::<Vec<_>>() {
+        clear_fail_counts(context, &node, None);
         // For a history of its connection, the scheduler would make up a node that nobody has seen, and fence it.
         let hosts = context.document.histories().filter(|(_, history)| history.id() == Some(&node));
         for host in hosts.map(|(host, _)| host.to_owned()).collect::<Vec<_>>() {

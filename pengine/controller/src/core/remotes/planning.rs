@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use pengine::careful::{Idleness, Plan, PlanStep};
+use pengine::Snapshot;
+use pengine::careful::{AgentInput, Idleness, Plan, PlanStep, Verb};
 use pengine::cib::is_true;
 
 use super::state::RemoteState;
@@ -29,6 +30,21 @@ pub(in crate::core) fn retry_left_nodes(context: &mut Context) {
             clear_fail_counts(context, &node, None);
         }
     }
+}
+
+/// Leaves out the starts of connections to nodes in maintenance. Their failure would get these nodes fenced (REMOTE-43).
+pub(in crate::core) fn without_connecting_in_maintenance(context: &Context, plan: Plan) -> Plan {
+    let connects = |step: &PlanStep| {
+        step.verb == Verb::Start
+            && step.call().is_some_and(AgentInput::is_connection)
+            && context.remote(step.primitive()).is_some_and(|remote| remote.is_in_maintenance() && !remote.is_up())
+    };
+    if !plan.steps.iter().any(connects) {
+        return plan;
+    }
+    // The state says so until this plan has run.
+    let nodes = Snapshot::read(context.document.cib(), &context.engine_settings()).status().nodes;
+    plan.without(|step| connects(step) && nodes.iter().any(|node| node.maintenance && node.name == step.primitive()))
 }
 
 /// Whether this partition may fence a remote node. Without quorum it can't know that the others don't use it (REMOTE-33).

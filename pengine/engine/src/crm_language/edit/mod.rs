@@ -52,7 +52,9 @@ pub fn element<'c>(cib: &'c EditableCib, id: &str) -> Option<ElementRef<'c>> {
 /// Finds an element that a command can name.
 fn find(cib: &EditableCib, id: &str) -> Result<(CommandKind, ElementId), EditError> {
     let all = elements(cib);
-    let found = all.iter().find(|&&(kind, element)| id_of(kind, element) == id);
+    // A remote node shares its name with its connection, which is what commands mean.
+    let named = all.iter().filter(|&&(kind, element)| id_of(kind, element) == id);
+    let found = named.min_by_key(|(_, element)| element.name() == "node" && element.attr("type") == Some("remote"));
     found.map(|(kind, element)| (*kind, element.element_id())).ok_or_else(|| {
         let has_part =
             |element: ElementRef<'_>| element.descendants().any(|part| part.attr("id") == Some(id) && defines_id(part));

@@ -60,7 +60,7 @@ impl Loader<'_> {
         let is_known = |name: &str| {
             self.existing.nodes.contains_key(name) || self.existing.nodes.keys().any(|known| known.eq_ignore_ascii_case(name))
         };
-        let node = node.filter(|name| !is_known(name)).map(str::to_owned);
+        let node = node.filter(|name| !is_known(name) && !defines_node(at, name)).map(str::to_owned);
         if let Some(id) = unknown {
             self.fail(command, self.unknown_resource(&id), &id);
         }
@@ -74,4 +74,15 @@ impl Loader<'_> {
             self.fail(command, Problem::UnknownNode { name: name.clone(), nearest }, &name);
         }
     }
+}
+
+/// Whether a resource in the document of a constraint makes a remote, guest or bundle node with this name.
+fn defines_node(constraint: ElementRef<'_>, name: &str) -> bool {
+    let resources = constraint.parent().and_then(|section| section.parent()?.child("resources"));
+    resources.into_iter().flat_map(|all| all.descendants()).any(|at| match at.name() {
+        "primitive" => at.id() == Some(name) && at.attr("type") == Some("remote"),
+        "nvpair" => at.attr("name") == Some("remote-node") && at.attr("value") == Some(name),
+        "bundle" => name.rsplit_once('-').is_some_and(|(id, _)| at.id() == Some(id)),
+        _ => false,
+    })
 }
