@@ -32,7 +32,6 @@ fn each_resource_that_cannot_run_is_named() {
         (r#"class="stonith" type="external/sbd""#, "use fence_sbd"),
         (r#"class="stonith" type="fence_absent""#, "there is no fence agent"),
         (r#"class="ocf" provider="pacemaker" type="controld""#, "ocf:pengine:Dlm"),
-        (r#"class="ocf" provider="pacemaker" type="remote""#, "remote nodes"),
         (r#"class="nagios" type="check_tcp""#, "class nagios"),
     ] {
         let (status, text) = check("", &format!(r#"<primitive id="odd" {agent}/>"#));

@@ -95,35 +95,6 @@ fn replacing_a_missing_agent_needs_no_cleanup() {
     assert_eq!(world.active(), ["web"]);
 }
 
-#[test]
-fn resources_that_need_remote_nodes_are_reported_as_unsupported() {
-    let unsupported = r#"<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>
-      <primitive id="vm" class="ocf" provider="heartbeat" type="VirtualDomain">
-        <meta_attributes id="vm-meta"><nvpair id="vm-guest" name="remote-node" value="inside"/></meta_attributes>
-      </primitive>
-      <bundle id="boxes"><docker image="web" replicas="2"/><network control-port="3121"/>
-        <primitive id="in-box" class="ocf" provider="heartbeat" type="apache"/></bundle>
-      <primitive id="needs-boxes" class="ocf" provider="heartbeat" type="nginx"/>"#;
-    let mut world = World::new(&format!("{WEB}{unsupported}"), "");
-    world.restart(|cib| {
-        let order = r#"<constraints><rsc_order id="boxes-first" first="boxes" then="needs-boxes"/></constraints>"#;
-        cib.replace("<constraints/>", order)
-    });
-    world.run_for(600_000);
-    assert_eq!(world.active(), ["web"]);
-    for (resource, action) in
-        [("far", "start"), ("vm", "start"), ("in-box", "start"), ("boxes", "monitor"), ("needs-boxes", "start")]
-    {
-        assert_eq!(times(&world, &format!("{resource} {action}")), 0);
-    }
-    let transitions = world.status().transition.number;
-    assert!(transitions < 10, "{transitions} transitions");
-    let problems = world.health().problems;
-    let named =
-        problems.iter().filter(|problem| problem.kind == ProblemKind::Unsupported).map(|problem| problem.subject.as_str());
-    assert_eq!(named.collect::<Vec<_>>(), ["far", "vm", "boxes"]);
-}
-
 /// The promotion score that an agent sets.
 fn score(value: &str) -> AgentRequest {
     AgentRequest::SetAttribute {

@@ -88,7 +88,7 @@ impl Life {
     /// Lets some seconds pass.
     fn run(&mut self, seconds: u32) {
         for _ in 0..seconds * 4 {
-            self.now = self.now + Duration::from_millis(250);
+            self.now += Duration::from_millis(250);
             self.cluster.handle(self.now, Event::Tick).unwrap();
             for _ in 0..self.random.usize(..30) {
                 self.open.extend(std::iter::from_fn(|| self.cluster.poll_job()));

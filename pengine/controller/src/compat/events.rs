@@ -12,6 +12,7 @@ use crate::core::{
 
 /// An event for the core.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(clippy::large_enum_variant, reason = "the variants are released")]
 pub enum CoreEvent {
     /// The membership has changed.
     MembershipChanged(Membership),
