@@ -2,6 +2,7 @@
 
 use std::slice;
 
+use pengine::careful::Idleness;
 use pengine::cib::edit::{MoveKind, moves};
 use pengine::cib::is_true;
 use pengine::record::is_instance;
@@ -203,7 +204,9 @@ impl Goals<'_> {
         let is_online =
             |status: &ClusterStatus| status.nodes.iter().any(|node| node.online && node.name.eq_ignore_ascii_case(name));
         let is_removed = self.after.status.nodes.iter().all(|node| !node.name.eq_ignore_ascii_case(name));
-        let is_wanted = is_removed || crate::core::RemoteState::of(self.cib, name).is_some_and(|remote| remote.is_disconnected());
+        let mut states = self.cib.root().children_named("status").flat_map(|status| status.children());
+        let idleness = states.find(|state| state.attr("uname") == Some(name)).and_then(Idleness::of);
+        let is_wanted = is_removed || idleness == Some(Idleness::Disconnected);
         (is_online(self.before) && !is_online(&self.after.status) && !is_wanted).then(|| Miss::NodeLost(name.to_owned()))
     }
 

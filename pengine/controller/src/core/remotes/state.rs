@@ -78,11 +78,6 @@ impl<'c> RemoteState<'c> {
         self.0.attr(MAINTENANCE).is_some_and(is_true)
     }
 
-    /// Whether its connection was stopped on purpose.
-    pub(crate) fn is_disconnected(self) -> bool {
-        self.idleness() == Some(Idleness::Disconnected)
-    }
-
     pub(super) fn idleness(self) -> Option<Idleness> {
         Idleness::of(self.0)
     }
