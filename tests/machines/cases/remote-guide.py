@@ -58,6 +58,7 @@ def steps(site):
     wait_on_dave("worker", "unit")
     site.expect(site.fenced() == ["dave"], f"fenced: {site.fenced()}")
 
+    site.run("alice", "pengine resource delete unit --wait")  # only dave has it
     follow("Remove it", "alice")
-    site.run("dave", "! systemctl is-active fork")
+    site.run("dave", "[ ! -e /run/resource-agents/Dummy-worker.state ]")
     site.expect(site.fenced() == ["dave"], f"fenced: {site.fenced()}")
