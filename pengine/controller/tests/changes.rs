@@ -268,3 +268,39 @@ fn a_restart_that_could_not_begin_is_refused() {
     assert!(error.contains("web is in the way"), "{error}");
     assert_eq!(world.change(Change::manage("web", true)), NOTHING);
 }
+
+/// `db` runs on `a`, and `web` on `b`, which is lost and can't be fenced.
+fn with_failing_fencing(config: ConfigBuilder) -> World {
+    let mut world = World::running(config.resources([vm("db"), vm("web")]).prefer("db", "a", 100).prefer("web", "b", 100));
+    world.machines.broken.insert("fence b".to_owned());
+    world
+}
+
+fn lose_b(world: &mut World) {
+    world.tell(Event::members(["a", "c"], true));
+    world.run_for(secs(2));
+}
+
+#[test]
+fn a_restart_behind_a_failing_fencing_is_refused() {
+    let mut world = with_failing_fencing(three());
+    lose_b(&mut world);
+    let error = world.cluster.apply(world.now, Change::restart("db")).unwrap_err().to_string();
+    assert!(error.contains("waits for the fencing of b"), "{error}");
+    world.machines.broken.clear();
+    assert!(world.run_for(secs(100)).iter().all(|work| !work.contains("db")));
+}
+
+#[test]
+fn the_status_names_what_else_is_in_the_way_of_a_takeover() {
+    let mut world =
+        with_failing_fencing(three().resource(vm("proxy")).prefer("proxy", "c", 100).order(start("web"), start("proxy")));
+    world.change(Change::manage("proxy", false));
+    lose_b(&mut world);
+    let problems: Vec<String> = world.cluster.status().problems.iter().map(ToString::to_string).collect();
+    let names_proxy = problems.iter().any(|text| text.starts_with("web should start") && text.contains("proxy is in the way"));
+    assert!(problems.iter().any(|text| text.contains("the last attempt failed")), "{problems:#?}");
+    world.machines.broken.clear();
+    let is_taken_over = world.run_for(secs(100)).iter().any(|work| work.starts_with("start web"));
+    assert_ne!(names_proxy, is_taken_over, "{problems:#?}");
+}

@@ -211,3 +211,15 @@ fn random_faults_never_disturb_a_healthy_remote_node() {
         assert_eq!(life.log.iter().filter(|line| line.starts_with("start keep")).count(), 1, "{:#?}", life.log);
     }
 }
+
+#[test]
+fn a_fenced_remote_node_that_stays_off_is_named_once() {
+    let mut life = Life::new(0);
+    life.faulty.insert("r2".to_owned());
+    life.switch_off("r2");
+    life.run(40);
+    let problems: Vec<String> = life.cluster.status().problems.iter().map(ToString::to_string).collect();
+    assert_eq!(problems.iter().filter(|text| text.starts_with("the remote node r2 was fenced")).count(), 1, "{problems:#?}");
+    assert!(problems.iter().all(|text| !text.contains("(start)")), "{problems:#?}");
+    assert!(!life.cluster.explain("disk").unwrap().to_text().contains("pengine:"));
+}

@@ -29,7 +29,7 @@ def steps(c):
     c.may_fence("n3")
     c.set_device("power", "fails")
     c.power_off("n3")
-    c.wait(lambda: "and that failed" in c.attempt("n1", "pengine status").output, "no fencing fails")
+    c.wait(lambda: "and the last" in c.attempt("n1", "pengine status").output, "no fencing fails")
     says(c, "resource move mail n2", "waits for the fencing of n3")
     says(c, "status", "mail should move away from n1")
     says(c, "explain web", "The fencing of n3 has failed so far")

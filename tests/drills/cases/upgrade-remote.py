@@ -28,6 +28,8 @@ def steps(c):
     c.start_daemon("n1")
     c.wait("n. web start done", "web does not start on a cluster node")
     c.settle()
+    status = c.attempt("n1", "pengine status").output
+    c.expect("r1 is left alone" in status, f"the status doesn't say why r1 is not used: {status}")
 
     c.mark()
     c.stop_daemon("n2")

@@ -85,7 +85,7 @@ impl<'a> Blame<'a> {
             // A ban or a standby has reached its goal even if it leaves a resource no node.
             ProblemKind::StoppedResource if is_caused && edits(self.expectation) => Some(Weight::Miss),
             ProblemKind::StoppedResource => warning(is_caused || self.cleaned.contains_key(subject)),
-            ProblemKind::BlockedResource if self.only_unmanages() => warning(is_caused),
+            ProblemKind::BlockedResource if self.only_unmanages() || self.is_held_follower(issue) => warning(is_caused),
             ProblemKind::BlockedResource if self.asked.contains(subject) => Some(Weight::Miss),
             _ if self.outlasts_cleanup(issue) => Some(Weight::Miss),
             // Failed operations are judged by themselves. A failed monitor is none of the change, but its recovery is downtime.
@@ -106,6 +106,20 @@ impl<'a> Blame<'a> {
                     | Change::Node { change: NodeChange::Maintenance { on: true }, .. }
             )
         })
+    }
+
+    /// Whether a resource stays down that a start didn't name, because something else has held it since before.
+    fn is_held_follower(&self, issue: &Issue) -> bool {
+        let Some(Shortfall { resource, wanted: Wanted::Running, hindrance: Hindrance::Held(..) }) = issue.shortfall() else {
+            return false;
+        };
+        let starts_another = |change: &Change| match change {
+            Change::Resource { resource: started, change: ResourceChange::Start } => {
+                !self.view.primitives_of(started).contains(resource)
+            }
+            _ => false,
+        };
+        !self.ran(resource) && self.expectation.changes.iter().all(starts_another)
     }
 
     /// Whether a cleanup should have ended an issue. It ends no ban or maintenance, and leaves the failures on other nodes.

@@ -1,6 +1,8 @@
+use pengine::wanted::{Hindrance, Restraint};
 use pengine_control::{Health, Problem, ProblemKind, ReplyDetails, ResourceStatus, Step, StepKind, TicketChange};
 
 use super::*;
+use crate::verdict::IssueKind;
 use crate::verdict::compat::from_reply;
 
 fn problem(kind: ProblemKind, text: &str, remedy: &str) -> Problem {
@@ -97,4 +99,20 @@ fn a_ticket_is_not_given_up_while_its_resource_runs() {
     };
     assert!(!is_done(standby, "stop", "Started") && !is_done(revoke, "stop", "Started"));
     assert!(is_done(standby, "stop", "Stopped") && is_done(revoke, "freeze", "Started"));
+}
+
+#[test]
+fn a_start_succeeds_although_an_unmanaged_dependent_stays_down() {
+    let is_done = |held: &str| {
+        let hindrance = Hindrance::Held(held.to_owned(), Restraint::Unmanaged(None));
+        let shortfall = Shortfall { resource: held.to_owned(), wanted: Wanted::Running, hindrance };
+        let mut after = Observation { status: status(&[("Started", "alice", false)]), ..Observation::default() };
+        after.verdict.extend([Issue::problem(IssueKind::Unmet(shortfall), None)]);
+        let change = Change::Resource { resource: "web".to_owned(), change: ResourceChange::Start };
+        let cib = r#"<cib validate-with="none"><configuration><resources><primitive id="web" class="lsb" type="web"/></resources>
+                     </configuration></cib>"#;
+        let judge = |cib| Expectation::new(change, Observation::default(), None).judge(&after, &cib, &Settings::default());
+        Cib::parse(cib).map(judge).is_ok_and(|judgement| judgement.miss.is_none() && judgement.warnings.len() == 1)
+    };
+    assert!(is_done("proxy") && !is_done("web"));
 }

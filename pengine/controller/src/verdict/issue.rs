@@ -91,6 +91,13 @@ pub enum IssueKind {
     /// The daemon of a node has exited, and has left unmanaged resources running (NODE-36).
     LeftRunning {
         node: String,
+        is_remote: bool,
+    },
+    /// A remote node has shut down or was fenced, and the attempts to connect have failed since.
+    AbsentRemote {
+        node: String,
+        was_fenced: bool,
+        reason: String,
     },
     NoFailover {
         resource: String,
@@ -204,7 +211,8 @@ impl Issue {
             | Kind::FailedFencing { failure: FailedFencing { node, .. }, .. }
             | Kind::MissingNode { node, .. }
             | Kind::AwaitedDaemon { node }
-            | Kind::LeftRunning { node }
+            | Kind::LeftRunning { node, .. }
+            | Kind::AbsentRemote { node, .. }
             | Kind::UnsavedConfiguration { node, .. }
             | Kind::CannotLeave { node }
             | Kind::FailedAlert { node, .. }

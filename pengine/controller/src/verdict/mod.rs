@@ -2,6 +2,7 @@
 //!
 //! `status`, `--wait`, dry runs, the metrics, the console and the library all show these values. Only `text.rs` has words for them.
 
+mod absent_remotes;
 mod bans;
 pub mod compat;
 mod failures;
@@ -18,7 +19,7 @@ use serde::{Deserialize, Serialize};
 pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
 pub use remedy::Remedy;
-pub use text::{hindrance_text, short_list, times};
+pub use text::{hindrance_text, last_attempts, short_list};
 
 /// All issues of a cluster, the most urgent first.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

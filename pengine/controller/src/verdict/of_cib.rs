@@ -8,7 +8,7 @@ use pengine::report::document::{ClusterStatus, NodeType};
 use pengine::wanted::{Assessment, Circumstances, Hindrance, Restraint, Shortfall, Wanted};
 use pengine::{Cib, Objection, Settings, Snapshot, base_name};
 
-use super::{Issue, IssueKind, Level, Remedy, Verdict, bans, failures};
+use super::{Issue, IssueKind, Level, Remedy, Verdict, absent_remotes, bans, failures};
 
 /// For how many issues causes are searched. Each search may visit the whole cluster.
 const MOST_EXPLANATIONS: usize = 20;
@@ -45,6 +45,7 @@ impl Verdict {
 
         bans::offer_clearing(cib, settings, &mut issues);
         explain(cib, settings, &mut issues);
+        absent_remotes::summarize(cib, &mut issues);
         let mut verdict = Self::default();
         verdict.extend(issues);
         verdict
@@ -120,7 +121,8 @@ fn of_nodes(status: &ClusterStatus) -> impl Iterator<Item = Issue> {
             return (state.kind != NodeType::Guest).then(|| Issue::problem(what, remedy));
         }
         let remedy = Remedy::StartBeforeManaging { node: node.clone() };
-        (!state.online && state.resources_running > 0).then(|| Issue::problem(IssueKind::LeftRunning { node }, remedy))
+        let what = IssueKind::LeftRunning { node, is_remote: matches!(state.kind, NodeType::Remote | NodeType::Guest) };
+        (!state.online && state.resources_running > 0).then(|| Issue::problem(what, remedy))
     })
 }
 

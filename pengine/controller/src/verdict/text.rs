@@ -29,6 +29,7 @@ impl Issue {
                 reason_of(failure).to_owned()
             }
             IssueKind::Unusable { reason: text, .. }
+            | IssueKind::AbsentRemote { reason: text, .. }
             | IssueKind::UnsavedConfiguration { error: text, .. }
             | IssueKind::FailedAlert { error: text, .. } => text.clone(),
             IssueKind::NoFailover { banned_from, .. } => format!("a move or a ban keeps it off {}", list(banned_from)),
@@ -73,7 +74,7 @@ impl fmt::Display for IssueKind {
             }
             Self::FailedFencing { failure: FailedFencing { node, attempts, .. }, is_online, .. } => {
                 let advice = if *is_online { "" } else { "; if you are certain that it is powered off, confirm that" };
-                format!("{node} has to be fenced, and that failed {}{advice}", times(*attempts))
+                format!("{node} has to be fenced, and {} failed{advice}", last_attempts(*attempts))
             }
             Self::NoFenceDevice { .. } => {
                 "nothing is started or stopped: fencing is enabled, and there is no fence device; configure \
@@ -98,7 +99,16 @@ impl fmt::Display for IssueKind {
             }
             Self::Unsupported { resource, reason } => format!("{resource} is left alone: {reason}"),
             Self::MissingNode { node, absence } => format!("{node} {}", absence_text(*absence)),
-            Self::LeftRunning { node } => {
+            Self::LeftRunning { node, is_remote: true } => format!(
+                "{node} is disconnected with services running; when the cluster manages them again, it reconnects, and fences {node} if that fails"
+            ),
+            Self::AbsentRemote { node, was_fenced: true, .. } => {
+                format!("the remote node {node} was fenced, and the cluster has not been able to reconnect")
+            }
+            Self::AbsentRemote { node, .. } => {
+                format!("the remote node {node} has shut down, and the cluster tries to reconnect about every five minutes")
+            }
+            Self::LeftRunning { node, .. } => {
                 format!("{node} has left with services running; it is fenced as soon as the cluster manages them again")
             }
             Self::NoFailover { resource, .. } => format!("{resource} has no node to fail over to"),
@@ -261,10 +271,10 @@ impl fmt::Display for Remedy {
     }
 }
 
-/// "once" or "3 times".
+/// "the last attempt" or "the last 3 attempts". A cleanup of the device resets the count, so there may have been more.
 #[must_use]
-pub fn times(count: u32) -> String {
-    if count == 1 { "once".to_owned() } else { format!("{count} times") }
+pub fn last_attempts(count: u32) -> String {
+    if count == 1 { "the last attempt".to_owned() } else { format!("the last {count} attempts") }
 }
 
 fn list(names: &[String]) -> String {

@@ -19,8 +19,8 @@ use crate::core::document::base_name;
 use crate::core::fencing::failures::fences_differently;
 use crate::core::fencing::{Fencer, fence_setup};
 use crate::core::rehearsal::Rehearsal;
-use crate::core::{Ask, Call, Core, Mode};
-use crate::verdict::{Issue, IssueKind, Level, Verdict, times};
+use crate::core::{Ask, Call, Core, Mode, RemoteState};
+use crate::verdict::{Issue, IssueKind, Level, Verdict, last_attempts};
 
 /// What some requests of a caller lead to. Each is made when the cluster has carried out the one before.
 pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> Result<Forecast, Refusal> {
@@ -101,7 +101,8 @@ fn may_end_wait_for_daemons(ask: &Ask) -> bool {
 /// Says that a requested fencing will hardly succeed.
 fn fencing_doubt(context: &Context, change: &Change) -> Option<String> {
     let Change::Node { node, change: NodeChange::Fence } = change else { return None };
-    let is_unfenceable = fence_setup(context).unfenceable_nodes().any(|name| name.eq_ignore_ascii_case(node));
+    let is_guest = context.remote(node).is_some_and(RemoteState::is_guest);
+    let is_unfenceable = !is_guest && fence_setup(context).is_unfenceable(node);
     is_unfenceable.then(|| format!("{node} is fenced. No other node has a device for {node}, so expect the fencing to fail"))
 }
 
@@ -145,14 +146,14 @@ fn score_assumptions(context: &Context, actions: &[Step]) -> Vec<String> {
 /// Which fencing is taken to succeed, and which to keep failing.
 fn fencing_assumptions(fencer: &Fencer, rehearsal: &Rehearsal, actions: &[Step]) -> Vec<String> {
     let known = Vec::from_iter(fencer.failures());
-    let failures = |node: &str| known.iter().find(|failed| failed.node == node).map(|failed| times(failed.attempts));
+    let failures = |node: &str| known.iter().find(|failed| failed.node == node).map(|failed| last_attempts(failed.attempts));
     let succeeding = actions.iter().filter(|step| step.action == StepKind::Fence).map(|Step { node, .. }| {
-        let doubt = failures(node).map_or_else(String::new, |times| format!(", although it has failed {times}"));
+        let doubt = failures(node).map_or_else(String::new, |attempts| format!(", although {attempts} failed"));
         format!("the fencing of {node} succeeds{doubt}")
     });
     let failing = rehearsal.core.fencer.failures().filter_map(|FailedFencing { node, .. }| {
-        let times = failures(node)?;
-        Some(format!("the fencing of {node} keeps failing; it has failed {times}. Once it succeeds, what waits for it follows"))
+        let attempts = failures(node)?;
+        Some(format!("the fencing of {node} keeps failing, as {attempts} did. Once it succeeds, what waits for it follows"))
     });
     succeeding.chain(failing).collect()
 }

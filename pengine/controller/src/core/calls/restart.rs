@@ -56,8 +56,8 @@ pub(super) fn check_restarts(core: &Core, changes: &[StateChange]) -> Result<(),
     rehearse_restarts(core, changes)
 }
 
-/// Fails if a restart would do something else: get stuck below an unmanaged resource, or become a migration to a node whose
-/// failure it ends. A busy cluster can't tell.
+/// Fails if a restart would do something else: get stuck below an unmanaged resource or behind a fencing that keeps failing, or
+/// become a migration to a node whose failure it ends. A busy cluster can't tell.
 fn rehearse_restarts(core: &Core, changes: &[StateChange]) -> Result<(), Refusal> {
     let restarts = || {
         changes.iter().filter_map(|change| match change {
@@ -65,15 +65,16 @@ fn rehearse_restarts(core: &Core, changes: &[StateChange]) -> Result<(), Refusal
             _ => None,
         })
     };
-    if restarts().next().is_none() || !core.is_settled() {
+    let fencing_fails = core.fencer.has_failures();
+    if restarts().next().is_none() || !(core.is_settled() || fencing_fails) {
         return Ok(());
     }
     let active = core.context.active_in(core.context.document.cib());
     let unmanaged: BTreeSet<&str> = active.iter().filter(|at| !at.managed).map(|at| base_name(&at.name)).collect();
-    if unmanaged.is_empty() && failed_primitives(&core.context).is_empty() {
+    if !fencing_fails && unmanaged.is_empty() && failed_primitives(&core.context).is_empty() {
         return Ok(());
     }
-    let mut rehearsal = Rehearsal::of(core);
+    let mut rehearsal = Rehearsal::of(core).with_failing_fencing();
     for (change, primitives, node) in restarts() {
         prepare_restart(&mut rehearsal.core.context, primitives, node.as_deref());
         rehearsal.core.context.change_state(change.clone());

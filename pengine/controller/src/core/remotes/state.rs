@@ -66,6 +66,11 @@ impl<'c> RemoteState<'c> {
         self.0.attr(OWN_DAEMON).is_some()
     }
 
+    /// Whether a resource launches it, so that it needs no fence device.
+    pub(in crate::core) fn is_guest(self) -> bool {
+        self.launcher().is_some()
+    }
+
     pub(super) fn run(self) -> Option<&'c str> {
         self.0.attr(RUN)
     }

@@ -194,7 +194,7 @@ impl FenceSetup {
 
     /// A lost target calls nothing itself.
     fn others(&self, target: &str) -> Vec<&str> {
-        self.members.iter().map(String::as_str).filter(|&node| node != target).collect()
+        self.members.iter().map(String::as_str).filter(|node| !node.eq_ignore_ascii_case(target)).collect()
     }
 
     /// Whether the configuration says that a device unfences.
@@ -253,9 +253,14 @@ impl FenceSetup {
 
     /// The cluster nodes that the others can't fence, even if all of them are there and each agent succeeds.
     pub fn unfenceable_nodes(&self) -> impl Iterator<Item = &str> {
-        let needs_fencing = self.is_enabled && self.members.len() > 1;
-        let members = self.members.iter().map(String::as_str);
-        members.filter(move |target| needs_fencing && !self.can_be_fenced_by(target, &self.others(target)))
+        self.members.iter().map(String::as_str).filter(|target| self.is_unfenceable(target))
+    }
+
+    /// The same for one cluster node or remote node.
+    #[must_use]
+    pub fn is_unfenceable(&self, target: &str) -> bool {
+        let others = self.others(target);
+        self.is_enabled && !others.is_empty() && !self.can_be_fenced_by(target, &others)
     }
 
     /// Whether some nodes can fence a target, if each agent succeeds.

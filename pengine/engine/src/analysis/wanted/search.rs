@@ -59,7 +59,7 @@ impl Assessment {
 
         let mut shortfalls = search.outages();
         let changes = search.changes(&shortfalls);
-        shortfalls.extend(search.lost().chain(changes).chain(search.held_changes(&plain, holds)));
+        shortfalls.extend(search.lost().chain(search.held_takeovers()).chain(changes).chain(search.held_changes(&plain, holds)));
         let mut held = Vec::new();
         for LeftAlone { resource, node, objections, .. } in plain.left_alone() {
             let hindrance = search.progress.held_by(&resource, Some(&node));
@@ -193,6 +193,19 @@ impl<'s, 'c> Search<'s, 'c> {
             lost.map(move |node| {
                 shortfall(&run[id].xml_id, Wanted::Recovery(node.name.clone()), Hindrance::Fencing(vec![node.name.clone()]))
             })
+        })
+    }
+
+    /// The instances on lost nodes that wouldn't start elsewhere after the fencing either, because another resource is in the way.
+    fn held_takeovers(&self) -> impl Iterator<Item = Shortfall> {
+        let run = self.run;
+        let is_lost = move |&node: &NodeId| run[node].unclean && !run[node].online;
+        let lost =
+            move |&id: &ResourceId| run[id].managed && !run[id].active_on.is_empty() && run[id].active_on.iter().all(is_lost);
+        self.all_instances().filter(lost).filter_map(move |id| {
+            let next = run[id].assigned?;
+            let hindrance = self.progress.hindrance(id, Task::Start).filter(|found| matches!(found, Hindrance::Held(..)))?;
+            Some(shortfall(&run[id].xml_id, Wanted::Start(run[next].name.clone()), hindrance))
         })
     }
 
