@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 use clap::{Args, ValueEnum};
 use indicatif::ProgressBar;
 use pengine::explain::{Tool, Unknown, diagnose, diagnose_node, explain_action, explain_difference};
+use pengine::record::configured_remotes;
 use pengine::search::WhyNot;
 use pengine::simulate::{Injections, TicketChange};
 use pengine::{Cib, Settings};
@@ -186,8 +187,14 @@ pub(super) fn run(args: &ExplainArgs, socket: &SocketArg) -> Result<u8, CommandE
                 diagnosis => {
                     let mut diagnosis = diagnosis.map_err(not_found)?;
                     diagnosis.tool = tool;
-                    let text = answer_text!(format, diagnosis);
-                    match Question::obvious_for(&diagnosis).filter(|_| node.is_none() && matches!(format, Format::Text)) {
+                    let is_whole_text = node.is_none() && matches!(format, Format::Text);
+                    let mut text = answer_text!(format, diagnosis);
+                    if is_whole_text && configured_remotes(cib.root()).iter().any(|remote| remote.name == name) {
+                        let mut of_node = diagnose_node(&cib, &settings, name).map_err(not_found)?;
+                        of_node.tool = tool;
+                        text = format!("{}\nIts connection, which has the same name:\n{text}", answer_text!(format, of_node));
+                    }
+                    match Question::obvious_for(&diagnosis).filter(|_| is_whole_text) {
                         // An instance or a removed resource is no subject of an expectation.
                         Some(question) => {
                             text + &search(&question, &cib, &settings).map(|found| found.advice()).unwrap_or_default()

@@ -49,7 +49,11 @@ impl AddRemoteArgs {
         );
         let addition = Addition::check(socket, name, text)?;
         let remote = Member { name, machine: Machine { address: Some(address) } };
-        let setup = Setup::of(remote.machine)?;
+        let setup = Setup::of(remote.machine).map_err(|error| {
+            let hint =
+                if name == address { format!("\nIf this name can't be resolved, use {name}=ADDRESS") } else { String::new() };
+            CommandError::new(error.status, format_args!("{}{hint}", error.message))
+        })?;
         let Some(unit) = setup.remote_unit() else {
             return refuse(format!("{name} has no remote daemon. Install the package pengine-remoted there"));
         };

@@ -1,9 +1,11 @@
 //! `pengine node`: shows and changes nodes and their attributes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use clap::{Args, Subcommand, ValueEnum};
-use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, NodeStatus, Reply, Request, exit_status};
+use pengine_control::{
+    AgentAnswer, AgentRequest, Change, ClusterStatus, Lifetime, NodeChange, NodeStatus, Reply, Request, exit_status,
+};
 use serde_json::json;
 
 use super::super::CommandError;
@@ -164,8 +166,8 @@ impl NodeArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         let (node, node_change, change) = match &self.command {
             NodeCommand::List => {
-                let nodes = daemon.status()?.nodes;
-                return daemon.show(|palette| node_table(palette, &nodes), &BTreeMap::from([("nodes", &nodes)]));
+                let status = daemon.status()?;
+                return daemon.show(|palette| node_table(palette, &status), &BTreeMap::from([("nodes", &status.nodes)]));
             }
             NodeCommand::Standby { node, change } => (node, NodeChange::Standby { on: true }, change),
             NodeCommand::Online { node, change } => (node, NodeChange::Standby { on: false }, change),
@@ -217,9 +219,15 @@ impl AttributeArgs {
     }
 }
 
-fn node_table(palette: Palette, nodes: &[NodeStatus]) -> String {
-    let rows: Vec<_> =
-        nodes.iter().map(|node| [plain(&node.name), state(node), plain(if node.dc { "coordinator" } else { "" })]).collect();
+fn node_table(palette: Palette, status: &ClusterStatus) -> String {
+    let connections = status.resources.iter().filter(|resource| resource.agent == "ocf:pacemaker:remote");
+    let remotes: BTreeSet<&String> = connections.map(|connection| &connection.id).collect();
+    let role = |node: &NodeStatus| match node {
+        NodeStatus { dc: true, .. } => "coordinator",
+        NodeStatus { name, .. } if remotes.contains(name) => "remote",
+        _ => "",
+    };
+    let rows: Vec<_> = status.nodes.iter().map(|node| [plain(&node.name), state(node), plain(role(node))]).collect();
     table(palette, ["NODE", "STATE", "ROLE"], &rows)
 }
 

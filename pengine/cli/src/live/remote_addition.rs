@@ -2,6 +2,7 @@
 
 use pengine::cib::EditableCib;
 use pengine::crm_language::{LoadMode, LoadOptions, load};
+use pengine::record::configured_remotes;
 use pengine_control::exit_status;
 
 use super::super::socket::SocketArg;
@@ -24,6 +25,11 @@ impl Addition {
         let daemon = daemon_at(socket);
         let mut cib =
             EditableCib::parse(&daemon.cib_text(None)?.0).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+        if configured_remotes(cib.root()).iter().any(|remote| remote.name == name) {
+            let problem =
+                format_args!("{name} is a remote node of this cluster already. If it is offline, 'pengine status' says why");
+            return Err(CommandError::new(exit_status::FAILED, problem));
+        }
         match load(&mut cib, &text, &LoadOptions::new(LoadMode::Add)).err().and_then(|errors| errors.into_iter().next()) {
             Some(error) => Err(CommandError::new(exit_status::FAILED, format_args!("{name} can't be added: {}", error.problem))),
             None => Ok(Self { daemon, text }),

@@ -91,6 +91,12 @@ impl BanReason {
         }
     }
 
+    /// The reason that has this label, or this id in an old input.
+    pub fn of_id(id: &str) -> Option<Self> {
+        let all = [Self::FailedStop, Self::FailedPromotion, Self::HeldPrimary, Self::AbsentRemote];
+        all.into_iter().find(|reason| reason.label() == id).or_else(|| Self::of_old_id(id))
+    }
+
     /// The reason for an element of an old input. Earlier versions saved their precautions as constraints and sets with these ids.
     pub fn of_old_id(id: &str) -> Option<Self> {
         let prefixes = [

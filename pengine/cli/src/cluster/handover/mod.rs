@@ -87,7 +87,7 @@ impl<'a> Handover<'a> {
             self.restore(&frozen)
         };
         let cib = steps().map_err(|error| {
-            let next = "No service was touched, but the cluster may be in maintenance. Repair this, and run the command again";
+            let next = "This command has stopped no service, but the cluster may be in maintenance. Repair this, and run the command again";
             CommandError::new(error.status, format_args!("{}. {next}", error.message))
         })?;
         self.finish(&cib)
@@ -266,8 +266,13 @@ impl<'a> Handover<'a> {
         if left.is_empty() {
             return self.wait_until_quiet(self.to).map(drop);
         }
-        let advice = "The log of the cluster says why. pacemaker-remoted may need PCMK_tls_priorities=NORMAL:+ECDHE-PSK; a restart \
-                      for that stops no service now";
+        let advice = match self.to {
+            Manager::Pengined => {
+                "The log of the cluster says why. pacemaker-remoted may need PCMK_tls_priorities=NORMAL:+ECDHE-PSK; a restart for that \
+                 stops no service now"
+            }
+            Manager::Pacemaker => "Pacemaker may have fenced such a node; 'stonith_admin --history \"*\"' shows that",
+        };
         Err(CommandError::new(status::INCOMPLETE, format_args!("{}. {advice}", left.join(", "))))
     }
 

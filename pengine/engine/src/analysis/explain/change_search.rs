@@ -8,7 +8,7 @@ use super::context::ExplainContext;
 use super::{Change, ChangeNote, NodeCondition};
 use crate::analysis::careful::{Policy, decide};
 use crate::cib::{Cib, Score, parse_integer};
-use crate::model::{Cause, Contribution, FailedOperation, NodeId, Resource, ResourceId, Settings};
+use crate::model::{BanReason, Cause, Contribution, FailedOperation, NodeId, Resource, ResourceId, Settings};
 use crate::schedule::{Planner, Schedule};
 
 /// How many nodes are tried with a preference.
@@ -201,6 +201,7 @@ impl ChangeSearch<'_, '_, '_> {
                 vec![Change::Cleanup { resource, node: self.context.node_name(node) }]
             }
             Cause::Location(id) if cluster[id].is_health => vec![Change::Recover { node: self.context.node_name(node) }],
+            Cause::Location(id) if cluster[id].precaution == Some(BanReason::AbsentRemote) => Vec::new(),
             Cause::Location(id) if cluster[id].precaution.is_some() => {
                 vec![Change::Cleanup { resource, node: self.context.node_name(node) }]
             }

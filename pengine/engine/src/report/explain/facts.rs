@@ -1,12 +1,11 @@
 //! The texts for failures, settings, constraints and other obstacles.
 
-use super::words::{condition_text, contribution_text, source_text};
+use super::words::{condition_text, contribution_text, precaution_text, source_text};
 use crate::analysis::explain::{
     AttributeTest, DRBD_CONSTRAINT, FailureNote, LocationNote, NodeCondition, Obstacle, PromotionNote, SettingNote, SettingPlace,
 };
 use crate::cib::Score;
 use crate::cib::edit::MoveKind;
-use crate::model::BanReason;
 use crate::report::exit_text::{execution_text, exit_text, operation_name};
 use crate::report::failures::utc_text;
 
@@ -89,10 +88,7 @@ fn failed_text(count: Score, threshold: Score, failure: Option<&FailureNote>) ->
 
 pub(super) fn location_text(by: &LocationNote) -> String {
     match by.precaution {
-        Some(BanReason::FailedPromotion) => "it is not tried again before a cleanup, because the primary is healthy".to_owned(),
-        Some(BanReason::HeldPrimary) => "the present primary can't be demoted".to_owned(),
-        Some(BanReason::AbsentRemote) => "the remote node is not connected again yet".to_owned(),
-        Some(BanReason::FailedStop) => "its stop has failed there, and it is blocked until a cleanup".to_owned(),
+        Some(reason) => precaution_text(reason).to_owned(),
         None => format!("the constraint {} gives it {}{}{}", by.id, by.score, location_facts(by), location_origin(by)),
     }
 }

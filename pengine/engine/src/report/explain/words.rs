@@ -1,6 +1,7 @@
 //! The texts for causes, conditions and changes.
 
 use crate::analysis::explain::{CauseKind, Change, ContributionNote, NodeCondition, Relation};
+use crate::model::BanReason;
 use crate::model::Role;
 
 /// The id of the colocations that keep a group together.
@@ -32,7 +33,9 @@ pub(super) fn place_text(role: Role, nodes: &[String]) -> String {
 pub(super) fn contribution_text(note: &ContributionNote) -> String {
     let id = note.id.as_deref().unwrap_or_default();
     match note.cause {
-        CauseKind::Location => format!("location {id}"),
+        CauseKind::Location => {
+            BanReason::of_id(id).map_or_else(|| format!("location {id}"), |ban| precaution_text(ban).to_owned())
+        }
         CauseKind::Health => format!("health of the node (node-health-strategy={id})"),
         CauseKind::Ticket => format!("a ticket that is not granted, or is in standby ({id})"),
         CauseKind::Colocation => colocation_text(note, id),
@@ -44,9 +47,19 @@ pub(super) fn contribution_text(note: &ContributionNote) -> String {
 pub(super) fn source_text(note: &ContributionNote) -> String {
     match (note.cause, note.id.as_deref(), note.resource.as_deref()) {
         (CauseKind::Colocation, Some(id), Some(other)) if id != GROUP_MEMBERS => format!("the colocation with {other} ({id})"),
-        (CauseKind::Location, Some(id), _) => format!("the constraint {id}"),
+        (CauseKind::Location, Some(id), _) if BanReason::of_id(id).is_none() => format!("the constraint {id}"),
         (CauseKind::Stickiness, ..) => "stickiness".to_owned(),
         _ => contribution_text(note),
+    }
+}
+
+/// Why a precaution keeps a resource off a node.
+pub(super) fn precaution_text(reason: BanReason) -> &'static str {
+    match reason {
+        BanReason::FailedPromotion => "it is not tried again before a cleanup, because the primary is healthy",
+        BanReason::HeldPrimary => "the present primary can't be demoted",
+        BanReason::AbsentRemote => "the remote node is not connected again yet",
+        BanReason::FailedStop => "its stop has failed there, and it is blocked until a cleanup",
     }
 }
 

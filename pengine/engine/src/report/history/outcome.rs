@@ -150,8 +150,10 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
 /// What a later input says about a step of a plan.
 pub(super) fn progress(planner: &Moment, later: &Moment, name: &str, (operation, node): Step<'_>) -> Progress {
     let unknown = Progress::Ended(Outcome::Unknown);
-    // A node that is gone may have done more than its records say.
-    let untouched = if later.node(node).is_some_and(|node| node.online) { Progress::Untouched } else { unknown };
+    // A node that is gone may have done more than its records say. A remote node that was never connected has done nothing.
+    let is_off = |moment: &Moment| moment.node(node).is_some_and(|node| !node.online && !node.unclean);
+    let is_known = later.node(node).is_some_and(|node| node.online) || (is_off(planner) && is_off(later));
+    let untouched = if is_known { Progress::Untouched } else { unknown };
     let old = planner.records.get(name, node);
     let Some(new) = later.records.get(name, node) else { return if old.is_none() { untouched } else { unknown } };
     if new.state == State::Pending {
