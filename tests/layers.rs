@@ -66,6 +66,7 @@ const DAEMON: &[&str] = &[
     "term",
     "memory",
     "time_zone",
+    "usage",
     "core",
     "alerts",
     "worker",

@@ -62,6 +62,7 @@ pub mod term;
 mod time_zone;
 #[doc(hidden)]
 pub mod tools;
+mod usage;
 #[doc(hidden)]
 pub mod worker;
 

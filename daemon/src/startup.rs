@@ -37,6 +37,7 @@ use crate::preflight;
 use crate::server::Server;
 use crate::standalone::StandaloneNode;
 use crate::term::LastTerm;
+use crate::usage;
 use crate::worker::InstanceChange;
 
 /// The variable that says in which state the node joins (NODE-38).
@@ -98,11 +99,7 @@ impl StartError {
 pub fn run(words: &[OsString]) -> ExitCode {
     let cli = match Cli::try_parse_from(words) {
         Ok(cli) => cli,
-        Err(error) => {
-            // There is no other way to tell the user.
-            let _ = error.print();
-            return ExitCode::from(if error.use_stderr() { exit_status::USAGE } else { 0 });
-        }
+        Err(error) => return usage::report(&error),
     };
     match run_daemon(cli) {
         Ok(status) => status,

@@ -24,6 +24,7 @@ use crate::observability::{LogFormat, LogTarget, Logging, Notifier, Signals};
 use crate::remote::protocol::USUAL_PORT;
 use crate::remote::tls::{Key, KeyError, usual_key_file};
 use crate::server::{Server, ServerError, ServerSettings};
+use crate::usage;
 use listener::Listener;
 use service::Service;
 
@@ -85,11 +86,7 @@ fn io_error(what: &'static str) -> impl FnOnce(io::Error) -> StartError {
 pub fn run(words: &[OsString]) -> ExitCode {
     let cli = match Cli::try_parse_from(words) {
         Ok(cli) => cli,
-        Err(error) => {
-            // There is no other way to tell the user.
-            let _ = error.print();
-            return ExitCode::from(if error.use_stderr() { exit_status::USAGE } else { 0 });
-        }
+        Err(error) => return usage::report(&error),
     };
     run_parsed(&cli, words).unwrap_or_else(|error| {
         eprintln!("pengine-remoted: {error}");
