@@ -292,15 +292,34 @@ fn a_restart_behind_a_failing_fencing_is_refused() {
 }
 
 #[test]
-fn the_status_names_what_else_is_in_the_way_of_a_takeover() {
-    let mut world =
-        with_failing_fencing(three().resource(vm("proxy")).prefer("proxy", "c", 100).order(start("web"), start("proxy")));
+fn a_blocked_dependent_is_not_blamed_for_a_takeover_that_waits_for_fencing() {
+    let config = three().resource(vm("proxy")).prefer("proxy", "c", 100).order(start("web"), start("proxy"));
+    let mut world = with_failing_fencing(config);
     world.change(Change::manage("proxy", false));
     lose_b(&mut world);
     let problems: Vec<String> = world.cluster.status().problems.iter().map(ToString::to_string).collect();
-    let names_proxy = problems.iter().any(|text| text.starts_with("web should start") && text.contains("proxy is in the way"));
     assert!(problems.iter().any(|text| text.contains("the last attempt failed")), "{problems:#?}");
+    assert!(!world.cluster.explain("web").unwrap().to_text().contains("in the way"));
     world.machines.broken.clear();
-    let is_taken_over = world.run_for(secs(100)).iter().any(|work| work.starts_with("start web"));
-    assert_ne!(names_proxy, is_taken_over, "{problems:#?}");
+    assert!(world.run_for(secs(100)).iter().any(|work| work.starts_with("start web")));
+}
+
+#[test]
+fn a_failed_request_to_fence_never_makes_a_lost_node_pass_for_fenced() {
+    for is_lost_first in [true, false] {
+        let mut world = with_failing_fencing(three());
+        if is_lost_first {
+            lose_b(&mut world);
+        }
+        world.cluster.apply(world.now, Change::fence("b")).unwrap();
+        world.run_for(secs(2));
+        lose_b(&mut world);
+        world.cluster.apply(world.now, Change::maintenance("b", true)).unwrap();
+        world.run_for(secs(2));
+        let problems: Vec<String> = world.cluster.status().problems.iter().map(ToString::to_string).collect();
+        assert!(
+            problems.iter().any(|text| text.contains("b has to be fenced") || text.contains("until it is fenced")),
+            "{problems:#?}"
+        );
+    }
 }

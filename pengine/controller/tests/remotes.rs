@@ -223,3 +223,21 @@ fn a_fenced_remote_node_that_stays_off_is_named_once() {
     assert!(problems.iter().all(|text| !text.contains("(start)")), "{problems:#?}");
     assert!(!life.cluster.explain("disk").unwrap().to_text().contains("pengine:"));
 }
+
+#[test]
+fn a_refresh_of_guests_and_bundles_is_foreseen_to_restart_nothing() {
+    let life = Life::new(0);
+    for resource in ["vm", "g1", "box", "r1"] {
+        assert_eq!(life.cluster.preview(&Change::refresh(resource)).unwrap().work, [], "{resource}");
+    }
+}
+
+#[test]
+fn what_runs_in_a_guest_of_a_lost_host_is_unknown_and_not_failed() {
+    let mut life = Life::new(0);
+    let host = life.cluster.status().running_on("vm")[0].to_owned();
+    life.cluster.handle(life.now, Event::members(NODES.into_iter().filter(|node| *node != host).take(1), false)).unwrap();
+    let problems: Vec<String> = life.cluster.status().problems.iter().map(ToString::to_string).collect();
+    assert!(problems.iter().any(|text| text.starts_with("the state of inner on g1 is unknown")), "{problems:#?}");
+    assert!(problems.iter().all(|text| !text.contains("failed") && !text.contains("disconnected")), "{problems:#?}");
+}

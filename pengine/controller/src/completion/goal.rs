@@ -1,13 +1,13 @@
 //! Finds out whether a resource or a node is as a command wanted it.
 
+use std::collections::BTreeSet;
 use std::slice;
 
-use pengine::careful::Idleness;
 use pengine::cib::edit::{MoveKind, moves};
 use pengine::cib::is_true;
 use pengine::record::is_instance;
 use pengine::report::document::Role;
-use pengine::wanted::{ConfigurationView, Shortfall, Wanted};
+use pengine::wanted::{ConfigurationView, Hindrance, Shortfall, Wanted};
 use pengine::{Cib, base_name};
 use pengine_control::{Change, ClusterStatus, NodeChange, ResourceChange, ResourceStatus, TicketChange};
 
@@ -78,6 +78,8 @@ pub(super) struct Goals<'a> {
     pub(super) view: &'a ConfigurationView,
     pub(super) before: &'a ClusterStatus,
     pub(super) after: &'a Observation,
+    /// The remote nodes that the change has disconnected on purpose.
+    pub(super) disconnected: BTreeSet<&'a str>,
 }
 
 impl Goals<'_> {
@@ -131,7 +133,20 @@ impl Goals<'_> {
         // A start is for all members of a group.
         let mut members = primitives.iter().filter(|_| *change == ResourceChange::Start);
         let miss = goal.missed(&ran, &runs).map(|deviation| self.miss(resource, deviation));
-        miss.or_else(|| members.find_map(of_member)).or_else(broken_member)
+        let no_primary =
+            || (*change == ResourceChange::Start && self.lacks_primary(primitives, &runs)).then_some(Deviation::NoPrimary);
+        miss.or_else(|| members.find_map(of_member)).or_else(broken_member).or_else(|| Some(self.miss(resource, no_primary()?)))
+    }
+
+    /// Whether no instance is known to be promoted, although one should be. An agent may need a while to set a promotion score.
+    fn lacks_primary(&self, primitives: &[String], runs: &[&ResourceStatus]) -> bool {
+        let is_wanted = |Shortfall { resource, wanted, hindrance }: &Shortfall| {
+            primitives.contains(resource)
+                && matches!(wanted, Wanted::Primary | Wanted::Promotion(_))
+                && !matches!(hindrance, Hindrance::NoPromotionScore(_))
+        };
+        runs.iter().all(|instance| !is_promoted(instance) || self.after.status.is_unknown(instance))
+            && self.after.verdict.issues().iter().filter_map(Issue::shortfall).any(is_wanted)
     }
 
     /// Names a member that should run, and is down or has failed wherever it is active.
@@ -204,9 +219,7 @@ impl Goals<'_> {
         let is_online =
             |status: &ClusterStatus| status.nodes.iter().any(|node| node.online && node.name.eq_ignore_ascii_case(name));
         let is_removed = self.after.status.nodes.iter().all(|node| !node.name.eq_ignore_ascii_case(name));
-        let mut states = self.cib.root().children_named("status").flat_map(|status| status.children());
-        let idleness = states.find(|state| state.attr("uname") == Some(name)).and_then(Idleness::of);
-        let is_wanted = is_removed || idleness == Some(Idleness::Disconnected);
+        let is_wanted = is_removed || self.disconnected.contains(name);
         (is_online(self.before) && !is_online(&self.after.status) && !is_wanted).then(|| Miss::NodeLost(name.to_owned()))
     }
 

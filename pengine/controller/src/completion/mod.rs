@@ -13,7 +13,7 @@ use pengine::wanted::{ConfigurationView, Shortfall, Wanted};
 use pengine::{Cib, Settings, base_name};
 use pengine_control::{Change, ClusterStatus, Failure, Forecast, ResourceChange, StepKind};
 
-use crate::verdict::{Issue, Verdict};
+use crate::verdict::{Issue, IssueKind, Verdict};
 pub use blame::is_same;
 use blame::{Blame, Weight};
 use goal::Goals;
@@ -90,7 +90,7 @@ impl Expectation {
         }
         let blame = &blame;
         let weighing = |weight| after.verdict.issues().iter().filter(move |issue| blame.weight(issue) == Some(weight)).cloned();
-        let goals = Goals { cib, view: &view, before: &self.before.status, after };
+        let goals = Goals { cib, view: &view, before: &self.before.status, after, disconnected: self.disconnected(after) };
         // What was on a lost node before says less about this change than its own goal does.
         let is_on_lost_node = |issue: &Issue| matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Recovery(_), .. }));
         let (on_lost_nodes, others): (Vec<Issue>, Vec<Issue>) = weighing(Weight::Miss).partition(is_on_lost_node);
@@ -108,6 +108,19 @@ impl Expectation {
             steps.filter(|step| (step.action == StepKind::Fence) == is_fenced).map(|step| step.node.as_str()).collect()
         };
         &nodes(false) - &nodes(true)
+    }
+
+    /// The nodes whose connections the change stops, unless they were fenced meanwhile.
+    fn disconnected(&self, after: &Observation) -> BTreeSet<&str> {
+        let is_fenced = |name: &str| {
+            let mut new = after.verdict.issues().iter().filter(|issue| !self.before.verdict.issues().contains(issue));
+            new.any(|issue| matches!(&issue.what, IssueKind::RecentFencing { node, .. } if node == name))
+        };
+        let stops = self.forecast.iter().flat_map(|forecast| &forecast.summary).filter(|step| step.action == StepKind::Stop);
+        let stopped = stops.filter_map(|step| step.resource.as_deref());
+        stopped
+            .filter(|name| after.status.nodes.iter().any(|node| node.name == *name && !node.unclean) && !is_fenced(name))
+            .collect()
     }
 
     /// The commands for resources.

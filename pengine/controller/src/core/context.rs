@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use pengine::cib::ElementRef;
 use pengine::report::document::PrimitiveStatus;
 use pengine::{Cib, NodeMembership, NodeState, Snapshot};
 use pengine_control::{Event as ClusterEvent, Happening};
@@ -11,11 +12,13 @@ use super::change::ActiveResources;
 use super::configurator::ConfiguratorInput;
 use super::executor::ExecutorInput;
 use super::fencing::FencerInput;
+use super::fencing::TERMINATE;
 use super::journal::Journal;
 use super::members::Members;
 use super::open_commands::{OpenCommands, Purpose};
 use super::overview::metrics::Counters;
 use super::shared::TransitionKey;
+use super::status_change::node_state;
 use super::{
     Address, Answer, CoreOutput, Document, Now, ResumeState, Settings, SharedChange, SharedState, StateChange, Takeover, Work,
     configured_nodes,
@@ -132,9 +135,20 @@ impl Context {
 
     /// Changes the state.
     pub fn change_state(&mut self, change: StateChange) {
+        if self.would_pass_for_fenced(&change) {
+            return;
+        }
         self.document.apply(&change);
         super::members::kept_state::follow_state_change(self, &change);
         self.emit(CoreOutput::StateChanged(Box::new(change)));
+    }
+
+    /// The scheduler takes a node that is no member and has the attribute `terminate` for fenced (STATE-44). A lost node is fenced without
+    /// that attribute, so it never gets it.
+    fn would_pass_for_fenced(&self, change: &StateChange) -> bool {
+        let StateChange::Attribute { node, name, value: Some(_) } = change else { return false };
+        let is_gone = |state: ElementRef<'_>| matches!(state.attr("in_ccm"), Some("false" | "0"));
+        name == TERMINATE && !self.is_remote(node) && node_state(self.document.cib(), node).is_some_and(is_gone)
     }
 
     /// Changes the state that all nodes have.
@@ -211,7 +225,7 @@ impl Context {
     /// The instances that are active according to a document.
     pub fn active_in(&self, cib: &Cib) -> Vec<PrimitiveStatus> {
         let status = Snapshot::read(cib, &self.engine_settings()).status();
-        status.primitives().into_iter().filter(|primitive| !primitive.nodes.is_empty()).cloned().collect()
+        status.primitives_with_connections().into_iter().filter(|primitive| !primitive.nodes.is_empty()).cloned().collect()
     }
 
     /// Where resources are active.

@@ -85,6 +85,11 @@ pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus) -> String {
 
 fn has_come_true(step: &Step, after: &ClusterStatus) -> bool {
     let Some(resource) = &step.resource else { return after.nodes.iter().all(|node| node.name != step.node || !node.unclean) };
+    // The connection of a guest isn't listed, but its node is.
+    let is_listed = || after.resources.iter().any(|found| found.id == *resource);
+    if let Some(guest) = after.nodes.iter().find(|node| node.name == *resource && !is_listed()) {
+        return guest.online != (step.action == StepKind::Stop);
+    }
     let node = step.target.as_ref().unwrap_or(&step.node);
     let mut there = after.resources.iter().filter(|found| is_instance(&found.id, resource) && found.node.as_ref() == Some(node));
     match step.action {

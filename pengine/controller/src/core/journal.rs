@@ -67,15 +67,24 @@ impl Journal {
     }
 }
 
-/// Keeps the document that a decision was made from. That is the core's own, unless there is a changed one. `returned`: the plan is cut
-/// down to the probes of these nodes.
-pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option<&Cib>, returned: &BTreeSet<String>) {
+/// Why a plan is cut down to some probes.
+#[derive(Debug, Default)]
+pub(super) struct Probing {
+    /// The nodes whose daemons are back.
+    pub(super) returned: BTreeSet<String>,
+    /// The states of connected remote nodes are unknown.
+    pub(super) remotes: bool,
+}
+
+/// Keeps the document that a decision was made from. That is the core's own, unless there is a changed one.
+pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option<&Cib>, probing: &Probing) {
     if context.journal.is_off {
         return;
     }
     let mut attributes = context.journal.take_attributes(context.document.version());
-    let crashed: Vec<&str> = awaited_daemons(context).into_keys().chain(returned.iter().map(String::as_str)).collect();
+    let crashed: Vec<&str> = awaited_daemons(context).into_keys().chain(probing.returned.iter().map(String::as_str)).collect();
     attributes.extend((!crashed.is_empty()).then(|| (Requested::CRASHED_DAEMONS, crashed.join(" "))));
+    attributes.extend(probing.remotes.then(|| (Requested::PROBING_REMOTES, "true".to_owned())));
     let parts = match changed {
         None => context.document.input_parts(context.now.epoch_s, &attributes),
         Some(cib) => InputWriter::default().write(cib, context.now.epoch_s, &attributes),
@@ -87,7 +96,7 @@ pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option
 pub(super) fn record_state_before(context: &mut Context, by: &Caller) {
     let has_unrecorded_change = context.journal.last != Some(Version { num_updates: 0, ..context.document.version() });
     if context.journal.is_waiting() || by.author.is_some() && has_unrecorded_change {
-        keep_input(context, NO_TRANSITION, None, &BTreeSet::new());
+        keep_input(context, NO_TRANSITION, None, &Probing::default());
     }
 }
 

@@ -1,13 +1,24 @@
-//! Names a remote node that is off once, and not for each cluster node that has failed to connect to it.
+//! Says why a remote node is not connected.
 
 use pengine::Cib;
 use pengine::careful::Idleness;
+use pengine::report::document::ClusterStatus;
+use pengine::wanted::{Hindrance, Restraint, Shortfall};
 use pengine_control::Failure;
 
 use super::failures::reason_of;
 use super::{Issue, IssueKind, Level, Remedy};
 
-/// Puts one issue in the place of the failed starts of each such connection.
+/// The connection to a node in maintenance is planned, and not started before that ends (REMOTE-43).
+pub(super) fn name_maintenance(status: &ClusterStatus, shortfalls: &mut [Shortfall]) {
+    for Shortfall { resource, hindrance, .. } in shortfalls.iter_mut().filter(|found| found.hindrance == Hindrance::Postponed) {
+        if status.nodes.iter().any(|node| node.name == *resource && node.maintenance && !node.online) {
+            *hindrance = Hindrance::Held(resource.clone(), Restraint::NodeMaintenance(resource.clone()));
+        }
+    }
+}
+
+/// Names a node that is off once, and not for each cluster node that has failed to connect to it.
 pub(super) fn summarize(cib: &Cib, issues: &mut Vec<Issue>) {
     for state in cib.root().children_named("status").flat_map(|status| status.children_named("node_state")) {
         let (Some(node), Some(idleness @ (Idleness::Left | Idleness::Fenced))) = (state.attr("uname"), Idleness::of(state))

@@ -55,7 +55,7 @@ pub(super) fn issues(cib: &Cib, status: &ClusterStatus) -> Vec<Issue> {
     let newest: BTreeMap<(String, String), Failure> =
         failures(status).into_iter().map(|failure| ((failure.resource.clone(), failure.node.clone()), failure)).collect();
     let mut by_name: BTreeMap<&str, Vec<&PrimitiveStatus>> = BTreeMap::new();
-    for primitive in status.primitives() {
+    for primitive in status.primitives_with_connections() {
         by_name.entry(primitive.name.as_str()).or_default().push(primitive);
     }
     let instances = |failure: &Failure| by_name.get(failure.resource.as_str()).map_or(&[][..], Vec::as_slice);
@@ -129,7 +129,9 @@ fn useless_probes(cib: &Cib) -> BTreeMap<&str, Probe<'_>> {
 
 fn without_failure(primitive: &PrimitiveStatus, probe: Option<Probe<'_>>) -> Option<Issue> {
     let resource = primitive.name.clone();
-    let what = if primitive.blocked || primitive.failed {
+    // The scheduler takes what runs in a guest for failed when the host is lost. Nobody knows that, and the shortfalls say so.
+    let is_unknown = !primitive.nodes.is_empty() && primitive.nodes.iter().all(|node| !node.online);
+    let what = if primitive.blocked || (primitive.failed && !is_unknown) {
         IssueKind::Faulty { resource, is_blocked: primitive.blocked, is_on_several: primitive.nodes.len() > 1 }
     } else {
         let (meaning, (node, entry)) = primitive.failed_probe.as_deref().zip(probe)?;

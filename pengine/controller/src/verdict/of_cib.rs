@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use pengine::cib::{ElementRef, is_true};
 use pengine::explain::{Chain, Fact, Subject, chains};
-use pengine::report::document::{ClusterStatus, NodeType};
+use pengine::report::document::{ClusterStatus, NodeType, PrimitiveStatus};
 use pengine::wanted::{Assessment, Circumstances, Hindrance, Restraint, Shortfall, Wanted};
 use pengine::{Cib, Objection, Settings, Snapshot, base_name};
 
@@ -19,9 +19,10 @@ impl Verdict {
     pub fn of(cib: &Cib, settings: &Settings, circumstances: Circumstances) -> Self {
         let mut snapshot = Snapshot::read(cib, settings).with_all_failures();
         let (misses_device, status) = (snapshot.misses_fence_device(), snapshot.status());
-        let Assessment { shortfalls, duplicates, passed_over, without_ticket, ignores_quorum, .. } =
+        let Assessment { mut shortfalls, duplicates, passed_over, without_ticket, ignores_quorum, .. } =
             Assessment::of(cib, settings, circumstances);
 
+        absent_remotes::name_maintenance(&status, &mut shortfalls);
         let mut issues = failures::issues(cib, &status);
         let failed: BTreeSet<String> = issues.iter().map(|issue| base_name(issue.subject()).to_owned()).collect();
         issues.extend(duplicates.into_iter().map(|duplicate| {
@@ -122,7 +123,9 @@ fn of_nodes(status: &ClusterStatus) -> impl Iterator<Item = Issue> {
         }
         let remedy = Remedy::StartBeforeManaging { node: node.clone() };
         let what = IssueKind::LeftRunning { node, is_remote: matches!(state.kind, NodeType::Remote | NodeType::Guest) };
-        (!state.online && state.resources_running > 0).then(|| Issue::problem(what, remedy))
+        let is_left = |primitive: &&PrimitiveStatus| !primitive.managed && primitive.nodes.iter().any(|at| at.name == state.name);
+        (!state.online && state.resources_running > 0 && status.primitives().iter().any(is_left))
+            .then(|| Issue::problem(what, remedy))
     })
 }
 

@@ -133,12 +133,20 @@ impl Schedule<'_> {
         let (mut found, stuck) = (FxHashMap::default(), self.stuck_actions());
         while let Some((action, blocker)) = waiting.pop_front() {
             let later = graph.neighbors(action).filter(|&then| !self.run[then].runnable || stuck.contains_key(&then));
-            for then in later {
+            for then in later.filter(|&then| !self.is_left_to_fencing(then)) {
                 if let Entry::Vacant(free) = found.entry(then) {
                     waiting.push_back((then, *free.insert(blocker)));
                 }
             }
         }
         found
+    }
+
+    /// Whether an action takes down a resource that is active only on nodes which are to be fenced. Nothing can be in the way of that: the
+    /// next plan goes on from the fencing.
+    pub(crate) fn is_left_to_fencing(&self, action: ActionId) -> bool {
+        let run = &self.run;
+        let nodes = run[action].resource.map_or(&[][..], |owner| &run[owner].active_on);
+        matches!(run[action].task, Task::Stop | Task::Demote) && !nodes.is_empty() && nodes.iter().all(|&node| run[node].unclean)
     }
 }

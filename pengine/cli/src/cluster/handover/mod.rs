@@ -28,6 +28,10 @@ const PATIENCE: Duration = Duration::from_secs(600);
 const PAUSE: Duration = Duration::from_secs(1);
 /// How long Pacemaker may go without connecting a further remote node. It restarts a guest whose connection has timed out.
 const CONNECT_TIME: Duration = Duration::from_secs(30);
+/// How long restored attributes and tickets may take to show.
+const RESTORE_TIME: Duration = Duration::from_secs(30);
+/// How often a long wait says what it waits for.
+const PROGRESS: Duration = Duration::from_secs(20);
 /// The machine where the command runs.
 const HERE: Machine<'static> = Machine { address: None };
 
@@ -238,9 +242,16 @@ impl<'a> Handover<'a> {
         for command in lost(&self.wait_until_quiet(self.to)?) {
             self.to.tools(HERE, &command)?;
         }
-        self.wait(self.to, |cib| {
-            self.unrest(cib).or_else(|| lost(cib).pop().map(|command| format!("'{command}' has no effect yet")))
-        })
+        // Pacemaker may ignore an attribute for a remote node. If that matters, the plan keeps the maintenance from ending.
+        let end = Instant::now() + RESTORE_TIME;
+        let cib = self.wait(self.to, |cib| {
+            let missing = || lost(cib).pop().filter(|_| Instant::now() < end);
+            self.unrest(cib).or_else(|| missing().map(|command| format!("'{command}' has no effect yet")))
+        })?;
+        lost(&cib)
+            .iter()
+            .try_for_each(|command| print_line(&format!("Warning: '{command}' had no effect. Run it again later")))?;
+        Ok(cib)
     }
 
     fn connect_remotes(&self, frozen: &Cib) -> Result<(), CommandError> {
@@ -325,7 +336,7 @@ impl<'a> Handover<'a> {
 
     /// Waits until nothing is amiss in the CIB of a manager, which may still be starting.
     fn wait(&self, manager: Manager, amiss: impl Fn(&Cib) -> Option<String>) -> Result<Cib, CommandError> {
-        let end = Instant::now() + PATIENCE;
+        let (end, mut told) = (Instant::now() + PATIENCE, Instant::now());
         loop {
             sleep(PAUSE);
             let reason = match manager.cib(HERE).map(|cib| (amiss(&cib), cib)) {
@@ -335,6 +346,10 @@ impl<'a> Handover<'a> {
             };
             if Instant::now() > end {
                 return Err(CommandError::new(status::INCOMPLETE, format_args!("the cluster doesn't come to rest: {reason}")));
+            }
+            if told.elapsed() > PROGRESS {
+                print_line(&format!("Still waiting: {reason}"))?;
+                told = Instant::now();
             }
         }
     }

@@ -21,7 +21,8 @@ pub(in crate::cluster) fn hosts(cib: &Cib) -> BTreeMap<String, String> {
         return BTreeMap::new();
     }
     let status = Snapshot::read(cib, &settings()).status();
-    let connections = status.primitives().into_iter().filter(|instance| !instance.failed && remotes.contains(&instance.name));
+    let connections =
+        status.primitives_with_connections().into_iter().filter(|instance| !instance.failed && remotes.contains(&instance.name));
     connections.filter_map(|instance| Some((instance.name.clone(), instance.nodes.first()?.name.clone()))).collect()
 }
 

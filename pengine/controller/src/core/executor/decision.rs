@@ -17,7 +17,7 @@ use super::shutdown::allow_shutdowns;
 use super::{Executor, removed_order};
 use crate::core::context::Context;
 use crate::core::fencing::{Fencer, FencerInput};
-use crate::core::journal::keep_input;
+use crate::core::journal::{Probing, keep_input};
 use crate::core::load::Limits;
 use crate::core::members::changes::{end_start_wait, has_unseen_pending_node};
 use crate::core::members::restarts::{end_waits, keep_only_probes, nodes_being_probed};
@@ -81,8 +81,9 @@ impl Executor {
         let targets = whole.steps.iter().filter(|step| step.fencing().is_some()).filter_map(PlanStep::node);
         context.tell(FencerInput::Decided { targets: targets.map(str::to_owned).collect(), reasons: decision.fence_reasons });
         allow_shutdowns(context, &self.transitions, &whole);
-        let mut returned = nodes_being_probed(context, &whole);
+        let returned = nodes_being_probed(context, &whole);
         let mut first = urgent_probes(context, &mut whole);
+        let remotes = !first.is_empty();
         let is_urgent = !context.members.online().quorum || whole.steps.iter().any(|step| step.fencing().is_some());
         let busy = self.busy_resources(context);
         let mut plan = independent_part(whole, context.document.cib(), &busy);
@@ -90,9 +91,7 @@ impl Executor {
             plan.steps.iter().filter(|step| step.is_probe() && step.node().is_some_and(|node| returned.contains(node)));
         first.extend(on_returned.map(|step| step.id));
         let has_only_probes = !is_urgent && keep_only_probes(&mut plan, &first);
-        if !has_only_probes {
-            returned.clear();
-        }
+        let probing = if has_only_probes { Probing { returned, remotes } } else { Probing::default() };
         // Ordering removed resources reads the whole document, so other decisions skip it.
         let (plan, stop_order) = if decision.has_removed_resources {
             removed_order::in_order(plan, &context.document, &context.shared.stop_order, &busy)
@@ -105,12 +104,12 @@ impl Executor {
         self.transitions.replace_current();
         if plan.steps.is_empty() || self.postpone_repeated(context, fencer, &plan) {
             if context.journal.is_waiting() {
-                keep_input(context, NO_TRANSITION, changed.as_ref(), &returned);
+                keep_input(context, NO_TRANSITION, changed.as_ref(), &probing);
             }
             return;
         }
         let number = self.transitions.count() + 1;
-        keep_input(context, number, changed.as_ref(), &returned);
+        keep_input(context, number, changed.as_ref(), &probing);
         note_owed_notifications(context, number, &plan);
         context.publish(Happening::Planned { number, actions: plan.steps.len(), cause });
         let (orderings, limits) = ([plan.orderings(context.document.cib()), stop_order].concat(), limits(context, &plan));

@@ -59,7 +59,7 @@ impl Assessment {
 
         let mut shortfalls = search.outages();
         let changes = search.changes(&shortfalls);
-        shortfalls.extend(search.lost().chain(search.held_takeovers()).chain(changes).chain(search.held_changes(&plain, holds)));
+        shortfalls.extend(search.lost().chain(changes).chain(search.held_changes(&plain, holds)));
         let mut held = Vec::new();
         for LeftAlone { resource, node, objections, .. } in plain.left_alone() {
             let hindrance = search.progress.held_by(&resource, Some(&node));
@@ -189,24 +189,18 @@ impl<'s, 'c> Search<'s, 'c> {
         let is_recovered =
             move |id: ResourceId| run[id].requires < Requires::Fencing && run[id].active_on.iter().any(|&node| run[node].online);
         self.all_instances().filter(move |&id| !is_recovered(id)).flat_map(move |id| {
-            let lost = run[id].active_on.iter().map(|&node| &run[node]).filter(|node| node.unclean && !node.online);
-            lost.map(move |node| {
-                shortfall(&run[id].xml_id, Wanted::Recovery(node.name.clone()), Hindrance::Fencing(vec![node.name.clone()]))
+            run[id].active_on.iter().filter_map(move |&node| {
+                let fencing = Hindrance::Fencing(vec![run[self.lost_machine(node)?].name.clone()]);
+                Some(shortfall(&run[id].xml_id, Wanted::Recovery(run[node].name.clone()), fencing))
             })
         })
     }
 
-    /// The instances on lost nodes that wouldn't start elsewhere after the fencing either, because another resource is in the way.
-    fn held_takeovers(&self) -> impl Iterator<Item = Shortfall> {
+    /// The node itself if it is lost and not fenced, or such a host of a guest.
+    fn lost_machine(&self, node: NodeId) -> Option<NodeId> {
         let run = self.run;
-        let is_lost = move |&node: &NodeId| run[node].unclean && !run[node].online;
-        let lost =
-            move |&id: &ResourceId| run[id].managed && !run[id].active_on.is_empty() && run[id].active_on.iter().all(is_lost);
-        self.all_instances().filter(lost).filter_map(move |id| {
-            let next = run[id].assigned?;
-            let hindrance = self.progress.hindrance(id, Task::Start).filter(|found| matches!(found, Hindrance::Held(..)))?;
-            Some(shortfall(&run[id].xml_id, Wanted::Start(run[next].name.clone()), hindrance))
-        })
+        let hosts = run.cluster.launcher_of(node).into_iter().flat_map(|launcher| run[launcher].active_on.iter().copied());
+        hosts.chain([node]).find(|&machine| run[machine].unclean && !run[machine].online)
     }
 
     /// The changes of managed instances that don't happen, unless an outage says so already.

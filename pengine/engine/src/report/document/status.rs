@@ -342,6 +342,15 @@ impl ClusterStatus {
         self.resources.iter().for_each(|resource| resource.collect_primitives(&mut found));
         found
     }
+
+    /// The same with the connections of guests, which lists of resources leave out.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn primitives_with_connections(&self) -> Vec<&PrimitiveStatus> {
+        let mut found = Vec::new();
+        self.with_connections().for_each(|resource| resource.collect_primitives(&mut found));
+        found
+    }
 }
 
 impl ResourceStatus {

@@ -249,7 +249,10 @@ pub(super) fn changed_attributes<'m>(before: &'m Moment, now: &'m Moment) -> Vec
     let names: BTreeSet<&(String, String)> = before.attributes.keys().chain(now.attributes.keys()).collect();
     let change = |key: &'m (String, String)| {
         let [old, new] = [before, now].map(|moment| moment.attributes.get(key).map(String::as_str));
-        (old != new).then_some(AttributeChange { node: &key.0, name: &key.1, old, new })
+        // Fail counts end with their node, without a cleanup.
+        let went_with_node =
+            new.is_none() && counted_resource(&key.1).is_some() && now.node(&key.0).is_some_and(|node| !node.online);
+        (old != new && !went_with_node).then_some(AttributeChange { node: &key.0, name: &key.1, old, new })
     };
     names.into_iter().filter_map(change).collect()
 }

@@ -14,7 +14,7 @@ use crate::analysis::careful::Policy;
 use crate::cib::{Cib, ElementRef, TimeZone, parse_integer};
 use crate::model::{Cluster, PrintedKey, ResourceId, Settings, Task};
 use crate::read::history::matching::base_name;
-use crate::report::document::{FailedAction, NodeStatus, NodeVerb, PlannedAction, ReasonNote, Verb};
+use crate::report::document::{FailedAction, NodeStatus, NodeType, NodeVerb, PlannedAction, ReasonNote, Verb};
 use crate::schedule::{Schedule, Snapshot};
 
 /// The state of a cluster at the time of a decision, and the decision.
@@ -44,6 +44,8 @@ pub struct Moment {
     pub(super) confirmed_off: Option<String>,
     /// The nodes whose daemons have crashed. Nothing is planned until they are back and probed.
     pub(super) crashed_daemons: Vec<String>,
+    /// The input lacks the records of connections, so it doesn't show the true states of remote nodes.
+    is_probing_remotes: bool,
     /// The nodes that a new coordinator has not seen yet. Nothing need have happened to them.
     pub(super) unseen: BTreeSet<String>,
     /// `pengined` has saved the input, so it names each request.
@@ -127,6 +129,14 @@ fn stuck_resources<'s>(schedule: &'s Schedule<'_>) -> BTreeSet<&'s str> {
 }
 
 impl Moment {
+    /// Keeps the states of the remote nodes that only look offline.
+    pub(super) fn follow(&mut self, before: &Self) {
+        let looks_offline = |node: &&mut NodeStatus| self.is_probing_remotes && !node.online && node.kind != NodeType::Member;
+        for node in self.nodes.values_mut().filter(looks_offline) {
+            before.nodes.get(&node.name).into_iter().for_each(|earlier| node.clone_from(earlier));
+        }
+    }
+
     /// Plans for a saved input.
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings) -> Self {
@@ -134,7 +144,8 @@ impl Moment {
         let status = snapshot.status();
         let mut schedule = snapshot.schedule().under(Policy::named_in(cib));
         let crashed_daemons = Requested::crashed_daemons(cib);
-        let actions = if crashed_daemons.is_empty() { schedule.summary() } else { Vec::new() };
+        let is_probing_remotes = Requested::is_probing_remotes(cib);
+        let actions = if crashed_daemons.is_empty() && !is_probing_remotes { schedule.summary() } else { Vec::new() };
         let cluster = &schedule.run.cluster;
         let ids: FxHashMap<&str, ResourceId> =
             cluster.all_resources().into_iter().map(|id| (cluster[id].id.as_str(), id)).collect();
@@ -184,6 +195,7 @@ impl Moment {
             request: Requested::of(cib),
             confirmed_off: Requested::confirmed_off(cib),
             crashed_daemons,
+            is_probing_remotes,
             unseen,
             names_requests: Policy::named_in(cib) == Policy::Careful,
             records,

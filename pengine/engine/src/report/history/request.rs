@@ -30,6 +30,14 @@ impl Requested {
     #[doc(hidden)]
     pub const CRASHED_DAEMONS: &str = "crashed-daemons";
 
+    /// The name of the attribute of an input whose plan was cut down to probes, because it takes connected remote nodes for lost.
+    #[doc(hidden)]
+    pub const PROBING_REMOTES: &str = "probing-remotes";
+
+    pub(super) fn is_probing_remotes(cib: &Cib) -> bool {
+        cib.root().child("status").is_some_and(|status| status.attr(Self::PROBING_REMOTES).is_some())
+    }
+
     pub(super) fn crashed_daemons(cib: &Cib) -> Vec<String> {
         let names = cib.root().child("status").and_then(|status| status.attr(Self::CRASHED_DAEMONS));
         names.unwrap_or_default().split_whitespace().map(str::to_owned).collect()

@@ -82,9 +82,9 @@ impl Reason {
                     Bearing::Recent => text,
                     Bearing::Aside => format!("meanwhile, {text}"),
                     Bearing::Delayed { input: Some(input) } => {
-                        format!("in input {input}, while unmanaged or in maintenance, {text}")
+                        format!("in input {input}, while blocked, unmanaged or in maintenance, {text}")
                     }
-                    Bearing::Delayed { input: None } => format!("while unmanaged or in maintenance, {text}"),
+                    Bearing::Delayed { input: None } => format!("while blocked, unmanaged or in maintenance, {text}"),
                 }
             }
             Self::Facts(chains) => summary(chains, true),

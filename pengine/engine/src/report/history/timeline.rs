@@ -36,9 +36,12 @@ impl Timeline {
     #[must_use]
     pub fn of(moments: impl IntoIterator<Item = (String, Moment)>) -> Self {
         let mut places: Vec<Place> = Vec::new();
-        for (name, moment) in moments {
+        for (name, mut moment) in moments {
             // In a split cluster, each half has a coordinator. Their inputs differ, although nothing has happened between them.
             let before = places.iter().rposition(|earlier| !earlier.moment.is_apart_from(&moment));
+            if let Some(before) = before.and_then(|before| places.get(before)) {
+                moment.follow(&before.moment);
+            }
             let at = places.len();
             if let Some(before) = before.and_then(|before| places.get_mut(before))
                 && (before.after.is_none() || before.moment.coordinator() == moment.coordinator())

@@ -6,6 +6,7 @@ use super::{Chain, Tool, Troubles, Wait};
 use crate::analysis::careful::{Policy, decide};
 use crate::cib::Cib;
 use crate::model::{ResourceId, Role, Settings, Task};
+use crate::schedule::Snapshot;
 
 /// Why a node is in its state, and what happens on it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -54,11 +55,16 @@ pub fn diagnose_node(cib: &Cib, settings: &Settings, name: &str) -> Result<NodeD
     let mut waits = context.fencing_waits(run[node].unclean.then_some(node).into_iter().collect());
     let leaving = leaves.iter().filter(|&&leaf| run[leaf].active_on.contains(&node) && !run[node].is_available());
     waits.extend(leaving.flat_map(|&leaf| context.obstacles(leaf, blocked.clone())));
+    // The plan takes a remote node for online as soon as it has chosen a host for the connection.
+    let is_unconnected = run[node].is_remote_kind() && !run[node].unclean && {
+        let before = Snapshot::read(cib, &settings).run;
+        before.cluster.node_named(name).is_some_and(|node| !before[node].online)
+    };
     Ok(NodeDiagnosis {
         format: FORMAT,
         node: context.node_name(node),
-        condition: context.condition(node),
-        is_member: run[node].online,
+        condition: if is_unconnected { NodeCondition::Offline } else { context.condition(node) },
+        is_member: run[node].online && !is_unconnected,
         is_fenced: context.fencing_of(node).is_some_and(|action| context.verdict_of(action) == Verdict::Planned),
         chains: context.chains_of_node(node),
         waits,
