@@ -2,6 +2,8 @@
 %global debug_package %{nil}
 %global __os_install_post %{nil}
 %global _build_id_links none
+# With this epoch, dnf and zypper take a placeholder for newer than any Pacemaker.
+%global placeholder_epoch 9
 
 Name: pengine
 Version: %{pengine_version}
@@ -37,16 +39,47 @@ container that is no member of corosync.
 %package pacemaker-compat
 Summary: Pacemaker's tools for clusters of pengined
 Requires: pengined >= %{version}
+Requires: pengine >= %{version}
 Requires: pacemaker-schemas
 Provides: pacemaker = 3.0.2, pacemaker-cli = 3.0.2
-Conflicts: pacemaker, pacemaker-cli
+Conflicts: pacemaker < %{placeholder_epoch}:0, pacemaker-cli < %{placeholder_epoch}:0
 
 %description pacemaker-compat
 With these links to pengined, pcs, crmsh and scripts that call cibadmin,
 crm_mon or crm_resource work on a cluster that pengined manages.
 
+%package -n pacemaker
+Epoch: %{placeholder_epoch}
+Version: 3.0.2+pengine%{pengine_version}
+Summary: Placeholder for Pacemaker on a cluster of pengined
+Requires: pengine-pacemaker-compat >= %{pengine_version}
+
+%description -n pacemaker
+This package keeps a role that asks for pacemaker from replacing
+pengine-pacemaker-compat. Remove it to install Pacemaker again.
+
+%package -n pacemaker-cli
+Epoch: %{placeholder_epoch}
+Version: 3.0.2+pengine%{pengine_version}
+Summary: Placeholder for Pacemaker on a cluster of pengined
+Requires: pengine-pacemaker-compat >= %{pengine_version}
+
+%description -n pacemaker-cli
+This package keeps a role that asks for pacemaker-cli from replacing
+pengine-pacemaker-compat. Remove it to install Pacemaker again.
+
+%package -n pacemaker-remote
+Epoch: %{placeholder_epoch}
+Version: 3.0.2+pengine%{pengine_version}
+Summary: Placeholder for Pacemaker Remote on a cluster of pengined
+Requires: pengine-remoted >= %{pengine_version}
+
+%description -n pacemaker-remote
+This package keeps a role that asks for pacemaker-remote from replacing
+pengine-remoted. Remove it to install Pacemaker Remote again.
+
 %install
-for package in pengine-pacemaker-compat pengine pengined pengine-remoted; do
+for package in pengine-pacemaker-compat pengine pengined pengine-remoted pacemaker-remote; do
   "%{checkout}/packaging/stage" $package "%{programs}" "%{buildroot}"
   install -D -m 644 -t "%{buildroot}/usr/share/licenses/$package" "%{checkout}"/LICENSE-*
 done
@@ -98,13 +131,35 @@ fi
 %post pacemaker-compat
 if [ -d /run/systemd/system ]; then
   systemctl daemon-reload
+  ! systemctl --quiet is-enabled pengined.service || systemctl enable pacemaker.service
   ! systemctl --quiet is-active pengined.service || systemctl start pacemaker.service
 fi
 
 %postun pacemaker-compat
 if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
+  rm -f /etc/systemd/system/multi-user.target.wants/pacemaker.service
   systemctl daemon-reload
   ! systemctl --quiet is-active pacemaker.service || systemctl stop pacemaker.service
+fi
+
+%pre -n pacemaker
+if [ -d /run/systemd/system ] && [ -f /usr/sbin/pacemakerd ] && [ ! -L /usr/sbin/pacemakerd ] && systemctl --quiet is-active pacemaker.service; then
+  echo "Pacemaker is running on this machine. Take its cluster over with 'pengine cluster adopt', or stop it, and then install this package." >&2
+  exit 1
+fi
+
+%post -n pacemaker-remote
+if [ -d /run/systemd/system ]; then
+  systemctl daemon-reload
+  ! systemctl --quiet is-enabled pengine-remoted.service || systemctl enable pacemaker_remote.service
+  ! systemctl --quiet is-active pengine-remoted.service || systemctl start pacemaker_remote.service
+fi
+
+%postun -n pacemaker-remote
+if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
+  rm -f /etc/systemd/system/multi-user.target.wants/pacemaker_remote.service
+  systemctl daemon-reload
+  ! systemctl --quiet is-active pacemaker_remote.service || systemctl stop pacemaker_remote.service
 fi
 
 %files
@@ -149,7 +204,8 @@ fi
 %license /usr/share/licenses/pengine-pacemaker-compat
 /usr/lib/pacemaker
 /usr/lib/systemd/system/pacemaker.service
-/usr/lib/systemd/system/pengined.service.wants
+/usr/lib/systemd/system/pengined.service.d
+/usr/lib/pengine
 /usr/libexec/pacemaker
 /usr/sbin/attrd_updater
 /usr/sbin/cib*
@@ -161,3 +217,14 @@ fi
 /usr/share/man/man8/crm*
 /usr/share/man/man8/pacemakerd.8.gz
 /usr/share/man/man8/stonith_admin.8.gz
+
+%files -n pacemaker
+
+%files -n pacemaker-cli
+
+%files -n pacemaker-remote
+%license /usr/share/licenses/pacemaker-remote
+/usr/sbin/pacemaker-remoted
+/usr/lib/systemd/system/pacemaker_remote.service
+/usr/lib/systemd/system/pengine-remoted.service.d
+/usr/share/man/man8/pacemaker-remoted.8.gz
