@@ -11,6 +11,7 @@ mod cibadmin;
 mod cibsecret;
 mod crm_attribute;
 mod crm_diff;
+mod crm_error;
 mod crm_failcount;
 mod crm_mon;
 mod crm_node;
@@ -109,6 +110,7 @@ const TOOLS: &[(&str, Runner)] = &[
     ("cibsecret", outcome::<cibsecret::Cibsecret>),
     ("crm_attribute", outcome::<crm_attribute::CrmAttribute>),
     ("crm_diff", outcome::<crm_diff::CrmDiff>),
+    ("crm_error", outcome::<crm_error::CrmError>),
     ("crm_failcount", outcome::<crm_failcount::CrmFailcount>),
     ("crm_master", outcome::<crm_attribute::CrmMaster>),
     ("crm_mon", crm_mon::run),
@@ -125,6 +127,13 @@ const TOOLS: &[(&str, Runner)] = &[
     ("pengine_dlm_fence", outcome::<stonith_admin::DlmFence>),
     ("stonith_admin", outcome::<stonith_admin::StonithAdmin>),
 ];
+
+/// A document of the daemon as `cibadmin` prints it. None if it is no CIB.
+#[doc(hidden)]
+#[must_use]
+pub fn for_clients(xml: String) -> Option<String> {
+    document::for_clients(xml).ok()
+}
 
 /// The names of the tools.
 #[must_use]

@@ -31,7 +31,9 @@ pub use analysis::{
     blocked::{BlockedChange, Blocker},
     careful,
     careful::is_of_pengined,
+    digests::{Digest, OperationDigests},
     left_alone::{LeftAlone, Objection},
+    masking::Masks,
     resource_settings::ResourceSettings,
     wanted,
 };

@@ -55,7 +55,7 @@ pub(super) struct ForcedArgs {
     option: Vec<(String, String)>,
     /// Parameters that replace the configured ones in such a call
     #[arg(value_name = "NAME=VALUE", value_parser = name_and_value)]
-    overrides: Vec<(String, String)>,
+    pub(super) overrides: Vec<(String, String)>,
 }
 
 impl ForcedArgs {

@@ -3,6 +3,7 @@
 pub(super) mod agent_call;
 pub(super) mod agents;
 mod changes;
+mod digests;
 mod forced;
 mod operations;
 mod parameters;
@@ -98,6 +99,9 @@ pub(super) struct CrmResource {
     /// Print the operations in the history of the node, or of all
     #[arg(short = 'O', long, short_alias = 'o', alias = "list-all-operations", group = "task")]
     list_operations: bool,
+    /// Print the digests of its parameters on the node; NAME=VALUE replaces a parameter
+    #[arg(long, group = "task")]
+    digests: bool,
     /// Wait until the cluster has nothing more to do
     #[arg(long, group = "task")]
     wait: bool,
@@ -169,6 +173,10 @@ impl Tool for CrmResource {
         }
         if let Some(task) = self.forced.task() {
             return self.call_agent(session, task);
+        }
+        if self.digests {
+            let resource = session.resource(self.resource.clone())?;
+            return digests::digests(session, &resource, self.node.as_deref(), &self.forced.overrides);
         }
         if self.forced.has_parameters() {
             return Err(ToolError::usage(

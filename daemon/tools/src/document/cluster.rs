@@ -41,11 +41,14 @@ impl Session<'_> {
             check_element(after.root()).map_err(ToolError::unusable)?;
             let (old, new) = (transient_attributes(&before), transient_attributes(&after));
             let is_of_state = configuration_of(&before) == configuration_of(&after);
-            if other_state(&before) != other_state(&after) {
+            if other_state(&before, is_of_state) != other_state(&after, is_of_state) {
                 if is_of_state {
                     return Err(ToolError::usage(OF_THE_DAEMON));
                 }
                 self.warn(OF_THE_DAEMON);
+            }
+            if !is_of_state {
+                self.accept_new_unfencing_digests(&old, &new)?;
             }
             if (is_of_state && old != new) || self.try_replacement(&before, &after, after.to_xml(), version)? {
                 return self.change_attributes(&old, &new);
@@ -88,6 +91,17 @@ impl Session<'_> {
         Ok(remarks.chain(findings.map(|finding| finding.message)).collect())
     }
 
+    /// `pcs stonith update-scsi-devices` changes a fence device together with the digests that say how the nodes were unfenced. Here these
+    /// are two steps. If the digests didn't match in between, the cluster would unfence again, and restart all services (STON-46).
+    fn accept_new_unfencing_digests(&mut self, old: &Attributes<'_>, new: &Attributes<'_>) -> Result<(), ToolError> {
+        for (place @ &(node, name), digests) in new.iter().filter(|((_, name), _)| name.starts_with("#digests-")) {
+            if let Some(present) = old.get(place).filter(|present| *present != digests) {
+                self.set_transient(node, name, Some(&format!("{present},{digests}")))?;
+            }
+        }
+        Ok(())
+    }
+
     fn change_attributes(&mut self, old: &Attributes<'_>, new: &Attributes<'_>) -> Result<(), ToolError> {
         let removed = old.keys().filter(|place| !new.contains_key(place));
         for place @ &(node, name) in removed.chain(new.keys().filter(|place| old.get(place) != new.get(place))) {
@@ -106,7 +120,7 @@ pub(crate) fn is_slip(finding: &Finding) -> bool {
 }
 
 /// The daemon's document with a schema that the clients of this machine have, and with the feature set that they ask for.
-pub(super) fn for_clients(xml: String) -> Result<String, ToolError> {
+pub(crate) fn for_clients(xml: String) -> Result<String, ToolError> {
     let mut cib = EditableCib::parse(&with_own_schema(xml)).map_err(ToolError::unusable)?;
     let (root, newest) = (cib.root().element_id(), installed::cib_schema());
     if cib.schema().strip_prefix("pacemaker-").and_then(installed::version).is_some_and(|own| own > newest) {
@@ -134,10 +148,11 @@ fn transient_attributes(cib: &Cib) -> Attributes<'_> {
     pairs.collect()
 }
 
-/// The attributes of all other elements of the state.
-fn other_state(cib: &Cib) -> Vec<(&str, &str)> {
+/// The attributes of all other elements of the state. Digests can be left out, because a change of parameters renews them.
+fn other_state(cib: &Cib, has_digests: bool) -> Vec<(&str, &str)> {
     let parts = |state| {
         ElementRef::children(state).filter(|part| part.name() != "transient_attributes").flat_map(ElementRef::descendants)
     };
-    states(cib).flat_map(|state| parts(state).chain([state])).flat_map(ElementRef::attributes).collect()
+    let attributes = states(cib).flat_map(|state| parts(state).chain([state])).flat_map(ElementRef::attributes);
+    attributes.filter(|(name, _)| has_digests || !name.ends_with("-digest")).collect()
 }

@@ -13,6 +13,8 @@ pub const WITHHELD: &str = "withheld";
 
 /// The timeout of an operation. It is part of a recurring operation's digest.
 pub const TIMEOUT: &str = "CRM_meta_timeout";
+/// The parameters that are private if no history names others.
+pub const USUALLY_PRIVATE: &str = "passwd password user";
 /// The placeholder for the address of a bundle's node without IP address: that is the address of the container's host.
 const LATE_ADDRESS: &str = "#uname";
 
@@ -64,10 +66,9 @@ pub fn filter_parameters(parameters: &mut NameValues, interval_ms: u32) {
 
 /// Returns a fencing device's digests for unfencing a node: of all parameters, and without the private ones (HIST-91).
 pub fn digests_for_unfencing(run: &mut SchedulerState<'_>, device: ResourceId, node: NodeId) -> (String, String) {
-    const PRIVATE: &str = "passwd password user";
     let key = ActionKey::once(run.cluster.tasks.task("stonith-on"));
     let set = parameter_set(run, device, node, key);
-    let secure = secure_digest(run, device, node, &set.parameters, None, Some(PRIVATE));
+    let secure = secure_digest(run, device, node, &set.parameters, None, Some(USUALLY_PRIVATE));
     (digest_of(&set.parameters), secure)
 }
 

@@ -9,6 +9,7 @@ pub(super) mod removal;
 mod replaced_agents;
 mod restoration;
 pub(super) mod stuck_removal;
+mod unfenced_devices;
 
 use std::collections::VecDeque;
 
@@ -333,6 +334,7 @@ impl Configurator {
                 pending.reply(context, Ok(version));
                 forget_replaced_agents(context, &agents);
                 renew_monitors(context, &of_monitors);
+                unfenced_devices::probe_instead_of_restarting(context);
                 forget_removed_nodes(context);
                 super::remotes::note_added(context, &remotes);
                 context.members.forget_start_states(&context.document);

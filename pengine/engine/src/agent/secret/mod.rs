@@ -2,6 +2,7 @@
 //!
 //! The scheduler's digests don't use this rule. They must leave out the same parameters as Pacemaker's.
 
+mod embedded;
 mod source;
 mod values;
 

@@ -1,0 +1,38 @@
+//! Finds secrets inside a text, such as a connection string, a URL or a line of a log.
+
+use std::ops::Range;
+
+use super::{Secrecy, SecretNames};
+
+impl SecretNames {
+    /// The places of the values of `password=…`, and of the passwords in `scheme://user:password@host`.
+    pub(crate) fn embedded_in(&self, text: &str) -> Vec<Range<usize>> {
+        let assignments = text.match_indices('=').filter_map(|(at, _)| {
+            let name = text[..at].rsplit(|sign: char| !sign.is_ascii_alphanumeric() && !"_-".contains(sign)).next()?;
+            self.is_secret(name).then(|| value_at(text, at + 1))
+        });
+        let urls = text.match_indices("://").filter_map(|(at, mark)| {
+            let begin = at + mark.len();
+            let authority = text[begin..].split(|sign: char| sign == '/' || sign.is_whitespace()).next()?;
+            let end = authority.rfind('@')?;
+            Some(begin + authority[..end].find(':')? + 1..begin + end)
+        });
+        assignments.chain(urls).filter(|place| !place.is_empty()).collect()
+    }
+
+    /// Whether the value of this parameter is a secret itself, and not only where one comes from.
+    pub(crate) fn is_secret(&self, name: &str) -> bool {
+        self.secrecy(name) == Secrecy::Secret
+    }
+}
+
+/// The value that begins at a position, without its quotes.
+fn value_at(text: &str, begin: usize) -> Range<usize> {
+    let quote = text[begin..].chars().next().filter(|sign| matches!(sign, '"' | '\''));
+    let begin = begin + usize::from(quote.is_some());
+    let is_end = |sign: char| match quote {
+        Some(quote) => sign == quote || sign == '\n',
+        None => sign.is_whitespace() || ",;&\"'".contains(sign),
+    };
+    begin..text[begin..].find(is_end).map_or(text.len(), |length| begin + length)
+}
