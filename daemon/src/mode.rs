@@ -8,7 +8,7 @@ use crate::cli::Options;
 use crate::disk::PreviousMode;
 
 /// The usual path of corosync's configuration.
-const COROSYNC: &str = "/etc/corosync/corosync.conf";
+pub(crate) const COROSYNC: &str = "/etc/corosync/corosync.conf";
 
 /// How the machine is managed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -2,8 +2,9 @@
 
 use std::ffi::OsString;
 use std::io::{self, Write as _};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::sync::Arc;
 
 use clap::{CommandFactory, Parser};
 use pengine::{Cib, CibError};
@@ -12,7 +13,7 @@ use tokio::sync::oneshot;
 #[cfg(feature = "corosync")]
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
-use tracing::{error, info};
+use tracing::{error, info, warn};
 
 use crate::alerts::Alert;
 use crate::cli::{Cli, Options, ProcessContext, UsageError};
@@ -21,15 +22,17 @@ use crate::cluster;
 use crate::core::{AgentCall, Attributes, Banishment, CallId, Member, Settings, Tickets, TransitionInput};
 #[cfg(feature = "corosync")]
 use crate::core::{CorosyncState, StartState};
-use crate::disk::{self, Archive, CibFile, Disk, InstanceStore, Lock, RuntimeChange, RuntimeFile, RuntimeWriter, Store};
+use crate::disk::{
+    self, Archive, CibFile, Disk, InstanceStore, Lock, PacemakerFile, RuntimeChange, RuntimeFile, RuntimeWriter, Store,
+};
 use crate::event_loop::{Clock, EffectHandler, EventLoop, Exit};
 use crate::executor::{AlertRunner, Executor, ExecutorSettings};
 use crate::inbox::Inbox;
-use crate::membership::{self, Standalone};
+use crate::membership::{self, InputSource, Standalone};
 #[cfg(feature = "corosync")]
 use crate::membership::{Corosync, CorosyncError};
 use crate::memory;
-use crate::mode::{Mode, ModeError};
+use crate::mode::{COROSYNC, Mode, ModeError};
 use crate::node::{Node, Reliability};
 use crate::observability::{Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError};
 use crate::other_manager;
@@ -126,6 +129,7 @@ fn run_daemon(cli: Cli) -> Result<ExitCode, StartError> {
         let (mut store, _) = Store::open(&options.state, options.generations)?;
         let text = CibFile::new(file, &store).read()?;
         disk::first_configuration(&mut store, None, None, &text)?;
+        PacemakerFile::forget(&store).map_err(StartError::io("can't keep Pacemaker's file from replacing the configuration"))?;
         return Ok(ExitCode::SUCCESS);
     }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
@@ -275,6 +279,7 @@ struct OpenedState {
     store: Store,
     archive: Archive,
     file: Option<CibFile>,
+    pacemaker_file: Option<PacemakerFile>,
     cib: Cib,
 }
 
@@ -282,7 +287,18 @@ fn open(options: &Options) -> Result<OpenedState, StartError> {
     other_manager::check()?;
     let lock = Lock::take(&options.state)?;
     let mode = Mode::find(options)?;
-    let (mut store, loaded) = Store::open(&options.state, options.generations)?;
+    let pacemaker_file = PacemakerFile::of(&options.state, options.corosync.as_deref().unwrap_or(Path::new(COROSYNC)));
+    let (mut store, mut loaded) = Store::open(&options.state, options.generations)?;
+    if let Some(file) = &pacemaker_file {
+        if mode == Mode::Cluster && file.is_destroyed(&store).map_err(StartError::io("can't examine Pacemaker's files"))? {
+            let aside = disk::set_aside(&options.state).map_err(StartError::io("can't set the destroyed cluster aside"))?;
+            warn!("the last cluster was destroyed, so its configurations and inputs have moved to {}", aside.display());
+            (store, loaded) = Store::open(&options.state, options.generations)?;
+        }
+        if loaded.document.is_some() || options.cib.is_none() {
+            loaded.document = file.adopt(&mut store, loaded.document)?;
+        }
+    }
     for skipped in &loaded.skipped {
         error!("{skipped}");
     }
@@ -317,6 +333,7 @@ fn open(options: &Options) -> Result<OpenedState, StartError> {
         store,
         archive,
         file,
+        pacemaker_file,
         cib,
     })
 }
@@ -404,6 +421,18 @@ impl OwnNode {
         }
     }
 
+    /// The way to the saved inputs of the other nodes. The cluster works without it.
+    #[cfg_attr(not(feature = "corosync"), allow(unused_variables))]
+    fn exchange_inputs(&self, archive: &Archive) -> Option<Arc<dyn InputSource>> {
+        match self {
+            Self::Alone(_) => None,
+            #[cfg(feature = "corosync")]
+            Self::Cluster { corosync, name, .. } => {
+                corosync.exchange_inputs(name, archive.folder().to_owned()).inspect_err(|error| warn!("{error}")).ok()
+            }
+        }
+    }
+
     /// Connects it to the other nodes.
     fn connect(self, inbox: Inbox) -> Result<Network, StartError> {
         match self {
@@ -424,10 +453,11 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
     let clock = Clock::start();
     let kept = open(options)?;
     let own_node = OwnNode::find(options, &kept)?;
-    let OpenedState { lock, store, archive, file, cib, .. } = kept;
+    let OpenedState { lock, store, archive, file, pacemaker_file, cib, .. } = kept;
     let (inbox, receiver) = Inbox::new();
 
-    let server = Server::bind(&options.server)?.with_store(store.folder().to_owned());
+    let server =
+        Server::bind(&options.server)?.with_store(store.folder().to_owned()).with_inputs(own_node.exchange_inputs(&archive));
     let settings = executor_settings(options)?;
     let (name, mut node) = (own_node.name().to_owned(), own_node.node(settings.most_at_once, &cib, &clock)?);
     let agents = settings.state.clone();
@@ -467,7 +497,7 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
         executor,
         alerts,
         runtime,
-        disk: Disk::start(store, archive, inbox.clone()),
+        disk: Disk::start_with(store, archive, inbox.clone(), pacemaker_file.map(|file| (file, cib.to_xml()))),
         network,
     };
     let notifier = Notifier::from_environment();

@@ -10,7 +10,7 @@ use rustix::fs::statvfs;
 use super::folder::{self, Access, Durability};
 use crate::core::TransitionInput;
 
-const PREFIX: &str = "pe-input-";
+pub(super) const PREFIX: &str = "pe-input-";
 
 /// How many bytes of the disk inputs leave free. When it gets full, agents still need some for their own files.
 const ROOM_FOR_OTHERS: u64 = 10 * 1024 * 1024;
@@ -35,7 +35,7 @@ impl Archive {
     ///
     /// What the system said.
     pub fn open(state: &Path, most: usize) -> io::Result<Self> {
-        let folder = state.join("inputs");
+        let folder = state.join(super::INPUTS);
         folder::create(&folder, Access::Owner)?;
         folder::remove_drafts(&folder)?;
         let files = folder::numbered(&folder, PREFIX)?;

@@ -4,16 +4,20 @@ pub use crate::former_paths::disk::*;
 
 mod archive;
 mod cib_file;
+mod destroyed;
 mod folder;
 mod generations;
 mod instances;
 mod lock;
 mod newest_generation;
+mod pacemaker_file;
 mod previous_mode;
 #[cfg(test)]
 mod released_state;
 mod runtime_file;
 mod runtime_writer;
+#[cfg(any(test, feature = "corosync"))]
+pub(crate) mod shared_inputs;
 mod store;
 mod term_record;
 
@@ -28,10 +32,12 @@ use tracing::{error, info, warn};
 
 pub use archive::Archive;
 pub use cib_file::{CibFile, ConfigurationError, EMPTY, EMPTY_STANDALONE, first_configuration};
+pub(crate) use destroyed::set_aside;
 pub(crate) use generations::saved_configurations;
 pub use instances::InstanceStore;
 pub use lock::{Lock, LockError};
 pub(crate) use newest_generation::NewestGeneration;
+pub(crate) use pacemaker_file::PacemakerFile;
 pub use previous_mode::PreviousMode;
 pub use runtime_file::{RUNTIME_FOLDER, RuntimeFile};
 pub(crate) use runtime_writer::{RuntimeChange, RuntimeWriter};
@@ -45,6 +51,8 @@ use crate::term::LastTerm;
 
 /// The folder of configurations in a state folder.
 const CONFIGURATION: &str = "configuration";
+/// The directory of inputs in a state directory.
+const INPUTS: &str = "inputs";
 
 /// How many inputs of transitions may wait to be written. Further ones are dropped, so that a slow disk doesn't fill the
 /// memory.
@@ -72,8 +80,13 @@ impl Disk {
     /// Starts to write. The results go to the inbox.
     #[must_use]
     pub fn start(store: Store, archive: Archive, inbox: Inbox) -> Self {
+        Self::start_with(store, archive, inbox, None)
+    }
+
+    /// Like [`Self::start`], and keeps Pacemaker's file up to date, beginning with this configuration.
+    pub(crate) fn start_with(store: Store, archive: Archive, inbox: Inbox, copy: Option<(PacemakerFile, String)>) -> Self {
         let (saves, waiting) = mpsc::unbounded_channel();
-        let saving = spawn_blocking(move || save_all(store, waiting, &inbox));
+        let saving = spawn_blocking(move || save_all(store, waiting, &inbox, copy));
         let (inputs, waiting) = mpsc::channel(MAX_WAITING_INPUTS);
         let archiving = spawn_blocking(move || archive_all(archive, waiting));
         Self { saves, saving, inputs, archiving }
@@ -129,7 +142,18 @@ impl Disk {
     }
 }
 
-fn save_all(mut store: Store, mut waiting: mpsc::UnboundedReceiver<SaveRequest>, inbox: &Inbox) {
+fn save_all(
+    mut store: Store,
+    mut waiting: mpsc::UnboundedReceiver<SaveRequest>,
+    inbox: &Inbox,
+    mut copy: Option<(PacemakerFile, String)>,
+) {
+    let update = |copy: &Option<(PacemakerFile, String)>, store: &Store| {
+        if let Some((file, xml)) = copy {
+            file.update(store, xml);
+        }
+    };
+    update(&copy, &store);
     let mut record = TermRecord::new(store.term());
     let mut newest = NewestGeneration::default();
     while let Some(what) = waiting.blocking_recv() {
@@ -145,9 +169,14 @@ fn save_all(mut store: Store, mut waiting: mpsc::UnboundedReceiver<SaveRequest>,
                         store.folder().display()
                     );
                 }
+                let is_saved = saved.is_ok();
                 let result = record.configuration_saved(saved, |last| store.keep_term(last));
                 let result = result.map_err(|error| not_saved(&error, store.folder()));
                 inbox.send_blocking(NodeEvent::Saved(version, result));
+                if is_saved {
+                    copy = copy.map(|(file, _)| (file, xml));
+                    update(&copy, &store);
+                }
             }
             SaveRequest::Aside(version, xml) => match store.keep_aside(&xml) {
                 Ok(path) => warn!("configuration {version}, which was replaced, is kept in {}", path.display()),
@@ -165,6 +194,8 @@ fn save_all(mut store: Store, mut waiting: mpsc::UnboundedReceiver<SaveRequest>,
             }
         }
     }
+    // As under Pacemaker, an edit of the file while the cluster runs has no effect.
+    update(&copy, &store);
 }
 
 /// Why a configuration could not be saved, and what to do about it.

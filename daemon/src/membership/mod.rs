@@ -19,6 +19,12 @@ use crate::core::{Member, Membership};
 use crate::inbox::Inbox;
 use crate::node::NodeEvent;
 
+/// The saved inputs of the other nodes.
+pub(crate) trait InputSource: std::fmt::Debug + Send + Sync {
+    /// Those near a span of time, from each node that answers. This blocks.
+    fn inputs(&self, since: Option<i64>, until: Option<i64>) -> Vec<pengine_control::NodeInputs>;
+}
+
 /// Tells which nodes are online.
 pub trait MembershipSource: Send {
     /// Its name, for logs.

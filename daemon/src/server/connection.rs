@@ -12,6 +12,7 @@ use tokio::io::AsyncWriteExt;
 use tokio::net::UnixStream;
 use tokio::net::unix::{OwnedReadHalf, OwnedWriteHalf};
 use tokio::sync::{broadcast, watch};
+use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
 use super::access::{Access, Peer, Policy};
@@ -20,6 +21,7 @@ use super::sender::{Sender, unknown_user};
 use crate::core::RequestSource;
 use crate::disk::saved_configurations;
 use crate::inbox::Inbox;
+use crate::membership::InputSource;
 
 /// The longest request. No sensible configuration is longer.
 const LONGEST_LINE: usize = 16 * 1024 * 1024;
@@ -39,6 +41,7 @@ pub(super) struct Connection {
     pub(super) inbox: Inbox,
     /// The folder of saved configurations, if the node has one.
     pub(super) store: Option<PathBuf>,
+    pub(super) other_nodes: Option<Arc<dyn InputSource>>,
     /// Closes when the server ends.
     pub(super) closing: watch::Receiver<()>,
 }
@@ -85,9 +88,11 @@ impl Connection {
                     Reply::Following => return self.send_events(&mut lines, &mut output).await,
                     refused => refused,
                 },
-                Ok((source, request)) if source.details.extended.as_deref() == Some(&ExtendedRequest::Configurations) => {
+                Ok((source, request)) if source.details.extended.as_deref().is_some_and(asks_for_files) => {
+                    let wanted = source.details.extended.clone();
                     let reply = self.request(source, request).await;
-                    send(&mut output, &WithFields { message: &reply, fields: &self.configurations(&reply).await }).await?;
+                    send(&mut output, &WithFields { message: &reply, fields: &self.files(wanted.as_deref(), &reply).await? })
+                        .await?;
                     continue;
                 }
                 Ok((source, request)) => self.request(source, request).await,
@@ -96,14 +101,20 @@ impl Connection {
         }
     }
 
-    /// The saved configurations, if the cluster has allowed the request for them.
-    async fn configurations(&self, reply: &Reply) -> ReplyDetails {
+    /// The saved configurations or inputs, if the cluster has allowed the request for them.
+    async fn files(&self, wanted: Option<&ExtendedRequest>, reply: &Reply) -> io::Result<ReplyDetails> {
         let mut details = ReplyDetails::default();
-        if let (&Reply::Cib { version, .. }, Some(store)) = (reply, self.store.clone()) {
-            details.configurations =
-                tokio::task::spawn_blocking(move || saved_configurations(&store, version)).await.unwrap_or_default();
+        let &Reply::Cib { version, .. } = reply else { return Ok(details) };
+        match (wanted, self.store.clone(), self.other_nodes.clone()) {
+            (Some(ExtendedRequest::Configurations), Some(store), _) => {
+                details.configurations = spawn_blocking(move || saved_configurations(&store, version)).await?;
+            }
+            (Some(&ExtendedRequest::InputsOfOthers { since, until }), _, Some(others)) => {
+                details.inputs = spawn_blocking(move || others.inputs(since, until)).await?;
+            }
+            _ => {}
         }
-        details
+        Ok(details)
     }
 
     async fn request(&self, source: RequestSource, request: Request) -> Reply {
@@ -137,13 +148,17 @@ impl Connection {
     }
 }
 
+fn asks_for_files(request: &ExtendedRequest) -> bool {
+    matches!(request, ExtendedRequest::Configurations | ExtendedRequest::InputsOfOthers { .. })
+}
+
 /// Who is at the other end.
 async fn peer(stream: &UnixStream) -> io::Result<Peer> {
     let credentials = stream.peer_cred()?;
     if credentials.uid() == 0 {
         return Ok(Peer::root());
     }
-    tokio::task::spawn_blocking(move || Peer::look_up(credentials)).await?
+    spawn_blocking(move || Peer::look_up(credentials)).await?
 }
 
 /// Reads a request before the refusal, because the peer reads the answer only after it has asked.

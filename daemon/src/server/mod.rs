@@ -17,6 +17,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tokio::task::JoinSet;
 
 use crate::inbox::Inbox;
+use crate::membership::InputSource;
 use access::Policy;
 use connection::Connection;
 use places::Places;
@@ -65,6 +66,7 @@ pub struct Server {
     socket: Socket,
     policy: Arc<Policy>,
     store: Option<PathBuf>,
+    other_nodes: Option<Arc<dyn InputSource>>,
 }
 
 impl Server {
@@ -77,13 +79,18 @@ impl Server {
         let read_group = settings.read_group.as_deref();
         let policy = Policy::new(settings.group.as_deref().or_else(|| access::usual_group(read_group)), read_group)?;
         let socket = Socket::bind(&settings.path, policy.socket_access())?;
-        Ok(Self { socket, policy: Arc::new(policy), store: None })
+        Ok(Self { socket, policy: Arc::new(policy), store: None, other_nodes: None })
     }
 
     /// Lets clients read the configurations that are saved in this folder.
     #[must_use]
     pub fn with_store(self, folder: PathBuf) -> Self {
         Self { store: Some(folder), ..self }
+    }
+
+    /// Lets clients read the saved inputs of the other nodes.
+    pub(crate) fn with_inputs(self, other_nodes: Option<Arc<dyn InputSource>>) -> Self {
+        Self { other_nodes, ..self }
     }
 
     /// Answers until `stop` is done. Then the socket is removed.
@@ -108,8 +115,12 @@ impl Server {
                     };
                     match place {
                         Ok(place) => {
-                            let connection =
-                                Connection { inbox: inbox.clone(), store: self.store.clone(), closing: closed.clone() };
+                            let connection = Connection {
+                                inbox: inbox.clone(),
+                                store: self.store.clone(),
+                                other_nodes: self.other_nodes.clone(),
+                                closing: closed.clone(),
+                            };
                             let policy = self.policy.clone();
                             connections.spawn(async move {
                                 connection.serve(stream, policy).await;

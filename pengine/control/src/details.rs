@@ -66,6 +66,33 @@ pub struct ReplyDetails {
     /// The answer to [`ExtendedRequest::Configurations`](crate::ExtendedRequest::Configurations), the oldest first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub configurations: Vec<SavedConfiguration>,
+    /// The answer to [`ExtendedRequest::InputsOfOthers`](crate::ExtendedRequest::InputsOfOthers). Nodes that didn't answer are missing.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub inputs: Vec<NodeInputs>,
+}
+
+/// Inputs of decisions that a node has on its disk.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct NodeInputs {
+    /// The name of the node.
+    pub node: String,
+    /// The files, the newest first.
+    pub files: Vec<InputFile>,
+    /// Older ones were left out, because there are too many.
+    pub has_more: bool,
+}
+
+/// The file of an input.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct InputFile {
+    /// Its name.
+    pub name: String,
+    /// When it was written, in seconds since the epoch.
+    pub modified: i64,
+    /// Its packed content, in Base64.
+    pub content: String,
 }
 
 /// A configuration that a node has on its disk.

@@ -42,6 +42,14 @@ pub enum ExtendedRequest {
     /// The configurations that the node has saved, in the [details](crate::ReplyDetails) of a [`Reply::Cib`](crate::Reply::Cib)
     /// with the present one.
     Configurations,
+    /// The inputs that the other online nodes have saved, in the [details](crate::ReplyDetails) of a
+    /// [`Reply::Cib`](crate::Reply::Cib). A few from before and after the span of time come with them.
+    InputsOfOthers {
+        /// The start of the span, in seconds since the epoch.
+        since: Option<i64>,
+        /// Its end.
+        until: Option<i64>,
+    },
     /// Records a failure of a resource, so that the cluster recovers it: [`Reply::Changed`](crate::Reply::Changed).
     FailResource {
         /// The id of a primitive.
@@ -117,7 +125,7 @@ impl ExtendedRequest {
                 Request::Change { change: Change::Resource { resource, change: ResourceChange::Restart }, dry_run }
             }
             // This needs the right to read everything.
-            Self::Configurations => {
+            Self::Configurations | Self::InputsOfOthers { .. } => {
                 Request::Preview { change: Change::Cib(CibChange::Patch { xml: "<patch/>".to_owned(), base: None }) }
             }
             Self::FailResource { resource, node } => Request::Agent(AgentRequest::ClearFailCount { resource, node }),

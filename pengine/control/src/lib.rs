@@ -24,7 +24,7 @@ pub use change::*;
 #[cfg(unix)]
 pub use client::{Client, ClientError, exit_status};
 pub use copy::copy_variable;
-pub use details::{Aim, ReplyDetails, RequestOptions, SavedConfiguration, WithFields};
+pub use details::{Aim, InputFile, NodeInputs, ReplyDetails, RequestOptions, SavedConfiguration, WithFields};
 pub use event::*;
 pub use extended::{ExtendedRequest, FenceAction, TOO_OLD};
 pub use forecast::{Forecast, Step, StepKind};

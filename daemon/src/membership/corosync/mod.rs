@@ -1,6 +1,7 @@
 //! Corosync: a process group for views and ordered messages, the quorum service, and the list of nodes in its map.
 
 mod event_queue;
+mod input_exchange;
 mod map;
 mod node;
 mod nodes;
@@ -13,6 +14,8 @@ mod votes;
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
+use std::path::PathBuf;
+use std::sync::Arc;
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -24,10 +27,12 @@ pub(crate) use self::node::CorosyncNode;
 pub use self::nodes::configured_name;
 
 use self::event_queue::{EventReceiver, event_queue};
+use self::input_exchange::InputExchange;
 use self::one_way_link::OneWayLinkDetector;
 use self::own_messages::OwnMessages;
 use self::quorum_sync::{GroupEvent, QuorumSync};
 use self::state::StateReader;
+use super::InputSource;
 use crate::core::{CorosyncState, NodeList};
 use crate::inbox::Inbox;
 use crate::node::NodeEvent;
@@ -158,6 +163,14 @@ impl Corosync {
     /// Ends corosync, so that this node has no vote any more.
     pub(crate) fn end() -> Result<(), CorosyncError> {
         end_corosync(START).map_err(|source| CorosyncError::Refused { what: "end it", source })
+    }
+
+    /// Offers the inputs in a directory to the other nodes, and returns the way to theirs.
+    pub(crate) fn exchange_inputs(&self, name: &str, inputs: PathBuf) -> Result<Arc<dyn InputSource>, CorosyncError> {
+        match InputExchange::join(self.id, name.to_owned(), inputs) {
+            Ok(exchange) => Ok(Arc::new(exchange)),
+            Err(source) => Err(CorosyncError::Refused { what: "exchange saved inputs", source }),
+        }
     }
 
     /// Joins the group. Its events go to the inbox.
