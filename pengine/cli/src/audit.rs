@@ -160,7 +160,7 @@ impl AuditArgs {
 pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandError> {
     let source = args.input.source(socket);
     args.output.iter().try_for_each(|output| source.refuse_as_output(output))?;
-    let mut cib = source.parse_excerpt(source.read_text()?)?;
+    let mut cib = source.parse_excerpt(source.read_text_or_bundle()?)?;
     let settings = answer::settings(&source, &mut cib, args.set_datetime.as_deref());
     let resources = || cib.resources().into_iter().flat_map(ElementRef::descendants).filter(|at| is_resource(at.name()));
     if let Some(unknown) = args.accept_loss.iter().find(|name| resources().all(|at| at.id() != Some(name))) {

@@ -64,7 +64,7 @@ pub(super) fn run(args: &CheckArgs, socket: &SocketArg) -> Result<u8, CommandErr
     }
     let source = args.input.source(socket);
     let unreadable = |failure: CommandError| CommandError { status: UNREADABLE, ..failure };
-    let text = source.read_text().map_err(unreadable)?;
+    let text = source.read_text_or_bundle().map_err(unreadable)?;
     let text = if is_lone_configuration(&text) { whole_cib(&text) } else { text };
     let cib = source.parse_excerpt(text.clone()).map_err(unreadable)?;
     let now = EffectiveTime::of(&cib, None, real_now()).now;

@@ -253,7 +253,7 @@ impl ExplainArgs {
 
 /// Whether a word is a file rather than a resource.
 fn is_file_name(word: &str) -> bool {
-    let endings = [".xml", ".crm", ".bz2", ".gz", ".xz"];
+    let endings = [".xml", ".crm", ".bz2", ".gz", ".xz", ".tar", ".tgz"];
     word == "-" || word.contains('/') || endings.into_iter().any(|ending| word.ends_with(ending))
 }
 

@@ -10,6 +10,7 @@ use pengine::cib::EditableCib;
 use pengine::crm_language::{LanguageError, is_language, parse, put_nodes_online};
 use pengine::{Cib, CibError};
 use pengine_host::files::ReadError;
+use pengine_host::pacemaker::Report;
 use pengine_host::time_zone::with_assumed_zone;
 
 use super::output::print_message;
@@ -138,7 +139,7 @@ impl Source {
 
     /// Reads and parses a CIB.
     pub(super) fn read(&self) -> Result<Cib, CommandError> {
-        self.parse(self.read_text()?)
+        self.parse(self.read_text_or_bundle()?)
     }
 
     /// Parses a CIB that came from this source. A text in the configuration language and a lone `configuration` have no state, so all
@@ -181,6 +182,18 @@ impl Source {
             EditableCib::parse(&whole_cib(text)).map_err(|error| self.failure(error))
         } else {
             EditableCib::parse(text).map_err(|error| self.failure(error))
+        }
+    }
+
+    /// The same as [`Self::read_text`], or the CIB in a support bundle. Its passwords are masked, so it is only for looking at.
+    pub(super) fn read_text_or_bundle(&self) -> Result<String, CommandError> {
+        match self {
+            Self::File(path) if Report::is_archive(path) => {
+                let missing =
+                    || ReadError::from(io::Error::other("this archive has no cib.xml; 'pengine history' reads its saved inputs"));
+                Report::cib_in(path).and_then(|text| text.ok_or_else(missing)).map_err(|error| self.failure(error))
+            }
+            _ => self.read_text(),
         }
     }
 

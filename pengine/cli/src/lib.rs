@@ -117,6 +117,9 @@ pub fn run(arguments: impl Iterator<Item = OsString>) -> ExitCode {
     if let Some(status) = live::crm_mon::run_if_called_as_crm_mon(&arguments) {
         return status;
     }
+    if let Some(status) = cluster::report::crm_report::run_if_called_as_crm_report(&arguments) {
+        return status;
+    }
     if let Some(status) = interactive::run_if_called_as_crm(&arguments) {
         return status;
     }
@@ -170,7 +173,7 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
         Command::Cluster(args) => args.run(&cli.socket),
         Command::Check(args) => check::run(&args, &cli.socket),
         Command::Test(args) => test::run(&args),
-        Command::History(args) => history::run(&args),
+        Command::History(args) => history::run(&args, &cli.socket),
         Command::Convert(args) => convert::run(&args),
         Command::Report(args) => report::run(&args, &cli.socket),
         Command::Agent(args) => agent::run(&args),

@@ -53,7 +53,7 @@ pub struct ReportArgs {
 /// Writes the page. Returns the exit status.
 pub(super) fn run(args: &ReportArgs, socket: &SocketArg) -> Result<u8, CommandError> {
     let source = args.input.source(socket);
-    let text = source.read_text()?;
+    let text = source.read_text_or_bundle()?;
     let cib = source.parse(&text)?;
     let text = if is_lone_configuration(&text) { whole_cib(&text) } else { text };
     let page = page(&source, &text, cib, args.set_datetime.as_deref())?;

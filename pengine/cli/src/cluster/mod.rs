@@ -10,6 +10,7 @@ mod machine;
 mod node;
 mod remote_key;
 mod remote_nodes;
+pub(super) mod report;
 mod setup;
 
 use std::path::{Path, PathBuf};
@@ -23,6 +24,7 @@ use self::machine::{Machine, Member};
 use self::node::{Node, NodeError};
 use self::remote_key::RemoteKey;
 use self::remote_nodes::AddRemoteArgs;
+use self::report::ReportArgs;
 use super::live::node_removal;
 use super::output::print_stdout;
 use super::socket::SocketArg;
@@ -50,7 +52,9 @@ Examples:
     pengine cluster add-remote dave=192.0.2.21
   Take a running cluster over from Pacemaker:
     pengine cluster adopt --dry-run
-    pengine cluster adopt";
+    pengine cluster adopt
+  Collect what happened in the last two hours, for a support case:
+    pengine cluster report --since 2h";
 
 /// Create a cluster, add and remove its machines, check them, and take over from Pacemaker
 ///
@@ -119,6 +123,8 @@ enum ClusterCommand {
     RestartDaemon,
     /// Check on all nodes what no CIB shows: agents, secrets, units, fence devices, and the times of corosync, watchdog and sbd
     Doctor,
+    /// Collect a support bundle from all nodes: saved inputs, logs, settings, versions and the history of fencing, with secrets masked
+    Report(ReportArgs),
 }
 
 impl ClusterArgs {
@@ -141,6 +147,7 @@ impl ClusterArgs {
                 Handover::new(Kind::RestartDaemon, &[Member { name: &name, machine }])?.run(self.dry_run)
             }
             ClusterCommand::Doctor => return self.with_members(doctor::run),
+            ClusterCommand::Report(args) => self.with_members(|members| args.run(members, socket, self.dry_run)),
             ClusterCommand::Propagate => {
                 let files = self.folder(None).read()?;
                 let nodes = parse(&files)?.nodes();

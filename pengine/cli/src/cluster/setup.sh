@@ -5,10 +5,13 @@ exec 2>/dev/null
 for unit in pengined pacemaker corosync sbd pengine-remoted pacemaker_remote; do
   # Beside our tools, the unit of Pacemaker is only a stand-in.
   case $unit:$(readlink /usr/sbin/pacemakerd) in pacemaker:*pengined) continue ;; esac
+  case $unit:$(readlink /usr/sbin/pacemaker-remoted) in pacemaker_remote:*pengine-remoted) continue ;; esac
   echo "$unit-loaded=$(systemctl show --property=LoadState --value "$unit.service")"
   echo "$unit-active=$(systemctl is-active "$unit.service")"
   echo "$unit-enabled=$(systemctl is-enabled "$unit.service")"
 done
+
+echo "corosync-wanted=$(systemctl list-dependencies --all --plain pengined.service | grep -c corosync.service)"
 
 for record in /var/lib/pengine/handover/*; do
   [ ! -e "$record" ] || echo "handover=$(basename "${record%.*}")"

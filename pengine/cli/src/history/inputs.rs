@@ -10,8 +10,9 @@ use pengine_host::files::ReadError;
 use pengine_host::pacemaker::{DAEMON_INPUTS, FoundInput, Report, SAVED_INPUTS, newest_inputs};
 
 use super::super::input::Source;
+use super::super::live::other_inputs::{OtherInputs, other_inputs};
 use super::super::output::print_message;
-use super::super::socket::user_state_folder;
+use super::super::socket::{SocketArg, user_state_folder};
 use super::super::{CommandError, real_now, status};
 
 /// How many inputs before and after the wanted ones are read. They may show a change during maintenance, and what became of a plan.
@@ -23,14 +24,19 @@ const WRITING_TIME: u64 = 60;
 /// What `crm_report` and `hb_report` put in the place of a password.
 const MASKED_VALUE: &str = "value=\"****";
 
-/// Lists the inputs of a folder or report, or else of the scheduler that saved the newest one on this machine.
-pub(super) fn find(path: Option<&Path>) -> Result<Vec<FoundInput>, CommandError> {
-    let Some(path) = path else { return of_this_machine() };
+/// Lists the inputs of a folder or report, or else of this machine's cluster. Those far from a span of time may be missing.
+pub(super) fn find(
+    path: Option<&Path>,
+    socket: &SocketArg,
+    since: Option<i64>,
+    until: Option<i64>,
+) -> Result<Vec<FoundInput>, CommandError> {
+    let Some(path) = path else { return of_this_cluster(socket, since, until) };
     let report = Report::read(path).map_err(|error| unreadable(path, &error))?;
     let mut problems: Vec<CommandError> = report.unreadable.iter().map(|(path, error)| unreadable(path, error)).collect();
     let fatal = if report.inputs.is_empty() { Some(problems.pop().unwrap_or_else(|| has_no_inputs(path))) } else { None };
     problems.iter().for_each(|problem| print_message(&problem.message));
-    fatal.map_or(Ok(report.inputs), Err)
+    fatal.map_or_else(|| Ok(near(report.inputs, since, until)), Err)
 }
 
 fn has_no_inputs(path: &Path) -> CommandError {
@@ -41,15 +47,41 @@ fn has_no_inputs(path: &Path) -> CommandError {
     )
 }
 
-fn of_this_machine() -> Result<Vec<FoundInput>, CommandError> {
+/// Those of the scheduler that saved the newest one on this machine, and those that its daemon gets from the other nodes.
+fn of_this_cluster(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> Result<Vec<FoundInput>, CommandError> {
     let own = user_state_folder().map(|state| state.join("pengine/inputs"));
     let folders: Vec<PathBuf> = [SAVED_INPUTS, DAEMON_INPUTS].map(PathBuf::from).into_iter().chain(own).collect();
     let found = newest_inputs(&folders).map_err(|refused| unreadable(&refused.folder, &refused.error))?;
+    let mut found = near(Report::from(found).inputs, since, until);
+    found.extend(of_other_nodes(socket, since, until));
     if found.is_empty() {
         let reason = "no cluster has saved inputs on this machine; name a folder or a report that has some with --dir";
         return Err(CommandError::new(status::CANNOT_CREATE, reason));
     }
-    Ok(Report::from(found).inputs)
+    Ok(found)
+}
+
+/// Says what is missing, because the history of the other nodes is still worth showing.
+fn of_other_nodes(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> Vec<FoundInput> {
+    let OtherInputs { report, missing, shortened } = match other_inputs(socket, since, until) {
+        Ok(found) => found.unwrap_or_default(),
+        Err(error) => {
+            print_message(&format!(
+                "this shows only what this node has decided, because the others can't be asked: {}",
+                error.message
+            ));
+            return Vec::new();
+        }
+    };
+    for node in missing {
+        print_message(&format!(
+            "{node} is offline or has an older version, so anything that it decided as coordinator is missing"
+        ));
+    }
+    for node in shortened {
+        print_message(&format!("{node} has sent only its newest inputs; --until reaches older ones"));
+    }
+    report.inputs
 }
 
 fn unreadable(path: &Path, error: &io::Error) -> CommandError {

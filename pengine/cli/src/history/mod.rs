@@ -4,7 +4,7 @@ mod compare;
 mod inputs;
 mod sequence;
 mod show;
-mod time;
+pub(super) mod time;
 
 use std::path::PathBuf;
 
@@ -13,6 +13,7 @@ use pengine::history::{Decisions, Selection};
 
 use super::answer::{Format, write};
 use super::output::print_message;
+use super::socket::SocketArg;
 use super::{CommandError, parallel, status};
 use sequence::Sequence;
 
@@ -37,7 +38,8 @@ saved inputs.";
 /// Pacemaker and pengined save the input of each decision. This command plans for each of them again, and compares it with the one
 /// before. It shows a line for each transition that changed something: what was planned, whether it was done, and why.
 ///
-/// It also reads reports of crm_report, hb_report and sos, packed or not, and makes one timeline of all their nodes. It unpacks
+/// On a cluster of pengined it includes the inputs of all online nodes. It also reads reports of 'pengine cluster report', crm_report,
+/// hb_report and sos, packed or not, and makes one timeline of all their nodes. It unpacks
 /// nothing onto the disk, and refuses archives that have more than 4 GiB when they are unpacked.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES, args_conflicts_with_subcommands = true)]
@@ -86,13 +88,13 @@ enum HistoryCommand {
 }
 
 /// Shows the history. Returns the exit status.
-pub(super) fn run(args: &HistoryArgs) -> Result<u8, CommandError> {
+pub(super) fn run(args: &HistoryArgs, socket: &SocketArg) -> Result<u8, CommandError> {
     if let Some(HistoryCommand::Show(args)) = &args.command {
-        return show::run(args);
+        return show::run(args, socket);
     }
     let since = args.since.as_deref().map(time::parse).transpose()?;
     let until = args.until.as_deref().map(time::parse).transpose()?;
-    let found = inputs::near(inputs::find(args.common.dir.as_deref().or(args.report.as_deref()))?, since, until);
+    let found = inputs::find(args.common.dir.as_deref().or(args.report.as_deref()), socket, since, until)?;
     let sequence = Sequence::read(&found, args.common.jobs)?;
     let is_wanted = |time| since.is_none_or(|since| time >= since) && until.is_none_or(|until| time <= until);
     let wanted: Vec<_> = sequence.inputs.iter().enumerate().filter(|(_, input)| is_wanted(input.time)).collect();

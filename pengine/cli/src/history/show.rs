@@ -9,6 +9,7 @@ use pengine::report::document::PlannedAction;
 use pengine_host::pacemaker::{FoundInput, SavedInput};
 
 use super::super::answer::{Format, write};
+use super::super::socket::SocketArg;
 use super::super::{CommandError, status};
 use super::sequence::Sequence;
 use super::{CommonArgs, inputs, time};
@@ -30,8 +31,8 @@ pub(super) struct ShowArgs {
 const EXPLAINED: usize = 3;
 
 /// Shows one transition. Returns the exit status.
-pub(super) fn run(args: &ShowArgs) -> Result<u8, CommandError> {
-    let found = inputs::find(args.common.dir.as_deref())?;
+pub(super) fn run(args: &ShowArgs, socket: &SocketArg) -> Result<u8, CommandError> {
+    let found = inputs::find(args.common.dir.as_deref(), socket, None, None)?;
     let saved = found.iter().find(|input| is_named(input, &args.input)).and_then(inputs::file_time);
     let found = inputs::near(found, saved, saved);
     let sequence = Sequence::read(&found, args.common.jobs)?;
@@ -52,7 +53,7 @@ pub(super) fn run(args: &ShowArgs) -> Result<u8, CommandError> {
     Ok(0)
 }
 
-/// Finds the input that a user means. Its number is enough if only one node has used it.
+/// Finds the input that a user means. Its number is enough if only one node has used it, or if it is on this machine's disk.
 fn position<'i>(sequence: &Sequence<'i>, name: &str) -> Result<(usize, &'i FoundInput), CommandError> {
     let all = || sequence.inputs.iter().enumerate();
     let mut meant: Vec<_> = all().filter(|(_, input)| input.name == name).collect();
@@ -61,6 +62,9 @@ fn position<'i>(sequence: &Sequence<'i>, name: &str) -> Result<(usize, &'i Found
     }
     if meant.is_empty() {
         meant = all().filter(|(_, input)| is_named(input.found, name)).collect();
+    }
+    if meant.iter().any(|(_, input)| !input.found.is_archived()) {
+        meant.retain(|(_, input)| !input.found.is_archived());
     }
     match meant[..] {
         [(at, input)] => Ok((at, input.found)),

@@ -8,7 +8,7 @@ use pengine::cib::parse_epoch_seconds;
 use super::super::{CommandError, real_now, status};
 
 /// Reads a time: how long ago it is, a time of today, or a date.
-pub(super) fn parse(text: &str) -> Result<i64, CommandError> {
+pub(crate) fn parse(text: &str) -> Result<i64, CommandError> {
     parse_at(text, real_now()).ok_or_else(|| {
         let reason = format_args!("'{text}' is no time; use '2h', '30 minutes', '08:00' or '2026-12-24 08:00'");
         CommandError::new(status::USAGE, reason)
@@ -23,14 +23,21 @@ fn parse_at(text: &str, now: i64) -> Option<i64> {
     };
     let in_zone = |time: DateTime| TimeZone::system().to_timestamp(time).ok().map(|time| time.as_second());
     let with_offset = || text.parse::<Timestamp>().ok().map(|time| time.as_second());
-    let date = || text.parse::<DateTime>().ok().and_then(in_zone);
+    // Callers of crm_report leave out leading zeros.
+    let loosely = |format| DateTime::strptime(format, text).ok();
+    let date = || {
+        text.parse()
+            .ok()
+            .or_else(|| ["%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%d"].into_iter().find_map(loosely))
+            .and_then(in_zone)
+    };
     let today = || Some(here(now)?.date().to_datetime(text.parse::<Time>().ok()?)).and_then(in_zone);
     // Each of these also accepts the form before it, and drops a part of it. So the most exact one comes first.
     ago().or_else(with_offset).or_else(date).or_else(today).or_else(|| parse_epoch_seconds(text, now))
 }
 
 /// Shows a time, as Pacemaker's tools do.
-pub(super) fn text(seconds: i64) -> String {
+pub(crate) fn text(seconds: i64) -> String {
     here(seconds).map_or_else(|| seconds.to_string(), |time| time.strftime("%Y-%m-%d %H:%M:%S").to_string())
 }
 
@@ -52,6 +59,7 @@ mod tests {
         }
         assert_eq!(parse_at("2023-11-15 00:13:20+02:00", NOW), Some(NOW));
         assert_eq!(parse_at("2020-01-02 08:00", NOW).map(text).as_deref(), Some("2020-01-02 08:00:00"));
+        assert_eq!(parse_at("2020-1-2 8:0:0", NOW), parse_at("2020-01-02 08:00", NOW));
         assert_eq!(parse_at("08:00", NOW).map(text), Some(format!("{} 08:00:00", &text(NOW)[..10])));
     }
 }

@@ -13,6 +13,7 @@ mod interruption;
 mod moves;
 mod node;
 pub(super) mod node_removal;
+pub(super) mod other_inputs;
 mod palette;
 mod preview;
 pub(super) mod remote_addition;

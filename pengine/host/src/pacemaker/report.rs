@@ -22,6 +22,11 @@ const LARGEST_INPUT_MIB: usize = 100;
 /// large clusters, or let a tiny archive take minutes.
 const LARGEST_RATIO: u64 = 1000;
 
+/// How many bytes the inputs in a file of this size may have when they are unpacked.
+fn allowance_for(size: u64) -> Arc<AtomicU64> {
+    Arc::new(AtomicU64::new(size.saturating_mul(LARGEST_RATIO).saturating_add((LARGEST_INPUT_MIB as u64) << 20)))
+}
+
 /// The file of an input in an archive.
 #[derive(Debug)]
 struct Archived {
@@ -130,14 +135,38 @@ impl Report {
     pub fn of_archive(stream: impl Read, name: &Path) -> io::Result<Self> {
         let mut stream = stream.take(u64::MAX);
         let members = archive::read(&mut stream, name, LIMITS, |path| SavedInput::of(path).is_some())?;
-        let size = u64::MAX - stream.limit();
-        let allowance =
-            Arc::new(AtomicU64::new(size.saturating_mul(LARGEST_RATIO).saturating_add((LARGEST_INPUT_MIB as u64) << 20)));
+        let allowance = allowance_for(u64::MAX - stream.limit());
         let inputs = members.wanted.into_iter().filter_map(|member| {
             let content = Archived { bytes: member.content, allowance: Arc::clone(&allowance), fits: OnceLock::new() };
             Some(FoundInput { input: SavedInput::of(&member.path)?, modified: member.modified, content: Some(content) })
         });
         Ok(Self { inputs: inputs.collect(), unreadable: members.damaged }.sorted())
+    }
+
+    /// Adds an input that has come from elsewhere, unless the path is not that of one.
+    pub fn add_copy(&mut self, path: &Path, modified: Option<SystemTime>, bytes: Vec<u8>) {
+        let content = Some(Archived { allowance: allowance_for(bytes.len() as u64), bytes, fits: OnceLock::new() });
+        self.inputs.extend(SavedInput::of(path).map(|input| FoundInput { input, modified, content }));
+    }
+
+    /// Whether a file is an archive, according to its name.
+    #[must_use]
+    pub fn is_archive(path: &Path) -> bool {
+        archive::is_archive(path)
+    }
+
+    /// The CIB that a cluster had when a report was made, if the archive has one. That of the node which has made it comes first.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    pub fn cib_in(path: &Path) -> Result<Option<String>, ReadError> {
+        let mut members = archive::read(&mut File::open(path)?, path, LIMITS, |path| path.ends_with("cib.xml"))?;
+        let found = members.wanted.into_iter().filter(|member| !member.content.is_empty());
+        match found.min_by_key(|member| member.path.components().count()) {
+            Some(member) => files::text(member.content).map(Some),
+            None => members.damaged.pop().map_or(Ok(None), |(_, error)| Err(error.into())),
+        }
     }
 
     /// Adds what a folder has, and notes the folders in it.

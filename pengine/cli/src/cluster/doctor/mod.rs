@@ -16,8 +16,21 @@ use super::print_line;
 use super::remote_nodes::addresses;
 use super::setup::Setup;
 
-/// Prints each problem with the nodes that have it. Returns the exit status.
+/// What an examination has found.
+pub(super) struct Findings {
+    /// Each problem with the nodes that have it, or else that there is none.
+    pub(super) lines: Vec<String>,
+    has_problems: bool,
+}
+
+/// Prints the findings. Returns the exit status.
 pub(super) fn run(members: &[Member<'_>]) -> Result<u8, CommandError> {
+    let Findings { lines, has_problems } = examine_all(members)?;
+    print_line(&lines.join("\n")).map(|()| if has_problems { status::INCOMPLETE } else { 0 })
+}
+
+pub(super) fn examine_all(members: &[Member<'_>]) -> Result<Findings, CommandError> {
+    let mut lines = Vec::new();
     let here = Machine { address: None };
     let own = Setup::of(here)?;
     let manager = if own.is_active("pacemaker") { Manager::Pacemaker } else { Manager::Pengined };
@@ -51,17 +64,30 @@ pub(super) fn run(members: &[Member<'_>]) -> Result<u8, CommandError> {
                     problems.entry(problem).or_default().insert(name);
                 }
             }
-            Err(error) => print_line(&format!("{name}: not examined: {}", error.message))?,
+            Err(error) => lines.push(format!("{name}: not examined: {}", error.message)),
         }
     }
     for (problem, nodes) in &problems {
-        print_line(&format!("{}: {problem}", nodes.iter().copied().collect::<Vec<_>>().join(", ")))?;
+        lines.push(format!("{}: {problem}", nodes.iter().copied().collect::<Vec<_>>().join(", ")));
     }
-    if !problems.is_empty() {
-        return Ok(status::INCOMPLETE);
+    if problems.is_empty() {
+        lines.push(format!("No problem found on {}", names.join(", ")));
+        lines.extend(times::downtime(&own, &cib));
     }
-    print_line(&format!("No problem found on {}", names.join(", ")))?;
-    times::downtime(&own, &cib).map_or(Ok(()), |text| print_line(&text)).map(|()| 0)
+    Ok(Findings { lines, has_problems: !problems.is_empty() })
+}
+
+/// Why a node would not join the cluster after a reboot.
+fn boot_problem(setup: &Setup, manager: Manager) -> Option<String> {
+    let needs_corosync = manager == Manager::Pengined && setup.is_active("corosync") && !setup.has_option("--standalone");
+    let missing = if setup.text(&format!("{}-enabled", manager.unit())) == "disabled" {
+        manager.unit()
+    } else if needs_corosync && !setup.is_enabled("corosync") && setup.number("corosync-wanted") == Some(0) {
+        "corosync"
+    } else {
+        return None;
+    };
+    Some(format!("the cluster doesn't start at boot. Unless that is intended, run 'systemctl enable {missing}'"))
 }
 
 fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> Result<Vec<String>, CommandError> {
@@ -80,6 +106,7 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
     let mut problems: Vec<String> = conditions.iter().filter(|(holds, _)| *holds).map(|(_, text)| (*text).to_owned()).collect();
     problems.extend(times::problems(&setup, cib, manager));
     problems.extend((!setup.is_active(manager.unit())).then(|| format!("{} doesn't run", manager.unit())));
+    problems.extend(boot_problem(&setup, manager));
     problems.extend(setup.unfinished_handover());
     problems.extend(key_problem(&setup, own).filter(|_| !configured_remotes(cib.root()).is_empty()));
     if setup.text("pengine").is_empty() {

@@ -1,0 +1,62 @@
+//! Asks the daemon for the inputs that the other nodes have saved.
+
+use std::path::PathBuf;
+use std::time::{Duration, UNIX_EPOCH};
+
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
+use pengine::Cib;
+use pengine::record::configured_remotes;
+use pengine_control::{ExtendedRequest, Reply, RequestOptions, exit_status};
+use pengine_host::pacemaker::Report;
+
+use super::super::socket::SocketArg;
+use super::super::{CommandError, status};
+use super::node_removal::daemon_at;
+use super::unexpected_reply;
+
+/// The inputs of the other cluster nodes.
+#[derive(Debug, Default)]
+pub(crate) struct OtherInputs {
+    /// Their paths begin with the name of the node.
+    pub(crate) report: Report,
+    /// The nodes that have sent none, because they are offline or have an older version.
+    pub(crate) missing: Vec<String>,
+    /// The nodes that have sent only their newest.
+    pub(crate) shortened: Vec<String>,
+}
+
+/// The inputs near a span of time. None if no daemon runs here.
+pub(crate) fn other_inputs(
+    socket: &SocketArg,
+    since: Option<i64>,
+    until: Option<i64>,
+) -> Result<Option<OtherInputs>, CommandError> {
+    let daemon = daemon_at(socket);
+    let state = match daemon.status() {
+        Err(error) if error.status == exit_status::DISCONNECTED => return Ok(None),
+        state => state?,
+    };
+    let mut found = OtherInputs::default();
+    found.missing.extend(state.nodes.into_iter().map(|node| node.name).filter(|name| *name != state.local_node));
+    if found.missing.is_empty() {
+        return Ok(Some(found));
+    }
+    // The daemon limits the time for each node, so this needs no timeout.
+    let (reply, details) =
+        daemon.connect()?.ask_with(&ExtendedRequest::InputsOfOthers { since, until }, &RequestOptions::default())?;
+    let Reply::Cib { xml, .. } = reply else { return Err(unexpected_reply(reply)) };
+    let remotes = configured_remotes(Cib::parse(xml).map_err(|error| CommandError::new(status::UNREADABLE, error))?.root());
+    let is_covered =
+        |name: &String| details.inputs.iter().any(|sent| sent.node == *name) || remotes.iter().any(|remote| remote.name == *name);
+    found.missing.retain(|name| !is_covered(name));
+    for sent in details.inputs {
+        for file in sent.files.into_iter().rev() {
+            let bytes = BASE64_STANDARD.decode(file.content).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+            let modified = u64::try_from(file.modified).ok().and_then(|time| UNIX_EPOCH.checked_add(Duration::from_secs(time)));
+            found.report.add_copy(&PathBuf::from_iter([&sent.node, "inputs", &file.name]), modified, bytes);
+        }
+        found.shortened.extend(sent.has_more.then_some(sent.node));
+    }
+    Ok(Some(found))
+}
