@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use pengine::check::{Code, Finding, new_findings};
 use pengine::cib::storable::check_element;
-use pengine::cib::{EditableCib, ElementRef, FEATURE_SET, write_xml};
+use pengine::cib::{EditableCib, ElementId, ElementRef, FEATURE_SET, write_xml};
 use pengine::{Cib, Severity};
 use pengine_control::{Change, CibChange, ClientError, Refusal, Reply, Request, Version};
 use pengine_controller::core::with_own_schema;
@@ -39,6 +39,7 @@ impl Session<'_> {
             let mut after = before.clone();
             edit(&mut after)?;
             check_element(after.root()).map_err(ToolError::unusable)?;
+            follow_device_digests(&before, &mut after);
             let (old, new) = (transient_attributes(&before), transient_attributes(&after));
             let is_of_state = configuration_of(&before) == configuration_of(&after);
             if other_state(&before, is_of_state) != other_state(&after, is_of_state) {
@@ -130,6 +131,23 @@ pub(crate) fn for_clients(xml: String) -> Result<String, ToolError> {
         cib.tree_mut().set(root, "crm_feature_set", FEATURE_SET);
     }
     Ok(cib.to_xml())
+}
+
+/// Older versions of `pcs` give a fence device new digests only in its history. Those of the unfencing are the same, and follow them.
+fn follow_device_digests(before: &Cib, after: &mut Cib) {
+    let digests = |cib: &Cib| -> BTreeMap<ElementId, String> {
+        let devices = states(cib).flat_map(ElementRef::descendants).filter(|history| history.attr("class") == Some("stonith"));
+        let starts = devices.flat_map(ElementRef::children).filter(|entry| entry.attr("interval") == Some("0"));
+        starts.filter_map(|entry| Some((entry.element_id(), entry.attr("op-digest")?.to_owned()))).collect()
+    };
+    let (old, new) = (digests(before), digests(after));
+    let changed: Vec<(&String, &String)> = old.iter().filter_map(|(entry, old)| Some((old, new.get(entry).filter(|new| *new != old)?))).collect();
+    let lists = states(after).flat_map(ElementRef::descendants).filter(|pair| pair.attr("name") == Some("#digests-all"));
+    let renewed = |list: &str| changed.iter().fold(list.to_owned(), |list, (old, new)| list.replace(*old, new));
+    let lists: Vec<(ElementId, String)> = lists.filter_map(|pair| Some((pair.element_id(), renewed(pair.attr("value")?)))).collect();
+    for (pair, list) in lists {
+        after.tree_mut().set(pair, "value", &list);
+    }
 }
 
 fn configuration_of(cib: &Cib) -> (Vec<(&str, &str)>, Option<String>) {

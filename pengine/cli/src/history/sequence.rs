@@ -159,9 +159,12 @@ fn by_node(mut recorded: Vec<Recorded<'_>>) -> BTreeMap<String, VecDeque<Recorde
 
 /// Puts the inputs of all nodes in the order of their times. Where clocks may differ, an older configuration comes first.
 fn merge(mut nodes: BTreeMap<String, VecDeque<Recorded<'_>>>) -> Vec<(String, Recorded<'_>)> {
+    // A restored backup takes the version back, so that it says nothing about the order.
+    let is_rising = |inputs: &VecDeque<Recorded<'_>>| inputs.iter().map(|input| &input.moment.version[..2]).is_sorted();
+    let trusts_versions = nodes.values().all(is_rising);
     let order = |one: &Moment, other: &Moment| {
         let by_time = (one.time, one.version).cmp(&(other.time, other.version));
-        if one.time.abs_diff(other.time) <= CLOCK_DIFFERENCE {
+        if trusts_versions && one.time.abs_diff(other.time) <= CLOCK_DIFFERENCE {
             one.version[..2].cmp(&other.version[..2]).then(by_time)
         } else {
             by_time
