@@ -205,6 +205,7 @@ fi
 /usr/lib/pacemaker
 /usr/lib/systemd/system/pacemaker.service
 /usr/lib/systemd/system/pengined.service.d
+/usr/lib/ocf/resource.d/pacemaker/remote
 /usr/lib/pengine
 /usr/libexec/pacemaker
 /usr/sbin/attrd_updater

@@ -7,6 +7,7 @@ use std::os::unix::fs::{MetadataExt as _, chown, fchown};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use pengine::check::new_findings;
 use pengine_host::files::NewFile;
 use pengine_host::users::User;
 use serde::{Deserialize, Serialize};
@@ -14,7 +15,8 @@ use tracing::{error, info, warn};
 
 use super::folder::{self, Access, Durability};
 use super::store::Store;
-use super::{ConfigurationError, first_configuration};
+use super::{ConfigurationError, EMPTY, first_configuration};
+use crate::core::Checks;
 use crate::digest::sha256;
 
 /// The compatibility package has this link to Pacemaker's directory.
@@ -81,15 +83,20 @@ impl PacemakerFile {
         if !is_edited || saved.as_deref().and_then(for_clients).is_some_and(|text| text.as_bytes() == bytes) {
             return Ok(saved);
         }
-        let text =
-            pengine_host::files::text(bytes).map_err(|source| ConfigurationError::Unreadable { file: file.clone(), source });
-        match text.and_then(|text| first_configuration(store, None, None, &text).map(|_| text)) {
-            Ok(text) => {
-                info!("{} was written while the daemon was stopped, and is the configuration now", file.display());
+        let text = match pengine_host::files::text(bytes) {
+            Ok(text) => text,
+            Err(error) => return Ok(ignore(&file, &error, saved)),
+        };
+        let findings = new_findings(saved.as_deref().unwrap_or(EMPTY), &text, jiff::Timestamp::now().as_second());
+        if let Some(error) = findings.iter().find(|finding| Checks::Validity.refuse(finding)) {
+            return Ok(ignore(&file, &error.message, saved));
+        }
+        match first_configuration(store, None, None, &text) {
+            Ok(_) => {
+                info!("{} was written while the daemon was stopped, so this node starts with that configuration", file.display());
                 Ok(Some(text))
             }
             Err(ConfigurationError::NoCib { source, .. }) => Ok(ignore(&file, &source, saved)),
-            Err(ConfigurationError::Unreadable { source, .. }) => Ok(ignore(&file, &source, saved)),
             Err(error) => Err(error),
         }
     }
@@ -185,7 +192,6 @@ impl Files {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::disk::EMPTY;
 
     struct Machine {
         root: tempfile::TempDir,
@@ -234,7 +240,8 @@ mod tests {
     #[test]
     fn a_file_that_is_missing_damaged_or_not_recorded_changes_nothing() {
         let mut machine = Machine::new();
-        for damage in ["", "<cib", "\0\0\0"] {
+        let invalid = configuration(9).replace("<resources/>", r#"<resources><primitive id="web" class="lsb"/></resources>"#);
+        for damage in ["", "<cib", "\0\0\0", &invalid] {
             fs::write(machine.path(CURRENT), damage).unwrap();
             assert!(machine.starts_with(2), "{damage:?}");
         }

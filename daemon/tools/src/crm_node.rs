@@ -1,9 +1,11 @@
 //! `crm_node`: nodes and quorum.
 
 use clap::Parser;
+use pengine_control::{Change, Lifetime, NodeChange};
+use pengine_controller::core::TO_BE_REMOVED;
 use pengine_controller::core::change::Editor;
 
-use super::session::{Session, ToolError};
+use super::session::{Session, ToolError, status};
 use super::{CommonArgs, Tool};
 
 /// Prints nodes and quorum; if there are several questions, the last one counts
@@ -79,9 +81,19 @@ fn remove(session: &mut Session<'_>, name: &str) -> Result<(), ToolError> {
     if session.nodes()?.0.iter().any(|node| node.online && node.name.eq_ignore_ascii_case(name)) {
         return Err(ToolError::failed(format_args!("{name} is online; stop pengined there first")));
     }
-    session.change_cib(&|cib| {
+    let removal = session.change_cib(&|cib| {
         let mut editor = Editor::new(cib);
         editor.node(name).into_iter().for_each(|node| editor.tree().remove(node));
         Ok(())
-    })
+    });
+    let is_refused_or_done = removal.as_ref().err().is_none_or(|error| error.status == status::UNUSABLE);
+    if !is_refused_or_done || session.file().is_some() || Editor::new(&mut session.cib()?).node(name).is_err() {
+        return removal;
+    }
+    // crmsh removes a node here first, and from corosync's list afterwards.
+    let mark =
+        NodeChange::Attribute { name: TO_BE_REMOVED.to_owned(), value: Some("true".to_owned()), lifetime: Lifetime::Forever };
+    session.change(Change::Node { node: name.to_owned(), change: mark })?;
+    session.warn(format_args!("{name} stays in the configuration until corosync's list of nodes no longer has it"));
+    Ok(())
 }

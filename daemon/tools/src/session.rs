@@ -52,11 +52,11 @@ pub(super) struct ToolError {
 }
 
 /// Exit statuses that scripts tell apart, beside those that all clients have.
-mod status {
+pub(super) mod status {
     /// The change needs `--force`. From this status booth knows that all parts of a change are made at once.
     pub(super) const NOT_ALLOWED: u8 = 4;
     /// The document can't be used.
-    pub(super) const UNUSABLE: u8 = 78;
+    pub(crate) const UNUSABLE: u8 = 78;
     /// The change was made from an outdated version.
     pub(super) const OUTDATED: u8 = 103;
     /// It exists already.

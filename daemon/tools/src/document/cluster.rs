@@ -7,7 +7,7 @@ use pengine::cib::storable::check_element;
 use pengine::cib::{EditableCib, ElementId, ElementRef, FEATURE_SET, write_xml};
 use pengine::{Cib, Severity};
 use pengine_control::{Change, CibChange, ClientError, Refusal, Reply, Request, Version};
-use pengine_controller::core::with_own_schema;
+use pengine_controller::core::{TO_BE_REMOVED, with_own_schema};
 use pengine_host::agents::{AgentCatalog, RemarkKind};
 
 use super::{Edit, epochs, parse, version_of};
@@ -141,10 +141,12 @@ fn follow_device_digests(before: &Cib, after: &mut Cib) {
         starts.filter_map(|entry| Some((entry.element_id(), entry.attr("op-digest")?.to_owned()))).collect()
     };
     let (old, new) = (digests(before), digests(after));
-    let changed: Vec<(&String, &String)> = old.iter().filter_map(|(entry, old)| Some((old, new.get(entry).filter(|new| *new != old)?))).collect();
+    let changed: Vec<(&String, &String)> =
+        old.iter().filter_map(|(entry, old)| Some((old, new.get(entry).filter(|new| *new != old)?))).collect();
     let lists = states(after).flat_map(ElementRef::descendants).filter(|pair| pair.attr("name") == Some("#digests-all"));
     let renewed = |list: &str| changed.iter().fold(list.to_owned(), |list, (old, new)| list.replace(*old, new));
-    let lists: Vec<(ElementId, String)> = lists.filter_map(|pair| Some((pair.element_id(), renewed(pair.attr("value")?)))).collect();
+    let lists: Vec<(ElementId, String)> =
+        lists.filter_map(|pair| Some((pair.element_id(), renewed(pair.attr("value")?)))).collect();
     for (pair, list) in lists {
         after.tree_mut().set(pair, "value", &list);
     }
@@ -171,6 +173,10 @@ fn other_state(cib: &Cib, has_digests: bool) -> Vec<(&str, &str)> {
     let parts = |state| {
         ElementRef::children(state).filter(|part| part.name() != "transient_attributes").flat_map(ElementRef::descendants)
     };
-    let attributes = states(cib).flat_map(|state| parts(state).chain([state])).flat_map(ElementRef::attributes);
+    let marked = cib.section("nodes").into_iter().flat_map(ElementRef::children);
+    let marked: Vec<_> = marked.filter(|node| node.descendants().any(|pair| pair.attr("name") == Some(TO_BE_REMOVED))).collect();
+    // The state of such a node goes with the node, so crmsh may delete it.
+    let states = states(cib).filter(|state| marked.iter().all(|node| node.id() != state.id()));
+    let attributes = states.flat_map(|state| parts(state).chain([state])).flat_map(ElementRef::attributes);
     attributes.filter(|(name, _)| has_digests || !name.ends_with("-digest")).collect()
 }

@@ -90,7 +90,12 @@ pub(crate) fn replace_element(cib: &mut Cib, present: ElementId, element: Elemen
 /// Removes the element with the same name and id, if it has all these attributes. Otherwise does nothing.
 pub(crate) fn delete(cib: &mut Cib, element: ElementRef<'_>) -> Result<(), ToolError> {
     let is_alike = |at: ElementRef<'_>| element.attributes().all(|(name, value)| at.attr(name) == Some(value));
-    if let Some(present) = find(cib, element)?.filter(|&present| is_alike(cib.element(present))) {
+    let found = if element.id().is_none() && element.attributes().next().is_some() && element.name() != "cib" {
+        cib.root().descendants().find(|&at| at.name() == element.name() && is_alike(at)).map(ElementRef::element_id)
+    } else {
+        find(cib, element)?.filter(|&present| is_alike(cib.element(present)))
+    };
+    if let Some(present) = found {
         if present == cib.root().element_id() {
             return Err(ToolError::usage("<cib> can't be removed; --erase empties the configuration"));
         }

@@ -11,6 +11,9 @@ use serde::{Deserialize, Serialize};
 use super::Membership;
 use super::change::Editor;
 
+/// The attribute of a node that is to leave the configuration as soon as corosync's list no longer has it (NODE-4).
+pub const TO_BE_REMOVED: &str = "pengine-to-be-removed";
+
 /// The list of nodes that corosync has.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct NodeList {
@@ -107,6 +110,10 @@ impl<'a> KnownNodes<'a> {
     /// A change has nodes that can't be part of the cluster.
     pub(super) fn reconcile(&self, cib: &mut Cib, reconciliation: Reconciliation<'_>) -> Result<Vec<String>, Refusal> {
         let mut corrections = Vec::new();
+        if let Reconciliation::Change(before) = reconciliation {
+            keep_marked(before, cib);
+        }
+        self.remove_marked(cib);
         self.reconcile_known(cib, reconciliation, &mut corrections)?;
         self.reconcile_unknown(cib, reconciliation, &mut corrections)?;
         let before = match reconciliation {
@@ -131,6 +138,20 @@ impl<'a> KnownNodes<'a> {
             }
         }
         Ok(corrections)
+    }
+
+    /// Removes the marked nodes that can't come back. A node that has come back loses its mark.
+    fn remove_marked(&self, cib: &mut Cib) {
+        let needless = configured_nodes(cib).filter_map(|node| {
+            let mark = mark_of(node)?;
+            match self.of_id(node.id()?) {
+                None => Some(node.element_id()),
+                Some(known) => known.is_online.then(|| mark.element_id()),
+            }
+        });
+        for element in needless.collect::<Vec<_>>() {
+            cib.tree_mut().remove(element);
+        }
     }
 
     /// Corrects nodes with known names. People think of nodes by their names, so the name decides, and the id follows.
@@ -215,6 +236,20 @@ impl<'a> KnownNodes<'a> {
             }
         }
         Ok(())
+    }
+}
+
+fn mark_of(node: ElementRef<'_>) -> Option<ElementRef<'_>> {
+    node.descendants().find(|pair| pair.attr("name") == Some(TO_BE_REMOVED))
+}
+
+/// A marked node leaves by itself, so a change that removes it once more is no mistake.
+fn keep_marked(before: &Cib, cib: &mut Cib) {
+    for node in configured_nodes(before).filter(|&node| mark_of(node).is_some()) {
+        if configured_nodes(cib).all(|present| present.id() != node.id()) {
+            let nodes = Editor::new(cib).section("nodes");
+            cib.tree_mut().add_copy(Some(nodes), node);
+        }
     }
 }
 

@@ -45,7 +45,8 @@ impl Masks {
     }
 
     fn find_secrets(&mut self, cib: ElementRef<'_>) {
-        for (name, value) in cib.descendants().filter_map(pair).filter(|(_, value)| *value != STORED_SECRET) {
+        let recipients = cib.descendants().filter_map(recipient).map(|value| ("recipient", value));
+        for (name, value) in cib.descendants().filter_map(pair).chain(recipients).filter(|(_, value)| *value != STORED_SECRET) {
             let embedded = self.names.embedded_in(value).into_iter().map(|place| &value[place]);
             // A script may have the secret in its command line, so such a parameter is masked as a whole.
             for secret in self.names.hides(name).then_some(value).into_iter().chain(embedded) {
@@ -126,6 +127,7 @@ impl Masks {
         for element in cib.root().descendants() {
             changes
                 .extend(TEXTS.into_iter().filter_map(|name| Some((element.element_id(), name, self.hide(element.attr(name)?)))));
+            changes.extend(recipient(element).map(|value| (element.element_id(), "value", self.hide(value))));
             let Some((name, value)) = pair(element) else { continue };
             let is_parameter = element.parent().is_some_and(|set| set.name() == "instance_attributes" && is_for_agent(set));
             let masked = match self.mask_of(value).filter(|_| self.names.hides(name)) {
@@ -142,6 +144,10 @@ impl Masks {
 
 fn pair(element: ElementRef<'_>) -> Option<(&str, &str)> {
     element.attr("name").zip(element.attr("value")).filter(|_| element.name() == "nvpair")
+}
+
+fn recipient(element: ElementRef<'_>) -> Option<&str> {
+    element.attr("value").filter(|_| element.name() == "recipient")
 }
 
 fn is_for_agent(set: ElementRef<'_>) -> bool {
@@ -171,7 +177,8 @@ mod tests {
                  <nodes><node id="1" uname="a"/></nodes>
                  <resources><primitive id="db" class="lsb" type="db" description="uses {configured}"><instance_attributes id="p">
                    <nvpair id="t" name="api_token" value="{configured}"/><nvpair id="u" name="url" value="{url}"/>
-                 </instance_attributes></primitive></resources><constraints/></configuration>
+                 </instance_attributes></primitive></resources><constraints/>
+                 <alerts><alert id="l" path="/bin/true"><recipient id="r" value="https://ann:hook-one@host"/></alert></alerts></configuration>
                <status><node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="1"><lrm_resources>
                  <lrm_resource id="db" class="lsb" type="db"><lrm_rsc_op id="db_last_0" operation_key="db_start_0" operation="start" interval="0"
                    call-id="2" rc-code="0" op-status="0" transition-key="1:1:0:x" transition-magic="0:0;1:1:0:x" op-digest="{digest}"/>
@@ -192,6 +199,8 @@ mod tests {
             let digest = cib.root().descendants().find_map(|entry| entry.attr("op-digest")).unwrap();
             assert!(["-one", "url-secret", digest].iter().all(|secret| !masked.to_xml().contains(secret)), "{}", masked.to_xml());
         }
+        let forms = r#"{"password": "a"} --password b secret: c token: 3000 password d"#;
+        assert_eq!(masks.hide(forms), r#"{"password": "******"} --password ****** secret: ****** token: 3000 password d"#);
         let log = "login with first-one failed\nDB_PASSWORD='a b' http://x:y@z é=";
         assert_eq!(masks.hide(log), "login with [masked 1] failed\nDB_PASSWORD='******' http://x:******@z é=");
     }

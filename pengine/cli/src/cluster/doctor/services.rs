@@ -34,8 +34,8 @@ fn of_agent(resource: ElementRef<'_>) -> Tests {
     // The agent of a bundle is in its image.
     let is_in_bundle = resource.parent().is_some_and(|parent| parent.name() == "bundle");
     let Some(agent) = agent_of(resource).filter(|_| !is_in_bundle) else { return Tests::new() };
-    // The cluster manager handles such a device itself.
-    if agent.class == AgentClass::Stonith && agent.type_name == WATCHDOG_AGENT {
+    // The cluster manager handles such a device and connections itself.
+    if (agent.class == AgentClass::Stonith && agent.type_name == WATCHDOG_AGENT) || agent.to_string() == "ocf:pacemaker:remote" {
         return Tests::new();
     }
     if agent.class != AgentClass::Systemd {

@@ -107,5 +107,10 @@ fn parse(text: Result<String, ReadError>) -> Result<Cib, String> {
 fn masked(masks: &mut Masks, text: Result<String, ReadError>) -> Result<String, String> {
     let mut cib = parse(text)?;
     masks.apply(&mut cib);
-    Ok(cib.to_xml())
+    // In a document, only a comment can have these marks unescaped.
+    let without_secrets = |part: &str| match part.split_once("-->") {
+        Some((comment, rest)) => format!("{}-->{rest}", masks.hide(comment)),
+        None => part.to_owned(),
+    };
+    Ok(cib.to_xml().split_inclusive("<!--").map(without_secrets).collect())
 }

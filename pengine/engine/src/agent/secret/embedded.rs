@@ -5,11 +5,16 @@ use std::ops::Range;
 use super::{Secrecy, SecretNames};
 
 impl SecretNames {
-    /// The places of the values of `password=…`, and of the passwords in `scheme://user:password@host`.
+    /// The places of the values of `password=…`, `"password": …` and `--password …`, and of the passwords in `scheme://user:password@host`.
     pub(crate) fn embedded_in(&self, text: &str) -> Vec<Range<usize>> {
-        let assignments = text.match_indices('=').filter_map(|(at, _)| {
-            let name = text[..at].rsplit(|sign: char| !sign.is_ascii_alphanumeric() && !"_-".contains(sign)).next()?;
-            self.is_secret(name).then(|| value_at(text, at + 1))
+        let is_of_name = |sign: char| sign.is_ascii_alphanumeric() || "_-".contains(sign);
+        let assignments = text.match_indices(['=', ':', ' ']).filter_map(|(at, separator)| {
+            let name = text[..at].trim_end_matches(['"', '\'']).rsplit(|sign| !is_of_name(sign)).next()?;
+            let spaces = if separator == "=" { 0 } else { text[at + 1..].bytes().take_while(|&byte| byte == b' ').count() };
+            let value = (self.is_secret(name) && (separator != " " || name.starts_with("--")))
+                .then(|| value_at(text, at + 1 + spaces))?;
+            // Corosync's token is a time.
+            (name != "token" || !text[value.clone()].bytes().all(|byte| byte.is_ascii_digit())).then_some(value)
         });
         let urls = text.match_indices("://").filter_map(|(at, mark)| {
             let begin = at + mark.len();
