@@ -6,12 +6,14 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use pengine_control::{Change, ClientError, Event, Happening, NodeChange, NodeStatus, Reply, Request, exit_status};
+use pengine_controller::verdict::{IssueKind, Verdict};
 use serde_json::json;
 use signal_hook::consts::SIGINT;
 use signal_hook::iterator::Signals;
 
 use super::super::CommandError;
 use super::super::status as exit;
+use super::health::verdict_over;
 use super::watch::events;
 use super::{Daemon, unexpected_reply};
 
@@ -116,7 +118,13 @@ fn fencing_failure(daemon: &Daemon, node: &str, reason: String) -> CommandError 
     } else {
         format!("if you have made sure that its power is off, confirm it with 'pengine node confirm-off {node}'")
     };
-    let text = format_args!("{node} could not be fenced:{reasons}\nThe cluster goes on trying; {hint}");
+    let verdict = daemon.connect_with_timeout().and_then(|mut client| verdict_over(&mut client));
+    let is_in_maintenance = |verdict: &Verdict| verdict.issues().iter().any(|issue| issue.what == IssueKind::ClusterMaintenance);
+    let next = match verdict {
+        Ok(verdict) if is_in_maintenance(&verdict) => "In maintenance the cluster doesn't try again, so repeat the command",
+        _ => "The cluster goes on trying",
+    };
+    let text = format_args!("{node} could not be fenced:{reasons}\n{next}; {hint}");
     CommandError::new(exit_status::FAILED, text)
 }
 

@@ -12,7 +12,7 @@ use pengine::{Cib, base_name};
 use pengine_control::{Change, ClusterStatus, NodeChange, ResourceChange, ResourceStatus, TicketChange};
 
 use super::{Deviation, Miss, Observation};
-use crate::verdict::Issue;
+use crate::verdict::{Issue, IssueKind};
 
 /// What a command wants of a resource.
 enum Goal<'a> {
@@ -91,6 +91,11 @@ impl Goals<'_> {
                 let left = self.after.status.resources.iter().find(|instance| is_active(instance) && is_on(instance, node))?;
                 Some(self.miss(base_name(&left.id), still_active(&[left], Some(node))?))
             }),
+            Change::Node { node, change: NodeChange::Fence } => {
+                let mut failed =
+                    self.after.verdict.issues().iter().filter(|issue| matches!(issue.what, IssueKind::FailedFencing { .. }));
+                failed.find(|issue| issue.subject().eq_ignore_ascii_case(node)).map(|issue| Miss::Issue(Box::new(issue.clone())))
+            }
             Change::Ticket { ticket, change: TicketChange::Set { attributes } } => {
                 let flag = |name: &str| attributes.get(name).map(|value| value.as_deref().is_some_and(is_true));
                 let is_revoked = flag("granted") == Some(false);
@@ -146,7 +151,8 @@ impl Goals<'_> {
                 && !matches!(hindrance, Hindrance::NoPromotionScore(_))
         };
         runs.iter().all(|instance| !is_promoted(instance) || self.after.status.is_unknown(instance))
-            && self.after.verdict.issues().iter().filter_map(Issue::shortfall).any(is_wanted)
+            && (runs.iter().any(|instance| is_promoted(instance))
+                || self.after.verdict.issues().iter().filter_map(Issue::shortfall).any(is_wanted))
     }
 
     /// Names a member that should run, and is down or has failed wherever it is active.

@@ -54,7 +54,10 @@ pub fn stopping_text(forecast: &Forecast) -> Option<String> {
     let stops = forecast.actions.iter().filter(|step| step.action == StepKind::Stop).filter_map(|step| step.resource.as_ref());
     let others: BTreeSet<&str> = stops.filter(|id| !removed.contains(id)).map(String::as_str).collect();
     let text = format!("stopping {} first", removed.join(", "));
-    Some(if others.is_empty() { text } else { format!("{text}; this also stops {}", short_list(others.into_iter())) })
+    let comes_back =
+        |step: &Step| step.action == StepKind::Start && step.resource.as_deref().is_some_and(|id| others.contains(id));
+    let verb = if forecast.actions.iter().any(comes_back) { "interrupts" } else { "stops" };
+    Some(if others.is_empty() { text } else { format!("{text}; this also {verb} {}", short_list(others.into_iter())) })
 }
 
 /// What a change sets off, in one line.
@@ -72,7 +75,11 @@ pub fn effect_text(forecast: &Forecast) -> String {
 #[must_use]
 pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus) -> String {
     const OTHERWISE: &str = "the cluster has not ended up as planned, see 'pengine status'";
-    match forecast.summary.iter().partition::<Vec<_>, _>(|step| has_come_true(step, after)) {
+    // The status can't show a restart or a reload. They are only believed if all else has come true.
+    let is_as_planned = forecast.summary.iter().all(|step| has_come_true(step, after));
+    let is_visible = |step: &Step| !matches!(step.action, StepKind::Restart | StepKind::Reload);
+    match forecast.summary.iter().partition::<Vec<_>, _>(|step| is_as_planned || (is_visible(step) && has_come_true(step, after)))
+    {
         // A probe or a monitor may have found something else than the forecast took for granted.
         _ if forecast.summary.is_empty() && !forecast.assumptions.is_empty() => {
             "No start, stop or move was foreseen; 'pengine status' shows the present state".to_owned()

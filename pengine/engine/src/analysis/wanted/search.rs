@@ -63,7 +63,10 @@ impl Assessment {
         let mut held = Vec::new();
         for LeftAlone { resource, node, objections, .. } in plain.left_alone() {
             let hindrance = search.progress.held_by(&resource, Some(&node));
-            let corrections = objections.into_iter().map(|objection| Wanted::Correction(node.clone(), objection));
+            // Nobody knows whether it still runs on a lost node, and another shortfall says so.
+            let is_known = plan.run.cluster.node_named(&node).is_none_or(|node| search.lost_machine(node).is_none());
+            let corrections =
+                objections.into_iter().filter(|_| is_known).map(|objection| Wanted::Correction(node.clone(), objection));
             shortfalls.extend(corrections.map(|wanted| shortfall(&resource, wanted, hindrance.clone())));
             held.push((resource, node, hindrance));
         }

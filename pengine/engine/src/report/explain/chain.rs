@@ -325,7 +325,8 @@ pub(super) fn failed_fencing_passages(waits: &[Wait], unfenced: &BTreeSet<String
             PassageKind::Sentence,
             format!(
                 "The fencing of {node} has failed so far, and nothing that waits for it happens until it succeeds. 'pengine status' \
-                 shows the error, and what helps. The outcomes below assume that the fencing succeeds."
+                 shows the error, and what helps. The outcomes below assume that the fencing succeeds. The cluster \
+                 then plans again, so an action that can't be done in this plan may follow."
             ),
         )),
         _ => None,
