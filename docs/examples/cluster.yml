@@ -11,6 +11,7 @@
     - name: Install the packages
       ansible.builtin.package:
         name: [corosync, pacemaker, pacemaker-cli-utils, pcs, resource-agents]
+        install_recommends: false
 
     - name: Give pcsd its password
       ansible.builtin.user:

@@ -71,7 +71,7 @@ def stand_in(site):
     site.expect("not installed" in site.attempt("alice", "pengine cluster hand-back").stdout, "it passes for Pacemaker")
     site.run("alice", "pengine cluster restart-daemon; systemctl is-active pacemaker; pengine cluster doctor")
     before = site.run("alice", "pidof pengined")
-    site.run("alice", f"apt-get remove --yes pacemaker pacemaker-cli-utils >/dev/null")
+    site.run("alice", "apt-get remove --yes pacemaker pacemaker-cli-utils >/dev/null")
     site.run("alice", f"{INSTALL} pacemaker >/dev/null; ! systemctl is-active pacemaker && ! pidof pacemakerd")
     site.expect(site.run("alice", "pidof pengined") == before, "installing Pacemaker again ends the daemon")
 

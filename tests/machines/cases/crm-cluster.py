@@ -10,10 +10,12 @@ def steps(site):
     empty_machines(site, BOTH)
     for name in BOTH:
         site.run(name, f"{INSTALL} crmsh cpio sudo >/dev/null; systemctl stop corosync; systemctl disable corosync")
-    # On Debian, crmsh looks for the configuration of csync2 in the wrong directory.
+        # Debian's crmsh 5 takes sh for bash, and looks for the configuration of csync2 in the wrong directory.
+        site.run(name, "ln --symbolic --force bash /bin/sh")
     site.run("alice", f"{CRM} init --yes --skip-csync2 --name shop --interface 192.0.2.1")
     site.run("bob", f"{CRM} join --yes --cluster-node alice --interface 192.0.2.2")
     site.wait_for("alice", "crm status | grep 'Online: . alice bob'")
+    site.run("alice", "corosync-cfgtool -R")  # crmsh writes two_node after its own reload
     site.run("alice", "crm configure primitive web Dummy; crm configure location home web 100: bob")
     runs_on(site, "bob")
     site.run("bob", f"{CRM} stop; ! pidof pengined")
