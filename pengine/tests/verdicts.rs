@@ -118,5 +118,5 @@ fn the_report_names_what_the_status_names() {
 #[test]
 fn a_removal_names_the_resources_that_it_interrupts() {
     let cluster = cluster(&format!("{WEB}\nprimitive disk ocf:heartbeat:Dummy\norder first Mandatory: disk web"));
-    expect(&cluster, "resource delete disk --wait", 0, "stopping disk first; this also stops web");
+    expect(&cluster, "resource delete disk --wait", 0, "stopping disk first; this also interrupts web");
 }

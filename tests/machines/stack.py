@@ -77,10 +77,10 @@ class Stack(ABC):
         self.site.expect(len(nodes) == 1, f"{address} is on these nodes: {nodes}")
         return nodes[0]
 
-    def start_cluster(self, nodes: tuple[str, ...], example: str) -> None:
+    def start_cluster(self, nodes: tuple[str, ...], example: str, cluster: str = "cluster") -> None:
         site, first = self.site, nodes[0]
         members = " ".join(f"{name}=192.0.2.{self.nodes.index(name) + 1}" for name in nodes)
-        site.run(first, f"pengine cluster init {members}; pengine cluster propagate")
+        site.run(first, f"pengine cluster init --name {cluster} {members}; pengine cluster propagate")
         for name in nodes:
             site.run(name, "systemctl restart corosync; systemctl enable corosync; systemctl enable --now pacemaker")
         site.wait_for(first, f"crm_mon -1 | grep 'Online: . {' '.join(nodes)} '")

@@ -57,18 +57,6 @@ class Booth(Stack):
             self.site.wait_for(CLIENT, f"booth list -s {address}", PATIENCE)
         self.site.run(CLIENT, f"booth grant -w -s {BOOTH_ADDRESSES['north']} service-ticket")
 
-    def start_cluster(self, nodes: tuple[str, ...], example: str, cluster: str = "") -> None:
-        site, first = self.site, nodes[0]
-        members = " ".join(f"{name}=192.0.2.{self.nodes.index(name) + 1}" for name in nodes)
-        site.run(first, f"pengine cluster init --name {cluster} {members}; pengine cluster propagate")
-        for name in nodes:
-            site.run(name, "systemctl restart corosync; systemctl enable corosync; systemctl enable --now pacemaker")
-        site.wait_for(first, f"crm_mon -1 | grep 'Online: . {' '.join(nodes)} '")
-        fencing = f"primitive power stonith:fence_note params pcmk_host_list={','.join(nodes)}\n"
-        site.write("cluster.crm", EXAMPLE.read_text() + fencing)
-        site.run(first, "cibadmin -Q >/tmp/cib.xml; pengine configure -x /tmp/cib.xml load update /shared/cluster.crm")
-        site.run(first, "cibadmin --replace --scope configuration --xml-file /tmp/cib.xml")
-
     def serving_node(self) -> str:
         return self.node_with(SERVICE_ADDRESS)
 

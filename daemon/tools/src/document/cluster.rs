@@ -42,7 +42,7 @@ impl Session<'_> {
             follow_device_digests(&before, &mut after);
             let (old, new) = (transient_attributes(&before), transient_attributes(&after));
             let is_of_state = configuration_of(&before) == configuration_of(&after);
-            if other_state(&before, is_of_state) != other_state(&after, is_of_state) {
+            if other_state(&before, &before, is_of_state) != other_state(&after, &before, is_of_state) {
                 if is_of_state {
                     return Err(ToolError::usage(OF_THE_DAEMON));
                 }
@@ -169,11 +169,11 @@ fn transient_attributes(cib: &Cib) -> Attributes<'_> {
 }
 
 /// The attributes of all other elements of the state. Digests can be left out, because a change of parameters renews them.
-fn other_state(cib: &Cib, has_digests: bool) -> Vec<(&str, &str)> {
+fn other_state<'c>(cib: &'c Cib, before: &Cib, has_digests: bool) -> Vec<(&'c str, &'c str)> {
     let parts = |state| {
         ElementRef::children(state).filter(|part| part.name() != "transient_attributes").flat_map(ElementRef::descendants)
     };
-    let marked = cib.section("nodes").into_iter().flat_map(ElementRef::children);
+    let marked = before.section("nodes").into_iter().flat_map(ElementRef::children);
     let marked: Vec<_> = marked.filter(|node| node.descendants().any(|pair| pair.attr("name") == Some(TO_BE_REMOVED))).collect();
     // The state of such a node goes with the node, so crmsh may delete it.
     let states = states(cib).filter(|state| marked.iter().all(|node| node.id() != state.id()));
