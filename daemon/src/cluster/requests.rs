@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use pengine::cib::write_xml;
-use pengine_control::{AgentAnswer, AgentRequest, Lifetime, Refusal, Reply, Request, Version};
+use pengine_control::{AgentAnswer, AgentRequest, ExtendedRequest, Lifetime, Refusal, Reply, Request, Version};
 use pengine_controller::compat::{RequestDetails, call_of, reply_for};
 
 use super::supplement::Supplement;
@@ -73,6 +73,10 @@ impl ClusterNode {
     /// Handles a request.
     pub(super) fn handle_request(&mut self, request: RequestId, mut source: RequestSource, what: Request) {
         let what = if let Request::Agent(what) = what { Request::Agent(what.on(&self.settings.node)) } else { what };
+        // The coordinator only checks the rights, which are the same for both. Older nodes couldn't read a batch with the newer request.
+        if let Some(extended @ ExtendedRequest::InputsOfOthers { .. }) = source.details.extended.as_deref_mut() {
+            *extended = ExtendedRequest::Configurations;
+        }
         let (address, call) = call_of(source.clone(), request, what.clone());
         match call.what {
             Ask::Follow => {

@@ -30,6 +30,8 @@ def steps(c):
     c.settle()
     status = c.attempt("n1", "pengine status").output
     c.expect("r1 is left alone" in status, f"the status doesn't say why r1 is not used: {status}")
+    history = c.attempt("n1", "pengine history").output
+    c.expect("older version" in history, f"the history doesn't say what it lacks: {history}")
 
     c.mark()
     c.stop_daemon("n2")
