@@ -323,3 +323,14 @@ fn a_failed_request_to_fence_never_makes_a_lost_node_pass_for_fenced() {
         );
     }
 }
+
+#[test]
+fn a_refresh_keeps_the_history_of_a_node_that_is_to_be_fenced() {
+    let mut world = with_failing_fencing(three());
+    world.cluster.apply(world.now, Change::fence("b")).unwrap();
+    world.run_for(secs(2));
+    world.cluster.apply(world.now, Change::refresh("web")).unwrap();
+    lose_b(&mut world);
+    let problems: Vec<String> = world.cluster.status().problems.iter().map(ToString::to_string).collect();
+    assert!(problems.iter().any(|text| text.starts_with("the state of web on b is unknown")), "{problems:#?}");
+}

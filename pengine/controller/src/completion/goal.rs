@@ -53,6 +53,9 @@ impl<'a> Goal<'a> {
                 after.iter().all(|instance| instance.failed).then_some(Deviation::Failed { is_blocked })
             }
             Self::Stopped => still_active(after, None),
+            Self::Managed if after.iter().any(|instance| instance.blocked && instance.failed) => {
+                Some(Deviation::Failed { is_blocked: true })
+            }
             Self::Managed => after.iter().any(|instance| !instance.managed).then_some(Deviation::Unmanaged),
             Self::On(node) if old_primary.is_some() => (!has_primary(node)).then(|| Deviation::NotPromotedOn(node.to_owned())),
             Self::On(node) if there(node).is_empty() => Some(Deviation::NotOn(node.to_owned())),

@@ -35,7 +35,10 @@ pub fn forecast_text(forecast: &Forecast) -> String {
     };
     let sections = [
         ("Actions, in a possible order", actions.filter(|_| forecast.actions.len() > lines.len()).collect()),
-        ("Problems afterwards", forecast.problems.iter().map(problem).collect()),
+        (
+            "New problems, and what stays blocked ('pengine status' has the other old ones)",
+            forecast.problems.iter().map(problem).collect(),
+        ),
         ("This plan assumes", forecast.assumptions.clone()),
     ];
     for (title, lines) in sections.iter().filter(|(_, lines): &&(_, Vec<String>)| !lines.is_empty()) {

@@ -3,19 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Snapshot;
-use pengine::cib::ElementRef;
+use pengine::cib::{ElementRef, is_true};
 use pengine::record::{AgentName, Outcome, StatusSection, TransitionKey, has_failed_stop, has_healed_failure, last_entry};
 use pengine::report::document::Role;
 use pengine_control::{Change, Refusal, ResourceChange};
 
 use super::changes::state_change_for;
+use crate::core::attributes::newest_attribute;
 use crate::core::change::Forget;
 use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::executor::ExecutorInput;
-use crate::core::fencing::FencerInput;
 use crate::core::fencing::failures::failed_fencing;
 use crate::core::fencing::permission::is_lost;
+use crate::core::fencing::{FencerInput, TERMINATE};
 use crate::core::journal::{record_request, record_state_before};
 use crate::core::recording::ORIGIN;
 use crate::core::{Answer, Caller, Document, Operation, StateChange};
@@ -28,7 +29,7 @@ pub(super) fn cleanup_changes(context: &Context, primitives: &[String], node: Op
     let failed = failed_primitives(context);
     let (mut changes, unprobed) = (Vec::new(), recovered_on_unclean_nodes(context));
     for node in nodes_to_clean(context, node) {
-        let may_drop = context.is_online(&node) || !is_lost(context, &node);
+        let may_drop = (context.is_online(&node) || !is_lost(context, &node)) && !is_to_be_fenced(context, &node);
         let (dropped, kept): (Vec<String>, Vec<String>) = primitives.iter().cloned().partition(|primitive| {
             let place = (primitive.clone(), node.clone());
             may_drop && failed.contains(&place) && !unprobed.contains(&place)
@@ -40,6 +41,11 @@ pub(super) fn cleanup_changes(context: &Context, primitives: &[String], node: Op
         }
     }
     changes
+}
+
+/// Whether somebody has asked to fence a node. No cleanup ends that, and no probe runs there meanwhile.
+fn is_to_be_fenced(context: &Context, node: &str) -> bool {
+    newest_attribute(context, node, TERMINATE).is_some_and(is_true)
 }
 
 /// The recovered primitives on nodes whose fencing fails. No probe runs there, so without their histories they would look stopped.
@@ -63,7 +69,9 @@ pub(super) fn refresh(context: &mut Context, by: &Caller, resource: &str, node: 
     record_state_before(context, by);
     record_request(context, by, format!("refresh of resource {resource}"));
     context.tell(FencerInput::DevicesCleanedUp(primitives.clone()));
-    for node in nodes_to_clean(context, node) {
+    let mut nodes = nodes_to_clean(context, node);
+    nodes.retain(|node| !is_to_be_fenced(context, node));
+    for node in nodes {
         context.change_state(StateChange::Forgotten { primitives: primitives.clone(), node: Some(node), what: Forget::History });
     }
     context.request_decision(&format!("somebody refreshed {resource}"));
@@ -77,6 +85,10 @@ fn primitives_to_refresh(context: &Context, resource: &str, node: Option<&str>) 
     let Some(StateChange::Forgotten { primitives, .. }) = change else { return Ok(Vec::new()) };
     if let Some(lost) = node.filter(|node| is_lost(context, node)) {
         let reason = format!("{lost} is lost, and only its history says what may still run there; wait until {lost} is fenced");
+        return Err(Refusal::Invalid { reason });
+    }
+    if let Some(node) = node.filter(|node| is_to_be_fenced(context, &context.node_name(Some(node)))) {
+        let reason = format!("{node} is to be fenced, so nothing is probed there, and only its history says what runs there");
         return Err(Refusal::Invalid { reason });
     }
     let is_meant = |operation: &&Operation| primitives.iter().any(|primitive| primitive == base_name(&operation.resource));
