@@ -148,6 +148,18 @@ if [ -d /run/systemd/system ] && [ -f /usr/sbin/pacemakerd ] && [ ! -L /usr/sbin
   exit 1
 fi
 
+%pre -n pacemaker-cli
+if [ -d /run/systemd/system ] && [ -f /usr/sbin/pacemakerd ] && [ ! -L /usr/sbin/pacemakerd ] && systemctl --quiet is-active pacemaker.service; then
+  echo "Pacemaker is running on this machine. Take its cluster over with 'pengine cluster adopt', or stop it, and then install this package." >&2
+  exit 1
+fi
+
+%pre -n pacemaker-remote
+if [ -d /run/systemd/system ] && [ -f /usr/sbin/pacemaker-remoted ] && [ ! -L /usr/sbin/pacemaker-remoted ] && systemctl --quiet is-active pacemaker_remote.service; then
+  echo "Pacemaker Remote is running on this machine. Stop it, and then install this package." >&2
+  exit 1
+fi
+
 %post -n pacemaker-remote
 if [ -d /run/systemd/system ]; then
   systemctl daemon-reload
