@@ -78,6 +78,7 @@ impl Wish {
         Some(match remedy {
             Remedy::Cleanup { resource, node } => Self::new(Action::Cleanup, resource).on(node.as_deref().unwrap_or_default()),
             Remedy::ClearBans { resource } => Self::new(Action::Clear, resource),
+            Remedy::Start { resource } => Self::new(Action::Start, resource),
             Remedy::Manage { resource } => Self::new(Action::Manage, resource),
             Remedy::EndNodeMaintenance { node } => Self::new(Action::EndMaintenance, node),
             Remedy::ConfirmOff { node } => Self::new(Action::ConfirmOff, node),

@@ -194,6 +194,20 @@ fn nodes_come_and_go_and_have_votes() {
 }
 
 #[test]
+fn a_primary_that_cannot_be_demoted_gets_no_rival() {
+    let cluster = "cluster db.crm; configure property fencing-enabled=false; fail demote db on alice; fail stop db on alice";
+    all_pass(&[
+        &format!("{cluster}; standby alice; expect db promoted on alice; expect no promote db"),
+        &format!(
+            "{cluster}; promotion score db 100 on bob; expect db promoted on alice; cleanup db; expect db promoted on alice; \
+             repair db; cleanup db; expect db promoted on bob"
+        ),
+        "cluster db.crm; maintenance alice; promotion score db 100 on bob; expect db promoted on alice",
+        "cluster db.crm; configure property fencing-enabled=false; fail stop db on alice; standby alice; expect db promoted on bob",
+    ]);
+}
+
+#[test]
 fn agents_offer_promotion_scores_unless_the_scenario_sets_them() {
     all_pass(&[
         "cluster db.crm; expect db promoted on alice; expect db unpromoted on bob and carol; expect db-clone on alice bob carol",

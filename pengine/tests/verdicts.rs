@@ -120,3 +120,15 @@ fn a_removal_names_the_resources_that_it_interrupts() {
     let cluster = cluster(&format!("{WEB}\nprimitive disk ocf:heartbeat:Dummy\norder first Mandatory: disk web"));
     expect(&cluster, "resource delete disk --wait", 0, "stopping disk first; this also interrupts web");
 }
+
+#[test]
+fn a_disabled_fence_device_is_a_problem_unless_another_one_serves() {
+    let device = |id: &str| format!("primitive {id} stonith:fence_dummy pcmk_host_list=\"a b\"\n");
+    let cluster = Cluster::of(&format!("node a\nnode b\n{}{}", device("power"), device("spare")));
+    expect(&cluster, "resource stop spare --wait", 0, "");
+    assert_eq!(problems(&cluster, "text"), [""; 0]);
+    expect(&cluster, "resource stop power --wait", 0, "warning: a, b can't be fenced");
+    let remedy = problems(&cluster, "remedy").remove(0);
+    expect(&cluster, &format!("{} --wait", remedy.splitn(4, ' ').last().unwrap()), 0, "");
+    assert_eq!(problems(&cluster, "text"), [""; 0]);
+}

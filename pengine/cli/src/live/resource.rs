@@ -183,7 +183,9 @@ impl ResourcesArgs {
             return self.make(daemon, names, &ResourceChange::Cleanup { node });
         }
         match &selection::failed(daemon)?[..] {
-            [] => daemon.show(|_| "Nothing has failed\n".to_owned(), &BTreeMap::from([("version", daemon.status()?.version)])),
+            [] => {
+                daemon.show(|_| "No resource has failed\n".to_owned(), &BTreeMap::from([("version", daemon.status()?.version)]))
+            }
             failed => self.make(daemon, failed, &ResourceChange::Cleanup { node: None }),
         }
     }

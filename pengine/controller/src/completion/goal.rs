@@ -89,6 +89,7 @@ impl Goals<'_> {
     /// Says how the cluster differs from what a command wanted, although nothing is left to do.
     pub(super) fn missed(&self, change: &Change) -> Option<Miss> {
         match change {
+            Change::Resource { resource, change: ResourceChange::Cleanup { node } } => self.unprobed(resource, node.as_deref()),
             Change::Resource { resource, change } => self.of_resource(resource, change),
             Change::Node { node, change: NodeChange::Standby { on: true } } => self.lost(node).or_else(|| {
                 let left = self.after.status.resources.iter().find(|instance| is_active(instance) && is_on(instance, node))?;
@@ -144,6 +145,13 @@ impl Goals<'_> {
         let no_primary =
             || (*change == ResourceChange::Start && self.lacks_primary(primitives, &runs)).then_some(Deviation::NoPrimary);
         miss.or_else(|| members.find_map(of_member)).or_else(broken_member).or_else(|| Some(self.miss(resource, no_primary()?)))
+    }
+
+    /// A cleanup can't find out the state of a resource that is active only on lost nodes.
+    fn unprobed(&self, resource: &str, node: Option<&str>) -> Option<Miss> {
+        let mut instances = active(&self.after.status, self.view.primitives_of(resource));
+        instances.retain(|instance| node.is_none_or(|node| is_on(instance, node)));
+        Some(self.miss(resource, self.on_lost_node(&instances)?))
     }
 
     /// Whether no instance is known to be promoted, although one should be. An agent may need a while to set a promotion score.

@@ -56,6 +56,11 @@ pub enum IssueKind {
     NoFenceDevice {
         down: Vec<String>,
     },
+    /// Some nodes can't be fenced while these devices are stopped.
+    DisabledFenceDevices {
+        devices: Vec<String>,
+        nodes: Vec<String>,
+    },
     /// Something should happen to a resource, and doesn't.
     Unmet(Shortfall),
     /// The newest failure of a resource on a node.
@@ -226,6 +231,7 @@ impl Issue {
             },
             Kind::NoQuorum { .. }
             | Kind::NoFenceDevice { .. }
+            | Kind::DisabledFenceDevices { .. }
             | Kind::UselessWatchdogs(_)
             | Kind::ClusterMaintenance
             | Kind::FencingDisabled => "",

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use pengine::cib::{ElementRef, is_true};
 use pengine::explain::{Chain, Fact, Subject, chains};
+use pengine::fencing::FenceSetup;
 use pengine::report::document::{ClusterStatus, NodeType, PrimitiveStatus};
 use pengine::wanted::{Assessment, Circumstances, Hindrance, Restraint, Shortfall, Wanted};
 use pengine::{Cib, Objection, Settings, Snapshot, base_name};
@@ -33,6 +34,7 @@ impl Verdict {
             issues.push(Issue::problem(IssueKind::NoQuorum { is_ignored: ignores_quorum }, Remedy::RestoreQuorum));
         }
         issues.extend(misses_device.then(|| no_fence_device(cib, &shortfalls)));
+        issues.extend(disabled_fence_devices(cib, settings, &status));
         issues.extend(of_nodes(&status));
         issues.extend(unmet(shortfalls, &failed));
         issues.extend(bans::without_failover(cib, settings, &status));
@@ -111,6 +113,16 @@ fn no_fence_device(cib: &Cib, shortfalls: &[Shortfall]) -> Issue {
     let mut pairs = cib.section("crm_config").into_iter().flat_map(ElementRef::descendants);
     let name = pairs.find_map(|pair| pair.attr("name").filter(|name| matches!(*name, "fencing-enabled" | "stonith-enabled")));
     Issue::problem(what, Remedy::SetOption { name: name.unwrap_or("fencing-enabled").to_owned(), value: false })
+}
+
+fn disabled_fence_devices(cib: &Cib, settings: &Settings, status: &ClusterStatus) -> Option<Issue> {
+    // Reading the devices applies all location constraints, so it is done only if it can find something.
+    status.primitives().iter().find(|primitive| primitive.disabled && primitive.agent.starts_with("stonith:"))?;
+    let setup = FenceSetup::read(cib, settings);
+    let nodes: Vec<String> = setup.unfenceable_nodes().map(str::to_owned).collect();
+    let devices: Vec<String> = setup.disabled_devices().map(str::to_owned).collect();
+    let remedy = Remedy::Start { resource: devices.first()?.clone() };
+    (!nodes.is_empty()).then(|| Issue::problem(IssueKind::DisabledFenceDevices { devices, nodes }, remedy))
 }
 
 fn of_nodes(status: &ClusterStatus) -> impl Iterator<Item = Issue> {

@@ -15,6 +15,9 @@ pub enum Remedy {
     ClearBans {
         resource: String,
     },
+    Start {
+        resource: String,
+    },
     Manage {
         resource: String,
     },

@@ -21,6 +21,10 @@ impl Issue {
                 failure.devices.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ")
             }
             IssueKind::NoFenceDevice { down } if !down.is_empty() => format!("until then, {} can't start", list(down)),
+            IssueKind::DisabledFenceDevices { devices, .. } => match devices.as_slice() {
+                [device] => format!("the fence device {device} is disabled (target-role=Stopped)"),
+                _ => format!("the fence devices {} are disabled (target-role=Stopped)", list(devices)),
+            },
             IssueKind::Unmet(Shortfall { resource, wanted: Wanted::Correction(_, Objection::Parameters), hindrance }) => {
                 format!("it has new parameters, and {}", hindrance_text(resource, hindrance))
             }
@@ -80,6 +84,9 @@ impl fmt::Display for IssueKind {
                 "nothing is started or stopped: fencing is enabled, and there is no fence device; configure \
                                            one, or switch fencing off where no data can be lost"
                     .to_owned()
+            }
+            Self::DisabledFenceDevices { nodes, .. } => {
+                format!("{} can't be fenced, so resources there would not fail over", list(nodes))
             }
             Self::Unmet(shortfall) => shortfall_text(shortfall),
             Self::Failed { failure, aftermath } => failure_text(failure, *aftermath),
@@ -239,6 +246,7 @@ impl fmt::Display for Remedy {
             Self::Cleanup { resource, node: None } => pengine_command(&["resource", "cleanup", resource]),
             Self::Cleanup { resource, node: Some(node) } => pengine_command(&["resource", "cleanup", resource, node]),
             Self::ClearBans { resource } => pengine_command(&["resource", "clear", resource]),
+            Self::Start { resource } => pengine_command(&["resource", "start", resource]),
             Self::Manage { resource } => pengine_command(&["resource", "manage", resource]),
             Self::EndMaintenance { resource } => pengine_command(&["resource", "maintenance", resource, "off"]),
             Self::EndNodeMaintenance { node } => pengine_command(&["node", "maintenance", node, "off"]),

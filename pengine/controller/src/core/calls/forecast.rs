@@ -17,7 +17,7 @@ use crate::core::configurator::{check_authority, expects_authority};
 use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::fencing::failures::fences_differently;
-use crate::core::fencing::{Fencer, fence_setup};
+use crate::core::fencing::fence_setup;
 use crate::core::rehearsal::Rehearsal;
 use crate::core::{Ask, Call, Core, Mode, RemoteState};
 use crate::verdict::{Issue, IssueKind, Level, Verdict, last_attempts};
@@ -26,6 +26,7 @@ use crate::verdict::{Issue, IssueKind, Level, Verdict, last_attempts};
 pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> Result<Forecast, Refusal> {
     let changes: Vec<Change> = asks.iter().filter_map(Ask::command).collect();
     let mut assumptions: Vec<String> = changes.iter().filter_map(|change| fencing_doubt(&core.context, change)).collect();
+    let confirmed: Vec<String> = changes.iter().filter_map(confirmed_node).collect();
     let command = aim.command.clone().unwrap_or(Change::Several { changes, base: None });
     let mut rehearsal = Rehearsal::of(core).with_failing_fencing();
     if !asks.iter().any(may_end_wait_for_daemons) {
@@ -36,6 +37,8 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         rehearsal.call(Call { what, mode: Mode::Do, terms: call.terms.clone(), by: call.by.clone() })?;
     }
     let mut actions: Vec<Step> = rehearsal.work.iter().filter_map(step).collect();
+    // The confirmation takes the place of a fencing that has begun.
+    actions.retain(|step| step.action != StepKind::Fence || !confirmed.iter().any(|node| node.eq_ignore_ascii_case(&step.node)));
     // Several devices may fence one node.
     actions.dedup_by(|one, other| one.resource.is_none() && one == other);
     if !actions.is_empty() {
@@ -49,7 +52,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let views = [before, after].map(|cib| ConfigurationView::of(cib, &settings));
     assumptions.extend(probe_assumptions(&core.context, &rehearsal, &views[0]));
     assumptions.extend(score_assumptions(&rehearsal.core.context, &actions));
-    assumptions.extend(fencing_assumptions(&core.fencer, &rehearsal, &actions));
+    assumptions.extend(fencing_assumptions(core, &rehearsal, &actions));
     assumptions.extend(monitor_assumption(&rehearsal, &actions, &views[0]));
     assumptions.extend(maintenance_assumption(&views));
 
@@ -87,6 +90,10 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let judgement = Expectation::new(command, old, Some(&forecast)).naming(&aim.named).judge(&new, after, &settings);
     forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string());
     Ok(forecast)
+}
+
+fn confirmed_node(change: &Change) -> Option<String> {
+    if let Change::Node { node, change: NodeChange::ConfirmOff } = change { Some(node.clone()) } else { None }
 }
 
 /// Whether a request may make the cluster fence a node although its daemon could still come back (NODE-52).
@@ -144,11 +151,18 @@ fn score_assumptions(context: &Context, actions: &[Step]) -> Vec<String> {
 }
 
 /// Which fencing is taken to succeed, and which to keep failing.
-fn fencing_assumptions(fencer: &Fencer, rehearsal: &Rehearsal, actions: &[Step]) -> Vec<String> {
-    let known = Vec::from_iter(fencer.failures());
+fn fencing_assumptions(core: &Core, rehearsal: &Rehearsal, actions: &[Step]) -> Vec<String> {
+    let known = Vec::from_iter(core.fencer.failures());
+    // During maintenance nothing waits for a fencing, so only the history still has its failures.
+    let recorded_failure = |node: &str| {
+        let last = core.context.shared.fencing.history().iter().rfind(|record| record.is_for(node) && !record.unfences())?;
+        (last.end.is_some() && last.succeeded_at().is_none()).then(|| last_attempts(1))
+    };
     let failures = |node: &str| known.iter().find(|failed| failed.node == node).map(|failed| last_attempts(failed.attempts));
     let succeeding = actions.iter().filter(|step| step.action == StepKind::Fence).map(|Step { node, .. }| {
-        let doubt = failures(node).map_or_else(String::new, |attempts| format!(", although {attempts} failed"));
+        let doubt = failures(node)
+            .or_else(|| recorded_failure(node))
+            .map_or_else(String::new, |attempts| format!(", although {attempts} failed"));
         format!("the fencing of {node} succeeds{doubt}")
     });
     let failing = rehearsal.core.fencer.failures().filter_map(|FailedFencing { node, .. }| {

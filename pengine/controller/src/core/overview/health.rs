@@ -111,6 +111,13 @@ impl Overview<'_> {
             known.iter().all(|known| known.subject() != node)
         });
         verdict.extend(known);
+        if !self.context.members.online().quorum && !self.context.acts_as_with_quorum() {
+            // The missing nodes may be the majority, which runs the resources.
+            verdict.retain(|issue| {
+                issue.remedy.take_if(|remedy| matches!(remedy, Remedy::ConfirmOff { .. }));
+                true
+            });
+        }
     }
 
     fn failed_to_fence(&self, failure: FailedFencing) -> Issue {

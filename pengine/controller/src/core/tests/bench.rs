@@ -208,6 +208,11 @@ impl<C: Coordinator> Bench<C> {
         self.replies.pop().unwrap().1
     }
 
+    pub fn call(&mut self, call: Call) -> Answer {
+        self.handle(CoreInput::Call(Address::of(RequestId(0)), Box::new(call)));
+        self.replies.pop().unwrap().1
+    }
+
     pub fn context(&self) -> &Context {
         self.core.context()
     }

@@ -1,11 +1,12 @@
 //! Fencing that depends on resources, on the configuration, or on the commands of administrators.
 
 use pengine::transition::{Details, ElementKind, GraphAction};
-use pengine_control::{AgentAnswer, AgentRequest, Change, FenceAction, NodeChange, Refusal};
+use pengine_control::{AgentAnswer, AgentRequest, Aim, Change, FenceAction, NodeChange, Refusal};
 
 use super::Bench;
 use super::bench::*;
-use crate::core::{Answer, Ask, Command, IS_AUTOMATIC, Work, watchdog_problem};
+use crate::core::{Answer, Ask, Call, Command, IS_AUTOMATIC, Mode, Work, watchdog_problem};
+use crate::verdict::Remedy;
 
 fn change_node(bench: &mut Bench, node: &str, change: NodeChange) -> Answer {
     bench.ask(Ask::Change(Change::Node { node: node.to_owned(), change }))
@@ -33,6 +34,30 @@ fn a_confirmation_ends_the_fencing_that_is_under_way() {
     change_node(&mut bench, "n3", NodeChange::ConfirmOff);
     assert_eq!((bench.state("n3"), bench.results()), ("down", vec![(1, true)]));
     assert!(bench.context().shared.fencing.active().is_empty() && bench.context().commands.is_empty());
+}
+
+#[test]
+fn only_a_partition_with_quorum_offers_a_confirmation() {
+    for (nodes, is_offered) in [(&["n1", "n2"][..], true), (&["n1"], false)] {
+        let mut bench = Bench::with_power(&[]);
+        bench.begin_term(nodes);
+        while let Some(command) = bench.open.pop() {
+            bench.report(command, 1, "");
+        }
+        let verdict = bench.core.overview().verdict();
+        let mut remedies = verdict.issues().iter().filter_map(|issue| issue.remedy.as_ref());
+        assert_eq!(remedies.any(|remedy| matches!(remedy, Remedy::ConfirmOff { .. })), is_offered, "{verdict:?}");
+    }
+}
+
+#[test]
+fn the_dry_run_of_a_confirmation_fences_nobody() {
+    let mut bench = Bench::with_power(&[]);
+    bench.begin_term(&["n1", "n2"]);
+    let what = Ask::Change(Change::Node { node: "n3".to_owned(), change: NodeChange::ConfirmOff });
+    let call = Call { mode: Mode::Try(Aim::default()), ..Call::of(what) };
+    let Answer::Forecast { forecast, .. } = bench.call(call) else { panic!("the dry run is refused") };
+    assert_eq!(forecast.actions, []);
 }
 
 /// STON-45: a node is fenced while an agent still runs there, and that agent's result is not waited for.

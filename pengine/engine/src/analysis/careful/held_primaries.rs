@@ -91,7 +91,7 @@ fn is_mandatory(colocation: &Colocation) -> bool {
 }
 
 /// The nodes where a clone has no primary, each with a primitive of the clone.
-fn rivals(cluster: &Cluster, clone: ResourceId) -> Vec<(String, String)> {
+pub(super) fn rivals(cluster: &Cluster, clone: ResourceId) -> Vec<(String, String)> {
     let leaves = cluster.leaves(clone);
     let primaries = leaves.iter().filter(|&&leaf| cluster[leaf].role == Role::Promoted);
     let taken: BTreeSet<NodeId> = primaries.flat_map(|&leaf| cluster[leaf].active_on.iter().copied()).collect();

@@ -13,6 +13,7 @@ mod plan;
 mod probes_first;
 mod removed_order;
 mod restarted_primaries;
+mod second_primaries;
 mod step;
 mod surplus_primaries;
 
@@ -25,8 +26,9 @@ pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;
 pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
 
+use crate::analysis::record::OWN_ORIGIN;
 use crate::cib::{Cib, ElementRef};
-use crate::model::{BanReason, Cluster, Places, Precautions, Settings};
+use crate::model::{BanReason, Cluster, Precautions, Settings};
 use crate::schedule::{Planner, Schedule, Snapshot, schedule};
 
 /// Whose decisions are wanted.
@@ -111,7 +113,9 @@ impl<'c> Schedule<'c> {
         let precautions = Precautions {
             idle_remotes: idle_remotes::all(cib, cluster),
             absent_remotes: idle_remotes::absent(cib, cluster),
-            ..Precautions::default().banning(BanReason::FailedStop, blocked_instances::started_again(cluster))
+            ..Precautions::default()
+                .banning(BanReason::FailedStop, blocked_instances::started_again(cluster))
+                .banning(BanReason::HeldPrimary, second_primaries::nodes(cluster))
         };
         let banned = (precautions != Precautions::default()).then(|| self.again_with(precautions));
         banned.as_ref().unwrap_or(self).with_kept_primaries().or(banned)
@@ -122,7 +126,7 @@ impl<'c> Schedule<'c> {
         let cluster = &self.run.cluster;
         let has_primaries = cluster.resources.iter().any(|(_, resource)| resource.promotable);
         let may_keep = || may_keep_primary(self.run.cib, cluster) && !self.all_steps().places_of(Verb::Demote).is_empty();
-        (has_primaries && may_keep())
+        (has_primaries && (may_keep() || !second_primaries::nodes(cluster).is_empty()))
             || !blocked_instances::started_again(cluster).is_empty()
             || !idle_remotes::all(self.run.cib, cluster).is_empty()
     }
@@ -134,7 +138,7 @@ impl<'c> Schedule<'c> {
         let mut demoted = plan.places_of(Verb::Demote);
         demoted.retain(|primitive, _| !passed_over.contains_key(primitive) || still_demoted.contains_key(primitive));
         let holds = held_primaries::holds(cluster, &demoted);
-        let mut rivals = Places::new();
+        let mut rivals = self.run.precautions.bans.get(&BanReason::HeldPrimary).cloned().unwrap_or_default();
         for (primitive, node) in holds.iter().flat_map(|hold| &hold.rivals) {
             rivals.entry(primitive.clone()).or_default().insert(node.clone());
         }
@@ -159,7 +163,7 @@ fn may_keep_primary(cib: &Cib, cluster: &Cluster) -> bool {
 /// Whether the document comes from a cluster of pengined. The daemon signs the node states that it writes.
 #[must_use]
 pub fn is_of_pengined(cib: &Cib) -> bool {
-    node_states(cib).any(|state| state.attr("crm-debug-origin") == Some("pengined"))
+    node_states(cib).any(|state| state.attr("crm-debug-origin") == Some(OWN_ORIGIN))
 }
 
 fn node_states(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {

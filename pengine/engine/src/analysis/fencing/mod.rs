@@ -251,6 +251,11 @@ impl FenceSetup {
         self.has_watchdog_timeout
     }
 
+    /// The ids of the devices that are told to stop.
+    pub fn disabled_devices(&self) -> impl Iterator<Item = &str> {
+        self.disabled.iter().map(String::as_str)
+    }
+
     /// The cluster nodes that the others can't fence, even if all of them are there and each agent succeeds.
     pub fn unfenceable_nodes(&self) -> impl Iterator<Item = &str> {
         self.members.iter().map(String::as_str).filter(|target| self.is_unfenceable(target))

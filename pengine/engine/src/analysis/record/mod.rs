@@ -23,6 +23,7 @@ pub use histories::{History, HistoryId};
 pub(crate) use last_entry::LAST_ENTRY;
 #[doc(hidden)]
 pub use last_entry::{has_failed_stop, has_healed_failure, last_entry};
+pub(crate) use outcome::OWN_ORIGIN;
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
 #[doc(hidden)]
 pub use remotes::{ConfiguredRemote, configured_remotes, guest_of, is_made_for};

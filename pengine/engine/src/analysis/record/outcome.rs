@@ -1,9 +1,13 @@
 //! Writes results of operations into the history of a resource (SIM section 10).
 
 use crate::base::number_text::digits;
-use crate::cib::FEATURE_SET;
+use crate::cib::{ElementRef, FEATURE_SET};
+use crate::read::history::entry::{STILL_PROMOTED, is_still_promoted};
 
-use super::{HistoryId, LAST_ENTRY, StatusSection, last_failure_entry};
+use super::{HistoryId, LAST_ENTRY, StatusSection, last_entry, last_failure_entry};
+
+/// How our controller signs what it records.
+pub(crate) const OWN_ORIGIN: &str = "pengined";
 
 /// The result of one operation. A failure also has to be counted: see [`Failure`](super::Failure).
 #[derive(Debug, Clone, Default)]
@@ -104,6 +108,19 @@ impl Outcome<'_> {
         std::iter::once(first).chain(second)
     }
 
+    /// Whether this is a failed stop of a primary that could not be demoted either. It replaces the failed demotion in the history, and
+    /// Pacemaker then takes the instance for unpromoted.
+    fn leaves_primary(&self, section: &StatusSection<'_>, history: HistoryId) -> bool {
+        let is_failed_demotion = |entry: ElementRef<'_>| {
+            entry.attr("operation") == Some("demote") && !matches!(entry.attr("rc-code"), Some("0" | "7"))
+        };
+        self.failed
+            && self.operation == "stop"
+            && self.origin == OWN_ORIGIN
+            && last_entry(section.history_element(history))
+                .is_some_and(|last| is_failed_demotion(last) || is_still_promoted(last))
+    }
+
     /// Writes the result into a resource history.
     pub fn record(&self, section: &mut StatusSection<'_>, history: HistoryId) {
         // A notification can't fail.
@@ -120,6 +137,7 @@ impl Outcome<'_> {
         let list = |parameters: &ParameterDigest| format!(" {} ", parameters.names.join(" "));
         let (restart_list, secure_list) = (self.restart.as_ref().map(list), self.secure.as_ref().map(list));
         let is_migration = self.operation.starts_with("migrate_");
+        let stays_promoted = self.leaves_primary(section, history);
         let values = [
             ("operation_key", Some(operation_key.as_str())),
             ("operation", Some(self.operation)),
@@ -143,6 +161,7 @@ impl Outcome<'_> {
             ("op-restart-digest", self.restart.as_ref().map(|restart| restart.digest.as_str())),
             ("op-secure-params", secure_list.as_deref()),
             ("op-secure-digest", self.secure.as_ref().map(|secure| secure.digest.as_str())),
+            (STILL_PROMOTED, stays_promoted.then_some(&*call)),
         ];
         for id in self.entry_ids() {
             section.write_entry(history, &id, values.iter().filter_map(|&(name, value)| Some((name, value?))));

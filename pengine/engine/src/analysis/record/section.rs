@@ -334,6 +334,10 @@ impl<'c> StatusSection<'c> {
         known.insert(id.into(), entry);
     }
 
+    pub(super) fn history_element(&self, history: HistoryId) -> ElementRef<'_> {
+        self.tree.get(self.histories.element(history))
+    }
+
     /// The `status` element.
     pub fn status(&self) -> ElementId {
         self.status

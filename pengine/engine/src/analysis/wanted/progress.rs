@@ -70,6 +70,7 @@ impl<'s, 'c> Progress<'s, 'c> {
         let (run, resource) = (&self.plan.run, &self.plan.run[id]);
         let name = |node: NodeId| run[node].name.clone();
         let must_stop = || self.actions(id, Task::Stop).any(|stop| !run[stop].optional);
+        let may_start = || self.actions(id, Task::Start).any(|start| run[start].runnable);
         let present = resource.active_on.iter().copied().find(|&node| run[node].online);
         Some(match (present, resource.assigned) {
             _ if !resource.managed || resource.pending.is_some() => return None,
@@ -80,6 +81,7 @@ impl<'s, 'c> Progress<'s, 'c> {
             (Some(node), Some(_)) => match (resource.role == Role::Promoted, resource.next_role == Role::Promoted) {
                 (false, true) => (Wanted::Promotion(name(node)), Task::Promote),
                 (true, false) => (Wanted::Demotion(name(node)), Task::Demote),
+                _ if must_stop() && self.lacks_quorum(id) && !may_start() => (Wanted::Stop(name(node)), Task::Stop),
                 _ if must_stop() => (Wanted::Restart(name(node)), Task::Stop),
                 _ if run.history.changed_parameters.contains_key(&id) => (Wanted::Restart(name(node)), Task::ReloadAgent),
                 _ => return None,

@@ -85,6 +85,15 @@ pub(crate) struct HistoryEntry<'c> {
     pub secure_names: Option<&'c str>,
 }
 
+/// The attribute by which our controller marks a failed stop after a failed demotion. Its value is the entry's `call-id`, because a later
+/// result keeps the attribute.
+pub(crate) const STILL_PROMOTED: &str = "pengine-still-promoted";
+
+/// Whether an entry has that mark.
+pub(crate) fn is_still_promoted(entry: ElementRef<'_>) -> bool {
+    entry.attr(STILL_PROMOTED).is_some_and(|call| entry.attr("call-id") == Some(call))
+}
+
 impl<'c> HistoryEntry<'c> {
     /// Reads an `lrm_rsc_op`.
     pub fn read(element: ElementRef<'c>) -> Self {

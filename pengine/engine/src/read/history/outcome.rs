@@ -3,7 +3,7 @@
 use crate::actions::{can_fence, operation_settings, role_after_failure};
 use crate::cib::parse_integer;
 use crate::model::{ActionKey, Cause, OnFail, Role, Task};
-use crate::read::history::entry::{HistoryEntry, OperationStatus, exit};
+use crate::read::history::entry::{HistoryEntry, OperationStatus, exit, is_still_promoted};
 use crate::read::history::reader::{HistoryReader, ban_everywhere};
 
 /// The result of an operation, in a form that doesn't depend on the agent.
@@ -308,7 +308,12 @@ impl<'c> HistoryReader<'_, 'c> {
     /// Applies the effects of a failure that depend on the task (HIST-41).
     fn fail_task(&mut self, entry: &HistoryEntry<'c>, outcome: &OperationOutcome, configured: OnFail) {
         match outcome.task {
-            Task::Stop => self.ban_self(Cause::FailedStop),
+            Task::Stop => {
+                self.ban_self(Cause::FailedStop);
+                if is_still_promoted(self.run.cib.element(entry.element)) {
+                    self.resource_mut().role = Role::Promoted;
+                }
+            }
             Task::MigrateTo => self.apply_failed_migrate_to(entry),
             Task::MigrateFrom => self.apply_failed_migrate_from(entry),
             Task::Promote => self.resource_mut().role = Role::Promoted,

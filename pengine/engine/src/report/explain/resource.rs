@@ -244,6 +244,10 @@ impl Explanation {
         if is_collective && self.change.is_none() {
             return None;
         }
+        // It is still running, so no change is needed to let it run.
+        if self.change.is_none() && !self.can_start() && self.assigned_to.as_ref().is_some_and(|to| self.active_on.contains(to)) {
+            return None;
+        }
         let place = |change: &Change, to: &str| match change {
             Change::Prefer { node, .. } if node == to => String::new(),
             _ if is_collective => format!(": it would be on {to} as well"),

@@ -69,7 +69,8 @@ fn count(number: usize, one: &str, several: &str, target: &str, action: &str) ->
 fn services_by_verb(services: &[Service<'_>]) -> HashMap<&'static str, usize> {
     let mut numbers = HashMap::new();
     for service in services {
-        let verbs: BTreeSet<&str> = service.actions.iter().map(|action| action.action.as_str()).collect();
+        let verbs: BTreeSet<&str> =
+            service.actions.iter().filter(|action| !action.blocked).map(|action| action.action.as_str()).collect();
         verbs.into_iter().for_each(|verb| *numbers.entry(verb).or_default() += 1);
     }
     numbers

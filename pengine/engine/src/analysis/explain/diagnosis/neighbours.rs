@@ -28,6 +28,7 @@ impl ExplainContext<'_, '_> {
                     }
                     let parts = cluster.tree_of(other);
                     let leaves = parts.iter().filter(|&&part| cluster[part].is_primitive() && self.changes_place(part));
+                    let leaves = leaves.filter(|&&leaf| !self.has_impossible_action(leaf));
                     companions.extend(
                         leaves.map(|&leaf| Companion { part: self.part(leaf), constraint: self.constraint_id(&colocation.id) }),
                     );
@@ -37,6 +38,12 @@ impl ExplainContext<'_, '_> {
             }
         }
         companions
+    }
+
+    fn has_impossible_action(&self, leaf: ResourceId) -> bool {
+        let mut actions = self.run[leaf].actions.iter().filter(|&&action| self.run[action].node.is_some());
+        let is_due_stop = |action: ActionId| self.run[action].task == Task::Stop && !self.run[action].optional;
+        actions.any(|&action| (self.is_relevant(action) || is_due_stop(action)) && self.verdict_of(action) == Verdict::Impossible)
     }
 
     pub(super) fn changes_place(&self, leaf: ResourceId) -> bool {
