@@ -7,7 +7,7 @@ use std::os::unix::net::UnixDatagram;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use std::sync::mpsc::{self, Receiver, SyncSender};
+use std::sync::mpsc::{self, Receiver, Sender, SyncSender};
 use std::thread;
 use std::time::Duration;
 
@@ -61,12 +61,14 @@ enum Job {
 /// The way to the thread.
 #[derive(Debug, Clone)]
 pub(super) struct LogQueue {
-    jobs: SyncSender<Job>,
+    /// A bounded channel would allocate all its places in advance.
+    jobs: Sender<Job>,
     state: Arc<State>,
 }
 
 #[derive(Debug, Default)]
 struct State {
+    waiting: AtomicUsize,
     lost: AtomicUsize,
     /// A confirmation is overdue, so nobody waits for another one.
     is_stalled: AtomicBool,
@@ -74,22 +76,28 @@ struct State {
 
 impl LogQueue {
     pub(super) fn start(sink: Sink) -> io::Result<Self> {
-        let (jobs, receiver) = mpsc::sync_channel(CAPACITY);
+        let (jobs, receiver) = mpsc::channel();
         let state = Arc::new(State::default());
         let shared = Arc::clone(&state);
         thread::Builder::new().name("log".to_owned()).spawn(move || work(sink, &receiver, &shared))?;
         Ok(Self { jobs, state })
     }
 
+    /// Returns false if the queue is full.
+    fn offer(&self, job: Job) -> bool {
+        let take_place = |waiting| (waiting < CAPACITY).then_some(waiting + 1);
+        self.state.waiting.fetch_update(Ordering::Relaxed, Ordering::Relaxed, take_place).is_ok() && self.jobs.send(job).is_ok()
+    }
+
     /// Opens the file again.
     pub(super) fn reopen(&self) -> io::Result<()> {
-        self.jobs.try_send(Job::Reopen).map_err(|_| io::Error::other("the log is stalled"))
+        if self.offer(Job::Reopen) { Ok(()) } else { Err(io::Error::other("the log is stalled")) }
     }
 
     /// Waits until all is written, but not longer than this.
     pub(super) fn flush(&self, limit: Duration) {
         let (done, confirmation) = mpsc::sync_channel(1);
-        if !self.state.is_stalled.swap(true, Ordering::Relaxed) && self.jobs.try_send(Job::Confirm(done)).is_ok() {
+        if !self.state.is_stalled.swap(true, Ordering::Relaxed) && self.offer(Job::Confirm(done)) {
             // After the limit the daemon goes on without it.
             let _ = confirmation.recv_timeout(limit);
         }
@@ -98,6 +106,7 @@ impl LogQueue {
 
 fn work(mut sink: Sink, jobs: &Receiver<Job>, state: &State) {
     for job in jobs {
+        state.waiting.fetch_sub(1, Ordering::Relaxed);
         match (job, &sink) {
             // A log that fails has no place to say so.
             (Job::Write(entry), _) => drop(sink.write(&entry)),
@@ -128,7 +137,7 @@ pub(super) struct EntryWriter<'q> {
 
 impl Write for EntryWriter<'_> {
     fn write(&mut self, entry: &[u8]) -> io::Result<usize> {
-        if self.queue.jobs.try_send(Job::Write(entry.to_vec())).is_err() {
+        if !self.queue.offer(Job::Write(entry.to_vec())) {
             self.queue.state.lost.fetch_add(1, Ordering::Relaxed);
         } else if self.is_error {
             self.queue.flush(ERROR_TIME);
