@@ -57,14 +57,14 @@ def configuration_with_remotes(remotes: int) -> str:
     return "\n".join([*lines, "rsc_defaults resource-stickiness=100", "op_defaults timeout=120s", ""])
 
 
-def usage(is_meant: Callable[[str], bool] = is_of_cluster_node) -> tuple[float, float]:
-    """CPU seconds and megabytes of some daemons together, without corosync and agents."""
+def usage(is_meant: Callable[[str], bool] = is_of_cluster_node, kind: str = "Pss") -> tuple[float, float]:
+    """CPU seconds and megabytes of some daemons together, without corosync and agents. `kind` is a line of `smaps_rollup`."""
     ticks = kilobytes = 0
     for process in Path("/proc").glob("[0-9]*"):
         with suppress(OSError, IndexError):  # it has ended meanwhile
             if is_meant((process / "comm").read_text()):
                 ticks += sum(map(int, (process / "stat").read_text().split()[13:15]))
-                kilobytes += int((process / "smaps_rollup").read_text().split("Pss:")[1].split()[0])
+                kilobytes += int((process / "smaps_rollup").read_text().split(f"{kind}:")[1].split()[0])
     return ticks / os.sysconf("SC_CLK_TCK"), kilobytes / 1024
 
 
@@ -130,3 +130,12 @@ def measure_remotes(c: Cluster) -> None:
     c.power_off(lost)
     wait("lost-host-seconds", lambda: are_monitored(hosts))
     c.expect(all_run(), "a service has stopped")
+
+
+def measure_remote_daemon(c: Cluster) -> None:
+    """The memory of the only remote daemon, when it is connected and its services run."""
+    c.start()
+    c.wait(lambda: c.file("r1", f"../quick-r1-s{SERVICES_PER_REMOTE - 1}").exists(), "the services don't start")
+    c.watch(5)
+    for kind in ("Rss", "Pss", "Anonymous"):
+        record(f"# figure {kind.lower()}-megabytes {usage(is_of_remote, kind)[1]:.2f}")
