@@ -22,6 +22,9 @@ pub struct Forecast {
     pub assumptions: Vec<String>,
     /// The primitives that get new parameters, a new target role or a ban, and are blocked or unmanaged.
     pub held_back: Vec<String>,
+    /// The primitives whose actions follow a fencing that is under way, with or without the change.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unrelated: Vec<String>,
     /// The running primitives that stop before the change removes them. An older daemon doesn't tell.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stopped_first: Option<Vec<String>>,

@@ -13,6 +13,7 @@ node 3: n3
 primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3"
 primitive web ocf:drill:Trace op monitor interval=5s
 primitive mail ocf:drill:Trace op monitor interval=5s
+primitive batch ocf:drill:Trace meta target-role=Stopped
 location web-home web 100: n3
 location mail-home mail 100: n1
 """
@@ -33,6 +34,8 @@ def steps(c):
     says(c, "resource move mail n2", "waits for the fencing of n3")
     says(c, "status", "mail should move away from n1")
     says(c, "explain web", "The fencing of n3 has failed so far")
+    says(c, "explain batch", "assume that it succeeds")
+    says(c, "resource cleanup web --wait", "may still run on n3", status=1)
     says(c, "explain n3", "has to be fenced")
     says(c, "resource delete web", "web would not stop, because it waits for the fencing of n3", status=1)
     c.expect("target-role" not in c.run("n1", "pengine configure show web"), "a refused removal has left web stopped")

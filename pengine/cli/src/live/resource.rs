@@ -230,7 +230,7 @@ fn state(resource: &ResourceStatus) -> (Tone, String) {
     let words = [
         (resource.failed, "failed"),
         (resource.blocked, "blocked"),
-        (!resource.managed, "unmanaged"),
+        (!resource.managed && !resource.blocked, "unmanaged"),
         (resource.pending.is_some(), resource.pending.as_deref().unwrap_or_default()),
     ];
     let words: Vec<&str> = words.into_iter().filter_map(|(is_so, word)| is_so.then_some(word)).collect();

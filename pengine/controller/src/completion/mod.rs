@@ -133,8 +133,10 @@ impl Expectation {
 
     /// The resources and nodes in the forecast. Without a forecast, all may be concerned.
     fn forecast_subjects(&self) -> Option<BTreeSet<&str>> {
-        let Forecast { actions, problems, held_back, .. } = self.forecast.as_ref()?;
-        let acted_on = actions.iter().flat_map(|step| step.resource.iter().chain([&step.node]).chain(&step.target));
+        let Forecast { actions, problems, held_back, unrelated, .. } = self.forecast.as_ref()?;
+        let unrelated: BTreeSet<&String> = unrelated.iter().collect();
+        let own = actions.iter().filter(|step| step.resource.as_ref().is_none_or(|resource| !unrelated.contains(resource)));
+        let acted_on = own.flat_map(|step| step.resource.iter().chain([&step.node]).chain(&step.target));
         Some(
             acted_on
                 .chain(problems.iter().map(|problem| &problem.subject))

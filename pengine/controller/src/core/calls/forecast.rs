@@ -44,7 +44,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     if !actions.is_empty() {
         assumptions.push("each action succeeds, and nothing else happens meanwhile".to_owned());
     }
-    if !rehearsal.has_come_to_rest() {
+    if !rehearsal.has_come_to_rest() && !rehearsal.core.fencer.has_failures() {
         assumptions.push("the list of actions has an end, but the cluster would keep repeating some of them".to_owned());
     }
     let (before, after) = (core.context.document.cib(), rehearsal.core.document().cib());
@@ -75,6 +75,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         .filter(|issue| is_blocked(issue) && (has_new_orders(issue, &views) || issue.shortfall().is_some() && is_new(issue)));
     let held_back: BTreeSet<&str> = held_back.map(|issue| base_name(issue.subject())).collect();
     forecast.held_back = held_back.into_iter().map(str::to_owned).collect();
+    forecast.unrelated = unrelated(core, &forecast.actions, &views)?;
     let is_own = |id: &&String| core.configurator.leaving_primitives().all(|other| other != *id);
     forecast.stopped_first = Some(rehearsal.stopped_first.iter().filter(is_own).cloned().collect());
     forecast.same_configuration = before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
@@ -90,6 +91,29 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let judgement = Expectation::new(command, old, Some(&forecast)).naming(&aim.named).judge(&new, after, &settings);
     forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string());
     Ok(forecast)
+}
+
+/// The primitives that have the same actions without the change. If the fencing fails, these are held up, but not by the change.
+fn unrelated(core: &Core, actions: &[Step], [before, after]: &[ConfigurationView; 2]) -> Result<Vec<String>, Refusal> {
+    if actions.iter().all(|step| step.action != StepKind::Fence) {
+        return Ok(Vec::new());
+    }
+    let mut baseline = Rehearsal::of(core).with_failing_fencing();
+    baseline.settle()?;
+    let due: Vec<Step> = baseline.work.iter().filter_map(step).collect();
+    let (due, planned) = (by_primitive(&due), by_primitive(actions));
+    let parameters = |view: &'_ ConfigurationView, id: &str| view.primitives().get(id).map(|found| found.parameters.clone());
+    let same =
+        planned.iter().filter(|&(id, steps)| due.get(id) == Some(steps) && parameters(before, id) == parameters(after, id));
+    Ok(same.map(|(&id, _)| id.to_owned()).collect())
+}
+
+fn by_primitive(steps: &[Step]) -> BTreeMap<&str, Vec<&Step>> {
+    let mut found: BTreeMap<&str, Vec<&Step>> = BTreeMap::new();
+    for (primitive, step) in steps.iter().filter_map(|step| Some((step.resource.as_deref()?, step))) {
+        found.entry(primitive).or_default().push(step);
+    }
+    found
 }
 
 fn confirmed_node(change: &Change) -> Option<String> {

@@ -1,7 +1,7 @@
 //! Fencing that depends on resources, on the configuration, or on the commands of administrators.
 
 use pengine::transition::{Details, ElementKind, GraphAction};
-use pengine_control::{AgentAnswer, AgentRequest, Aim, Change, FenceAction, NodeChange, Refusal};
+use pengine_control::{AgentAnswer, AgentRequest, Aim, Change, FenceAction, NodeChange, Refusal, ResourceChange};
 
 use super::Bench;
 use super::bench::*;
@@ -48,6 +48,19 @@ fn only_a_partition_with_quorum_offers_a_confirmation() {
         let mut remedies = verdict.issues().iter().filter_map(|issue| issue.remedy.as_ref());
         assert_eq!(remedies.any(|remedy| matches!(remedy, Remedy::ConfirmOff { .. })), is_offered, "{verdict:?}");
     }
+}
+
+#[test]
+fn a_change_is_not_to_blame_for_what_waits_for_a_fencing_anyway() {
+    let dummy = |id| format!(r#"<primitive id="{id}" class="ocf" provider="heartbeat" type="Dummy"/>"#);
+    let homes = r#"<constraints><rsc_location id="a" rsc="web" node="n3" score="9"/><rsc_location id="b" rsc="mail" node="n1" score="9"/></constraints>"#;
+    let mut bench = Bench::new(&configuration(&[], &[device("power", &[]), dummy("web"), dummy("mail")].concat(), homes));
+    bench.begin_term(&["n1", "n2"]);
+    let what = Ask::Change(Change::Resource { resource: "mail".to_owned(), change: ResourceChange::Stop });
+    let call = Call { mode: Mode::Try(Aim::default()), ..Call::of(what) };
+    let Answer::Forecast { forecast, .. } = bench.call(call) else { panic!("the dry run is refused") };
+    let unrelated = |id: &str| forecast.unrelated.iter().any(|other| other == id);
+    assert!(unrelated("web") && !unrelated("mail"), "{forecast:?}");
 }
 
 #[test]

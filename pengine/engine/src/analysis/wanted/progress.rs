@@ -8,7 +8,8 @@ use super::{Hindrance, Restraint, Wanted};
 use crate::analysis::blocked::Blocker;
 use crate::analysis::explain::ExplainContext;
 use crate::analysis::stuck::Stuck;
-use crate::model::{ActionId, Hold, NodeId, Requires, ResourceId, Role, Task};
+use crate::cib::Score;
+use crate::model::{ActionId, Hold, NodeId, Requires, ResourceId, Role, Task, this_with};
 use crate::schedule::Schedule;
 
 /// What a controller knows beyond the CIB. The default is for a cluster that Pacemaker runs.
@@ -107,7 +108,11 @@ impl<'s, 'c> Progress<'s, 'c> {
             Some(&(by, _)) => self.held_by(&run[by].xml_id, run[by].active_on.first().map(|&node| run[node].name.as_str())),
             None => match run.cluster.ancestry(id).find(|&parent| !run[parent].managed) {
                 Some(parent) => self.held_by(&run[parent].xml_id, None),
-                None => self.fencing().or_else(|| self.pending_nodes(id)).unwrap_or(Hindrance::Ordering),
+                None => self
+                    .fencing()
+                    .or_else(|| self.pending_nodes(id))
+                    .or_else(|| self.blocked_partner(id))
+                    .unwrap_or(Hindrance::Ordering),
             },
         })
     }
@@ -145,6 +150,16 @@ impl<'s, 'c> Progress<'s, 'c> {
         let nodes = probes.filter(|&probe| run[probe].key.interval == 0).filter_map(|probe| run[probe].node);
         let names: BTreeSet<&String> = nodes.filter(|&node| run[node].pending).map(|node| &run[node].name).collect();
         (!names.is_empty()).then(|| Hindrance::PendingNodes(names.into_iter().cloned().collect()))
+    }
+
+    /// A blocked instance that a resource has to run with, on the node that the resource is assigned to.
+    fn blocked_partner(&self, id: ResourceId) -> Option<Hindrance> {
+        let run = &self.plan.run;
+        let node = run[id].assigned?;
+        let colocations = this_with(run, id).into_iter().map(|colocation| &run.cluster[colocation]);
+        let mut partners = colocations.filter(|at| at.score == Score::INFINITY).flat_map(|at| run.cluster.leaves(at.primary));
+        let partner = partners.find(|&leaf| run[leaf].blocked && run[leaf].active_on.contains(&node))?;
+        Some(self.held_by(&run[partner].xml_id, Some(&run[node].name)))
     }
 
     fn can_run(&self, action: ActionId) -> bool {

@@ -318,6 +318,17 @@ pub(super) fn awaited_daemons_passage(nodes: &BTreeSet<String>) -> Option<Passag
     Some(Passage::new(PassageKind::Sentence, text))
 }
 
+/// Names the failed fencings that a resource doesn't wait for now, but would after a remedy.
+pub(super) fn unawaited_fencing_passage(waits: &[Wait], unfenced: &BTreeSet<String>) -> Option<Passage> {
+    let is_awaited = |name: &String| waits.iter().any(|wait| matches!(wait, Wait::Fencing { node, .. } if node == name));
+    let nodes: Vec<&String> = unfenced.iter().filter(|node| !is_awaited(node)).collect();
+    let nodes = (!nodes.is_empty()).then(|| names_text(&nodes))?;
+    let text = format!(
+        "The fencing of {nodes} has failed so far. The outcomes that are named here assume that it succeeds, because starts wait for it."
+    );
+    Some(Passage::new(PassageKind::Sentence, text))
+}
+
 /// Says which of the awaited fencings have failed so far. The plan takes each of them for a success.
 pub(super) fn failed_fencing_passages(waits: &[Wait], unfenced: &BTreeSet<String>) -> Vec<Passage> {
     let passage = |wait: &Wait| match wait {
