@@ -81,6 +81,12 @@ def steps(site):
     site.run("alice", "pengine cluster adopt")
     is_undisturbed("/var/lib/pengine/tools/")
     site.run("dave", "crm_resource --resource worker --locate | grep 'running on: dave'")
+    site.run("bob", "pengine property maintenance-mode=true --wait")
+    site.run("bob", "pengine cluster hand-back 2>&1 | grep 'connects no remote nodes in maintenance mode'")
+    site.run("bob", "pengine property maintenance-mode=false --wait")
+    epoch = "cibadmin --query | sed -n 's/^<cib.* epoch=.\\([0-9]*\\).*/\\1/p'"
+    last_epoch = int(site.run("bob", f"/var/lib/pengine/tools/{epoch}"))
     site.run("bob", "pengine cluster hand-back")
+    site.expect(int(site.run("bob", epoch)) > last_epoch, "the version has gone back")
     is_undisturbed("")
     site.run("alice", "! cibadmin --query | grep pengine-")

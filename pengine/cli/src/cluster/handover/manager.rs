@@ -60,11 +60,15 @@ impl Manager {
         }
         use_old_option_names(&mut cib);
         let section = cib.root().child("configuration").map(pengine::cib::write_xml).unwrap_or_default();
+        // The version must not go back, because it gives the saved inputs of different nodes their order.
+        let number = |name| cib.root().attr(name).and_then(|text| text.parse::<u64>().ok()).unwrap_or(0);
+        let version = quote(&format!(r#"<cib admin_epoch="{}" epoch="{}"/>"#, number("admin_epoch"), number("epoch") + 1));
         // Pacemaker's own tool writes the file, so it is valid for that version. The schema that the user had comes first.
         let write = |schema: &str| {
             let script = format!(
                 "CIB_file=$(mktemp) && trap 'rm -f $CIB_file' EXIT && cibadmin --empty {schema} >$CIB_file && export CIB_file && \
-                 cibadmin --replace --scope configuration --xml-pipe >&2 && cat $CIB_file"
+                 cibadmin --replace --scope configuration --xml-pipe >&2 && cibadmin --modify --xml-text {version} >&2 && \
+                 cat $CIB_file"
             );
             machine.run(&script, section.as_bytes())
         };

@@ -19,6 +19,7 @@ use self::record::Record;
 pub(super) use self::remotes::hosts;
 use self::state::MAINTENANCE;
 use super::super::{CommandError, status};
+use super::corosync_check::quote;
 use super::machine::{Machine, Member};
 use super::print_line;
 use super::setup::Setup;
@@ -146,6 +147,13 @@ impl<'a> Handover<'a> {
                 found.extend(self.refusals(&cib)?);
                 found.extend(remotes::obstacles(&cib, self.to == Manager::Pacemaker));
                 found.extend(obstacles::on_remotes(&cib, self.to)?);
+                let keeps_maintenance = state::is_in_maintenance(&cib) && !self.record.owns_maintenance()?;
+                if self.to == Manager::Pacemaker && keeps_maintenance && !remotes::hosts(&cib).is_empty() {
+                    found.push(format!(
+                        "Pacemaker connects no remote nodes in maintenance mode, and would then take their resources for stopped. \
+                         Run 'pengine property {MAINTENANCE}=false' first"
+                    ));
+                }
             }
         }
         if found.is_empty() {
@@ -266,6 +274,7 @@ impl<'a> Handover<'a> {
         let (begin, end) = if self.to == Manager::Pengined {
             remotes::by_probes(&missing)
         } else {
+            self.forget_failed_connections(&cib, &missing)?;
             HERE.run("cibadmin --modify --scope resources --xml-pipe", remotes::holds(&cib).as_bytes())?;
             let maintenance = |is_on: bool| format!("crm_attribute --name {MAINTENANCE} --update {is_on}");
             (vec![maintenance(false)], vec![maintenance(true), remotes::release_holds()])
@@ -285,6 +294,20 @@ impl<'a> Handover<'a> {
             Manager::Pacemaker => "Pacemaker may have fenced such a node; 'stonith_admin --history \"*\"' shows that",
         };
         Err(CommandError::new(status::INCOMPLETE, format_args!("{}. {advice}", left.join(", "))))
+    }
+
+    /// After a failed attempt of an earlier run, Pacemaker would fence the node instead of connecting it.
+    fn forget_failed_connections(&self, cib: &Cib, missing: &BTreeMap<String, String>) -> Result<(), CommandError> {
+        if state::fenced_after_maintenance(cib).is_empty() {
+            return Ok(());
+        }
+        for remote in missing.keys() {
+            self.to.tools(HERE, &format!("crm_resource --cleanup --resource={}", quote(remote)))?;
+        }
+        let fenced = state::fenced_after_maintenance(&self.wait_until_quiet(self.to)?).join(", ");
+        let problem =
+            format_args!("Pacemaker would fence {fenced} instead of connecting the remote nodes; 'pengine explain' says why");
+        if fenced.is_empty() { Ok(()) } else { Err(CommandError::new(status::INCOMPLETE, problem)) }
     }
 
     /// Waits as long as further remote nodes are connected. Returns those that aren't.

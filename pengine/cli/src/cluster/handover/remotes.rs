@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::ElementRef;
 use pengine::record::{configured_remotes, guest_of};
+use pengine::report::PendingState;
 use pengine::{Cib, Snapshot};
 use pengine_controller::core::{FORMER_REMOTES, RemoteState};
 
@@ -21,8 +22,8 @@ pub(in crate::cluster) fn hosts(cib: &Cib) -> BTreeMap<String, String> {
         return BTreeMap::new();
     }
     let status = Snapshot::read(cib, &settings()).status();
-    let connections =
-        status.primitives_with_connections().into_iter().filter(|instance| !instance.failed && remotes.contains(&instance.name));
+    let connections = status.primitives_with_connections().into_iter().filter(|instance| remotes.contains(&instance.name));
+    let connections = connections.filter(|instance| !instance.failed && instance.pending != Some(PendingState::Starting));
     connections.filter_map(|instance| Some((instance.name.clone(), instance.nodes.first()?.name.clone()))).collect()
 }
 

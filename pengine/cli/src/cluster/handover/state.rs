@@ -62,10 +62,21 @@ pub(super) fn unrest(cib: &Cib, nodes: &[&str]) -> Option<String> {
     offline.or_else(lost).or_else(pending).or_else(planned)
 }
 
-/// What would happen to services and nodes if the maintenance ended. A fence device has no process, so its start doesn't count.
-pub(super) fn work_after_maintenance(cib: &Cib) -> Vec<String> {
+fn without_maintenance(cib: &Cib) -> Cib {
     let mut cib = cib.clone();
     set_option(&mut Editor::new(&mut cib), MAINTENANCE, Some("false"), None);
+    cib
+}
+
+/// The nodes that would be fenced if the maintenance ended.
+pub(super) fn fenced_after_maintenance(cib: &Cib) -> Vec<String> {
+    let fenced = |action| if let Action::Work(work @ Work::Fence { .. }) = action { Some(work.node().to_owned()) } else { None };
+    actions(&without_maintenance(cib)).into_iter().filter_map(fenced).collect()
+}
+
+/// What would happen to services and nodes if the maintenance ended. A fence device has no process, so its start doesn't count.
+pub(super) fn work_after_maintenance(cib: &Cib) -> Vec<String> {
+    let cib = without_maintenance(cib);
     let devices: BTreeSet<String> =
         Snapshot::read(&cib, &settings()).fence_devices().into_iter().map(|device| device.id).collect();
     let is_noticed = |work: &Work| match work {
