@@ -1,8 +1,9 @@
 //! `pengine node`: shows and changes nodes and their attributes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use clap::{Args, Subcommand, ValueEnum};
+use pengine::record::{ConfiguredRemote, configured_remotes};
 use pengine_control::{
     AgentAnswer, AgentRequest, Change, ClusterStatus, Lifetime, NodeChange, NodeStatus, Reply, Request, exit_status,
 };
@@ -13,7 +14,7 @@ use super::change::{ChangeArgs, unused_force};
 use super::palette::{Palette, Tone};
 use super::table::{plain, table};
 use super::wait::timeout_alone;
-use super::{CommonArgs, Daemon, fence, unexpected_reply};
+use super::{CommonArgs, Daemon, OutputFormat, fence, unexpected_reply};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -167,7 +168,13 @@ impl NodeArgs {
         let (node, node_change, change) = match &self.command {
             NodeCommand::List => {
                 let status = daemon.status()?;
-                return daemon.show(|palette| node_table(palette, &status), &BTreeMap::from([("nodes", &status.nodes)]));
+                let remotes = if daemon.format == OutputFormat::Text {
+                    configured_remotes(daemon.configuration()?.0.root())
+                } else {
+                    Vec::new()
+                };
+                return daemon
+                    .show(|palette| node_table(palette, &status, &remotes), &BTreeMap::from([("nodes", &status.nodes)]));
             }
             NodeCommand::Standby { node, change } => (node, NodeChange::Standby { on: true }, change),
             NodeCommand::Online { node, change } => (node, NodeChange::Standby { on: false }, change),
@@ -219,13 +226,12 @@ impl AttributeArgs {
     }
 }
 
-fn node_table(palette: Palette, status: &ClusterStatus) -> String {
-    let connections = status.resources.iter().filter(|resource| resource.agent == "ocf:pacemaker:remote");
-    let remotes: BTreeSet<&String> = connections.map(|connection| &connection.id).collect();
-    let role = |node: &NodeStatus| match node {
-        NodeStatus { dc: true, .. } => "coordinator",
-        NodeStatus { name, .. } if remotes.contains(name) => "remote",
-        _ => "",
+fn node_table(palette: Palette, status: &ClusterStatus, remotes: &[ConfiguredRemote]) -> String {
+    let role = |node: &NodeStatus| match remotes.iter().find(|remote| remote.name == node.name) {
+        Some(remote) if remote.is_guest => "guest",
+        Some(_) => "remote",
+        None if node.dc => "coordinator",
+        None => "",
     };
     let rows: Vec<_> = status.nodes.iter().map(|node| [plain(&node.name), state(node), plain(role(node))]).collect();
     table(palette, ["NODE", "STATE", "ROLE"], &rows)

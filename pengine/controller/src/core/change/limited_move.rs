@@ -5,7 +5,7 @@ use pengine::cib::edit::MoveLimits;
 use pengine_control::{Change, Refusal, ResourceChange};
 use serde::{Deserialize, Serialize};
 
-use super::promotion::refuse_unfit_primary;
+use super::promotion::{refuse_host_of_bundle, refuse_unfit_primary};
 use super::{Editor, active_instances, present_nodes, resource};
 
 /// A move or a ban that no [`Change`] can say.
@@ -42,6 +42,9 @@ impl Move {
     /// It makes no sense for this document.
     pub fn make(&self, cib: &mut Cib, is_guarded: bool, now: i64) -> Result<(), Refusal> {
         let target = self.node.as_deref().filter(|_| !self.is_ban);
+        if let Some(node) = self.node.as_deref().filter(|_| self.is_of_primary && is_guarded) {
+            refuse_host_of_bundle(cib, &self.resource, node)?;
+        }
         if let Some(target) = target.filter(|_| is_guarded && self.is_of_primary) {
             refuse_unfit_primary(cib, &self.resource, target, now)?;
         }

@@ -4,10 +4,23 @@ use std::collections::BTreeSet;
 
 use pengine::careful::failed_promotions;
 use pengine::cib::ElementRef;
+use pengine::record::is_made_for;
 use pengine::{Cib, Settings, base_name};
 use pengine_control::Refusal;
 
 use crate::verdict::Remedy;
+
+/// Fails if the target for the primary of a bundle is not one of the bundle's nodes. The scheduler would ignore the constraint.
+pub(super) fn refuse_host_of_bundle(cib: &Cib, resource: &str, node: &str) -> Result<(), Refusal> {
+    let bundles = cib.section("resources").into_iter().flat_map(|all| all.children_named("bundle"));
+    let mut around = bundles.filter(|bundle| bundle.descendants().any(|element| element.id() == Some(resource)));
+    let Some(bundle) = around.find(|bundle| !is_made_for(node, *bundle)).and_then(ElementRef::id) else { return Ok(()) };
+    let reason = format!(
+        "the primary of {bundle} runs in a container. Instead of {node}, name the container's node, such as {bundle}-0; \
+         'pengine status' shows their hosts"
+    );
+    Err(Refusal::Invalid { reason })
+}
 
 /// Fails if a promotion has failed on this node, or if the agent gives promotion scores only to others. The constraint would override
 /// those, and promote old data.

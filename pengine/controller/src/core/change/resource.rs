@@ -52,7 +52,7 @@ pub(super) fn configure(
     let (root, resource) = (editor.root().element_id(), editor.resource(id)?);
     if limits.is_of_primary && !is_promotable(editor.tree().get(resource)) {
         return Err(Refusal::Invalid {
-            reason: format!("'{id}' has no promoted role: it is no promotable clone, and no part of one"),
+            reason: format!("'{id}' has no promoted role: it is not a promotable clone or bundle, nor a part of one"),
         });
     }
     match change {
@@ -129,5 +129,12 @@ fn is_promotable(resource: ElementRef<'_>) -> bool {
     let is_set = |clone: ElementRef<'_>| {
         pairs_named(clone, "meta_attributes", "promotable").any(|pair| pair.attr("value").is_some_and(is_true))
     };
-    std::iter::successors(Some(resource), |at| at.parent()).any(|at| at.name() == "master" || at.name() == "clone" && is_set(at))
+    let has_primaries = |bundle: ElementRef<'_>| {
+        bundle.children().filter_map(|part| part.attr("promoted-max").or(part.attr("masters"))).any(|most| most != "0")
+    };
+    std::iter::successors(Some(resource), |at| at.parent()).any(|at| match at.name() {
+        "clone" => is_set(at),
+        "bundle" => has_primaries(at),
+        name => name == "master",
+    })
 }
