@@ -36,8 +36,13 @@ impl Inbox {
     /// An inbox, and its receiver.
     #[must_use]
     pub fn new() -> (Self, InboxReceiver) {
+        Self::with_backlog(MAX_EVENTS)
+    }
+
+    /// The same with room for this many events, which is allocated at once.
+    pub(crate) fn with_backlog(most_events: usize) -> (Self, InboxReceiver) {
         let (inputs, waiting) = mpsc::channel(MAX_INPUTS);
-        let (events, _) = broadcast::channel(MAX_EVENTS);
+        let (events, _) = broadcast::channel(most_events);
         (Self { inputs, events: events.clone() }, InboxReceiver { inputs: waiting, events })
     }
 

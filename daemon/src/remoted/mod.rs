@@ -127,7 +127,8 @@ async fn serve(cli: &Cli) -> Result<(), StartError> {
 
     let _lock = Lock::take(&cli.state_dir)?;
     let listener = Listener::bind(address, port, key).await.map_err(|error| StartError::Port(port, error))?;
-    let (inbox, receiver) = Inbox::new();
+    // A remote daemon publishes no events.
+    let (inbox, receiver) = Inbox::with_backlog(1);
     let server = Server::bind(&ServerSettings { path: cli.socket.clone(), ..ServerSettings::default() })?;
     let settings = ExecutorSettings::prepare(&cli.state_dir, &cli.socket, &cli.agent_root)
         .map_err(io_error("can't offer tools to agents"))?;
