@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use pengine::careful::{Policy, decide};
 use pengine::check::{check_language, check_parsed};
 use pengine::cib::Escaped;
 use pengine::crm_language::is_language;
@@ -14,7 +15,7 @@ use pengine::report::web::{
 };
 use pengine::simulate::{EffectiveTime, SessionOptions, simulate_report};
 use pengine::wanted::Circumstances;
-use pengine::{Cib, Settings, is_of_pengined, schedule};
+use pengine::{Cib, Settings, is_of_pengined};
 use pengine_controller::verdict::{IssueKind, Verdict};
 
 use super::answer;
@@ -79,7 +80,8 @@ fn page(source: &Source, text: &str, mut cib: Cib, datetime: Option<&str>) -> Re
     let now = EffectiveTime::of(&cib, datetime, real_now()).now;
     let sanitized = source.may_be_sanitized();
     let settings = Settings { now, sanitized, keep_causes: true, ..Settings::default() };
-    let sheets: Vec<ScoreSheet> = schedule(&cib, &settings).score_sheets().collect();
+    Policy::name_in(&mut cib);
+    let sheets: Vec<ScoreSheet> = decide(&cib, &settings, Policy::named_in(&cib)).score_sheets().collect();
     let findings = if is_language(text) {
         check_language(text, now).map_err(|errors| language_errors::report(text, &source.name(), &errors))?
     } else {

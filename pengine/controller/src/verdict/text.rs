@@ -184,6 +184,7 @@ fn shortfall_text(Shortfall { resource, wanted, hindrance }: &Shortfall) -> Stri
         Hindrance::Postponed => format!("{resource} is going to {what} {node}"),
         _ => format!("{resource} should {what} {node}, but can't"),
     };
+    let is_behind_failure = matches!(hindrance, Hindrance::Held(_, Restraint::Failure));
     let although = |node: &str, why: &str| format!("{resource} still runs on {node}, although {why}");
     match wanted {
         Wanted::Running if *hindrance == Hindrance::NoNode => {
@@ -195,6 +196,11 @@ fn shortfall_text(Shortfall { resource, wanted, hindrance }: &Shortfall) -> Stri
         Wanted::Start(node) => should("start on", node),
         Wanted::Stop(node) => should("stop on", node),
         Wanted::Restart(node) | Wanted::Correction(node, Objection::Parameters) => should("restart on", node),
+        // The failure itself may be the only reason for the move or the demotion.
+        Wanted::Move(node) if is_behind_failure => format!("{resource} is held on {node}, and can't move"),
+        Wanted::Demotion(node) if is_behind_failure => {
+            format!("the primary of {resource} is held on {node}, and can't be demoted")
+        }
         Wanted::Move(node) => should("move away from", node),
         Wanted::Promotion(node) => should("be promoted on", node),
         Wanted::Demotion(node) => should("be demoted on", node),

@@ -143,7 +143,11 @@ fn probe_assumptions(context: &Context, rehearsal: &Rehearsal, before: &Configur
     let is_unmonitored = |id: &str| before.primitives().get(id).is_some_and(|primitive| primitive.instances_in_maintenance > 0);
     let doubtful = rehearsal.probed.iter().filter(|&(place, &runs)| failed.contains(place) || (runs && is_unmonitored(&place.0)));
     let found = doubtful.map(|((primitive, node), &runs)| {
-        format!("a probe finds {primitive} {} on {node}", if runs { "running" } else { "stopped" })
+        if runs {
+            format!("a probe finds {primitive} running on {node}. If it was started with other parameters, it also restarts")
+        } else {
+            format!("a probe finds {primitive} stopped on {node}")
+        }
     });
     let known: BTreeSet<&str> = context.document.histories().filter_map(|(_, history)| history.id()).map(base_name).collect();
     let running = rehearsal.running();

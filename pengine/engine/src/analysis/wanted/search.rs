@@ -7,7 +7,7 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 
 use super::needs::{Need, Needs, switched_off};
 use super::progress::Progress;
-use super::{Circumstances, Hindrance, Shortfall, Wanted};
+use super::{Circumstances, Hindrance, Restraint, Shortfall, Wanted};
 use crate::analysis::careful::Policy;
 use crate::analysis::careful::held_primaries::held_moves;
 use crate::analysis::left_alone::LeftAlone;
@@ -109,7 +109,11 @@ impl<'s, 'c> Search<'s, 'c> {
             let is_promotable = instances.iter().any(|&id| run.cluster.is_promotable(id));
             let (need, wanted, hindrance) = if instances.iter().all(|&id| run[id].active_on.is_empty()) {
                 let hindrance = self.why_not_running(name, instances);
-                let doubt = self.unprobed_node(instances).filter(|_| matches!(hindrance, Some(Hindrance::Fencing(_))));
+                let doubt = match hindrance {
+                    Some(Hindrance::Fencing(_)) => self.unprobed_node(instances, true),
+                    Some(Hindrance::Held(_, Restraint::ClusterMaintenance)) => self.unprobed_node(instances, false),
+                    _ => None,
+                };
                 (Need::Running(name), doubt.map_or(Wanted::Running, Wanted::Recovery), hindrance)
             } else if is_promotable && instances.iter().all(|&id| run[id].role != Role::Promoted) {
                 (Need::Promoted(name), Wanted::Primary, self.why_not_promoted(name, instances))
@@ -138,9 +142,11 @@ impl<'s, 'c> Search<'s, 'c> {
         missing.into_iter().map(with_root_cause).collect()
     }
 
-    /// A node where a primitive may be running after a cleanup. It is online, but nothing is probed there while it waits to be fenced.
-    fn unprobed_node(&self, instances: &[ResourceId]) -> Option<String> {
-        let mut nodes = self.run.cluster.nodes.iter().filter(|(_, node)| node.online && node.unclean);
+    /// An unclean node where a primitive may be running. Nothing is probed on an online node after a cleanup while it waits to be
+    /// fenced, nor on a remote node that a new cluster in maintenance has not connected yet.
+    fn unprobed_node(&self, instances: &[ResourceId], is_online: bool) -> Option<String> {
+        let nodes = self.run.cluster.nodes.iter().filter(|(_, node)| node.unclean && node.online == is_online);
+        let mut nodes = nodes.filter(|(_, node)| is_online || node.is_remote_kind());
         let found = nodes.find(|&(node, _)| !instances.iter().any(|&id| self.run[id].known_on.contains(node)));
         found.map(|(_, node)| node.name.clone())
     }
