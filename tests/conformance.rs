@@ -8,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 
-use pengine_testing::{Failed, Trial, expected};
+use pengine_testing::{Failed, Trial, expected, needs};
 use pengine_tests::{Case, cases, recorded_cases};
 
 /// The names of the cases that may fail.
@@ -32,6 +32,9 @@ fn list_of_known_failures() -> PathBuf {
 
 fn check(folder: &Path, case: &Case, known: &KnownFailures) -> Result<(), Failed> {
     let result = run(folder, case);
+    if result.is_err() && case.lacks_time(folder)? {
+        needs::not_offered("the time of its recording, as the argument '-t TIME' in cases.tsv");
+    }
     let mut known = known.lock().unwrap();
     if expected::accepts_changes() {
         if result.is_ok() {

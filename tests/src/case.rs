@@ -19,26 +19,52 @@ pub struct Case {
     /// The name of the case.
     pub name: String,
     datetime: Option<String>,
+    /// `cases.tsv` has it, and so its arguments are known.
+    is_listed: bool,
 }
 
 /// The folder of the recorded cases. The test is skipped if there is none.
 #[must_use]
 pub fn recorded_cases() -> PathBuf {
-    pengine_testing::needs::recorded("PENGINE_CONFORMANCE", "conformance")
+    pengine_testing::needs::recorded_with("PENGINE_CONFORMANCE", "conformance", "xml")
 }
 
-/// Reads the list of the cases in a folder.
+/// Reads the list of the cases in a folder. Without a list, as in Pacemaker's `cts/scheduler`, each input with an expected graph is a case.
 ///
 /// # Errors
 ///
 /// If the list can't be read, or has options that are not supported.
 pub fn cases(folder: &Path) -> io::Result<Vec<Case>> {
-    let list = fs::read_to_string(folder.join("cases.tsv"))?;
+    let list = match fs::read_to_string(folder.join("cases.tsv")) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return unlisted_cases(folder),
+        list => list?,
+    };
     let read = |line| Case::parse(line).ok_or_else(|| io::Error::other(format!("cases.tsv: can't read the line '{line}'")));
     list.lines().map(read).collect()
 }
 
+fn unlisted_cases(folder: &Path) -> io::Result<Vec<Case>> {
+    let mut names = Vec::new();
+    for entry in fs::read_dir(folder.join("xml"))? {
+        names.extend(entry?.file_name().to_str().and_then(|file| file.strip_suffix(".xml")).map(str::to_owned));
+    }
+    names.retain(|name| folder.join(format!("exp/{name}.exp")).exists());
+    names.sort_unstable();
+    Ok(names.into_iter().map(|name| Case { name, datetime: None, is_listed: false }).collect())
+}
+
 impl Case {
+    /// Whether the input depends on the time, and neither it nor a list says at which time the outputs were recorded.
+    ///
+    /// # Errors
+    ///
+    /// If the input can't be read.
+    pub fn lacks_time(&self, folder: &Path) -> io::Result<bool> {
+        let text = fs::read_to_string(folder.join(format!("xml/{}.xml", self.name)))?;
+        let depends_on_time = text.contains("<date_expression") || text.contains("interval-origin");
+        Ok(!self.is_listed && depends_on_time && !text.contains("execution-date="))
+    }
+
     /// Reads a line of the list: group, name, options, description.
     fn parse(line: &str) -> Option<Self> {
         let mut fields = line.split('\t').skip(1);
@@ -48,7 +74,7 @@ impl Case {
             Some(("-t", datetime)) => Some(datetime.trim_matches('\'').to_owned()),
             _ => return None,
         };
-        Some(Self { name, datetime })
+        Some(Self { name, datetime, is_listed: true })
     }
 
     /// Runs the case and returns the outputs that differ from the expected ones.

@@ -70,11 +70,11 @@ pub fn recorded(variable: &str, name: &str) -> PathBuf {
     recorded_with(variable, name, "cases.tsv")
 }
 
-/// The same for a folder that is known by another file.
+/// The same for a folder that is known by another file, or by a directory.
 pub fn recorded_with(variable: &str, name: &str, file: &str) -> PathBuf {
     let beside_workspace = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared").join(name);
     let folder = env::var_os(variable).map_or_else(beside_workspace, PathBuf::from);
-    if !folder.join(file).is_file() {
+    if !folder.join(file).exists() {
         not_installed(&format!("the recorded cases in ../shared/{name}, or in the folder that {variable} names"));
     }
     folder.canonicalize().unwrap()
