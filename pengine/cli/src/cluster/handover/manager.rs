@@ -104,7 +104,7 @@ impl Manager {
         let script = match self {
             Self::Pengined => "pengined --import /dev/stdin".to_owned(),
             Self::Pacemaker => format!(
-                "cd {PACEMAKER_FOLDER} && old=$(mktemp -d before-hand-back.XXXXXX) && find . -maxdepth 1 -name 'cib*' -exec mv {{}} $old ';' && \
+                "cd {PACEMAKER_FOLDER} && old=$(mktemp -d ../before-hand-back.XXXXXX) && find . -maxdepth 1 -name 'cib*' -exec mv {{}} $old ';' && \
                  umask 077 && cat >cib.xml && chown hacluster:haclient cib.xml && sync"
             ),
         };

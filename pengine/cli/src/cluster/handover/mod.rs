@@ -92,7 +92,7 @@ impl<'a> Handover<'a> {
             self.restore(&frozen)
         };
         let cib = steps().map_err(|error| {
-            let next = "This command has stopped no service, but the cluster may be in maintenance. Repair this, and run the command again";
+            let next = "This command has stopped no service, but the cluster may be in maintenance. Fix the cause and run the command again, instead of ending the maintenance by hand";
             CommandError::new(error.status, format_args!("{}. {next}", error.message))
         })?;
         self.finish(&cib)
@@ -142,7 +142,7 @@ impl<'a> Handover<'a> {
         }
         if self.runs_everywhere(self.from) {
             let cib = self.from.cib(HERE)?;
-            found.extend(self.unrest(&cib).map(|unrest| format!("the cluster isn't quiet: {unrest}")));
+            found.extend(self.unrest(&cib).map(|unrest| format!("the cluster isn't idle: {unrest}")));
             if !self.is_restart() {
                 found.extend(self.refusals(&cib)?);
                 found.extend(remotes::obstacles(&cib, self.to == Manager::Pacemaker));
@@ -161,7 +161,7 @@ impl<'a> Handover<'a> {
         }
         Err(CommandError::new(
             status::INCOMPLETE,
-            format_args!("nothing was changed, because of this:\n  * {}", found.join("\n  * ")),
+            format_args!("nothing was changed, for these reasons:\n  * {}", found.join("\n  * ")),
         ))
     }
 
@@ -189,7 +189,7 @@ impl<'a> Handover<'a> {
             format!("Stop {from} on {nodes}, and start {to} there with the present configuration")
         };
         format!(
-            "Nothing stands in the way. The steps would be:\n1. Put the cluster into maintenance; services go on\n2. {swap}\n\
+            "Nothing stands in the way. The steps would be:\n1. Put the cluster into maintenance; resources keep running\n2. {swap}\n\
              3. Wait for the probes, and restore transient attributes and tickets\n4. End the maintenance, if that changes no service"
         )
     }
@@ -298,10 +298,11 @@ impl<'a> Handover<'a> {
 
     /// After a failed attempt of an earlier run, Pacemaker would fence the node instead of connecting it.
     fn forget_failed_connections(&self, cib: &Cib, missing: &BTreeMap<String, String>) -> Result<(), CommandError> {
-        if state::fenced_after_maintenance(cib).is_empty() {
+        let failed: Vec<&String> = missing.keys().filter(|remote| state::has_failed(cib, remote)).collect();
+        if failed.is_empty() && state::fenced_after_maintenance(cib).is_empty() {
             return Ok(());
         }
-        for remote in missing.keys() {
+        for remote in failed {
             self.to.tools(HERE, &format!("crm_resource --cleanup --resource={}", quote(remote)))?;
         }
         let fenced = state::fenced_after_maintenance(&self.wait_until_quiet(self.to)?).join(", ");
@@ -368,7 +369,7 @@ impl<'a> Handover<'a> {
                 Err(error) => error.message,
             };
             if Instant::now() > end {
-                return Err(CommandError::new(status::INCOMPLETE, format_args!("the cluster doesn't come to rest: {reason}")));
+                return Err(CommandError::new(status::INCOMPLETE, format_args!("the cluster doesn't become idle: {reason}")));
             }
             if told.elapsed() > PROGRESS {
                 print_line(&format!("Still waiting: {reason}"))?;
