@@ -23,7 +23,7 @@ const WHOLE: &str = include_str!("validation.xml");
 /// The errors for which we refuse what `cibadmin` accepts, each with the reason.
 const STRICTER: [(&str, &str); 3] = [
     ("for the option fencing-action", "the cluster would reboot a node that should stay off"),
-    ("is no timeout", "the cluster would use 20 seconds"),
+    ("is not a valid timeout", "the cluster would use 20 seconds"),
     ("on-fail=stop is not allowed for a stop", "the cluster would fence the node, or block the resource"),
 ];
 

@@ -346,7 +346,7 @@ fn a_careful_removal_of_an_unmanaged_resource_stops_nothing() {
     let mut world = running_site("");
     change(&mut world, "ip", ResourceChange::Unmanage);
     let reason = refused_removal(&mut world, None);
-    assert!(reason.contains("is not managed: ip"), "{reason}");
+    assert!(reason.contains("are not managed: ip"), "{reason}");
     assert!(world.log().is_empty(), "{:?}", world.log());
 }
 
@@ -399,7 +399,7 @@ fn a_configuration_with_a_misspelled_or_missing_part_is_refused() {
         (&[("configuration>", "config>")], "<config> can't be in <cib>"),
         (&[("<group", "<grup"), ("</group", "</grup")], r#"<grup id="site"> can't be in <resources>"#),
         (&[(r#"<primitive id="ip""#, r#"<primtive id="ip""#)], r#"<primtive id="ip"> can't be in <group id="site">"#),
-        (&[("<resources>", "<resources/><resources>")], "<resources> is there twice"),
+        (&[("<resources>", "<resources/><resources>")], "<resources> appears twice"),
         (&[("<resources>", "<!--"), ("</resources>", "-->")], "has no section <resources>"),
     ];
     for (edits, expected) in mistakes {

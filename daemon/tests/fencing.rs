@@ -84,7 +84,7 @@ fn no_service_starts_while_fencing_fails() {
         let log = home.log();
         let failures = log
             .lines()
-            .filter(|line| line.contains("failed: Error occurred: late, used by alice: ") && line.contains("off of bob"));
+            .filter(|line| line.contains("failed: Error occurred: late, called from alice: ") && line.contains("off of bob"));
         (failures.count() >= 2).then_some(())
     });
     let status = daemon.status_when("word of the node", is_unclean);

@@ -360,7 +360,7 @@ fn the_daemon_names_what_it_could_not_stop() {
         world.stop(false);
         world.settle();
         assert!(world.has_exited());
-        assert_eq!(world.warnings.iter().find_map(|text| Some(text.split_once("unmanaged services: ")?.1)), expected);
+        assert_eq!(world.warnings.iter().find_map(|text| Some(text.split_once("unmanaged resources: ")?.1)), expected);
     }
 }
 

@@ -199,9 +199,9 @@ fn slips_that_would_stop_a_service_are_found() {
         ("primitive c ocf:heartbeat:Dummy op start interval=0", (Severity::Warning, "did you mean 'start'")),
         ("node n1 attributes stanby=on", (Severity::Warning, "did you mean 'standby'")),
         ("location l a rule -inf: #unam ne n1", (Severity::Error, "did you mean '#uname'")),
-        ("order o Mandatory: a:promote b:start", (Severity::Error, "no promotable clone, so b can't run")),
-        ("colocation c inf: b a:Promoted", (Severity::Warning, "no promotable clone")),
-        ("colocation c 5: b a:Promoted", (Severity::Warning, "no promotable clone")),
+        ("order o Mandatory: a:promote b:start", (Severity::Error, "not a promotable clone, so b can't run")),
+        ("colocation c inf: b a:Promoted", (Severity::Warning, "not a promotable clone")),
+        ("colocation c 5: b a:Promoted", (Severity::Warning, "not a promotable clone")),
     ] {
         let text = format!("primitive a ocf:heartbeat:Dummy\nprimitive b ocf:heartbeat:Dummy\n{text}");
         // The language itself refuses these names.
@@ -231,10 +231,13 @@ fn messages_about(configuration: &str) -> String {
 #[test]
 fn mistakes_in_the_delays_and_nodes_of_a_fence_device_are_found() {
     let about = |parameters: &str| messages_about(&format!("node alice\nprimitive g stonith:fence_x {parameters}"));
-    assert!(about("pcmk_delay_base=abc").contains("warning: 'abc' is no time, so pcmk_delay_base counts as 0"));
-    assert!(about("pcmk_delay_base='n1:5s;n2:soon'").contains("'soon' is no time"));
+    assert!(about("pcmk_delay_base=abc").contains("warning: 'abc' is not a duration, so pcmk_delay_base is treated as 0"));
+    assert!(about("pcmk_delay_base='n1:5s;n2:soon'").contains("'soon' is not a duration"));
     assert!(about("pcmk_delay_max=some").contains("pcmk_delay_max counts as 0"));
-    assert!(about("pcmk_host_list=n1,alcie").contains("pcmk_host_list names 'alcie', which is no node; did you mean 'alice'?"));
+    assert!(
+        about("pcmk_host_list=n1,alcie")
+            .contains("pcmk_host_list names 'alcie', which is not a node of the cluster; did you mean 'alice'?")
+    );
     assert!(about("pcmk_host_map='alise:3'").contains("pcmk_host_map names 'alise'"));
     assert_eq!(about("pcmk_host_list='ALICE printer' pcmk_delay_base='n1:5s;n2:0' pcmk_delay_max=1min"), about(""));
 }

@@ -97,12 +97,12 @@ fn single_commands_change_a_file() {
 fn errors_name_the_word_and_change_nothing() {
     let scratch = Scratch::new("pacemaker-4.0");
     scratch.ok(&["primitive", "web", "systemd:nginx"]);
-    assert!(scratch.refused(&["primitive", "web", "systemd:apache"]).contains("there is 'web' already"));
+    assert!(scratch.refused(&["primitive", "web", "systemd:apache"]).contains("'web' already exists"));
     assert!(scratch.refused(&["group", "site", "wbe"]).contains("there is no resource 'wbe'"));
     fs::write(scratch.folder.path().join("new.crm"), "primitive db \\\n  systemd:mysql \\\n  mta priority=1\nfoo\n").unwrap();
     let messages = scratch.refused(&["load", "update", "new.crm"]);
     assert!(messages.contains("new.crm:4:1") && messages.contains("there is no command 'foo'"), "{messages}");
-    assert!(scratch.refused(&["show", "nobody"]).contains("there is nothing called nobody"));
+    assert!(scratch.refused(&["show", "nobody"]).contains("there is no element with the id nobody"));
 }
 
 #[test]

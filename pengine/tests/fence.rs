@@ -163,8 +163,8 @@ fn the_command_ends_when_the_node_is_fenced() {
 fn failed_fencing_is_reported_with_the_error_of_each_device() {
     let daemon = Daemon::start(node("bob", false, true), Some(failed()));
     let (text, status) = daemon.run(&["node", "fence", "bob"]);
-    let expected = "pengine: bob could not be fenced:\n  ipmi, used by alice: Connection timed out\n  pdu, used by carol: Login failed\n\
-        The cluster goes on trying; if you have made sure that its power is off, confirm it with 'pengine node confirm-off bob'\n";
+    let expected = "pengine: bob could not be fenced:\n  ipmi, called from alice: Connection timed out\n  pdu, called from carol: Login failed\n\
+        The cluster keeps trying; if you have made sure that its power is off, confirm it with 'pengine node confirm-off bob'\n";
     assert_eq!((text.as_str(), status), (expected, Some(1)));
 }
 
@@ -200,7 +200,7 @@ fn an_interrupted_command_says_that_fencing_goes_on() {
     .find(|(text, _)| !text.is_empty())
     .unwrap();
     assert_eq!(status, Some(130));
-    assert!(text.contains("the cluster goes on fencing bob"), "{text}");
+    assert!(text.contains("the cluster continues to fence bob"), "{text}");
 }
 
 #[test]

@@ -91,7 +91,7 @@ fn bad_archives_get_a_clear_answer() {
     );
     for (name, words, status) in [
         ("cut.tar", "FOLDER: this archive is damaged or cut off", 0),
-        ("text.gz", "this is no tar archive", 65),
+        ("text.gz", "this is not a tar archive", 65),
         ("report.zip", "this is a ZIP archive; unpack it", 65),
         ("logs.tgz", "has no saved inputs", 105),
         ("inner.tar", "pe-input-0.gz: this has more than 100 MiB", 65),

@@ -105,7 +105,7 @@ fn a_file_of_another_kind_is_named() {
     fs::write(folder.path().join("a.json"), "{}").unwrap();
     fs::write(folder.path().join("empty.xml"), "\n").unwrap();
     for (file, message) in [
-        (".", "this is a folder; name a file in it"),
+        (".", "this is a directory; name a file in it"),
         ("a.xml", "there is no such file, but there is a.xml.bz2"),
         ("a.xml.bz2", "this is not packed, so the name of the file must not end in .bz2"),
         ("empty.xml", "this is empty"),

@@ -113,7 +113,7 @@ fn a_script_collects_changes_and_commits_them_at_its_end() {
     let script = "# a comment\nconfigure\nproperty no-quorum-policy=ignore\nproperty fencing-enabled=false\n\
                   location home web \\\n  100: bob\ndiff\n";
     let (status, output, messages) = scene.run(&["-x", "cib.xml"], script);
-    let warning = "warning[no-fencing]: fencing is switched off (in 'cib-bootstrap-options-fencing-enabled')\n";
+    let warning = "warning[no-fencing]: fencing is disabled (in 'cib-bootstrap-options-fencing-enabled')\n";
     assert_eq!((status, messages.as_str()), (Some(0), warning));
     let changes = "+ location home web 100: bob\n+ property cib-bootstrap-options: \\\n+ \tno-quorum-policy=ignore \\\n+ \tfencing-enabled=false\n";
     assert_eq!(output, changes);
@@ -187,5 +187,5 @@ fn completion_offers_ids_of_a_file_and_of_the_cluster() {
 fn completion_is_silent_without_a_daemon() {
     let scene = Scene::new();
     assert!(scene.offered("pengine resource stop ").iter().all(|word| word.starts_with("--")));
-    assert_eq!(scene.offered("pengine resource st"), ["start", "stop"]);
+    assert_eq!(scene.offered("pengine resource st"), ["status", "start", "stop"]);
 }

@@ -479,7 +479,7 @@ fn terminals_get_colours_unless_they_are_unwanted() {
         command.args(["-qec", &program, "/dev/null"]).env("PENGINE_SOCKET", &socket).env("NO_COLOR", no_color);
         String::from_utf8_lossy(&command.stdin(Stdio::null()).output().unwrap().stdout).into_owned()
     };
-    assert!(on_terminal("").contains("\x1b[1;31m  * OFFLINE: [ carol ]\x1b[0m"));
+    assert!(on_terminal("").contains("\x1b[1;31moffline, unclean\x1b[0m"));
     let plain = on_terminal("1");
-    assert!(plain.contains("  * OFFLINE: [ carol ]") && !plain.contains('\x1b'), "{plain}");
+    assert!(plain.contains("carol  offline, unclean") && !plain.contains('\x1b'), "{plain}");
 }

@@ -366,7 +366,7 @@ fn the_removal_of_an_unmanaged_service_is_refused_as_its_dry_run_says() {
     for options in [&[][..], &["--dry-run"]] {
         let daemon = daemon_with_status(|status| status.resources[0].managed = false);
         let output = daemon.run(&[&["configure", "delete", "web"], options].concat(), "");
-        assert!(output.status.code() == Some(1) && errors(&output).contains("is not managed: web"), "{}", errors(&output));
+        assert!(output.status.code() == Some(1) && errors(&output).contains("are not managed: web"), "{}", errors(&output));
     }
 }
 
@@ -418,7 +418,10 @@ fn a_full_disk_of_one_node_is_a_warning_after_a_change() {
     let output =
         daemon_where_web_runs(TransitionState::Idle, next_version).run(&["resource", "move", "web", "alice", "--wait"], "");
     assert_eq!(output.status.code(), Some(0), "{}", errors(&output));
-    assert_eq!(errors(&output), "pengine: warning: alice can't save the configuration; make room\n");
+    assert_eq!(
+        errors(&output),
+        "warning: alice can't save the configuration\n  why: the disk is full; repeat the change\n  try: make room\n"
+    );
 }
 
 #[test]

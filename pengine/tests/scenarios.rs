@@ -261,7 +261,7 @@ fn a_wrong_expectation_fails_at_its_line() {
             ("cluster db.crm; expect db promoted on bob or carol", 2, "db is promoted on alice"),
             ("cluster db.crm; expect start mail before promote db", 2, "only by chance"),
             ("cluster web.crm; fail stop vip; expect web on alice", 2, "never happened"),
-            ("cluster web.crm; fail monitor vip always; expect web on alice", 2, "doesn't come to rest"),
+            ("cluster web.crm; fail monitor vip always; expect web on alice", 2, "doesn't become idle"),
         ],
     );
 }

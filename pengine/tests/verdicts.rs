@@ -58,7 +58,7 @@ fn the_remedy_changes_a_setting_wherever_it_is_made() {
 #[test]
 fn a_default_target_role_does_not_excuse_a_missing_start() {
     let cluster = cluster(&format!("{WEB} meta target-role=Stopped is-managed=false\nrsc_defaults target-role=Stopped"));
-    expect(&cluster, "configure set web.meta.target-role Started --wait", 1, "web does not run: it is unmanaged");
+    expect(&cluster, "configure set web.meta.target-role Started --wait", 1, "web does not run\n  why: it is unmanaged");
 }
 
 #[test]

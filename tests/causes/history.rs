@@ -15,7 +15,7 @@ const CLUSTERS: u64 = 30;
 
 /// Words for events that only a sequence of inputs shows.
 const WORDS_OF_CHANGES: [&str; 10] =
-    ["somebody", "erased", "online", "was fenced", "cleaned up", "attribute", "quorum", "ticket", "standby", "has failed"];
+    ["somebody", "was reset", "online", "was fenced", "cleaned up", "attribute", "quorum", "ticket", "standby", "has failed"];
 
 /// Whether a reason names an event. `history` tells changes of the configuration in its own words, and those that have no chain.
 fn names(reason: &str, event: &Event) -> bool {
@@ -26,7 +26,7 @@ fn names(reason: &str, event: &Event) -> bool {
         Event::Parameter { primitive } => vec![format!("changed primitive {primitive} ("), "size=2".to_owned()],
         Event::Stopped { resource } => vec![format!(" {resource} ("), "target-role=Stopped".to_owned()],
         Event::Ticket { standby: false } => vec!["ticket site was revoked".to_owned()],
-        Event::Refresh { primitive } => vec!["were erased".to_owned(), primitive.clone()],
+        Event::Refresh { primitive } => vec!["was reset".to_owned(), primitive.clone()],
         Event::NoQuorum => vec!["lost quorum".to_owned()],
         _ => event.words(),
     };

@@ -58,7 +58,7 @@ async fn a_secret_that_can_not_be_trusted_is_not_used() {
     fs::set_permissions(&path, Permissions::from_mode(0o640)).unwrap();
     refused(&mut bench, "can be read by others").await;
     write(&bench, "password", "another");
-    refused(&mut bench, "does not fit to its hash").await;
+    refused(&mut bench, "does not match its hash").await;
     fs::remove_file(&path).unwrap();
     refused(&mut bench, "No such file").await;
     // This must not fence the node.

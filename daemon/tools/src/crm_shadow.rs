@@ -97,7 +97,7 @@ impl CrmShadow {
         let failed = |error| ToolError::failed(format_args!("{}: {error}", path.display()));
         if self.create.is_some() || self.create_empty.is_some() || self.reset.is_some() {
             if path.exists() && !self.force && self.reset.is_none() {
-                return Err(ToolError::new(CANNOT_CREATE, format_args!("there is a copy '{name}' already; --force replaces it")));
+                return Err(ToolError::new(CANNOT_CREATE, format_args!("the copy '{name}' already exists; --force replaces it")));
             }
             let schema = self.validate_with.as_deref().unwrap_or_default();
             let text = if self.create_empty.is_some() { empty_cib(schema)? } else { cluster.cib_text()? };

@@ -376,7 +376,7 @@ fn refusals_have_a_status_of_their_own() {
     assert_eq!(talk("attrd_updater -n x -U 1", refused(Refusal::ShuttingDown), None).status, 1);
     let odd = talk("attrd_updater -n x -U 1", vec![(agent(request()), Reply::Following)], None);
     assert_eq!(odd.status, 1);
-    assert!(odd.err.starts_with("attrd_updater: the daemon's answer fits no question: Following"), "{}", odd.err);
+    assert!(odd.err.starts_with("attrd_updater: the daemon's answer doesn't match the request: Following"), "{}", odd.err);
 }
 
 #[test]

@@ -10,7 +10,7 @@ use pengine_host::files::NewFile;
 
 use super::answer;
 use super::input::InputArgs;
-use super::output::print_message;
+use super::output::print_warning;
 use super::socket::SocketArg;
 use super::{CommandError, parallel, real_now, status};
 
@@ -186,7 +186,7 @@ pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandErr
     })?;
     // A person who doesn't get the text should see them, too.
     if args.output_as == Format::Json || args.output.is_some() {
-        verdict.warnings.iter().for_each(|warning| print_message(&format!("warning: {warning}")));
+        verdict.warnings.iter().for_each(|warning| print_warning(warning));
     }
     Ok(if verdict.sound { 0 } else { status::INCOMPLETE })
 }

@@ -71,7 +71,8 @@ pub(super) fn run(args: &ConvertArgs) -> Result<u8, CommandError> {
     }
     let names: Vec<&str> = std::iter::once(CLUSTER).chain(corosync.iter().flat_map(|_| COROSYNC)).collect();
     if let Some(present) = names.iter().map(|name| folder.join(name)).find(|path| path.exists() && !args.force) {
-        let problem = format_args!("{} exists already: choose another folder, or add --force to replace it", present.display());
+        let problem =
+            format_args!("{} exists already: choose another directory, or add --force to replace it", present.display());
         return Err(CommandError::new(status::CANNOT_CREATE, problem));
     }
     if let Some(corosync) = corosync {

@@ -11,6 +11,7 @@ mod convert;
 #[cfg(test)]
 mod documented_commands;
 mod explain;
+mod help;
 mod history;
 mod input;
 mod interactive;
@@ -25,6 +26,7 @@ mod shell;
 mod simulate;
 mod socket;
 mod test;
+mod time;
 
 use std::ffi::OsString;
 use std::fmt::Display;
@@ -53,7 +55,7 @@ mod status {
     pub const CANNOT_CREATE: u8 = 105;
 }
 
-/// An error that ends the program: its exit status and a message of one line.
+/// An error that ends the program: its exit status and a message.
 #[derive(Debug)]
 struct CommandError {
     status: u8,
@@ -151,6 +153,7 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
     let cli = match matches.and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => cli,
         Err(error) => {
+            let error = help::with_tip(error);
             // clap reports help and version as errors too, but these go to standard output.
             let status = if error.use_stderr() { status::USAGE } else { 0 };
             // If this can't be written, there is no way to report it.
@@ -164,6 +167,11 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
             return status;
         }
     };
+    if let Command::Live(command) = &cli.command
+        && let Some(check) = command.as_check(&cli.socket)
+    {
+        return execute(&check, then);
+    }
     // These two answer as Pacemaker's tools do.
     let wants_json = !matches!(cli.command, Command::Simulate(_) | Command::CrmMon(_)) && command_line::asks_for_json(arguments);
     let result = match cli.command {
@@ -205,7 +213,7 @@ fn print_error_as_json(message: &str, status: u8) {
 /// for a small cluster.
 fn command_for(arguments: &[OsString]) -> clap::Command {
     if arguments.get(1).is_none_or(|name| name != SIMULATE) {
-        return Cli::command();
+        return help::with_groups(Cli::command());
     }
     let simulate = simulate::SimulateArgs::augment_args(clap::Command::new(SIMULATE));
     socket::SocketArg::augment_args(clap::Command::new("pengine")).subcommand(simulate)

@@ -1,5 +1,6 @@
 //! Writes to the standard streams. It is no error if the reader closes standard output early.
 
+use std::fmt::Display;
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 
 use pengine::report::Chunk;
@@ -10,6 +11,11 @@ use super::{CommandError, status};
 /// Writes a message to standard error, after the program's name.
 pub(super) fn print_message(message: &str) {
     print_stderr(&format!("pengine: {message}"));
+}
+
+/// Writes a warning to standard error.
+pub(super) fn print_warning(warning: impl Display) {
+    print_stderr(&format!("warning: {warning}"));
 }
 
 /// Writes a line to standard error.

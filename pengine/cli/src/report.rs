@@ -35,7 +35,7 @@ Examples:
 Exit status: 0 for success, 64 for wrong usage, 65 if the file can't be read, 74 or 105 if the page can't be written, 78 if the file is
 not a usable CIB.";
 
-/// Write an HTML page about a cluster: its state before and after, the steps of the transition, scores and findings
+/// Write an HTML page with the state, the plan, the scores and the findings
 ///
 /// The page is one file and works offline. It supports the keyboard and the dark mode of the browser.
 #[derive(Debug, Args)]

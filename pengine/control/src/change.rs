@@ -198,7 +198,7 @@ impl std::fmt::Display for Version {
 
 /// The error for a text that is not a version.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("'{0}' is no version; write ADMIN_EPOCH.EPOCH.NUM_UPDATES, for example 0.12.3")]
+#[error("'{0}' is not a version; write ADMIN_EPOCH.EPOCH.NUM_UPDATES, for example 0.12.3")]
 pub struct NoVersion(pub String);
 
 impl std::str::FromStr for Version {

@@ -62,7 +62,7 @@ pub enum ClientError {
     #[error("the daemon's answer is not understood: {0}; are program and daemon of the same version?")]
     NotUnderstood(#[from] serde_json::Error),
     /// The answer doesn't belong to the request.
-    #[error("the daemon's answer fits no question: {0:?}; are program and daemon of the same version?")]
+    #[error("the daemon's answer doesn't match the request: {0:?}; are program and daemon of the same version?")]
     OffTopic(Box<Reply>),
     /// The daemon refused the request.
     #[error(transparent)]

@@ -315,12 +315,11 @@ pub enum Reply {
 pub enum Refusal {
     /// The user may not do this.
     #[error(
-        "you are not allowed to do that; root and the members of the daemon's group (--group) may change things, those of its \
-         other group (--read-group) may look"
+        "you are not allowed to do that. Only root and the members of the daemon's --group may make changes, and the members of its --read-group may read"
     )]
     NotAllowed,
     /// The line is not a request.
-    #[error("that is no request: {reason}")]
+    #[error("the request is not valid: {reason}")]
     Malformed {
         /// What is wrong with it.
         reason: String,
@@ -359,9 +358,7 @@ pub enum Refusal {
     },
     /// There is no quorum.
     #[error(
-        "without quorum the configuration can't be changed: the other nodes may be changing it, too; if they are not there, tell \
-         corosync so (corosync-quorumtool -e VOTES); with --force, 'pengine' changes the configuration anyway, \
-         and that change can be lost when the other nodes return"
+        "without quorum the configuration can't be changed, because the other nodes may be changing it, too. If they are down, lower the expected votes (corosync-quorumtool -e VOTES). With --force, 'pengine' changes the configuration anyway, and that change can be lost when the other nodes return"
     )]
     NoQuorum,
     /// The coordinator was lost, or its term ended, before it confirmed the change.

@@ -124,7 +124,7 @@ impl std::fmt::Display for DeviceFailure {
         match (self.device.as_str(), self.by.as_str()) {
             ("", _) => f.write_str(&self.reason),
             (device, "") => write!(f, "{device}: {}", self.reason),
-            (device, by) => write!(f, "{device}, used by {by}: {}", self.reason),
+            (device, by) => write!(f, "{device}, called from {by}: {}", self.reason),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 NEEDS_RELEASE = True
 BOTH = ["alice", "bob"]
-ONLINE = "pengine status | grep 'Online: . alice bob'"
+ONLINE = "pengine crm_mon -1 | grep 'Online: . alice bob'"
 PAGE = "curl --silent --max-time 1 http://192.0.2.8/ | grep hello"
 FOLDERS = """mkdir -p /srv/web/exported /srv/web/htdocs; echo hello >/srv/web/exported/index.html
 sed s/192.168.1.8/192.0.2.8/ /shared/nginx.conf >/srv/web/nginx.conf"""

@@ -9,13 +9,13 @@ def steps(site):
 
     def wait_on_dave(*resources):
         for resource in resources:
-            site.wait_for("alice", f"pengine status | grep '{resource}.*Started dave'", within=240)
+            site.wait_for("alice", f"pengine status | grep '{resource}.*Started *dave'", within=240)
 
     site.boot(*BOTH)
     site.boot("dave", packages=None)
     site.follow_guide("Make a cluster", "alice")
     site.follow_guide("Start it", *BOTH)
-    site.wait_for("alice", "pengine status | grep 'Online: . alice bob'")
+    site.wait_for("alice", "pengine crm_mon -1 | grep 'Online: . alice bob'")
     site.run("alice", "pengine configure primitive power stonith:fence_note params pcmk_host_list=alice,bob,dave")
     refusal = site.attempt("alice", "pengine cluster add-remote dave=192.0.2.3")
     site.expect(refusal.returncode == 1 and "has no remote daemon" in refusal.stdout, str(refusal))
@@ -53,7 +53,7 @@ def steps(site):
     site.expect("unit" not in site.run("alice", "pengine resource failcount"), "the reboot stops the unit first")
 
     site.machines("kill", "dave")
-    site.wait_for("alice", "pengine status | grep -E 'worker.*Started (alice|bob)'")
+    site.wait_for("alice", "pengine status | grep -E 'worker.*Started +(alice|bob)'")
     site.machines("up", "dave")
     wait_on_dave("worker", "unit")
     site.expect(site.fenced() == ["dave"], f"fenced: {site.fenced()}")

@@ -85,7 +85,9 @@ impl DropIns {
 /// The unit that must stop before this one at a shutdown. None if that would make a circle.
 async fn successor(bus: &Bus, name: &str) -> zbus::Result<Option<&'static str>> {
     if bus.unit(name).await?.after().await?.iter().any(|earlier| earlier == DAEMON_UNIT) {
-        warn!("{name} has After={DAEMON_UNIT}, so at a shutdown systemd stops it behind the cluster's back; remove that line");
+        warn!(
+            "{name} has After={DAEMON_UNIT}, so at a shutdown systemd stops it outside the cluster's control; remove that line"
+        );
         return Ok(None);
     }
     // An installation by hand may lack the target.

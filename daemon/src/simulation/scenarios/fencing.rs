@@ -98,7 +98,7 @@ fn each_device_tells_why_it_failed_for_each_node() {
     world.run_for(4_000);
     let mut words: Vec<String> = world.health(1).failed_fencing[0].devices.iter().map(ToString::to_string).collect();
     words.sort();
-    assert_eq!(words, ["power, used by n1: it fails on n1", "power, used by n2: it fails on n2"]);
+    assert_eq!(words, ["power, called from n1: it fails on n1", "power, called from n2: it fails on n2"]);
 }
 
 #[test]

@@ -410,7 +410,7 @@ fn the_status_warns_of_a_node_that_has_left_in_maintenance() {
     world.stop_daemon(3);
     world.run_for(20_000);
     let problems = world.health(1).problems;
-    assert!(problems.iter().any(|problem| problem.text.starts_with("n3 has left with services running")), "{problems:?}");
+    assert!(problems.iter().any(|problem| problem.text.starts_with("n3 has left the cluster with unmanaged")), "{problems:?}");
 }
 
 #[test]

@@ -111,8 +111,8 @@ fn show(catalog: &AgentCatalog, name: &str, format: Format) -> Result<String, Co
         };
         if name.starts_with("ocf:pengine:") {
             let place =
-                "pengined keeps the agents of the provider pengine in its state folder; set OCF_ROOT=/var/lib/pengine/ocf";
-            return Err(not_found(format_args!("'{name}' is not in the usual folders; {place}")));
+                "pengined keeps the agents of the provider pengine in its state directory; set OCF_ROOT=/var/lib/pengine/ocf";
+            return Err(not_found(format_args!("'{name}' is not in the usual directories; {place}")));
         }
         return Err(not_found(format_args!("there is no agent '{name}' on this machine{advice}")));
     };

@@ -56,7 +56,7 @@ Examples:
   Collect what happened in the last two hours, for a support case:
     pengine cluster report --since 2h";
 
-/// Create a cluster, add and remove its machines, check them, and take over from Pacemaker
+/// Create a cluster, add, remove and check nodes, and take over from Pacemaker
 ///
 /// The program uses ssh to reach other nodes at the addresses in corosync.conf. It doesn't ask for passwords.
 #[derive(Debug, Args)]

@@ -40,7 +40,7 @@ pub(super) fn find(
 }
 
 fn has_no_inputs(path: &Path) -> CommandError {
-    let advice = "only the node that decides for the cluster saves them, and a report has only those of the time that it covers";
+    let advice = "only the coordinator saves them, and a report has only those of the time that it covers";
     CommandError::new(
         status::CANNOT_CREATE,
         format_args!("{} has no saved inputs (pe-*.gz or pe-*.bz2); {advice}", path.display()),
@@ -50,12 +50,15 @@ fn has_no_inputs(path: &Path) -> CommandError {
 /// Those of the scheduler that saved the newest one on this machine, and those that its daemon gets from the other nodes.
 fn of_this_cluster(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> Result<Vec<FoundInput>, CommandError> {
     let own = user_state_folder().map(|state| state.join("pengine/inputs"));
-    let folders: Vec<PathBuf> = [SAVED_INPUTS, DAEMON_INPUTS].map(PathBuf::from).into_iter().chain(own).collect();
+    let others = of_other_nodes(socket, since, until);
+    // After a takeover, Pacemaker's inputs may be the newest here. They don't belong among those of other daemons.
+    let of_pacemaker = others.is_empty().then_some(SAVED_INPUTS);
+    let folders: Vec<PathBuf> = of_pacemaker.into_iter().chain([DAEMON_INPUTS]).map(PathBuf::from).chain(own).collect();
     let found = newest_inputs(&folders).map_err(|refused| unreadable(&refused.folder, &refused.error))?;
     let mut found = near(Report::from(found).inputs, since, until);
-    found.extend(of_other_nodes(socket, since, until));
+    found.extend(others);
     if found.is_empty() {
-        let reason = "no cluster has saved inputs on this machine; name a folder or a report that has some with --dir";
+        let reason = "no cluster has saved inputs on this machine; name a directory or a report that has some with --dir";
         return Err(CommandError::new(status::CANNOT_CREATE, reason));
     }
     Ok(found)

@@ -4,10 +4,10 @@ mod compare;
 mod inputs;
 mod sequence;
 mod show;
-pub(super) mod time;
 
 use std::path::PathBuf;
 
+use crate::time;
 use clap::{Args, Subcommand};
 use pengine::history::{Decisions, Selection};
 

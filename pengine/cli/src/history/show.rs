@@ -12,7 +12,8 @@ use super::super::answer::{Format, write};
 use super::super::socket::SocketArg;
 use super::super::{CommandError, status};
 use super::sequence::Sequence;
-use super::{CommonArgs, inputs, time};
+use super::{CommonArgs, inputs};
+use crate::time;
 
 /// Show one transition: what was planned, why, and what decided about each place
 #[derive(Debug, Args)]

@@ -36,7 +36,7 @@ impl Session {
                 if verb == "new" && file.exists() && !is_forced {
                     return Err(CommandError::new(
                         status::CANNOT_CREATE,
-                        format_args!("there is a copy '{name}' already; 'cib reset {name}' replaces it"),
+                        format_args!("the copy '{name}' already exists; 'cib reset {name}' replaces it"),
                     ));
                 }
                 write_shadow(&file, &cluster::cib(&self.settings.socket, None)?).map_err(failed)?;

@@ -12,11 +12,12 @@ use pengine_controller::core::{Ask, effect_text, outcome_text, stopping_text};
 use serde::Serialize;
 
 use super::super::CommandError;
-use super::super::output::print_message;
+use super::super::output::{print_message, print_warning};
 use super::super::question::ask;
 use super::interruption::refuse_interruptions;
+use super::palette::Palette;
 use super::wait::WaitArgs;
-use super::{Daemon, end_last_line, preview, unexpected_reply};
+use super::{Daemon, end_last_line, plan, preview, unexpected_reply};
 
 /// How long a daemon gets to take back the stops of a removal whose time is up.
 const RESTORE_TIME: Duration = Duration::from_secs(10);
@@ -92,13 +93,17 @@ impl Submission {
         )
     }
 
-    /// What the change sets off, in one line. `after` is the status after a wait.
-    fn effect(&self, forecast: &Forecast, after: Option<&ClusterStatus>) -> String {
+    fn changes_nothing(&self, forecast: &Forecast) -> bool {
         let is_of_state = match &self.goal {
             Change::Several { changes, .. } => changes.iter().any(Change::is_of_state),
             change => change.is_of_state(),
         };
-        if forecast.same_configuration && forecast.actions.is_empty() && !is_of_state {
+        forecast.same_configuration && forecast.actions.is_empty() && !is_of_state
+    }
+
+    /// What the change sets off, in one line. `after` is the status after a wait.
+    fn effect(&self, forecast: &Forecast, after: Option<&ClusterStatus>) -> String {
+        if self.changes_nothing(forecast) {
             return "Nothing has changed, because the configuration already says so".to_owned();
         }
         after.map_or_else(|| effect_text(forecast), |after| outcome_text(forecast, after))
@@ -140,6 +145,12 @@ pub(super) struct Plan {
     pub(super) forecast: Option<Forecast>,
 }
 
+impl Plan {
+    pub(super) fn text(&self, palette: Palette) -> String {
+        self.forecast.as_ref().map_or_else(|| end_last_line(self.plan.clone()), |forecast| plan::text(palette, forecast))
+    }
+}
+
 /// The answer to a change: the new version of the CIB.
 #[derive(Debug, Serialize)]
 pub(super) struct Saved {
@@ -147,6 +158,8 @@ pub(super) struct Saved {
     /// What the change sets off. An older daemon can't tell.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) effect: Option<String>,
+    #[serde(skip)]
+    pub(super) is_same: bool,
 }
 
 impl ChangeArgs {
@@ -176,6 +189,11 @@ impl ChangeArgs {
         Self { wait: self.wait.required(), ..self.clone() }
     }
 
+    /// The same options, in which `--timeout` alone doesn't ask for waiting.
+    pub(super) fn not_waiting(&self) -> Self {
+        Self { wait: self.wait.only_if_named(), ..self.clone() }
+    }
+
     /// Returns the end of the time to wait, counted from now.
     pub(super) fn deadline(&self) -> Option<Instant> {
         self.wait.deadline()
@@ -196,7 +214,7 @@ impl ChangeArgs {
         let change = change.into();
         if self.dry_run {
             let plan = self.plan(daemon, &change)?;
-            daemon.show(|_| end_last_line(plan.plan.clone()), &plan)?;
+            daemon.show(|palette| plan.text(palette), &plan)?;
             let would_fail = plan.forecast.is_some_and(|forecast| forecast.miss.is_some());
             let error = || CommandError::new(exit_status::FAILED, "nothing was changed; with --wait, this command would fail");
             return if would_fail { Err(CommandError { has_result: true, ..error() }) } else { Ok(()) };
@@ -208,7 +226,8 @@ impl ChangeArgs {
     pub(super) fn show_saved(&self, daemon: &Daemon, saved: &Saved) -> Result<(), CommandError> {
         let done = if self.wait.is_wanted() { "saved and carried out" } else { "saved" };
         let effect = saved.effect.as_ref().map_or_else(String::new, |effect| format!("{effect}\n"));
-        daemon.show(|_| format!("The change is {done}; the CIB is at version {}\n{effect}", saved.version), saved)
+        let version = format!("The change is {done}; the CIB is at version {}\n", saved.version);
+        daemon.show(|_| if saved.is_same { effect } else { effect + &version }, saved)
     }
 
     /// Makes a change, and waits for it if the user wants that.
@@ -245,9 +264,10 @@ impl ChangeArgs {
         let Reply::Changed { version } = reply else { return Err(unexpected_reply(reply)) };
         let after = waiter.map(|waiter| waiter.naming(&self.names(change)).wait(daemon)).transpose()?;
         if let Some(miss) = forecast.as_ref().and_then(|forecast| forecast.miss.as_ref()).filter(|_| !self.wait.is_wanted()) {
-            print_message(&format!("warning: after this change, {miss}"));
+            print_warning(format_args!("after this change, {miss}"));
         }
-        Ok(Saved { version, effect: forecast.map(|forecast| change.effect(&forecast, after.as_ref())) })
+        let is_same = forecast.as_ref().is_some_and(|forecast| change.changes_nothing(forecast));
+        Ok(Saved { version, is_same, effect: forecast.map(|forecast| change.effect(&forecast, after.as_ref())) })
     }
 
     /// What the daemon can't tell from an edit of the configuration alone.
@@ -288,7 +308,7 @@ impl ChangeArgs {
         if !self.dry_run
             && let Some(warning) = preview::warning(daemon, change)?
         {
-            print_message(&warning);
+            print_warning(warning);
             confirm("Make the change anyway?", yes)?;
         }
         Ok(())

@@ -11,9 +11,9 @@ use super::{CommonArgs, Daemon, OutputFormat, format_time, json_line, print_stdo
 const EXAMPLES: &str = "\
 Examples:
   What is the daemon doing?
-    pengine events --follow
+    pengine events
   Print one line of JSON for each event:
-    pengine events --follow --output-as=json";
+    pengine events --output-as=json";
 
 /// Show events as they happen
 #[derive(Debug, Args)]
@@ -21,8 +21,8 @@ Examples:
 pub(in super::super) struct EventsArgs {
     #[command(flatten)]
     pub(super) common: CommonArgs,
-    /// Show events until the daemon ends (required: past events are not stored)
-    #[arg(long, required = true)]
+    /// Show events until the daemon exits (default); 'pengine history' has the past ones
+    #[arg(long)]
     follow: bool,
 }
 

@@ -40,7 +40,7 @@ pub(super) fn fence(daemon: &Daemon, node: &str, deadline: Option<Instant>) -> R
 fn print_message_on_interrupt(node: &str) -> Result<(), CommandError> {
     let mut signals = Signals::new([SIGINT])
         .map_err(|error| CommandError::new(exit::SOFTWARE, format_args!("can't handle SIGINT: {error}")))?;
-    let text = format!("\npengine: the cluster goes on fencing {node}; 'pengine status' shows the result\n");
+    let text = format!("\npengine: the cluster continues to fence {node}; 'pengine status' shows the result\n");
     thread::spawn(move || {
         if signals.forever().next().is_some() {
             // If this can't be written, there is no way to report it.
@@ -122,7 +122,7 @@ fn fencing_failure(daemon: &Daemon, node: &str, reason: String) -> CommandError 
     let is_in_maintenance = |verdict: &Verdict| verdict.issues().iter().any(|issue| issue.what == IssueKind::ClusterMaintenance);
     let next = match verdict {
         Ok(verdict) if is_in_maintenance(&verdict) => "In maintenance the cluster doesn't try again, so repeat the command",
-        _ => "The cluster goes on trying",
+        _ => "The cluster keeps trying",
     };
     let text = format_args!("{node} could not be fenced:{reasons}\n{next}; {hint}");
     CommandError::new(exit_status::FAILED, text)
@@ -144,8 +144,8 @@ pub(super) fn confirm_off(daemon: &Daemon, node: &str) -> Result<(), CommandErro
     let on_node: Vec<&str> = on_node.map(|resource| resource.id.as_str()).collect();
     let names = if on_node.is_empty() { String::new() } else { format!(" ({})", on_node.join(", ")) };
     let question = format!(
-        "{node} will count as fenced, and what ran there{names} will be started on other nodes.\n\
-         If {node} still runs, its services run twice and can destroy their data.\n\
+        "{node} will be treated as fenced, and what ran there{names} will be started on other nodes.\n\
+         If {node} still runs, its resources will run on two nodes at once, which can destroy their data.\n\
          Have you made sure that its power is off? Type 'yes' to go on: "
     );
     let unreadable = |error: io::Error| CommandError::new(exit::UNREADABLE, format_args!("can't read the answer: {error}"));

@@ -4,13 +4,15 @@ use std::path::{Path, PathBuf};
 
 use pengine::report::document::Role;
 use pengine_control::{
-    Client, ClientError, ClusterStatus, Health, Problem, Refusal, Reply, ReplyDetails, Request, RequestOptions,
+    Client, ClientError, ClusterStatus, Health, Problem, Refusal, Reply, ReplyDetails, Request, RequestOptions, TransitionState,
 };
 use pengine_controller::verdict::compat::from_reply;
 use pengine_controller::verdict::{Issue, Verdict};
 use serde::Serialize;
 
 use super::super::CommandError;
+use super::events::counted;
+use super::overview::Outline;
 use super::palette::{Palette, Tone};
 use super::{Daemon, status_over, unexpected_reply};
 
@@ -26,6 +28,11 @@ pub(super) struct StatusReport {
     notes: Vec<Problem>,
     #[serde(skip)]
     verdict: Verdict,
+    #[serde(skip)]
+    outline: Outline,
+    /// The state as the daemon has sent it, with the last known roles.
+    #[serde(skip)]
+    recorded: ClusterStatus,
     /// The socket that suggested commands have to name.
     #[serde(skip)]
     socket: Option<PathBuf>,
@@ -34,15 +41,17 @@ pub(super) struct StatusReport {
 impl StatusReport {
     /// Asks the daemon for the state and the problems.
     pub(super) fn ask(daemon: &Daemon, client: &mut Client) -> Result<Self, CommandError> {
-        let status = with_unknown_roles(status_over(client)?);
+        let recorded = status_over(client)?;
         let reply = health_over(client)?;
+        let (status, outline) = (with_unknown_roles(recorded.clone()), daemon.outline(client)?);
         let verdict = verdict_in(reply.as_ref());
+        let outline = outline.doubting(&verdict);
         let (mut health, details) = reply.unzip();
         let mut notes = details.unwrap_or_default().notes;
         if let (Some(health), Some(socket)) = (&mut health, &daemon.named_socket) {
             health.problems.iter_mut().chain(&mut notes).for_each(|problem| problem.remedy = add_socket(&problem.remedy, socket));
         }
-        Ok(Self { status, health, notes, verdict, socket: daemon.named_socket.clone() })
+        Ok(Self { status, health, notes, verdict, outline, recorded, socket: daemon.named_socket.clone() })
     }
 
     /// Whether the cluster has no known problem.
@@ -57,6 +66,30 @@ impl StatusReport {
     /// Whether the state is only this node's copy, because the coordinator did not answer.
     pub(super) fn is_local_copy(&self) -> bool {
         self.health.as_ref().is_some_and(|health| health.local_copy.is_some())
+    }
+
+    /// Says in one sentence whether all is well.
+    pub(super) fn headline(&self) -> (Tone, String) {
+        let (tone, text) = match (self.verdict.problems().count(), self.status.transition.state) {
+            (count @ 1.., _) => return (Tone::Bad, format!("The cluster has {}.", counted(count, "problem"))),
+            _ if self.is_local_copy() => (Tone::Bad, "The coordinator doesn't answer, so this state may be out of date."),
+            _ if !self.is_healthy() => (Tone::Bad, "The cluster needs attention."),
+            _ if self.health.is_none() => (Tone::Notable, "This daemon is too old to report problems."),
+            (_, TransitionState::Idle) => (Tone::Good, "The cluster has no problems."),
+            (_, TransitionState::Starting) => (Tone::Notable, "The cluster is starting, and doesn't know its state yet."),
+            (_, TransitionState::Stopping) => (Tone::Notable, "The daemon is shutting down."),
+            _ => (Tone::Notable, "The cluster is carrying out actions, and has no problems so far."),
+        };
+        (tone, text.to_owned())
+    }
+
+    /// The nodes and the resources.
+    pub(super) fn tables(&self, palette: Palette) -> String {
+        let nodes = self.outline.node_table(palette, &self.recorded);
+        if self.recorded.resources.is_empty() {
+            return format!("{nodes}\nThere are no resources.\n");
+        }
+        format!("{nodes}\n{}", self.outline.resource_table(palette, &self.recorded))
     }
 
     /// Formats the problems and notes as text, with an empty line at the end.
@@ -102,12 +135,16 @@ pub(super) fn with_unknown_roles(mut status: ClusterStatus) -> ClusterStatus {
 }
 
 fn text(palette: Palette, problem: &Issue, socket: Option<&Path>) -> String {
-    let (text, cause) = (&problem.what.to_string(), problem.cause());
+    format!("  * {}\n{}", palette.paint(Tone::Bad, &problem.what.to_string()), details(problem, socket, "      "))
+}
+
+/// Why an issue is there and what helps, each on an indented line.
+pub(super) fn details(problem: &Issue, socket: Option<&Path>, indent: &str) -> String {
+    let cause = problem.cause();
     let remedy = problem.remedy.as_ref().map(ToString::to_string).unwrap_or_default();
     let remedy = socket.map_or_else(|| remedy.clone(), |socket| add_socket(&remedy, socket));
     let details = [("why", cause), ("try", remedy)].into_iter().filter(|(_, detail)| !detail.is_empty());
-    let details: String = details.map(|(label, detail)| format!("      {label}: {detail}\n")).collect();
-    format!("  * {}\n{details}", palette.paint(Tone::Bad, text))
+    details.map(|(label, detail)| format!("{indent}{label}: {detail}\n")).collect()
 }
 
 /// Adds the `--socket` option to a suggested `pengine` command.

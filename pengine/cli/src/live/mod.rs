@@ -14,7 +14,10 @@ mod moves;
 mod node;
 pub(super) mod node_removal;
 pub(super) mod other_inputs;
+mod overview;
+mod pair;
 mod palette;
+mod plan;
 mod preview;
 pub(super) mod remote_addition;
 mod resource;
@@ -25,11 +28,13 @@ mod ticket;
 mod wait;
 mod watch;
 
+use std::ffi::OsString;
 use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use clap::{Args, Subcommand, ValueEnum};
+use pengine::Cib;
 use pengine::cib::EditableCib;
 use pengine_control::{
     Client, ClientError, ClusterStatus, ExtendedRequest, Refusal, Reply, ReplyDetails, Request, RequestOptions, TOO_OLD, Version,
@@ -41,7 +46,9 @@ use serde::Serialize;
 use super::output::print_stdout;
 use super::running_cluster::refuse_change_of_copy;
 use super::socket::{REPLY_TIMEOUT, SOCKET_HELP, SocketArg, daemon_socket};
+use super::time::text as format_time;
 use super::{CommandError, status as exit};
+use overview::Outline;
 use palette::Palette;
 
 /// The exit statuses of all these commands, for the help text.
@@ -53,7 +60,7 @@ Exit status of the commands that control a running cluster:
    65  a file can't be read
    74  the output can't be written
    77  permission denied
-  102  the daemon can't be reached, or has ended
+  102  the daemon can't be reached, or has exited
   105  there is no such node, resource, attribute or section";
 
 /// The daemon gets this long to save a change, however little is left of `--timeout`.
@@ -115,6 +122,18 @@ pub(super) fn run(command: &LiveCommand, socket: &SocketArg) -> Result<u8, Comma
     Ok(0)
 }
 
+impl LiveCommand {
+    /// The arguments of `pengine check`, if this is `configure verify`.
+    pub(super) fn as_check(&self, socket: &SocketArg) -> Option<Vec<OsString>> {
+        let Self::Configure(args) = self else { return None };
+        let file = args.file_to_verify()?.map(OsString::from);
+        let named = args.common.socket.as_deref().or_else(|| socket.named());
+        let socket = named.into_iter().flat_map(|path| ["--socket".into(), path.into()]);
+        let format = (args.common.output_as == OutputFormat::Json).then(|| "--output-as=json".into());
+        Some(["pengine".into()].into_iter().chain(socket).chain(["check".into()]).chain(format).chain(file).collect())
+    }
+}
+
 /// Where to reach the daemon, and how to show its answers.
 #[derive(Debug)]
 struct Daemon {
@@ -172,8 +191,7 @@ impl Daemon {
         client.ask_with(request, options).map_err(|error| match error {
             ClientError::Silent { .. } => CommandError::new(
                 exit_status::FAILED,
-                "the time is up, and the change is not saved yet; the cluster may still be stopping what it removes, and then \
-                 makes it; see 'pengine status'",
+                "the time is up, and the change is not saved yet. The cluster may still be stopping the resources that it removes, and saves it after that; see 'pengine status'",
             ),
             error => error.into(),
         })
@@ -232,6 +250,11 @@ impl Daemon {
         status_over(&mut self.connect_with_timeout()?)
     }
 
+    /// Only the text needs it, so JSON costs no request.
+    fn outline(&self, client: &mut Client) -> Result<Outline, CommandError> {
+        Ok(if self.format == OutputFormat::Text { Outline::of(&configuration_over(client)?) } else { Outline::default() })
+    }
+
     /// Prints a result as text or as JSON.
     fn show(&self, text: impl FnOnce(Palette) -> String, value: &impl Serialize) -> Result<(), CommandError> {
         let text = match self.format {
@@ -246,6 +269,16 @@ impl Daemon {
 fn status_over(client: &mut Client) -> Result<ClusterStatus, CommandError> {
     match client.ask(&Request::Status)? {
         Reply::Status(status) => Ok(*status),
+        other => Err(unexpected_reply(other)),
+    }
+}
+
+/// Asks for the configuration, without the state.
+fn configuration_over(client: &mut Client) -> Result<Cib, CommandError> {
+    match client.ask(&Request::Cib { section: Some("configuration".to_owned()) })? {
+        // Access control lists may hide parts that the schema demands.
+        Reply::Cib { xml, .. } => Cib::parse(format!(r#"<cib validate-with="none">{xml}</cib>"#))
+            .map_err(|error| CommandError::new(exit::UNREADABLE, error)),
         other => Err(unexpected_reply(other)),
     }
 }
@@ -281,14 +314,6 @@ fn end_last_line(mut text: String) -> String {
         text.push('\n');
     }
     text
-}
-
-/// Formats a time for people.
-fn format_time(seconds: i64) -> String {
-    match jiff::Timestamp::from_second(seconds) {
-        Ok(time) => time.strftime("%Y-%m-%d %H:%M:%SZ").to_string(),
-        Err(_) => format!("{seconds} s after 1970"),
-    }
 }
 
 fn is_terminal() -> bool {

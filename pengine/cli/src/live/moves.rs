@@ -11,7 +11,7 @@ use pengine_controller::core::Ask;
 use pengine_controller::core::change::Move;
 use pengine_host::duration::parse_lifetime;
 
-use super::super::output::print_message;
+use super::super::output::print_warning;
 use super::super::{CommandError, real_now, status};
 use super::change::{ChangeArgs, Submission};
 use super::compat::move_by_edit;
@@ -22,7 +22,11 @@ pub(super) struct BanArgs {
     /// The id of a primitive, group, clone or bundle
     resource: String,
     /// The node's name
+    #[arg(group = "place")]
     node: Option<String>,
+    /// The same as NODE
+    #[arg(long = "node", value_name = "NODE", group = "place")]
+    named_node: Option<String>,
     /// Only the promoted role of a promotable clone; the instance itself stays
     #[arg(long, alias = "master")]
     promoted: bool,
@@ -35,7 +39,7 @@ pub(super) struct BanArgs {
     #[command(flatten)]
     change: ChangeArgs,
     /// For a move to a node: also ban the present node, so that no stickiness or constraint holds the resource there
-    #[arg(long, requires = "node")]
+    #[arg(long, requires = "place")]
     away: bool,
 }
 
@@ -75,7 +79,7 @@ impl BanArgs {
     fn wish(&self, is_ban: bool) -> Move {
         Move {
             resource: self.resource.clone(),
-            node: self.node.clone(),
+            node: self.node.clone().or_else(|| self.named_node.clone()),
             is_ban,
             is_of_primary: self.promoted,
             lifetime_s: self.lifetime.as_ref().map(|lifetime| lifetime.time.as_secs()),
@@ -91,7 +95,7 @@ impl BanArgs {
             return self.change.make(daemon, wish.command());
         }
         if let Some(surprise) = self.lifetime.as_ref().and_then(|lifetime| lifetime.surprise.as_ref()) {
-            print_message(&format!("warning: {surprise}"));
+            print_warning(surprise);
         }
         match self.change.make(daemon, Submission::from(wish.command()).by_ask(Ask::Move(wish.clone()))) {
             Err(error) if error.is_too_old => move_by_edit(daemon, &self.change, wish),
@@ -170,7 +174,7 @@ fn refuse_return(daemon: &Daemon, args: &ChangeArgs, first: &Submission, both: [
         return Ok(());
     }
     refusal(format!(
-        "it would not stay: without the constraint the cluster would {}, and so on. Give it more resource-stickiness, or move it \
+        "it would not stay there. Without the constraint, the cluster would {}, and so on. Give it more resource-stickiness, or move it \
          without --once",
         later.join(", ")
     ))

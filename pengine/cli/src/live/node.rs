@@ -3,18 +3,13 @@
 use std::collections::BTreeMap;
 
 use clap::{Args, Subcommand, ValueEnum};
-use pengine::record::{ConfiguredRemote, configured_remotes};
-use pengine_control::{
-    AgentAnswer, AgentRequest, Change, ClusterStatus, Lifetime, NodeChange, NodeStatus, Reply, Request, exit_status,
-};
+use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, Reply, Request, exit_status};
 use serde_json::json;
 
 use super::super::CommandError;
 use super::change::{ChangeArgs, unused_force};
-use super::palette::{Palette, Tone};
-use super::table::{plain, table};
-use super::wait::timeout_alone;
-use super::{CommonArgs, Daemon, OutputFormat, fence, unexpected_reply};
+use super::pair::required_pair;
+use super::{CommonArgs, Daemon, fence, status_over, unexpected_reply};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -41,15 +36,20 @@ pub(in super::super) struct NodeArgs {
 #[derive(Debug, Subcommand)]
 enum NodeCommand {
     /// List all nodes
+    #[command(visible_alias = "status")]
     List,
     /// Put a node in standby: its resources move to other nodes or stop
     Standby {
         /// The node's name
         node: String,
+        /// Turn standby on or off
+        #[arg(default_value = "on")]
+        switch: Switch,
         #[command(flatten)]
         change: ChangeArgs,
     },
     /// Take a node out of standby
+    #[command(visible_alias = "unstandby")]
     Online {
         /// The node's name
         node: String,
@@ -69,8 +69,19 @@ enum NodeCommand {
         #[command(flatten)]
         change: ChangeArgs,
     },
+    /// The same as 'maintenance NODE off'
+    #[command(visible_alias = "ready")]
+    Unmaintenance {
+        /// The node's name
+        node: String,
+        /// Don't ask for confirmation if the node would be fenced
+        #[arg(long)]
+        yes: bool,
+        #[command(flatten)]
+        change: ChangeArgs,
+    },
     /// Fence a node, and wait for the result: everything that runs there is killed
-    #[command(mut_arg("force", unused_force), mut_arg("timeout", timeout_alone))]
+    #[command(mut_arg("force", unused_force))]
     Fence {
         /// The node's name
         node: String,
@@ -106,13 +117,13 @@ enum AttributeCommand {
         #[arg(long)]
         lifetime: Option<LifetimeArg>,
     },
-    /// Set an attribute
+    /// Set an attribute: 'set alice site north', or 'set alice site=north'
     Set {
         #[command(flatten)]
         attribute: AttributeArgs,
         /// Its value
         #[arg(allow_hyphen_values = true)]
-        value: String,
+        value: Option<String>,
         /// How long it lasts
         #[arg(long, default_value = "forever")]
         lifetime: LifetimeArg,
@@ -167,25 +178,26 @@ impl NodeArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         let (node, node_change, change) = match &self.command {
             NodeCommand::List => {
-                let status = daemon.status()?;
-                let remotes = if daemon.format == OutputFormat::Text {
-                    configured_remotes(daemon.configuration()?.0.root())
-                } else {
-                    Vec::new()
-                };
-                return daemon
-                    .show(|palette| node_table(palette, &status, &remotes), &BTreeMap::from([("nodes", &status.nodes)]));
+                let mut client = daemon.connect_with_timeout()?;
+                let (status, outline) = (status_over(&mut client)?, daemon.outline(&mut client)?);
+                return daemon.show(|palette| outline.node_table(palette, &status), &BTreeMap::from([("nodes", &status.nodes)]));
             }
-            NodeCommand::Standby { node, change } => (node, NodeChange::Standby { on: true }, change),
+            NodeCommand::Standby { node, switch, change } => (node, NodeChange::Standby { on: *switch == Switch::On }, change),
             NodeCommand::Online { node, change } => (node, NodeChange::Standby { on: false }, change),
             NodeCommand::Maintenance { node, switch, yes, change } => {
                 let maintenance = NodeChange::Maintenance { on: *switch == Switch::On };
                 return change.make_with_warning(daemon, Change::Node { node: node.clone(), change: maintenance }, *yes);
             }
+            NodeCommand::Unmaintenance { node, yes, change } => {
+                let end = NodeChange::Maintenance { on: false };
+                return change.make_with_warning(daemon, Change::Node { node: node.clone(), change: end }, *yes);
+            }
             NodeCommand::Fence { node, no_wait, change } if !no_wait && !change.is_dry_run() => {
                 return fence::fence(daemon, node, change.deadline());
             }
-            NodeCommand::Fence { node, change, .. } => (node, NodeChange::Fence, change),
+            NodeCommand::Fence { node, change, .. } => {
+                return change.not_waiting().make(daemon, Change::Node { node: node.clone(), change: NodeChange::Fence });
+            }
             NodeCommand::ConfirmOff { node, yes, change } => {
                 if !yes && !change.is_dry_run() {
                     fence::confirm_off(daemon, node)?;
@@ -200,12 +212,15 @@ impl NodeArgs {
 
 impl AttributeCommand {
     fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
-        let (attribute, value, lifetime, change) = match self {
+        let (attribute, name, value, lifetime, change) = match self {
             Self::Get { attribute, lifetime } => return attribute.show(daemon, lifetime.map(Lifetime::from)),
-            Self::Set { attribute, value, lifetime, change } => (attribute, Some(value.clone()), lifetime, change),
-            Self::Delete { attribute, lifetime, change } => (attribute, None, lifetime, change),
+            Self::Set { attribute, value, lifetime, change } => {
+                let (name, value) = required_pair(&attribute.name, value.as_deref())?;
+                (attribute, name, Some(value.to_owned()), lifetime, change)
+            }
+            Self::Delete { attribute, lifetime, change } => (attribute, attribute.name.as_str(), None, lifetime, change),
         };
-        let (node, name, lifetime) = (attribute.node.clone(), attribute.name.clone(), (*lifetime).into());
+        let (node, name, lifetime) = (attribute.node.clone(), name.to_owned(), (*lifetime).into());
         change.make_with_warning(daemon, Change::Node { node, change: NodeChange::Attribute { name, value, lifetime } }, false)
     }
 }
@@ -224,31 +239,4 @@ impl AttributeArgs {
         };
         daemon.show(|_| format!("{value}\n"), &json!({ "name": name, "node": node, "value": value }))
     }
-}
-
-fn node_table(palette: Palette, status: &ClusterStatus, remotes: &[ConfiguredRemote]) -> String {
-    let role = |node: &NodeStatus| match remotes.iter().find(|remote| remote.name == node.name) {
-        Some(remote) if remote.is_guest => "guest",
-        Some(_) => "remote",
-        None if node.dc => "coordinator",
-        None => "",
-    };
-    let rows: Vec<_> = status.nodes.iter().map(|node| [plain(&node.name), state(node), plain(role(node))]).collect();
-    table(palette, ["NODE", "STATE", "ROLE"], &rows)
-}
-
-fn state(node: &NodeStatus) -> (Tone, String) {
-    let words = [
-        (true, if node.online { "online" } else { "offline" }),
-        (node.unclean, "unclean"),
-        (node.standby, "standby"),
-        (node.maintenance, "maintenance"),
-    ];
-    let words: Vec<&str> = words.into_iter().filter_map(|(is_so, word)| is_so.then_some(word)).collect();
-    let tone = match node {
-        NodeStatus { unclean: true, .. } | NodeStatus { online: false, .. } => Tone::Bad,
-        NodeStatus { standby: true, .. } | NodeStatus { maintenance: true, .. } => Tone::Notable,
-        _ => Tone::Good,
-    };
-    (tone, words.join(", "))
 }

@@ -9,7 +9,7 @@ use pengine::{Cib, Settings, Severity, Snapshot, schedule};
 use pengine_control::{Change, ClientError, NodeChange, Refusal, Reply, Request, ResourceChange, exit_status};
 use pengine_host::agents::{AgentCatalog, Remark, RemarkKind};
 
-use super::super::output::{print_message, print_stderr};
+use super::super::output::{print_message, print_stderr, print_warning};
 use super::super::{CommandError, real_now};
 use super::{Daemon, unexpected_reply};
 
@@ -125,7 +125,7 @@ pub(super) fn check_change(daemon: &Daemon, change: &Change, refuses: Refuses) -
         }
         None => return Ok(None),
     };
-    fencing_warning(&preview).iter().for_each(|warning| print_stderr(&format!("warning: {warning}")));
+    fencing_warning(&preview).iter().for_each(|warning| print_warning(warning));
     judge(&preview.new_findings(), refuses).map(|()| Some(preview))
 }
 
@@ -147,22 +147,32 @@ pub(super) fn check_texts(before: String, after: String, refuses: Refuses) -> Re
 }
 
 fn judge(findings: &[Finding], refuses: Refuses) -> Result<(), CommandError> {
-    print_findings(findings);
-    if let Some(first) = findings.iter().find(|finding| refuses.refuses(finding)) {
-        let (message, code) = (&first.message, first.code.name());
-        let way_out = if refuses == Refuses::Errors { "\n--force makes the change anyway" } else { "" };
-        let reason = format_args!(
-            "nothing was changed, because the change would cause a problem: {message} ('pengine check --explain {code}' says more){way_out}"
-        );
-        return Err(CommandError::new(exit_status::FAILED, reason));
-    }
-    Ok(())
+    let refused = findings.iter().position(|finding| refuses.refuses(finding));
+    let mut others = findings.to_vec();
+    // The error itself names this finding.
+    let first = refused.map(|position| others.remove(position));
+    print_findings(&others);
+    let Some(first) = first else { return Ok(()) };
+    let way_out = if refuses == Refuses::Errors { "\n--force makes the change anyway" } else { "" };
+    let reason = format_args!(
+        "nothing was changed, because the change would cause a problem\n  why: {}{}\n  see: pengine check --explain {}{way_out}",
+        first.message,
+        place(&first),
+        first.code.name()
+    );
+    Err(CommandError::new(exit_status::FAILED, reason))
+}
+
+/// Names the element of a finding. The number of a node would tell nothing.
+fn place(finding: &Finding) -> String {
+    let id = finding.id.as_ref().filter(|id| !id.bytes().all(|letter| letter.is_ascii_digit()));
+    id.map(|id| format!(" (in '{id}')")).unwrap_or_default()
 }
 
 /// Prints findings of `pengine check`, each in a line.
 pub(super) fn print_findings(findings: &[Finding]) {
     for finding in findings.iter().take(MAX_FINDINGS) {
-        let id = finding.id.as_ref().map(|id| format!(" (in '{id}')")).unwrap_or_default();
+        let id = place(finding);
         let severity = super::super::check::severity_name(finding.severity);
         print_stderr(&format!("{severity}[{}]: {}{id}", finding.code.name(), finding.message));
     }
@@ -203,6 +213,6 @@ pub(super) fn warning(daemon: &Daemon, change: &Change) -> Result<Option<String>
 fn fencing_warning(preview: &Preview) -> Option<String> {
     let nodes = preview.newly_unclean().join(", ");
     (!nodes.is_empty()).then(|| {
-        format!("this change gets {nodes} fenced, because services there can't be stopped; if pengined has ended there, start it first")
+        format!("this change gets {nodes} fenced, because services there can't be stopped; if pengined has exited there, start it first")
     })
 }

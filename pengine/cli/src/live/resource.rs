@@ -1,22 +1,22 @@
 //! `pengine resource`: shows and changes resources.
 
 use std::collections::BTreeMap;
+use std::slice;
 
 use clap::{Args, Subcommand};
-use pengine_control::{Change, ClusterStatus, ExtendedRequest, ResourceChange, ResourceStatus, exit_status};
+use pengine::base_name;
+use pengine_control::{Change, ExtendedRequest, ResourceChange, exit_status};
 
 use super::super::CommandError;
 use super::change::{ChangeArgs, Submission, unused_force};
 use super::moves::{BanArgs, MoveArgs};
-use super::palette::{Palette, Tone};
-use super::table::{plain, table};
-use super::{CommonArgs, Daemon, configure, fail_counts, selection};
+use super::{CommonArgs, Daemon, configure, fail_counts, selection, status_over};
 
 const EXAMPLES: &str = "\
 Examples:
   Where do resources run?
     pengine resource list
-  Forget failures, and try again:
+  Clear the failures of a resource, so that the cluster tries again:
     pengine resource cleanup web
   Stop a resource, and wait until it has stopped:
     pengine resource stop web --wait
@@ -38,8 +38,12 @@ pub(in super::super) struct ResourceArgs {
 
 #[derive(Debug, Subcommand)]
 enum ResourceCommand {
-    /// List all resources, with one line for each node where they are active
-    List,
+    /// List resources, with one line for each node where they are active
+    #[command(visible_alias = "status")]
+    List {
+        /// The id of a primitive, group, clone or bundle [default: all]
+        resource: Option<String>,
+    },
     /// Add a resource: 'create web nginx port=80'
     Create(configure::ResourceArgs),
     /// Stop resources in order, and remove them with their members and constraints
@@ -47,26 +51,32 @@ enum ResourceCommand {
     Delete(configure::DeleteArgs),
     /// Show or set a parameter of a resource
     Param(configure::ValueArgs),
-    /// Show or set a setting that the cluster uses, such as target-role
+    /// Show or set a meta-attribute, such as target-role
     Meta(configure::ValueArgs),
     /// Start resources
+    #[command(visible_alias = "enable")]
     Start(ResourcesArgs),
     /// Stop resources
+    #[command(visible_alias = "disable")]
     Stop(ResourcesArgs),
     /// Stop resources and start them again: 'restart web', or 'restart db NODE' for one instance; needs quorum
     #[command(mut_arg("force", unused_force))]
-    Restart(ResourcesArgs),
+    #[command(override_usage = "pengine resource restart [OPTIONS] <RESOURCE>... [NODE]")]
+    Restart(OnNodeArgs),
     /// Move a resource to a node, or away from its current node, until 'clear'
+    #[command(visible_alias = "migrate")]
     Move(MoveArgs),
-    /// Keep a resource off a node, by default its current one, until 'clear'
+    /// Ban a resource from a node, by default its current one, until 'clear'
     #[command(mut_arg("away", |away| away.hide(true)))]
     Ban(BanArgs),
     /// Remove the constraints of 'move' and 'ban': 'clear web', or 'clear web NODE' for one node
-    Clear(ResourcesArgs),
-    /// Forget failures, and check again where they were: 'cleanup' for all, 'cleanup web', or 'cleanup web NODE'
+    #[command(visible_alias = "unmove", aliases = ["unmigrate", "unban"], override_usage = "pengine resource clear [OPTIONS] <RESOURCE>... [NODE]")]
+    Clear(OnNodeArgs),
+    /// Clear failures, and probe again: 'cleanup' for all, 'cleanup web', or 'cleanup web NODE'
     #[command(mut_arg("force", unused_force), mut_arg("resources", |names| names.required(false)))]
-    Cleanup(ResourcesArgs),
-    /// Forget all that is known about a resource and check its state again, on all nodes or on one
+    #[command(override_usage = "pengine resource cleanup [OPTIONS] [RESOURCE]... [NODE]")]
+    Cleanup(OnNodeArgs),
+    /// Discard the recorded state of a resource and probe it again, on all nodes or on one
     #[command(mut_arg("force", unused_force))]
     Refresh(RefreshArgs),
     /// Show how often resources have failed since the last cleanup
@@ -75,12 +85,15 @@ enum ResourceCommand {
         resource: Option<String>,
         /// The node's name [default: all]
         node: Option<String>,
+        /// The same as NODE
+        #[arg(long = "node", value_name = "NODE", conflicts_with = "node")]
+        named_node: Option<String>,
     },
     /// Manage resources again after 'unmanage'
     Manage(ResourcesArgs),
     /// Don't start, stop or move resources any more
     Unmanage(ResourcesArgs),
-    /// Leave resources alone and stop their monitors, or end that: 'maintenance web on', 'maintenance web off'
+    /// Turn maintenance mode of resources on or off, which also pauses their monitors: 'maintenance web on', 'maintenance web off'
     Maintenance(configure::MaintenanceArgs),
 }
 
@@ -91,6 +104,16 @@ struct ResourcesArgs {
     resources: Vec<String>,
     #[command(flatten)]
     change: ChangeArgs,
+}
+
+/// Resources, and perhaps a node.
+#[derive(Debug, Args)]
+struct OnNodeArgs {
+    #[command(flatten)]
+    common: ResourcesArgs,
+    /// Only on this node; the same as NODE
+    #[arg(long = "node", value_name = "NODE")]
+    named_node: Option<String>,
 }
 
 #[derive(Debug, Args)]
@@ -109,11 +132,7 @@ struct RefreshArgs {
 impl ResourceArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         match &self.command {
-            ResourceCommand::List => {
-                let status = daemon.status()?;
-                let resources = super::health::with_unknown_roles(status.clone()).resources;
-                daemon.show(|palette| resource_table(palette, &status), &BTreeMap::from([("resources", resources)]))
-            }
+            ResourceCommand::List { resource } => list(daemon, resource.as_ref()),
             ResourceCommand::Create(args) => args.add(daemon),
             ResourceCommand::Delete(args) => args.remove_resources(daemon),
             ResourceCommand::Param(args) => args.run(daemon, "params"),
@@ -125,11 +144,13 @@ impl ResourceArgs {
             ResourceCommand::Ban(args) => args.run(daemon),
             ResourceCommand::Clear(args) => {
                 let (names, node) = args.with_node(daemon);
-                args.make(daemon, names, &ResourceChange::Clear { node })
+                args.common.make(daemon, names, &ResourceChange::Clear { node })
             }
             ResourceCommand::Cleanup(args) => args.clean_up(daemon),
             ResourceCommand::Refresh(args) => args.run(daemon),
-            ResourceCommand::Failcount { resource, node } => fail_counts::show(daemon, resource.as_ref(), node.as_ref()),
+            ResourceCommand::Failcount { resource, node, named_node } => {
+                fail_counts::show(daemon, resource.as_ref(), node.as_ref().or(named_node.as_ref()))
+            }
             ResourceCommand::Manage(args) => args.make(daemon, &args.resources, &ResourceChange::Manage),
             ResourceCommand::Unmanage(args) => args.make(daemon, &args.resources, &ResourceChange::Unmanage),
             ResourceCommand::Maintenance(args) => args.run(daemon),
@@ -143,11 +164,16 @@ impl ResourcesArgs {
             selection::resources(daemon, names).into_iter().map(|resource| Change::Resource { resource, change: change.clone() });
         self.change.make_with_warning(daemon, selection::as_one(changes.collect()), true)
     }
+}
 
+impl OnNodeArgs {
     /// The resources, and the node that follows them. The last word is a node unless it is only the name of a resource or tag.
     fn with_node(&self, daemon: &Daemon) -> (&[String], Option<String>) {
-        let Some((last, names)) = self.resources.split_last().filter(|(_, names)| !names.is_empty()) else {
-            return (&self.resources, None);
+        if self.named_node.is_some() {
+            return (&self.common.resources, self.named_node.clone());
+        }
+        let Some((last, names)) = self.common.resources.split_last().filter(|(_, names)| !names.is_empty()) else {
+            return (&self.common.resources, None);
         };
         let is_resource = daemon.configuration().is_ok_and(|(cib, _)| {
             let has = |section, name| {
@@ -155,12 +181,12 @@ impl ResourcesArgs {
             };
             (has("resources", "id") || has("tags", "id")) && !has("nodes", "uname")
         });
-        if is_resource { (&self.resources, None) } else { (names, Some(last.clone())) }
+        if is_resource { (&self.common.resources, None) } else { (names, Some(last.clone())) }
     }
 
     fn restart(&self, daemon: &Daemon) -> Result<(), CommandError> {
         match self.with_node(daemon) {
-            (names, None) => self.make(daemon, names, &ResourceChange::Restart),
+            (names, None) => self.common.make(daemon, names, &ResourceChange::Restart),
             ([resource], Some(node)) => {
                 let [real, trial] = [false, true].map(|dry_run| ExtendedRequest::RestartOn {
                     resource: resource.clone(),
@@ -168,25 +194,25 @@ impl ResourcesArgs {
                     dry_run,
                 });
                 let goal = Change::Resource { resource: resource.clone(), change: ResourceChange::Restart };
-                self.change.make(daemon, Submission::from(goal).by_request(real, trial))
+                self.common.change.make(daemon, Submission::from(goal).by_request(real, trial))
             }
             (_, Some(node)) => Err(CommandError::new(
                 exit_status::USAGE,
-                format_args!("'{node}' is no resource; with a node, name only one resource"),
+                format_args!("'{node}' is not a resource; with a node, name only one resource"),
             )),
         }
     }
 
     fn clean_up(&self, daemon: &Daemon) -> Result<(), CommandError> {
-        if !self.resources.is_empty() {
+        if !self.common.resources.is_empty() {
             let (names, node) = self.with_node(daemon);
-            return self.make(daemon, names, &ResourceChange::Cleanup { node });
+            return self.common.make(daemon, names, &ResourceChange::Cleanup { node });
         }
         match &selection::failed(daemon)?[..] {
             [] => {
                 daemon.show(|_| "No resource has failed\n".to_owned(), &BTreeMap::from([("version", daemon.status()?.version)]))
             }
-            failed => self.make(daemon, failed, &ResourceChange::Cleanup { node: None }),
+            failed => self.common.make(daemon, failed, &ResourceChange::Cleanup { node: self.named_node.clone() }),
         }
     }
 }
@@ -201,39 +227,16 @@ impl RefreshArgs {
     }
 }
 
-fn resource_table(palette: Palette, status: &ClusterStatus) -> String {
-    let rows: Vec<_> = status
-        .resources
-        .iter()
-        .map(|resource| {
-            let node = resource.node.as_deref().unwrap_or("-");
-            let (role, state) =
-                if status.is_unknown(resource) { on_lost_node(resource) } else { (role(resource), state(resource)) };
-            [plain(&resource.id), role, plain(node), plain(&resource.agent), state]
-        })
-        .collect();
-    table(palette, ["RESOURCE", "ROLE", "NODE", "AGENT", "STATE"], &rows)
-}
-
-/// The role and the state of a primitive whose node is lost. It may run until the node is fenced.
-fn on_lost_node(resource: &ResourceStatus) -> ((Tone, String), (Tone, String)) {
-    let state = format!("node lost, was {}", resource.role.to_lowercase());
-    ((Tone::Bad, "Unknown".to_owned()), (Tone::Bad, state))
-}
-
-fn role(resource: &ResourceStatus) -> (Tone, String) {
-    let tone = if resource.role == "Stopped" { Tone::Notable } else { Tone::Good };
-    (tone, resource.role.clone())
-}
-
-fn state(resource: &ResourceStatus) -> (Tone, String) {
-    let words = [
-        (resource.failed, "failed"),
-        (resource.blocked, "blocked"),
-        (!resource.managed && !resource.blocked, "unmanaged"),
-        (resource.pending.is_some(), resource.pending.as_deref().unwrap_or_default()),
-    ];
-    let words: Vec<&str> = words.into_iter().filter_map(|(is_so, word)| is_so.then_some(word)).collect();
-    let tone = if resource.failed || resource.blocked { Tone::Bad } else { Tone::Notable };
-    (tone, words.join(", "))
+fn list(daemon: &Daemon, only: Option<&String>) -> Result<(), CommandError> {
+    let mut client = daemon.connect_with_timeout()?;
+    let (mut status, outline) = (status_over(&mut client)?, daemon.outline(&mut client)?);
+    if let Some(id) = only {
+        let members = selection::with_members(super::configuration_over(&mut client)?.section("resources"), slice::from_ref(id));
+        status.resources.retain(|resource| resource.id == *id || members.iter().any(|member| member == base_name(&resource.id)));
+        if status.resources.is_empty() {
+            return Err(CommandError::new(exit_status::NO_SUCH, format_args!("there is no resource '{id}'")));
+        }
+    }
+    let resources = super::health::with_unknown_roles(status.clone()).resources;
+    daemon.show(|palette| outline.resource_table(palette, &status), &BTreeMap::from([("resources", resources)]))
 }

@@ -48,14 +48,10 @@ impl StatusArgs {
 pub(super) fn text(palette: Palette, report: &StatusReport) -> String {
     let status = &report.status;
     let quorum = if status.have_quorum { (Tone::Good, "with quorum") } else { (Tone::Bad, "without quorum") };
-    let mut text = format!(
-        "Cluster as {} sees it, {}, CIB version {}\n\n",
-        status.local_node,
-        palette.paint(quorum.0, quorum.1),
-        status.version
-    );
+    let (tone, headline) = report.headline();
+    let mut text = format!("{}\n\n", palette.paint(tone, &headline));
     text += &report.problems(palette);
-    text += &palette.paint_state(&status.text);
+    text += &report.tables(palette);
     if !status.failures.is_empty() {
         text += "\nFailed operations:\n";
         for failure in &status.failures {
@@ -68,7 +64,8 @@ pub(super) fn text(palette: Palette, report: &StatusReport) -> String {
     } else {
         text += &transition(palette, &status.transition, report.is_healthy());
     }
-    text
+    let quorum = palette.paint(quorum.0, quorum.1);
+    text + &format!("Cluster as {} sees it, {quorum}, CIB version {}\n", status.local_node, status.version)
 }
 
 /// Formats a failed operation as text.
@@ -104,7 +101,7 @@ fn transition(palette: Palette, transition: &TransitionStatus, is_healthy: bool)
         }
         TransitionState::Idle if is_healthy => (Tone::Good, "Idle: nothing to do".to_owned()),
         TransitionState::Idle => {
-            (Tone::Notable, "Idle: nothing can be done now, but something needs attention: see above".to_owned())
+            (Tone::Notable, "Idle: the cluster can do nothing more by itself. See the problems above".to_owned())
         }
         TransitionState::Running => (Tone::Notable, format!("Transition {number} is running: {progress}")),
         TransitionState::Aborting => (Tone::Bad, format!("Transition {number} is being aborted: {progress}")),

@@ -10,7 +10,7 @@ use pengine_control::{Change, Reply, Request, TicketChange};
 use serde::Serialize;
 
 use super::super::CommandError;
-use super::super::output::{print_message, print_stderr};
+use super::super::output::print_warning;
 use super::super::status as exit;
 use super::change::ChangeArgs;
 use super::palette::{Palette, Tone};
@@ -95,7 +95,7 @@ fn warn_of_what_stays(daemon: &Daemon, ticket: &str) -> Result<(), CommandError>
     let constraints = cib.section("constraints").into_iter().flat_map(|section| section.children_named("rsc_ticket"));
     let uses: Vec<ElementRef<'_>> = constraints.filter(|constraint| constraint.attr("ticket") == Some(ticket)).collect();
     if uses.is_empty() {
-        print_message(&format!("warning: no resource needs the ticket '{ticket}', so nothing stops; see 'pengine ticket list'"));
+        print_warning(format_args!("no resource needs the ticket '{ticket}', so nothing stops; see 'pengine ticket list'"));
         return Ok(());
     }
     let members = uses.iter().flat_map(|constraint| constraint.descendants()).filter(|part| part.name() == "resource_ref");
@@ -106,7 +106,7 @@ fn warn_of_what_stays(daemon: &Daemon, ticket: &str) -> Result<(), CommandError>
     left.retain(|at| !at.managed && at.node.is_some() && users.iter().any(|user| is_instance(&at.id, user)));
     if !left.is_empty() {
         let names = left.into_iter().map(|at| at.id).collect::<Vec<_>>().join(", ");
-        print_stderr(&format!("warning: the cluster doesn't manage {names}, so no ticket stops that\n"));
+        print_warning(format_args!("the cluster doesn't manage {names}, so no ticket stops that"));
     }
     Ok(())
 }

@@ -3,17 +3,17 @@
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use clap::builder::Resettable;
-use clap::{Arg, Args, Id};
-use pengine::{Cib, Settings};
+use clap::Args;
+use pengine::Settings;
 use pengine_control::{Change, ClusterStatus, Forecast, TransitionState, exit_status};
 use pengine_controller::completion::{Expectation, Miss, Observation};
+use pengine_controller::verdict::Issue;
 use pengine_host::duration::parse_duration;
 
-use super::super::output::print_message;
-use super::super::{CommandError, real_now, status};
+use super::super::output::print_warning;
+use super::super::{CommandError, real_now};
 use super::Daemon;
-use super::health::verdict_over;
+use super::health::{details, verdict_over};
 use super::status::failed_operation;
 
 /// The time between two looks at the cluster.
@@ -25,14 +25,9 @@ pub(super) struct WaitArgs {
     /// Wait until the cluster has carried out the change; fail if an action fails
     #[arg(long)]
     wait: bool,
-    /// Maximum time to wait, such as 90s or 5min
-    #[arg(long, value_name = "TIME", requires = "wait", value_parser = parse_duration)]
+    /// Wait, but no longer than this, such as 90s or 5min
+    #[arg(long, value_name = "TIME", value_parser = parse_duration)]
     timeout: Option<Duration>,
-}
-
-/// Allows `--timeout` without `--wait`, for a command that waits by default.
-pub(super) fn timeout_alone(timeout: Arg) -> Arg {
-    timeout.requires(Resettable::<Id>::Reset)
 }
 
 /// Waits for the end of a change.
@@ -43,12 +38,17 @@ pub(super) struct Waiter {
 
 impl WaitArgs {
     pub(super) fn is_wanted(&self) -> bool {
-        self.wait
+        self.wait || self.timeout.is_some()
     }
 
     /// The same options for a command that waits in any case.
     pub(super) fn required(&self) -> Self {
         Self { wait: true, ..*self }
+    }
+
+    /// The same options for a command that was told not to wait, whatever its timeout is.
+    pub(super) fn only_if_named(&self) -> Self {
+        Self { timeout: self.timeout.filter(|_| self.wait), ..*self }
     }
 
     /// Looks at the cluster before a change, if the user wants to wait for it.
@@ -59,7 +59,7 @@ impl WaitArgs {
         forecast: Option<&Forecast>,
         deadline: Option<Instant>,
     ) -> Result<Option<Waiter>, CommandError> {
-        self.wait.then(|| Waiter::new(daemon, change, forecast, deadline)).transpose()
+        self.is_wanted().then(|| Waiter::new(daemon, change, forecast, deadline)).transpose()
     }
 
     /// Returns the end of the time to wait, counted from now.
@@ -107,17 +107,16 @@ impl Waiter {
             }
             sleep(POLL_INTERVAL);
         };
-        // Access control lists may hide parts that the schema demands.
-        let document = format!(r#"<cib validate-with="none">{}</cib>"#, daemon.cib_text(Some("configuration"))?.0);
-        let cib = Cib::parse(document).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+        let cib = super::configuration_over(&mut client)?;
         let judgement = self.expectation.judge(&after, &cib, &Settings { now: real_now(), ..Settings::default() });
-        for warning in judgement.warnings {
-            let remedy = warning.remedy.map_or_else(String::new, |remedy| format!("; {remedy}"));
-            print_message(&format!("warning: {}{remedy}", warning.what));
-        }
+        let in_lines = |issue: &Issue| {
+            format!("{}\n{}", issue.what, details(issue, daemon.named_socket.as_deref(), "  ")).trim_end().to_owned()
+        };
+        judgement.warnings.iter().for_each(|warning| print_warning(in_lines(warning)));
         Ok(match judgement.miss {
             None => Ok(after.status),
             Some(Miss::Failures(failures)) => Err(failures.iter().map(failed_operation).collect::<Vec<_>>().join("; ")),
+            Some(Miss::Issue(issue)) => Err(in_lines(&issue)),
             Some(miss) => Err(miss.to_string()),
         })
     }

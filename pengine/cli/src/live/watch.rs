@@ -46,7 +46,7 @@ pub(super) fn watch(daemon: &Daemon) -> Result<(), CommandError> {
         newest.drain(..newest.len().saturating_sub(MAX_EVENTS));
     }
     // The last state stays on the screen, so say why it doesn't change any more.
-    print_message("the daemon has ended");
+    print_message("the daemon has exited");
     Ok(())
 }
 

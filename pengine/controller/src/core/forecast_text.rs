@@ -13,7 +13,7 @@ const LISTED: usize = 60;
 /// How many effects fit into one line.
 const IN_A_LINE: usize = 5;
 
-/// A forecast for people. Its summary has the form that `pengine simulate` uses.
+/// A forecast as the socket carries it. Its summary has the form that `pengine simulate` uses.
 #[must_use]
 pub fn forecast_text(forecast: &Forecast) -> String {
     let width = forecast.summary.iter().filter_map(|step| step.resource.as_ref()).map(String::len).max().unwrap_or(0);
@@ -24,30 +24,33 @@ pub fn forecast_text(forecast: &Forecast) -> String {
             None => format!("{} {node}", action.as_str()),
         }
     });
-    let more = forecast.actions.len().checked_sub(LISTED).filter(|&more| more > 0).map(|more| format!("and {more} more"));
-    let actions = forecast.actions.iter().take(LISTED).map(Step::to_string).chain(more);
-    let problem =
-        |Problem { text, cause, .. }: &Problem| if cause.is_empty() { text.clone() } else { format!("{text}: {cause}") };
     let lines: Vec<String> = summary.collect();
     let mut text = match lines.len() {
         0 => "Transition Summary:\n  Nothing starts, stops or moves.\n".to_owned(),
         _ => format!("Transition Summary:\n  * {}\n", lines.join("\n  * ")),
     };
-    let sections = [
-        ("Actions, in a possible order", actions.filter(|_| forecast.actions.len() > lines.len()).collect()),
-        (
-            "New problems, and what stays blocked ('pengine status' has the other old ones)",
-            forecast.problems.iter().map(problem).collect(),
-        ),
-        ("This plan assumes", forecast.assumptions.clone()),
-    ];
-    for (title, lines) in sections.iter().filter(|(_, lines): &&(_, Vec<String>)| !lines.is_empty()) {
-        text += &format!("\n{title}:\n  * {}\n", lines.join("\n  * "));
-    }
+    text += &details_text(forecast);
     if let Some(miss) = &forecast.miss {
         text += &format!("\nThe change would be saved, but not carried out:\n  * {miss}\n");
     }
     text
+}
+
+/// The order of the actions, the problems and the assumptions of a forecast. Each list begins with an empty line.
+#[must_use]
+pub fn details_text(forecast: &Forecast) -> String {
+    let more = forecast.actions.len().checked_sub(LISTED).filter(|&more| more > 0).map(|more| format!("and {more} more"));
+    let actions = forecast.actions.iter().take(LISTED).map(Step::to_string).chain(more);
+    let problem = |Problem { text, cause, .. }: &Problem| {
+        if cause.is_empty() { text.clone() } else { format!("{text}\n      why: {cause}") }
+    };
+    let sections: [(&str, Vec<String>); 3] = [
+        ("Actions, in a possible order", actions.filter(|_| forecast.actions.len() > forecast.summary.len()).collect()),
+        ("Problems that would be new, or stay blocked", forecast.problems.iter().map(problem).collect()),
+        ("This plan assumes", forecast.assumptions.clone()),
+    ];
+    let filled = sections.iter().filter(|(_, lines)| !lines.is_empty());
+    filled.map(|(title, lines)| format!("\n{title}:\n  * {}\n", lines.join("\n  * "))).collect()
 }
 
 /// Names what stops before a change removes it, and what else stops for that. None if nothing does.

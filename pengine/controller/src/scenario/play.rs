@@ -76,7 +76,7 @@ fn endless(round: &[Action]) -> Miss {
     });
     Miss {
         message: format!(
-            "the cluster doesn't come to rest: it has repeated this {MAX_REPEATS} times: {}{advice}",
+            "the cluster doesn't become idle: it has repeated this {MAX_REPEATS} times: {}{advice}",
             steps.join(", ")
         ),
         question: round.first().map_or(Question::Cluster, |first| Question::Action(Box::new(first.clone()))),

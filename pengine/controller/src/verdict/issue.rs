@@ -130,6 +130,8 @@ pub enum IssueKind {
         name: String,
         instead: String,
     },
+    /// The first probes have not ended.
+    Probing,
     ClusterMaintenance,
     NodeMaintenance {
         node: String,
@@ -142,6 +144,8 @@ pub enum IssueKind {
     RecentFencing {
         node: String,
         at: i64,
+        /// How far the cluster's time zone was ahead of UTC then, in seconds.
+        offset_s: i32,
         is_confirmed: bool,
     },
     MissingTicket {
@@ -233,6 +237,7 @@ impl Issue {
             | Kind::NoFenceDevice { .. }
             | Kind::DisabledFenceDevices { .. }
             | Kind::UselessWatchdogs(_)
+            | Kind::Probing
             | Kind::ClusterMaintenance
             | Kind::FencingDisabled => "",
         }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use pengine::cib::format_utc;
+use pengine::cib::TimeZone;
 use pengine::report::operation_name;
 use pengine::wanted::{Duplicate, Hindrance, Restraint, Shortfall, Wanted};
 use pengine::{Objection, pengine_command};
@@ -36,7 +36,7 @@ impl Issue {
             | IssueKind::AbsentRemote { reason: text, .. }
             | IssueKind::UnsavedConfiguration { error: text, .. }
             | IssueKind::FailedAlert { error: text, .. } => text.clone(),
-            IssueKind::NoFailover { banned_from, .. } => format!("a move or a ban keeps it off {}", list(banned_from)),
+            IssueKind::NoFailover { banned_from, .. } => format!("a move or a ban excludes {}", list(banned_from)),
             IssueKind::PassedOver { nodes, .. } => format!("the promotion has failed on {}", list(nodes)),
             IssueKind::UselessWatchdogs(watchdogs) => watchdogs.obstacle.to_string(),
             IssueKind::Reported(problem) => problem.cause.clone(),
@@ -49,7 +49,15 @@ impl Issue {
 impl fmt::Display for Issue {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let cause = self.cause();
-        if cause.is_empty() { self.what.fmt(out) } else { write!(out, "{}: {cause}", self.what) }
+        match &self.what {
+            _ if cause.is_empty() => self.what.fmt(out),
+            // These end with advice, which the cause must not seem to continue.
+            IssueKind::Failed { aftermath: Aftermath::Blocked, .. }
+            | IssueKind::FailedFencing { .. }
+            | IssueKind::NoFenceDevice { .. }
+            | IssueKind::Unusable { is_not_installed: true, .. } => write!(out, "{} ({cause})", self.what),
+            what => write!(out, "{what}: {cause}"),
+        }
     }
 }
 
@@ -61,9 +69,9 @@ impl fmt::Display for IssueKind {
                 format!("{resource} is {state} on several nodes at once ({}), which can corrupt its data", list(nodes))
             }
             Self::NoQuorum { is_ignored: true } => {
-                "the nodes that are here have no quorum, and decide all the same, because no-quorum-policy is ignore".to_owned()
+                "this partition has no quorum, but keeps managing resources, because no-quorum-policy is ignore".to_owned()
             }
-            Self::NoQuorum { .. } => "the nodes that are here have no quorum, and may not decide for the others".to_owned(),
+            Self::NoQuorum { .. } => "this partition has no quorum, so it can't fence nodes or take over resources".to_owned(),
             Self::AwaitedDaemon { node } => {
                 format!(
                     "the daemon of {node} has exited; the cluster waits for its restart, and treats the node as lost after that"
@@ -71,18 +79,17 @@ impl fmt::Display for IssueKind {
             }
             Self::UncleanNode { node, is_being_fenced: true } => format!("{node} is being fenced"),
             Self::UncleanNode { node, .. } => {
-                format!("nobody knows what {node} does until it is fenced, or somebody has made sure that it is off")
+                format!("the state of {node} is unknown until it is fenced, or confirmed to be off")
             }
             Self::FailedFencing { failure, is_forecast: true, .. } => {
                 format!("{} has to be fenced, and that would fail", failure.node)
             }
             Self::FailedFencing { failure: FailedFencing { node, attempts, .. }, is_online, .. } => {
-                let advice = if *is_online { "" } else { "; if you are certain that it is powered off, confirm that" };
+                let advice = if *is_online { "" } else { ". If you are certain that it is powered off, confirm that" };
                 format!("{node} has to be fenced, and {} failed{advice}", last_attempts(*attempts))
             }
             Self::NoFenceDevice { .. } => {
-                "nothing is started or stopped: fencing is enabled, and there is no fence device; configure \
-                                           one, or switch fencing off where no data can be lost"
+                "no resource starts or stops, because fencing is enabled and there is no fence device. Configure one, or disable fencing if no data can be lost"
                     .to_owned()
             }
             Self::DisabledFenceDevices { nodes, .. } => {
@@ -92,22 +99,22 @@ impl fmt::Display for IssueKind {
             Self::Failed { failure, aftermath } => failure_text(failure, *aftermath),
             Self::Faulty { resource, is_blocked: false, .. } => format!("{resource} failed"),
             Self::Faulty { resource, is_on_several: true, .. } => {
-                format!("{resource} is blocked, since it is active on several nodes; stop all but one, and then clean up")
+                format!("{resource} is blocked, because it is active on several nodes. Stop it by hand on all but one, and then clean up")
             }
             Self::Faulty { resource, .. } => format!("{resource} is blocked until somebody fixes it and cleans up"),
             Self::Unusable { resource, node, is_not_installed: true, .. } => {
                 format!(
-                    "{resource} can't run on {node}: install what is missing there, or correct its settings, and then clean up"
+                    "{resource} can't run on {node}. Install what is missing there, or correct its settings, and then clean up"
                 )
             }
             Self::Unusable { resource, node, .. } => format!("{resource} can't run on {node} with its parameters"),
             Self::RepeatedActions { resource, .. } => {
-                format!("{resource} is restarted again and again without lasting effect, by now with pauses")
+                format!("{resource} keeps restarting, so the cluster now pauses between the attempts")
             }
             Self::Unsupported { resource, reason } => format!("{resource} is left alone: {reason}"),
             Self::MissingNode { node, absence } => format!("{node} {}", absence_text(*absence)),
             Self::LeftRunning { node, is_remote: true } => format!(
-                "{node} is disconnected with services running; when the cluster manages them again, it reconnects, and fences {node} if that fails"
+                "{node} is disconnected with unmanaged resources running. When they are managed again, the cluster reconnects, and fences {node} if that fails"
             ),
             Self::AbsentRemote { node, was_fenced: true, .. } => {
                 format!("the remote node {node} was fenced, and the cluster has not been able to reconnect")
@@ -116,7 +123,7 @@ impl fmt::Display for IssueKind {
                 format!("the remote node {node} has shut down, and the cluster tries to reconnect about every five minutes")
             }
             Self::LeftRunning { node, .. } => {
-                format!("{node} has left with services running; it is fenced as soon as the cluster manages them again")
+                format!("{node} has left the cluster with unmanaged resources running. It is fenced as soon as they are managed again")
             }
             Self::NoFailover { resource, .. } => format!("{resource} has no node to fail over to"),
             Self::PassedOver { resource, nodes } => {
@@ -127,23 +134,28 @@ impl fmt::Display for IssueKind {
             }
             Self::UselessWatchdogs(watchdogs) => watchdogs.summary(),
             Self::UnsavedConfiguration { node, .. } => format!("{node} can't save the configuration, and has it only in memory"),
-            Self::CannotLeave { node } => format!("{node} wants to leave, and stays because its services can't be stopped"),
+            Self::CannotLeave { node } => format!("{node} can't shut down, because its resources can't be stopped"),
             Self::FailedAlert { alert, node, .. } => {
                 format!("the alert {alert} has failed on {node}, so its recipients may have missed events")
             }
             Self::UnheededOption { name, instead } => format!("the option {name} has no effect: {instead}"),
+            Self::Probing => "the cluster is still probing, so a resource that is shown as stopped may be running".to_owned(),
             Self::ClusterMaintenance => "the cluster is in maintenance, so it starts, stops and recovers nothing".to_owned(),
-            Self::NodeMaintenance { node } => format!("{node} is in maintenance, so the cluster leaves its services alone"),
+            Self::NodeMaintenance { node } => format!("{node} is in maintenance, so the cluster doesn't manage its resources"),
             Self::Unmanaged { resources, in_maintenance } => {
                 let verb = if resources.len() == 1 { "is" } else { "are" };
                 let state = if *in_maintenance { "in maintenance" } else { "unmanaged" };
                 format!("{} {verb} {state}, and not recovered after a failure", list(resources))
             }
-            Self::FencingDisabled => "fencing is off, so a service may run twice after a node is lost".to_owned(),
-            Self::RecentFencing { node, at, is_confirmed: true } => {
-                format!("an administrator confirmed at {} that {node} was off", format_utc(*at))
+            Self::FencingDisabled => "fencing is disabled, so a split brain could run a resource on two nodes at once".to_owned(),
+            Self::RecentFencing { node, at, offset_s, is_confirmed } => {
+                let time = TimeZone::default().format(at.saturating_add(i64::from(*offset_s)), "%F %T");
+                if *is_confirmed {
+                    format!("an administrator confirmed at {time} that {node} was off")
+                } else {
+                    format!("{node} was fenced at {time}")
+                }
             }
-            Self::RecentFencing { node, at, .. } => format!("{node} was fenced at {}", format_utc(*at)),
             Self::MissingTicket { resource } => format!("{resource} needs a ticket that this site lacks, or has in standby"),
             Self::Reported(problem) => problem.text.clone(),
         })
@@ -155,7 +167,7 @@ fn absence_text(absence: Absence) -> &'static str {
         Absence::Unlisted => {
             "is configured, but is not in corosync's list of nodes: add it there, or remove it from the configuration"
         }
-        Absence::NeverSeen => "is configured, but was never there: start pengined on it, or remove it from the configuration",
+        Absence::NeverSeen => "is configured, but has never joined. Start pengined on it, or remove it from the configuration",
         Absence::NotJoined => "has not joined the cluster",
     }
 }
@@ -165,7 +177,7 @@ fn failure_text(Failure { resource, node, operation, .. }: &Failure, aftermath: 
     let now = match aftermath {
         Aftermath::Degraded => return format!("{resource} runs on {node}, and says that it might fail soon"),
         Aftermath::Blocked => {
-            return format!("{resource} is blocked, since its {operation} on {node} failed; fix it, and then clean up");
+            return format!("{resource} is blocked, because its {operation} on {node} failed. Fix the cause, and then clean up");
         }
         Aftermath::Ignored => "the failure is ignored",
         Aftermath::NotPromoted => "is promoted nowhere",
@@ -231,7 +243,7 @@ pub fn hindrance_text(resource: &str, hindrance: &Hindrance) -> String {
         Hindrance::NoQuorum => "this partition has no quorum".to_owned(),
         Hindrance::NoFenceDevice => "fencing is enabled, and there is no fence device".to_owned(),
         Hindrance::Postponed => "the cluster has postponed that until its next decision".to_owned(),
-        Hindrance::Ordering => "it is ordered after an action that can't run".to_owned(),
+        Hindrance::Ordering => "it has to wait for another action, which can't run".to_owned(),
     }
 }
 
@@ -273,12 +285,12 @@ impl fmt::Display for Remedy {
             Self::StartOrUnlist { node } => format!("start pengined on {node}, or take it out of corosync's list"),
             Self::StartBeforeManaging { node } => format!("start the daemon on {node} before you end the maintenance"),
             Self::RepairOrUnmanage => {
-                "repair these services, or make them unmanaged so that they go on without the daemon".to_owned()
+                "repair these resources, or unmanage them so that they keep running without the daemon".to_owned()
             }
             Self::FreeDisk { node } => {
                 format!("make room in the state directory of {node}, or repair its disk; it then saves by itself")
             }
-            Self::RepairAlert => "repair the alert's program; its next success ends this".to_owned(),
+            Self::RepairAlert => "repair the alert's program. This problem disappears when it succeeds again".to_owned(),
             Self::RepairWatchdog(obstacle) => obstacle.remedy().to_owned(),
             Self::Reported(text) => text.clone(),
         })

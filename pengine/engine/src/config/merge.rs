@@ -44,7 +44,7 @@ impl ConfigBuilder {
             if name.is_empty() || name.contains(|letter: char| letter.is_whitespace() || letter.is_control()) {
                 problems.push(format!("'{name}' can't be the name of a node: write one word"));
             } else if !names.insert(name.to_ascii_lowercase()) {
-                problems.push(format!("the node '{name}' is there twice"));
+                problems.push(format!("the node '{name}' appears twice"));
             }
         }
         let mut ids = FxHashSet::default();
@@ -54,7 +54,7 @@ impl ConfigBuilder {
                     "'{id}' can't be the id of a constraint: begin with a letter, and use letters, digits, '.', '-' and '_'"
                 ));
             } else if !ids.insert(id) {
-                problems.push(format!("the constraint '{id}' is there twice; if you need both, give one of them an id"));
+                problems.push(format!("the constraint '{id}' appears twice; if you need both, give one of them an id"));
             }
         }
         problems

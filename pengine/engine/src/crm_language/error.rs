@@ -167,24 +167,24 @@ pub enum Problem {
     UnknownCommand { word: String, nearest: Option<String> },
     #[error("this is a command of the shell, not of the configuration: leave out '{word}'")]
     ShellCommand { word: String },
-    #[error("here is missing {0}")]
+    #[error("expected {0}")]
     Missing(Expected),
     #[error("'{shown}' has no meaning here{}", suggestion(nearest.as_deref()), shown = shown(word))]
     UnexpectedWord { word: String, nearest: Option<String> },
-    #[error("'{shown}' is no {choice}; use {}", known.join(", "), shown = shown(word))]
+    #[error("'{shown}' is not a valid {choice}; use {}", known.join(", "), shown = shown(word))]
     NoSuchChoice { choice: Choice, word: String, known: Vec<&'static str> },
-    #[error("'{shown}' has a blank beside the equals sign; write name=value", shown = shown(word))]
+    #[error("'{shown}' has a space beside the equals sign; write name=value", shown = shown(word))]
     BlankBesideEquals { word: String },
-    #[error("'{shown}' is no type of an agent; write it as class:provider:type, class:type or type", shown = shown(word))]
+    #[error("'{shown}' is not a valid agent; write it as class:provider:type, class:type or type", shown = shown(word))]
     InvalidType { word: String },
-    #[error("'{value}' has a blank, which values in rules can't have")]
+    #[error("'{value}' contains a space, which values in rules can't have")]
     BlankInValue { value: String },
-    #[error("'{word}' needs a colon behind it to count: write '{word}:'")]
+    #[error("'{word}' needs a colon after it: write '{word}:'")]
     MissingColon { word: String },
     /// The id of a set of options lacks its colon.
     #[error("'{word}' is read as the id of the set; write '{word}:', or crmsh reads a name without a value")]
     IdWithoutColon { word: String },
-    #[error("'{shown}' is no command; if it belongs to the command before, that line needs a backslash at its end", shown = shown(word))]
+    #[error("'{shown}' is not a command; if it belongs to the command before, that line needs a backslash at its end", shown = shown(word))]
     MissingBackslash { word: String },
     #[error("a shell gives '{letter}' a meaning here; write one command on each line, with plain values or between apostrophes")]
     ShellSyntax { letter: char },
@@ -192,7 +192,7 @@ pub enum Problem {
     NoOptionValue { name: String },
     #[error("there is no operation '{name}'{}", suggestion(nearest.as_deref()))]
     UnknownOperation { name: String, nearest: Option<String> },
-    #[error("a comment needs a line of its own; '#' means nothing behind a command")]
+    #[error("a comment needs a line of its own; '#' has no special meaning after a command")]
     CommentBehindCommand,
     #[error("a rule has either 'and' or 'or', not both; use two rules")]
     MixedRule,
@@ -218,7 +218,7 @@ pub enum Problem {
     AttributeWithoutType,
     #[error("a comment can't have two dashes side by side or a dash at its end, because the configuration is saved as XML")]
     DashesInComment,
-    #[error("this is no XML element: {message}")]
+    #[error("this is not an XML element: {message}")]
     NotXml { message: String },
     #[error("{reason}")]
     Unstorable { reason: String },
@@ -228,7 +228,7 @@ pub enum Problem {
     InvalidId { id: String },
     #[error("'{id}' is given twice; the first time in line {first_line}")]
     Duplicate { id: String, first_line: u32 },
-    #[error("there is '{id}' already; change it with 'set' or 'edit'")]
+    #[error("'{id}' already exists; change it with 'set' or 'edit'")]
     Exists { id: String },
     #[error("'{id}' is a member twice")]
     DuplicateMember { id: String },
@@ -252,7 +252,7 @@ pub enum Problem {
     UnknownAttribute { element: String, attribute: String },
     #[error("{attribute} can't be '{value}'; use {}", known.join(", "))]
     InvalidValue { attribute: String, value: String, known: Vec<&'static str> },
-    #[error("'{score}' is no score; write a number, 'inf' or '-inf'")]
+    #[error("'{score}' is not a score; write a number, 'inf' or '-inf'")]
     InvalidScore { score: String },
     #[error("the password is hidden here; write the real one")]
     HiddenPassword,
@@ -262,7 +262,7 @@ pub enum Problem {
     EmptyContainer,
     #[error("'user' is for old schemas; write 'acl_target ID ROLE', and the rights into a 'role'")]
     OldUser,
-    #[error("'{word}' has no value, so it counts as a name; did you mean '{keyword}'?")]
+    #[error("'{word}' has no value, so it is read as a name; did you mean '{keyword}'?")]
     SuspiciousName { word: String, keyword: String },
     #[error("this is a parameter called 'description'; the description of a resource stands before its parameters")]
     LateDescription,

@@ -20,18 +20,21 @@ fn messages_name_the_mistake_and_the_remedy() {
     let mut wrong = Vec::new();
     for (line, expected) in [
         ("primitve x apache", "1: there is no command 'primitve'; did you mean 'primitive'?"),
-        ("params ip=1", "1: 'params' is no command; if it belongs to the command before, that line needs a backslash at its end"),
+        (
+            "params ip=1",
+            "1: 'params' is not a command; if it belongs to the command before, that line needs a backslash at its end",
+        ),
         ("commit force", "1: this is a command of the shell, not of the configuration: leave out 'commit'"),
-        ("location l web 100 alice", "16: '100' needs a colon behind it to count: write '100:'"),
-        ("location l web infinty: alice", "16: 'infinty' is no score; write a number, 'inf' or '-inf'"),
-        ("location l web rule 100 #uname eq alice", "21: '100' needs a colon behind it to count: write '100:'"),
+        ("location l web 100 alice", "16: '100' needs a colon after it: write '100:'"),
+        ("location l web infinty: alice", "16: 'infinty' is not a score; write a number, 'inf' or '-inf'"),
+        ("location l web rule 100 #uname eq alice", "21: '100' needs a colon after it: write '100:'"),
         ("location l web 100: alcie", "21: there is no node 'alcie'; did you mean 'alice'?"),
-        ("colocation c inf web db", "14: 'inf' needs a colon behind it to count: write 'inf:'"),
-        ("order o Mandatory web db", "9: 'Mandatory' needs a colon behind it to count: write 'Mandatory:'"),
+        ("colocation c inf web db", "14: 'inf' needs a colon after it: write 'inf:'"),
+        ("order o Mandatory web db", "9: 'Mandatory' needs a colon after it: write 'Mandatory:'"),
         ("order o web bd", "13: there is no resource 'bd'"),
         ("property fencing-enabled false", "10: 'fencing-enabled' has no value; write fencing-enabled=VALUE"),
         ("property fencing-enabled = false", "10: 'fencing-enabled' has no value; write fencing-enabled=VALUE"),
-        ("primitive x apache port = 80", "25: '=' has a blank beside the equals sign; write name=value"),
+        ("primitive x apache port = 80", "25: '=' has a space beside the equals sign; write name=value"),
         ("primitive x apache op moniter interval=10s", "23: there is no operation 'moniter'; did you mean 'monitor'?"),
         (
             "primitive x apache op monitor timeout=10s",
@@ -47,7 +50,10 @@ fn messages_name_the_mistake_and_the_remedy() {
         ),
         ("primitive web nginx", "1: 'web' is given twice; the first time in line 2"),
         ("group g web db web", "16: 'web' is a member twice"),
-        ("primitive x apache port=80 # here", "28: a comment needs a line of its own; '#' means nothing behind a command"),
+        (
+            "primitive x apache port=80 # here",
+            "28: a comment needs a line of its own; '#' has no special meaning after a command",
+        ),
         ("clone c web:1", "9: there is no resource 'web:1'"),
     ] {
         let found = messages(line);

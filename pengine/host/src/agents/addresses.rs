@@ -26,11 +26,11 @@ pub(super) fn conflict<'c>(service: ElementRef<'_>, all: impl Iterator<Item = El
 #[must_use]
 pub fn mistake(service: ElementRef<'_>) -> Option<String> {
     let text = address(service).filter(|text| *text != pengine::agent::STORED_SECRET)?;
-    let Ok(own) = text.parse::<IpAddr>() else { return Some(format!("'{text}' is no address, such as 192.0.2.10")) };
+    let Ok(own) = text.parse::<IpAddr>() else { return Some(format!("'{text}' is not a valid IP address")) };
     let (mask, bits) =
         (parameter(service, "cidr_netmask").filter(|mask| !mask.is_empty())?, if own.is_ipv4() { 32 } else { 128 });
     let is_mask = mask.parse::<u8>().is_ok_and(|length| length <= bits) || own.is_ipv4() && mask.parse::<Ipv4Addr>().is_ok();
-    (!is_mask).then(|| format!("'{mask}' is no netmask, which is a number up to {bits}"))
+    (!is_mask).then(|| format!("'{mask}' is not a valid netmask. Use a number up to {bits}"))
 }
 
 /// Why a service must not be in a clone, if it is an address.
@@ -84,7 +84,7 @@ mod tests {
             [
                 "a: b has the address 192.0.2.1 already",
                 "b: a has the address 192.0.2.1 already",
-                "c: 'banana' is no address, such as 192.0.2.10",
+                "c: 'banana' is not a valid IP address",
                 "e: f uses the board 192.0.2.3 already, and each node has its own",
                 "f: e uses the board 192.0.2.3 already, and each node has its own",
             ]

@@ -23,7 +23,7 @@ pub enum SecretError {
     Unreadable(PathBuf, io::Error),
     #[error("{0} can be read by others: it must belong to root or to the daemon's user, and have the mode 600")]
     Exposed(PathBuf),
-    #[error("{0} does not fit to its hash in {1}: it was changed, or damaged")]
+    #[error("{0} does not match its hash in {1}: it was changed, or damaged")]
     Changed(PathBuf, PathBuf),
 }
 

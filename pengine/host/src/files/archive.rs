@@ -130,8 +130,9 @@ fn refuse_beyond(bytes: u64, mib: u64, subject: &str) -> io::Result<()> {
     if bytes <= mib << 20 {
         return Ok(());
     }
-    let reason =
-        format!("{subject} more than {mib} MiB when unpacked; if that is right, unpack it with 'tar -xf', and name the folder");
+    let reason = format!(
+        "{subject} more than {mib} MiB when unpacked; if that is right, unpack it with 'tar -xf', and name the directory"
+    );
     Err(io::Error::new(ErrorKind::FileTooLarge, reason))
 }
 
@@ -150,8 +151,8 @@ fn open<'r>(stream: &'r mut dyn Read) -> io::Result<impl Read + 'r> {
     let (start, whole) = peek(unpacked)?;
     match archive(&start) {
         Some(TAR) => Ok(whole),
-        Some(other) => Err(io::Error::other(format!("this is a {other} archive; unpack it, and name the folder"))),
-        None => Err(io::Error::other("this is no tar archive, neither plain nor packed with gzip, bzip2 or xz")),
+        Some(other) => Err(io::Error::other(format!("this is a {other} archive; unpack it, and name the directory"))),
+        None => Err(io::Error::other("this is not a tar archive, neither plain nor packed with gzip, bzip2 or xz")),
     }
 }
 

@@ -17,7 +17,7 @@ pub enum ReadError {
         similar: String,
     },
     /// The path leads to a folder.
-    #[error("this is a folder; name a file in it")]
+    #[error("this is a directory; name a file in it")]
     Folder,
     /// There is nothing in the file, or only white space.
     #[error("this is empty")]

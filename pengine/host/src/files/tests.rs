@@ -109,7 +109,7 @@ fn files_of_other_kinds_are_named() {
 #[test]
 fn a_wrong_path_is_explained() {
     let folder = tempfile::tempdir().unwrap();
-    assert_eq!(read(folder.path()).unwrap_err().to_string(), "this is a folder; name a file in it");
+    assert_eq!(read(folder.path()).unwrap_err().to_string(), "this is a directory; name a file in it");
     let path = folder.path().join("pe-input-7.bz2");
     std::fs::write(&path, "").unwrap();
     for wrong in ["pe-input-7", "pe-input-7.gz"] {

@@ -53,7 +53,7 @@ fn wait(child: Child, time_limit: Duration) -> io::Result<Output> {
         Err(RecvTimeoutError::Timeout | RecvTimeoutError::Disconnected) => {
             // It may have ended just now.
             let _ = kill_process_group(group, Signal::KILL);
-            Err(io::Error::new(io::ErrorKind::TimedOut, format!("it doesn't end within {} seconds", time_limit.as_secs())))
+            Err(io::Error::new(io::ErrorKind::TimedOut, format!("it didn't finish within {} seconds", time_limit.as_secs())))
         }
     }
 }

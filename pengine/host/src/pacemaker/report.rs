@@ -47,7 +47,7 @@ impl Archived {
         }
         let reason = format!(
             "the inputs of this archive have more than {LARGEST_RATIO} times its size when unpacked; if that is right, unpack it with \
-             'tar -xf', and name the folder"
+             'tar -xf', and name the directory"
         );
         Err(io::Error::new(io::ErrorKind::FileTooLarge, reason).into())
     }

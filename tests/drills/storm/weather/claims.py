@@ -58,7 +58,7 @@ class Claims:
             yield found[0], was_away(found[1])
         for found in re.finditer(r"(n\d) was fenced", line):
             yield found[0], saw(".*", "fence", f".* {found[1]}")
-        for found in re.finditer(r"somebody has asked to fence (n\d)", line):
+        for found in re.finditer(r"an administrator has asked to fence (n\d)", line):
             yield found[0], saw(found[1], "fault", "fencing.*")
         for found in re.finditer(r"erased, as by a refresh|requested (cleanup|refresh)", line):
             yield found[0], ran("crm_resource --(?:cleanup|refresh)")

@@ -47,12 +47,12 @@ fn of_agent(resource: ElementRef<'_>) -> Tests {
     [
         (format!("there is no unit {name}"), format!("{} | grep -qx loaded", property("LoadState"))),
         (
-            format!("{name} starts at boot, behind the cluster's back; run 'systemctl disable {name}'"),
+            format!("{name} starts at boot, outside the cluster's control; run 'systemctl disable {name}'"),
             format!("! {} | grep -qx enabled", property("UnitFileState")),
         ),
         (
             format!(
-                "{name} has After=pengined.service, so at a shutdown systemd stops it behind the cluster's back; remove that line"
+                "{name} has After=pengined.service, so at a shutdown systemd stops it outside the cluster's control; remove that line"
             ),
             format!("! {} | grep -qwF pengined.service", property("After")),
         ),

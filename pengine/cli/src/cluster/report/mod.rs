@@ -11,10 +11,10 @@ use pengine::agent::SecretNames;
 use pengine_host::files::{Durability, NewFile};
 
 use self::bundle::{Bundle, CIB};
-use super::super::history::time;
 use super::super::live::other_inputs::other_inputs;
 use super::super::output::print_message;
 use super::super::socket::SocketArg;
+use super::super::time;
 use super::super::{CommandError, real_now, status};
 use super::machine::{Machine, Member};
 use super::remote_nodes::addresses;

@@ -1,7 +1,7 @@
 //! The words that can follow in a command of the configuration language.
 
 use pengine::agent::{AgentClass, AgentMetadata, ValueType};
-use pengine::cib::option_names;
+use pengine::cib::{CLONE_ATTRIBUTES, META_ATTRIBUTES, option_names};
 use pengine_host::agents::AgentCatalog;
 
 use super::place::Place;
@@ -53,6 +53,17 @@ pub(super) fn next_words(done: &[String], current: &str, place: &Place) -> Vec<S
         ("op_defaults", _) => owned(OPERATION),
         _ => Vec::new(),
     }
+}
+
+/// The meta-attributes of all kinds of resources.
+pub(super) fn meta_names() -> Vec<String> {
+    META_ATTRIBUTES.iter().chain(CLONE_ATTRIBUTES).map(|attribute| attribute.name.to_owned()).collect()
+}
+
+/// The parameters that the agent of a configured primitive has.
+pub(super) fn parameter_names(resource: &str, place: &Place) -> Vec<String> {
+    let agent = place.agent_of(resource).and_then(|agent| metadata(&[resource.to_owned(), agent]));
+    agent.into_iter().flat_map(|agent| agent.parameters).map(|parameter| parameter.name).collect()
 }
 
 fn without(mut words: Vec<String>, given: &[String]) -> Vec<String> {

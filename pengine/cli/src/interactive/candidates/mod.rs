@@ -134,12 +134,24 @@ fn add_candidates(program: Command, typed: &Arc<Typed>) -> Command {
 
 /// Adds the candidates for an argument. `group` is the main command.
 fn with_candidates(group: &str, arg: Arg, typed: &Arc<Typed>) -> Arg {
-    if !arg.is_positional() {
-        return if typed.current.starts_with('-') { arg } else { arg.hide(true) };
-    }
+    let arg = if arg.is_positional() || typed.current.starts_with('-') { arg } else { arg.hide(true) };
     let offer: fn(&Typed) -> Vec<String> = match (group, arg.get_id().as_str()) {
-        ("node" | "resource", "node") => |typed| typed.place.nodes(),
-        ("resource", "resource" | "resources" | "ids") => |typed| typed.place.resources(),
+        ("node" | "resource" | "explain" | "history", "node" | "named_node") => |typed| typed.place.nodes(),
+        ("resource" | "history", "resource" | "resources" | "ids") => |typed| typed.place.resources(),
+        ("explain", "resource") => |typed| [typed.place.resources(), typed.place.nodes()].concat(),
+        ("resource", "name") => |typed| match typed.done.as_slice() {
+            [.., list, resource] if list == "param" => language::parameter_names(resource, &typed.place),
+            _ => language::meta_names(),
+        },
+        ("resource", "words") => |typed| match typed.done.iter().position(|word| word == "create") {
+            Some(at) => {
+                let words = ["primitive".to_owned()].into_iter().chain(typed.done.iter().skip(at + 1).cloned());
+                language::next_words(&words.collect::<Vec<_>>(), &typed.current, &typed.place)
+            }
+            None => [typed.place.resources(), vec!["on".to_owned(), "off".to_owned()]].concat(),
+        },
+        ("property", "words") => |typed| language::next_words(&["property".to_owned()], &typed.current, &typed.place),
+        ("ticket", "ticket") => |typed| typed.place.tickets(),
         ("configure", "ids" | "old" | "path") => |typed| typed.place.ids(),
         ("configure", "words") => |typed| {
             let start = typed.done.iter().position(|word| word == "configure").map_or(0, |at| at + 1);

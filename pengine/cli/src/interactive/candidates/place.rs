@@ -52,6 +52,21 @@ impl Place {
         self.collect("resources", |element| element.id().filter(|_| names.contains(&element.name())))
     }
 
+    /// The tickets that resources need.
+    pub fn tickets(&self) -> Vec<String> {
+        let mut tickets = self.collect("constraints", |element| element.attr("ticket"));
+        tickets.sort_unstable();
+        tickets.dedup();
+        tickets
+    }
+
+    /// The agent of a primitive, as `class:provider:type`.
+    pub fn agent_of(&self, id: &str) -> Option<String> {
+        let cib = self.read()?;
+        let primitive = cib.section("resources")?.descendants().find(|element| element.id() == Some(id))?;
+        Some(["class", "provider", "type"].into_iter().filter_map(|part| primitive.attr(part)).collect::<Vec<_>>().join(":"))
+    }
+
     /// The ids of templates.
     pub fn templates(&self) -> Vec<String> {
         self.collect("resources", |element| element.id().filter(|_| element.name() == "template"))

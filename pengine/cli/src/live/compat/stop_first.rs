@@ -100,7 +100,7 @@ pub(in super::super) fn stop_removed(
 /// Says why the change can't go on after the wait, if so. `left` are the resources that still run.
 fn why_not_stopped(left: &[String], trouble: Option<String>, deadline: Option<Instant>) -> Option<String> {
     if left.is_empty() {
-        return trouble.map(|trouble| format!("nothing was removed, because the stop did not end well: {trouble}"));
+        return trouble.map(|trouble| format!("nothing was removed, because the stop did not succeed: {trouble}"));
     }
     let left = left.join(", ");
     Some(if deadline.is_some_and(|deadline| deadline <= Instant::now()) {

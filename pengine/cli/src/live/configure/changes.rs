@@ -132,7 +132,7 @@ impl ShowArgs {
         if unknown.is_empty() {
             return Ok(());
         }
-        Err(CommandError::new(status::CANNOT_CREATE, format_args!("there is nothing called {}", unknown.join(", "))))
+        Err(CommandError::new(status::CANNOT_CREATE, format_args!("there is no element with the id {}", unknown.join(", "))))
     }
 }
 

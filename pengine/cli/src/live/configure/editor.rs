@@ -34,7 +34,7 @@ pub(super) fn edit(document: &Document<'_>, ids: &[String], args: &EditArgs) -> 
     let ids_or_all = Some(ids).filter(|ids| !ids.is_empty());
     let before = write(&cib, &WriteOptions { ids: ids_or_all, ..WriteOptions::default() });
     if before.is_empty() && !ids.is_empty() {
-        return Err(CommandError::new(status::CANNOT_CREATE, format_args!("there is nothing called {}", ids.join(", "))));
+        return Err(CommandError::new(status::CANNOT_CREATE, format_args!("there is no element with the id {}", ids.join(", "))));
     }
     let draft = new_draft(&before).map_err(failed)?;
     let mode = if ids.is_empty() { LoadMode::Push } else { LoadMode::Update };

@@ -48,7 +48,7 @@ impl ModgroupArgs {
         let (Self { group: name, member, .. }, resources) = (self, cib.section_mut("resources"));
         let group =
             element(cib, name).filter(|found| found.name() == "group").ok_or_else(|| format!("there is no group '{name}'"))?;
-        let in_group = |id: &String| primitive_in(group, id).ok_or_else(|| format!("'{id}' is no member of {name}"));
+        let in_group = |id: &String| primitive_in(group, id).ok_or_else(|| format!("'{id}' is not a member of {name}"));
         let (moved, parent, next) = match self.task {
             Task::Remove if in_group(member).is_ok() && group.children_named("primitive").count() == 1 => {
                 return Err(format!("{member} is the last member of {name}; 'delete {name}' removes the group, and leaves it"));

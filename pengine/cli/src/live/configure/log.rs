@@ -16,6 +16,9 @@ use super::super::change::confirm;
 use super::super::table::{plain, table};
 use super::EditArgs;
 use super::document::Document;
+use crate::live::format_time;
+use crate::live::palette::Palette;
+use crate::output::wants_colour_on_stderr;
 
 #[derive(Debug, Args)]
 pub(super) struct UndoArgs {
@@ -53,7 +56,7 @@ pub(super) fn log(daemon: &Daemon) -> Result<(), CommandError> {
     let row = |entry: &Entry| {
         [
             plain(entry.number.to_string()),
-            or_dash(&entry.time),
+            or_dash(&entry.seconds.map(format_time).or_else(|| entry.time.clone())),
             or_dash(&entry.user),
             or_dash(&entry.program),
             plain(entry.summary()),
@@ -91,7 +94,7 @@ impl UndoArgs {
             && !self.edit.change.is_forced()
         {
             let reason = format_args!(
-                "nothing was changed, because {later}; undo that one first, or see with --force --dry-run what would come of it"
+                "nothing was changed, because {later}; undo that change first, or try --force --dry-run to see the result"
             );
             return Err(CommandError::new(exit_status::FAILED, reason));
         }
@@ -104,7 +107,7 @@ impl UndoArgs {
         ));
         if !self.edit.change.is_dry_run() {
             let plan = self.edit.change.plan(daemon, &super::document::replacement(&undone, version).into())?;
-            print_stderr(&plan.forecast.as_ref().map_or(plan.plan, pengine_controller::core::forecast_text));
+            print_stderr(&plan.text(Palette { coloured: wants_colour_on_stderr() }));
             confirm("Take it back?", self.yes)?;
         }
         document.save(&undone, version, &self.edit, &[])

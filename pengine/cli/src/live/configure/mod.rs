@@ -18,6 +18,7 @@ use pengine_host::agents::AgentCatalog;
 
 use super::super::CommandError;
 use super::change::ChangeArgs;
+use super::pair::required_pair;
 use super::preview::Refuses;
 use super::{CommonArgs, Daemon};
 use changes::{change, load_text, save};
@@ -79,9 +80,11 @@ enum ConfigureCommand {
         /// The number of the change in 'log' [default: the last one that a user has made]
         number: Option<u32>,
     },
-    /// Take a change back, after showing the plan for that
+    /// Undo a change, after showing its plan
     Undo(log::UndoArgs),
-    /// Give something another id
+    /// Find mistakes in the configuration, as 'pengine check' does
+    Verify,
+    /// Change the id of a resource or another element
     Rename {
         /// The present id
         old: String,
@@ -96,11 +99,11 @@ enum ConfigureCommand {
         path: String,
         /// The new value
         #[arg(allow_hyphen_values = true)]
-        value: String,
+        value: Option<String>,
         #[command(flatten)]
         edit: EditArgs,
     },
-    /// Remove a value, so that the default counts: 'unset web.port', 'unset cib-bootstrap-options.batch-limit'
+    /// Remove a value, so that the default applies: 'unset web.port', 'unset cib-bootstrap-options.batch-limit'
     Unset {
         /// The id and the name of the attribute, with a dot between them
         path: String,
@@ -125,12 +128,12 @@ enum ConfigureCommand {
     Bundle(WordArgs),
     /// Add a monitor to a resource
     Monitor(WordArgs),
-    /// Say on which nodes a resource should run
+    /// Add a location constraint: on which nodes a resource should run
     Location(WordArgs),
-    /// Say which resources should run on the same node
+    /// Add a colocation constraint: which resources should run on the same node
     #[command(alias = "collocation")]
     Colocation(WordArgs),
-    /// Say which resource starts first
+    /// Add an ordering constraint: which resource starts first
     Order(WordArgs),
     /// Make a resource depend on a ticket
     #[command(name = "rsc_ticket")]
@@ -145,12 +148,12 @@ enum ConfigureCommand {
     OperationDefaults(WordArgs),
     /// Set attributes of a node
     Node(WordArgs),
-    /// Say which devices fence a node, and in which order
+    /// Set fencing levels: which devices fence a node, and in which order
     #[command(name = "fencing_topology", alias = "fencing-topology")]
     FencingTopology(WordArgs),
     /// Give several resources a common name
     Tag(WordArgs),
-    /// Add a program that is told about events
+    /// Add an alert: a program that is called for events
     Alert(WordArgs),
     /// Add rights that users can have
     Role(WordArgs),
@@ -160,7 +163,7 @@ enum ConfigureCommand {
     /// Give a group of users roles
     #[command(name = "acl_group")]
     AclGroup(WordArgs),
-    /// Add an XML element, for what the language has no words
+    /// Add an XML element that the language can't express
     Xml(WordArgs),
 }
 
@@ -250,6 +253,11 @@ impl EditArgs {
 }
 
 impl ConfigureArgs {
+    /// For `verify`, which `pengine check` carries out: the file, if there is one.
+    pub(super) fn file_to_verify(&self) -> Option<Option<&PathBuf>> {
+        matches!(self.command, ConfigureCommand::Verify).then_some(self.xml_file.as_ref())
+    }
+
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         let document = Document::new(self.xml_file.as_deref(), daemon);
         let (word, args) = match &self.command {
@@ -267,7 +275,10 @@ impl ConfigureArgs {
             ConfigureCommand::Rename { old, new, edit } => {
                 return change(&document, edit, std::slice::from_ref(old), |cib| rename(cib, old, new));
             }
+            // `LiveCommand::as_check` has passed it on.
+            ConfigureCommand::Verify => return Ok(()),
             ConfigureCommand::Set { path, value, edit } => {
+                let (path, value) = required_pair(path, value.as_deref())?;
                 return change(&document, edit, &ids_in(path), |cib| set_value(cib, path, Some(value)));
             }
             ConfigureCommand::Unset { path, edit } => {

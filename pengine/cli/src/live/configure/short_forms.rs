@@ -2,10 +2,11 @@
 
 use clap::Args;
 use pengine::cib::edit::OPTIONS_SET;
-use pengine::crm_language::{LoadMode, WriteOptions, set_value, value, write};
+use pengine::crm_language::{LoadMode, WriteOptions, quote_word, set_value, value, write};
 use serde_json::json;
 
 use super::super::super::{CommandError, status};
+use super::super::pair::pair;
 use super::super::{CommonArgs, Daemon, selection};
 use super::document::Document;
 use super::{COMMAND, EditArgs, WordArgs, change, load_text};
@@ -36,7 +37,7 @@ pub(in super::super) struct ValueArgs {
     /// The new value; without it, the present one is shown
     #[arg(allow_hyphen_values = true)]
     value: Option<String>,
-    /// Remove the attribute, so that its default counts again
+    /// Remove the attribute, so that its default applies again
     #[arg(long, conflicts_with = "value")]
     delete: bool,
     #[command(flatten)]
@@ -83,6 +84,10 @@ impl PropertyArgs {
                 let text = write(&cib, &WriteOptions { ids: Some(&ids), hides_passwords: true, dialect: None });
                 daemon.show(|_| text.clone(), &json!({ "text": text }))
             }
+            [name, value] if !name.contains('=') && !value.contains('=') && !name.ends_with(':') => {
+                let text = format!("property {}", quote_word(&format!("{name}={value}")));
+                load_text(&document, &text, COMMAND, LoadMode::Add, &self.command.edit)
+            }
             _ => load_text(&document, &self.command.text("property"), COMMAND, LoadMode::Add, &self.command.edit),
         }
     }
@@ -92,9 +97,7 @@ impl ValueArgs {
     /// Shows or changes a value. `list` is `params` or `meta`.
     pub(in super::super) fn run(&self, daemon: &Daemon, list: &str) -> Result<(), CommandError> {
         let document = Document::Cluster(daemon);
-        // People also write NAME=VALUE.
-        let joined = self.name.split_once('=').filter(|_| self.value.is_none());
-        let (name, value) = joined.map_or((self.name.as_str(), self.value.as_deref()), |(name, value)| (name, Some(value)));
+        let (name, value) = pair(&self.name, self.value.as_deref());
         let path = format!("{}.{list}.{name}", self.resource);
         if value.is_none() && !self.delete {
             return show(daemon, &document, &path, name);

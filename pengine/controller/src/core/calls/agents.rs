@@ -73,7 +73,7 @@ pub(super) fn set_matching_attributes(
 }
 
 fn matching_attributes(context: &Context, node: &str, pattern: &str, lifetime: Lifetime) -> Result<BTreeSet<String>, Refusal> {
-    let invalid = |error| Refusal::Invalid { reason: format!("'{pattern}' is no regular expression: {error}") };
+    let invalid = |error| Refusal::Invalid { reason: format!("'{pattern}' is not a valid regular expression: {error}") };
     let pattern = Regex::new(pattern).map_err(invalid)?;
     let names: Vec<&str> = match lifetime {
         Lifetime::Reboot => attribute_names(context, node).collect(),

@@ -160,7 +160,7 @@ fn are_managed(context: &Context, resource: &str, primitives: &[String]) -> Resu
 /// Fails if no node can be fenced.
 fn may_fence(context: &Context) -> Result<(), Refusal> {
     let reason = if context.document.is_off(ClusterOption::FencingEnabled) {
-        "no node is fenced: fencing is switched off in the configuration (fencing-enabled)"
+        "no node is fenced: fencing is disabled in the configuration (fencing-enabled)"
     } else if !context.members.online().quorum {
         "no node is fenced without quorum"
     } else {

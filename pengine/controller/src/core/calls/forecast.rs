@@ -45,7 +45,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         assumptions.push("each action succeeds, and nothing else happens meanwhile".to_owned());
     }
     if !rehearsal.has_come_to_rest() && !rehearsal.core.fencer.has_failures() {
-        assumptions.push("the list of actions has an end, but the cluster would keep repeating some of them".to_owned());
+        assumptions.push("the list of actions is cut off here. The cluster would keep repeating some of them".to_owned());
     }
     let (before, after) = (core.context.document.cib(), rehearsal.core.document().cib());
     let settings = core.context.engine_settings();
@@ -153,7 +153,11 @@ fn probe_assumptions(context: &Context, rehearsal: &Rehearsal, before: &Configur
     let running = rehearsal.running();
     let new = rehearsal.probed.keys().map(|(primitive, _)| primitive.as_str());
     let new: BTreeSet<&str> = new.filter(|primitive| !known.contains(primitive) && running.contains(primitive)).collect();
-    found.chain((!new.is_empty()).then(|| format!("nothing has started {} already", short_list(new.into_iter())))).collect()
+    found
+        .chain(
+            (!new.is_empty()).then(|| format!("nothing outside the cluster has already started {}", short_list(new.into_iter()))),
+        )
+        .collect()
 }
 
 /// The promotion scores of the primitives that some actions concern. Their agents may change these at any time.

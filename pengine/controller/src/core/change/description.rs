@@ -32,7 +32,7 @@ fn of_node(change: &NodeChange) -> &'static str {
         NodeChange::Maintenance { on: true } => "maintenance",
         NodeChange::Maintenance { on: false } => "end of maintenance",
         NodeChange::Fence => "fencing",
-        NodeChange::ConfirmOff => "the confirmation of the power-off",
+        NodeChange::ConfirmOff => "the confirmed power-off",
         NodeChange::Attribute { .. } => "an attribute",
     }
 }
@@ -56,7 +56,7 @@ fn of_resource(change: &ResourceChange) -> &'static str {
         ResourceChange::Restart => "restart",
         ResourceChange::Move { .. } => "move",
         ResourceChange::Ban { .. } => "ban",
-        ResourceChange::Clear { .. } => "end of moves and bans",
+        ResourceChange::Clear { .. } => "clearing of moves and bans",
         ResourceChange::Cleanup { .. } => "cleanup",
         ResourceChange::Manage => "end of unmanaged mode",
         ResourceChange::Unmanage => "unmanaged mode",

@@ -27,7 +27,7 @@ const REFERENCES: [&str; 3] = ["role", "resource_ref", "obj_ref"];
 
 /// Parses the document that will replace the present one.
 pub(super) fn replacement(xml: &str) -> Result<Cib, Refusal> {
-    parse_noting_schema(xml).map_err(|error| invalid(format!("that is no configuration: {error}")))
+    parse_noting_schema(xml).map_err(|error| invalid(format!("the configuration is not valid: {error}")))
 }
 
 fn invalid(reason: String) -> Refusal {
@@ -38,7 +38,7 @@ fn invalid(reason: String) -> Refusal {
 pub(super) fn apply(editor: &mut Editor<'_>, xml: &str) -> Result<(), Refusal> {
     // The parser needs a whole document. The element around the patch changes only the column in errors.
     let wrapped = Cib::parse(format!("<cib validate-with=\"none\">{xml}</cib>"));
-    let patch = wrapped.map_err(|error| invalid(format!("that is no patch: {error}")))?;
+    let patch = wrapped.map_err(|error| invalid(format!("the patch is not valid: {error}")))?;
     // `modify` calls itself for each level.
     check_element(patch.root()).map_err(|problem| invalid(problem.to_string()))?;
     let mut steps: Vec<ElementRef<'_>> = Vec::new();
@@ -90,7 +90,7 @@ fn place(editor: &mut Editor<'_>, parent: &str) -> Result<ElementId, Refusal> {
 fn create(editor: &mut Editor<'_>, parent: ElementId, element: ElementRef<'_>) -> Result<(), Refusal> {
     for id in element.descendants().filter(|new| !REFERENCES.contains(&new.name())).filter_map(ElementRef::id) {
         if editor.configuration().any(|at| at.id() == Some(id) && !REFERENCES.contains(&at.name())) {
-            return Err(invalid(format!("there is an element with the id '{id}' already; modify it, or choose another id")));
+            return Err(invalid(format!("an element with the id '{id}' already exists; modify it, or choose another id")));
         }
     }
     editor.tree().add_copy(Some(parent), element);

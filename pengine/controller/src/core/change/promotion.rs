@@ -46,8 +46,7 @@ pub(super) fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str, now: i
         return Ok(());
     }
     let reason = format!(
-        "nothing was changed, because {resource} has no promotion score on {node}, or a negative one; its data may be old. --force promotes \
-         it all the same"
+        "nothing was changed, because {resource} has no promotion score on {node}, or a negative one; its data may be old. --force promotes it anyway"
     );
     Err(Refusal::Invalid { reason })
 }

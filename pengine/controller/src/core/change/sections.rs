@@ -84,7 +84,7 @@ fn mistakes(cib: &Cib) -> Vec<String> {
                 let (child, parent, allowed) = (tag(child), tag(parent), allowed.join(", "));
                 found.push(format!("{child} can't be in {parent}, and the cluster would ignore it; use one of: {allowed}"));
             } else if has_sections && child.name() != "status" && !seen.insert(child.name()) {
-                found.push(format!("{} is there twice, and the cluster would ignore one; join them", tag(child)));
+                found.push(format!("{} appears twice, and the cluster would ignore one of them. Merge them", tag(child)));
             } else {
                 parents.push(child);
             }

@@ -477,7 +477,7 @@ fn what_changed(change: &ConfigurationChange) -> String {
     match change {
         ConfigurationChange::Command(change) => change::describe(change),
         ConfigurationChange::Move(wish, _) => change::describe(&wish.command()),
-        ConfigurationChange::Agent(_) | ConfigurationChange::AgentCommand(_) => "an attribute, by an agent".to_owned(),
+        ConfigurationChange::Agent(_) | ConfigurationChange::AgentCommand(_) => "a change of a node attribute".to_owned(),
         ConfigurationChange::ReconcileNodes => "members".to_owned(),
         ConfigurationChange::StartState { node, .. } => format!("the start state of {node}"),
     }

@@ -41,7 +41,7 @@ impl fmt::Display for Unstoppable {
         };
         write!(
             out,
-            "nothing was removed, because this still runs and is {state}: {}; {remedy}, or see with --force --dry-run what a forced \
+            "nothing was removed, because these resources still run and are {state}: {}; {remedy}, or see with --force --dry-run what a forced \
              change would do",
             short_list(self.primitives.iter().map(String::as_str))
         )
@@ -82,8 +82,7 @@ impl fmt::Display for StuckRemoval {
         match (self.trouble, &self.aftermath) {
             (Trouble::StillRunning, Aftermath::Kept) => write!(
                 out,
-                "{names} did not stop, so the change is not made; what it removes is still configured, and told to stop; the status \
-                 may say why; to remove it anyway, make the change again from the present configuration"
+                "{names} did not stop, so the change is not made; what it removes is still configured, with target-role=Stopped. 'pengine status' may say why. To remove it anyway, make the change again from the present configuration"
             ),
             (Trouble::StillRunning, _) => write!(
                 out,

@@ -94,6 +94,6 @@ impl DecisionTimer {
         if self.requested.as_ref().is_some_and(|(at, _)| *at <= now.monotonic_ms) {
             return self.requested.take().map(|(_, cause)| cause);
         }
-        self.check.take_if(|(at, _)| *at <= now.monotonic_ms).map(|_| "the last decision was long ago".to_owned())
+        self.check.take_if(|(at, _)| *at <= now.monotonic_ms).map(|_| "the periodic recheck is due".to_owned())
     }
 }

@@ -107,7 +107,7 @@ impl Executor {
         match input {
             ExecutorInput::Interrupt { cause } => self.interrupt(context, &cause),
             ExecutorInput::Abort { cause } => drop(self.transitions.abort(&cause)),
-            ExecutorInput::Halt => self.transitions.halt("the daemon is to end"),
+            ExecutorInput::Halt => self.transitions.halt("the daemon is shutting down"),
             ExecutorInput::DecideAfter { delay_ms, cause } => self.timer.request(context.now, delay_ms, &cause),
             ExecutorInput::DecideNotBefore(moment_ms) => self.timer.wait_until(moment_ms),
             ExecutorInput::ForgetRepetitions => self.backoff.reset(),

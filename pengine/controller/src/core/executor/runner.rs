@@ -343,7 +343,7 @@ mod tests {
 
         let mut halted = start(synapses, NONE);
         assert_eq!(all_that_can_begin(&mut halted), [0]);
-        halted.halt("the daemon is to end");
+        halted.halt("the daemon is shutting down");
         halted.end_action(0, true);
         assert!(halted.is_over());
     }

@@ -30,7 +30,7 @@ pub(super) fn look_at_leaving_nodes_after(context: &mut Context, fencer: &Fencer
     let is_progress = |step: &&PlanStep| step.verb != Verb::Notify || step.node().is_none_or(|node| !unfinished.contains(node));
     let leaving = runner.ended_steps().filter(is_progress).filter_map(working_node).find(|node| context.members.is_leaving(node));
     if let Some(node) = leaving.filter(|node| fencer.failures().all(|failed| failed.node != *node)) {
-        context.decide_after(0, &format!("{node} is to end"));
+        context.decide_after(0, &format!("{node} is shutting down"));
     }
 }
 
@@ -60,13 +60,13 @@ pub(super) fn allow_shutdowns_among(context: &mut Context, transitions: &Transit
         };
         if !held.is_empty() {
             context.warn_once(format!(
-                "{node} can't end while these services are not stopped: {}; see 'pengine status'",
+                "{node} can't shut down before these resources have stopped: {}; see 'pengine status'",
                 names(&held)
             ));
             continue;
         }
         if !left.is_empty() {
-            let text = format!("{node} ends without stopping these unmanaged services: {}", names(&left));
+            let text = format!("{node} shuts down without stopping these unmanaged resources: {}", names(&left));
             context.publish(Happening::Warning { text });
         }
         context.change_state(StateChange::ShutdownAllowed { node: node.clone() });

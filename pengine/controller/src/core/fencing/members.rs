@@ -83,7 +83,7 @@ impl Fencer {
                 Activity::Call { command, node } if !open.contains(&(command, node.clone())) => {
                     fencing.activity = Activity::Ready;
                     if let Some(Step::Check(id) | Step::Act(id, _)) = fencing.step().cloned() {
-                        fencing.fail_caller(&id, &node, format!("{node} was lost before it told the result"));
+                        fencing.fail_caller(&id, &node, format!("{node} was lost before it reported the result"));
                     }
                 }
                 Activity::Reset { .. } => {

@@ -268,7 +268,7 @@ impl Fencer {
 
     /// Ends a fencing that has lost its reason. The next decision shows whether it is still needed.
     fn call_off_fencing(&mut self, context: &mut Context, fencing: Fencing, reason: &str) {
-        let text = format!("{} is called off: {reason}", fencing.record.key());
+        let text = format!("{} is cancelled: {reason}", fencing.record.key());
         context.request_decision(&text);
         context.publish(Happening::Warning { text });
         self.end_fencing(context, fencing.record, &fencing.actions, Some(format!("called off: {reason}")));

@@ -9,7 +9,7 @@ use crate::core::context::Context;
 pub(in crate::core) fn may_be_fenced(context: &Context, node: &str) -> Result<(), Refusal> {
     match is_online_or_unclean(context, node) {
         (false, false) => {
-            let reason = format!("{node} is off, or has left the cluster in order: there is nothing to fence");
+            let reason = format!("{node} is off, or has shut down gracefully, so there is nothing to fence");
             Err(Refusal::Invalid { reason })
         }
         _ => Ok(()),
@@ -19,7 +19,7 @@ pub(in crate::core) fn may_be_fenced(context: &Context, node: &str) -> Result<()
 /// Fails if a node is online, so that it can't be off.
 pub(in crate::core) fn may_confirm_off(context: &Context, node: &str) -> Result<(), Refusal> {
     if is_online_or_unclean(context, node).0 {
-        let reason = format!("{node} is not off: it is part of the cluster just now");
+        let reason = format!("{node} is not off. It is an online member of the cluster");
         return Err(Refusal::Invalid { reason });
     }
     Ok(())

@@ -234,7 +234,7 @@ impl Fencing {
             Some(true) => self.pass_step(),
             Some(false) if self.needs_all_devices() => self.leave_out(device),
             Some(false) => {
-                let reason = format!("it does not know {}", self.record.target);
+                let reason = format!("it is not configured for {}", self.record.target);
                 self.failures.push(DeviceFailure { device: device.to_owned(), by: caller.to_owned(), reason });
                 self.attempts.pop_front();
             }

@@ -75,7 +75,9 @@ impl Fencer {
     pub(in crate::core) fn confirm_off(&mut self, context: &mut Context, node: &str, by: &Caller) {
         self.shut_out(context, node);
         context.journal.note_confirmation(node);
-        context.publish(Happening::Warning { text: format!("{node} counts as fenced: a person has made sure that it is off") });
+        context.publish(Happening::Warning {
+            text: format!("{node} is treated as fenced, because an administrator has confirmed that it is off"),
+        });
         let active = context.shared.fencing.active().iter();
         let needless = active.filter(|fencing| fencing.record.is_for(node) && !fencing.record.unfences() && !fencing.has_struck);
         for mut fencing in needless.cloned().collect::<Vec<_>>() {

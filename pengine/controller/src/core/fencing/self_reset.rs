@@ -148,8 +148,11 @@ pub(super) fn wait_for_reset(context: &mut Context, fencing: &mut Fencing, is_as
     match reset_time_ms(context, &fencing.record.target) {
         Err(reason) => fencing.give_up_attempt(WATCHDOG_DEVICE, reason),
         Ok(wait_ms) => {
-            let text =
-                format!("{} counts as fenced in {} s: its watchdog resets it", fencing.record.target, wait_ms.div_ceil(1000));
+            let text = format!(
+                "{} will be treated as fenced in {} s: its watchdog resets it",
+                fencing.record.target,
+                wait_ms.div_ceil(1000)
+            );
             context.publish(Happening::Warning { text });
             fencing.activity =
                 Activity::Reset { until: Deadline::after(wait_ms, &context.settings.run_id, context.now), is_asked };

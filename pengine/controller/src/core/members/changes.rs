@@ -85,7 +85,7 @@ pub(in crate::core) fn request_shutdown(context: &mut Context, node: String) {
     let value = Some(context.now.epoch_s.to_string());
     context.change_state(StateChange::Attribute { node: node.clone(), name: "shutdown".to_owned(), value });
     context.tell(ExecutorInput::ForgetRepetitions);
-    context.request_decision(&format!("{node} is to end"));
+    context.request_decision(&format!("{node} is shutting down"));
     // A remote node needs no leave: it may go when its connection has stopped.
     if !context.is_remote(&node) {
         context.members.leaving.insert(node);
@@ -115,7 +115,7 @@ fn reconcile_nodes(context: &mut Context) {
     for node in unlisted {
         if node_state(context.document.cib(), &node).is_none() {
             let text =
-                format!("node '{node}' of the configuration is not in corosync's list of nodes: it counts as switched off");
+                format!("node '{node}' of the configuration is not in corosync's list of nodes: it is treated as powered off");
             context.publish(Happening::Warning { text });
             context.change_state(StateChange::Fenced { node });
         }

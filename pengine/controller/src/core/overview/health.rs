@@ -46,6 +46,7 @@ impl Overview<'_> {
         let is_unfenced = self.context.settings.has_cluster && self.context.document.is_off(ClusterOption::FencingEnabled);
         let notes =
             unheeded_options(self.context.document.cib()).map(unheeded).chain(is_unfenced.then_some(IssueKind::FencingDisabled));
+        let notes = notes.chain(self.executor.is_probing(self.context).then_some(IssueKind::Probing));
         verdict.extend(notes.map(|what| Issue::note(what, None)).chain(self.recent_fencing()));
         verdict
     }
@@ -212,7 +213,8 @@ impl Overview<'_> {
         fenced.filter_map(move |record| {
             let at =
                 record.succeeded_at().filter(|at| self.context.now.epoch_s - at < RECENT_S && named.insert(&record.target))?;
-            let what = IssueKind::RecentFencing { node: record.target.clone(), at, is_confirmed: record.is_confirmed };
+            let offset_s = self.context.document.cib().zone_or_utc().offset_at(at);
+            let what = IssueKind::RecentFencing { node: record.target.clone(), at, offset_s, is_confirmed: record.is_confirmed };
             Some(Issue::note(what, Remedy::ShowHistory { node: record.target.clone() }))
         })
     }

@@ -44,20 +44,20 @@ impl Overview<'_> {
         let down = &verdict.down() | &failed_ones;
         let online = status.nodes.iter().filter(|node| node.online).count();
         let values = [
-            ("counter", "decisions_total", "How often it was decided what has to be done.", decisions),
+            ("counter", "decisions_total", "Runs of the scheduler.", decisions),
             ("counter", "transitions_total", "Transitions that ended.", transitions),
-            ("counter", "transitions_incomplete_total", "Transitions not carried out to their end.", incomplete),
+            ("counter", "transitions_incomplete_total", "Transitions that were aborted or could not be completed.", incomplete),
             ("counter", "actions_succeeded_total", "Actions that ended as expected.", succeeded),
             ("counter", "actions_failed_total", "Actions that failed.", failed),
             ("counter", "fenced_total", "Nodes that were fenced.", fenced),
-            ("gauge", "nodes_online", "Nodes that are there.", count(online)),
+            ("gauge", "nodes_online", "Nodes that are online.", count(online)),
             ("gauge", "resources_active", "Resources that are active.", count(active)),
             ("gauge", "resources_down", "Resources that should run, and run nowhere or have failed.", count(down.len())),
             ("gauge", "resources_unknown", "Resources on lost nodes that are not fenced yet.", count(unknown)),
-            ("gauge", "failures", "Failures that are not forgotten.", count(status.failures.len())),
+            ("gauge", "failures", "Failures that have not been cleaned up and have not expired.", count(status.failures.len())),
             ("gauge", "problems", "Problems that 'pengine status' names.", count(verdict.problems().count())),
             ("gauge", "notes", "Notes that 'pengine status' shows, such as a maintenance.", count(verdict.notes().count())),
-            ("gauge", "calls_running", "Calls of agents under way.", count(self.context.commands.iter().count())),
+            ("gauge", "calls_running", "Calls of agents that are in progress.", count(self.context.commands.iter().count())),
             ("gauge", "quorum", "Whether this partition has quorum.", u64::from(status.have_quorum)),
         ];
         values.map(|(kind, name, help, value)| metric(kind, name, help, value)).concat()

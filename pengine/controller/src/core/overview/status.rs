@@ -6,7 +6,7 @@ use pengine::report::{Chunk, Page, PendingState, StatusOptions};
 use pengine_control::{ClusterStatus, NodeStatus, ResourceStatus};
 
 use super::Overview;
-use crate::verdict::failures;
+use crate::verdict::{IssueKind, failures};
 
 impl Overview<'_> {
     pub(crate) fn status(&self) -> ClusterStatus {
@@ -52,9 +52,7 @@ impl Overview<'_> {
 
     /// A resource without a history is shown as stopped, though it may run.
     fn probing_note(&self) -> Option<String> {
-        self.executor
-            .is_probing(self.context)
-            .then(|| "The cluster is still probing, so a service that is shown as stopped may be running.\n\n".to_owned())
+        self.executor.is_probing(self.context).then(|| format!("Note: {}.\n\n", IssueKind::Probing))
     }
 
     fn node_status(&self, node: &document::NodeStatus) -> NodeStatus {

@@ -41,7 +41,7 @@ pub(super) fn check_names(collector: &mut FindingCollector<'_>) {
     let found: Vec<_> = found.collect();
     for (element, attribute, name) in found {
         if let Some(clone) = clone_around(collector, name) {
-            let message = format!("{name} is inside the clone {clone}, so this counts for all of {clone}; name {clone} instead");
+            let message = format!("{name} is inside the clone {clone}, so this applies to all of {clone}; name {clone} instead");
             collector.note(Code::NamesCloneContent, element, attribute, message);
         }
     }

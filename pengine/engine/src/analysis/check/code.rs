@@ -120,8 +120,7 @@ codes! {
      load. Remove it, or give it other parameters (for example OCF_CHECK_LEVEL) or another interval.";
     /// A time counts otherwise than it was probably meant.
     SuspiciousUnit, "suspicious-unit", Warning,
-    "A time is one whole number with one unit. The cluster ignores the rest, so 1m30s counts as 1min, and a timeout that isn't above 0 \
-     counts as 20 seconds. A number without a unit means seconds. If it is a multiple of 1000 and at least an hour, it was probably meant in \
+    "A time is one whole number with one unit. The cluster ignores the rest, so 1m30s is read as 1min, and a timeout that isn't above 0 is replaced by 20 seconds. A number without a unit means seconds. If it is a multiple of 1000 and at least an hour, it was probably meant in \
      milliseconds. Write the unit: 30s, 5min or 30000ms.";
     /// The daemon ignores an option.
     UnheededOption, "unheeded-option", Warning,
@@ -166,8 +165,7 @@ codes! {
      INFINITY, for example 1000 for the better role and 100 for the other one.";
     /// A constraint names a resource inside a clone.
     NamesCloneContent, "names-clone-content", Warning,
-    "A constraint that names the resource inside a clone counts for the whole clone, not for single instances. And it \
-     counts only after the cluster has looked for an instance on some node. Name the clone instead.";
+    "A constraint that names the resource inside a clone applies to the whole clone, not to single instances. It applies only after the cluster has looked for an instance on some node. Name the clone instead.";
     /// A resource needs more than any node has.
     UnofferedUtilization, "unoffered-utilization", Error,
     "The cluster compares what resources need with what nodes offer, because placement-strategy is set. This resource needs more than \

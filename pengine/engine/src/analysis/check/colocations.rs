@@ -45,7 +45,8 @@ fn note_contradiction(
     let Some(element) = collector.element(&colocation.id) else { return };
     let name = |resource: ResourceId| &view.cluster[resource].id;
     let (one, other) = (name(colocation.dependent), name(colocation.primary));
-    let message = format!("{one} and {other} may not be together by this, and have to be by other constraints");
+    let message =
+        format!("{one} and {other} are kept apart by this constraint, but other constraints require them to run together");
     match mandatory_id.and_then(|id| collector.element(id)) {
         Some(other) => {
             collector.note_pair(Code::ContradictingColocations, element, (other, "they have to be together"), message);

@@ -25,7 +25,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
             _ => Vec::new(),
         };
         if let Some(delay) = delays.iter().find(|delay| !delay.is_empty() && parse_interval_ms(delay).is_none()) {
-            let message = format!("'{delay}' is no time, so {name} counts as 0; write one such as 5s");
+            let message = format!("'{delay}' is not a duration, so {name} is treated as 0; write one such as 5s");
             collector.typo(Code::InvalidValue, pair, "value", message);
         }
         lists_of_nodes.push((pair, name, nodes));
@@ -36,7 +36,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
         let is_missing = |node: &&String| if *name == "pcmk_delay_base" { !nodes.contains(node) } else { !served.contains(node) };
         for node in nodes.iter().filter(|node| !node.is_empty() && !known.contains(*node)) {
             if let Some(meant) = collector.meant_among(node, known.iter().filter(is_missing).map(String::as_str)) {
-                let message = format!("{name} names '{node}', which is no node");
+                let message = format!("{name} names '{node}', which is not a node of the cluster");
                 collector.unknown(Code::UnknownNode, (*pair, "value"), &message, Some(meant));
             }
         }

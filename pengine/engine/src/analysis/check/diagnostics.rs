@@ -33,7 +33,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, dia
             }
             Problem::UnusedTemplate { name } | Problem::EmptyTag { name } => {
                 let (place, attribute) = reference_to(element, name);
-                collector.note(Code::DanglingReference, place, attribute, format!("'{name}' stands for no resource"));
+                collector.note(Code::DanglingReference, place, attribute, format!("'{name}' matches no resource"));
             }
             other => collector.note(Code::SchedulerWarning, element, "", other.to_string()),
         }

@@ -17,7 +17,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
         }
         let is_switch = |name: &str| matches!(name, "fencing-enabled" | "stonith-enabled");
         let switch = collector.named("nvpair").find(|pair| pair.attribute("name").is_some_and(is_switch));
-        collector.note(Code::NoFencing, switch.unwrap_or(resources), "value", "fencing is switched off".to_owned());
+        collector.note(Code::NoFencing, switch.unwrap_or(resources), "value", "fencing is disabled".to_owned());
     } else if !options.have_watchdog && !setup.has_watchdog_timeout() && !has_device(cluster) {
         let message = "fencing is enabled, but there is no fencing device, so resources don't start";
         collector.note(Code::NoFencing, resources, "", message.to_owned());
@@ -34,8 +34,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
             let obstacles: String =
                 obstacles.iter().take(NAMED).map(|(device, reason)| format!("{device}: {reason}; ")).collect();
             let message = format!(
-                "no device can fence {nodes}; {obstacles}each node needs a device that names it in pcmk_host_list or pcmk_host_map (a:1;b:2), \
-                 isn't stopped, and is allowed on another node; a fencing level needs that of all its devices"
+                "no device can fence {nodes}; {obstacles}list each node in the pcmk_host_list or pcmk_host_map of a device that is enabled and may run on another node. In a fencing level, every device must list it"
             );
             let node = collector.named("node").find(|node| node.attribute("uname") == first);
             collector.note(Code::NoFencing, node.unwrap_or(resources), "", message);

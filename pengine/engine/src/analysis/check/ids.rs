@@ -17,7 +17,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
             None
         };
         if let Some(first) = first {
-            collector.note_pair(Code::DuplicateId, element, (first, "the other one"), format!("the id '{id}' is there twice"));
+            collector.note_pair(Code::DuplicateId, element, (first, "the other one"), format!("the id '{id}' appears twice"));
         }
     }
 }

@@ -42,7 +42,7 @@ fn check_bans(collector: &mut FindingCollector<'_>, view: &ConstraintView<'_>) {
         let bans = cluster.ancestry(resource).filter_map(|at| view.bans.get(&at));
         let banned: FxHashSet<NodeId> = bans.flatten().copied().collect();
         if view.are_all(&banned) {
-            note_nowhere(collector, cluster, resource, "every node is forbidden to it");
+            note_nowhere(collector, cluster, resource, "it is banned from every node");
         }
     }
 }

@@ -116,7 +116,7 @@ fn check_meta<'d>(
         collector.warn(Code::MisplacedSetting, pair, "name", message);
     }
     if let Some(score) = shortened_score(name, value) {
-        collector.typo(Code::InvalidValue, pair, "value", format!("{name}={value} counts as {score}; write a whole number"));
+        collector.typo(Code::InvalidValue, pair, "value", format!("{name}={value} is treated as {score}; write a whole number"));
     } else if known.accepts.is_some_and(|accepts| !accepts(value)) && !value.eq_ignore_ascii_case("#default") {
         collector.note(
             Code::InvalidValue,
@@ -193,7 +193,7 @@ pub fn node_attribute_doubt(name: &str) -> Option<String> {
 #[must_use]
 pub fn node_attribute_problem(name: &str, value: &str) -> Option<String> {
     let is_wrong = NODE_SWITCHES.contains(&name) && parse_bool(value).is_none();
-    is_wrong.then(|| format!("'{value}' is not a valid value for {name}, and counts as false; write true or false"))
+    is_wrong.then(|| format!("'{value}' is not a valid value for {name}, and is treated as false; write true or false"))
 }
 
 fn check_operation<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>, name: &str) {

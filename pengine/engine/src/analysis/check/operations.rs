@@ -119,7 +119,7 @@ fn check_failed_stop<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>)
         let Some(text) = element.attribute(attribute).filter(|text| is_one_of(text, &["stop", "standby", "demote"])) else {
             continue;
         };
-        let message = format!("on-fail={text} is not allowed for a stop, so the default counts; use fence, block or ignore");
+        let message = format!("on-fail={text} is not allowed for a stop, so the default applies; use fence, block or ignore");
         collector.note(Code::InvalidValue, element, attribute, message);
     }
 }
@@ -142,7 +142,7 @@ fn check_duplicates<'d>(collector: &mut FindingCollector<'d>, ops: &[Node<'d, 'd
         let role = if interval == 0 { op.attribute("role") } else { None };
         if let Some(first) = known.insert((name, interval, role), op) {
             let message = match interval {
-                0 => format!("the operation {name} is there twice"),
+                0 => format!("the operation {name} is defined twice"),
                 _ => format!(
                     "two operations are a {name} every {}, so the cluster runs only one of them; give the other one an interval of {}",
                     ActionTime { ms: interval },

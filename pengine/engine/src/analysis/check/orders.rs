@@ -29,12 +29,12 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, view: &ConstraintView<
         let Some(element) = collector.element(first) else { continue };
         match others.first().and_then(|other| collector.element(other)) {
             Some(other) => {
-                let message = format!("orders lead in a circle: {}", ids.join(", "));
-                collector.note_pair(Code::OrderingLoop, element, (other, "and back by this"), message);
+                let message = format!("these orderings form a cycle: {}", ids.join(", "));
+                collector.note_pair(Code::OrderingLoop, element, (other, "and this one closes the cycle"), message);
             }
             None => {
                 let order = &view.orders[orders[0]];
-                let message = format!("{} waits for itself by this order", view.cluster[order.then.0].id);
+                let message = format!("{} would have to wait for itself because of this ordering", view.cluster[order.then.0].id);
                 collector.note(Code::OrderingLoop, element, "", message);
             }
         }

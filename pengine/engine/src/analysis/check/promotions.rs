@@ -37,7 +37,8 @@ fn check_promotable(collector: &mut FindingCollector<'_>, view: &ConstraintView<
             *promotable.entry(top).or_insert_with(|| cluster.tree_of(top).into_iter().any(|part| cluster[part].promotable));
         let element = collector.element(id).filter(|element| !can_be_promoted && !element.has_attribute("rsc-pattern"));
         let Some(element) = element.filter(|_| seen.insert(id)) else { continue };
-        let message = format!("this constraint is about the promotion of {}, which is no promotable clone", cluster[resource].id);
+        let message =
+            format!("this constraint is about the promotion of {}, which is not a promotable clone", cluster[resource].id);
         match stranded {
             Some(other) => {
                 collector.note(Code::RunsNowhere, element, "", format!("{message}, so {} can't run", cluster[other].id))

@@ -92,7 +92,7 @@ fn note_misplaced<'d>(collector: &mut FindingCollector<'d>, parent: Node<'d, 'd>
     let between = allowed().find(|between| right_parents.contains(between));
     let remedy = match (between, right_parents.first()) {
         (Some(between), _) => format!("; put it into a <{between}>"),
-        (None, Some(right)) => format!("; it belongs into <{right}>"),
+        (None, Some(right)) => format!("; it belongs in <{right}>"),
         (None, None) => collector.suggest(name, allowed()),
     };
     collector.note(Code::MisplacedElement, child, "", format!("<{outer}> can't contain <{name}>, so this is ignored{remedy}"));

@@ -60,20 +60,23 @@ fn check_time<'d>(
     let unit = leading_integer(text).map(|number| number.rest.trim().to_ascii_lowercase());
     let (code, message) = match counted {
         None if is_timeout => {
-            (Code::InvalidValue, format!("'{text}' is no timeout, so it counts as {as_timeout}; write 60s or 2min"))
+            (Code::InvalidValue, format!("'{text}' is not a valid timeout, so it is treated as {as_timeout}; write 60s or 2min"))
         }
         None if is_of_operation && matches!(name, "interval" | "start-delay") => {
-            (Code::InvalidValue, format!("'{text}' is no {name}"))
+            (Code::InvalidValue, format!("'{text}' is not a valid {name}"))
         }
         None => return,
-        Some(..=0) if is_timeout => (Code::SuspiciousUnit, format!("a timeout of '{text}' counts as {as_timeout}")),
+        Some(..=0) if is_timeout => (Code::SuspiciousUnit, format!("a timeout of '{text}' is treated as {as_timeout}")),
         Some(..1000) if is_timeout => {
             let message = format!("hardly any agent finishes within {text}; a timeout needs at least 1s");
             return collector.typo(Code::SuspiciousUnit, element, attribute, message);
         }
         Some(ms) if unit.is_some_and(|unit| !UNITS.contains(&unit.as_str())) => {
             let time = ActionTime { ms: u32::try_from(ms).unwrap_or(u32::MAX) };
-            (Code::SuspiciousUnit, format!("{name}={text} counts as {time}; write one whole number with one unit, such as 90s"))
+            (
+                Code::SuspiciousUnit,
+                format!("{name}={text} is treated as {time}; write one whole number with one unit, such as 90s"),
+            )
         }
         Some(_) => return,
     };

@@ -144,8 +144,8 @@ impl FenceSetup {
             Some(_) if self.needs_another(id) => {
                 "its agent can't switch a node off, so it needs another device after it".to_owned()
             }
-            Some(device) if device.may_serve(target) => with("no node that is there may use it", self.bans(device, target)),
-            Some(device) => with(&format!("it does not know {target}"), device.general.host_settings()),
+            Some(device) if device.may_serve(target) => with("no other online node may use it", self.bans(device, target)),
+            Some(device) => with(&format!("it is not configured for {target}"), device.general.host_settings()),
         }
     }
 
@@ -176,7 +176,7 @@ impl FenceSetup {
         let watchdog = watchdog.map(|obstacle| (WATCHDOG_DEVICE.to_owned(), obstacle.to_string()));
         let unused = (self.has_watchdogs && !self.has_watchdog_timeout).then(|| {
             let reason =
-                "it counts only if stonith-watchdog-timeout is not 0; set that to about twice the timeout of the watchdog";
+                "it is used only if stonith-watchdog-timeout is not 0; set that to about twice the timeout of the watchdog";
             (WATCHDOG_DEVICE.to_owned(), reason.to_owned())
         });
         useless.map(|id| (id.clone(), self.obstacle(&id, target))).chain(watchdog).chain(unused).collect()

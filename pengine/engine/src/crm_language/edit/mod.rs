@@ -23,7 +23,7 @@ const REFERENCES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
 pub enum EditError {
     #[error("there is no '{id}' in the configuration{}", suggestion(nearest.as_deref()))]
     Unknown { id: String, nearest: Option<String> },
-    #[error("there is '{id}' already")]
+    #[error("'{id}' already exists")]
     Exists { id: String },
     #[error("'{id}' can't be an id: an id begins with a letter, and has only letters, digits, '_', '-' and '.'")]
     InvalidId { id: String },

@@ -16,10 +16,10 @@ impl AuditReport {
         let mut page = Page::new(false);
         page.line(self.headline());
         if self.start != End::Settled {
-            page.line("It does not come to rest even if nothing happens.");
+            page.line("The cluster does not become stable even without a failure.");
             section(&mut page, "What is done", &cycle_of(&self.start), |page, round| page.item(round));
         }
-        section(&mut page, "Not running even if nothing happens", &self.stopped, |page, service| page.item(service));
+        section(&mut page, "Not running even without a failure", &self.stopped, |page, service| page.item(service));
         let lines = |at: &ScenarioReport| format!("{}: {}", scenario_text(&at.scenario), cycle_of(&at.end).join(", "));
         let restless = self.scenarios.iter().filter(|at| at.end != End::Settled).map(lines);
         section(&mut page, "Never at rest", &self.shortened(restless.collect(), "scenarios"), |page, line| page.item(line));
@@ -95,11 +95,11 @@ impl AuditReport {
         section(page, "No longer promoted anywhere", &lines(&|at| at.demoted.clone()), write);
         section(page, "On fewer nodes", &lines(&reductions), write);
         section(page, "Moves", &lines(&|at| at.moved.iter().map(move_text).collect()), write);
-        section(page, "Disturbed though nothing happened to them", &lines(&disturbances), write);
+        section(page, "Interrupted although their own node did not fail", &lines(&disturbances), write);
         let is_moved = |at: &Disturbance| matches!(at, Disturbance::Moved(_));
         if self.scenarios.iter().any(|at| at.disturbed.iter().any(is_moved)) {
             page.blank();
-            page.line("A higher resource-stickiness may prevent moves of services that nothing happened to.");
+            page.line("A higher resource-stickiness may prevent moves of resources whose own node did not fail.");
         }
         let single_node = self.single_node_services.iter().map(|at| format!("{}: {}", at.service, at.node));
         section(page, "Services that only one node can run", &self.shortened(single_node.collect(), "services"), write);

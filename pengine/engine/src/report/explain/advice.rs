@@ -16,7 +16,7 @@ pub(super) fn advice(chains: &[Chain], waits: &[Wait], tool: Tool) -> Vec<String
             format!("add or correct a fence device, so that another node can fence {node}"),
             format!("only after you have seen that {node} is off: {}", confirm_off(tool, node)),
         ],
-        Wait::InTheWay { by, .. } => vec![format!("let the cluster handle {by} again; the explanation of {by} says how")],
+        Wait::InTheWay { by, .. } => vec![format!("let the cluster manage {by} again; the explanation of {by} says how")],
         _ => Vec::new(),
     });
     let of_sets = chains.iter().flat_map(|chain| &chain.path).filter_map(|link| match &link.by {
@@ -53,15 +53,15 @@ fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
             vec![format!("correct the parameters of {resource}, or what they refer to: its agent doesn't accept them")]
         }
         Fact::Failure { resource, failure, .. } if failure.operation == "stop" => {
-            vec![format!("mend what keeps the stop of {resource} from succeeding")]
+            vec![format!("find out why the stop of {resource} fails, and fix that")]
         }
         Fact::ParametersChanged { resource, is_reloaded: false } => {
             vec![format!("to avoid the restart, give {resource} its old parameters back")]
         }
         Fact::SeveralPrimaries { resource, .. } => vec![
-            "find out which node has the newer data; that is mostly the one that the cluster has promoted. Ban the other one, and rebuild it as a replica"
+            "find out which node has the newer data; that is usually the one that the cluster has promoted. Ban the other one, and rebuild it as a replica"
                 .to_owned(),
-            format!("make sure that nothing but the cluster starts {resource}, above all not the boot of a node"),
+            format!("make sure that nothing but the cluster starts {resource}, and especially not the system at boot"),
         ],
         Fact::Unfencing { devices, has_changed: true, .. } => vec![format!(
             "to avoid the restart, give {} its old parameters back. On Pacemaker, 'pcs stonith update-scsi-devices' changes the disks without one",
@@ -89,9 +89,9 @@ fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
         Fact::Health { attributes, watchers, .. } => {
             let names: Vec<&String> = attributes.iter().map(|(name, _)| name).collect();
             let watchers = watchers.iter().map(|watcher| {
-                format!("{watcher} is kept off unhealthy nodes, too. If it is what resets their health, give it allow-unhealthy-nodes=true")
+                format!("{watcher} is banned from unhealthy nodes, too. If it is the resource that reports their recovery, give it allow-unhealthy-nodes=true")
             });
-            [format!("on a node that is well again, set {} to 0", names_text(&names))].into_iter().chain(watchers).collect()
+            [format!("on a node that is healthy again, set {} to 0", names_text(&names))].into_iter().chain(watchers).collect()
         }
         _ => Vec::new(),
     }

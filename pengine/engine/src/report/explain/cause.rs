@@ -13,7 +13,8 @@ pub(super) fn cause_text(cause: &MainCause) -> String {
             "Fencing is enabled, but there is no fence device. So the cluster starts and stops nothing.".to_owned()
         }
         MainCause::MaintenanceMode => {
-            "The cluster is in maintenance mode (maintenance-mode=true). So it leaves everything as it is.".to_owned()
+            "The cluster is in maintenance mode (maintenance-mode=true). So it doesn't start, stop or recover any resource."
+                .to_owned()
         }
         MainCause::StopAllResources => "The cluster has to stop all resources (stop-all-resources=true).".to_owned(),
         MainCause::NoQuorum { policy } if policy == "freeze" => {
@@ -35,14 +36,14 @@ pub(super) fn cause_text(cause: &MainCause) -> String {
                 true => " After a failed stop, only fencing could help, and fencing is off.",
                 false => "",
             };
-            format!("{resource} failed, and the cluster leaves it alone until somebody cleans up the failure.{fencing}")
+            format!("{resource} failed, and is blocked until you clean up the failure.{fencing}")
         }
         MainCause::ActiveOnSeveral { resource, nodes } => format!(
-            "{resource} is active on {} at the same time, so the cluster leaves it alone (multiple-active=block).",
+            "{resource} is active on {} at the same time, so the cluster blocks it (multiple-active=block).",
             nodes.join(" and ")
         ),
         MainCause::NodeMaintenance { node } => {
-            format!("{node} is in maintenance, so the cluster leaves everything there as it is.")
+            format!("{node} is in maintenance, so the cluster doesn't manage the resources there.")
         }
         MainCause::NotManaged { resource, setting } => {
             format!("The cluster doesn't manage {resource}, so it leaves it as it is{}.", setting_text(setting.as_ref()))

@@ -46,7 +46,7 @@ impl Chain {
         let mut lines = Vec::new();
         if let Fact::Failure { resource, node, failure, forbids, is_over, .. } = &self.fact {
             let is_harmless = failure.is_degraded() || self.rules.iter().any(|rule| rule.effect == Effect::Ignore);
-            lines.extend((*is_over && !is_harmless).then(|| "that is over: the cluster has dealt with it".to_owned()));
+            lines.extend((*is_over && !is_harmless).then(|| "the cluster has already recovered from this".to_owned()));
             lines.extend(forbids.map(|reach| match reach {
                 Reach::Node => format!("a retry can't fix that, so {resource} may not run on {node}"),
                 Reach::Cluster => format!("no other node can fix that, so {resource} may run nowhere"),
@@ -57,9 +57,7 @@ impl Chain {
         }
         lines.extend(self.rules.iter().map(|rule| rule_text(rule, &self.fact)));
         if let Fact::Failure { failure, .. } = &self.fact {
-            lines.extend(
-                failure.expires.map(|time| format!("the cluster forgets the failure at {} (failure-timeout)", utc_text(time))),
-            );
+            lines.extend(failure.expires.map(|time| format!("the failure expires at {} (failure-timeout)", utc_text(time))));
         }
         lines
     }
@@ -119,10 +117,13 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
     match fact {
         Fact::Failure { resource, node, failure, .. } => failure_clause(failure, Some((resource, node))),
         Fact::ActiveOnSeveral { resource, nodes, is_assumed: true } => {
-            format!("the cluster has to assume that {resource} runs on {}, because a failure proves no stop", names_text(nodes))
+            format!(
+                "the cluster has to assume that {resource} runs on {}, because a failure doesn't prove that it has stopped",
+                names_text(nodes)
+            )
         }
         Fact::ParametersUnknown { resource } => format!("the history doesn't say which parameters {resource} was started with"),
-        Fact::RestartRequested { resource } => format!("somebody has asked for a restart of {resource}"),
+        Fact::RestartRequested { resource } => format!("a restart was requested for {resource}"),
         Fact::ActiveOnSeveral { resource, nodes, .. } => {
             format!("{resource} is active on {} at the same time", names_text(nodes))
         }
@@ -173,14 +174,14 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         Fact::Colocation { resource, with, by, .. } => {
             let link = dependency_text(resource, by, with);
             match by {
-                Bond::Followed { .. } => format!("{link}, and doesn't want {nodes}"),
-                Bond::Apart { .. } => format!("{link}, and that counts against {nodes}"),
-                Bond::Colocation { role: Some(_), .. } => format!("{link}, and that is not on {nodes}"),
+                Bond::Followed { .. } => format!("{link}, and prefers not to run on {nodes}"),
+                Bond::Apart { .. } => format!("{link}, which lowers its score on {nodes}"),
+                Bond::Colocation { role: Some(_), .. } => format!("{link}, and it is not in that role on {nodes}"),
                 _ => format!("{link}, and {with} is not on {nodes}"),
             }
         }
         Fact::NoNodeApart { resource, with, spared, by } => format!(
-            "{}, but {with} is on each node. The instance that is placed last doesn't count, and that is the one on {spared}",
+            "{}, but {with} is on each node. The scheduler ignores the instance that it places last, which is the one on {spared}",
             dependency_text(resource, by, with)
         ),
         Fact::PromotionScore { resource, score: None, .. } => {
@@ -213,7 +214,8 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         ),
         Fact::NoPrimary { resource } => format!("no instance of {resource} is promoted yet"),
         Fact::Stickiness { resource, node, members, sum, against, .. } => {
-            let members = if *members > 1 { format!(", which counts for each of its {members} members,") } else { String::new() };
+            let members =
+                if *members > 1 { format!(", which is added for each of its {members} members,") } else { String::new() };
             format!(
                 "{resource} stays on {node}, because its stickiness{members} is {sum} and outweighs the {} of the constraint {}",
                 against.score,
@@ -229,18 +231,18 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
 fn event_text(event: NodeEvent, nodes: &str, are_several: bool) -> String {
     let (is, has, it) = if are_several { ("are", "have", "they") } else { ("is", "has", "it") };
     match event {
-        NodeEvent::Lost => format!("{nodes} {is} lost: {it} {has} left the cluster without a shutdown"),
-        NodeEvent::ManagerGone => format!("the cluster manager on {nodes} has ended without a shutdown"),
+        NodeEvent::Lost => format!("{nodes} {is} lost: {it} {has} left the cluster without a graceful shutdown"),
+        NodeEvent::ManagerGone => format!("the cluster manager on {nodes} has exited without a graceful shutdown"),
         NodeEvent::NeverSeen => format!("the cluster has not seen {nodes} yet, so anything may run there"),
         NodeEvent::LeftWithResources => format!("{nodes} {is} offline, and resources were left running there"),
         NodeEvent::JoinTimedOut => format!("{nodes} {has} not joined the cluster in time (node-pending-timeout)"),
         NodeEvent::Refused => format!("the cluster has not let {nodes} join"),
-        NodeEvent::FencingRequested => format!("somebody has asked to fence {nodes} (the node attribute terminate)"),
+        NodeEvent::FencingRequested => format!("an administrator has asked to fence {nodes} (the node attribute terminate)"),
         NodeEvent::Offline => format!("{nodes} {is} offline"),
         NodeEvent::Joining => format!("{nodes} {is} joining or leaving the cluster"),
         NodeEvent::ShuttingDown => format!("{nodes} {is} shutting down"),
         NodeEvent::Standby => format!("{nodes} {is} in standby (the node attribute standby)"),
-        NodeEvent::Maintenance => format!("{nodes} {is} in maintenance, so the cluster leaves everything there as it is"),
+        NodeEvent::Maintenance => format!("{nodes} {is} in maintenance, so the cluster doesn't manage the resources there"),
     }
 }
 
@@ -264,8 +266,8 @@ fn rule_text(Rule { setting, effect }: &Rule, fact: &Fact) -> String {
             format!("a fail count of {count} keeps {it} off {node}")
         }
         (Effect::Ban, _) => format!("that keeps {it} off {node}"),
-        (Effect::Block, Fact::Failure { .. }) => format!("the cluster leaves {it} alone until somebody cleans up the failure"),
-        (Effect::Block, _) => format!("the cluster leaves {it} alone"),
+        (Effect::Block, Fact::Failure { .. }) => format!("the cluster blocks {it} until you clean up the failure"),
+        (Effect::Block, _) => format!("the cluster no longer manages {it}"),
         (Effect::Stop, _) => format!("the cluster stops {it}"),
         (Effect::StopOthers, _) => format!("the cluster stops {it} on all nodes but one"),
         (Effect::Standby, _) => format!("the cluster puts {node} into standby"),
@@ -273,7 +275,7 @@ fn rule_text(Rule { setting, effect }: &Rule, fact: &Fact) -> String {
         (Effect::Fence, _) => format!("the cluster has to fence {node}"),
         (Effect::NoFencing, Fact::Failure { .. }) => "after a failed stop only fencing could help, and that is off".to_owned(),
         (Effect::NoFencing, _) => "fencing is off, so nothing makes sure that it is down".to_owned(),
-        (Effect::CountHealth, _) => "that counts as the health of the node".to_owned(),
+        (Effect::CountHealth, _) => "that attribute determines the health of the node".to_owned(),
         (Effect::Remember, _) => "the failure stays listed until somebody cleans it up".to_owned(),
     };
     format!("{text}{}", setting_text(Some(setting)))
@@ -285,10 +287,10 @@ fn connection(path: &[Dependency]) -> Option<String> {
     let steps = steps.filter_map(|steps| Some((steps.first()?, steps.last()?))).filter(|(first, last)| first.resource != last.on);
     let mut links: Vec<String> = steps.map(|(first, last)| dependency_text(&first.resource, &first.by, &last.on)).collect();
     if let Some(hidden) = links.len().checked_sub(2 * SHOWN_LINKS).filter(|&hidden| hidden > 1) {
-        links.splice(SHOWN_LINKS..SHOWN_LINKS + hidden, [format!("so on for {hidden} more")]);
+        links.splice(SHOWN_LINKS..SHOWN_LINKS + hidden, [format!("so on, for {hidden} more")]);
     }
     let resource = &path.first().filter(|_| !links.is_empty())?.resource;
-    Some(format!("this concerns {resource}, because {}", links.join(", and ")))
+    Some(format!("this affects {resource}, because {}", links.join(", and ")))
 }
 
 fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
@@ -299,10 +301,10 @@ fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
         }
         Bond::Colocation { id, .. } | Bond::Set { id, .. } => format!("{resource} has to be with {on} ({id})"),
         Bond::Preferred { id } => format!("{resource} should be with {on} ({id})"),
-        Bond::Apart { id } => format!("{resource} and {on} keep apart ({id})"),
+        Bond::Apart { id } => format!("{resource} and {on} are configured to run apart ({id})"),
         Bond::Followed { id } => format!("{on} follows {resource} ({id})"),
         Bond::Order => format!("{resource} depends on {on}"),
-        Bond::Ordered { id } => format!("{resource} and {on} start and stop in order ({id})"),
+        Bond::Ordered { id } => format!("{resource} and {on} start and stop in a fixed order ({id})"),
         Bond::Node { node } => format!("what happens to {resource} on {node} depends on {on}"),
         Bond::Parts { id } => format!("{resource} and {on} are parts of {id}"),
         Bond::Load => format!("{on} changes the load of the nodes"),
@@ -361,7 +363,7 @@ pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
         Wait::Fencing { .. } if is_for_node => return None,
         Wait::Fencing { node, .. } => sequel(format!("It waits until {node} is fenced.")),
         Wait::InTheWay { resource, change, by } => sequel(format!(
-            "{resource} can't {}: {by} is in the way, and the cluster leaves it alone.",
+            "{resource} can't {}: {by} is in the way, and the cluster can't start or stop it now.",
             if *change == "demote" { "be demoted" } else { change }
         )),
         Wait::Probes { nodes } => {

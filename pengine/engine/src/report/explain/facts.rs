@@ -19,7 +19,7 @@ pub(super) fn setting_text(setting: Option<&SettingNote>) -> String {
     let place = match place {
         SettingPlace::Resource { id } | SettingPlace::Constraint { id } => format!(" of {id}"),
         SettingPlace::Template { id } => format!(" in the template {id}"),
-        SettingPlace::Defaults => " in rsc_defaults, which holds for all resources".to_owned(),
+        SettingPlace::Defaults => " in rsc_defaults, which applies to all resources".to_owned(),
         SettingPlace::Operation { name } => format!(" of its operation {name}"),
         SettingPlace::OperationDefaults => " in op_defaults".to_owned(),
         SettingPlace::Options => ", a cluster option".to_owned(),
@@ -82,7 +82,7 @@ fn failed_text(count: Score, threshold: Score, failure: Option<&FailureNote>) ->
         () if threshold.is_infinite() || count == Score::ZERO => String::new(),
         () => format!("; fail count {count}, and migration-threshold allows fewer than {threshold}"),
     };
-    let expiry = failure.and_then(|failure| failure.expires).map(|time| format!("; forgotten at {}", utc_text(time)));
+    let expiry = failure.and_then(|failure| failure.expires).map(|time| format!("; the failure expires at {}", utc_text(time)));
     format!("{what}{limit}{}", expiry.unwrap_or_default())
 }
 
@@ -98,7 +98,7 @@ pub(super) fn location_facts(by: &LocationNote) -> String {
     let mut facts: Vec<String> = by.tests.iter().map(test_text).collect();
     facts.dedup();
     if by.depends_on_time {
-        facts.push("the time counts".to_owned());
+        facts.push("its rule depends on the time".to_owned());
     }
     if facts.is_empty() { String::new() } else { format!(" ({})", facts.join("; ")) }
 }

@@ -27,18 +27,22 @@ pub(super) fn link_text(link: &PlacementLink) -> String {
         }
         PlacementReason::Banned { node, by } => format!("{resource} is banned from {node}: {}", contribution_text(by)),
         PlacementReason::Unwanted { node, score, by } => {
-            let mostly = by.as_ref().map_or_else(String::new, |by| format!(", {} of it: {}", by.score, contribution_text(by)));
+            let mostly = by
+                .as_ref()
+                .map_or_else(String::new, |by| format!(", of which {} comes from this: {}", by.score, contribution_text(by)));
             format!("{resource} has a score of {score} on {node}{mostly}")
         }
         PlacementReason::Outscored { node, score, own, by } => {
             let scores = format!("{resource} has a score of {own} on {here} and of {score} on {node}");
-            by.as_ref().map_or(scores.clone(), |(on, by)| format!("{scores}; {} on {on}: {}", by.score, contribution_text(by)))
+            by.as_ref().map_or(scores.clone(), |(on, by)| {
+                format!("{scores}. On {on}, {} comes from this: {}", by.score, contribution_text(by))
+            })
         }
         PlacementReason::Stays { node, score } => {
             format!("{resource} has a score of {score} on {node} as well, but is on {here} already")
         }
         PlacementReason::Tie { node, score } => {
-            let ties = "their load and their names decide";
+            let ties = "the tie is broken by their load and their names";
             format!("{resource} has a score of {score} on {node} as well as on {here}: {ties}")
         }
     }

@@ -43,7 +43,7 @@ fn promotion_advice(nodes: &[PromotionNote]) -> Option<String> {
     let lacks_score =
         |note: &PromotionNote| note.condition == NodeCondition::Online && note.agent_score.is_none_or(Score::is_negative);
     nodes.iter().all(lacks_score).then(|| {
-        "find out from the agent's log why it offers no node: it sets a promotion score where the data are good".to_owned()
+        "find out from the agent's log why it sets no promotion score. It sets one only where the data are up to date".to_owned()
     })
 }
 
@@ -51,7 +51,7 @@ fn obstacle_advice(at: &NodeObstacle, tool: Tool) -> Option<String> {
     match &at.obstacle {
         Obstacle::Failed { failure: Some(failure), .. } if failure.is_fatal => Some(
             "for the next time: with the meta-attribute failure-timeout the cluster forgets failures by itself, and with \
-             start-failure-is-fatal=false migration-threshold counts for starts, too"
+             start-failure-is-fatal=false migration-threshold also applies to starts"
                 .to_owned(),
         ),
         Obstacle::Location { by } => {
@@ -70,7 +70,7 @@ fn obstacle_advice(at: &NodeObstacle, tool: Tool) -> Option<String> {
 }
 
 /// What a remedy does that neither starts nor moves the resource.
-const KEEPS_PLACE: &str = "the cluster looks after it again";
+const KEEPS_PLACE: &str = "the cluster manages it again";
 
 /// Describes a remedy: its condition, the command, and what it does.
 pub(super) fn remedy_item(remedy: &Remedy, tool: Tool) -> Item {
@@ -93,9 +93,9 @@ fn next_text(part: &Part) -> String {
 
 pub(super) fn condition_text(condition: Condition) -> &'static str {
     match condition {
-        Condition::Mended => "after mending the cause: ",
+        Condition::Mended => "after fixing the cause: ",
         Condition::TestCluster => "only in a test cluster: ",
-        Condition::GoodData => "only if the data there are good: ",
+        Condition::GoodData => "only if the data there are up to date: ",
         Condition::TicketIsFree => "if no other site has the ticket: ",
         Condition::NodeStaysAway => "if the node doesn't come back soon: ",
         Condition::AgentMigrates => "if its agent can migrate: ",

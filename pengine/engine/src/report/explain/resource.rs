@@ -256,11 +256,15 @@ impl Explanation {
         let text = self.change.as_ref().map(|note| change_text(&note.change) + &place(&note.change, &note.assigned_to));
         let is_up = self.assigned_to.is_some() && self.can_start();
         // A ban or a standby always sends it away, so the search doesn't try them.
-        let without = if is_up { "no preference, and no constraint that is removed" } else { "no single change helps" };
+        let without = if is_up {
+            "neither a further preference nor the removal of a constraint would move it"
+        } else {
+            "no single change helps"
+        };
         let text = text.unwrap_or_else(|| without.to_owned());
         let title = match (is_collective, is_up) {
-            (true, _) => "What would bring it to another node",
-            (false, true) => "What would send it elsewhere",
+            (true, _) => "What would start it on another node, too",
+            (false, true) => "What would move it to another node",
             (false, false) => "What would let it run",
         };
         Topic::Details.list(title, [text])

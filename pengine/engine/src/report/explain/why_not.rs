@@ -201,6 +201,6 @@ fn danger_text(danger: Danger) -> &'static str {
         Danger::NoPrimary => "a service would then be without the primary that it needs",
         Danger::OutdatedData => "a node could be promoted whose data may be old, which loses the newer data",
         Danger::Neglect => "the cluster would then no longer recover a service that fails",
-        Danger::Fencing => "a node that works would be fenced",
+        Danger::Fencing => "a healthy node would be fenced",
     }
 }

@@ -67,9 +67,11 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
     let other = note.resource.as_deref().unwrap_or_default();
     let source = if id == GROUP_MEMBERS { "its group".to_owned() } else { format!("colocation {id}") };
     match (note.relation, note.is_ban()) {
-        (Some(Relation::With), true) => format!("{source}: must be with {other}, which will be absent there, or in another role"),
-        (Some(Relation::Apart), true) => format!("{source}: must be apart from {other}, which will be there"),
-        (Some(Relation::For), true) => format!("{source}: {other}, which has to be with it, can't be there"),
+        (Some(Relation::With), true) => {
+            format!("{source} requires it to run with {other}, which will not run there in the required role")
+        }
+        (Some(Relation::Apart), true) => format!("{source} requires it to run apart from {other}, which will run there"),
+        (Some(Relation::For), true) => format!("{source} makes {other} follow it, and that resource can't run there"),
         (Some(Relation::With | Relation::Apart), false) => format!("{source}: where {other} is"),
         _ if id == GROUP_MEMBERS => format!("the preferences and the stickiness of the group member {other}"),
         _ => format!("{source}: the preferences of {other}"),
@@ -89,7 +91,7 @@ fn plain_text(cause: CauseKind) -> &'static str {
         CauseKind::MaskedProbe => "its probe found the agent or a setting unusable there",
         CauseKind::Removed => "removed from the configuration",
         CauseKind::ShutdownLock => "locked to a node that was shut down",
-        CauseKind::Stickiness => "stickiness: it is there already",
+        CauseKind::Stickiness => "its resource-stickiness, because it already runs there",
         CauseKind::Failures => "failed there as often as migration-threshold allows",
         CauseKind::ExclusiveDiscovery => "resource-discovery allows other nodes only",
         CauseKind::NestedRemote => "remote nodes can't run fence devices or remote connections",

@@ -82,7 +82,7 @@ impl DecisionDetails {
             consequences.iter().for_each(|line| page.item(line));
             page.end();
         });
-        section(&mut page, "What else changed since the input before", &other_causes(decision), |page, cause| {
+        section(&mut page, "What else changed since the previous input", &other_causes(decision), |page, cause| {
             page.open(cause_text(cause));
             write_commands(page, cause);
             page.end();

@@ -89,8 +89,8 @@ impl Reason {
             }
             Self::Facts(chains) => summary(chains, true),
             Self::TicketActive(ticket) => format!("ticket {ticket} left standby"),
-            Self::Date { id, holds: true } => format!("the time in the rule of {id} has begun"),
-            Self::Date { id, holds: false } => format!("the time in the rule of {id} has run out"),
+            Self::Date { id, holds: true } => format!("the period in the rule of {id} has begun"),
+            Self::Date { id, holds: false } => format!("the period in the rule of {id} has ended"),
             Self::Fenced(node) => format!("{node} was fenced"),
             Self::Crash { node, is_back: false } => format!("the cluster waits for the daemon of {node}, which has exited"),
             Self::Crash { node, is_back: true } => format!("the daemon of {node} has restarted, and the cluster probes the node"),
@@ -142,7 +142,7 @@ fn summary(chains: &[Chain], has_dates: bool) -> String {
 }
 
 fn erased_text(resources: &str, nodes: &str) -> String {
-    format!("the records of {resources} on {nodes} were erased")
+    format!("the recorded state of {resources} on {nodes} was reset")
 }
 
 /// Formats a time in UTC.
@@ -258,9 +258,9 @@ pub(super) fn cause_text(cause: &Cause) -> String {
             (Some(before), Some(now)) => format!("attribute {name} of {node} changed from {before} to {now}"),
             (_, None) => format!("{node} lost the attribute {name}"),
         },
-        Cause::Continuation => "continues the transition before".to_owned(),
+        Cause::Continuation => "continues the previous transition".to_owned(),
         Cause::Unknown => "the cause is unknown; the inputs don't show it".to_owned(),
-        Cause::Beginning => "the input before it is not saved, so the cause is unknown".to_owned(),
+        Cause::Beginning => "the previous input is not saved, so the cause is unknown".to_owned(),
     }
 }
 

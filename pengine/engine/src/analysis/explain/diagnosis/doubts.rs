@@ -32,10 +32,15 @@ impl ExplainContext<'_, '_> {
         let has_state = self.has_state();
         let is_probed_later =
             |leaf: ResourceId| run[leaf].actions.iter().any(|&action| run[action].key == ActionKey::once(Task::Monitor));
+        // In maintenance no remote node is connected, and so none is probed.
+        let may_be_on_remote = |leaf: ResourceId| {
+            let mut unseen = run.cluster.nodes.iter().filter(|(_, node)| node.is_remote_kind() && node.unclean && !node.online);
+            run.cluster.options.maintenance_mode && unseen.any(|(node, _)| !run[leaf].known_on.contains(node))
+        };
         let doubt = |leaf: ResourceId| match (&run[leaf].active_on[..], &run[leaf].pending) {
             (&[node], _) if run[node].unclean && !run[node].online => Some(Doubt::LostNode),
             ([] | [_], Some(pending)) => Some(Doubt::Pending(pending.task, self.node_name(pending.node))),
-            ([], None) if has_state && is_probed_later(leaf) => Some(Doubt::NotProbed),
+            ([], None) if has_state && (is_probed_later(leaf) || may_be_on_remote(leaf)) => Some(Doubt::NotProbed),
             _ => None,
         };
         run.cluster.leaves(resource).into_iter().filter_map(|leaf| Some((run[leaf].id.clone(), doubt(leaf)?))).collect()

@@ -5,12 +5,12 @@ use jiff::tz::TimeZone;
 use jiff::{Span, SpanRelativeTo, Timestamp};
 use pengine::cib::parse_epoch_seconds;
 
-use super::super::{CommandError, real_now, status};
+use super::{CommandError, real_now, status};
 
 /// Reads a time: how long ago it is, a time of today, or a date.
 pub(crate) fn parse(text: &str) -> Result<i64, CommandError> {
     parse_at(text, real_now()).ok_or_else(|| {
-        let reason = format_args!("'{text}' is no time; use '2h', '30 minutes', '08:00' or '2026-12-24 08:00'");
+        let reason = format_args!("'{text}' is not a time; use '2h', '30 minutes', '08:00' or '2026-12-24 08:00'");
         CommandError::new(status::USAGE, reason)
     })
 }

@@ -1,0 +1,121 @@
+//! The tables of nodes and resources, for `status`, `node list` and `resource list`.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use pengine::cib::ElementRef;
+use pengine::record::{ConfiguredRemote, configured_remotes};
+use pengine::report::document::Role;
+use pengine::wanted::{ConfigurationView, Wanted};
+use pengine::{Cib, Settings, base_name};
+use pengine_control::{ClusterStatus, NodeStatus, ResourceStatus};
+use pengine_controller::verdict::{Issue, Verdict};
+
+use super::super::real_now;
+use super::palette::{Palette, Tone};
+use super::table::{Cell, plain, table};
+
+/// What the tables take from the configuration.
+#[derive(Debug, Default)]
+pub(super) struct Outline {
+    remotes: Vec<ConfiguredRemote>,
+    /// The outermost group, clone or bundle of each primitive that is in one.
+    parents: BTreeMap<String, String>,
+    /// The primitives whose target role is `Stopped`.
+    disabled: BTreeSet<String>,
+    /// The primitives that may run on a node which has not been probed.
+    doubtful: BTreeSet<String>,
+}
+
+impl Outline {
+    pub(super) fn of(cib: &Cib) -> Self {
+        let view = ConfigurationView::of(cib, &Settings { now: real_now(), ..Settings::default() });
+        let tops = cib.section("resources").into_iter().flat_map(ElementRef::children).filter_map(ElementRef::id);
+        let members = tops.flat_map(|top| view.primitives_of(top).iter().map(move |member| (member.clone(), top.to_owned())));
+        Self {
+            remotes: configured_remotes(cib.root()),
+            parents: members.filter(|(member, top)| member != top).collect(),
+            disabled: view.primitives().keys().filter(|id| view.is_told_to_stop(id)).cloned().collect(),
+            doubtful: BTreeSet::new(),
+        }
+    }
+
+    /// The same, with the primitives whose state a verdict calls unknown.
+    pub(super) fn doubting(self, verdict: &Verdict) -> Self {
+        let shortfalls = verdict.issues().iter().filter_map(Issue::shortfall);
+        let unknown = shortfalls.filter(|shortfall| matches!(shortfall.wanted, Wanted::Recovery(_)));
+        Self { doubtful: unknown.map(|shortfall| shortfall.resource.clone()).collect(), ..self }
+    }
+
+    pub(super) fn node_table(&self, palette: Palette, status: &ClusterStatus) -> String {
+        let role = |node: &NodeStatus| match self.remotes.iter().find(|remote| remote.name == node.name) {
+            Some(remote) if remote.is_guest => "guest",
+            Some(_) => "remote",
+            None if node.dc => "coordinator",
+            None => "",
+        };
+        let rows: Vec<_> = status.nodes.iter().map(|node| [plain(&node.name), node_state(node), plain(role(node))]).collect();
+        table(palette, ["NODE", "STATE", "ROLE"], &rows)
+    }
+
+    pub(super) fn resource_table(&self, palette: Palette, status: &ClusterStatus) -> String {
+        let row = |resource: &ResourceStatus| {
+            let (role, state) = match resource {
+                _ if status.is_unknown(resource) => on_lost_node(resource),
+                ResourceStatus { id, node: None, .. } if self.doubtful.contains(id) => {
+                    ((Tone::Bad, Role::Unknown.as_str().to_owned()), (Tone::Bad, "not probed".to_owned()))
+                }
+                _ => (role(resource), self.state(resource)),
+            };
+            let node = resource.node.as_deref().unwrap_or("-");
+            let parent = self.parents.get(base_name(&resource.id)).map_or("-", String::as_str);
+            [plain(&resource.id), role, plain(node), plain(&resource.agent), plain(parent), state]
+        };
+        let rows: Vec<_> = status.resources.iter().map(row).collect();
+        table(palette, ["RESOURCE", "ROLE", "NODE", "AGENT", "PARENT", "STATE"], &rows)
+    }
+
+    fn state(&self, resource: &ResourceStatus) -> Cell {
+        let words = [
+            (resource.failed, "failed"),
+            (resource.blocked, "blocked"),
+            (!resource.managed && !resource.blocked, "unmanaged"),
+            (self.disabled.contains(base_name(&resource.id)), "disabled"),
+            (resource.pending.is_some(), resource.pending.as_deref().unwrap_or_default()),
+        ];
+        (if resource.failed || resource.blocked { Tone::Bad } else { Tone::Notable }, true_words(&words))
+    }
+}
+
+fn true_words(words: &[(bool, &str)]) -> String {
+    words.iter().filter(|(is_so, _)| *is_so).map(|(_, word)| *word).collect::<Vec<_>>().join(", ")
+}
+
+fn node_state(node: &NodeStatus) -> Cell {
+    let words = [
+        (true, if node.online { "online" } else { "offline" }),
+        (node.unclean, "unclean"),
+        (node.standby, "standby"),
+        (node.maintenance, "maintenance"),
+    ];
+    let tone = match node {
+        NodeStatus { unclean: true, .. } | NodeStatus { online: false, .. } => Tone::Bad,
+        NodeStatus { standby: true, .. } | NodeStatus { maintenance: true, .. } => Tone::Notable,
+        _ => Tone::Good,
+    };
+    (tone, true_words(&words))
+}
+
+/// The role and the state of a primitive whose node is lost. It may run until the node is fenced.
+fn on_lost_node(resource: &ResourceStatus) -> (Cell, Cell) {
+    let state = format!("node lost, was {}", resource.role.to_lowercase());
+    ((Tone::Bad, Role::Unknown.as_str().to_owned()), (Tone::Bad, state))
+}
+
+fn role(resource: &ResourceStatus) -> Cell {
+    let tone = match resource {
+        ResourceStatus { failed: true, .. } => Tone::Bad,
+        _ if resource.role == Role::Stopped.as_str() => Tone::Notable,
+        _ => Tone::Good,
+    };
+    (tone, resource.role.clone())
+}

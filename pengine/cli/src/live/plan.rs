@@ -1,0 +1,39 @@
+//! The result of a dry run as text, with the answer first.
+
+use std::collections::BTreeSet;
+
+use pengine_control::{Forecast, Step, StepKind};
+use pengine_controller::core::details_text;
+use pengine_controller::verdict::short_list;
+
+use super::palette::{Palette, Tone};
+use super::table::{plain, table};
+
+pub(super) fn text(palette: Palette, forecast: &Forecast) -> String {
+    let row = |Step { action, resource, node, target, .. }: &Step| {
+        let tone = if action.interrupts() { Tone::Notable } else { Tone::Plain };
+        let place = target.as_ref().map_or_else(|| node.clone(), |target| format!("{node} -> {target}"));
+        [(tone, action.as_str().to_owned()), plain(resource.as_deref().unwrap_or("-")), plain(place)]
+    };
+    let rows: Vec<_> = forecast.summary.iter().map(row).collect();
+    let steps =
+        if rows.is_empty() { String::new() } else { format!("\n{}", table(palette, ["ACTION", "RESOURCE", "NODE"], &rows)) };
+    let (tone, answer) = answer(forecast);
+    format!("{}\n{steps}{}", palette.paint(tone, &answer), details_text(forecast))
+}
+
+fn answer(forecast: &Forecast) -> (Tone, String) {
+    if let Some(miss) = &forecast.miss {
+        return (Tone::Bad, format!("The change would be saved, but not carried out:\n  * {miss}"));
+    }
+    let fenced = forecast.summary.iter().filter(|step| step.action == StepKind::Fence).map(|step| step.node.as_str());
+    let interrupted = forecast.summary.iter().filter(|step| step.action.interrupts()).filter_map(|step| step.resource.as_deref());
+    let harms = [("fence", fenced.collect::<BTreeSet<_>>()), ("interrupt", interrupted.collect())];
+    let harms = harms.into_iter().filter(|(_, names)| !names.is_empty());
+    let harms: Vec<String> = harms.map(|(verb, names)| format!("{verb} {}", short_list(names.into_iter()))).collect();
+    match () {
+        () if forecast.summary.is_empty() => (Tone::Plain, "Nothing starts, stops or moves.".to_owned()),
+        () if harms.is_empty() => (Tone::Good, "The cluster would interrupt no resource.".to_owned()),
+        () => (Tone::Notable, format!("The cluster would {}.", harms.join(", and "))),
+    }
+}
