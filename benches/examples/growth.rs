@@ -1,4 +1,4 @@
-//! Measures how the time of planning grows with the size of the cluster, and prints the rows of the tables in `docs/performance.md`:
+//! Measures how the time of planning grows with the size of the cluster, and prints the rows of the tables in `benches/README.md`:
 //! `growth [KIND STATE [NODES RESOURCES]]` or `growth shapes`.
 
 use std::hint::black_box;

@@ -3,7 +3,7 @@
 
 The code for earlier releases stays, and is not repeated.
 
-Usage: generate.py FOLDER, where FOLDER has rustdoc's JSON of each library of the release. docs/testing.md has the commands.
+Usage: generate.py FOLDER, where FOLDER has rustdoc's JSON of each library of the release. CONTRIBUTING.md has the commands.
 """
 
 import json

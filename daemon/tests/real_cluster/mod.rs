@@ -1,6 +1,6 @@
 //! The web service in a cluster of three machines with the real corosync. Each machine has a separate network, mounts and
 //! processes, and a bridge connects them. A client fetches the page all the time. The drills of `tests/drills` check the
-//! ordinary failures. Here is what they lack, and the ignored measurements for `docs/interruptions.md`. `PENGINE_ROUNDS=N`
+//! ordinary failures. Here is what they lack, and the ignored measurements for `docs/performance.md`. `PENGINE_ROUNDS=N`
 //! repeats each failure N times.
 
 mod console;

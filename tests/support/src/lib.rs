@@ -1,4 +1,4 @@
-//! What the tests of several crates share. `docs/testing.md` says how to add a test.
+//! What the tests of several crates share. `CONTRIBUTING.md` says how to add a test.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 pub mod browser;
