@@ -233,7 +233,7 @@ fn mistakes_in_the_delays_and_nodes_of_a_fence_device_are_found() {
     let about = |parameters: &str| messages_about(&format!("node alice\nprimitive g stonith:fence_x {parameters}"));
     assert!(about("pcmk_delay_base=abc").contains("warning: 'abc' is not a duration, so pcmk_delay_base is treated as 0"));
     assert!(about("pcmk_delay_base='n1:5s;n2:soon'").contains("'soon' is not a duration"));
-    assert!(about("pcmk_delay_max=some").contains("pcmk_delay_max counts as 0"));
+    assert!(about("pcmk_delay_max=some").contains("pcmk_delay_max is treated as 0"));
     assert!(
         about("pcmk_host_list=n1,alcie")
             .contains("pcmk_host_list names 'alcie', which is not a node of the cluster; did you mean 'alice'?")

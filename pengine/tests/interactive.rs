@@ -178,6 +178,11 @@ fn completion_offers_ids_of_a_file_and_of_the_cluster() {
     let scene = Scene::with_daemon();
     assert_eq!(scene.offered("pengine resource stop "), ["web"]);
     assert_eq!(scene.offered("pengine node standby "), ["alice", "bob"]);
+    assert_eq!(scene.offered("pengine history --node b"), ["bob"]);
+    assert_eq!(scene.offered("pengine explain w"), ["web"]);
+    assert_eq!(scene.offered("pengine resource meta web target"), ["target-role"]);
+    assert_eq!(scene.offered("pengine resource maintenance web of"), ["off"]);
+    assert_eq!(scene.offered("pengine property maintenance"), ["maintenance-mode="]);
     assert_eq!(scene.offered("crm resource migrate web "), ["alice", "bob"]);
     assert_eq!(scene.offered("pengine configure -x cib.xml location home web inf : b"), ["bob"]);
     assert_eq!(scene.offered("crm -x cib.xml configure order first w"), ["web"]);

@@ -27,6 +27,7 @@ mod library;
 mod live;
 mod live_changes;
 mod live_old_daemon;
+mod manual;
 mod options;
 mod output_formats;
 mod practice;
