@@ -14,6 +14,7 @@ use pengine_control::Version;
 use crate::access::{Posted, Visitor};
 use crate::agents;
 use crate::app::Shared;
+use crate::assets::EDITOR_PATH;
 use crate::change::{changed_lines, collect};
 use crate::cluster::in_background;
 use crate::document::{copy_to_change, editable, remove_empty_lists, replacement, working_copy};
@@ -57,7 +58,7 @@ fn editor(session: &Session, (version, base): (Version, &str), text: &str, remar
     let may_change = session.user.rights != Rights::Look;
     let content = html! {
         h1 { "Configuration" }
-        p {
+        p.about {
             "This is the language of " code { "crm configure" } "."
             @if may_change { " Nothing changes before you have seen the plan and applied it." }
         }
@@ -71,7 +72,6 @@ fn editor(session: &Session, (version, base): (Version, &str), text: &str, remar
                 }
             }
             div.editor {
-                div #lines aria-hidden="true" {}
                 textarea name="text" rows="28" spellcheck="false" wrap="off" aria-label="Configuration" readonly[!may_change]
                     data-check="/edit/check" data-present[origin == Origin::Cluster] { "\n" (text) }
             }
@@ -84,6 +84,7 @@ fn editor(session: &Session, (version, base): (Version, &str), text: &str, remar
             div #remarks aria-live="polite" { (remarks) }
             @if may_change { div.buttons { button.main { "Show the plan" } } }
         }
+        script src=(EDITOR_PATH) defer {}
     };
     page(session, EDIT, "Configuration", &content)
 }

@@ -46,7 +46,7 @@ fn as_meant<'v>(name: &str, value: &'v str) -> &'v str {
 /// Tells the user that somebody else has given a field this value while the form was open.
 pub(crate) fn contested(label: &str, value: &str) -> String {
     let theirs = if value.is_empty() { "emptied" } else { &format!("set '{value}' in") };
-    format!("Somebody else has {theirs} “{label}” meanwhile. Send the form again if your value shall count.")
+    format!("Somebody else has {theirs} “{label}” meanwhile. Send the form again to use your value.")
 }
 
 #[cfg(test)]

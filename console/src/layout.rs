@@ -4,19 +4,29 @@ use std::sync::PoisonError;
 
 use maud::{DOCTYPE, Markup, html};
 
+use crate::icons::{SHAPES, icon};
 use crate::links::{CHANGES, CONSTRAINTS, CREATE, EDIT, FENCING, OPTIONS, PRACTICE};
 use crate::session::{Rights, Session, User};
 
-/// The pages in the navigation, with their paths.
-const PAGES: [(&str, &str); 8] = [
-    ("/", "Overview"),
-    (CREATE, "Create"),
-    (CONSTRAINTS, "Constraints"),
-    (FENCING, "Fencing"),
-    (OPTIONS, "Options"),
-    ("/what-if", "What if"),
-    ("/history", "History"),
-    (EDIT, "Configuration"),
+/// The path, the name and the icon of a page.
+type Link = (&'static str, &'static str, &'static str);
+
+/// The pages in the navigation, by heading.
+const PAGES: [(&str, &[Link]); 2] = [
+    (
+        "Operate",
+        &[("/", "Overview", "layout-dashboard"), ("/history", "History", "history"), ("/what-if", "What if", "flask-conical")],
+    ),
+    (
+        "Configure",
+        &[
+            (CREATE, "Create", "circle-plus"),
+            (CONSTRAINTS, "Constraints", "link"),
+            (FENCING, "Fencing", "zap"),
+            (OPTIONS, "Options", "settings"),
+            (EDIT, "Configuration", "file-code"),
+        ],
+    ),
 ];
 
 /// A page for somebody who has logged in. `path` is that of the page, for the navigation.
@@ -28,25 +38,29 @@ pub(crate) fn page(session: &Session, path: &str, title: &str, content: &Markup)
         &cluster.as_ref().map_or_else(|| title.to_owned(), |cluster| format!("{title} · {cluster}")),
         &html! {
             header {
+                a.brand href="/" { "pengine" }
                 @if let Some(cluster) = &cluster { strong.cluster { (cluster) } }
                 nav aria-label="Pages" {
                     @let may_change = session.user.rights != Rights::Look;
-                    @for (target, text) in PAGES.into_iter().filter(|(target, _)| may_change || *target != CREATE) {
-                        a href=(target) aria-current=[(target == path).then_some("page")] { (text) }
+                    @for (heading, pages) in PAGES {
+                        small { (heading) }
+                        @for (target, text, sign) in pages.iter().filter(|(target, ..)| may_change || *target != CREATE) {
+                            a href=(target) aria-current=[(*target == path).then_some("page")] { (icon(sign)) (text) }
+                        }
                     }
                     @if collected > 0 {
-                        a href=(CHANGES) aria-current=[(CHANGES == path).then_some("page")] { "Changes (" (collected) ")" }
+                        a href=(CHANGES) aria-current=[(CHANGES == path).then_some("page")] { (icon("list-checks")) "Changes (" (collected) ")" }
                     }
                 }
                 form method="post" action="/logout" {
                     (token_field(session))
                     span #user { (name) }
-                    button { "Log out" }
+                    button { (icon("log-out")) "Log out" }
                 }
             }
             @if session.cluster.is_practice() {
                 aside.practice aria-label="Practice" {
-                    strong { "This is a practice cluster." } " Its nodes and services exist only in memory. "
+                    strong { "This is a practice cluster." } " Its nodes and resources exist only in memory. "
                     a href=(PRACTICE) { "Break something" }
                 }
             }
@@ -57,7 +71,7 @@ pub(crate) fn page(session: &Session, path: &str, title: &str, content: &Markup)
 
 /// A page for anybody.
 pub(crate) fn bare_page(title: &str, content: &Markup) -> Markup {
-    document(title, &html! { main.bare { h1 { (title) } (content) } })
+    document(title, &html! { main.bare { p.brand { "pengine" } h1 { (title) } (content) } })
 }
 
 /// The hidden field with the token that each changing form needs.
@@ -78,7 +92,7 @@ fn document(title: &str, body: &Markup) -> Markup {
                 link rel="stylesheet" href="/console.css";
                 script src="/console.js" defer {}
             }
-            body { (body) }
+            body { (body) (SHAPES) }
         }
     }
 }

@@ -7,6 +7,7 @@
 mod access;
 mod agents;
 mod app;
+mod assets;
 mod audits;
 mod change;
 mod cli;
@@ -21,8 +22,10 @@ mod fields;
 mod findings;
 mod forms;
 mod history;
+mod icons;
 mod layout;
 mod links;
+mod menu;
 mod node;
 pub mod overview;
 mod past;
@@ -35,5 +38,6 @@ mod service;
 mod session;
 mod trial;
 mod wish;
+mod words;
 
 pub use cli::run;

@@ -12,30 +12,20 @@ use std::time::Duration;
 
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
-use axum::http::header::CONTENT_TYPE;
 use axum::http::{Method, StatusCode};
 use axum::middleware::{from_fn_with_state, map_response};
 use axum::response::{IntoResponse as _, Redirect, Response};
-use axum::routing::get;
 use axum_server::Handle;
 use axum_server::tls_rustls::{RustlsAcceptor, RustlsConfig};
 use maud::{Markup, html};
-use pengine::report::web;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
 use crate::access::{self, Accounts};
 use crate::app::Shared;
 use crate::layout::bare_page;
-use crate::{change, create, edit, forms, history, node, overview, practice, service, trial};
+use crate::{assets, change, create, edit, forms, history, node, overview, practice, service, trial};
 use connections::Limited;
 pub(crate) use tls::TlsFiles;
-
-const STYLE: &str = concat!(include_str!("assets/console.css"), include_str!("assets/dependencies.css"));
-const HISTORY_STYLE: &str = include_str!("assets/history.css");
-const SCRIPT: &str = include_str!("assets/console.js");
-const FORM_STYLE: &str = include_str!("assets/forms.css");
-const FORM_SCRIPT: &str = include_str!("assets/forms.js");
-const ICON: &str = include_str!("assets/icon.svg");
 
 /// A connection may wait so long for the next request, and a request's headers may take so long.
 const TIME_OF_HEADERS: Duration = Duration::from_secs(20);
@@ -131,9 +121,6 @@ fn name_of(address: SocketAddr) -> String {
 }
 
 fn routes(app: Shared) -> Router {
-    let style = ([(CONTENT_TYPE, "text/css; charset=utf-8")], [web::TRANSITION_STYLE, STYLE, FORM_STYLE, HISTORY_STYLE].concat());
-    let script = ([(CONTENT_TYPE, "text/javascript; charset=utf-8")], [SCRIPT, FORM_SCRIPT, web::TRANSITION_SCRIPT].concat());
-    let icon = ([(CONTENT_TYPE, "image/svg+xml")], ICON);
     Router::new()
         .merge(overview::routes())
         .merge(change::routes())
@@ -146,9 +133,7 @@ fn routes(app: Shared) -> Router {
         .merge(history::routes())
         .merge(practice::routes())
         .merge(access::routes().with_state(app.access.clone()))
-        .route("/console.css", get(style))
-        .route("/console.js", get(script))
-        .route("/icon.svg", get(icon))
+        .merge(assets::routes())
         .fallback(not_found)
         .method_not_allowed_fallback(only_for_forms)
         .layer(DefaultBodyLimit::max(requests::MOST_OF_USERS))

@@ -38,6 +38,8 @@ pub(crate) enum Action {
     Stop,
     Restart,
     Move,
+    /// The move of a promotable clone, which concerns only its primary.
+    SwitchPrimary,
     Ban,
     Clear,
     Cleanup,
@@ -51,7 +53,7 @@ impl Wish {
     }
 
     /// The same wish, limited to a node.
-    fn on(self, node: &str) -> Self {
+    pub(crate) fn on(self, node: &str) -> Self {
         Self { node: node.to_owned(), ..self }
     }
 
@@ -101,7 +103,7 @@ impl Wish {
             Action::Start => of_resource(ResourceChange::Start),
             Action::Stop => of_resource(ResourceChange::Stop),
             Action::Restart => of_resource(ResourceChange::Restart),
-            Action::Move => of_resource(ResourceChange::Move { node }),
+            Action::Move | Action::SwitchPrimary => of_resource(ResourceChange::Move { node }),
             Action::Ban => of_resource(ResourceChange::Ban { node }),
             Action::Clear => of_resource(ResourceChange::Clear { node }),
             Action::Cleanup => of_resource(ResourceChange::Cleanup { node }),
@@ -126,17 +128,23 @@ impl Wish {
             Action::Restart => format!("Restart {subject}"),
             Action::Move if node.is_empty() => format!("Move {subject} away from its node"),
             Action::Move => format!("Move {subject} to {node}"),
-            Action::Ban => format!("Keep {subject} off {}", if node.is_empty() { "its present node" } else { node }),
-            Action::Clear => format!("Forget the moves and bans of {subject}{}", on("on")),
+            Action::SwitchPrimary => format!("Switch the primary of {subject}{}", on("to")),
+            Action::Ban => format!("Ban {subject} from {}", if node.is_empty() { "its present node" } else { node }),
+            Action::Clear => format!("Clear the moves and bans of {subject}{}", on("on")),
             Action::Cleanup => format!("Clean up the failures of {subject}{}", on("on")),
             Action::Manage => format!("Manage {subject} again"),
-            Action::Unmanage => format!("Leave {subject} alone"),
+            Action::Unmanage => format!("Unmanage {subject}"),
         }
     }
 }
 
 /// A button that shows the plan for a wish. Users who may only look get none.
 pub(crate) fn button(session: &Session, wish: &Wish, text: impl Display) -> Markup {
+    styled_button(session, wish, text, None)
+}
+
+/// The same with a class, for a button that stands out.
+pub(crate) fn styled_button(session: &Session, wish: &Wish, text: impl Display, class: Option<&str>) -> Markup {
     html! {
         @if session.user.rights != Rights::Look {
             form.inline method="post" action="/changes/add" {
@@ -144,7 +152,7 @@ pub(crate) fn button(session: &Session, wish: &Wish, text: impl Display) -> Mark
                 input type="hidden" name="action" value=(action_name(wish.action));
                 input type="hidden" name="subject" value=(wish.subject);
                 @if !wish.node.is_empty() { input type="hidden" name="node" value=(wish.node); }
-                button { (text) }
+                button class=[class] { (text) }
             }
         }
     }
@@ -183,7 +191,7 @@ mod tests {
             (LeaveMaintenance { node: node() }, Some("End the maintenance of n1")),
             (
                 Remove { constraint: "cli-ban-sign-on-portal-on-n1".to_owned() },
-                Some("Forget the moves and bans of sign-on-portal on n1"),
+                Some("Clear the moves and bans of sign-on-portal on n1"),
             ),
             (Remove { constraint: "home".to_owned() }, None),
             (Grant { ticket: "t".to_owned() }, None),

@@ -60,7 +60,7 @@ fn form(token: &Secret, target: &Target, problem: Option<&Denial>) -> Markup {
                 label { "Password" input name="password" type="password" autocomplete="current-password" required; }
                 button { "Log in" }
             }
-            p { "Without an account, start " code { "pengine console" } " on the machine itself. It prints a link that works once." }
+            p { "Without an account, start " code { "pengine console" } " on the node itself. It prints a link that works once." }
         },
     )
 }

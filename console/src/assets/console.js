@@ -13,7 +13,7 @@ function followCluster() {
   const expectNews = (within) => {
     clearTimeout(waiting);
     waiting = setTimeout(() => {
-      byId("since").textContent = heard.toLocaleTimeString();
+      byId("since").textContent = heard.toLocaleString("sv-SE", { timeZoneName: "short" });
       byId("lost").hidden = false;
       byId("verdict").hidden = true;
     }, within);
@@ -89,7 +89,7 @@ function filterServices() {
     body.hidden = visible === 0;
     shown += visible;
   }
-  const services = all === 1 ? "1 service" : `${all} services`;
+  const services = all === 1 ? "1 resource" : `${all} resources`;
   form.querySelector("output").value = shown === all ? services : `${shown} of ${services}`;
 }
 
@@ -145,33 +145,6 @@ function checkText(text) {
       byId("remarks").innerHTML = answer?.ok ? await answer.text() : "";
     }, 400);
   });
-  // A click on a remark shows its line.
-  byId("remarks").addEventListener("click", (event) => {
-    const line = Number(event.target.closest("[data-line]")?.dataset.line);
-    if (!line) return;
-    const lines = text.value.split("\n");
-    const start = lines.slice(0, line - 1).join("\n").length + (line > 1 ? 1 : 0);
-    text.focus();
-    text.setSelectionRange(start, start + lines[line - 1].length);
-  });
-}
-
-function numberLines(text) {
-  const numbers = byId("lines").appendChild(document.createElement("div"));
-  const count = () => {
-    const lines = text.value.split("\n").length;
-    if (numbers.childElementCount === lines) return;
-    numbers.replaceChildren(...Array.from({ length: lines }, (_, at) => {
-      const number = document.createElement("div");
-      number.textContent = at + 1;
-      return number;
-    }));
-  };
-  const scroll = () => { numbers.style.transform = `translateY(${-text.scrollTop}px)`; };
-  text.addEventListener("input", count);
-  text.addEventListener("scroll", scroll);
-  count();
-  scroll();
 }
 
 // This tab keeps the text that somebody has begun until its plan appears. So it outlives the session, and a look at other pages.
@@ -201,7 +174,6 @@ function keepText(text) {
 function startEditor() {
   const text = document.querySelector("[data-check]");
   if (text) {
-    numberLines(text);
     if (text.readOnly) return;
     checkText(text);
     keepText(text);
@@ -231,6 +203,32 @@ function reloadLater() {
   if (waiting) setTimeout(() => location.reload(), Number(waiting.dataset.reload));
 }
 
+// A menu closes after a click elsewhere, and with the escape key.
+function closeMenus() {
+  const close = (kept) => {
+    for (const menu of document.querySelectorAll(".menu[open]")) menu.open = menu.contains(kept);
+  };
+  document.addEventListener("click", (event) => close(event.target));
+  document.addEventListener("keydown", (event) => {
+    if (event.key !== "Escape") return;
+    event.target.closest(".menu")?.querySelector("summary").focus();
+    close(null);
+  });
+}
+
+// Each time also says how long ago it was.
+function showAges() {
+  const words = new Intl.RelativeTimeFormat("en");
+  for (const time of document.querySelectorAll("time")) {
+    const seconds = (Date.now() - Date.parse(time.dateTime)) / 1000;
+    const [length, unit] = [[86400, "day"], [3600, "hour"], [60, "minute"]].find(([length]) => seconds >= length) ?? [];
+    if (unit) time.dataset.age = words.format(-Math.floor(seconds / length), unit);
+  }
+  setTimeout(showAges, 30000);
+}
+
+closeMenus();
+showAges();
 startFilter();
 startEditor();
 forgetTextWithLogOut();

@@ -18,8 +18,8 @@ pub(super) fn warning(drafts: &[Draft]) -> Markup {
     html! {
         @if let Some(names) = names(drafts) {
             p.verdict.bad role="alert" {
-                (names) " will count as fenced, and what ran there will be started on other nodes. If a node still runs, its services \
-                 run twice and can destroy their data. Make sure that its power is off."
+                (names) " will be treated as fenced, and other nodes will start what ran there. If a node still runs, that is \
+                 split brain, which can destroy data. Make sure that its power is off."
             }
         }
     }

@@ -209,7 +209,7 @@ async fn content(app: &App, session: &Arc<Session>, notice: Option<&str>) -> Res
     let present = bring_up_to_date(app, session).await;
     let drafts = session.basket.lock().unwrap_or_else(PoisonError::into_inner).drafts().to_vec();
     let content = if drafts.is_empty() {
-        html! { p { "No change is waiting. Choose one on the page of a service or node, and its plan appears here." } }
+        html! { p { "No change is waiting. Choose one on the page of a resource or node, and its plan appears here." } }
     } else {
         let preview = match present {
             Ok(present) => preview(app, session, &drafts, present).await,
@@ -258,7 +258,7 @@ fn list(session: &Session, drafts: &[Draft]) -> Markup {
     }
 }
 
-/// What can be done with the changes. Without a plan they can only be dropped, or mended as text.
+/// What can be done with the changes. Without a plan they can only be dropped, or fixed as text.
 fn buttons(session: &Session, preview: Option<&Preview>) -> Markup {
     let (revision, confirmation, is_text) = {
         let basket = session.basket.lock().unwrap_or_else(PoisonError::into_inner);

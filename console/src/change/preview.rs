@@ -12,7 +12,7 @@ use pengine_control::{Change, Forecast, ResourceChange, Version};
 
 use super::apply::batches;
 use super::removal::{Stopping, stopping};
-use super::staying::staying;
+use super::staying::{primitives_of, staying};
 use super::{commands, configuration};
 use crate::agents::{refusal, remarks};
 use crate::app::App;
@@ -37,6 +37,13 @@ pub(super) struct Preview {
 /// Whether a change leaves a constraint that keeps a service somewhere.
 fn is_move(change: &Change) -> bool {
     matches!(change, Change::Resource { change: ResourceChange::Move { .. } | ResourceChange::Ban { .. }, .. })
+}
+
+/// The resource that a change starts, stops, restarts or moves.
+fn placed(change: &Change) -> Option<&str> {
+    let Change::Resource { resource, change: what } = change else { return None };
+    (is_move(change) || matches!(what, ResourceChange::Start | ResourceChange::Stop | ResourceChange::Restart))
+        .then_some(resource)
 }
 
 /// The service that a change wants to run, and the node that it chooses.
@@ -111,18 +118,19 @@ pub(super) async fn preview(
             None => Plan::of(&after, Injections::default(), PlannedFor::Now)?,
         };
         let plan = plan.starting_from(&before)?.with_forecast(forecast);
+        let plan = plan.on_request_for(changes.iter().filter_map(placed).flat_map(|id| primitives_of(&cib, id)).map(str::to_owned).collect());
         let moves = changes.iter().any(is_move);
         let mut findings = new_findings(&before, &after);
         // The user has just asked for it.
         findings.retain(|finding| finding.code != Code::LeftoverConstraint || !moves);
-        let unmoved = changes.iter().find_map(wanted_place).filter(|(resource, _)| !plan.changes(resource));
+        let unmoved = changes.iter().find_map(wanted_place).filter(|(resource, _)| !primitives_of(&cib, resource).iter().any(|part| plan.changes(part)));
         let obstacle = unmoved.and_then(|(resource, node)| obstacle(&session, &cib, &resource, node.as_deref()));
         let markup = html! {
             (findings::list(&findings, &remarks))
             (staying(&session, &changes, &plan, &cib))
             (plan::element(&plan))
-            @if let Some(obstacle) = obstacle { (obstacle) }
-            @if moves { p.soft { "The service remembers this until you choose " strong { "Forget moves" } " on its page." } }
+            @if let Some(obstacle) = obstacle { section.panel { h2 { "Why it stays as it is" } (obstacle) } }
+            @if moves { p.soft { "This leaves a location constraint. To remove it, choose " strong { "Clear moves and bans" } " on the page of the resource." } }
             (equal_commands(&drafts))
             (configuration::difference_element(&before, &after))
         };

@@ -24,13 +24,13 @@ pub(super) fn staying(session: &Session, changes: &[Change], plan: &Plan, cib: &
             p.verdict.notable {
                 (service) " stays where it is. "
                 (if has_failed_to_stop(cib, service) { "Its stop has failed" } else { "It has failed" })
-                ", so it is blocked: the cluster does nothing with it. Mend the cause first, and then: "
+                ", so it is blocked: the cluster does nothing with it. Fix the cause first, and then clean up. "
                 (suggestion(session, &Wish::new(Action::Cleanup, service)))
             }
         }
         @if !unmanaged.is_empty() {
             p.verdict.notable {
-                "The cluster leaves these services alone, so they stay where they are until you manage them again, or stop them yourself: "
+                "These resources are unmanaged, so they stay where they are until you manage them again, or stop them yourself: "
                 (unmanaged.join(", "))
             }
         }
@@ -46,17 +46,17 @@ fn sends_away(change: &Change, service: &PrimitiveStatus, cib: &Cib) -> bool {
                 change,
                 ResourceChange::Stop | ResourceChange::Restart | ResourceChange::Move { .. } | ResourceChange::Ban { .. }
             );
-            is_meant && contains(cib, resource, service_id(&service.name))
+            is_meant && primitives_of(cib, resource).contains(&service_id(&service.name))
         }
         _ => false,
     }
 }
 
-/// Whether a service is this one, or a part of it.
-fn contains(cib: &Cib, whole: &str, service: &str) -> bool {
+/// The primitives of a group, clone or bundle. A primitive has only itself.
+pub(super) fn primitives_of<'c>(cib: &'c Cib, id: &str) -> Vec<&'c str> {
     let mut all = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-    let whole = all.find(|at| at.id() == Some(whole));
-    whole.is_some_and(|whole| whole.descendants().any(|at| at.name() == "primitive" && at.id() == Some(service)))
+    let parts = all.find(|element| element.id() == Some(id)).into_iter().flat_map(ElementRef::descendants);
+    parts.filter(|part| part.name() == "primitive").filter_map(ElementRef::id).collect()
 }
 
 /// Whether the last thing that happened to a service somewhere was a failed stop.

@@ -29,7 +29,7 @@ use crate::session::{Rights, User};
 
 pub use outline::Outline;
 pub use pacemaker::state;
-pub(crate) use view::View;
+pub(crate) use view::{Down, Outage, View};
 
 /// How long the daemon may take to answer a question.
 const PATIENCE: Duration = Duration::from_secs(20);

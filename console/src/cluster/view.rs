@@ -1,12 +1,14 @@
 //! What a user sees of the cluster at one moment.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use pengine::wanted::Wanted;
 use pengine_control::ClusterStatus;
-use pengine_controller::verdict::Verdict;
+use pengine_controller::verdict::{Issue, Verdict};
 
 use super::Outline;
+use crate::links::service_id;
 
 /// The state of the cluster, as far as a user may see it.
 #[derive(Debug)]
@@ -22,9 +24,27 @@ pub(crate) struct View {
     pub(crate) outline: Arc<Outline>,
 }
 
+/// What the verdict says about a resource that should run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Outage {
+    /// It runs nowhere.
+    Certain,
+    /// It may be on a node that has to be fenced, even if no start is recorded there.
+    Possible,
+}
+
+/// The outages by primitive.
+pub(crate) type Down = BTreeMap<String, Outage>;
+
 impl View {
-    /// The services that should run, and run nowhere.
-    pub(crate) fn down(&self) -> BTreeSet<String> {
-        self.verdict.down().into_iter().map(str::to_owned).collect()
+    /// The resources that should run, and are recorded on no node.
+    pub(crate) fn down(&self) -> Down {
+        let placed: BTreeSet<&str> =
+            self.status.resources.iter().filter(|found| found.node.is_some()).map(|found| service_id(&found.id)).collect();
+        let shortfalls = self.verdict.issues().iter().filter_map(Issue::shortfall);
+        let doubtful =
+            shortfalls.filter(|found| matches!(found.wanted, Wanted::Recovery(_)) && !placed.contains(found.resource.as_str()));
+        let possible = doubtful.map(|found| (found.resource.clone(), Outage::Possible));
+        possible.chain(self.verdict.down().into_iter().map(|id| (id.to_owned(), Outage::Certain))).collect()
     }
 }

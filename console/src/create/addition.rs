@@ -50,7 +50,7 @@ pub(super) async fn add(
     if let Some(id) = staying.filter(|_| !has_stickiness(&cib)) {
         set_value(&mut cib, &format!("{id}.meta.{STICKINESS}"), Some(USUAL_STICKINESS))
             .map_err(|error| Problem::Internal(error.to_string()))?;
-        label += &format!(". It stays on its node when other services start or stop ({STICKINESS}={USUAL_STICKINESS})");
+        label += &format!(". It stays on its node when other resources start or stop ({STICKINESS}={USUAL_STICKINESS})");
     }
     let new: Vec<String> = outermost(&cib).into_iter().filter(|id| !known.contains(id)).collect();
     if !fields.get(STOPPED).is_empty() {

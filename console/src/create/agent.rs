@@ -38,7 +38,7 @@ pub(super) async fn show(Visitor(session): Visitor, Query(Wanted { name }): Quer
             Ok(agent_page(&session, &agent, &metadata, None, ""))
         }
         None => {
-            let content = html! { h1 { "Create a service" } (search::form(&name)) (search::results(&search::find(&name))) };
+            let content = html! { h1 { "Create a resource" } (search::form(&name)) (search::results(&search::find(&name))) };
             Ok(page(&session, CREATE, "Create", &content))
         }
     })
@@ -50,7 +50,7 @@ fn agent_page(session: &Session, agent: &AgentName, metadata: &AgentMetadata, fi
     let (needed, others): (Vec<_>, Vec<_>) =
         metadata.parameters.iter().filter(|parameter| !parameter.deprecated).partition(|parameter| parameter.required);
     let content = html! {
-        h1 { "New service: " (agent.type_name) }
+        h1 { "New resource: " (agent.type_name) }
         p { (metadata.summary) }
         @if !problem.is_empty() { p.verdict.bad role="alert" { (problem) } }
         form method="post" action="/create/agent" {

@@ -36,20 +36,20 @@ async fn choose(Visitor(session): Visitor) -> Result<Markup, Problem> {
         return Err(Problem::Forbidden("You may look, but not change anything."));
     }
     let content = html! {
-        h1 { "Create a service" }
+        h1 { "Create a resource" }
         h2 { "Recipes" }
         div.choices {
             @for recipe in RECIPES {
                 a.choice href={ "/create/recipe/" (recipe.name) } { strong { (recipe.title) } span { (recipe.about) } }
             }
         }
-        h2 { "Any other service" }
-        p { "An agent is the program that starts, stops and monitors a kind of service." }
+        h2 { "Any other resource" }
+        p { "An agent is the program that starts, stops and monitors a kind of resource." }
         (search::form(""))
-        h2 { "From services that exist" }
+        h2 { "From resources that exist" }
         div.choices {
-            a.choice href="/forms/group" { strong { "Group" } span { "Several services run on one node, and start in order." } }
-            a.choice href="/forms/clone" { strong { "Clone" } span { "A service runs on several nodes, perhaps with a primary." } }
+            a.choice href="/forms/group" { strong { "Group" } span { "Several resources run on one node, and start in order." } }
+            a.choice href="/forms/clone" { strong { "Clone" } span { "A resource runs on several nodes, perhaps with a primary." } }
         }
     };
     Ok(page(&session, CREATE, "Create", &content))

@@ -44,7 +44,7 @@ pub(super) const RECIPES: [Recipe; 7] = [
             ("id", "Name", "web", "The group and its members get this name."),
             ("ip", "Address", "", "A free address in the network of the nodes, such as 192.0.2.10."),
             ("device", "Device", "", "The shared storage that every node can reach, such as /dev/vg/web."),
-            ("directory", "Folder", "/srv/web", "Where the file system is mounted."),
+            ("directory", "Directory", "/srv/web", "Where the file system is mounted."),
             ("fstype", "File system", "xfs", ""),
             ("configfile", "Apache's configuration", "/etc/apache2/apache2.conf", "The same on every node."),
         ],
@@ -82,11 +82,11 @@ pub(super) const RECIPES: [Recipe; 7] = [
     Recipe {
         name: "mount",
         title: "NFS mount",
-        about: "A folder of an NFS server is mounted on one of the nodes.",
+        about: "A directory of an NFS server is mounted on one of the nodes.",
         fields: &[
             ("id", "Name", "pages", ""),
-            ("device", "Server and its folder", "", "Such as 192.0.2.4:/web/htdocs."),
-            ("directory", "Folder", "/var/www/html", "Where it is mounted."),
+            ("device", "Server and its directory", "", "Such as 192.0.2.4:/web/htdocs."),
+            ("directory", "Directory", "/var/www/html", "Where it is mounted."),
         ],
         text: "primitive {id} ocf:heartbeat:Filesystem params device={device} directory={directory} fstype=nfs \
                op monitor interval=20s timeout=40s op start timeout=60s op stop timeout=60s\n",
@@ -100,8 +100,8 @@ pub(super) const RECIPES: [Recipe; 7] = [
             ("id", "Name", "db", ""),
             ("resource", "DRBD resource", "r0", "Its name in /etc/drbd.d, where it must be configured already."),
             ("device", "Device", "/dev/drbd0", ""),
-            ("directory", "Folder", "/srv/db", "Where the file system is mounted."),
-            ("pgdata", "Data of PostgreSQL", "/srv/db/data", "A folder below that one, which initdb has filled."),
+            ("directory", "Directory", "/srv/db", "Where the file system is mounted."),
+            ("pgdata", "Data of PostgreSQL", "/srv/db/data", "A directory below that one, which initdb has filled."),
             ("fstype", "File system", "xfs", ""),
             ("ip", "Address", "", "A free address for the clients, such as 192.0.2.11."),
         ],
@@ -124,7 +124,7 @@ pub(super) const RECIPES: [Recipe; 7] = [
         fields: &[
             ("id", "Name", "nfs", ""),
             ("device", "Device", "", "The shared storage that every node can reach, such as /dev/vg/nfs."),
-            ("directory", "Folder", "/srv/nfs", "Where the file system is mounted. Clients mount this folder."),
+            ("directory", "Directory", "/srv/nfs", "Where the file system is mounted. Clients mount this directory."),
             ("fstype", "File system", "xfs", ""),
             ("clients", "Clients", "", "The network that may mount it, such as 192.0.2.0/24."),
             ("ip", "Address", "", "A free address for the clients, such as 192.0.2.12."),
@@ -189,14 +189,14 @@ impl Recipe {
                 Some(format!("'{text}' is no address. Write one such as 192.0.2.10."))
             }
             ("directory", text) if !text.starts_with('/') || text.trim_matches('/').is_empty() => {
-                Some(format!("'{text}' is no folder to mount something on. Write its whole path, such as /srv/web."))
+                Some(format!("'{text}' is not a mount point. Write its whole path, such as /srv/web."))
             }
             ("device", text) if self.name == "mount" && !text.contains(":/") => {
-                Some(format!("'{text}' is no folder of a server. Write one such as 192.0.2.4:/web/htdocs."))
+                Some(format!("'{text}' is not a directory on a server. Write one such as 192.0.2.4:/web/htdocs."))
             }
             // A management board may have a name.
             (name, text) if name.starts_with("ip@") && !text.chars().all(|letter| is_plain(letter) || letter == ':') => {
-                Some(format!("'{text}' is neither an address nor the name of a machine."))
+                Some(format!("'{text}' is neither an address nor a host name."))
             }
             _ => None,
         })

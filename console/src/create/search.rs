@@ -63,7 +63,7 @@ pub(super) fn form(text: &str) -> Markup {
 pub(super) fn results(found: &[Found]) -> Markup {
     let (first, others) = found.split_at(found.len().min(SHOWN));
     html! {
-        @if found.is_empty() { p { "No agent on this machine fits." } }
+        @if found.is_empty() { p { "No agent on this node matches." } }
         (list(first))
         @if !others.is_empty() { details { summary { (others.len()) " more" } (list(others)) } }
     }

@@ -19,13 +19,13 @@ pub(super) struct NewClone;
 impl Subject for NewClone {
     fn form(&self, cib: &EditableCib) -> Form {
         let choices = sorted(outermost(cib).filter(|top| matches!(top.name(), "primitive" | "group")));
-        let service = Field::one_of("service", "Service or group", None, "choose one", &choices).needed();
+        let service = Field::one_of("service", "Resource or group", None, "choose one", &choices).needed();
         let settings = CLONE_ATTRIBUTES.iter().map(|known| vec![known_field(known.name, known.name, None, known)]).collect();
         let sections = vec![
             Section::new("Clone", vec![vec![service, name_field()]]),
             Section::new("Settings", settings).layout(Layout::Grid),
         ];
-        let about = "A clone runs a service on several nodes. In a promotable clone, one of them is the primary; the agent must be made for that.";
+        let about = "A clone runs a resource on several nodes. In a promotable clone, one of them is the primary; the agent must be made for that.";
         Form::new("New clone", about, CREATE, sections)
     }
 

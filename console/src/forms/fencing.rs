@@ -12,7 +12,7 @@ use super::names::{devices, node_names, resource};
 use super::options::{FENCING_ENABLED, is_on, switch};
 use crate::access::Visitor;
 use crate::app::{App, Shared};
-use crate::clock::{now, time_text};
+use crate::clock::{now, time_element};
 use crate::cluster::in_background;
 use crate::document::{editable, working_copy};
 use crate::layout::page;
@@ -33,9 +33,9 @@ pub(super) async fn show(Visitor(session): Visitor, State(app): State<Shared>) -
         let is_enabled = is_on(&cib, FENCING_ENABLED);
         let content = html! {
             h1 { "Fencing" }
-            p.about { "The cluster switches a lost node off before it starts that node's services elsewhere. So no service runs twice." }
+            p.about { "The cluster switches a lost node off before it starts that node's resources elsewhere. That prevents split brain." }
             @if !is_enabled {
-                p.verdict.notable { "Fencing is off. If a node only loses its network, its services run twice, and that can damage their data." }
+                p.verdict.notable { "Fencing is off. If a node only loses its network, its resources also start elsewhere. That is split brain, and it can destroy data." }
                 (switch(&session, &cib, FENCING_ENABLED, "Switch fencing on"))
             }
             h2 { "Who can fence whom" }
@@ -50,6 +50,13 @@ pub(super) async fn show(Visitor(session): Visitor, State(app): State<Shared>) -
     .await?
 }
 
+/// The ways to fence a node, in the order in which the cluster tries them.
+pub(crate) fn ways(setup: &FenceSetup, target: &str) -> Vec<String> {
+    let mut ways: Vec<String> = setup.ways(target).iter().map(|way| way.join(" and ")).collect();
+    ways.extend((setup.falls_back_on_watchdog(target) && setup.watchdog_covers(target)).then(|| "its watchdog".to_owned()));
+    ways
+}
+
 fn abilities(cib: &EditableCib, setup: &FenceSetup) -> Markup {
     let nodes = node_names(cib);
     let row = |target: &str| {
@@ -58,8 +65,7 @@ fn abilities(cib: &EditableCib, setup: &FenceSetup) -> Markup {
         // A level may have devices that only different nodes can use.
         let others: Vec<&str> = nodes.iter().copied().filter(|&other| other != target).collect();
         let is_possible = setup.can_be_fenced_by(target, &others);
-        let mut ways: Vec<String> = setup.ways(target).iter().map(|way| way.join(" and ")).collect();
-        ways.extend((setup.falls_back_on_watchdog(target) && setup.watchdog_covers(target)).then(|| "its watchdog".to_owned()));
+        let ways = ways(setup, target);
         html! {
             tr.bad[!is_possible] {
                 th scope="row" { a href=(node_path(target)) { (target) } }
@@ -128,7 +134,7 @@ fn history(events: Option<&EditableCib>) -> Markup {
         let ended = text("completed").parse().ok();
         html! {
             tr.bad[event.attr("failure").is_some()] {
-                td { (ended.map_or_else(|| "now".to_owned(), time_text)) }
+                td { @match ended { Some(ended) => (time_element(ended)), None => "now" } }
                 td { (text("target")) }
                 td { (text("action")) }
                 td { (text("client")) " on " (text("origin")) }

@@ -62,6 +62,8 @@ pub(super) enum Input {
         placeholder: String,
     },
     Secret,
+    /// A box to tick. Its value is empty unless it is ticked.
+    Check,
     /// The values, each with its words.
     Choice(Vec<(String, String)>),
 }
@@ -118,6 +120,10 @@ impl Field {
     pub(super) fn choice(name: &str, label: &str, value: Option<&str>, choices: &[(&str, &str)]) -> Self {
         let choices = choices.iter().map(|&(value, words)| (value.to_owned(), words.to_owned())).collect();
         Self { input: Input::Choice(choices), ..Self::text(name, label, value) }
+    }
+
+    pub(super) fn check(name: &str, label: &str) -> Self {
+        Self { input: Input::Check, ..Self::text(name, label, None) }
     }
 
     /// A choice of names. `none` are the words for choosing none of them.

@@ -42,12 +42,12 @@ impl Subject for Group {
         let about = "The members of a group run on one node. They start from top to bottom, and stop from bottom to top.";
         match self.0.and_then(|group| cib.element(group).id()) {
             Some(id) => {
-                let sections = vec![list.hint("A service that you take out stays in the cluster, by itself.")];
+                let sections = vec![list.hint("A resource that you take out stays in the cluster, by itself.")];
                 let form = Form::new(format!("Members of {id}"), about, service_path(id), sections);
                 Form { extra: Some(Extra::Dissolve(id.to_owned())), ..form }
             }
             None => {
-                let list = list.hint("You can choose the services that are in no group or clone. Create them first.");
+                let list = list.hint("You can choose the resources that are in no group or clone. Create them first.");
                 Form::new("New group", about, CREATE, vec![Section::new("Group", vec![vec![name_field()]]), list])
             }
         }

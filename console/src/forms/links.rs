@@ -1,4 +1,4 @@
-//! The links from the page of a service or node to its forms.
+//! The links from the page of a resource or node to its forms.
 
 use maud::{Markup, html};
 use pengine::cib::EditableCib;
@@ -14,7 +14,7 @@ pub(super) fn form_path(kind: &str, id: Option<&str>) -> String {
     id.map_or_else(|| path.clone(), |id| path_below(&path, id))
 }
 
-pub(super) fn form_link(kind: &str, id: Option<&str>, text: &str) -> Markup {
+pub(crate) fn form_link(kind: &str, id: Option<&str>, text: &str) -> Markup {
     html! { a.button href=(form_path(kind, id)) { (text) } }
 }
 
@@ -43,18 +43,6 @@ pub(crate) fn of_service(session: &Session, cib: &EditableCib, id: &str) -> Mark
             div.buttons {
                 @for (_, kind, text) in forms.into_iter().filter(|(has_it, ..)| *has_it) { (form_link(kind, Some(id), text)) }
                 @if may_be_cloned { (new_link("clone", Some(id), "Make a clone of it")) }
-            }
-        }
-    }
-}
-
-/// The links to the forms of a node.
-pub(crate) fn of_node(name: &str) -> Markup {
-    html! {
-        h2 { "Settings" }
-        div.buttons {
-            @for (kind, text) in [("attributes", "Attributes"), ("capacities", "Capacities"), ("levels", "Fencing levels")] {
-                (form_link(kind, Some(name), text))
             }
         }
     }

@@ -36,7 +36,8 @@ use form::{Form, Mistake};
 use pairs::Pairs;
 use values::Values;
 
-pub(crate) use links::{of_node as node_links, of_service as service_links};
+pub(crate) use fencing::ways as fencing_ways;
+pub(crate) use links::{form_link, of_service as service_links};
 pub(crate) use options::switch_fencing_on;
 pub(crate) use removal::button as removal_button;
 

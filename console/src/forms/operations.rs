@@ -12,6 +12,7 @@ const NAMES: [&str; 9] =
     ["monitor", "start", "stop", "promote", "demote", "notify", "migrate_to", "migrate_from", "reload-agent"];
 const RESPONSES: [&str; 7] = ["restart", "stop", "block", "standby", "fence", "demote", "ignore"];
 const ATTRIBUTES: [&str; 5] = ["name", "interval", "timeout", "role", "on-fail"];
+const DELETE: &str = "delete";
 /// The keys of the rows for new operations. No id can begin so.
 const NEW_ROWS: [&str; 2] = ["1", "2"];
 
@@ -36,13 +37,18 @@ fn field_name(key: &str, attribute: &str) -> String {
 fn row(key: &str, operation: Option<ElementRef<'_>>) -> Vec<Field> {
     let [name, interval, timeout, role, response] =
         ATTRIBUTES.map(|attribute| (field_name(key, attribute), operation.and_then(|operation| operation.attr(attribute))));
-    vec![
-        Field::one_of(&name.0, "Operation", name.1, if operation.is_some() { "delete it" } else { "none" }, &NAMES),
+    let mut fields = vec![
+        match operation {
+            Some(_) => Field::choice(&name.0, "Operation", name.1, &NAMES.map(|name| (name, name))),
+            None => Field::one_of(&name.0, "Operation", None, "none", &NAMES),
+        },
         Field::text(&interval.0, "Repeat every", interval.1).placeholder("such as 10s"),
         Field::text(&timeout.0, "Timeout", timeout.1).placeholder("default"),
         Field::one_of(&role.0, "Role", role.1, "any", &["Promoted", "Unpromoted", "Started", "Stopped"]),
         Field::one_of(&response.0, "If it fails", response.1, "default", &RESPONSES),
-    ]
+    ];
+    fields.extend(operation.map(|_| Field::check(&field_name(key, DELETE), "Delete")));
+    fields
 }
 
 impl Subject for Operations {
@@ -52,7 +58,7 @@ impl Subject for Operations {
             Section::new("Present operations", self.all(cib).map(|(key, operation)| row(key, Some(operation))).collect()),
             Section::new("New operations", NEW_ROWS.map(|key| row(key, None)).into()),
         ];
-        let about = "Only a monitor that is repeated notices that a service has failed. An operation that takes longer than its timeout fails.";
+        let about = "Only a monitor that is repeated notices that a resource has failed. An operation that takes longer than its timeout fails.";
         Form::new(format!("Operations of {id}"), about, service_path(id), sections)
     }
 
@@ -65,14 +71,14 @@ impl Subject for Operations {
             let value = |attribute| values.given(&field_name(&key, attribute));
             let changed: Vec<&str> = ATTRIBUTES.into_iter().filter(|name| values.is_changed(&field_name(&key, name))).collect();
             let (operation, verb) = match (value("name"), operation) {
-                _ if changed.is_empty() => continue,
-                (None, None) => {
-                    return Err(Mistake::at(&field_name(&key, "name"), "Choose the operation that these values are for."));
-                }
-                (None, Some(operation)) => {
+                (_, Some(operation)) if value(DELETE).is_some() => {
                     told.push(format!("delete {}", cib.element(operation).attr("name").unwrap_or_default()));
                     cib.tree_mut().remove(operation);
                     continue;
+                }
+                _ if changed.is_empty() => continue,
+                (None, _) => {
+                    return Err(Mistake::at(&field_name(&key, "name"), "Choose the operation that these values are for."));
                 }
                 (Some("monitor"), _) if value("interval").is_none() => {
                     return Err(Mistake::at(

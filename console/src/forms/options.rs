@@ -34,7 +34,7 @@ fn content(session: &Session, cib: &EditableCib) -> Markup {
         @if is_resting {
             p.verdict.notable { "The cluster is in maintenance. It starts, stops and monitors nothing." }
         } @else {
-            p { "In maintenance, the cluster leaves all services as they are, and nothing fails over. Use it while you work on many of them." }
+            p { "In maintenance mode, all resources are unmanaged, and nothing fails over. Use it while you work on many of them." }
         }
         (switch(session, cib, MAINTENANCE, if is_resting { "End the maintenance" } else { "Put the cluster in maintenance" }))
         h2 { "Options that are set" }
@@ -50,7 +50,7 @@ fn content(session: &Session, cib: &EditableCib) -> Markup {
                 }
             }
         }
-        div.buttons { (form_link("options", None, "All options")) (form_link("defaults", None, "Service defaults")) }
+        div.buttons { (form_link("options", None, "All options")) (form_link("defaults", None, "Resource defaults")) }
     }
 }
 

@@ -122,24 +122,24 @@ impl Pairs {
         match self.purpose {
             Purpose::Meta => (
                 "meta attributes",
-                "They say how the cluster treats the service. Those of its group or clone, and the defaults of the cluster, come before the defaults that you see here.",
+                "They say how the cluster treats the resource. Those of its group or clone, and the defaults of the cluster, come before the defaults that you see here.",
                 service,
             ),
             Purpose::Needs => (
                 "needed capacities",
-                "How much the service needs of what nodes have, such as cpu or memory, in whole numbers. That counts only if the option placement-strategy is not 'default'.",
+                "How much the resource needs of what nodes have, such as cpu or memory, in whole numbers. That applies only if the option placement-strategy is not 'default'.",
                 service,
             ),
             Purpose::Device => ("fencing settings", "Which nodes the device can fence, and when.", FENCING.to_owned()),
             Purpose::NodeAttributes => ("attributes", "Rules of locations can ask for them, such as site or rack.", node),
             Purpose::Capacities => (
                 "capacities",
-                "How much the node has, such as cpu or memory, in whole numbers. That counts only if the option placement-strategy is not 'default'.",
+                "How much the node has, such as cpu or memory, in whole numbers. That applies only if the option placement-strategy is not 'default'.",
                 node,
             ),
-            Purpose::Options => ("options", "They hold for the whole cluster.", OPTIONS.to_owned()),
+            Purpose::Options => ("options", "They apply to the whole cluster.", OPTIONS.to_owned()),
             Purpose::Defaults => {
-                ("service defaults", "They hold for each service that has no value of its own.", OPTIONS.to_owned())
+                ("resource defaults", "They apply to each resource that has no value of its own.", OPTIONS.to_owned())
             }
         }
     }
@@ -170,7 +170,7 @@ fn present_field(name: &str, pair: ElementRef<'_>, known: Option<&KnownOption>) 
         None => Field::text(&id, name, value),
     };
     let has_rule = pair.parent().is_some_and(|set| set.child("rule").is_some());
-    if has_rule { field.hint("This value counts only while a rule holds; the text of the configuration has it.") } else { field }
+    if has_rule { field.hint("This value applies only while a rule holds; the text of the configuration has it.") } else { field }
 }
 
 impl Subject for Pairs {

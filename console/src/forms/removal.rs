@@ -31,7 +31,7 @@ pub(crate) fn button(session: &Session, id: &str) -> Markup {
 }
 
 pub(super) fn dissolution_button(session: &Session, id: &str) -> Markup {
-    post(session, &path_below("/dissolve", id), "Take it apart, and keep its services")
+    post(session, &path_below("/dissolve", id), "Take it apart, and keep its resources")
 }
 
 fn post(session: &Session, path: &str, text: &str) -> Markup {

@@ -61,7 +61,7 @@ fn entry(Field { name, label, value, hint, input, is_needed }: &Field, shown: &s
     let id = format!("field-{name}");
     let (invalid, about) = (is_wrong.then_some("true"), is_wrong.then_some("mistake"));
     html! {
-        div.entry {
+        div.entry.tick[matches!(input, Input::Check)] {
             label for=(id) { (label) }
             @match input {
                 Input::Text { placeholder } => {
@@ -71,6 +71,7 @@ fn entry(Field { name, label, value, hint, input, is_needed }: &Field, shown: &s
                 Input::Secret => {
                     input #(id) name=(name) value=(shown) type="password" placeholder="unchanged" autocomplete="new-password";
                 }
+                Input::Check => { input #(id) name=(name) type="checkbox" value="yes" checked[!shown.is_empty()]; }
                 Input::Choice(choices) => {
                     select #(id) name=(name) required[*is_needed] autofocus[is_wrong] aria-invalid=[invalid] aria-describedby=[about] {
                         @for (choice, words) in choices { option value=(choice) selected[choice == shown] { (words) } }

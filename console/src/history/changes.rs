@@ -1,6 +1,7 @@
 //! The changes of the configuration, each with its author and a button that takes it back.
 
 use maud::{Markup, html};
+use pengine::crm_language::ChangeKind;
 use pengine_controller::configuration_log::{self, Entry};
 use serde::Deserialize;
 
@@ -74,8 +75,8 @@ pub(super) async fn element(app: &App, session: &Session) -> Markup {
     }
     let entries = entries(app, session).await;
     html! {
-        section {
-            h2 { "Changes of the configuration" }
+        section.panel {
+            h2 { "Configuration changes" }
             @match entries {
                 Err(problem) => p.verdict.notable { "The changes can't be shown: " (problem) },
                 Ok(entries) if entries.is_empty() => p { "This node has saved no changes yet. Each one will be here, with its author." },
@@ -100,7 +101,9 @@ fn item(session: &Session, entry: &Entry) -> Markup {
                     @if let Some(program) = program { ", with " (program) }
                 }
                 @if !changes.is_empty() {
-                    details {
+                    // The summary names only the element, so a change of one line would stay a riddle.
+                    @let is_short = matches!(&changes[..], [one] if one.kind == ChangeKind::Changed && one.added.len().max(one.removed.len()) <= 2);
+                    details open[is_short] {
                         summary { "What changed" }
                         (changed_lines(changes))
                     }

@@ -64,6 +64,17 @@ impl Stretch<'_> {
         candidates.next().filter(|_| candidates.next().is_none()).map(|(node, _)| node.as_str())
     }
 
+    /// The text for a bar with room for so many letters. If all nodes don't fit, it names the main one or counts them.
+    pub(super) fn label(&self, room: usize) -> String {
+        let short = match self.main_node() {
+            Some(node) if self.nodes.len() > 1 => format!("★ {node} +{}", self.nodes.len() - 1),
+            Some(node) => node.to_owned(),
+            None => format!("{} nodes", self.nodes.len()),
+        };
+        let fitting = [&self.text("★"), &short].into_iter().find(|text| text.chars().count() <= room).cloned();
+        fitting.unwrap_or_else(|| short.chars().take(room.saturating_sub(1)).chain(['…']).collect())
+    }
+
     /// Where the service runs, such as "alice ★, bob". `promoted` follows the nodes with that role, which come first.
     pub(super) fn text(&self, promoted: &str) -> String {
         let with_role =

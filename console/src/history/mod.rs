@@ -1,6 +1,7 @@
 //! The pages of the history: a timeline, the decisions of the cluster, and the changes of its configuration.
 
 mod changes;
+mod incidents;
 mod lanes;
 mod timeline;
 
@@ -75,9 +76,9 @@ async fn content(app: &App, session: &Session, filter: &str, notice: Option<Stri
         h1 { "History" }
         @if let Some(notice) = notice { p.verdict.notable role="alert" { (notice) } }
         (timeline::element(entries, present.as_ref(), filter))
-        div.columns {
-            section {
-                h2 { "What the cluster did" }
+        div.panels {
+            section.panel {
+                h2 { "Incidents" }
                 @match &past {
                     Ok(past) => (decisions(past)),
                     Err(problem) => p.verdict.notable { (problem) },
@@ -94,19 +95,12 @@ fn decisions(Past { saved, damaged, entries }: &Past) -> Markup {
         @if !damaged.is_empty() { p.verdict.notable { "These saved decisions are damaged, so they are missing here: " (damaged.join(", ")) } }
         @match *saved {
             0 if !damaged.is_empty() => {},
-            0 => p { "This machine has no saved decisions. The daemon saves them on the node that decides for the cluster." },
+            0 => p { "This node has no saved decisions. The daemon saves them on the node that decides for the cluster." },
             _ if entries.is_empty() => p { "The newest saved decisions have changed nothing." },
             READ.. => p { "This is what the newest " (READ) " saved decisions did. " code { "pengine history" } " shows all." },
             _ => {},
         }
-        ol.history {
-            @for entry in entries.iter().rev() {
-                li {
-                    (timeline::sign(entry.kind))
-                    div { a href=(path_of(entry)) { (time_text(entry.decision.time)) } " " p { (entry.decision.to_line()) } }
-                }
-            }
-        }
+        (incidents::element(entries))
     }
 }
 
@@ -125,7 +119,7 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(wanted)
         Ok::<_, Problem>(html! {
             p { a href=(PATH) { "Back to the history" } }
             h1 { "What the cluster planned at " (time_text(time)) }
-            @if let Some(entry) = entry { p { (entry.decision.to_line()) } }
+            @if let Some(entry) = entry { p.lead { (entry.headline) "." } p.about { (entry.decision.to_line()) } }
             (plan::element(&plan))
             p.soft { "The input of this decision is in " code { (input.path.display()) } "." }
         })

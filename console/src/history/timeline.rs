@@ -16,9 +16,12 @@ use crate::past::{Entry, Kind, Places};
 /// How many services are drawn.
 const MOST_LANES: usize = 25;
 /// The least width of a step, the height of a lane, and that of the times and marks above the lanes. `history.css` has the heights, too.
-const STEP: usize = 76;
+const STEP: usize = 88;
 const LANE: usize = 32;
 const HEAD: usize = 64;
+/// The width of a letter in a bar, and that of the space around the text.
+const LETTER: usize = 7;
+const PADDING: usize = 18;
 /// How many colours `history.css` has for nodes.
 const COLOURS: usize = 6;
 
@@ -33,27 +36,27 @@ pub(super) fn element(entries: &[Entry], present: Option<&Places>, filter: &str)
     let nodes = steps.iter().flat_map(|places| places.values()).flat_map(|nodes| nodes.keys()).map(String::as_str);
     let picture = Picture { entries, present, nodes: nodes.collect::<BTreeSet<_>>().into_iter().collect() };
     html! {
-        section #timeline {
-            h2 { "Timeline" }
+        section.panel #timeline {
+            h2 { "Where resources ran" }
             @if entries.is_empty() {
-                p.soft { "There is nothing to draw yet. When services start, move or fail, a picture here shows where each of them ran." }
+                p.soft { "There is nothing to draw yet. When resources start, move or fail, a picture here shows where each of them ran." }
             } @else {
                 @if all > MOST_LANES || !filter.is_empty() {
                     form.buttons method="get" action=(PATH) role="search" {
-                        input type="search" name="service" value=(filter) aria-label="Part of a service's name" placeholder="Part of a name";
+                        input type="search" name="service" value=(filter) aria-label="Part of a resource's name" placeholder="Part of a name";
                         button { "Filter" }
-                        @if all > MOST_LANES { span.soft { "These are " (MOST_LANES) " of " (all) " services, those that changed last first." } }
+                        @if all > MOST_LANES { span.soft { "These are " (MOST_LANES) " of " (all) " resources, those that changed last first." } }
                         @if !filter.is_empty() { a href=(PATH) { "Show all" } }
                     }
                 }
                 @if all == 0 && !filter.is_empty() {
-                    p { "No service has “" (filter) "” in its name." }
+                    p { "No resource has “" (filter) "” in its name." }
                 } @else {
                     (picture.element(&lanes))
                     ul.legend {
                         @for kind in KINDS { li { span aria-hidden="true" { (sign(kind)) } (name(kind)) } }
-                        li { "★ promoted" }
-                        li { "Times are in the time zone of the console's machine, and not to scale." }
+                        li { "★ primary" }
+                        li { "The steps are not to scale." }
                     }
                     details { summary { "The timeline as text" } (picture.text(&lanes)) }
                 }
@@ -113,7 +116,7 @@ impl Picture<'_> {
                     }
                 }
                 div {
-                    svg width=((self.entries.len() + 1) * STEP) height=(height) role="group" aria-label="Where each service ran. The same follows as text." {
+                    svg width=((self.entries.len() + 1) * STEP) height=(height) role="group" aria-label="Where each resource ran. The same follows as text." {
                         g aria-hidden="true" {
                             (self.axis(height))
                             @for (row, lane) in lanes.iter().enumerate() {
@@ -134,14 +137,14 @@ impl Picture<'_> {
         }
     }
 
-    /// A line with the time for each entry. The last entry of each day has the date, because people read from the newest one.
+    /// A line with the time for each entry. Each has its date, because only a part of the picture may be in view.
     fn axis(&self, height: usize) -> Markup {
         let times: Vec<String> = self.entries.iter().map(|entry| time_text(entry.decision.time)).collect();
         let part = |at: usize, part: usize| times.get(at).and_then(|time| time.split(' ').nth(part));
         html! {
             @for at in 0..times.len() {
                 @let x = self.share(at + 1);
-                @if part(at, 0) != part(at + 1, 0) { text.time x=(x) y="14" { (part(at, 0).unwrap_or_default()) } }
+                text.time.date x=(x) y="14" { (part(at, 0).unwrap_or_default()) }
                 text.time x=(x) y="30" { (part(at, 1).unwrap_or_default()) }
                 line x1=(x) x2=(x) y1=(HEAD - LANE / 2) y2=(height) {}
             }
@@ -156,13 +159,14 @@ impl Picture<'_> {
             None if stretch.nodes.is_empty() => "stopped".to_owned(),
             None => "several".to_owned(),
         };
+        let room = (stretch.steps.len() * STEP - PADDING) / LETTER;
         // A narrow window shows the right end first.
         let is_long = stretch.steps.len() > 3 && stretch.steps.end > self.entries.len();
         html! {
             svg class=(class) x=(self.share(stretch.steps.start)) y=(top + 4) width=(self.share(stretch.steps.len())) height=(LANE - 8) {
                 title { (stretch.text("(promoted)")) }
                 rect width="100%" height="100%" rx="5" {}
-                text.end[is_long] x=(if is_long { "100%" } else { "0" }) dx=(if is_long { -8 } else { 12 }) y="16" { (stretch.text("★")) }
+                text.end[is_long] x=(if is_long { "100%" } else { "0" }) dx=(if is_long { -8 } else { 12 }) y="16" { (stretch.label(room)) }
             }
         }
     }

@@ -3,11 +3,13 @@
 use maud::{Markup, html};
 
 use super::{Board, Service};
+use crate::cluster::Down;
 use crate::readiness::{Answer, Fate, Readiness};
+use crate::words::listed;
 
 /// The id of the line.
 pub(super) const ID: &str = "readiness";
-/// So many services or nodes are named. The others are counted.
+/// So many nodes are named. The others are counted.
 const NAMED: usize = 3;
 
 /// How far the readiness is known.
@@ -26,22 +28,23 @@ impl<'a> Knowledge<'a> {
 }
 
 /// The line above the table.
-pub(super) fn line(knowledge: Knowledge<'_>, board: &Board) -> Markup {
+pub(super) fn line(knowledge: Knowledge<'_>, board: &Board, down: &Down) -> Markup {
+    let has_outage = !down.is_empty() || board.services.iter().any(|service| board.is_unknown(service));
     html! {
         p #(ID) {
-            @if board.services.iter().any(|service| !service.places.is_empty()) {
+            @if board.services.iter().any(|service| !service.places.is_empty() && !board.is_unknown(service)) {
                 @match knowledge {
                     Knowledge::Unsettled => span.soft { "What a failure of a node would do is shown when the cluster is at rest." },
                     Knowledge::Coming => span.soft { "Finding out what a failure of each node would do …" },
                     Knowledge::Found(Answer::Hidden) => span.soft { "You see only a part of the cluster, so the console can't tell what a failure would do." },
-                    Knowledge::Found(Answer::Known(readiness)) => (summary(readiness)),
+                    Knowledge::Found(Answer::Known(readiness)) => (summary(readiness, has_outage)),
                 }
             }
         }
     }
 }
 
-fn summary(readiness: &Readiness) -> Markup {
+fn summary(readiness: &Readiness, has_outage: bool) -> Markup {
     let with = |kinds: &[Fate]| -> Vec<&str> {
         let concerned = readiness.fates.iter().filter(|(_, fates)| fates.iter().any(|(_, fate)| kinds.contains(fate)));
         concerned.map(|(service, _)| service.as_str()).collect()
@@ -49,11 +52,13 @@ fn summary(readiness: &Readiness) -> Markup {
     let lost = with(&[Fate::Lost, Fate::NoPrimary]);
     html! {
         @if !lost.is_empty() {
-            span.badge.bad { "not ready" } " The failure of one node can cost " (listed(&lost)) ". " a href="/audit" { "Find out why" }
+            span.badge.notable { "at risk" } " The failure of one node could take down " (listed(&lost)) ". " a href="/audit" { "Find out why" }
         } @else if !with(&[Fate::Unknown]).is_empty() {
             span.badge.notable { "unknown" } " After the failure of a node, the cluster may not come to rest. " a href="/audit" { "Find out why" }
         } @else if readiness.is_without_fencing {
             span.badge.notable { "no fencing" } " What runs now survives the failure of any one node, but only if that node is really off."
+        } @else if has_outage {
+            span.badge { "partly ready" } " What still runs survives the failure of any one node."
         } @else {
             span.badge.good { "ready" } " What runs now survives the failure of any one node."
         }
@@ -81,22 +86,15 @@ pub(super) fn content(knowledge: Knowledge<'_>, service: &Service, board: &Board
     let condition = html! { @if !is_own { " " small { "if " (nodes_text(&nodes)) " fails" } } };
     html! {
         @match worst {
-            Fate::Lost => { strong.lost { "✖ would be lost" } (condition) },
-            Fate::NoPrimary => { strong.lost { "✖ no primary" } (condition) },
+            Fate::Lost => { strong.lost { "would be down" } (condition) },
+            Fate::NoPrimary => { strong.lost { "would have no primary" } (condition) },
             Fate::Unknown => { "? unknown" (condition) },
             Fate::Moves(to) => { "→ " (listed(&to.iter().map(String::as_str).collect::<Vec<_>>())) (condition) },
-            Fate::Fewer => "the others go on",
+            Fate::Fewer => "other instances keep running",
         }
     }
 }
 
 fn nodes_text(nodes: &[&str]) -> String {
     if nodes.len() > NAMED { format!("one of {} nodes", nodes.len()) } else { nodes.join(" or ") }
-}
-
-fn listed(names: &[&str]) -> String {
-    match names.split_at_checked(NAMED) {
-        Some((named, others)) if !others.is_empty() => format!("{} and {} more", named.join(", "), others.len()),
-        _ => names.join(", "),
-    }
 }

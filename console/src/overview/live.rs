@@ -13,10 +13,11 @@ use serde::Deserialize;
 use tokio::sync::watch;
 
 use super::fates::{self, Knowledge};
-use super::table::{Changes, Down};
+use super::table::Changes;
 use super::{Board, verdict};
 use crate::access::Visitor;
 use crate::app::Shared;
+use crate::cluster::Down;
 use crate::readiness::Question;
 use crate::session::Session;
 
@@ -155,7 +156,7 @@ impl Shown {
         let knowledge =
             question.as_ref().map_or(Knowledge::Unsettled, |it| it.answer().map_or(Knowledge::Coming, Knowledge::Found));
         let (line, cells) = &mut self.readiness;
-        let new = fates::line(knowledge, &self.board).into_string();
+        let new = fates::line(knowledge, &self.board, &self.down).into_string();
         if new != *line {
             changes.add(fates::ID, new.clone());
             *line = new;

@@ -1,7 +1,9 @@
 //! The first page: all nodes and services, and whether everything is well.
 
+mod banner;
 mod board;
 mod fates;
+mod first_steps;
 mod live;
 mod table;
 mod verdict;
@@ -29,12 +31,12 @@ async fn overview(Visitor(session): Visitor, State(app): State<Shared>) -> Resul
     let board = Board::of(&view.status, &view.outline);
     let content = html! {
         div data-live={ "/live?moment=" (view.moment) "&read_at=" (view.read_at) } {
-            h1.unseen { "Overview" }
+            h1 { "Overview" }
             p #lost.verdict.bad hidden role="alert" {
                 "The console doesn't answer, so this page is old: it shows the state of " span #since {} ". It goes on when the console is back, perhaps after a new log-in."
             }
             (verdict::element(&session, &view, &board))
-            (fates::line(fates::Knowledge::Coming, &board))
+            (fates::line(fates::Knowledge::Coming, &board, &view.down()))
             (table::filter(&board))
             (table::board_element(&board, &view.down()))
         }

@@ -1,11 +1,12 @@
 //! The table of the overview as HTML.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 
 use super::board::{Board, Column, Condition, Place, Service, State, UNKNOWN};
 use super::fates;
+use crate::cluster::{Down, Outage};
 use crate::links::{node_path, service_path};
 
 /// Up to this number of nodes, the cells have words. Otherwise they have signs only, and the words appear as a hint.
@@ -13,16 +14,13 @@ const WIDE: usize = 8;
 /// The id of the element with the table.
 const BOARD: &str = "board";
 
-/// The services that should run, and run nowhere.
-pub(super) type Down = BTreeSet<String>;
-
 /// The search, and the choices of a state, a node and a group. The script makes them work, and shows them.
 pub(super) fn filter(board: &Board) -> Markup {
     let mut groups: Vec<&str> = board.services.iter().filter_map(|service| service.collective.as_deref()).collect();
     groups.dedup();
     html! {
         form #filter hidden role="search" {
-            input type="search" name="text" placeholder="Search services" aria-label="Search services";
+            input type="search" name="text" placeholder="Search resources" aria-label="Search resources";
             select name="state" aria-label="State" {
                 option value="" { "Any state" }
                 @for state in ["running", "stopped", "down", UNKNOWN, "failed", "changing"] { option { (state) } }
@@ -56,13 +54,10 @@ pub fn table(board: &Board) -> Markup {
 fn marked_table(board: &Board, down: &Down) -> Markup {
     let class = if board.nodes.len() > WIDE { "dense" } else { "wide" };
     html! {
-        @if board.services.is_empty() {
-            p.empty { "There are no services yet. " a.button.main href="/create" { "Create one" } }
-        }
-        table.board.(class) {
+        table.board.(class) hidden[board.services.is_empty()] {
             thead {
                 tr {
-                    th scope="col" { "Service" }
+                    th scope="col" { "Resource" }
                     @for (at, node) in board.nodes.iter().enumerate() { (heading(at, node)) }
                     th.fate scope="col" { "If its node fails" }
                 }
@@ -107,8 +102,8 @@ fn heading(at: usize, node: &Column) -> Markup {
 fn row(at: usize, service: &Service, board: &Board, down: &Down) -> Markup {
     let summary = match () {
         () if service.has_failed => service.summary(),
-        () if board.is_unknown(service) => UNKNOWN,
-        () if down.contains(&service.id) => "down",
+        () if board.is_unknown(service) || down.get(&service.id) == Some(&Outage::Possible) => UNKNOWN,
+        () if down.contains_key(&service.id) => "down",
         () => service.summary(),
     };
     let nodes: Vec<String> = service.places.iter().map(|(column, _)| column.to_string()).collect();
@@ -116,8 +111,8 @@ fn row(at: usize, service: &Service, board: &Board, down: &Down) -> Markup {
         tr #{ "s" (at) } data-state=(summary) data-nodes=(nodes.join(" ")) {
             th scope="row" {
                 a href=(service_path(&service.id)) { (service.id) }
-                @if service.is_unmanaged { " " small { "not managed" } }
-                @if service.places.is_empty() { " " small.state { (service.pending.as_deref().unwrap_or(summary)) } }
+                @if service.is_unmanaged { " " small.badge.notable { "unmanaged" } }
+                @if service.places.is_empty() { " " small.badge.state { (service.pending.as_deref().unwrap_or(summary)) } }
             }
             (cells(service, board))
             (fates::cell(at, &html! {}))
@@ -179,7 +174,7 @@ impl Changes {
         let heads = new.nodes.iter().zip(&old.nodes).enumerate().filter(|(_, (new, old))| new != old);
         let heads = heads.map(|(at, (node, _))| (format!("n{at}"), heading(at, node).into_string()));
         let looks_different = |service: &Service| {
-            down.contains(&service.id) != was_down.contains(&service.id)
+            down.get(&service.id) != was_down.get(&service.id)
                 || service.places.iter().any(|(column, place)| place.word(&new.nodes[*column]) != place.word(&old.nodes[*column]))
         };
         let rows =
@@ -245,9 +240,12 @@ mod tests {
     #[test]
     fn a_service_that_should_run_is_down_and_not_just_stopped() {
         let stopped = board(&[], &["web", "batch"]);
-        let changes = Changes::between_marked((&stopped, &Down::new()), (&stopped, &Down::from(["web".to_owned()])));
-        assert_eq!(changes.elements.keys().collect::<Vec<_>>(), ["s0"]);
-        assert!(changes.elements["s0"].contains(r#"data-state="down""#));
+        for (outage, state) in [(Outage::Certain, "down"), (Outage::Possible, UNKNOWN)] {
+            let changes =
+                Changes::between_marked((&stopped, &Down::new()), (&stopped, &Down::from([("web".to_owned(), outage)])));
+            assert_eq!(changes.elements.keys().collect::<Vec<_>>(), ["s0"]);
+            assert!(changes.elements["s0"].contains(&format!(r#"data-state="{state}""#)));
+        }
     }
 
     #[test]

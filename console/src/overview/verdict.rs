@@ -1,12 +1,16 @@
 //! The part at the top: whether everything is well, what to do if not, and what the cluster is doing.
 
+use std::cmp::Reverse;
+
 use maud::{Markup, html};
 use pengine_control::{ProblemKind, TransitionState};
-use pengine_controller::verdict::{Issue, Remedy, short_list};
+use pengine_controller::verdict::{Issue, IssueKind, Remedy};
 
-use super::{Board, Condition};
+use super::banner::{self, Danger};
+use super::{Board, first_steps};
 use crate::clock::time_text;
 use crate::cluster::View;
+use crate::icons::icon;
 use crate::links::{node_path, service_id, service_path};
 use crate::problem::Problem as Unreachable;
 use crate::session::Session;
@@ -29,81 +33,28 @@ pub(super) fn unknown(problem: &Unreachable, read_at: i64) -> Markup {
 }
 
 fn verdict(session: &Session, view: &View, board: &Board) -> Markup {
-    let problems: Vec<&Issue> = view.verdict.problems().collect();
+    let is_new = first_steps::is_new(view);
+    // A new cluster has no fence device yet. That is one of its first steps, and no alarm.
+    let is_expected = |issue: &&Issue| is_new && issue.what.category() == ProblemKind::NoFenceDevice;
+    let problems: Vec<&Issue> = view.verdict.problems().filter(|issue| !is_expected(issue)).collect();
     let notes: Vec<&Issue> = view.verdict.notes().take(SHOWN).collect();
+    let mut entries: Vec<&[&Issue]> = problems.chunk_by(|one, two| is_about_same(one, two)).collect();
+    entries.sort_by_key(|about| Reverse(danger(about)));
+    let list = |entries: &[&[&Issue]]| html! { ul.problems { @for about in entries { li class=(danger(about).class()) { (entry(session, about)) } } } };
+    let (first, others) = entries.split_at(entries.len().min(SHOWN));
     html! {
-        (progress(view))
         @if let Some(reason) = &view.local_copy { p.verdict.notable { "This may be old: " (reason) } }
-        @let subjects: Vec<&[&Issue]> = problems.chunk_by(|one, two| is_about_same(one, two)).collect();
-        @match subjects.len() {
-            0 => (without_problems(board)),
-            1 => p.verdict.bad { (downtime(view, board)) "There is a problem." },
-            number => p.verdict.bad { (downtime(view, board)) "There are " (number) " problems." },
-        }
-        @if !subjects.is_empty() {
-            ul.problems { @for about in subjects.iter().take(SHOWN) { li { (entry(session, about)) } } }
-            @if subjects.len() > SHOWN {
-                details {
-                    summary { (subjects.len() - SHOWN) " more" }
-                    ul.problems { @for about in &subjects[SHOWN..] { li { (entry(session, about)) } } }
-                }
-            }
-        }
-        @if !notes.is_empty() { ul.problems.soft { @for note in &notes { li { (description(note)) } } } }
+        @if !is_new || !entries.is_empty() { (banner::element(view, board, &entries)) }
+        (progress(view))
+        @if !first.is_empty() { (list(first)) }
+        @if !others.is_empty() { details { summary { (others.len()) " more" } (list(others)) } }
+        @if is_new { (first_steps::element(session, view, board)) }
+        @if !notes.is_empty() { ul.notes { @for note in &notes { li { (icon("info")) (description(note)) } } } }
     }
 }
 
-/// Names the services that are down, and those that may be.
-fn downtime(view: &View, board: &Board) -> Markup {
-    let down = view.verdict.down();
-    let unknown = board.services.iter().filter(|service| board.is_unknown(service));
-    let unknown: Vec<&str> = unknown.map(|service| service.id.as_str()).collect();
-    let unclean = board.nodes.iter().filter(|node| node.condition == Condition::Unclean);
-    let unclean: Vec<&str> = unclean.map(|node| node.name.as_str()).collect();
-    let with_verb =
-        |names: Vec<&str>| format!("{} {}", short_list(names.iter().copied()), if names.len() == 1 { "is" } else { "are" });
-    html! {
-        @if !down.is_empty() { (with_verb(down.into_iter().collect())) " down. " }
-        @if !unknown.is_empty() { (short_list(unknown.into_iter())) " may be down until " (with_verb(unclean)) " fenced. " }
-    }
-}
-
-/// What to say if the daemon knows of no problem. Services that somebody has stopped are none.
-fn without_problems(board: &Board) -> Markup {
-    let all = board.services.len();
-    let stopped = board.services.iter().filter(|service| service.places.is_empty()).count();
-    let nodes = absent_nodes(board);
-    let has_all_nodes = board.nodes.iter().all(|node| !matches!(node.condition, Condition::Offline | Condition::Unclean));
-    html! {
-        @match stopped {
-            _ if all > 0 && board.services.iter().all(|service| service.is_unmanaged) => {
-                p.verdict.notable { "The cluster leaves all services alone, so it would not repair a failure."
-                    @if stopped > 0 { " Stopped: " (stopped) " of " (all) "." }
-                    (nodes)
-                }
-            },
-            _ if !has_all_nodes => p.verdict.notable { "No service has a problem." (nodes) },
-            0 => p.verdict.good { "Everything is well." (nodes) },
-            _ if stopped == all => p.verdict.notable { "No service runs." (nodes) },
-            1 => p.verdict.good { "Nothing is wrong. One service is stopped." (nodes) },
-            _ => p.verdict.good { "Nothing is wrong. " (stopped) " of " (all) " services are stopped." (nodes) },
-        }
-    }
-}
-
-/// The nodes that are not in use, with the reason.
-fn absent_nodes(board: &Board) -> Markup {
-    let others = [Condition::Offline, Condition::Unclean, Condition::Standby, Condition::Maintenance];
-    html! {
-        @for condition in others {
-            @let named: Vec<&str> = board.nodes.iter().filter(|node| node.condition == condition).map(|node| node.name.as_str()).collect();
-            @match named[..] {
-                [] => {},
-                [one] => { " " a href=(node_path(one)) { (one) } " is " (condition.as_str()) "." }
-                _ => { " " (named.len()) " nodes are " (condition.as_str()) "." }
-            }
-        }
-    }
+fn danger(problems: &[&Issue]) -> Danger {
+    problems.iter().map(|issue| Danger::of(issue)).max().unwrap_or(Danger::None)
 }
 
 /// Whether one remedy helps against both problems, such as those of a service that failed on several nodes.
@@ -121,11 +72,13 @@ fn entry(session: &Session, problems: &[&Issue]) -> Markup {
     );
     let is_of_node = matches!(kind, ProblemKind::UncleanNode | ProblemKind::FailedFencing);
     html! {
-        (description(problems[0]))
-        @if problems.len() > 1 {
-            details {
-                summary { (problems.len() - 1) " more of this kind" }
-                @for problem in &problems[1..] { (description(problem)) }
+        div.what {
+            (description(problems[0]))
+            @if problems.len() > 1 {
+                details {
+                    summary { (problems.len() - 1) " more of this kind" }
+                    @for problem in &problems[1..] { (description(problem)) }
+                }
             }
         }
         @if is_of_service { a href=(service_path(subject)) { "Why?" } " " }
@@ -142,7 +95,17 @@ fn entry(session: &Session, problems: &[&Issue]) -> Markup {
 
 fn description(issue: &Issue) -> Markup {
     let cause = issue.cause();
-    html! { div { (issue.what) "." @if !cause.is_empty() { " " small { (cause) } } } }
+    html! {
+        div {
+            // The library would give these times in UTC.
+            @match &issue.what {
+                IssueKind::RecentFencing { node, at, is_confirmed: false } => { (node) " was fenced at " (time_text(*at)) },
+                IssueKind::RecentFencing { node, at, .. } => { "An administrator confirmed at " (time_text(*at)) " that " (node) " was off" },
+                what => (what),
+            }
+            "." @if !cause.is_empty() { " " small { (cause) } }
+        }
+    }
 }
 
 /// What the cluster is doing just now.
@@ -168,6 +131,7 @@ mod tests {
     use std::sync::Arc;
 
     use pengine_control::{ClusterStatus, Health, Problem, ReplyDetails};
+    use pengine_controller::verdict::Verdict;
     use pengine_controller::verdict::compat::from_reply;
 
     use super::*;
@@ -176,17 +140,33 @@ mod tests {
     use crate::session::{Rights, User};
 
     fn shown(problems: Vec<Problem>) -> String {
+        page_of(from_reply(&Health { problems, ..Health::default() }, &ReplyDetails::default()))
+    }
+
+    fn page_of(verdict: Verdict) -> String {
         let session = Session::new(User { name: "guest".to_owned(), rights: Rights::Look }, ClusterName::default());
-        let health = Health { problems, ..Health::default() };
         let view = View {
             moment: 0,
             read_at: 0,
             status: ClusterStatus::default(),
-            verdict: from_reply(&health, &ReplyDetails::default()),
+            verdict,
             local_copy: None,
             outline: Arc::new(Outline::default()),
         };
         element(&session, &view, &Board::default()).into_string()
+    }
+
+    #[test]
+    fn a_new_cluster_has_first_steps_and_only_real_alarms() {
+        let page = |what| {
+            let mut verdict = Verdict::default();
+            verdict.extend([Issue::problem(what, None)]);
+            page_of(verdict)
+        };
+        let new = page(IssueKind::NoFenceDevice { down: Vec::new() });
+        assert!(new.contains("first-steps") && !new.contains("banner"), "{new}");
+        let alone = page(IssueKind::NoQuorum { is_ignored: false });
+        assert!(alone.contains("banner bad") && alone.contains("The cluster has no quorum."), "{alone}");
     }
 
     #[test]
@@ -199,7 +179,7 @@ mod tests {
             remedy: "pengine resource cleanup web".to_owned(),
         };
         let page = shown((0..16).map(problem).collect());
-        assert!(page.contains("There is a problem."), "{page}");
+        assert!(page.contains("One problem needs attention."), "{page}");
         assert!(page.contains("<summary>15 more of this kind</summary>"), "{page}");
     }
 }

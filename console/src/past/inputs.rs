@@ -17,7 +17,7 @@ pub(crate) const READ: usize = 100;
 /// The saved inputs of a folder, or else of the scheduler that saved the newest one on this machine.
 pub(crate) fn saved(folder: Option<PathBuf>) -> Result<Vec<SavedInput>, Problem> {
     if let Some(missing) = folder.as_ref().filter(|folder| !folder.is_dir()) {
-        return Err(Problem::Missing(format!("The folder {} doesn't exist, so there is no history.", missing.display())));
+        return Err(Problem::Missing(format!("The directory {} doesn't exist, so there is no history.", missing.display())));
     }
     let folders = folder.map_or_else(|| [SAVED_INPUTS, DAEMON_INPUTS].map(PathBuf::from).to_vec(), |folder| vec![folder]);
     newest_inputs(&folders).map_err(|UnreadableFolder { folder, error, .. }| {

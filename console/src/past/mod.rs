@@ -1,5 +1,6 @@
 //! What the cluster did and why, from the inputs that its scheduler saved on this machine.
 
+mod headline;
 mod inputs;
 mod places;
 
@@ -8,11 +9,13 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::SystemTime;
 
+use pengine::crm_language::{CommandChange, difference};
 use pengine::history::{Cause, Decision, Moment, NodeChange, Selection, Timeline, causes};
 use pengine::report::document::{NodeVerb, PlannedAction};
 use pengine::{Settings, Snapshot};
 use pengine_host::pacemaker::SavedInput;
 
+use crate::document::editable;
 use crate::problem::Problem;
 pub(crate) use inputs::{READ, parse, read, saved, time_of};
 pub(crate) use places::{Nodes, Places, present};
@@ -34,6 +37,8 @@ pub(crate) struct Past {
 pub(crate) struct Entry {
     pub(crate) decision: Decision,
     pub(crate) kind: Kind,
+    /// What it is about, in few words.
+    pub(crate) headline: String,
     /// The services that have just failed.
     pub(crate) failed: BTreeSet<String>,
     /// Where the services ran until then.
@@ -84,6 +89,15 @@ impl Recorded {
         let settings = Settings { now: time_of(&input, &cib), ..Settings::default() };
         Ok(Self { moment: Moment::of(&cib, &settings), seen: Seen::of(&Snapshot::read(&cib, &settings).status()), input })
     }
+
+    /// How the configuration differs from that of an earlier input. `None` if it doesn't, or if a file is gone by now.
+    fn changes_since(&self, earlier: &Self) -> Option<Vec<CommandChange>> {
+        let configuration = |recorded: &Self| editable(&read(&recorded.input).ok()?).ok();
+        if self.moment.has_configuration_of(&earlier.moment) {
+            return None;
+        }
+        Some(difference(&configuration(earlier)?, &configuration(self)?))
+    }
 }
 
 impl Past {
@@ -111,7 +125,7 @@ impl Past {
 
 impl Entry {
     fn of(decision: Decision, earlier: &Recorded, now: &Recorded) -> Self {
-        let causes = causes(Some(&earlier.moment), &now.moment, Vec::new());
+        let causes = causes(Some(&earlier.moment), &now.moment, now.changes_since(earlier).unwrap_or_default());
         let failed: BTreeSet<String> = causes
             .iter()
             .filter_map(
@@ -130,6 +144,14 @@ impl Entry {
         } else {
             Kind::Change
         };
-        Self { decision, kind, failed, before: now.seen.since(&earlier.seen, &earlier.moment.changes, &causes) }
+        let headline = headline::headline(&causes).unwrap_or_else(|| {
+            match kind {
+                Kind::Fencing => "A node had to be fenced",
+                Kind::Change => "The configuration was changed",
+                Kind::Failure | Kind::Other => "The cluster made a decision",
+            }
+            .to_owned()
+        });
+        Self { decision, kind, headline, failed, before: now.seen.since(&earlier.seen, &earlier.moment.changes, &causes) }
     }
 }

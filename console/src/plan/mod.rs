@@ -1,8 +1,12 @@
 //! A plan: what the cluster would do from some state on, and what comes of it.
 
+mod downtime;
 mod element;
-mod forecast;
+mod picture;
+mod reason;
+mod rows;
 mod services;
+mod summary;
 mod warnings;
 
 use std::collections::BTreeSet;
@@ -11,11 +15,11 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use pengine::careful::Policy;
 use pengine::cib::{EditableCib, ElementId, ElementRef};
 use pengine::interruption::{Interruption, interruptions};
-use pengine::report::document::{ClusterStatus, NodeVerb, PlannedAction, SimulationReport};
+use pengine::report::document::{ClusterStatus, NodeAction, NodeVerb, PlannedAction, SimulationReport};
 use pengine::simulate::{Injections, SessionOptions, simulate_report};
 use pengine::transition::Transition;
 use pengine::{Cib, Settings, Snapshot};
-use pengine_control::Forecast;
+use pengine_control::{Forecast, StepKind};
 use pengine_host::time_zone::with_assumed_zone;
 
 use crate::clock::now;
@@ -24,6 +28,7 @@ use crate::problem::Problem;
 use services::Losses;
 
 pub(crate) use element::element;
+pub(crate) use summary::in_brief;
 pub(crate) use warnings::has_majority;
 
 /// The time that a plan is made for.
@@ -44,6 +49,8 @@ pub(crate) struct Plan {
     interruptions: Vec<Interruption>,
     /// The nodes that fail or leave before the cluster acts.
     gone: Vec<String>,
+    /// The nodes that the plan fences.
+    fenced: BTreeSet<String>,
     losses: Losses,
     /// Fencing is on, and the configuration has no fence device.
     misses_fence_device: bool,
@@ -53,6 +60,10 @@ pub(crate) struct Plan {
     removed: BTreeSet<String>,
     /// The services that a later plan starts again.
     returning: BTreeSet<String>,
+    /// The primitives that the user has asked to start, stop, restart or move.
+    requested: BTreeSet<String>,
+    /// The state before a change. The plan itself begins with the changed configuration.
+    unchanged: Option<ClusterStatus>,
     /// The plan that comes first, and stops the services that a change removes.
     stopping: Option<Box<Plan>>,
     /// What the daemon says will happen. The rest of the plan then only adds reasons and times.
@@ -99,8 +110,14 @@ impl Plan {
         };
         let (session, report) = simulate_report(cib.clone(), &options).map_err(|error| Problem::Invalid(error.to_string()))?;
         let interruptions = session.transition.as_ref().map(|transition| interruptions(&cib, transition)).unwrap_or_default();
+        let fenced = report.actions.iter().flatten().filter_map(|action| match action {
+            PlannedAction::Node(NodeAction { action: NodeVerb::Fence, node, .. }) => Some(node.clone()),
+            _ => None,
+        });
+        let fenced: BTreeSet<String> = fenced.collect();
         let plan = Self {
-            losses: Losses::of(&report, &gone),
+            losses: Losses::of(&report, &gone, &fenced),
+            fenced,
             report,
             transition: session.transition,
             interruptions,
@@ -109,6 +126,8 @@ impl Plan {
             new_services: BTreeSet::new(),
             removed: BTreeSet::new(),
             returning: BTreeSet::new(),
+            requested: BTreeSet::new(),
+            unchanged: None,
             stopping: None,
             forecast: None,
         };
@@ -122,12 +141,21 @@ impl Plan {
             present.section("resources").into_iter().flat_map(ElementRef::descendants).filter_map(ElementRef::id).collect();
         let planned = self.before().into_iter().flat_map(ClusterStatus::primitives).map(|at| service_id(&at.name));
         self.new_services = planned.filter(|service| !known.contains(service)).map(str::to_owned).collect();
+        self.unchanged = Some(Snapshot::read(&present, &Settings { now: now(), ..Settings::default() }).status());
         Ok(self)
+    }
+
+    /// The same plan, in which the user is the reason for what happens to these primitives.
+    pub(crate) fn on_request_for(self, requested: BTreeSet<String>) -> Self {
+        Self { requested, ..self }
     }
 
     /// The same plan, with what the daemon says will happen.
     pub(crate) fn with_forecast(mut self, forecast: Option<Forecast>) -> Self {
         forecast.iter().for_each(|forecast| self.losses.correct_by(forecast));
+        // During maintenance the scheduler fences nothing, but the daemon does on request.
+        let steps = forecast.iter().flat_map(|forecast| &forecast.summary).filter(|step| step.action == StepKind::Fence);
+        self.fenced.extend(steps.map(|step| step.node.clone()));
         Self { forecast, ..self }
     }
 
@@ -167,6 +195,22 @@ impl Plan {
     /// The state that the plan begins with.
     pub(crate) fn before(&self) -> Option<&ClusterStatus> {
         self.report.current_status.as_ref()
+    }
+
+    /// The state without the change that the plan is for.
+    fn present(&self) -> Option<&ClusterStatus> {
+        self.unchanged.as_ref().or(self.before())
+    }
+
+    /// Whether a node is down or will be fenced, so that its resources end without a stop.
+    fn is_lost(&self, node: &str) -> bool {
+        let is_offline = |status: &ClusterStatus| status.nodes.iter().any(|found| found.name == node && !found.online);
+        self.gone.iter().any(|gone| gone == node) || self.before().is_some_and(is_offline) || self.fenced.contains(node)
+    }
+
+    /// Whether a resource goes down with its node, before the cluster acts.
+    fn has_fallen(&self, instance: &str) -> bool {
+        self.losses.fallen.contains(service_id(instance))
     }
 
     fn actions(&self) -> &[PlannedAction] {

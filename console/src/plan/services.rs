@@ -14,15 +14,16 @@ pub(super) struct Losses {
     pub(super) lost: BTreeSet<String>,
     /// They have a primary now, and run without one afterwards.
     pub(super) demoted: BTreeSet<String>,
-    /// They are down before the cluster acts, because their nodes have failed or left.
+    /// They are down before the cluster acts, because their nodes have failed, have left or are fenced.
     pub(super) fallen: BTreeSet<String>,
 }
 
 impl Losses {
     /// Compares the states before and after a plan. `gone` are the nodes that fail or leave in between.
-    pub(super) fn of(report: &SimulationReport, gone: &[String]) -> Self {
+    pub(super) fn of(report: &SimulationReport, gone: &[String], fenced: &BTreeSet<String>) -> Self {
         let (Some(before), Some(after)) = (&report.current_status, &report.revised_status) else { return Self::default() };
-        let (begun, spared, ended) = (running(before, &[]), running(before, gone), running(after, &[]));
+        let gone: Vec<String> = gone.iter().chain(fenced).cloned().collect();
+        let (begun, spared, ended) = (running(before, &[]), running(before, &gone), running(after, &[]));
         let wanted = after.primitives().into_iter().filter(|primitive| !primitive.disabled && !primitive.orphaned);
         let is_lost = |name: &&str| begun.contains(name) && !ended.contains(name);
         let still_runs = |service: &&str| ended.iter().any(|name| service_id(name) == *service);

@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
-use pengine::report::document::{ClusterStatus, NodeAction, NodeVerb, PlannedAction, PrimitiveStatus};
-use pengine_control::StepKind;
+use pengine::report::document::{ClusterStatus, PrimitiveStatus};
 
 use super::Plan;
 use super::element::FEW;
@@ -20,14 +19,7 @@ impl Plan {
     pub(super) fn cut_off(&self) -> Vec<&str> {
         let nodes = self.before().map(|status| &status.nodes[..]).unwrap_or_default();
         let is_there = |name: &str| !self.gone.iter().any(|at| at == name) && nodes.iter().any(|at| at.name == name && at.online);
-        let fenced = self.actions().iter().filter_map(|action| match action {
-            PlannedAction::Node(NodeAction { action: NodeVerb::Fence, node, .. }) => Some(node.as_str()),
-            _ => None,
-        });
-        // During maintenance the scheduler fences nothing, but the daemon does on request.
-        let steps = self.forecast.iter().flat_map(|forecast| &forecast.summary).filter(|step| step.action == StepKind::Fence);
-        let fenced: BTreeSet<&str> = fenced.chain(steps.map(|step| step.node.as_str())).collect();
-        fenced.into_iter().filter(|name| is_there(name)).collect()
+        self.fenced.iter().map(String::as_str).filter(|name| is_there(name)).collect()
     }
 
     /// The instances that are active on some nodes. The plan has no action for an instance that only ends with its node.
@@ -61,7 +53,7 @@ pub(super) fn element(plan: &Plan) -> Markup {
     html! {
         @if plan.misses_fence_device {
             p.verdict.bad {
-                "With this configuration the cluster does nothing at all: it starts, stops and moves no service, whatever fails. Fencing is on, and there is no \
+                "With this configuration the cluster does nothing at all: it starts, stops and moves no resource, whatever fails. Fencing is on, and there is no \
                  fence device. " a href="/create/recipe/fencing" { "Create fence devices" } ", or switch fencing off where no data can be lost."
             }
         }
@@ -73,14 +65,14 @@ pub(super) fn element(plan: &Plan) -> Markup {
                 "."
                 @if !unmanaged.is_empty() { " The cluster doesn't manage " (names(&unmanaged)) " now, so no other node takes over." }
                 @if let Some((left, all)) = plan.minority(cut_off.len()) {
-                    " That leaves " (left) " of " (all) " nodes, normally too few for the quorum. Without it, all services stop."
+                    " That leaves " (left) " of " (all) " nodes, normally too few for the quorum. Without it, all resources stop."
                 }
             }
         }
         @for service in plan.losses.demoted.iter().take(FEW) { p.verdict.bad { (service) " loses its primary, and this plan promotes no other." } }
         @if !lost.is_empty() {
             p.verdict.bad {
-                (if lost.len() == 1 { "This service stops running, and no node takes it: " } else { "These services stop running, and no node takes them: " })
+                (if lost.len() == 1 { "This resource stops running, and no node takes it: " } else { "These resources stop running, and no node takes them: " })
                 (lost.join(", "))
             }
         }

@@ -74,7 +74,7 @@ async fn cause(State(app): State<Shared>, Posted(session, order): Posted<Order>)
     if session.user.rights == Rights::Look {
         return Err(Problem::Forbidden("You may look, but not change anything."));
     }
-    let incident = order.incident().ok_or_else(|| Problem::Invalid("Choose a service on a node.".to_owned()))?;
+    let incident = order.incident().ok_or_else(|| Problem::Invalid("Choose a resource on a node.".to_owned()))?;
     Ok(match controls.cause(incident).await {
         Ok(()) => Redirect::to("/").into_response(),
         // The page was old, and the new one has what the user needs next.
@@ -129,22 +129,22 @@ async fn content(app: &App, session: &Session, notice: Option<String>) -> Result
                 }
             }
             section {
-                h2 { "Services" }
+                h2 { "Resources" }
                 table.breakable {
                     @for (service, node) in damage.services.iter().filter(|(service, _)| is_seen(service)) {
                         tr {
                             th scope="row" { (service) }
                             td { "is broken on " (node) }
-                            td { (button("mend", &[service, ON, node].concat(), "Mend it")) }
+                            td { (button("mend", &[service, ON, node].concat(), "Fix it")) }
                         }
                     }
                 }
                 @if running.is_empty() {
-                    p.soft { "No service runs, so none can fail." }
+                    p.soft { "No resource runs, so none can fail." }
                 } @else if may_change {
                     form method="post" action=(PRACTICE) {
                         (token_field(session))
-                        label for="victim" { "Service" }
+                        label for="victim" { "Resource" }
                         select #victim name="subject" {
                             @for (service, node) in running { option value={ (service) (ON) (node) } { (service) (ON) (node) } }
                         }
@@ -152,7 +152,7 @@ async fn content(app: &App, session: &Session, notice: Option<String>) -> Result
                             button name="deed" value="crash" { "Crash it once" }
                             button name="deed" value="break" { "Break it on this node" }
                         }
-                        p.soft { "After a crash, the service can start again. A broken one can't start on this node until you mend it." }
+                        p.soft { "After a crash, the resource can start again. A broken one can't start on this node until you fix it." }
                     }
                 }
             }

@@ -1,5 +1,6 @@
 //! The page of a service, group, clone or bundle: why it is where it is, what happened to it, and what can be done.
 
+mod actions;
 mod dependencies;
 mod operations;
 mod parameters;
@@ -13,23 +14,23 @@ use maud::{Markup, html};
 use pengine::cib::ElementRef;
 use pengine::cib::edit::moves;
 use pengine::crm_language::element;
-use pengine::explain::{Diagnosis, Explanation, diagnose};
+use pengine::explain::diagnose;
 use pengine::{Cib, Settings};
 use serde::Deserialize;
 
 use crate::access::Visitor;
 use crate::app::Shared;
 use crate::clock::now;
-use crate::cluster::in_background;
+use crate::cluster::{Down, in_background};
 use crate::document::editable;
 use crate::forms;
-use crate::layout::{page, token_field};
+use crate::layout::page;
 use crate::links::service_path;
 use crate::overview::Board;
 use crate::problem::Problem;
-use crate::session::{Rights, Session};
-use crate::wish::{Action, Wish, button};
+use crate::session::Session;
 
+use actions::Subject;
 use state::Standing;
 use why::Why;
 
@@ -57,7 +58,7 @@ async fn show(
     let view = app.cluster.fresh_view(&session.user).await?;
     let board = Board::of(&view.status, &view.outline);
     let for_page = session.clone();
-    let content = in_background(move || content(&for_page, &document, &id, &board)).await??;
+    let content = in_background(move || content(&for_page, &document, &id, &board, &view.down())).await??;
     let notice = html! {
         @if unchanged { p.verdict.notable role="alert" { "You have changed no parameter, so there is no plan." } }
     };
@@ -70,21 +71,25 @@ struct Content {
     markup: Markup,
 }
 
-fn content(session: &Session, document: &str, id: &str, board: &Board) -> Result<Content, Problem> {
+fn content(session: &Session, document: &str, id: &str, board: &Board, down: &Down) -> Result<Content, Problem> {
     let cib = Cib::parse(document).map_err(|error| Problem::Internal(error.to_string()))?;
     let settings = Settings { now: now(), ..Settings::default() };
     let diagnosis = diagnose(&cib, &settings, id, None).map_err(|unknown| Problem::Missing(unknown.to_string()))?;
     let editable = editable(document)?;
     let definition = element(&editable, id);
     let why = Why::of(&diagnosis);
+    let standing = definition.map(|definition| Standing::of(definition, board).with_outages(down));
+    let has_moves = moves(cib.root()).any(|found| found.resource == id);
     let markup = html! {
-        div.heading { h1 { (id) } @if let Some(definition) = definition { (Standing::of(definition, board).state.badge()) } }
-        p.lead { (why.headline) }
-        @if definition.is_some() {
-            (actions(session, id, board, &diagnosis, moves(cib.root()).any(|found| found.resource == id)))
-        } @else {
-            p.verdict.notable { (id) " is no longer in the configuration." }
+        div.heading {
+            h1 { (id) }
+            @if let Some(Standing { state, parts, .. }) = standing {
+                (state.badge())
+                (actions::element(session, &Subject { id, explanation: &diagnosis.explanation, parts, has_moves }, board))
+            }
         }
+        p.lead { (why.headline) }
+        @if definition.is_none() { p.verdict.notable { (id) " is no longer in the configuration." } }
         div.panels {
             section.panel #why { h2 { "Why" } (why.cause(session, &cib)) }
             @if let Some(scores) = why.scores(board) { section.panel { h2 { "Scores" } (scores) } }
@@ -93,7 +98,7 @@ fn content(session: &Session, document: &str, id: &str, board: &Board) -> Result
             section.panel #dependencies { h2 { "Dependencies" } (dependencies::element(&cib, &diagnosis, board)) (members(definition)) }
         }
         @if definition.is_none_or(|definition| definition.name() == "primitive") {
-            section.panel { h2 { "What happened" } (operations::history(&cib, id)) }
+            section.panel { h2 { "Recent operations" } (operations::history(&cib, id)) }
         }
         div.panels {
             @if definition.is_some() { div.panel { (forms::service_links(session, &editable, id)) } }
@@ -103,44 +108,6 @@ fn content(session: &Session, document: &str, id: &str, board: &Board) -> Result
         }
     };
     Ok(Content { title: id.to_owned(), markup })
-}
-
-/// The buttons that make sense for the present state.
-fn actions(session: &Session, id: &str, board: &Board, diagnosis: &Diagnosis, has_moves: bool) -> Markup {
-    let Explanation { active_on, managed, blocked, .. } = &diagnosis.explanation;
-    let runs = !active_on.is_empty();
-    let simple = [
-        (!runs, Action::Start, "Start"),
-        (runs, Action::Stop, "Stop"),
-        // Otherwise it is unclear which node is meant.
-        (active_on.len() == 1, Action::Move, "Move away"),
-        (runs, Action::Restart, "Restart"),
-        (true, Action::Cleanup, "Clean up"),
-        (!managed && !blocked, Action::Manage, "Manage again"),
-        (*managed, Action::Unmanage, "Leave alone"),
-        (has_moves, Action::Clear, "Forget moves"),
-    ];
-    html! {
-        @if session.user.rights != Rights::Look {
-            div.buttons {
-                @for (_, action, text) in simple.into_iter().filter(|(makes_sense, ..)| *makes_sense) {
-                    (button(session, &Wish::new(action, id), text))
-                }
-                form.inline method="post" action="/changes/add" {
-                    (token_field(session))
-                    input type="hidden" name="subject" value=(id);
-                    select name="node" aria-label="Node" required {
-                        option value="" { "choose a node" }
-                        @for node in &board.nodes { option { (node.name) } }
-                    }
-                    " " button name="action" value="move" { "Move there" }
-                    " " button name="action" value="ban" { "Keep off" }
-                }
-                (forms::removal_button(session, id))
-            }
-            p.soft { "Each button shows the plan first." }
-        }
-    }
 }
 
 /// A service, group, clone or bundle, and all parts in it.

@@ -7,7 +7,7 @@ use pengine::cib::ElementRef;
 use pengine::record::is_instance;
 use pengine::report::exit_text;
 
-use crate::clock::time_text;
+use crate::clock::time_element;
 
 /// How many operations are shown.
 const SHOWN: usize = 30;
@@ -46,7 +46,7 @@ pub(super) fn history(cib: &Cib, id: &str) -> Markup {
 fn row(operation: &Operation<'_>) -> Markup {
     html! {
         tr class=[operation.is_failure.then_some("bad")] {
-            td { (time_text(operation.at)) }
+            td { (time_element(operation.at)) }
             td {
                 (operation.name)
                 @if operation.interval_ms > 0 { " every " (ActionTime { ms: operation.interval_ms }) }

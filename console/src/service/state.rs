@@ -3,6 +3,7 @@
 use maud::{Markup, html};
 use pengine::cib::ElementRef;
 
+use crate::cluster::{Down, Outage};
 use crate::overview::{Board, Service};
 
 /// So many nodes are named. More are counted.
@@ -15,6 +16,8 @@ pub(super) enum State {
     Partly,
     Changing,
     Stopped,
+    /// It should run, and doesn't.
+    Down,
     Unknown,
     Failed,
 }
@@ -22,6 +25,8 @@ pub(super) enum State {
 /// A state, and where it holds.
 pub(super) struct Standing<'b> {
     pub(super) state: State,
+    /// The primitives.
+    pub(super) parts: Vec<&'b Service>,
     nodes: Vec<&'b str>,
 }
 
@@ -33,7 +38,8 @@ impl State {
             Self::Partly => ("notable", "◐", "partly running"),
             Self::Changing => ("notable", "↻", "changing"),
             Self::Stopped => ("idle", "○", "stopped"),
-            Self::Unknown => ("notable", "?", "unknown"),
+            Self::Down => ("bad", "✖", "down"),
+            Self::Unknown => ("bad", "?", "unknown"),
             Self::Failed => ("bad", "✖", "failed"),
         }
     }
@@ -65,7 +71,18 @@ impl<'b> Standing<'b> {
         let mut columns: Vec<usize> = parts.iter().flat_map(|part| &part.places).map(|(column, _)| *column).collect();
         columns.sort_unstable();
         columns.dedup();
-        Self { state, nodes: columns.into_iter().map(|column| board.nodes[column].name.as_str()).collect() }
+        Self { state, parts, nodes: columns.into_iter().map(|column| board.nodes[column].name.as_str()).collect() }
+    }
+
+    /// The same, but it is not just stopped if a part of it is among those that should run.
+    pub(super) fn with_outages(self, down: &Down) -> Self {
+        let has = |outage| self.parts.iter().any(|part| down.get(&part.id) == Some(&outage));
+        let state = match self.state {
+            State::Stopped | State::Partly if has(Outage::Certain) => State::Down,
+            State::Stopped | State::Partly if has(Outage::Possible) => State::Unknown,
+            state => state,
+        };
+        Self { state, ..self }
     }
 
     /// Such as "running on alice".

@@ -43,13 +43,17 @@ impl Cause {
     }
 }
 
-/// Says that a member of a group goes with an earlier one. The engine calls that a ban from all other nodes.
-fn follows_member(link: &PlacementLink) -> Option<String> {
+/// Says that a resource goes with another one. The engine calls that a ban from all other nodes.
+fn follows_other(link: &PlacementLink) -> Option<String> {
     let PlacementReason::Banned { by, .. } = &link.reason else { return None };
-    let is_follower =
-        by.id.as_deref() == Some(GROUP_MEMBERS) && by.relation == Some(Relation::With) && link.assigned_to.is_some();
-    let earlier = by.resource.as_ref().filter(|_| is_follower)?;
-    Some(format!("{} runs where {earlier} runs, which comes before it in their group.", link.resource))
+    let other = by.resource.as_ref().filter(|_| by.relation == Some(Relation::With))?;
+    let (resource, node) = (&link.resource, link.assigned_to.as_ref()?);
+    match by.id.as_deref()? {
+        GROUP_MEMBERS => Some(format!("{resource} runs where {other} runs, which comes before it in their group.")),
+        // The cluster has made this constraint itself, so the user wouldn't find it.
+        id if id.contains('#') => None,
+        id => Some(format!("{resource} is placed on {node} because it must run with {other} (colocation {id}).")),
+    }
 }
 
 impl<'d> Why<'d> {
@@ -62,7 +66,7 @@ impl<'d> Why<'d> {
         if diagnosis.chains.iter().all(Chain::is_remark) {
             let links = placement.iter().flat_map(|list| &list.items);
             let links = links.zip(&diagnosis.explanation.causes).map(|(item, link)| {
-                let text = follows_member(link).unwrap_or_else(|| format!("{}.", item.to_string().trim_end_matches('.')));
+                let text = follows_other(link).unwrap_or_else(|| format!("{}.", item.to_string().trim_end_matches('.')));
                 Cause { text, items: Vec::new() }
             });
             causes.splice(..0, links);
@@ -88,7 +92,7 @@ impl<'d> Why<'d> {
                 [first, others @ ..] => {
                     div.cause { (first.element()) }
                     @if !others.is_empty() {
-                        details { summary { "What else counts (" (others.len()) ")" } @for other in others { (other.element()) } }
+                        details { summary { "Other causes (" (others.len()) ")" } @for other in others { (other.element()) } }
                     }
                 }
             }

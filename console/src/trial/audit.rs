@@ -5,13 +5,13 @@ use std::collections::HashSet;
 use axum::extract::State;
 use axum::response::Redirect;
 use maud::{Markup, html};
-use pengine::audit::{End, Scenario, ScenarioReport};
+use pengine::audit::{Assumption, End, Scenario, ScenarioReport};
 use pengine::report::scenario_text;
 
 use crate::access::{Posted, Visitor};
 use crate::app::Shared;
 use crate::audits::Results;
-use crate::clock::time_text;
+use crate::clock::time_element;
 use crate::fields::Fields;
 use crate::layout::{page, token_field};
 use crate::links::service_path;
@@ -32,7 +32,7 @@ pub(super) async fn show(Visitor(session): Visitor, State(app): State<Shared>) -
         h1 { "Every failure" }
         @match &job {
             None => {
-                p { "The console tries each failure of a node, a service and the quorum on a copy of the cluster, and shows which services survive. \
+                p { "The console tries each failure of a node, a resource and the quorum on a copy of the cluster, and shows which resources survive. \
                      For a large cluster this takes some minutes." }
                 (start_button(&session, "Try every failure"))
             }
@@ -42,7 +42,7 @@ pub(super) async fn show(Visitor(session): Visitor, State(app): State<Shared>) -
                     p data-reload="1000" role="status" { progress max=(all.max(1)) value=(done) {} " " (done) " of " (all) " failures tried" }
                     noscript { p { "Load the page again to see the progress." } }
                 }
-                Some(found) => { p { "Tried with the cluster as it was at " (time_text(job.begun)) "." } (results(found)) (start_button(&session, "Try again")) }
+                Some(found) => { p { "Tried with the cluster as it was at " (time_element(job.begun)) "." } (results(found)) (start_button(&session, "Try again")) }
             }
         }
     };
@@ -66,14 +66,14 @@ fn results(Results { verdict, idle }: &Results) -> Markup {
     rows.sort_by_key(|(_, fates)| !fates.contains(&Fate::Lost));
     html! {
         @match report.scenarios.len() - sound {
-            _ if !verdict.anything_runs => p.verdict.bad { "No service runs, so no failure was tried on one." },
-            0 if !verdict.unpromoted.is_empty() => p.verdict.bad { "These services have no primary even without a failure: " (verdict.unpromoted.join(", ")) },
+            _ if !verdict.anything_runs => p.verdict.bad { "No resource runs, so no failure was tried on one." },
+            0 if !verdict.unpromoted.is_empty() => p.verdict.bad { "These resources have no primary even without a failure: " (verdict.unpromoted.join(", ")) },
             0 => p.verdict.good {
-                (if idle.is_empty() { "Every service" } else { "Every service that runs" })
+                (if idle.is_empty() { "Every resource" } else { "Every resource that runs" })
                 " survives each single failure" @if verdict.without_fencing { ", but only if a lost node is really off" } ". " (report.scenarios.len()) " failures were tried."
             },
-            1 => p.verdict.bad { "One of " (report.scenarios.len()) " failures does lasting harm." },
-            harmful => p.verdict.bad { (harmful) " of " (report.scenarios.len()) " failures do lasting harm." },
+            1 => p.verdict.notable { "One of " (report.scenarios.len()) " failures would do lasting harm." },
+            harmful => p.verdict.notable { (harmful) " of " (report.scenarios.len()) " failures would do lasting harm." },
         }
         @if !verdict.weak_points.is_empty() {
             h2 { "Single points of failure" }
@@ -81,17 +81,19 @@ fn results(Results { verdict, idle }: &Results) -> Markup {
         }
         @if !idle.is_empty() {
             p.verdict.notable {
-                "These services don't run even without a failure, so nothing was tried with them: "
+                "These resources don't run even without a failure, so nothing was tried with them: "
                 @for (at, service) in idle.iter().enumerate() { @if at > 0 { ", " } a href=(service_path(service)) { (service) } }
             }
         }
-        @for cause in &verdict.idle_causes { p { (cause) } }
+        @if !verdict.idle_causes.is_empty() {
+            details { summary { "Why they don't run" } @for cause in &verdict.idle_causes { p { (cause) } } }
+        }
         @for plan in &verdict.stuck_plans { p.verdict.notable { "If " (scenario_text(&plan.scenario)) ":" @for cause in &plan.causes { " " (cause) } } }
         @for warning in &verdict.warnings { p.verdict.notable { "Warning: " (warning) "." } }
-        p { "What happens to each service if one of these nodes fails: " @if !is_dense { "● it stays, " } "→ it moves, ✖ it is lost." @if is_dense { " An empty place means that it stays." } }
+        p { "What happens to each resource if one of these nodes fails: " @if !is_dense { "● it stays, " } "→ it moves, ✖ it is lost." @if is_dense { " An empty place means that it stays." } }
         div.scroll {
             table.board.(if is_dense { "dense" } else { "wide" }) {
-                thead { tr { th scope="col" { "Service" } @for column in &columns { th scope="col" { small { (column.node) } } } } }
+                thead { tr { th scope="col" { "Resource" } @for column in &columns { th scope="col" { small { (column.node) } } } } }
                 tbody {
                     @for (service, fates) in &rows {
                         tr {
@@ -103,7 +105,7 @@ fn results(Results { verdict, idle }: &Results) -> Markup {
             }
         }
         @if let Some(at) = without_quorum.filter(|at| !at.lost.is_empty()) {
-            p { "If the quorum is lost, " (at.lost.len()) " of " (report.services.len()) " services stop until it is back." }
+            p { "If the quorum is lost, " (at.lost.len()) " of " (report.services.len()) " resources stop until it is back." }
         }
         @if !restless.is_empty() {
             h2 { "Failures after which the cluster never comes to rest" }
@@ -111,8 +113,18 @@ fn results(Results { verdict, idle }: &Results) -> Markup {
         }
         @if !verdict.assumptions.is_empty() {
             h2 { "What the audit assumes" }
-            ul { @for assumption in &verdict.assumptions { li { (assumption) } } }
+            ul { @for assumption in &verdict.assumptions { li { (assumption_text(assumption)) } } }
         }
+    }
+}
+
+/// The library's text for the quorum names an option that only the command line has.
+fn assumption_text(assumption: &Assumption) -> String {
+    match assumption {
+        Assumption::Quorum { needed, nodes } if *nodes != 2 || *needed != 1 => {
+            format!("Quorum takes {needed} of the {nodes} nodes.")
+        }
+        other => other.to_string(),
     }
 }
 
@@ -152,7 +164,7 @@ fn cell(node: &str, fate: Fate, is_dense: bool) -> Markup {
         Fate::Stays if is_dense => return html! { td {} },
         Fate::Stays => ("started", "●", "stays"),
         Fate::Moves => ("changing", "→", "moves"),
-        Fate::Lost => ("failed", "✖", "is lost"),
+        Fate::Lost => ("lost", "✖", "is lost"),
     };
     html! { td class=(class) data-node={ "if " (node) " fails" } title={ (text) " if " (node) " fails" } { span aria-hidden="true" { (sign) } b { (text) } } }
 }

@@ -101,7 +101,7 @@ pub(super) async fn show(
                     }
                 }
                 div {
-                    label for="service" { "A service fails" }
+                    label for="service" { "A resource fails" }
                     input #service name="service" list="services" value=(failing) placeholder="none";
                     datalist #services { @for service in &board.services { option { (service.id) } } }
                 }
@@ -155,10 +155,10 @@ fn parts_of<'b>(board: &'b Board, name: &str) -> Vec<&'b Service> {
 fn no_failure(name: &str, parts: &[&Service]) -> Markup {
     html! {
         @match parts {
-            [] => { "There is no service '" (name) "'." },
+            [] => { "There is no resource '" (name) "'." },
             [_] => { "'" (name) "' doesn't run, so it can't fail." },
             _ => {
-                "'" (name) "' has several services. Choose the one that fails: "
+                "'" (name) "' has several resources. Choose the one that fails: "
                 @for (at, part) in parts.iter().enumerate() {
                     @if at > 0 { ", " }
                     a href={ (PATH) "?" (form_urlencoded::Serializer::new(String::new()).append_pair("service", &part.id).finish()) } { (part.id) }

@@ -18,7 +18,7 @@ fn a_text_outlives_the_session() {
         cluster.user(&["add", "dora"]);
         page.open(&cluster.url("/edit")).await;
         log_in(page, "dora", PASSWORD).await;
-        page.has("//*[@id='lines']//div[.='2']").await;
+        page.has("//*[@id='editor']").await;
         let add = "const text = document.querySelector('textarea'); text.value += '\\nprimitive timer ocf:heartbeat:Dummy\\n'; \
                    text.dispatchEvent(new Event('input'))";
         cluster.user(&["remove", "dora"]);
@@ -55,10 +55,10 @@ fn the_plan_says_that_a_removed_member_stops_after_those_that_need_it() {
                        text.dispatchEvent(new Event('input'))";
         page.script(remove).await;
         page.press("Show the plan").await;
-        page.shows("This removes services that are running: web-ip.").await;
+        page.shows("This removes resources that are running: web-ip.").await;
         page.has("//tr[td[starts-with(., 'Stop web-ip on ')]][td[.='it is removed']]").await;
         page.has("//tr[td[starts-with(., 'Restart web-server on ')]][td[.='until the removal is done']]").await;
-        page.shows("it needs a service that is removed").await;
+        page.shows("it needs a resource that is removed").await;
         confirm(page).await;
         page.has(&in_state("web-server", "running")).await;
         page.has("//main[not(contains(., 'web-ip'))]").await;

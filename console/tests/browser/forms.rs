@@ -112,7 +112,7 @@ impl User<'_> {
 fn a_colocation_is_made_changed_and_deleted() {
     as_user(CONFIGURATION, async |user| {
         user.go(&["mail", "New colocation"]).await;
-        user.fails(&[("with", "mail"), ("id", "near")], "Choose two different services").await;
+        user.fails(&[("with", "mail"), ("id", "near")], "Choose two different resources").await;
         user.fails(&[("with", "web"), ("strength", "should"), ("weight", "1O")], "'1O' is no score").await;
         user.makes(&[("strength", "must"), ("weight", "")], "mail must run where web runs", "colocation near inf: mail web")
             .await;
@@ -165,7 +165,7 @@ fn a_group_is_made_sorted_and_taken_apart() {
         choose(user.page, "member3", "mail").await;
         user.page.follow("//button[@aria-label='Move up: row 3']").await;
         user.makes(&[], "Give web the members", "group web web-ip mail web-server").await;
-        user.go(&["web", "Members", "Take it apart, and keep its services"]).await;
+        user.go(&["web", "Members", "Take it apart, and keep its resources"]).await;
         user.applies("Take web apart, and delete web-").await;
         user.go(&["Create"]).await;
         user.page.follow("//a[strong='Group']").await;
@@ -184,7 +184,7 @@ fn a_clone_is_made_changed_and_taken_apart() {
         user.makes(&[("clone-max", "2")], "Create the clone mail-clone of mail", "clone mail-clone mail meta clone-max=2").await;
         user.go(&["mail-clone", "Meta attributes"]).await;
         user.makes(&[("value:clone-max", "")], "remove clone-max", "clone mail-clone mail").await;
-        user.go(&["mail-clone", "Meta attributes", "Take it apart, and keep its services"]).await;
+        user.go(&["mail-clone", "Meta attributes", "Take it apart, and keep its resources"]).await;
         user.applies("Take mail-clone apart").await;
     });
 }
@@ -235,7 +235,7 @@ fn the_members_of_a_stopped_group_stay_stopped_without_it() {
         }
         user.go(&["web", "Members"]).await;
         user.makes(&[("member2", "")], "Give web the members web-ip", "web-server").await;
-        user.go(&["web", "Members", "Take it apart, and keep its services"]).await;
+        user.go(&["web", "Members", "Take it apart, and keep its resources"]).await;
         user.page.shows("Nothing starts, stops or moves now.").await;
         user.applies("Take web apart").await;
         assert_eq!(configuration(user.cluster).matches("target-role=Stopped").count(), 2);
@@ -302,7 +302,8 @@ fn operations_are_added_changed_and_deleted() {
         user.fails(&[("name@1", "start"), ("timeout@1", "soon"), ("interval@web-ip-monitor", "15s")], "soon").await;
         user.makes(&[("timeout@1", "45s")], "change monitor, add start", "op monitor interval=15s op start").await;
         user.go(&["web-ip", "Operations"]).await;
-        user.makes(&[("name@web-ip-monitor", "")], "delete monitor", "ip=192.0.2.10 op start").await;
+        user.page.follow("//input[@name='delete@web-ip-monitor']").await;
+        user.makes(&[], "delete monitor", "ip=192.0.2.10 op start").await;
     });
 }
 
@@ -315,10 +316,10 @@ fn services_and_nodes_get_attributes_and_capacities() {
         user.go(&["web-ip", "Needed capacities"]).await;
         user.fails(&[("name1", "memory"), ("new1", "2G")], "whole number").await;
         user.makes(&[("new1", "2")], "memory=2", "utilization memory=2").await;
-        user.go(&["alice", "Capacities"]).await;
+        user.go(&["alice", "Edit capacities"]).await;
         user.fails(&[("name1", "memory")], "Give memory a value").await;
         user.makes(&[("new1", "8")], "memory=8", "utilization memory=8").await;
-        user.go(&["bob", "Attributes"]).await;
+        user.go(&["bob", "Edit attributes"]).await;
         user.fails(&[("name1", "site=north"), ("new1", "far north")], "no blank and no '='").await;
         user.makes(&[("name1", "site")], "site=far north", "site=\"far north\"").await;
     });
@@ -331,11 +332,11 @@ fn the_cluster_gets_options_defaults_and_maintenance() {
         user.page.shows("How long a fence device may take").await;
         user.fails(&[("value:batch-limit", "many"), ("value:no-quorum-policy", "freeze")], "batch-limit").await;
         user.makes(&[("value:batch-limit", "5")], "batch-limit=5", "no-quorum-policy=freeze").await;
-        user.go(&["Options", "Service defaults"]).await;
+        user.go(&["Options", "Resource defaults"]).await;
         user.fails(&[("value:resource-stickiness", "glue")], "glue").await;
         user.makes(&[("value:resource-stickiness", "200")], "resource-stickiness=200", "resource-stickiness=200").await;
         for (button, words, verdict) in [
-            ("Put the cluster in maintenance", "maintenance-mode=true", "The cluster leaves all services alone"),
+            ("Put the cluster in maintenance", "maintenance-mode=true", "All resources are unmanaged"),
             ("End the maintenance", "maintenance-mode=false", "Everything is well."),
         ] {
             user.go(&["Options", button]).await;
@@ -484,7 +485,7 @@ fn a_new_group_does_not_bring_back_a_member_that_was_taken_out() {
 fn a_service_that_the_cluster_cannot_stop_is_not_deleted() {
     in_browser(CONFIGURATION, async |page, cluster| {
         cluster.enter(page).await;
-        for button in ["mail", "Leave alone", "Apply"] {
+        for button in ["mail", "Unmanage", "Apply"] {
             page.press(button).await;
         }
         page.has("//th[a='mail'][small='not managed']").await;

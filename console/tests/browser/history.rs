@@ -41,8 +41,7 @@ fn a_change_is_undone_with_its_plan_first() {
 
             // The operator has put alice in standby, and then ended that.
             page.follow("(//ol[@class='edits']/li[contains(., 'operator')])[last()]//button").await;
-            page.has("//*[@role='alert'][contains(., 'be undone, because change ')][contains(., 'concerns node alice, too')]")
-                .await;
+            page.has("//*[@role='alert'][contains(., 'be undone, because change ')][contains(., 'alice')]").await;
             assert_eq!(page.count("//nav/a[starts-with(., 'Changes')]").await, 0);
         },
     );
@@ -97,6 +96,12 @@ fn the_timeline_shows_where_services_ran_and_leads_to_the_entries() {
             practice.enter(page).await;
             page.press("History").await;
             page.has("//div[@class='timeline']").await;
+            for headline in
+                ["mail failed on bob", "bob was lost", "alice was put in standby", "admin added location cli-prefer-mail"]
+            {
+                page.follow(&format!("//ol[@class='history']//summary[strong='{headline}']")).await;
+                page.has(&format!("//details[@open][summary/strong='{headline}']//a[starts-with(@href, '/history/')]")).await;
+            }
             assert_eq!(stretches(page, "mail").await, ["on bob", "on carol", "failed"]);
             for (mark, text) in [("Failure of mail", "failed"), ("Fencing", "fence"), ("Change of the configuration", "operator")]
             {
@@ -137,7 +142,7 @@ fn an_empty_history_says_what_will_be_there() {
         async |page, (console, _)| {
             open_history(page, console).await;
             page.shows("There is nothing to draw yet.").await;
-            page.shows("The changes can't be shown: can't reach the daemon").await;
+            page.shows("The changes can't be shown").await;
         },
     );
 }
@@ -165,7 +170,7 @@ fn of_a_thousand_services_those_that_changed_come_first() {
             assert_eq!(page.count("//div[@class='timeline']/ul/li").await, 10);
             page.fill("service", "nothing").await;
             page.press("Filter").await;
-            page.shows("No service has “nothing” in its name.").await;
+            page.shows("No resource has “nothing” in its name.").await;
         },
     );
 }

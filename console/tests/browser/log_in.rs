@@ -34,6 +34,6 @@ fn after_the_end_of_a_session_the_wanted_page_appears() {
         cluster.user(&["add", "dora"]);
         page.press("Create").await;
         log_in(page, "dora", PASSWORD).await;
-        page.has("//h1[.='Create a service']").await;
+        page.has("//h1[.='Create a resource']").await;
     });
 }

@@ -26,9 +26,12 @@ fn no_page_makes_the_browser_complain() {
             page.open(&cluster.url(path)).await;
             page.has("//main//*[self::h1 or self::table]").await;
             assert_eq!(page.complaints().await, [""; 0], "{path}");
+            let has_icons =
+                "return [...document.querySelectorAll('use')].every(icon => document.querySelector(icon.href.baseVal))";
+            assert_eq!(page.script(has_icons).await, true, "{path}");
         }
         page.open(&cluster.url("/what-if?service=web")).await;
-        page.shows("'web' has several services. Choose the one that fails: web-ip, web-server").await;
+        page.shows("'web' has several resources. Choose the one that fails: web-ip, web-server").await;
         page.open(&cluster.url("/audit")).await;
         page.press("Try every failure").await;
         page.has("//button[.='Try again']").await;

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use pengine_testing::browser::steps::in_state;
+use pengine_testing::browser::steps::{confirm, in_state};
 use pengine_testing::browser::{Page, with_browser};
 
 use super::cluster::{Cluster, in_browser};
@@ -15,8 +15,8 @@ use super::practice::Practice;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/console");
 /// In pixels.
-const WIDTH: u64 = 1200;
-const MOST_HEIGHT: u64 = 800;
+const WIDTH: u64 = 1280;
+const MOST_HEIGHT: u64 = 860;
 
 async fn take(page: &Page, name: &str) {
     fs::create_dir_all(FOLDER).unwrap();
@@ -32,20 +32,15 @@ fn pictures() {
     in_browser(&with_failing_service(), async |page, cluster: &Cluster| {
         cluster.enter(page).await;
         page.has(&in_state("backup", "failed")).await;
+        page.has("//*[@id='readiness']/*[contains(@class, 'badge')]").await;
         take(page, "overview").await;
 
         page.open(&cluster.url("/service/backup")).await;
         page.has("//h1[.='backup']").await;
         // Only practice clusters have these parameters.
         page.script("document.querySelector('form[action$=parameters]').parentElement.remove()").await;
+        page.press("More").await;
         take(page, "failed-service").await;
-
-        page.open(&cluster.url("/node/alice")).await;
-        page.press("Standby").await;
-        page.has("//table[contains(@class, 'plan')]").await;
-        take(page, "plan").await;
-        page.press("Cancel").await;
-        page.has("//table[contains(@class, 'board')]").await;
 
         page.open(&cluster.url("/create")).await;
         page.has("//a[@class='choice']").await;
@@ -60,7 +55,7 @@ fn pictures() {
 
 #[test]
 #[ignore = "makes the pictures of the manual"]
-fn pictures_of_the_history() {
+fn pictures_of_a_cluster_with_a_past() {
     with_browser(
         || Practice::new(None),
         async |page, practice| {
@@ -68,6 +63,17 @@ fn pictures_of_the_history() {
             page.press("History").await;
             page.has("//div[@class='timeline']").await;
             take(page, "history").await;
+
+            // With the primary on alice, the plan has a switchover as well as moves.
+            practice.open(page, "/service/database").await;
+            page.press("Switch to alice").await;
+            confirm(page).await;
+            page.has("//td[@data-node='alice' and @class='promoted' and not(@data-pending)]").await;
+            page.has("//*[@id='readiness']/*[contains(@class, 'badge')]").await;
+            page.press("alice").await;
+            page.press("Standby").await;
+            page.has("//table[contains(@class, 'plan')]").await;
+            take(page, "plan").await;
         },
     );
 }

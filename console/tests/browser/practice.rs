@@ -65,7 +65,7 @@ fn a_newcomer_breaks_the_example_and_mends_it() {
         async |page, practice| {
             practice.enter(page).await;
             page.shows("This is a practice cluster.").await;
-            page.shows("Everything is well.").await;
+            page.shows("The cluster is healthy.").await;
             page.press("History").await;
             page.has("//ol[@class='history']/li[contains(., 'operator')]").await;
 
@@ -78,9 +78,9 @@ fn a_newcomer_breaks_the_example_and_mends_it() {
             page.follow("//option[.='mail on carol']").await;
             page.press("Break it on this node").await;
             page.shows("somebody has broken it for practice").await;
-            press_for(page, "Mend it: mail on carol").await;
+            press_for(page, "Fix it: mail on carol").await;
             page.has(&running("mail", "carol")).await;
-            page.shows("Everything is well.").await;
+            page.shows("The cluster is healthy.").await;
 
             page.press("History").await;
             page.has("//ol[@class='history']/li[contains(., 'broken it for practice')]").await;
@@ -152,4 +152,19 @@ fn wrong_words_are_refused_and_no_files_stay() {
     assert_eq!(folders(), 1);
     assert_eq!(practice.console.signal("-TERM"), Some(0));
     assert_eq!(folders(), 0);
+}
+
+#[test]
+fn a_failure_that_has_healed_is_no_alarm() {
+    with_browser(
+        || Practice::new(None),
+        async |page, practice| {
+            practice.enter(page).await;
+            page.press("Break something").await;
+            page.follow("//option[.='mail on carol']").await;
+            page.press("Crash it once").await;
+            page.has("//*[@class='banner calm'][contains(., 'mail failed earlier and is running again.')]").await;
+            assert_eq!(page.count("//main//*[contains(@class, 'bad')][not(contains(@class, 'badge'))][not(@hidden)]").await, 0);
+        },
+    );
 }

@@ -25,8 +25,8 @@ fn the_readiness_follows_the_cluster() {
         cluster.change(ban("bob"));
         page.has(&fate("web-server", "→ carol")).await;
         cluster.change(ban("carol"));
-        page.has(&fate("web-server", "✖ would be lost")).await;
-        page.shows("The failure of one node can cost web-ip, web-server.").await;
+        page.has(&fate("web-server", "would be down")).await;
+        page.shows("The failure of one node could take down web-ip and web-server.").await;
 
         cluster.change(Change::Resource { resource: "web".to_owned(), change: ResourceChange::Stop });
         page.has(&fate("web-server", "")).await;

@@ -80,7 +80,7 @@ fn the_drawing_shows_the_neighbourhood_and_leads_to_the_cause() {
         assert_eq!(
             across[..3],
             [
-                "shop: stopped; this service",
+                "shop: stopped; this resource",
                 "db: stopped; same node, comes first, on the way to the cause",
                 "storage: stopped; comes first, the cause"
             ]
@@ -98,7 +98,7 @@ fn the_drawing_shows_the_neighbourhood_and_leads_to_the_cause() {
         page.has("//h1[.='storage']").await;
         assert!(boxes(page, "across").await.contains(&"disk: stopped; part 1 of 3, the cause".to_owned()));
         page.open(&cluster.url("/service/alone")).await;
-        page.shows("It depends on no other service").await;
+        page.shows("It depends on no other resource").await;
     });
 }
 

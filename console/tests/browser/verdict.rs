@@ -20,7 +20,7 @@ fn the_editor_saves_no_invalid_value() {
                    text.dispatchEvent(new Event('input'))";
         page.script(add).await;
         page.press("Show the plan").await;
-        page.shows("the change has errors").await;
+        page.has("//*[@role='alert'][contains(., 'stoped')]").await;
         page.has("//main[not(.//button[.='Apply'])]").await;
         assert_eq!(cluster.configuration(), before);
     });
@@ -33,10 +33,10 @@ fn a_move_away_that_leaves_no_node_for_a_failover_is_a_problem() {
         cluster.enter(page).await;
         page.open(&cluster.url("/service/web")).await;
         page.press("Move away").await;
-        page.shows("Afterwards web has no node to fail over to").await;
+        page.has("//*[@class='verdict notable'][starts-with(., 'Afterwards')][contains(., 'web')]").await;
         confirm(page).await;
         page.has(&running("web-server", "bob")).await;
-        page.shows("web has no node to fail over to").await;
+        page.has("//ul[@class='problems']/li[@class='notable'][contains(., 'web')]").await;
     });
 }
 
@@ -47,8 +47,9 @@ fn a_node_in_standby_that_still_runs_a_service_is_a_problem() {
         page.has(&in_state("web-server", "running")).await;
         cluster.change(of_resource("web-server", ResourceChange::Unmanage));
         cluster.change(Change::Node { node: "alice".to_owned(), change: NodeChange::Standby { on: true } });
-        page.shows("web-server still runs on alice, although that node is in standby").await;
-        page.shows("web-ip should move away from alice, but can't").await;
+        for resource in ["web-server", "web-ip"] {
+            page.has(&format!("//ul[@class='problems']/li[a/@href='/service/{resource}'][contains(., 'alice')]")).await;
+        }
     });
 }
 

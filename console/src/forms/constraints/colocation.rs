@@ -12,7 +12,7 @@ pub(super) const KIND: Kind = Kind {
     element: "rsc_colocation",
     name: "colocation",
     heading: "Colocations",
-    about: "A colocation keeps a service with another one, or away from it. The other one chooses its node first.",
+    about: "A colocation keeps a resource with another one, or away from it. The other one chooses its node first.",
     sentence,
 };
 
@@ -42,20 +42,21 @@ impl Subject for Colocation {
             roles.map(|role| (role.unwrap_or_default(), role_words(role).0)),
             roles.map(|role| (role.unwrap_or_default(), role_words(role).1)),
         );
-        let mut first = vec![self.0.service(cib, "service", "Service", "rsc")];
-        first.extend(Strength::of(self.0.attribute(cib, "score")).unwrap_or(Strength::Must).fields("must"));
-        first.insert(2, Field::choice("role", "Role", self.0.attribute(cib, "rsc-role"), &own));
-        let second = vec![
-            self.0.service(cib, "with", "where this service", "with-rsc"),
+        let [strength, score] = Strength::of(self.0.attribute(cib, "score")).unwrap_or(Strength::Must).fields("must");
+        let sentence = vec![
+            self.0.service(cib, "service", "Resource", "rsc"),
+            strength,
+            Field::choice("role", "Role", self.0.attribute(cib, "rsc-role"), &own),
+            self.0.service(cib, "with", "where this resource", "with-rsc"),
             Field::choice("with-role", "Its role", self.0.attribute(cib, "with-rsc-role"), &others),
         ];
-        self.0.form(cib, vec![Section::new("What the colocation says", vec![first, second])])
+        self.0.form(cib, vec![Section::new("What the colocation says", vec![sentence, vec![score]])])
     }
 
     fn apply(&self, cib: &mut EditableCib, values: &Values) -> Result<String, Mistake> {
         let (service, other, strength) = (values.get("service"), values.get("with"), Strength::read(values)?);
         if service == other {
-            return Err(Mistake::at("with", "Choose two different services."));
+            return Err(Mistake::at("with", "Choose two different resources."));
         }
         let score = strength.score();
         let attributes = [

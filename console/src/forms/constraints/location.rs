@@ -13,7 +13,7 @@ pub(super) const KIND: Kind = Kind {
     element: "rsc_location",
     name: "location",
     heading: "Locations",
-    about: "A location draws a service to some nodes, or keeps it off them. Only 'must not' rules a node out.",
+    about: "A location draws a resource to some nodes, or keeps it off them. Only 'must not' rules a node out.",
     sentence,
 };
 
@@ -115,9 +115,9 @@ impl Subject for Location {
     fn form(&self, cib: &EditableCib) -> Form {
         let rule = self.0.element(cib).and_then(|constraint| constraint.child("rule"));
         let attribute = |name| rule.and_then(|rule| rule.attr(name)).or(self.0.attribute(cib, name));
-        let mut first = vec![self.0.service(cib, "service", "Service", "rsc")];
-        first.extend(Strength::of(attribute("score")).unwrap_or(Strength::Should(100)).fields("will, whenever it can,"));
-        first.insert(2, Field::choice("role", "Role", attribute("role"), &[("", "run"), ("Promoted", "be promoted")]));
+        let [strength, score] =
+            Strength::of(attribute("score")).unwrap_or(Strength::Should(100)).fields("will, whenever it can,");
+        let role = Field::choice("role", "Role", attribute("role"), &[("", "run"), ("Promoted", "be promoted")]);
         let node = Field::one_of("node", "on this node", attribute("node"), "those that pass the rule", &node_names(cib));
         let present: Vec<ElementRef<'_>> = rule.into_iter().flat_map(ElementRef::children).collect();
         let row = |at: usize| {
@@ -134,7 +134,8 @@ impl Subject for Location {
         rows.push(vec![Field::choice("join", "A node must pass", join, &[("", "all tests"), ("or", "one test")])]);
         let rule = Section::new("Or a rule", rows)
             .hint("For example 'site is north', or 'pingd is not set'. The attribute #uname is the name of a node.");
-        self.0.form(cib, vec![Section::new("What the location says", vec![first, vec![node]]), rule])
+        let sentence = vec![self.0.service(cib, "service", "Resource", "rsc"), strength, role, node];
+        self.0.form(cib, vec![Section::new("What the location says", vec![sentence, vec![score]]), rule])
     }
 
     fn apply(&self, cib: &mut EditableCib, values: &Values) -> Result<String, Mistake> {

@@ -75,7 +75,7 @@ impl Filter {
         html! {
             @if all > FEW || !self.name.is_empty() {
                 form.buttons method="get" action=(CONSTRAINTS) role="search" {
-                    input type="search" name="name" value=(self.name) aria-label="Part of the name of a service, node or constraint" placeholder="Part of a name";
+                    input type="search" name="name" value=(self.name) aria-label="Part of the name of a resource, node or constraint" placeholder="Part of a name";
                     button { "Filter" }
                     @if shown < all { span.soft { (shown) " of " (all) " constraints" } a href=(CONSTRAINTS) { "Show all" } }
                 }

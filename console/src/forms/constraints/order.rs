@@ -12,7 +12,7 @@ pub(super) const KIND: Kind = Kind {
     element: "rsc_order",
     name: "order",
     heading: "Orders",
-    about: "An order lets a service wait for another one. It doesn't bring them to one node; a colocation does that.",
+    about: "An order lets a resource wait for another one. It doesn't bring them to one node; a colocation does that.",
     sentence,
 };
 
@@ -76,11 +76,11 @@ impl Subject for Order {
         let ways = [("", "has the reverse order"), ("false", "has no order")];
         let rows = vec![
             vec![
-                self.0.service(cib, "service", "Service", "then"),
+                self.0.service(cib, "service", "Resource", "then"),
                 Field::choice("action", "Action", Some(then), &ACTIONS.map(|(name, later, _)| (name, later))),
             ],
             vec![
-                self.0.service(cib, "first", "after this service", "first"),
+                self.0.service(cib, "first", "after this resource", "first"),
                 Field::choice("first-action", "Its action", Some(first), &ACTIONS.map(|(name, _, earlier)| (name, earlier))),
             ],
             vec![
@@ -95,7 +95,7 @@ impl Subject for Order {
     fn apply(&self, cib: &mut EditableCib, values: &Values) -> Result<String, Mistake> {
         let (first, then) = (values.get("first"), values.get("service"));
         if first == then {
-            return Err(Mistake::at("first", "Choose two different services."));
+            return Err(Mistake::at("first", "Choose two different resources."));
         }
         let are_starts = values.get("action") == "start" && values.get("first-action") == "start";
         let attributes = [

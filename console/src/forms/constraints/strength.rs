@@ -51,15 +51,15 @@ impl Strength {
         Ok(strength)
     }
 
-    /// The fields. `must` are the words for the highest score.
-    pub(super) fn fields(self, must: &str) -> Vec<Field> {
+    /// The word for the sentence, and the score, which stands apart from it. `must` are the words for the highest score.
+    pub(super) fn fields(self, must: &str) -> [Field; 2] {
         let choices = [("must", must), ("should", "should"), ("should not", "should not"), ("must not", "must not")];
         let weight = self.weight().map(|weight| weight.to_string());
-        vec![
+        [
             Field::choice(STRENGTH, "Strength", Some(self.word()), &choices),
             Field::text(WEIGHT, "Score", weight.as_deref())
                 .placeholder(USUAL_WEIGHT)
-                .hint("Only for 'should'. The higher sum wins."),
+                .hint("Only “should” and “should not” have a score. The node with the highest sum wins."),
         ]
     }
 

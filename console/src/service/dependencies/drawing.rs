@@ -33,7 +33,7 @@ pub(super) fn element(around: &Neighbourhood<'_>, board: &Board) -> Markup {
         (narrow(around, board))
         p.soft.legend {
             @if !around.needed.shown.is_empty() || !around.dependent.shown.is_empty() {
-                "An arrow points to what a service depends on. A dashed line is only a wish."
+                "An arrow points to what a resource depends on. A dashed line is only a preference."
             }
             @if around.has(Blame::Cause) { " Thick lines lead to the cause." }
         }

@@ -18,7 +18,7 @@ pub(super) fn element(cib: &Cib, diagnosis: &Diagnosis, board: &Board) -> Markup
     html! {
         @match Neighbourhood::of(&bonds, diagnosis).filter(|around| !around.is_empty()) {
             Some(around) => (drawing::element(&around, board)),
-            None => p.empty { "It depends on no other service, and none depends on it." },
+            None => p.empty { "It depends on no other resource, and none depends on it." },
         }
     }
 }

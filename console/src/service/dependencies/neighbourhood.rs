@@ -57,7 +57,7 @@ impl<'c> Neighbourhood<'c> {
         let fork = |side| search.fork(service, side, 0, &mut search.own.clone());
         let mut middle = search.branch(
             service,
-            if service.name() == "primitive" { "this service".to_owned() } else { format!("this {}", service.name()) },
+            if service.name() == "primitive" { "this resource".to_owned() } else { format!("this {}", service.name()) },
         );
         middle.blame = Blame::None;
         let mut around =

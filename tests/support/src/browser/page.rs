@@ -69,6 +69,7 @@ impl Page {
     /// Follows a link that an `XPath` expression selects.
     pub async fn follow(&self, path: &str) {
         self.with(path, async |element| {
+            self.open_menu_around(path).await?;
             // News may move the element, and then the click would hit its neighbour.
             let mut place = self.browser.get(&format!("{element}/rect")).await?;
             loop {
@@ -81,6 +82,21 @@ impl Page {
             }
         })
         .await;
+    }
+
+    /// Opens the menu that hides an element, if there is one.
+    async fn open_menu_around(&self, path: &str) -> Result<(), String> {
+        let button = format!("({path})[1]/ancestor::div[@class='items']/parent::details[not(@open)]/summary");
+        let Ok(button) = self.browser.post("/element", selector(&button)).await else { return Ok(()) };
+        self.browser.post(&format!("/element/{}/click", button[ELEMENT].as_str().unwrap()), json!({})).await.map(drop)
+    }
+
+    /// Presses keys in the editor of the configuration.
+    pub async fn type_in_editor(&self, keys: &str) {
+        self.has("//*[@id='editor']").await;
+        let editor = self.script("return document.getElementById('editor').shadowRoot.querySelector('.cm-content')").await;
+        let path = format!("/element/{}/value", editor[ELEMENT].as_str().unwrap());
+        self.browser.post(&path, json!({"text": keys})).await.unwrap();
     }
 
     /// Replaces the text of a field.

@@ -1,9 +1,15 @@
 //! What an administrator does with the console. The tests of the daemon do the same with real machines and agents.
 
+use serde_json::json;
+
 use super::Page;
 
 /// How often a plan may be outdated before that counts as a mistake.
 const MOST_PLANS: usize = 10;
+
+/// Control and End, and Shift and Home, in the codes of `WebDriver`.
+const TO_THE_END: &str = "\u{e009}\u{e010}\u{e000}";
+const SELECT_LINE: &str = "\u{e008}\u{e011}\u{e000}";
 
 /// The path of the cell that says that a service runs on a node.
 pub fn running(service: &str, node: &str) -> String {
@@ -75,15 +81,14 @@ pub async fn create_address(page: &Page, name: &str, ip: &str) {
 /// Adds a service to the configuration's text, first with a spelling mistake.
 pub async fn add_as_text(page: &Page, service: &str) {
     page.press("Configuration").await;
-    page.has("//textarea").await;
-    // The key for a tab would leave the field.
-    let text = page.script("return document.querySelector('textarea').value.replaceAll('\\t', ' ')").await;
-    let text = text.as_str().unwrap().trim_end();
-    let lines = text.lines().count();
-    page.fill("text", &format!("{text}\nprimtive {service} ocf:heartbeat:Dummy\n")).await;
-    page.has(&format!("//*[@id='remarks']//li[starts-with(., 'Line {}: ')]", lines + 1)).await;
+    page.type_in_editor(&format!("{TO_THE_END}primtive {service} ocf:heartbeat:Dummy")).await;
+    let lines = page.script("return document.querySelector('textarea').value.split('\\n').length").await;
+    page.has(&format!("//*[@id='remarks']//li[starts-with(., 'Line {lines}: ')]")).await;
+    let marked =
+        "return [...document.getElementById('editor').shadowRoot.querySelectorAll('.mistake')].map(line => line.textContent)";
+    assert_eq!(page.script(marked).await, json!([format!("primtive {service} ocf:heartbeat:Dummy")]));
 
-    page.fill("text", &format!("{text}\nprimitive {service} ocf:heartbeat:Dummy\n")).await;
+    page.type_in_editor(&format!("{TO_THE_END}{SELECT_LINE}primitive {service} ocf:heartbeat:Dummy")).await;
     page.has("//*[@id='remarks'][not(.//li[starts-with(., 'Line')])]").await;
     page.press("Show the plan").await;
     page.has(&planned_start(service)).await;

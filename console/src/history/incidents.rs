@@ -1,0 +1,55 @@
+//! The decisions of the cluster as incidents: each has a cause, and opens to the decisions that followed from it.
+
+use maud::{Markup, html};
+
+use super::path_of;
+use super::timeline::sign;
+use crate::clock::{time_element, time_text};
+use crate::icons::icon;
+use crate::past::{Entry, Kind};
+use crate::plan::in_brief;
+
+/// A decision that comes later than so many seconds after the last one begins a new incident.
+const PAUSE: i64 = 60;
+
+/// Whether a decision belongs to the same incident as the one before it. What people do begins a new one, and so does a new failure.
+fn continues(earlier: &Entry, entry: &Entry) -> bool {
+    let is_related = match entry.kind {
+        Kind::Other => true,
+        Kind::Failure => !entry.failed.is_empty() && entry.failed == earlier.failed,
+        Kind::Fencing => earlier.kind == Kind::Fencing,
+        Kind::Change => false,
+    };
+    is_related && entry.decision.time - earlier.decision.time <= PAUSE
+}
+
+/// The list, the newest first.
+pub(super) fn element(entries: &[Entry]) -> Markup {
+    html! { ol.history { @for incident in entries.chunk_by(continues).rev() { (item(incident)) } } }
+}
+
+fn item(incident: &[Entry]) -> Markup {
+    let Some(first) = incident.first() else { return html! {} };
+    let plan = in_brief(incident.iter().flat_map(|entry| entry.decision.changes()).map(|change| &change.action));
+    html! {
+        li {
+            (sign(first.kind))
+            details {
+                summary {
+                    strong { (first.headline) }
+                    (time_element(first.decision.time))
+                    span { @match plan { Some(plan) => { "Plan: " (plan) "." }, None => "Nothing was started, stopped or moved." } }
+                    (icon("chevron-down"))
+                }
+                ol {
+                    @for entry in incident {
+                        li {
+                            p { (entry.decision.to_line()) }
+                            a href=(path_of(entry)) { "Show the plan of " (time_text(entry.decision.time)) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}

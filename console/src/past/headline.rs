@@ -1,0 +1,71 @@
+//! What an entry of the history is about, in few words.
+
+use std::collections::BTreeSet;
+
+use pengine::crm_language::{ChangeKind, CommandChange};
+use pengine::history::{Cause, NodeChange};
+
+use super::places::failed_service;
+use crate::words::{listed, with_verb};
+
+/// The changes of nodes, the gravest first, with what is said of one node and of several.
+const CHANGES: [(NodeChange, &str, &str); 7] = [
+    (NodeChange::Standby, "was put in standby", "were put in standby"),
+    (NodeChange::Active, "left standby", "left standby"),
+    (NodeChange::Maintenance, "was put in maintenance", "were put in maintenance"),
+    (NodeChange::Managed, "left maintenance", "left maintenance"),
+    (NodeChange::ShuttingDown, "began to shut down", "began to shut down"),
+    (NodeChange::Left, "went offline", "went offline"),
+    (NodeChange::Joined, "came online", "came online"),
+];
+
+/// The gravest of some causes. `None` if none of them is worth a headline.
+pub(super) fn headline(causes: &[Cause]) -> Option<String> {
+    let of_nodes = |wanted: NodeChange, singular, plural| {
+        let nodes = causes.iter().filter_map(|cause| match cause {
+            Cause::Node { node, change } if *change == wanted => Some(node.as_str()),
+            _ => None,
+        });
+        let nodes: Vec<&str> = nodes.collect();
+        (!nodes.is_empty()).then(|| with_verb(&nodes, singular, plural))
+    };
+    let loses_quorum = causes.iter().any(|cause| matches!(cause, Cause::Quorum { has_quorum: false }));
+    of_nodes(NodeChange::Lost, "was lost", "were lost")
+        .or_else(|| loses_quorum.then(|| "The cluster lost quorum".to_owned()))
+        .or_else(|| failures(causes))
+        .or_else(|| CHANGES.into_iter().find_map(|(change, singular, plural)| of_nodes(change, singular, plural)))
+        .or_else(|| causes.iter().find_map(other))
+}
+
+fn failures(causes: &[Cause]) -> Option<String> {
+    let failures = causes.iter().filter_map(|cause| match cause {
+        Cause::Failure { operation } => Some((failed_service(operation), operation.node.as_str())),
+        _ => None,
+    });
+    let (resources, nodes): (BTreeSet<&str>, BTreeSet<&str>) = failures.unzip();
+    (!resources.is_empty())
+        .then(|| format!("{} failed on {}", listed(&Vec::from_iter(resources)), listed(&Vec::from_iter(nodes))))
+}
+
+fn other(cause: &Cause) -> Option<String> {
+    Some(match cause {
+        Cause::Quorum { .. } => "The cluster gained quorum".to_owned(),
+        Cause::Ticket { ticket, granted } => format!("Ticket {ticket} was {}", if *granted { "granted" } else { "revoked" }),
+        Cause::Configuration { author, changes } => format!("{} {}", author.user.as_deref().unwrap_or("Somebody"), edit(changes)),
+        Cause::Forgotten { node, .. } => format!("Operation history on {node} was cleared"),
+        Cause::Attribute { node, name, .. } => format!("Attribute {name} changed on {node}"),
+        _ => return None,
+    })
+}
+
+fn edit(changes: &[CommandChange]) -> String {
+    match changes {
+        // A difference calls a node by its id, which people don't know.
+        [CommandChange { element, kind, .. }] if !element.starts_with("node ") => match kind {
+            ChangeKind::Added => format!("added {element}"),
+            ChangeKind::Removed => format!("removed {element}"),
+            ChangeKind::Changed => format!("changed {element}"),
+        },
+        _ => "changed the configuration".to_owned(),
+    }
+}
