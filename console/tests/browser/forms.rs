@@ -337,7 +337,7 @@ fn the_cluster_gets_options_defaults_and_maintenance() {
         user.makes(&[("value:resource-stickiness", "200")], "resource-stickiness=200", "resource-stickiness=200").await;
         for (button, words, verdict) in [
             ("Put the cluster in maintenance", "maintenance-mode=true", "All resources are unmanaged"),
-            ("End the maintenance", "maintenance-mode=false", "Everything is well."),
+            ("End the maintenance", "maintenance-mode=false", "The cluster is healthy."),
         ] {
             user.go(&["Options", button]).await;
             user.applies(words).await;
@@ -488,7 +488,7 @@ fn a_service_that_the_cluster_cannot_stop_is_not_deleted() {
         for button in ["mail", "Unmanage", "Apply"] {
             page.press(button).await;
         }
-        page.has("//th[a='mail'][small='not managed']").await;
+        page.has("//th[a='mail'][small='unmanaged']").await;
         page.press("mail").await;
         page.press("Delete").await;
         page.shows("Nothing was deleted. The cluster can't stop mail").await;
