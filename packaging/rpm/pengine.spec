@@ -9,7 +9,7 @@ Name: pengine
 Version: %{pengine_version}
 Release: 1%{?dist}
 Summary: Commands for high-availability clusters
-License: MIT OR Apache-2.0
+License: (MIT OR Apache-2.0) AND MIT AND ISC
 Suggests: pengined
 
 %description

@@ -33,7 +33,7 @@ pub(crate) enum FileError {
     Unwritable { path: PathBuf, error: io::Error },
     #[error("Others can read the accounts in {0}, so they are not used. Make it private: chmod 600 {0}", path.display())]
     Open { path: PathBuf },
-    #[error("Line {number} of {} is no account", path.display())]
+    #[error("Line {number} of {} is not a valid account", path.display())]
     Line { path: PathBuf, number: usize },
 }
 

@@ -186,7 +186,7 @@ impl Recipe {
                 format!("'{name}' can't be a name. It has letters, digits and the characters - _ . and begins with a letter."),
             ),
             ("ip", text) if text.parse::<IpAddr>().is_err() => {
-                Some(format!("'{text}' is no address. Write one such as 192.0.2.10."))
+                Some(format!("'{text}' is not a valid IP address. Write one such as 192.0.2.10."))
             }
             ("directory", text) if !text.starts_with('/') || text.trim_matches('/').is_empty() => {
                 Some(format!("'{text}' is not a mount point. Write its whole path, such as /srv/web."))

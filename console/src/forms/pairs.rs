@@ -230,7 +230,7 @@ impl Subject for Pairs {
             }
             let is_time = FENCE_PARAMETERS.iter().any(|known| known.name == name && known.accepts == Accepts::Interval);
             if is_time && let Some(text) = value.filter(|text| parse_interval_ms(text).is_none()) {
-                return Err(Mistake::at(field, format!("'{text}' is no time. Write one such as 10s.")));
+                return Err(Mistake::at(field, format!("'{text}' is not a duration. Write one such as 10s.")));
             }
             let sets = Sets::of(cib.tree_mut(), owner, self.sets());
             let mut sets = if self.purpose == Purpose::Defaults { sets.with_new_id("rsc-options") } else { sets };

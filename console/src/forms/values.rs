@@ -67,7 +67,7 @@ impl Values {
             } else if *is_needed && text.is_empty() {
                 format!("“{label}” is missing.")
             } else if *is_changed && !is_offered {
-                format!("'{text}' is no choice for “{label}”.")
+                format!("'{text}' is not a valid choice for “{label}”.")
             } else {
                 continue;
             };

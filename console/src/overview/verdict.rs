@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use maud::{Markup, html};
 use pengine_control::{ProblemKind, TransitionState};
-use pengine_controller::verdict::{Issue, IssueKind, Remedy};
+use pengine_controller::verdict::{Issue, Remedy};
 
 use super::banner::{self, Danger};
 use super::{Board, first_steps};
@@ -97,12 +97,7 @@ fn description(issue: &Issue) -> Markup {
     let cause = issue.cause();
     html! {
         div {
-            // The library would give these times in UTC.
-            @match &issue.what {
-                IssueKind::RecentFencing { node, at, is_confirmed: false } => { (node) " was fenced at " (time_text(*at)) },
-                IssueKind::RecentFencing { node, at, .. } => { "An administrator confirmed at " (time_text(*at)) " that " (node) " was off" },
-                what => (what),
-            }
+            (issue.what)
             "." @if !cause.is_empty() { " " small { (cause) } }
         }
     }

@@ -113,7 +113,7 @@ fn a_colocation_is_made_changed_and_deleted() {
     as_user(CONFIGURATION, async |user| {
         user.go(&["mail", "New colocation"]).await;
         user.fails(&[("with", "mail"), ("id", "near")], "Choose two different resources").await;
-        user.fails(&[("with", "web"), ("strength", "should"), ("weight", "1O")], "'1O' is no score").await;
+        user.fails(&[("with", "web"), ("strength", "should"), ("weight", "1O")], "'1O' is not a score").await;
         user.makes(&[("strength", "must"), ("weight", "")], "mail must run where web runs", "colocation near inf: mail web")
             .await;
         user.changes_constraint("near").await;
@@ -284,7 +284,8 @@ fn the_form_of_an_agent_makes_a_service_and_changes_its_parameters() {
         user.makes(&[("p:cidr_netmask", "24")], "Create shop", "ip=192.0.2.40 cidr_netmask=24").await;
         user.go(&["shop"]).await;
         user.page.press("Other parameters").await;
-        user.fails(&[("p:ip", "192.0.2"), ("p:nic", "eth1"), ("p:cidr_netmask", "")], "'192.0.2' is no address").await;
+        user.fails(&[("p:ip", "192.0.2"), ("p:nic", "eth1"), ("p:cidr_netmask", "")], "'192.0.2' is not a valid IP address")
+            .await;
         user.fails(&[("p:ip", "")], "The agent needs ip").await;
         for cluster in [user.cluster, user.twin] {
             shell(cluster, "pengine configure set shop.params.ip 192.0.2.46");
@@ -352,7 +353,7 @@ fn a_service_is_created_stopped_started_and_deleted() {
         user.go(&["Create"]).await;
         user.page.follow("//a[strong='Address']").await;
         user.page.follow("//input[@name='stopped']").await;
-        user.fails(&[("id", "shop"), ("ip", "192.0.2")], "is no address").await;
+        user.fails(&[("id", "shop"), ("ip", "192.0.2")], "is not a valid IP address").await;
         user.makes(&[("ip", "192.0.2.40")], "It stays stopped", "target-role=Stopped").await;
         user.page.has(&in_state("shop", "stopped")).await;
         for (button, words) in [("Start", "Start shop"), ("Delete", "Delete shop")] {

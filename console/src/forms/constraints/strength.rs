@@ -34,8 +34,8 @@ impl Strength {
     pub(super) fn read(values: &Values) -> Result<Self, Mistake> {
         let text = values.given(WEIGHT).unwrap_or(USUAL_WEIGHT);
         let weight = text.parse().ok().filter(|&weight: &u32| !Score::new(weight.into()).is_infinite());
-        let weight =
-            weight.ok_or_else(|| Mistake::at(WEIGHT, format!("'{text}' is no score. Write a whole number from 0 to 999999.")))?;
+        let weight = weight
+            .ok_or_else(|| Mistake::at(WEIGHT, format!("'{text}' is not a score. Write a whole number from 0 to 999999.")))?;
         let strength = match values.get(STRENGTH) {
             "must" => Self::Must,
             "must not" => Self::MustNot,
