@@ -129,6 +129,8 @@ mod tests {
     use pengine_controller::verdict::Verdict;
     use pengine_controller::verdict::compat::from_reply;
 
+    use pengine_controller::verdict::IssueKind;
+
     use super::*;
     use crate::cluster::Outline;
     use crate::cluster_name::ClusterName;

@@ -28,12 +28,14 @@ fn answer(forecast: &Forecast) -> (Tone, String) {
     }
     let fenced = forecast.summary.iter().filter(|step| step.action == StepKind::Fence).map(|step| step.node.as_str());
     let interrupted = forecast.summary.iter().filter(|step| step.action.interrupts()).filter_map(|step| step.resource.as_deref());
-    let harms = [("fence", fenced.collect::<BTreeSet<_>>()), ("interrupt", interrupted.collect())];
-    let harms = harms.into_iter().filter(|(_, names)| !names.is_empty());
-    let harms: Vec<String> = harms.map(|(verb, names)| format!("{verb} {}", short_list(names.into_iter()))).collect();
-    match () {
-        () if forecast.summary.is_empty() => (Tone::Plain, "Nothing starts, stops or moves.".to_owned()),
-        () if harms.is_empty() => (Tone::Good, "The cluster would interrupt no resource.".to_owned()),
-        () => (Tone::Notable, format!("The cluster would {}.", harms.join(", and "))),
+    let listed = |names: BTreeSet<&str>| (!names.is_empty()).then(|| short_list(names.into_iter()));
+    match (listed(fenced.collect()), listed(interrupted.collect())) {
+        _ if forecast.summary.is_empty() => (Tone::Plain, "Nothing starts, stops or moves.".to_owned()),
+        (None, None) => (Tone::Good, "The cluster would interrupt no resource.".to_owned()),
+        (None, Some(resources)) => (Tone::Notable, format!("The cluster would interrupt {resources}.")),
+        (Some(nodes), others) => {
+            let others = others.map_or_else(String::new, |resources| format!(" It would also interrupt {resources}."));
+            (Tone::Notable, format!("The cluster would fence {nodes}, which kills whatever runs there.{others}"))
+        }
     }
 }

@@ -100,9 +100,7 @@ fn transition(palette: Palette, transition: &TransitionStatus, is_healthy: bool)
             (Tone::Notable, "No decision is known yet: the daemon is starting, or waits for other nodes".to_owned())
         }
         TransitionState::Idle if is_healthy => (Tone::Good, "Idle: nothing to do".to_owned()),
-        TransitionState::Idle => {
-            (Tone::Notable, "Idle: the cluster can do nothing more by itself. See the problems above".to_owned())
-        }
+        TransitionState::Idle => (Tone::Notable, "Idle: no action is running, and the problems above need attention".to_owned()),
         TransitionState::Running => (Tone::Notable, format!("Transition {number} is running: {progress}")),
         TransitionState::Aborting => (Tone::Bad, format!("Transition {number} is being aborted: {progress}")),
         TransitionState::Stopping => (Tone::Notable, format!("The daemon is stopping: {progress}")),

@@ -96,9 +96,20 @@ impl Expectation {
         let (on_lost_nodes, others): (Vec<Issue>, Vec<Issue>) = weighing(Weight::Miss).partition(is_on_lost_node);
         let first = |issues: Vec<Issue>| issues.into_iter().next().map(|issue| Miss::Issue(Box::new(issue)));
         let miss = first(others).or_else(|| self.changes.iter().find_map(|change| goals.missed(change)));
-        let miss = miss.or_else(|| first(on_lost_nodes));
+        let miss = miss.or_else(|| first(on_lost_nodes)).or_else(|| first(self.failed_again(after)));
         let miss = miss.or_else(|| self.working_nodes().into_iter().find_map(|node| goals.lost(node)));
         Judgement { miss, warnings: weighing(Weight::Warning).collect() }
+    }
+
+    /// The fencings that had failed, that the change was meant to repair, and that have failed again.
+    fn failed_again(&self, after: &Observation) -> Vec<Issue> {
+        let is_failure = |issue: &&Issue| matches!(issue.what, IssueKind::FailedFencing { .. });
+        let is_retried = |node: &str| {
+            let mut steps = self.forecast.iter().flat_map(|forecast| &forecast.actions);
+            steps.any(|step| step.action == StepKind::Fence && step.node == node)
+                && self.before.verdict.issues().iter().filter(is_failure).any(|old| old.subject() == node)
+        };
+        after.verdict.issues().iter().filter(is_failure).filter(|issue| is_retried(issue.subject())).cloned().collect()
     }
 
     /// The nodes that have actions of the change, and are not meant to be fenced. A failed stop leaves no other trace than their loss.

@@ -8,14 +8,13 @@ use super::{ErrorKind, is_language, parse};
 #[allow(missing_docs)] // The messages say it.
 pub enum ForeignText {
     #[error(
-        "this is the status of a cluster, without its configuration; run 'cibadmin --query >cib.xml' there, and name that file"
+        "this is the status of a cluster, without its configuration; run 'cibadmin --query >cib.xml' there, and pass that file to pengine"
     )]
     Status,
-    #[error("this is the output of 'pcs config'; run 'pcs cluster cib >cib.xml' on the cluster, and name that file")]
+    #[error("this is the output of 'pcs config'; run 'pcs cluster cib >cib.xml' on the cluster, and pass that file to pengine")]
     PcsConfig,
     #[error(
-        "these are commands of pcs; run 'pcs cluster cib >cib.xml' on the cluster, try each command with 'pcs -f cib.xml', and \
-         name that file"
+        "these are commands of pcs; run 'pcs cluster cib >cib.xml' on the cluster, run each command with 'pcs -f cib.xml', and pass that file to pengine"
     )]
     PcsCommands,
     #[error(
@@ -23,7 +22,9 @@ pub enum ForeignText {
          pe-input files that a log names"
     )]
     Log,
-    #[error("this is a file for Ansible; run it, then run 'pcs cluster cib >cib.xml' on the cluster, and name that file")]
+    #[error(
+        "this is a file for Ansible; run it, then run 'pcs cluster cib >cib.xml' on the cluster, and pass that file to pengine"
+    )]
     Ansible,
     #[error("this has only comments and prompts; if a '#' is a prompt, remove it")]
     NoCommands,

@@ -154,7 +154,9 @@ impl Collection {
         for Member { name, .. } in skipped {
             if found.report.inputs.iter().any(|found| found.input.path.starts_with(name)) {
                 let which = if found.shortened.iter().any(|node| node == name) { "newest saved inputs" } else { "saved inputs" };
-                self.note_gap(format!("Of {name}, the report has only the {which}, which its daemon has sent."));
+                self.note_gap(format!(
+                    "The report is incomplete for {name}. It contains only the {which} that the node's daemon has sent."
+                ));
             }
         }
         let is_skipped = |path: &Path| skipped.iter().any(|member| path.starts_with(member.name));

@@ -175,7 +175,7 @@ pub(super) fn check_new_version(context: &Context, requester: &Requester, draft:
     let changes_an_element = comparison::forbidden(cib, &no_rights, &after, &no_rights).is_some();
     match Rights::of(cib, requester)? {
         Some(rights) if !changes_an_element && !rights.table(cib)?.may_write(cib.root().element_id()) => {
-            Err(forbidden(requester, "raise the version: that needs the right to write <cib>"))
+            Err(forbidden(requester, "increase the CIB's epoch or admin_epoch: that needs write access to <cib>"))
         }
         _ => Ok(()),
     }

@@ -93,7 +93,10 @@ pub(in crate::core) fn check_draft(context: &Context, remote: &str, draft: &Draf
     if rest(before) == rest(after) && draft.version.admin_epoch == context.document.version().admin_epoch {
         return Ok(());
     }
-    Err(forbidden(remote, "change anything but node attributes, options of its agents, and bans of the resources that it runs"))
+    Err(forbidden(
+        remote,
+        "change anything but node attributes, the cluster properties that its agents set, and bans of the resources that it runs",
+    ))
 }
 
 fn configuration(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {

@@ -80,13 +80,11 @@ codes! {
     /// Resources have to be together and apart.
     ContradictingColocations, "contradicting-colocations", Error,
     "Some resources have to be on the same node, because of colocations or because they are members of a group, but another \
-     colocation keeps them apart. At least one of them can never run. As a warning: a colocation prefers to keep a group away \
-     from another resource, but the stickiness of the group counts for each member, and the sum is stronger.";
+     colocation keeps them apart. At least one of them can never run. The finding is only a warning if the colocation has a finite score. The stickiness of a group's members then adds up to more than that score, so the group never moves away from the other resource.";
     /// Resources have to be together, but no node is allowed for all of them.
     ImpossibleColocation, "impossible-colocation", Error,
     "Some resources have to be on the same node, but each node is forbidden to at least one of them, so they can't all run. Remove \
-     one of the bans, or turn the colocation into a preference with a score below INFINITY. As a warning: a resource has \
-     to be with two others that nothing keeps together. It runs only while they happen to be on one node.";
+     one of the bans, or turn the colocation into a preference with a score below INFINITY. The finding is only a warning if a resource has to be with two others that nothing keeps together. It runs only while they happen to be on one node.";
     /// An order constraint starts a resource before the one that it is colocated with.
     ColocationAgainstOrder, "colocation-against-order", Warning,
     "A colocation places a resource on the node of another one, so it depends on the other one; but an order constraint starts it \

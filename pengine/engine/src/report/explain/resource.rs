@@ -70,9 +70,17 @@ impl Explanation {
             ResourceKind::Clone => ", a clone,",
             ResourceKind::Bundle => ", a bundle,",
         };
+        let is_lost_node = |node: &String| {
+            self.parts.iter().any(|part| part.active_on.contains(node) && doubts.get(&part.resource) == Some(&Doubt::LostNode))
+        };
         let now = match (self.kind, &self.active_on[..]) {
             (ResourceKind::Primitive, nodes) => present_text(self.role, nodes, doubts.get(&self.resource)),
             (_, []) => present_text(Role::Stopped, &[], doubts.values().find(|&doubt| *doubt == Doubt::NotProbed)),
+            (_, nodes) if nodes.iter().any(is_lost_node) => {
+                let (lost, others): (Vec<&String>, Vec<&String>) = nodes.iter().partition(|node| is_lost_node(node));
+                let lost = format!("possibly still active on {} (lost)", names_text(&lost));
+                if others.is_empty() { lost } else { format!("active on {}, and {lost}", names_text(&others)) }
+            }
             (_, nodes) if marks_nodes => {
                 let on = |node: &String| self.parts.iter().filter(|part| part.active_on.contains(node)).collect::<Vec<_>>();
                 let nodes: Vec<String> = nodes.iter().map(|node| node.clone() + &trouble_text(&on(node), troubles)).collect();

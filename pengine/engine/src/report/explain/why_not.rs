@@ -152,7 +152,7 @@ impl WhyNot {
         let left_out: Vec<String> =
             left_out.iter().filter(|(count, _)| *count > 0).map(|(count, what)| format!("{count} {what}")).collect();
         if !left_out.is_empty() {
-            let text = format!("The search has left out {}, which are less likely to help.", left_out.join(" and "));
+            let text = format!("Only the most promising changes were tried; the search skipped {}.", left_out.join(" and "));
             passages.push(Passage::new(PassageKind::Sentence, text));
         }
         passages
