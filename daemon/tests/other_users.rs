@@ -77,7 +77,7 @@ fn access_control_lists_guard_versions_and_leave_logs_and_plans_usable() {
     };
 
     assert!(run(READER, "cibadmin -B", false).contains("change anything"));
-    assert!(run(OPERATOR, "cibadmin -B", false).contains("raise the version"));
+    assert!(run(OPERATOR, "cibadmin -B", false).contains("increase the CIB"));
     run(WRITER, "cibadmin -B", true);
 
     assert!(run(WRITER, "pengine configure log", true).contains("cibadmin"));

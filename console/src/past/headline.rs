@@ -34,7 +34,14 @@ pub(super) fn headline(causes: &[Cause]) -> Option<String> {
         .or_else(|| loses_quorum.then(|| "The cluster lost quorum".to_owned()))
         .or_else(|| failures(causes))
         .or_else(|| CHANGES.into_iter().find_map(|(change, singular, plural)| of_nodes(change, singular, plural)))
-        .or_else(|| causes.iter().find_map(other))
+        .or_else(|| causes.iter().filter(|cause| !is_of_node_attributes(cause)).find_map(other))
+        .or_else(|| causes.iter().any(is_of_node_attributes).then(|| "Node attributes were changed".to_owned()))
+}
+
+/// Whether a cause is only a change of permanent node attributes. Many agents make those all the time.
+pub(super) fn is_of_node_attributes(cause: &Cause) -> bool {
+    let is_of_node = |change: &CommandChange| change.kind == ChangeKind::Changed && change.element.starts_with("node ");
+    matches!(cause, Cause::Configuration { changes, .. } if changes.iter().all(is_of_node))
 }
 
 fn failures(causes: &[Cause]) -> Option<String> {

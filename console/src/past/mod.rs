@@ -135,11 +135,15 @@ impl Entry {
         let is_loss =
             |cause: &Cause| matches!(cause, Cause::Node { change: NodeChange::Lost, .. } | Cause::Quorum { has_quorum: false });
         let is_fencing = |action: &PlannedAction| matches!(action, PlannedAction::Node(node) if node.action == NodeVerb::Fence);
+        let is_of_agents = causes.iter().any(headline::is_of_node_attributes)
+            && causes.iter().all(|cause| headline::is_of_node_attributes(cause) || matches!(cause, Cause::Attribute { .. }));
         let kind = if decision.changes().any(|change| is_fencing(&change.action)) {
             Kind::Fencing
         } else if !failed.is_empty() || causes.iter().any(is_loss) {
             Kind::Failure
-        } else if now.moment.has_configuration_of(&earlier.moment) {
+        } else if causes.iter().any(|cause| matches!(cause, Cause::Forgotten { .. })) {
+            Kind::Change
+        } else if now.moment.has_configuration_of(&earlier.moment) || is_of_agents {
             Kind::Other
         } else {
             Kind::Change

@@ -1,6 +1,10 @@
 //! A plan as HTML: the warnings, the summary, the picture of the nodes, and the steps.
 
+use std::collections::BTreeSet;
+
 use maud::{Markup, PreEscaped, html};
+use pengine::base_name;
+use pengine::report::document::Role;
 use pengine::report::web;
 use pengine_control::Forecast;
 
@@ -79,6 +83,7 @@ fn steps(plan: &Plan, details: &Markup) -> Markup {
         section.panel.outcome {
             p #summary { (summary::sentence(&rows)) }
             @if let Some(downtime) = summary::downtime(&rows, has_losses) { p #downtime { (icon("clock")) (downtime) } }
+            @if let Some(caveat) = promotion_caveat(plan, &rows) { p.verdict.notable #promotions { (caveat) } }
             (picture)
             (table(plan, &rows))
             @if rows.iter().any(|row| matches!(row.downtime, Downtime::Estimated(_) | Downtime::Unknown)) {
@@ -146,4 +151,21 @@ fn step(plan: &Plan, row: &Row) -> Markup {
         @if let Some(remark) = &row.remark { " " small { "(" (remark) ")" } }
         @if row.is_blocked { " " strong { "(can't be done)" } }
     }
+}
+
+/// The plan takes promotion scores for fixed, but an agent sets one when its instance has started.
+fn promotion_caveat(plan: &Plan, rows: &[Row]) -> Option<String> {
+    let primitives = plan.before()?.primitives();
+    let promoted: BTreeSet<&str> = primitives
+        .iter()
+        .filter(|primitive| primitive.role == Role::Promoted)
+        .map(|primitive| base_name(&primitive.name))
+        .collect();
+    let started = rows.iter().filter(|row| row.kind == Kind::Start).find(|row| promoted.contains(row.subject()))?;
+    Some(format!(
+        "Once {} runs on {}, its agent may give it a promotion score. If that node is preferred, for example after an earlier switch, \
+         the primary then moves there, with downtime.",
+        started.subject(),
+        started.node
+    ))
 }

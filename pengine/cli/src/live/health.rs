@@ -7,7 +7,7 @@ use pengine_control::{
     Client, ClientError, ClusterStatus, Health, Problem, Refusal, Reply, ReplyDetails, Request, RequestOptions, TransitionState,
 };
 use pengine_controller::verdict::compat::from_reply;
-use pengine_controller::verdict::{Issue, Verdict};
+use pengine_controller::verdict::{Issue, Verdict, short_list};
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -70,11 +70,19 @@ impl StatusReport {
 
     /// Says in one sentence whether all is well.
     pub(super) fn headline(&self) -> (Tone, String) {
+        let offline: Vec<&str> = self.status.nodes.iter().filter(|node| !node.online).map(|node| node.name.as_str()).collect();
         let (tone, text) = match (self.verdict.problems().count(), self.status.transition.state) {
             (count @ 1.., _) => return (Tone::Bad, format!("The cluster has {}.", counted(count, "problem"))),
             _ if self.is_local_copy() => (Tone::Bad, "The coordinator doesn't answer, so this state may be out of date."),
             _ if !self.is_healthy() => (Tone::Bad, "The cluster needs attention."),
             _ if self.health.is_none() => (Tone::Notable, "This daemon is too old to report problems."),
+            (_, TransitionState::Idle) if !offline.is_empty() => {
+                let verb = if offline.len() == 1 { "is" } else { "are" };
+                return (
+                    Tone::Notable,
+                    format!("{} {verb} offline. The cluster has no other problems.", short_list(offline.into_iter())),
+                );
+            }
             (_, TransitionState::Idle) => (Tone::Good, "The cluster has no problems."),
             (_, TransitionState::Starting) => (Tone::Notable, "The cluster is starting, and doesn't know its state yet."),
             (_, TransitionState::Stopping) => (Tone::Notable, "The daemon is shutting down."),

@@ -23,8 +23,10 @@ Examples:
   Move a resource to another node, and later let the cluster choose the node again:
     pengine resource move web bob
     pengine resource clear web
-  Move the primary of a database, and leave no constraint behind:
-    pengine resource move db bob --promoted --once";
+  Move it, and leave no constraint behind:
+    pengine resource move web bob --once
+  Switch the primary of a database:
+    pengine resource move db bob --promoted";
 
 /// Show, start, stop and move resources
 #[derive(Debug, Args)]

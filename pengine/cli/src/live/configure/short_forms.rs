@@ -77,6 +77,9 @@ impl PropertyArgs {
             return Err(CommandError::new(status::USAGE, problem));
         }
         match self.command.words.as_slice() {
+            [word, _, ..] if word == "set" => {
+                Err(CommandError::new(status::USAGE, "leave out 'set', and write 'pengine property NAME=VALUE'"))
+            }
             [name] if !name.contains('=') => show(daemon, &document, &format!("{OPTIONS_SET}.{name}"), name),
             [] => {
                 let (cib, _) = document.read()?;
