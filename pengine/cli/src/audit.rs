@@ -186,7 +186,7 @@ pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandErr
     })?;
     // A person who doesn't get the text should see them, too.
     if args.output_as == Format::Json || args.output.is_some() {
-        verdict.warnings.iter().for_each(|warning| print_warning(warning));
+        verdict.warnings.iter().for_each(print_warning);
     }
     Ok(if verdict.sound { 0 } else { status::INCOMPLETE })
 }

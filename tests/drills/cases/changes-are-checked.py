@@ -32,8 +32,8 @@ ERRORS = [
     f"""cibadmin --modify --xml-text '<primitive id="ip">{STOPED}</primitive>'""",
 ]
 WARNINGS = {
-    "pengine configure set ip.monitor.timeout 1m30s --dry-run": "counts as 60s",
-    "pengine configure set ip.monitor.timeout --dry-run -- -5": "counts as 20s",
+    "pengine configure set ip.monitor.timeout 1m30s --dry-run": "treated as 60s",
+    "pengine configure set ip.monitor.timeout --dry-run -- -5": "treated as 20s",
     "pengine resource param ip levl 1 --force --dry-run": "levl",
 }
 # Root may act for another user, as the console does.

@@ -58,7 +58,7 @@ def configuration_with_remotes(remotes: int) -> str:
 
 
 def usage(is_meant: Callable[[str], bool] = is_of_cluster_node, kind: str = "Pss") -> tuple[float, float]:
-    """CPU seconds and megabytes of some daemons together, without corosync and agents. `kind` is a line of `smaps_rollup`."""
+    """CPU seconds and megabytes of some daemons, without corosync and agents. `kind` is a line of smaps_rollup."""
     ticks = kilobytes = 0
     for process in Path("/proc").glob("[0-9]*"):
         with suppress(OSError, IndexError):  # it has ended meanwhile

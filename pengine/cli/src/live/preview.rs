@@ -125,7 +125,7 @@ pub(super) fn check_change(daemon: &Daemon, change: &Change, refuses: Refuses) -
         }
         None => return Ok(None),
     };
-    fencing_warning(&preview).iter().for_each(|warning| print_warning(warning));
+    fencing_warning(&preview).iter().for_each(print_warning);
     judge(&preview.new_findings(), refuses).map(|()| Some(preview))
 }
 

@@ -58,7 +58,7 @@ fn a_change_is_not_to_blame_for_what_waits_for_a_fencing_anyway() {
     bench.begin_term(&["n1", "n2"]);
     let what = Ask::Change(Change::Resource { resource: "mail".to_owned(), change: ResourceChange::Stop });
     let call = Call { mode: Mode::Try(Aim::default()), ..Call::of(what) };
-    let Answer::Forecast { forecast, .. } = bench.call(call) else { panic!("the dry run is refused") };
+    let Answer::Forecast { forecast, .. } = bench.call(call) else { unreachable!("the dry run is refused") };
     let unrelated = |id: &str| forecast.unrelated.iter().any(|other| other == id);
     assert!(unrelated("web") && !unrelated("mail"), "{forecast:?}");
 }
@@ -69,7 +69,7 @@ fn the_dry_run_of_a_confirmation_fences_nobody() {
     bench.begin_term(&["n1", "n2"]);
     let what = Ask::Change(Change::Node { node: "n3".to_owned(), change: NodeChange::ConfirmOff });
     let call = Call { mode: Mode::Try(Aim::default()), ..Call::of(what) };
-    let Answer::Forecast { forecast, .. } = bench.call(call) else { panic!("the dry run is refused") };
+    let Answer::Forecast { forecast, .. } = bench.call(call) else { unreachable!("the dry run is refused") };
     assert_eq!(forecast.actions, []);
 }
 
