@@ -13,10 +13,10 @@ const BAD_PARAMETERS: [i64; 2] = [2, 6];
 pub(super) fn advice(chains: &[Chain], waits: &[Wait], tool: Tool) -> Vec<String> {
     let of_waits = waits.iter().flat_map(|wait| match wait {
         Wait::Fencing { node, obstacles: Some(_) } => vec![
-            format!("add or correct a fence device, so that another node can fence {node}"),
+            format!("add, enable or correct a fence device, so that another node can fence {node}"),
             format!("only after you have seen that {node} is off: {}", confirm_off(tool, node)),
         ],
-        Wait::InTheWay { by, .. } => vec![format!("let the cluster manage {by} again; the explanation of {by} says how")],
+        Wait::InTheWay { by, .. } => vec![format!("unblock {by} first; the explanation of {by} says how")],
         _ => Vec::new(),
     });
     let of_sets = chains.iter().flat_map(|chain| &chain.path).filter_map(|link| match &link.by {

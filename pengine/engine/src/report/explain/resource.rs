@@ -326,6 +326,10 @@ fn movement_from(now: String, part: &Part) -> String {
 fn present_text(role: Role, nodes: &[String], doubt: Option<&Doubt>) -> String {
     let (doing, node) = match doubt {
         Some(Doubt::LostNode) => return format!("possibly still {} (the node is lost)", place_text(role, nodes)),
+        Some(Doubt::PartlyLost(lost)) => {
+            let others: Vec<String> = nodes.iter().filter(|node| !lost.contains(node)).cloned().collect();
+            return format!("{}, and possibly still on {} (lost)", place_text(role, &others), lost.join(", "));
+        }
         Some(Doubt::NotProbed) => return "stopped unless a probe finds it".to_owned(),
         Some(Doubt::Pending(Task::Start, node)) => ("starting", node),
         Some(Doubt::Pending(Task::Stop, node)) => ("stopping", node),

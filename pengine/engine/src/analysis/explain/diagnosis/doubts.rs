@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::model::{ActionKey, ResourceId, Task};
+use crate::model::{ActionKey, NodeId, ResourceId, Task};
 
 use super::super::context::ExplainContext;
 
@@ -13,6 +13,8 @@ pub(crate) enum Doubt {
     Pending(Task, String),
     /// Its only node is lost, and not fenced yet.
     LostNode,
+    /// It runs on the other nodes, and these ones are lost.
+    PartlyLost(Vec<String>),
     /// It runs on no known node, but the plan still has to probe some.
     NotProbed,
 }
@@ -37,8 +39,12 @@ impl ExplainContext<'_, '_> {
             let mut unseen = run.cluster.nodes.iter().filter(|(_, node)| node.is_remote_kind() && node.unclean && !node.online);
             run.cluster.options.maintenance_mode && unseen.any(|(node, _)| !run[leaf].known_on.contains(node))
         };
+        let is_lost = |node: &NodeId| run[*node].unclean && !run[*node].online;
         let doubt = |leaf: ResourceId| match (&run[leaf].active_on[..], &run[leaf].pending) {
-            (&[node], _) if run[node].unclean && !run[node].online => Some(Doubt::LostNode),
+            ([node], _) if is_lost(node) => Some(Doubt::LostNode),
+            (nodes, _) if nodes.iter().any(is_lost) && !nodes.iter().all(is_lost) => {
+                Some(Doubt::PartlyLost(nodes.iter().filter(|node| is_lost(node)).map(|&node| self.node_name(node)).collect()))
+            }
             ([] | [_], Some(pending)) => Some(Doubt::Pending(pending.task, self.node_name(pending.node))),
             ([], None) if has_state && (is_probed_later(leaf) || may_be_on_remote(leaf)) => Some(Doubt::NotProbed),
             _ => None,

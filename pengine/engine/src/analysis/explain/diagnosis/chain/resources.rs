@@ -120,7 +120,7 @@ impl ExplainContext<'_, '_> {
             leads.facts.extend(migrations.map(|failed| self.failure_chain(failed)));
             self.failed_parts(leaf, leads);
         }
-        if resource.active_on.len() > 1 && resource.partial_migration.is_none() {
+        if self.run.cluster.active_count(leaf) > 1 && resource.partial_migration.is_none() {
             leads.fact(self.several_copies(leaf));
         }
         let is_explained = !leads.facts.is_empty();
