@@ -81,7 +81,7 @@ fn access_control_lists_guard_versions_and_leave_logs_and_plans_usable() {
     run(WRITER, "cibadmin -B", true);
 
     assert!(run(WRITER, "pengine configure log", true).contains("cibadmin"));
-    assert!(run(READER, "pengine configure log", false).contains("the right to read everything"));
+    assert!(run(READER, "pengine configure log", false).contains("read access to the whole CIB"));
 
     for line in ["pengine explain --live web", "pengine explain --live db", "pengine simulate -L -R"] {
         let text = run(READER, line, true);

@@ -97,7 +97,7 @@ fn attributes_of_agents_are_assumed_and_can_be_given() {
     Told::about_case("audit --all", "ping.crm").has(0, &["pingd=1", "the start of gateway fails everywhere: vip"]);
     Told::about_case("audit --attribute elm:pingd=0", "ping.crm").has(1, &["* oak fails: vip is lost", "pingd is 0"]);
     let own = format!("{WEB}\nlocation l web rule -inf: not_defined ready");
-    Told::about_three("audit", &own).has(1, &["web is not running", "which rules read: ready."]);
+    Told::about_three("audit", &own).has(1, &["web is not running", "not set on any node: ready."]);
     Told::about_three("audit --attribute ready=1", &own).has(0, &[]);
 }
 
@@ -160,7 +160,7 @@ fn the_verdict_says_that_fencing_is_off() {
 #[test]
 fn a_stuck_plan_names_what_is_in_its_way() {
     let told = Told::about_case("audit", "unmanaged-member.xml");
-    let stuck = "    * The plan is stuck behind nfs, which the cluster leaves alone.\n";
+    let stuck = "    * The plan is stuck behind nfs, which the cluster can't start or stop now.\n";
     told.has(1, &["The monitor of fs failed on a (exit status 1: error occurred)", &format!("  * quorum is lost\n{stuck}")]);
     let causes = told.text.split("\n  * ").find(|point| point.starts_with("fs fails")).unwrap();
     assert!(
@@ -181,8 +181,8 @@ fn watchdogs_fence_unless_quorum_is_ignored() {
 
 #[test]
 fn the_loss_of_a_node_may_cost_the_quorum() {
-    Told::about_three("audit --quorum 3", WEB).has(1, &["c fails: f, web are lost", "that takes 3 nodes, and it has 2"]);
-    Told::about_three("audit --depth 2 --all", WEB).has(0, &["Quorum takes 2 of the 3 nodes.", "a and c fail: web"]);
+    Told::about_three("audit --quorum 3", WEB).has(1, &["c fails: f, web are lost", "3 nodes, and the cluster has only 2"]);
+    Told::about_three("audit --depth 2 --all", WEB).has(0, &["Quorum requires 2 of the 3 nodes.", "a and c fail: web"]);
 }
 
 #[test]
@@ -216,17 +216,18 @@ fn a_remote_node_can_fail() {
 
 #[test]
 fn a_site_without_state_has_its_tickets() {
-    Told::about_three("audit", &format!("{WEB}\nrsc_ticket needs west: web")).has(0, &["This site has its tickets: west."]);
+    Told::about_three("audit", &format!("{WEB}\nrsc_ticket needs west: web")).has(0, &["These tickets are granted to this site: \
+        west."]);
 }
 
 #[test]
 fn an_excerpt_gets_nodes_and_fencing_by_options() {
     let told = Told::about_case("audit", "excerpt.crm");
-    told.has(1, &["FAILED: no service runs", "--nodes", "--assume-fencing"]);
+    told.has(1, &["FAILED: no service is running", "--nodes", "--assume-fencing"]);
     let told = Told::about_case("audit --nodes a,b --assume-fencing", "excerpt.crm");
     told.has(0, &["PASSED", "2 services"]);
     assert_eq!(told.messages, "");
-    Told::about_three("audit", "").has(1, &["FAILED: no service runs"]);
+    Told::about_three("audit", "").has(1, &["FAILED: no service is running"]);
 }
 
 #[test]

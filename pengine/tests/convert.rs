@@ -69,7 +69,7 @@ fn standard_output_has_the_configuration_only() {
     let output = convert(folder.path(), &["ha.cf", "haresources"]);
     assert_eq!(output.status.code(), Some(0));
     assert!(output.stdout.starts_with(b"node "));
-    assert!(message(&output).ends_with("With -o FOLDER, corosync.conf and its key are written, too.\n"));
+    assert!(message(&output).ends_with("To write corosync.conf and its key as well, name an output directory with -o.\n"));
     assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 2);
 }
 

@@ -25,7 +25,7 @@ fn an_audit_passes_with_an_accepted_loss() {
     let audit = |accepted, status, part| {
         assert_says(&["audit", "audit-helper-of-one-node.crm", "--accept-loss", accepted], status, &[part])
     };
-    audit("link-oak,link-elm", 0, "The loss of link-elm, link-oak is accepted");
+    audit("link-oak,link-elm", 0, "Losing link-elm, link-oak is allowed");
     audit("link-oak", 1, "elm fails: link-elm is lost");
     audit("link", 64, "there is no resource 'link'");
 }
@@ -38,7 +38,7 @@ fn kdump_alone_fences_nothing() {
 
 #[test]
 fn an_agent_may_forbid_a_monitor() {
-    assert_says(&["audit", "audit-monitor-forbidden.crm"], 0, &["starter must have no monitor"]);
+    assert_says(&["audit", "audit-monitor-forbidden.crm"], 0, &["agent of starter doesn't allow a recurring monitor"]);
     assert!(!pengine(&["check", "audit-monitor-forbidden.crm"]).1.contains("starter"));
 }
 

@@ -58,7 +58,7 @@ fn an_input_of_an_archive_is_shown() {
     let text = show("elm/1");
     assert!(text.contains("saved in FOLDER/report/elm/pengine/pe-input-1.bz2") && text.contains("asked to fence oak"), "{text}");
     assert_eq!(show("elm/pengine/pe-input-1.bz2"), text);
-    assert!(show("1").ends_with("'1' may mean several inputs; name one of oak/1, elm/1\n-- status 64\n"));
+    assert!(show("1").ends_with("'1' matches several saved inputs; specify one of oak/1, elm/1\n-- status 64\n"));
 }
 
 #[test]

@@ -445,7 +445,7 @@ fn a_removal_that_fails_gives_the_true_reason() {
         thread::park();
     };
     let (text, _) = delete(TransitionState::Running, never, &["--force", "--wait", "--timeout=1s"]);
-    assert!(text.contains("the time is up"), "{text}");
+    assert!(text.contains("the timeout has expired"), "{text}");
 }
 
 #[test]

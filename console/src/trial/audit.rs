@@ -66,7 +66,8 @@ fn results(Results { verdict, idle }: &Results) -> Markup {
     rows.sort_by_key(|(_, fates)| !fates.contains(&Fate::Lost));
     html! {
         @match report.scenarios.len() - sound {
-            _ if !verdict.anything_runs => p.verdict.bad { "No resource runs, so no failure was tried on one." },
+            _ if !verdict.anything_runs => p.verdict.bad { "No resource is running, so the audit could not test how resources \
+                survive failures." },
             0 if !verdict.unpromoted.is_empty() => p.verdict.bad { "These resources have no primary even without a failure: " (verdict.unpromoted.join(", ")) },
             0 => p.verdict.good {
                 (if idle.is_empty() { "Every resource" } else { "Every resource that runs" })
@@ -122,7 +123,7 @@ fn results(Results { verdict, idle }: &Results) -> Markup {
 fn assumption_text(assumption: &Assumption) -> String {
     match assumption {
         Assumption::Quorum { needed, nodes } if *nodes != 2 || *needed != 1 => {
-            format!("Quorum takes {needed} of the {nodes} nodes.")
+            format!("Quorum requires {needed} of the {nodes} nodes.")
         }
         other => other.to_string(),
     }

@@ -61,7 +61,7 @@ pub(super) fn run(args: &ConvertArgs) -> Result<u8, CommandError> {
     let Some(folder) = &args.output else {
         notes.iter().for_each(|note| print_stderr(&note.to_string()));
         if corosync.is_some() {
-            print_stderr("With -o FOLDER, corosync.conf and its key are written, too.");
+            print_stderr("To write corosync.conf and its key as well, name an output directory with -o.");
         }
         return print_stdout(configuration).map(|_| 0);
     };

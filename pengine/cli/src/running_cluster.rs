@@ -100,7 +100,8 @@ pub(super) fn has_standard_input(socket: Option<&Path>) -> bool {
     let is_silent = poll(&mut [PollFd::new(&stdin, PollFlags::IN)], Some(&INPUT_PATIENCE)) == Ok(0);
     if is_silent {
         print_message(
-            "nothing comes from standard input, so this is about the running cluster; name the file '-' to wait for it",
+            "no data arrived on standard input, so this command uses the running cluster; to wait for standard input, pass '-' \
+             as the file",
         );
     }
     !is_silent && rustix::io::ioctl_fionread(&stdin) != Ok(0)

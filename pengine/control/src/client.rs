@@ -29,8 +29,8 @@ pub enum ClientError {
     },
     /// The user may not use the daemon's socket.
     #[error(
-        "you are not allowed to use the daemon's socket at {}; root and the members of the daemon's groups (--group and \
-         --read-group) are",
+        "you are not allowed to use the daemon's socket at {}; only root and the members of the daemon's groups (--group and \
+         --read-group) may use it",
         path.display()
     )]
     NotAllowed {
@@ -47,7 +47,7 @@ pub enum ClientError {
     },
     /// The daemon doesn't answer in time.
     #[error(
-        "the daemon at {} has not answered for {} seconds; it hangs, is stopped or has too much to do: see its log, and \
+        "the daemon at {} has not answered for {} seconds; it may be hung, suspended or overloaded. See its log, and \
          'systemctl status pengined'",
         path.display(),
         patience.as_secs()
@@ -59,10 +59,10 @@ pub enum ClientError {
         patience: Duration,
     },
     /// This version can't read the answer.
-    #[error("the daemon's answer is not understood: {0}; are program and daemon of the same version?")]
+    #[error("the daemon's answer is not understood: {0}; check that this program and the daemon have the same version")]
     NotUnderstood(#[from] serde_json::Error),
     /// The answer doesn't belong to the request.
-    #[error("the daemon's answer doesn't match the request: {0:?}; are program and daemon of the same version?")]
+    #[error("the daemon's answer doesn't match the request: {0:?}; check that this program and the daemon have the same version")]
     OffTopic(Box<Reply>),
     /// The daemon refused the request.
     #[error(transparent)]

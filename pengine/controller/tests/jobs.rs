@@ -34,7 +34,7 @@ fn a_job_without_a_result_times_out() {
     assert_eq!(world.run_for(secs(2)), ["stop vm on a", "start vm on b"]);
     assert_eq!(
         world.notices(),
-        ["the controller waits no longer for this job: start vm on a", "start vm on a failed: it has timed out"]
+        ["the controller has stopped waiting for this job: start vm on a", "start vm on a failed: it has timed out"]
     );
     assert_eq!(world.cluster.finish(world.now, start.id(), Outcome::Done), Err(Error::ClosedJob(start.id())));
 }
@@ -112,7 +112,7 @@ fn failures_count_only_when_enough_come_in_a_row() {
         assert_eq!(answer(&mut world, &failures), ["start vm on a"]);
         assert_eq!(world.cluster.status().problems, []);
         let notices = world.notices();
-        assert_eq!(notices.iter().filter(|notice| notice.contains("only failure 3 counts")).count(), 4, "{notices:?}");
+        assert_eq!(notices.iter().filter(|notice| notice.contains("until there are 3 in a row")).count(), 4, "{notices:?}");
         assert_eq!(answer(&mut world, &[Outcome::Stopped]), ["stop vm on a", "start vm on a"]);
         assert_eq!(answer(&mut world, &[Outcome::Stopped]), NOTHING);
         assert_eq!(answer(&mut world, &[Outcome::Promoted])[0], "demote vm on a", "a wrong role counts at once");

@@ -82,7 +82,7 @@ def steps(site):
     is_undisturbed("/var/lib/pengine/tools/")
     site.run("dave", "crm_resource --resource worker --locate | grep 'running on: dave'")
     site.run("bob", "pengine property maintenance-mode=true --wait")
-    site.run("bob", "pengine cluster hand-back 2>&1 | grep 'connects no remote nodes in maintenance mode'")
+    site.run("bob", "pengine cluster hand-back 2>&1 | grep 'connect to remote nodes in maintenance mode'")
     site.run("bob", "pengine property maintenance-mode=false --wait")
     epoch = "cibadmin --query | sed -n 's/^<cib.* epoch=.\\([0-9]*\\).*/\\1/p'"
     last_epoch = int(site.run("bob", f"/var/lib/pengine/tools/{epoch}"))

@@ -185,13 +185,15 @@ impl ClusterArgs {
             return Ok(node);
         }
         let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
-        let problem = format!("this machine is '{here}', which is none of {}: name its node with --here", names.join(", "));
+        let problem = format!("this machine is '{here}', which is not one of the nodes {}; use --here to say which node it \
+            is", names.join(", "));
         Err(CommandError::new(status::USAGE, problem))
     }
 
     fn already_in_cluster(&self) -> CommandError {
         let file = self.directory.join("corosync.conf");
-        let problem = format_args!("{} already belongs to a cluster; --force replaces it, and keeps a copy", file.display());
+        let problem = format_args!("{} already belongs to a cluster; --force replaces the file and keeps a \
+            backup", file.display());
         CommandError::new(status::USAGE, problem)
     }
 
@@ -261,7 +263,7 @@ impl ClusterArgs {
             )?;
         }
         if self.dry_run {
-            return print_line(&format!("Would reload the configuration of corosync, and remove {name} from the cluster's"));
+            return print_line(&format!("Would reload the configuration of corosync, and remove {name} from the CIB"));
         }
         self.folder(None).reload()?;
         // The daemon keeps a node until corosync has told it the new list.

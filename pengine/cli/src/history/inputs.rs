@@ -40,7 +40,8 @@ pub(super) fn find(
 }
 
 fn has_no_inputs(path: &Path) -> CommandError {
-    let advice = "only the coordinator saves them, and a report has only those of the time that it covers";
+    let advice = "only the coordinator (DC) saves scheduler inputs, and a report contains only the inputs from the period that \
+        it covers";
     CommandError::new(
         status::CANNOT_CREATE,
         format_args!("{} has no saved inputs (pe-*.gz or pe-*.bz2); {advice}", path.display()),
@@ -70,7 +71,7 @@ fn of_other_nodes(socket: &SocketArg, since: Option<i64>, until: Option<i64>) ->
         Ok(found) => found.unwrap_or_default(),
         Err(error) => {
             print_message(&format!(
-                "this shows only what this node has decided, because the others can't be asked: {}",
+                "only the transitions that this node planned are shown, because the other nodes can't be queried: {}",
                 error.message
             ));
             return Vec::new();
@@ -78,11 +79,11 @@ fn of_other_nodes(socket: &SocketArg, since: Option<i64>, until: Option<i64>) ->
     };
     for node in missing {
         print_message(&format!(
-            "{node} is offline or has an older version, so anything that it decided as coordinator is missing"
+            "{node} is offline or has an older version, so any transitions that it planned as coordinator (DC) are missing"
         ));
     }
     for node in shortened {
-        print_message(&format!("{node} has sent only its newest inputs; --until reaches older ones"));
+        print_message(&format!("{node} has sent only its newest inputs; use --until to see older ones"));
     }
     report.inputs
 }

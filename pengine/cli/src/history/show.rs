@@ -77,7 +77,7 @@ fn position<'i>(sequence: &Sequence<'i>, name: &str) -> Result<(usize, &'i Found
             let names: Vec<&str> = meant.iter().map(|(_, input)| input.name.as_str()).collect();
             Err(CommandError::new(
                 status::USAGE,
-                format_args!("'{name}' may mean several inputs; name one of {}", names.join(", ")),
+                format_args!("'{name}' matches several saved inputs; specify one of {}", names.join(", ")),
             ))
         }
     }

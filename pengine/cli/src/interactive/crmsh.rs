@@ -98,7 +98,7 @@ impl Session {
                 let Reply::Agent(AgentAnswer::Values { values }) =
                     cluster::answer(&self.settings.socket, &Request::Agent(question))?
                 else {
-                    return Err(CommandError::new(status::SOFTWARE, "the daemon gives no fail count"));
+                    return Err(CommandError::new(status::SOFTWARE, "the daemon did not return a fail count"));
                 };
                 let count = values.first().map_or("0", |count| &count.value);
                 print_stdout(format!("scope=status  name=fail-count-{resource} value={count}\n")).map(|_| 0)

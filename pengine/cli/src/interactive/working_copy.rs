@@ -71,7 +71,8 @@ impl WorkingCopy {
     pub fn save_to(&self, file: &Path, present: &str, is_forced: bool) -> Result<(), CommandError> {
         if present != self.origin && !is_forced {
             let problem = format_args!(
-                "'{}' has changed meanwhile; 'refresh' drops your changes, and 'commit force' overwrites the others",
+                "'{}' has changed in the meantime; 'refresh' discards your changes, and 'commit force' overwrites the other \
+                 changes",
                 file.display()
             );
             return Err(CommandError::new(status::INCOMPLETE, problem));

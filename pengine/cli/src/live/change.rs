@@ -104,7 +104,7 @@ impl Submission {
     /// What the change sets off, in one line. `after` is the status after a wait.
     fn effect(&self, forecast: &Forecast, after: Option<&ClusterStatus>) -> String {
         if self.changes_nothing(forecast) {
-            return "Nothing has changed, because the configuration already says so".to_owned();
+            return "Nothing has changed, because the configuration is already as requested".to_owned();
         }
         after.map_or_else(|| effect_text(forecast), |after| outcome_text(forecast, after))
     }

@@ -26,7 +26,8 @@ Examples:
     echo '<modify><nvpair id=\"cib-bootstrap-options-fencing-enabled\" value=\"true\"/></modify>' | pengine cib patch -";
 
 const FORCED_REPLACE: &str =
-    "Replace the configuration whatever its version is, although it has errors, and even without quorum; then it can be lost";
+    "Replace the configuration regardless of its version, even if it has errors or there is no quorum; without quorum the change \
+     can be lost";
 
 /// Show and change the CIB
 #[derive(Debug, Args)]

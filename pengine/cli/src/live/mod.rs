@@ -191,7 +191,8 @@ impl Daemon {
         client.ask_with(request, options).map_err(|error| match error {
             ClientError::Silent { .. } => CommandError::new(
                 exit_status::FAILED,
-                "the time is up, and the change is not saved yet. The cluster may still be stopping the resources that it removes, and saves it after that; see 'pengine status'",
+                "the timeout has expired, and the change is not saved yet. The cluster may still be stopping the resources that \
+                 the change removes, and will save the change once they have stopped; see 'pengine status'",
             ),
             error => error.into(),
         })

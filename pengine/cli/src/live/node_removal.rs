@@ -25,7 +25,7 @@ pub(crate) fn refuse_running_node(socket: &SocketArg, name: &str) -> Result<(), 
             format!("{name} may still run services; wait for its fencing, or use 'pengine node confirm-off'")
         }
         _ if status.resources.iter().any(|resource| resource.node.as_deref() == Some(name)) => {
-            format!("{name} has left with services running")
+            format!("{name} left the cluster while resources were still running on it")
         }
         _ => return Ok(()),
     };

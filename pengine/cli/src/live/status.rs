@@ -60,7 +60,7 @@ pub(super) fn text(palette: Palette, report: &StatusReport) -> String {
     }
     text.push('\n');
     if report.is_local_copy() {
-        text += "Only the coordinator knows which actions are in progress\n";
+        text += "Only the coordinator (DC) knows which actions are in progress\n";
     } else {
         text += &transition(palette, &status.transition, report.is_healthy());
     }

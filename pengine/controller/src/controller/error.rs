@@ -22,7 +22,7 @@ pub enum Error {
     #[error("{0} is not online")]
     Offline(String),
     /// This controller has not given out the job.
-    #[error("this controller has not given out {0}")]
+    #[error("this controller did not issue {0}")]
     UnknownJob(JobId),
     /// The job has a result already, has timed out, or its node is gone. This happens in a healthy program, so just log it.
     #[error("{0} is closed: it has a result already, has timed out, or its node is gone")]
@@ -37,7 +37,7 @@ pub enum Error {
     #[error("{0}")]
     Refused(String),
     /// The bytes are no saved controller, or they are damaged.
-    #[error("this is no saved controller, or it is damaged; make a new controller from the configuration")]
+    #[error("this data is not a saved controller, or is damaged; create a new controller from the configuration")]
     Damaged,
     /// Another version of this crate has saved the controller.
     #[error("another version has saved this controller; make a new one from Controller::saved_config")]

@@ -65,7 +65,7 @@ impl fmt::Display for Notice {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Failed { work, reason } => write!(out, "{work} failed: {reason}"),
-            Self::JobClosed { job } => write!(out, "the controller waits no longer for this job: {job}"),
+            Self::JobClosed { job } => write!(out, "the controller has stopped waiting for this job: {job}"),
             Self::MayLeave { node } => write!(out, "{node} may leave"),
             Self::ChangeRefused { reason } => out.write_str(reason),
             Self::Warning { text } => out.write_str(text),

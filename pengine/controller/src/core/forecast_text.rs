@@ -88,7 +88,7 @@ pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus) -> String {
     {
         // A probe or a monitor may have found something else than the forecast took for granted.
         _ if forecast.summary.is_empty() && !forecast.assumptions.is_empty() => {
-            "No start, stop or move was foreseen; 'pengine status' shows the present state".to_owned()
+            "No start, stop or move was expected; 'pengine status' shows the present state".to_owned()
         }
         (true_steps, others) if others.is_empty() => line_of(forecast, true_steps, true),
         (true_steps, _) if true_steps.is_empty() => format!("But {OTHERWISE}"),

@@ -130,7 +130,8 @@ impl<'a> KnownNodes<'a> {
                 // A configuration without any node leaves them to the daemon on purpose.
                 if earlier.is_some() && !present.is_empty() {
                     corrections.push(format!(
-                        "node {name} stays in the configuration: to remove it, end its daemon and take it out of corosync's list first"
+                        "node {name} stays in the configuration: to remove it, first stop pengined there and remove the node \
+                         from corosync's node list"
                     ));
                 }
                 let nodes = editor.section("nodes");

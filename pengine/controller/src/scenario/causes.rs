@@ -47,7 +47,7 @@ impl Cluster {
         let (status, running) = (self.controller.status(), self.judge().nodes_of(primitive, Role::Running));
         let node = status.running_on(primitive).into_iter().find(|node| !running.contains(node))?;
         let cause = if self.controller.watches(primitive, node) { "it ignores the failure" } else { "no monitor checks it" };
-        Some(format!("{primitive} has died on {node}. The cluster takes it for running, because {cause}."))
+        Some(format!("{primitive} has died on {node}. The cluster still considers it running, because {cause}."))
     }
 }
 

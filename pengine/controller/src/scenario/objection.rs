@@ -76,13 +76,13 @@ pub(super) enum Mistake {
     NothingToRepair(String),
     #[error("too few nodes are online for quorum; let more of them join, or write 'keep quorum'")]
     TooFewVotes,
-    #[error("that time is over: it is {0} in the scenario")]
+    #[error("that time has already passed; the scenario's clock is at {0}")]
     Past(String),
-    #[error("this takes more than {0} steps of the simulation; wait less, or give the monitors longer intervals")]
+    #[error("this needs more than {0} steps of the simulation; shorten the wait, or give the monitors longer intervals")]
     TooLong(usize),
     #[error("the nodes have started without watchdogs; set the watchdog's timeout in the file of 'cluster'")]
     NoWatchdogs,
-    #[error("plans have no times; 'within' works only in the scenarios of 'pengine test'")]
+    #[error("a plan has no timing information; 'within' works only in the scenarios of 'pengine test'")]
     NoTime,
     #[error("the cluster refuses this: {0}")]
     Refused(String),

@@ -156,7 +156,8 @@ impl fmt::Display for IssueKind {
                     format!("{node} was fenced at {time}")
                 }
             }
-            Self::MissingTicket { resource } => format!("{resource} needs a ticket that this site lacks, or has in standby"),
+            Self::MissingTicket { resource } => format!("{resource} needs a ticket that is not granted to this site, or is in \
+                standby"),
             Self::Reported(problem) => problem.text.clone(),
         })
     }
@@ -288,9 +289,11 @@ impl fmt::Display for Remedy {
                 "repair these resources, or unmanage them so that they keep running without the daemon".to_owned()
             }
             Self::FreeDisk { node } => {
-                format!("make room in the state directory of {node}, or repair its disk; it then saves by itself")
+                format!("free some space in the state directory of {node}, or repair its disk; the node then saves the \
+                    configuration automatically")
             }
-            Self::RepairAlert => "repair the alert's program. This problem disappears when it succeeds again".to_owned(),
+            Self::RepairAlert => "repair the alert's program. This problem is cleared the next time the program \
+                succeeds".to_owned(),
             Self::RepairWatchdog(obstacle) => obstacle.remedy().to_owned(),
             Self::Reported(text) => text.clone(),
         })

@@ -22,7 +22,8 @@ impl Worker {
         let reason = Some(reason_of(&result)).filter(|reason| !reason.is_empty());
         let reason = reason.unwrap_or_else(|| format!("exit status {}", result.exit_status));
         self.warnings.push(format!(
-            "the monitor of {} on {} failed ({reason}); this is failure {failures} in a row, and only failure {threshold} counts",
+            "the monitor of {} on {} failed ({reason}); this is failure {failures} in a row, and failures are ignored until \
+             there are {threshold} in a row",
             operation.resource, operation.node
         ));
         CallResult { end: CallEnd::Exited, exit_status: operation.expected, reason: String::new(), ..result }

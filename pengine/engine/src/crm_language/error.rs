@@ -106,7 +106,7 @@ impl fmt::Display for Expected {
             Self::Property => "an option, such as 'maintenance-mode=true'",
             Self::Device => "a fence device",
             Self::Role => "the id of a role",
-            Self::Right => "'read', 'write' or 'deny', with what it is for",
+            Self::Right => "'read', 'write' or 'deny', followed by what it applies to",
             Self::Path => "the path of a program",
             Self::Receiver => "a receiver",
             Self::Container => "the program that runs the containers, such as 'podman image=web:1'",
@@ -186,7 +186,8 @@ pub enum Problem {
     IdWithoutColon { word: String },
     #[error("'{shown}' is not a command; if it belongs to the command before, that line needs a backslash at its end", shown = shown(word))]
     MissingBackslash { word: String },
-    #[error("a shell gives '{letter}' a meaning here; write one command on each line, with plain values or between apostrophes")]
+    #[error("'{letter}' has a special meaning to a shell here; write one command on each line, and use plain values or put them \
+        in single quotes")]
     ShellSyntax { letter: char },
     #[error("'{name}' has no value; write {name}=VALUE")]
     NoOptionValue { name: String },
@@ -246,7 +247,7 @@ pub enum Problem {
     DuplicateOperation { resource: String, operation: String },
     #[error("the id '{id}' is in use for something else; choose another one")]
     IdInUse { id: String },
-    #[error("'{name}' makes the id '{id}', which XML can't have")]
+    #[error("'{name}' would produce the id '{id}', which is not a valid XML id")]
     UnusableName { name: String, id: String },
     #[error("<{element}> has no attribute '{attribute}'")]
     UnknownAttribute { element: String, attribute: String },
@@ -256,15 +257,15 @@ pub enum Problem {
     InvalidScore { score: String },
     #[error("the password is hidden here; write the real one")]
     HiddenPassword,
-    #[error("all operations of a resource must stand together")]
+    #[error("all operations of a resource must be listed together")]
     ScatteredOperations,
     #[error("this needs at least one resource")]
     EmptyContainer,
-    #[error("'user' is for old schemas; write 'acl_target ID ROLE', and the rights into a 'role'")]
+    #[error("'user' is for old schemas; write 'acl_target ID ROLE', and put the permissions in a 'role'")]
     OldUser,
     #[error("'{word}' has no value, so it is read as a name; did you mean '{keyword}'?")]
     SuspiciousName { word: String, keyword: String },
-    #[error("this is a parameter called 'description'; the description of a resource stands before its parameters")]
+    #[error("this is a parameter called 'description'; to describe the resource, put the description before its parameters")]
     LateDescription,
     #[error("there is no node '{name}'{}", suggestion(nearest.as_deref()))]
     UnknownNode { name: String, nearest: Option<String> },

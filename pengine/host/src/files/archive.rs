@@ -80,7 +80,7 @@ impl Reader {
 
     fn read(&mut self, stream: &mut dyn Read, path: &Path, depth: usize) -> io::Result<()> {
         if depth > DEEPEST {
-            return Err(io::Error::other("this archive is inside too many others"));
+            return Err(io::Error::other("this archive is nested too deeply inside other archives"));
         }
         let (allowed, passed) = (Cell::new(HEADERS), Cell::new(0));
         let mut tar = tar::Archive::new(Rationed { stream: open(stream)?, allowed: &allowed, passed: &passed });

@@ -47,7 +47,7 @@ pub enum ReadError {
     Binary,
     /// The text is not in the encoding that it should have. Without a declaration, that is UTF-8.
     #[error(
-        "line {line}, column {column}: this is no {encoding} text; convert the file to UTF-8, for example with \
+        "line {line}, column {column}: this is not valid {encoding} text; convert the file to UTF-8, for example with \
          'iconv -f WINDOWS-1252 -t UTF-8 OLD > NEW'"
     )]
     NoText {

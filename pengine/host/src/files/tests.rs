@@ -34,7 +34,7 @@ fn compressed_files_are_read() {
 fn an_error_shows_the_place_of_the_wrong_byte() {
     let message = message(b"<cib>\n  \xc3\xa4 \xff");
     assert!(
-        message.starts_with("line 2, column 5: this is no UTF-8 text; convert the file to UTF-8, for example with"),
+        message.starts_with("line 2, column 5: this is not valid UTF-8 text; convert the file to UTF-8, for example with"),
         "{message}"
     );
 }
@@ -46,7 +46,7 @@ fn utf_16_is_read_with_and_without_a_mark() {
         assert_eq!(text(utf_16(&format!("\u{feff}{CIB}"), to_bytes)).unwrap(), CIB);
     }
     let odd = utf_16(CIB, u16::to_le_bytes);
-    assert!(message(&odd[..odd.len() - 1]).starts_with("line 3, column 7: this is no UTF-16LE text"));
+    assert!(message(&odd[..odd.len() - 1]).starts_with("line 3, column 7: this is not valid UTF-16LE text"));
 }
 
 #[test]

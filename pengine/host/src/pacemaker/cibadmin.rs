@@ -19,7 +19,7 @@ pub enum LiveCibError {
     #[error("could not run cibadmin: {0}")]
     Run(#[from] io::Error),
     /// `cibadmin` failed and said why.
-    #[error("Pacemaker gives no CIB; cibadmin says: {0}")]
+    #[error("could not get the CIB from Pacemaker; cibadmin says: {0}")]
     Refused(String),
 }
 

@@ -99,7 +99,7 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
         ),
         (
             setup.text("zone") != own.text("zone"),
-            "the time zone differs from the one here, so the hours in rules shift when another node becomes the coordinator",
+            "the time zone differs from this machine's, so time-based rules shift when another node becomes the coordinator (DC)",
         ),
         (setup.is_enabled("pacemaker") && setup.is_enabled("pengined"), "both pacemaker and pengined start at boot; disable one"),
     ];

@@ -67,7 +67,7 @@ fn of_consensus(setup: &Setup, cib: &Cib) -> Option<String> {
 fn of_watchdog(setup: &Setup) -> Vec<String> {
     let mut problems = Vec::new();
     let Some(watchdog_s) = setup.number("watchdog-s") else {
-        problems.push("the watchdog of --watchdog doesn't exist, or doesn't tell its timeout".to_owned());
+        problems.push("the watchdog device named by --watchdog doesn't exist, or doesn't report its timeout".to_owned());
         return problems;
     };
     let pause_ms = corosync_times(setup).map(|(token, consensus)| token + consensus);

@@ -150,8 +150,8 @@ impl<'a> Handover<'a> {
                 let keeps_maintenance = state::is_in_maintenance(&cib) && !self.record.owns_maintenance()?;
                 if self.to == Manager::Pacemaker && keeps_maintenance && !remotes::hosts(&cib).is_empty() {
                     found.push(format!(
-                        "Pacemaker connects no remote nodes in maintenance mode, and would then take their resources for stopped. \
-                         Run 'pengine property {MAINTENANCE}=false' first"
+                        "Pacemaker doesn't connect to remote nodes in maintenance mode, and would then treat their resources as \
+                         stopped. Run 'pengine property {MAINTENANCE}=false' first"
                     ));
                 }
             }

@@ -90,7 +90,7 @@ fn run_editor(path: &Path) -> io::Result<()> {
     if status.success() {
         Ok(())
     } else {
-        Err(io::Error::other(format!("'{editor}' ended with {status}; set EDITOR to another one")))
+        Err(io::Error::other(format!("'{editor}' failed with {status}; set EDITOR to a different editor")))
     }
 }
 

@@ -100,7 +100,7 @@ impl UndoArgs {
         }
         let undone = entry.undone(&present);
         print_stderr(&format!(
-            "This takes back change {}, which {}:\n{}",
+            "This reverts change {}, which {}:\n{}",
             entry.number,
             entry.summary(),
             lines(&difference_hiding(&present, &undone, &AgentCatalog::new().secret_names([present.root(), undone.root()])))

@@ -43,7 +43,8 @@ impl fmt::Display for Requester {
 }
 
 /// The message for users who may not see the state.
-const SEE_STATE: &str = "see the state: that needs the right to read all nodes, all resources and 'status'";
+const SEE_STATE: &str = "view the cluster's status. That requires read access to all nodes, all resources and the 'status' \
+    section";
 /// The message for users who may read nothing.
 const READ_ANYTHING: &str = "read any part of the configuration";
 /// The elements that the state shows.
@@ -109,16 +110,17 @@ fn check_call(context: &Context, requester: &Requester, rights: &Rights, call: &
         needs(may_see_state(cib, &table), SEE_STATE)?;
         return call.what.command().map_or(Ok(()), |change| check_change(context, requester, &change)).map(|()| Permitted::Fully);
     }
-    let needs_everything = || needs(table.writes_all(cib), "do this: it needs the right to change everything");
+    let needs_everything = || needs(table.writes_all(cib), "make this request. It requires write access to the whole CIB");
     match &call.what {
         Ask::Cib { .. } => match view::readable(cib, cib, &table) {
             Some(cib) => Ok(Permitted::PartOf(Box::new(cib))),
             None => needs(false, READ_ANYTHING),
         },
-        Ask::Configurations => needs(table.reads_all(cib), "see earlier configurations: that needs the right to read everything"),
+        Ask::Configurations => needs(table.reads_all(cib), "view earlier configurations. That requires read access to the whole \
+            CIB"),
         Ask::Outcome { changes, .. } => check_outcome(context, requester, rights, changes),
         Ask::Preview(change) => {
-            needs(table.reads_all(cib), "see the configuration with a change in it: that needs the right to read all of it")?;
+            needs(table.reads_all(cib), "preview a change. That requires read access to the whole CIB")?;
             check_change(context, requester, change).map(|()| Permitted::Fully)
         }
         Ask::Change(_) | Ask::Move(_) | Ask::Refresh { .. } | Ask::RestartOn { .. } | Ask::Fence(_) => {
@@ -135,16 +137,17 @@ fn check_call(context: &Context, requester: &Requester, rights: &Rights, call: &
         ) => Ok(Permitted::Fully),
         what if what.is_change() => needs_everything(),
         Ask::Agent(AgentRequest::GetOption { .. }) => {
-            needs(table.reads(cib.section("crm_config")), "see options: that needs the right to read all of 'crm_config'")
+            needs(table.reads(cib.section("crm_config")), "read cluster options. That requires read access to the whole \
+                'crm_config' section")
         }
         Ask::Agent(AgentRequest::GetParameter { resource, .. }) => {
             let mut resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
             let resource = resources.find(|at| at.id() == Some(resource));
             let may_read = resource.is_some_and(|resource| table.reads(Some(resource)));
-            needs(may_read, "see this: that needs the right to read all of the resource")
+            needs(may_read, "read this parameter. That requires read access to the whole resource")
         }
         Ask::Agent(AgentRequest::GetAttribute { name, .. }) if digests::has_digests(name) => {
-            needs(table.reads_all(cib), "see digests of parameters: that needs the right to read everything")
+            needs(table.reads_all(cib), "read parameter digests. That requires read access to the whole CIB")
         }
         _ => needs(may_see_state(cib, &table), SEE_STATE),
     }
@@ -175,7 +178,7 @@ pub(super) fn check_new_version(context: &Context, requester: &Requester, draft:
     let changes_an_element = comparison::forbidden(cib, &no_rights, &after, &no_rights).is_some();
     match Rights::of(cib, requester)? {
         Some(rights) if !changes_an_element && !rights.table(cib)?.may_write(cib.root().element_id()) => {
-            Err(forbidden(requester, "increase the CIB's epoch or admin_epoch: that needs write access to <cib>"))
+            Err(forbidden(requester, "increase the CIB's epoch or admin_epoch. That requires write access to the <cib> element"))
         }
         _ => Ok(()),
     }

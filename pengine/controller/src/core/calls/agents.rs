@@ -42,7 +42,7 @@ pub(super) fn answer_agent(context: &mut Context, checks: Checks, what: &AgentRe
         AgentRequest::ClearFailCount { resource, node } => {
             let node = node.unwrap_or_else(|| context.settings.node.clone());
             clear_fail_counts(context, &resource, Some(&node));
-            context.request_decision("failures were forgotten");
+            context.request_decision("failures were cleared");
             Ok(AgentAnswer::Done)
         }
     };

@@ -160,9 +160,9 @@ fn are_managed(context: &Context, resource: &str, primitives: &[String]) -> Resu
 /// Fails if no node can be fenced.
 fn may_fence(context: &Context) -> Result<(), Refusal> {
     let reason = if context.document.is_off(ClusterOption::FencingEnabled) {
-        "no node is fenced: fencing is disabled in the configuration (fencing-enabled)"
+        "nodes can't be fenced, because fencing is disabled in the configuration (fencing-enabled)"
     } else if !context.members.online().quorum {
-        "no node is fenced without quorum"
+        "nodes can't be fenced without quorum"
     } else {
         return Ok(());
     };

@@ -175,7 +175,7 @@ fn score_assumptions(context: &Context, actions: &[Step]) -> Vec<String> {
     }
     let text = |(primitive, scores): (String, Vec<String>)| {
         format!(
-            "the agent of {primitive} changes no promotion score ({}); with other scores, other promotions follow",
+            "the agent of {primitive} changes no promotion score ({}); different scores could lead to different promotions",
             scores.join(", ")
         )
     };
@@ -199,7 +199,8 @@ fn fencing_assumptions(core: &Core, rehearsal: &Rehearsal, actions: &[Step]) -> 
     });
     let failing = rehearsal.core.fencer.failures().filter_map(|FailedFencing { node, .. }| {
         let attempts = failures(node)?;
-        Some(format!("the fencing of {node} keeps failing, as {attempts} did. Once it succeeds, what waits for it follows"))
+        Some(format!("the fencing of {node} keeps failing, as {attempts} did. Once the fencing succeeds, the actions that wait \
+            for it will run"))
     });
     succeeding.chain(failing).collect()
 }

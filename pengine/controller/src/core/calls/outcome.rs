@@ -14,7 +14,7 @@ const MAX_CHANGES: usize = 100;
 /// The document after some changes. Each is judged by the document after those before it.
 pub(in crate::core) fn document_after(context: &Context, changes: &[Change]) -> Result<Document, Refusal> {
     if changes.len() > MAX_CHANGES {
-        let reason = format!("there are {} changes, and at most {MAX_CHANGES} can be tried at once", changes.len());
+        let reason = format!("there are {} changes, but one request can preview at most {MAX_CHANGES}", changes.len());
         return Err(Refusal::Invalid { reason });
     }
     let mut copy = context.clone();

@@ -47,7 +47,7 @@ pub(super) fn check_restarts(core: &Core, changes: &[StateChange]) -> Result<(),
         if let Some((resource, place, hindrance)) = meant.find(|(_, place, _)| node.iter().all(|node| node == place)) {
             let state = hindrance_text(resource, hindrance);
             let has_others = node.is_none() && core.context.active_resources().nodes_of(primitives).len() > 1;
-            let advice = if has_others { "; restart the others one by one" } else { "" };
+            let advice = if has_others { "; restart the other instances individually" } else { "" };
             return Err(Refusal::Invalid {
                 reason: format!("nothing restarts '{resource}' on {place}, because {state}{advice}"),
             });

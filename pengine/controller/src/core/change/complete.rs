@@ -22,7 +22,7 @@ fn missing_part(primitive: ElementRef<'_>) -> Option<String> {
         return None;
     }
     let missing = ["class", "type"].into_iter().find(|name| primitive.attr(name).is_none_or(str::is_empty))?;
-    Some(format!("primitive '{id}' has no {missing}, so that it has no agent"))
+    Some(format!("primitive '{id}' has no {missing}, so its agent is not defined"))
 }
 
 /// Refuses incomplete primitives that a change adds. Those that were there before may stay.

@@ -123,12 +123,12 @@ fn check_several(changes: &[Change]) -> Result<(), Refusal> {
     let reason = if changes.is_empty() {
         "the list of changes is empty".to_owned()
     } else if changes.len() > Change::MAX_SEVERAL {
-        format!("there are {} changes, and at most {} can be made as one", changes.len(), Change::MAX_SEVERAL)
+        format!("there are {} changes, but at most {} can be applied together in one request", changes.len(), Change::MAX_SEVERAL)
     } else if changes.iter().any(|change| matches!(change, Change::Several { .. })) {
         "a list of changes can't contain another list; put all changes into one".to_owned()
     } else if changes.iter().any(Change::is_of_state) {
-        "only changes of the configuration can be made as one; fencing, restarts, cleanups, tickets and attributes until a reboot \
-         change the state, so request them one by one"
+        "only changes of the configuration can be applied together in one request; fencing, restarts, cleanups, tickets and \
+         transient attributes change the cluster's state, so request each of them separately"
             .to_owned()
     } else {
         return Ok(());

@@ -53,7 +53,7 @@ impl Executor {
             StepWork::ClearFailures => clear_failures_of_action(context, resource, &node),
             StepWork::DropHistory { alias, may_end_lock } => {
                 if *may_end_lock {
-                    context.decide_after(0, &format!("a history on {node} was dropped"));
+                    context.decide_after(0, &format!("a resource's operation history on {node} was cleared"));
                 }
                 let names = step.instance.iter().chain(alias).map(ToString::to_string).collect();
                 context.change_state(StateChange::HistoriesRemoved { node, names });

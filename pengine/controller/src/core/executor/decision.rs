@@ -99,7 +99,7 @@ impl Executor {
             (plan, Vec::new())
         };
         if has_only_probes {
-            self.timer.request(context.now, 0, "the probes that had to come first have ended");
+            self.timer.request(context.now, 0, "the probes that had to run first have finished");
         }
         self.transitions.replace_current();
         if plan.steps.is_empty() || self.postpone_repeated(context, fencer, &plan) {

@@ -74,7 +74,7 @@ pub(super) fn clear_failures_of_action(context: &mut Context, resource: &str, no
         context.change_state(StateChange::Attribute { node: node.to_owned(), name, value: Some(time) });
     }
     if had_failures {
-        context.request_decision(&format!("the failures of {resource} on {node} were forgotten"));
+        context.request_decision(&format!("the failures of {resource} on {node} were cleared"));
     }
 }
 

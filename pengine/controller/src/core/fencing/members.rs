@@ -154,6 +154,6 @@ pub(super) fn reason_to_call_off(context: &Context, fencing: &Fencing) -> Option
         Some("it has rebooted and joined again")
     } else {
         // Otherwise two nodes that fence each other and then meet again would both end.
-        context.shared.fencing.is_fenced(&record.origin).then_some("the node that wanted it was fenced")
+        context.shared.fencing.is_fenced(&record.origin).then_some("the node that requested the fencing was itself fenced")
     }
 }

@@ -165,10 +165,10 @@ fn watchdog_ms(context: &Context, target: &str) -> Result<u64, String> {
     let (cib, epoch_s) = (context.document.cib(), context.now.epoch_s);
     let configured_ms = watchdog_timeout_ms(cib, epoch_s).ok_or("fencing-watchdog-timeout is not set")?;
     if context.is_remote(target) {
-        return Err(format!("{target} is a remote node, and no watchdog can fence those"));
+        return Err(format!("{target} is a remote node, and watchdog fencing doesn't work for remote nodes"));
     }
     if !is_covered(cib, epoch_s, target) {
-        return Err(format!("no device of {WATCHDOG_AGENT} is for {target}"));
+        return Err(format!("no {WATCHDOG_AGENT} device covers {target}"));
     }
     let timeouts = watchdog_timeouts(&context.document);
     // A daemon doesn't run without its watchdog, so that of an unseen node counts, too. It is like those of the others, or
@@ -176,7 +176,7 @@ fn watchdog_ms(context: &Context, target: &str) -> Result<u64, String> {
     let may_have_one = context.shared.fencing.daemon(target).is_none_or(|daemon| daemon.has_watchdog);
     let assumed = timeouts.values().max().filter(|_| may_have_one).map(|&longest| longest.max(configured_ms / 2));
     let known = timeouts.get(target).copied().or(assumed);
-    known.ok_or_else(|| format!("{target} has not said that a watchdog resets it (pengined --watchdog)"))
+    known.ok_or_else(|| format!("{target} has not reported that it has a watchdog (pengined --watchdog)"))
 }
 
 /// After how many milliseconds a lost node is off, or why it may go on (STON-5, STON-12).
@@ -187,7 +187,7 @@ pub(super) fn reset_time_ms(context: &Context, target: &str) -> Result<u64, Stri
         return Err(format!("{obstacle}; {}", obstacle.remedy()));
     }
     if !context.members.online().quorum {
-        return Err("this partition has no quorum, so a lost node could have it".to_owned());
+        return Err("this partition has no quorum, so a lost node might be in a partition that has quorum".to_owned());
     }
     let corosync = context.members.corosync().cloned().unwrap_or_default();
     let least_ms = watchdog_timeout_ms(context.document.cib(), context.now.epoch_s).unwrap_or(0);

@@ -38,7 +38,8 @@ fn lacks(cluster: &Cluster, leaf: ResourceId, needs: impl Fn(Need) -> bool) -> V
         setting(
             Need::RoleMonitors,
             unmonitored.filter(|_| is_promotable).map(|role| {
-                format!("keeps its promotion score in its monitors, and {id} has none with role={}", role.as_str())
+                format!("updates its promotion score during monitor operations, but {id} has no recurring monitor with \
+                    role={}", role.as_str())
             }),
         ),
         setting(Need::Promotable, (!is_promotable).then(|| format!("works only in a promotable clone, and {id} is in none"))),

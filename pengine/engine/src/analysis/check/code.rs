@@ -40,16 +40,17 @@ macro_rules! codes {
 codes! {
     /// A cluster option that doesn't exist.
     UnknownOption, "unknown-option", Warning,
-    "A cluster property set contains a name that isn't a cluster option. The cluster ignores it silently, so the option that was \
-     meant keeps its default. Names are case-sensitive and have hyphens where older versions had underscores.";
+    "A cluster property set contains a name that isn't a cluster option. The cluster ignores it silently, so the option you \
+     intended to set keeps its default. Names are case-sensitive and have hyphens where older versions had underscores.";
     /// A meta-attribute that doesn't exist, but is similar to one that does.
     UnknownMetaAttribute, "unknown-meta-attribute", Warning,
-    "A meta-attribute or node attribute has a name that the cluster doesn't know, but that is similar to a known one. The cluster ignores it, and the \
-     one that was meant keeps its default. You may use names of your own, for example in rules; choose less similar ones.";
+    "A meta-attribute or node attribute has a name that the cluster doesn't know, but that is similar to a known one. The \
+     cluster ignores the unknown name, so the attribute you probably intended keeps its default. Custom names are allowed, for \
+     example for use in rules; to avoid this warning, choose one that doesn't resemble a built-in name.";
     /// An XML attribute that the element doesn't have.
     UnknownAttribute, "unknown-attribute", Error,
-    "An element has an XML attribute that such elements can't have. The attribute is ignored, and a cluster that validates its \
-     configuration refuses the document.";
+    "An element has an XML attribute that is not valid for this type of element. The attribute is ignored, and a cluster that \
+     validates its configuration refuses the document.";
     /// A setting in a place where it has no effect.
     MisplacedSetting, "misplaced-setting", Warning,
     "A setting is in a place where it has no effect: a meta-attribute among the parameters of an agent, a clone option on a resource \
@@ -57,9 +58,10 @@ codes! {
      place.";
     /// A value that the option or attribute doesn't accept.
     InvalidValue, "invalid-value", Error,
-    "The option or attribute doesn't accept this value, or an element lacks something that it needs. The cluster uses the default in \
-     its place, which may be the opposite of what was meant, or it ignores the element. As a warning, this also names a setting that a \
-     well-known agent needs by its own documentation.";
+    "An option or attribute has an invalid value, or a required value is missing. The cluster then either uses the default, \
+     which may be the opposite of what you intended, or ignores the whole element. This code is also reported as a warning when \
+     an option is obsolete, when a setting has no effect, or when a resource doesn't meet a requirement that the documentation \
+     of a well-known agent states.";
     /// A reference to something that doesn't exist.
     DanglingReference, "dangling-reference", Error,
     "The configuration refers to something that doesn't exist: a resource, template or tag in a constraint, an element by id-ref, \
@@ -80,25 +82,30 @@ codes! {
     /// Resources have to be together and apart.
     ContradictingColocations, "contradicting-colocations", Error,
     "Some resources have to be on the same node, because of colocations or because they are members of a group, but another \
-     colocation keeps them apart. At least one of them can never run. The finding is only a warning if the colocation has a finite score. The stickiness of a group's members then adds up to more than that score, so the group never moves away from the other resource.";
+     colocation keeps them apart. At least one of them can never run. If that colocation has a finite score, the finding is only \
+     a warning. It then means that the combined stickiness of a group's members outweighs the score, so the group never moves \
+     away from the other resource.";
     /// Resources have to be together, but no node is allowed for all of them.
     ImpossibleColocation, "impossible-colocation", Error,
-    "Some resources have to be on the same node, but each node is forbidden to at least one of them, so they can't all run. Remove \
-     one of the bans, or turn the colocation into a preference with a score below INFINITY. The finding is only a warning if a resource has to be with two others that nothing keeps together. It runs only while they happen to be on one node.";
+    "Some resources have to be on the same node, but on every node at least one of them is banned, so they can't all run. Remove \
+     one of the bans, or turn the colocation into a preference with a score below INFINITY. This code is also reported as a \
+     warning when a resource is colocated with two others that no constraint keeps together. That resource can run only while \
+     the other two happen to be on the same node.";
     /// An order constraint starts a resource before the one that it is colocated with.
     ColocationAgainstOrder, "colocation-against-order", Warning,
-    "A colocation places a resource on the node of another one, so it depends on the other one; but an order constraint starts it \
-     first. If the other one can't run, this one starts for nothing, or not at all. Usually the resources in one of the two constraints \
-     are swapped: in a colocation, rsc follows with-rsc; in an order, then waits for first. Sets in colocations count from the last \
-     to the first.";
+    "A colocation makes resource A depend on resource B, but an order constraint starts A before B. If B can't run, A either \
+     starts needlessly or doesn't start at all. Usually the resources are swapped in one of the two constraints. In a \
+     colocation, 'rsc' is placed with 'with-rsc'; in an order constraint, 'then' waits for 'first'. The resource sets of a \
+     colocation are placed from the last to the first.";
     /// Order constraints form a loop.
     OrderingLoop, "ordering-loop", Error,
     "Order constraints form a loop, so the resources wait for each other and none of them can start as configured. The implicit \
-     order of a group and its members counts as well. Remove one of the constraints.";
+     ordering of a group and its members can be part of the loop. Remove one of the constraints.";
     /// No node is allowed for a resource.
     RunsNowhere, "runs-nowhere", Error,
     "Location constraints ban the resource from every node, or the cluster is opt-in (symmetric-cluster is false) and no constraint \
-     allows the resource on any node, or it needs the promotion of a resource that isn't promotable. If you don't want it to run, set target-role=Stopped instead.";
+     allows the resource on any node, or the resource depends on the promotion of a resource that isn't promotable. If you want \
+     to keep the resource stopped, set target-role=Stopped instead.";
     /// Nodes can't be fenced.
     NoFencing, "no-fencing", Warning,
     "Fencing is disabled, or no device can fence a node. The cluster can't know whether a node that doesn't answer still writes to \
@@ -106,7 +113,7 @@ codes! {
      don't start at all.";
     /// An operation has no timeout.
     NoTimeout, "no-timeout", Warning,
-    "An operation has no timeout, and neither has op_defaults, so the timeout is 20 seconds. That is too short to start or stop many \
+    "Neither the operation nor op_defaults sets a timeout, so the timeout is 20 seconds. That is too short to start or stop many \
      services, and a node is fenced if a stop times out. Set the timeout that the agent's description recommends.";
     /// Two operations have the same name and interval.
     DuplicateOperation, "duplicate-operation", Error,
@@ -114,22 +121,23 @@ codes! {
      so neither of them recurs. Make the intervals differ, for example by a second.";
     /// A recurring operation duplicates a more frequent one.
     RedundantInterval, "redundant-interval", Warning,
-    "Two recurring operations of a resource do the same, and one interval is a multiple of the other. The less frequent one only adds \
-     load. Remove it, or give it other parameters (for example OCF_CHECK_LEVEL) or another interval.";
+    "Two recurring operations of a resource perform the same check, and one interval is a multiple of the other. The less \
+     frequent one only adds load. Remove it, or give it other parameters (for example OCF_CHECK_LEVEL) or another interval.";
     /// A time counts otherwise than it was probably meant.
     SuspiciousUnit, "suspicious-unit", Warning,
-    "A time is one whole number with one unit. The cluster ignores the rest, so 1m30s is read as 1min, and a timeout that isn't above 0 is replaced by 20 seconds. A number without a unit means seconds. If it is a multiple of 1000 and at least an hour, it was probably meant in \
-     milliseconds. Write the unit: 30s, 5min or 30000ms.";
+    "A duration must be one whole number with one unit. The cluster ignores anything after that, so 1m30s is read as 1min, and a \
+     timeout that isn't above 0 is replaced by 20 seconds. A number without a unit means seconds. If such a number is a multiple \
+     of 1000 and amounts to at least an hour, milliseconds were probably intended. Write the unit: 30s, 5min or 30000ms.";
     /// The daemon ignores an option.
     UnheededOption, "unheeded-option", Warning,
-    "The document comes from a cluster that pengined manages, and sets a cluster option that only Pacemaker uses. The message says \
-     what pengined has instead. The option does no harm; remove it if nothing else needs it.";
+    "The document comes from a cluster that pengined manages, and sets a cluster option that only Pacemaker uses. The finding's \
+     message says what pengined offers instead. The option does no harm; remove it if nothing else needs it.";
     /// An order waits for a promotion, but nothing is placed with the promoted instance.
     OrderWithoutColocation, "order-without-colocation", Warning,
-    "A resource waits until another one is promoted, but no colocation says on which node it has to be then. An order says when \
-     something starts, not where, so the resource may start beside an unpromoted instance. Add a colocation with the promoted role: \
-     with-rsc-role=\"Promoted\". If the resource may run anywhere, because it uses the promoted instance over the network, leave \
-     it as it is.";
+    "A resource waits until another one is promoted, but no colocation places it on the node of the promoted instance. An order \
+     constraint controls when a resource starts, not where, so the resource may start on a node with an unpromoted instance. Add \
+     a colocation with the promoted role: with-rsc-role=\"Promoted\". If the resource may run anywhere, because it uses \
+     the promoted instance over the network, no change is needed.";
     /// A resource is placed with a promoted instance, but waits only for its start.
     StartBeforePromotion, "start-before-promotion", Warning,
     "A colocation places a resource where another one is promoted, but the order between the two waits only for the start of the \
@@ -143,32 +151,34 @@ codes! {
     /// Two nodes can fence each other at the same moment.
     MutualFencing, "mutual-fencing", Warning,
     "The cluster has two nodes, and nothing delays the fencing of one of them. If the network between them fails, each node fences \
-     the other one at the same moment, and both are off. Give one of the fence devices a delay, for example pcmk_delay_base=5s: the \
-     node that it fences then wins. If one device fences both nodes, give each node its own delay: pcmk_delay_base=n1:5s;n2:0s. Or set the cluster option priority-fencing-delay, and a priority for the important resources: \
-     then the node that runs them wins.";
+     the other one at the same moment, and both go down. Give one of the fence devices a delay, for example pcmk_delay_base=5s. \
+     The node that this device fences then survives the fence race. If one device fences both nodes, give each node its own \
+     delay: pcmk_delay_base=n1:5s;n2:0s. Or set the cluster option priority-fencing-delay, and give the important resources a \
+     priority, so that the node that runs them survives.";
     /// A constraint was made by a command that moves or bans a resource.
     LeftoverConstraint, "leftover-constraint", Warning,
     "Commands that move a resource or ban it from a node do so with a constraint, whose id begins with cli-. The constraint stays until \
-     somebody removes it, and decides where the resource runs when nobody remembers it any more. Remove it with 'pengine resource \
-     clear RESOURCE' when the resource may choose its node again. If the constraint is meant to stay, give it another id.";
+     somebody removes it, so it can still affect where the resource runs long after it has been forgotten. Remove it with \
+     'pengine resource clear RESOURCE' once the cluster may place the resource freely again. If the constraint is meant to stay, \
+     give it another id.";
     /// The rule of a location constraint has no condition about nodes.
     RuleWithoutNode, "rule-without-node", Warning,
     "The rule of a location constraint has conditions about the time, but none about the node. So it applies to all nodes alike: with \
-     the score -INFINITY the resource runs nowhere while the rule holds, and with a positive score the rule changes nothing. If one \
-     node is meant, add an expression with attribute=\"#uname\", operation=\"eq\" and the node's name as value.";
+     the score -INFINITY the resource runs nowhere while the rule holds, and with a positive score the rule changes nothing. To \
+     limit the rule to one node, add an expression with attribute=\"#uname\", operation=\"eq\" and the node's name as value.";
     /// A resource has to be with two roles of a resource that a node can't have at once.
     ContradictingRoles, "contradicting-roles", Error,
     "One colocation places a resource where another one is promoted, and a second colocation places it where the same one is \
-     unpromoted. No instance has both roles, so the resource can never run. If one of the two is only second best, use scores below \
-     INFINITY, for example 1000 for the better role and 100 for the other one.";
+     unpromoted. No instance has both roles, so the resource can never run. If one role is only a fallback, use scores below \
+     INFINITY, for example 1000 for the preferred role and 100 for the fallback.";
     /// A constraint names a resource inside a clone.
     NamesCloneContent, "names-clone-content", Warning,
     "A constraint that names the resource inside a clone applies to the whole clone, not to single instances. It applies only after the cluster has looked for an instance on some node. Name the clone instead.";
     /// A resource needs more than any node has.
     UnofferedUtilization, "unoffered-utilization", Error,
-    "The cluster compares what resources need with what nodes offer, because placement-strategy is set. This resource needs more than \
-     any node offers, so it can't run. A node that doesn't have a utilization attribute offers nothing of it. Correct the name or the \
-     number, or add the attribute to the nodes.";
+    "Because placement-strategy is set, the cluster compares the utilization of each resource with the capacity of each node. \
+     This resource needs more than any node provides, so it can't run. If a node doesn't define a utilization attribute, its \
+     capacity for that attribute is 0. Correct the name or the number, or add the attribute to the nodes.";
     /// An element in a place where it can't be.
     MisplacedElement, "misplaced-element", Error,
     "An XML element is in a place where it can't be, or has an unknown name. pengine ignores it, and a cluster that validates its \
@@ -179,9 +189,9 @@ codes! {
      validates its configuration refuses the document. Add an empty section, for example <constraints/>.";
     /// The document comes from a newer cluster.
     NewerFeatureSet, "newer-feature-set", Error,
-    "The document comes from a cluster with a newer feature set than this program knows. The program can't know what the document \
-     means, so it plans nothing for it and checks only ids and references. Use a newer version of pengine. If you wrote the document \
-     yourself, correct the attribute crm_feature_set.";
+    "The document comes from a cluster with a newer feature set than this program knows. pengine can't interpret such a CIB \
+     reliably, so it schedules no actions and checks only ids and references. Use a newer version of pengine. If you wrote the \
+     document yourself, correct the attribute crm_feature_set.";
     /// The scheduler reports a problem, which the message describes.
     SchedulerWarning, "scheduler-warning", Warning,
     "The scheduler reports a problem with a part of the configuration: it ignores or resets that part, or a future version won't \

@@ -27,7 +27,8 @@ fn check_contradictions(collector: &mut FindingCollector<'_>, cluster: &Cluster)
         let Some(requirement) = required.get(&(resource, node)).and_then(|id| collector.element(id)) else { continue };
         let Some(ban) = collector.element(id) else { continue };
         let (resource, node) = (&cluster[resource].id, &cluster[node].name);
-        let message = format!("{resource} is banned from {node} here, and sent there by another constraint");
+        let message = format!("{resource} is banned from {node} by this constraint, but another constraint requires it to run \
+            there");
         collector.note_pair(Code::ContradictingLocations, ban, (requirement, "this has no effect"), message);
     }
 }

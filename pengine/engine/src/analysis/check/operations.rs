@@ -100,7 +100,7 @@ fn check_values<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>) {
     }
     let thresholds = op.descendants().filter(|pair| pair.attribute("name") == Some("failure-threshold"));
     for pair in thresholds.filter(|pair| pair.attribute("value").is_none_or(|text| text.parse::<NonZeroU32>().is_err())) {
-        collector.note(Code::InvalidValue, pair, "value", "failure-threshold must be a number from 1".to_owned());
+        collector.note(Code::InvalidValue, pair, "value", "failure-threshold must be a whole number of at least 1".to_owned());
     }
     let switches = op.descendants().filter(|pair| pair.attribute("name") == Some("monitor-on-exit"));
     for pair in switches.filter(|pair| pair.attribute("value").and_then(crate::cib::parse_bool).is_none()) {
@@ -144,7 +144,8 @@ fn check_duplicates<'d>(collector: &mut FindingCollector<'d>, ops: &[Node<'d, 'd
             let message = match interval {
                 0 => format!("the operation {name} is defined twice"),
                 _ => format!(
-                    "two operations are a {name} every {}, so the cluster runs only one of them; give the other one an interval of {}",
+                    "two {name} operations have the same interval of {}, so the cluster runs only one of them; give the other \
+                     one an interval of {}",
                     ActionTime { ms: interval },
                     ActionTime { ms: interval + 1000 }
                 ),

@@ -59,7 +59,7 @@ fn check_strategy(collector: &mut FindingCollector<'_>, cluster: &Cluster, is_of
     let needy = resources.find(|resource| resource.utilization.iter().any(|(name, _)| is_offered(name)));
     let Some(element) = needy.and_then(|resource| collector.element(&resource.xml_id)) else { return };
     if !element.document().descendants().any(|pair| pair.attribute("name") == Some("placement-strategy")) {
-        let message = "the capacities and needs have no effect until the option placement-strategy is set, such as to balanced";
+        let message = "utilization attributes have no effect until the option placement-strategy is set, for example to balanced";
         collector.warn(Code::InvalidValue, element, "", message.to_owned());
     }
 }

@@ -55,11 +55,11 @@ impl AuditReport {
 
     fn headline(&self) -> String {
         if self.services.is_empty() {
-            return "No service runs, so no failure was tried on one.".to_owned();
+            return "No service is running, so the audit could not test how services survive failures.".to_owned();
         }
         let sound = self.scenarios.iter().filter(|at| at.is_sound()).count();
         let (services, all) = (counted(self.services.len(), "service"), counted(self.scenarios.len(), "scenario"));
-        format!("{services}, {all}: {sound} as they should be, {} not.", self.scenarios.len() - sound)
+        format!("{services}, {all}: {sound} passed, {} failed.", self.scenarios.len() - sound)
     }
 
     fn write_table(&self, page: &mut Page) {

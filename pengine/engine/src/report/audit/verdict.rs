@@ -16,7 +16,7 @@ impl Verdict {
     #[must_use]
     pub fn headline(&self) -> String {
         if !self.anything_runs {
-            return "FAILED: no service runs, so no failure was tried on one.".to_owned();
+            return "FAILED: no service is running, so the audit could not test how services survive failures.".to_owned();
         }
         let report = &self.report;
         let restless = report.start != End::Settled || report.scenarios.iter().any(|at| at.end != End::Settled);
@@ -33,10 +33,11 @@ impl Verdict {
         let every = if has_gaps { "except for the accepted losses, every" } else { "every" };
         let verdict = if self.sound && self.without_fencing {
             format!(
-                "PASSED without fencing: {every} service survives each single failure that was tried, but only if a lost node is really off ({tried})."
+                "PASSED without fencing: {every} service survives each single failure that was simulated, but only if a lost \
+                 node is really off ({tried})."
             )
         } else if self.sound {
-            format!("PASSED: {every} service survives each single failure that was tried ({tried}).")
+            format!("PASSED: {every} service survives each single failure that was simulated ({tried}).")
         } else {
             format!("FAILED: {} ({tried}).", problems.join(", "))
         };

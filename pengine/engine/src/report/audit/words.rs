@@ -79,7 +79,8 @@ impl Display for Cause {
                 write!(f, "Fencing is enabled, but there is no fence device. For an excerpt, use --assume-fencing.")
             }
             Self::NoQuorum { left, needed } => {
-                write!(f, "The cluster has no quorum: that takes {}, and it has {left}.", counted(*needed, "node"))
+                write!(f, "The cluster has no quorum. Quorum requires {}, and the cluster has only \
+                    {left}.", counted(*needed, "node"))
             }
             Self::Unfenced { node, devices } => {
                 write!(f, "Nothing is taken over until {node} is fenced, and no other node can fence it")?;
@@ -99,7 +100,7 @@ impl Display for Cause {
                 )
             }
             Self::Stuck { behind, has_failed } => {
-                let state = if *has_failed { "is blocked by its failure" } else { "the cluster leaves alone" };
+                let state = if *has_failed { "is blocked by its failure" } else { "the cluster can't start or stop now" };
                 write!(f, "The plan is stuck behind {behind}, which {state}.")
             }
             Self::Decision(chains) => f.write_str(&fact_sentences(chains).join(" ")),
@@ -138,18 +139,20 @@ impl Display for Assumption {
                 let attributes: Vec<String> = attributes.iter().map(|(name, value)| format!("{name}={value}")).collect();
                 write!(
                     f,
-                    "Agents set node attributes where they run: {}. --attribute gives others.",
+                    "Agents set these node attributes on the nodes where they run: {}. Use --attribute to assume different \
+                     values.",
                     listed(&attributes, "attributes")
                 )
             }
             Self::UnsetAttributes(names) => {
                 write!(
                     f,
-                    "No node has these attributes, which rules read: {}. --attribute gives them.",
+                    "Rules refer to these node attributes, which are not set on any node: {}. Use --attribute to assume values \
+                     for them.",
                     listed(names, "attributes")
                 )
             }
-            Self::Tickets(tickets) => write!(f, "This site has its tickets: {}.", listed(tickets, "tickets")),
+            Self::Tickets(tickets) => write!(f, "These tickets are granted to this site: {}.", listed(tickets, "tickets")),
             Self::FencingWorks => write!(f, "Each node can be fenced."),
             Self::LostNodesAreOff => write!(
                 f,
@@ -157,16 +160,19 @@ impl Display for Assumption {
                  services run twice, which can destroy their data."
             ),
             Self::Quorum { needed: 1, nodes: 2 } => {
-                write!(f, "One of the two nodes keeps quorum, by two_node in corosync.conf or by a quorum device.")
+                write!(f, "One of the two nodes keeps quorum, because corosync.conf sets two_node or there is a quorum device.")
             }
             Self::Quorum { needed, nodes } => {
-                write!(f, "Quorum takes {needed} of the {nodes} nodes. --quorum gives another number.")
+                write!(f, "Quorum requires {needed} of the {nodes} nodes. Use --quorum to assume a different number.")
             }
-            Self::AcceptedLosses(services) => write!(f, "The loss of {} is accepted, and not listed.", services.join(", ")),
+            Self::AcceptedLosses(services) => write!(f, "Losing {} is allowed by --accept-loss, so such losses are not \
+                reported.", services.join(", ")),
             Self::NeedNoMonitor(services) => {
-                write!(f, "{} must have no monitor, as its agent says, so its own failure is not tried.", services.join(", "))
+                write!(f, "The agent of {} doesn't allow a recurring monitor, so a failure of the resource itself is not \
+                    simulated.", services.join(", "))
             }
-            Self::QuorumDevice => write!(f, "The two nodes have a quorum device. Without one, their watchdogs don't fence them."),
+            Self::QuorumDevice => write!(f, "The two nodes have a quorum device. Without one, watchdog fencing doesn't work in a \
+                two-node cluster."),
         }
     }
 }

@@ -50,8 +50,8 @@ fn promotion_advice(nodes: &[PromotionNote]) -> Option<String> {
 fn obstacle_advice(at: &NodeObstacle, tool: Tool) -> Option<String> {
     match &at.obstacle {
         Obstacle::Failed { failure: Some(failure), .. } if failure.is_fatal => Some(
-            "for the next time: with the meta-attribute failure-timeout the cluster forgets failures by itself, and with \
-             start-failure-is-fatal=false migration-threshold also applies to starts"
+            "for the future: the meta-attribute failure-timeout makes failures expire automatically, and \
+             start-failure-is-fatal=false makes migration-threshold apply to failed starts as well"
                 .to_owned(),
         ),
         Obstacle::Location { by } => {
@@ -62,7 +62,8 @@ fn obstacle_advice(at: &NodeObstacle, tool: Tool) -> Option<String> {
                     "find out why nothing sets the node attribute {missing}: a resource such as ocf:pacemaker:ping has to do that, or \
                      {id} has the wrong name"
                 ),
-                false => format!("set the node attribute where it is right: {}", set_attribute(tool, node, missing)),
+                false => format!("set the node attribute on the nodes that should have it: \
+                    {}", set_attribute(tool, node, missing)),
             })
         }
         _ => None,
@@ -99,12 +100,12 @@ pub(super) fn condition_text(condition: Condition) -> &'static str {
         Condition::TicketIsFree => "if no other site has the ticket: ",
         Condition::NodeStaysAway => "if the node doesn't come back soon: ",
         Condition::AgentMigrates => "if its agent can migrate: ",
-        Condition::NodeHasRoom => "if the node really has so much: ",
+        Condition::NodeHasRoom => "if the node really has that much capacity: ",
         Condition::WatchdogIsFaster => "only with a time that is at least twice the timeout of the watchdogs: ",
         Condition::Independent => "only if the resources work without this dependency: ",
         Condition::MayOverload => "only if the nodes may be overloaded: ",
         Condition::RuleIsWrong => "only if the rule doesn't say what you meant: ",
-        Condition::TrueOfNode => "only if that is true of the node: ",
+        Condition::TrueOfNode => "only if this correctly describes the node: ",
         Condition::NotNeeded => "if the constraint isn't needed any more: ",
     }
 }

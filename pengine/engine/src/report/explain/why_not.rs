@@ -195,7 +195,7 @@ fn danger_text(danger: Danger) -> &'static str {
     match danger {
         Danger::NoFencing => "services could then start while a lost node still runs them, which corrupts data",
         Danger::NoQuorum => "both sides of a split brain could then run services, which corrupts data",
-        Danger::SecondPrimary => "two primaries take writes that can't be merged",
+        Danger::SecondPrimary => "two primaries could then accept writes that can't be merged",
         Danger::SecondInstance => "a service could then run twice, which corrupts data",
         Danger::NoStorage => "a service could then run without its storage, and lose what it writes",
         Danger::NoPrimary => "a service would then be without the primary that it needs",
