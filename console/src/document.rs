@@ -10,6 +10,7 @@ use pengine_control::{Change, CibChange, Reply, Request, Version};
 use crate::app::App;
 use crate::cluster::off_topic;
 use crate::problem::Problem;
+pub(crate) use crate::problem::editable;
 use crate::session::{Draft, Edited, Rights, Session, User};
 
 /// A configuration to work on, with the version that it comes from.
@@ -108,11 +109,6 @@ fn overwritten(begun: &EditableCib, present: &EditableCib, merged: &EditableCib)
 fn resources(cib: &EditableCib) -> BTreeSet<String> {
     let all = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
     all.filter(|element| element.name() == "primitive").filter_map(ElementRef::id).map(str::to_owned).collect()
-}
-
-/// Parses a working copy.
-pub(crate) fn editable(text: &str) -> Result<EditableCib, Problem> {
-    EditableCib::parse(text).map_err(|error| Problem::Internal(error.to_string()))
 }
 
 /// The change that makes an edited working copy the configuration.

@@ -3,6 +3,7 @@
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use maud::html;
+use pengine::cib::EditableCib;
 use pengine_control::{ClientError, Refusal};
 
 use crate::layout::bare_page;
@@ -60,4 +61,9 @@ impl IntoResponse for Problem {
         };
         (status, bare_page("That didn't work", &content)).into_response()
     }
+}
+
+/// Parses a CIB that the cluster has given out, so a failure is an internal problem.
+pub(crate) fn editable(text: &str) -> Result<EditableCib, Problem> {
+    EditableCib::parse(text).map_err(|error| Problem::Internal(error.to_string()))
 }

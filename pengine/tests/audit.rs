@@ -216,8 +216,11 @@ fn a_remote_node_can_fail() {
 
 #[test]
 fn a_site_without_state_has_its_tickets() {
-    Told::about_three("audit", &format!("{WEB}\nrsc_ticket needs west: web")).has(0, &["These tickets are granted to this site: \
-        west."]);
+    Told::about_three("audit", &format!("{WEB}\nrsc_ticket needs west: web")).has(
+        0,
+        &["These tickets are granted to this site: \
+        west."],
+    );
 }
 
 #[test]

@@ -169,7 +169,7 @@ fn an_existing_cluster_is_not_overwritten() {
         (["alice", "alice"], "two nodes are named 'alice'"),
         (["alice=192.0.2.1", "bob=192.0.2.1"], "the same address"),
         (["alice", "web server"], "can't be a node's name"),
-        (["bob", "carol"], "none of bob, carol"),
+        (["bob", "carol"], "not one of the nodes bob, carol"),
     ] {
         let (status, text) = machines.run(&["init", nodes[0], nodes[1]]);
         assert!(status == Some(64) && text.contains(problem), "{text}");

@@ -15,8 +15,8 @@ use pengine::report::document::{NodeVerb, PlannedAction};
 use pengine::{Settings, Snapshot};
 use pengine_host::pacemaker::SavedInput;
 
-use crate::document::editable;
 use crate::problem::Problem;
+use crate::problem::editable;
 pub(crate) use inputs::{READ, parse, read, saved, time_of};
 pub(crate) use places::{Nodes, Places, present};
 use places::{Seen, failed_service};

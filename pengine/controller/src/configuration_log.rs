@@ -78,8 +78,13 @@ impl Entry {
         {
             return "raised admin_epoch".to_owned();
         }
-        if parts.is_empty() { "changed only secrets, or settings that the configuration language doesn't \
-            show".to_owned() } else { parts.join(", ") }
+        if parts.is_empty() {
+            "changed only secrets, or settings that the configuration language doesn't \
+            show"
+                .to_owned()
+        } else {
+            parts.join(", ")
+        }
     }
 
     /// An element as people know it. A difference calls a node by its id.

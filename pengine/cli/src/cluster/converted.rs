@@ -74,8 +74,10 @@ fn resolve(node: &str, name: &str) -> Result<String, CommandError> {
     let mut usable: Vec<IpAddr> = found.filter(|address| !address.is_loopback()).collect();
     usable.sort_by_key(IpAddr::is_ipv6);
     usable.first().map(IpAddr::to_string).ok_or_else(|| {
-        let problem = format_args!("'{name}' doesn't resolve to an address that other nodes can reach; add --address \
-            {node}=ADDRESS");
+        let problem = format_args!(
+            "'{name}' doesn't resolve to an address that other nodes can reach; add --address \
+            {node}=ADDRESS"
+        );
         CommandError::new(status::USAGE, problem)
     })
 }

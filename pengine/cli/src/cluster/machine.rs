@@ -75,8 +75,11 @@ impl Machine<'_> {
         let stdout = match framed(&output.stdout) {
             Some(inner) => inner.to_vec(),
             None if output.status.success() && !output.stdout.is_empty() => {
-                return Err(self.failure(command, "the output did not come from this command. Check the login shell and any \
-                    forced command there"));
+                return Err(self.failure(
+                    command,
+                    "the output did not come from this command. Check the login shell and any \
+                    forced command there",
+                ));
             }
             None => Vec::new(),
         };

@@ -185,15 +185,21 @@ impl ClusterArgs {
             return Ok(node);
         }
         let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
-        let problem = format!("this machine is '{here}', which is not one of the nodes {}; use --here to say which node it \
-            is", names.join(", "));
+        let problem = format!(
+            "this machine is '{here}', which is not one of the nodes {}; use --here to say which node it \
+            is",
+            names.join(", ")
+        );
         Err(CommandError::new(status::USAGE, problem))
     }
 
     fn already_in_cluster(&self) -> CommandError {
         let file = self.directory.join("corosync.conf");
-        let problem = format_args!("{} already belongs to a cluster; --force replaces the file and keeps a \
-            backup", file.display());
+        let problem = format_args!(
+            "{} already belongs to a cluster; --force replaces the file and keeps a \
+            backup",
+            file.display()
+        );
         CommandError::new(status::USAGE, problem)
     }
 

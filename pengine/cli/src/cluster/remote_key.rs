@@ -49,8 +49,11 @@ impl RemoteKey {
         if read(member.machine)?.is_none_or(|bytes| bytes == self.bytes) || !Setup::of(member.machine)?.is_managed() {
             return Ok(());
         }
-        let problem = format_args!("nothing was changed, because {} has another key and is already managed by a \
-            cluster", member.name);
+        let problem = format_args!(
+            "nothing was changed, because {} has another key and is already managed by a \
+            cluster",
+            member.name
+        );
         Err(CommandError::new(status::INCOMPLETE, problem))
     }
 

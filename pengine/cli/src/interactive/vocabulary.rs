@@ -78,11 +78,23 @@ const ENTRIES: &[Entry] = &[
     (Level::Top, &["site"], Words(&[]), ""),
     (Level::Top, &["history"], Instead("'events --follow' shows what happens from now on"), ""),
     (Level::Top, &["corosync"], Instead("'cluster' writes corosync's configuration; 'corosync-cfgtool -s' shows its state"), ""),
-    (Level::Top, &["maintenance"], Meaning::Own(Own::Maintenance), "Set maintenance mode for the cluster or a resource: 'on|off \
-        [RESOURCE]'"),
+    (
+        Level::Top,
+        &["maintenance"],
+        Meaning::Own(Own::Maintenance),
+        "Set maintenance mode for the cluster or a resource: 'on|off \
+        [RESOURCE]'",
+    ),
     (Level::Top, &["options"], Instead("the shell has no options of its own; set EDITOR and NO_COLOR in the environment"), ""),
-    (Level::Top, &["script", "template", "assist"], Instead("use 'configure load update FILE' with a configuration file that you \
-        have written"), ""),
+    (
+        Level::Top,
+        &["script", "template", "assist"],
+        Instead(
+            "use 'configure load update FILE' with a configuration file that you \
+        have written",
+        ),
+        "",
+    ),
     (Level::Resource, &["status", "show", "locate"], Meaning::Own(Own::ResourceStatus), "Show where resources run"),
     (Level::Resource, &["move", "migrate"], Arranged(|words| with_lifetime("move", words)), ""),
     (Level::Resource, &["ban"], Arranged(|words| with_lifetime("ban", words)), ""),
@@ -118,12 +130,22 @@ const ENTRIES: &[Entry] = &[
     (Level::Node, &["server"], Words(&["list"]), ""),
     (Level::Node, &["ready"], Meaning::Own(Own::Ready), "Manage resources on a node again after 'maintenance'"),
     (Level::Node, &["attribute"], Arranged(attribute), "Show, set or delete an attribute"),
-    (Level::Node, &["status-attr"], Arranged(short_attribute), "Show, set or delete a transient attribute, which lasts until a \
-        reboot"),
+    (
+        Level::Node,
+        &["status-attr"],
+        Arranged(short_attribute),
+        "Show, set or delete a transient attribute, which lasts until a \
+        reboot",
+    ),
     (Level::Node, &["clearstate"], Words(&["confirm-off"]), ""),
     (Level::Node, &["delete"], Instead("stop pengined on the node, then use 'configure delete NODE'"), ""),
-    (Level::Node, &["utilization"], Meaning::Own(Own::Utilization), "Manage a node's capacity: 'NODE set|show|delete NAME \
-        [VALUE]'"),
+    (
+        Level::Node,
+        &["utilization"],
+        Meaning::Own(Own::Utilization),
+        "Manage a node's capacity: 'NODE set|show|delete NAME \
+        [VALUE]'",
+    ),
     (Level::Node, &["standby"], Arranged(standby), ""),
     (Level::Agent, &["classes"], Meaning::Own(Own::Classes), "List the classes and providers of agents"),
     (Level::Agent, &["list"], Arranged(agents), "List agents: all, or those of CLASS [PROVIDER]"),

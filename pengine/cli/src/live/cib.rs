@@ -25,8 +25,7 @@ Examples:
   Change one value; 'pengine cib query' shows its id:
     echo '<modify><nvpair id=\"cib-bootstrap-options-fencing-enabled\" value=\"true\"/></modify>' | pengine cib patch -";
 
-const FORCED_REPLACE: &str =
-    "Replace the configuration regardless of its version, even if it has errors or there is no quorum; without quorum the change \
+const FORCED_REPLACE: &str = "Replace the configuration regardless of its version, even if it has errors or there is no quorum; without quorum the change \
      can be lost";
 
 /// Show and change the CIB

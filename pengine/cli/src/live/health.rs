@@ -73,8 +73,11 @@ impl StatusReport {
         let offline: Vec<&str> = self.status.nodes.iter().filter(|node| !node.online).map(|node| node.name.as_str()).collect();
         let (tone, text) = match (self.verdict.problems().count(), self.status.transition.state) {
             (count @ 1.., _) => return (Tone::Bad, format!("The cluster has {}.", counted(count, "problem"))),
-            _ if self.is_local_copy() => (Tone::Bad, "The coordinator (DC) is not responding, so this status may be out of \
-                date."),
+            _ if self.is_local_copy() => (
+                Tone::Bad,
+                "The coordinator (DC) is not responding, so this status may be out of \
+                date.",
+            ),
             _ if !self.is_healthy() => (Tone::Bad, "The cluster needs attention."),
             _ if self.health.is_none() => (Tone::Notable, "This daemon is too old to report problems."),
             (_, TransitionState::Idle) if !offline.is_empty() => {

@@ -289,11 +289,14 @@ impl fmt::Display for Remedy {
                 "repair these resources, or unmanage them so that they keep running without the daemon".to_owned()
             }
             Self::FreeDisk { node } => {
-                format!("free some space in the state directory of {node}, or repair its disk; the node then saves the \
-                    configuration automatically")
+                format!(
+                    "free some space in the state directory of {node}, or repair its disk; the node then saves the \
+                    configuration automatically"
+                )
             }
             Self::RepairAlert => "repair the alert's program. This problem is cleared the next time the program \
-                succeeds".to_owned(),
+                succeeds"
+                .to_owned(),
             Self::RepairWatchdog(obstacle) => obstacle.remedy().to_owned(),
             Self::Reported(text) => text.clone(),
         })

@@ -186,8 +186,10 @@ pub enum Problem {
     IdWithoutColon { word: String },
     #[error("'{shown}' is not a command; if it belongs to the command before, that line needs a backslash at its end", shown = shown(word))]
     MissingBackslash { word: String },
-    #[error("'{letter}' has a special meaning to a shell here; write one command on each line, and use plain values or put them \
-        in single quotes")]
+    #[error(
+        "'{letter}' has a special meaning to a shell here; write one command on each line, and use plain values or put them \
+        in single quotes"
+    )]
     ShellSyntax { letter: char },
     #[error("'{name}' has no value; write {name}=VALUE")]
     NoOptionValue { name: String },

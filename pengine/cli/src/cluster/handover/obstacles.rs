@@ -31,8 +31,12 @@ pub(super) fn for_pacemaker(machine: Machine<'_>, cib: &Cib) -> Vec<String> {
     let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
     let ours =
         resources.filter(|resource| resource.attr("provider") == Some("pengine") || resource.attr("class") == Some("heartbeat"));
-    let of_agents = ours.filter_map(ElementRef::id).map(|id| format!("{id}: its agent is available only under pengined; switch \
-        the resource to another agent"));
+    let of_agents = ours.filter_map(ElementRef::id).map(|id| {
+        format!(
+            "{id}: its agent is available only under pengined; switch \
+        the resource to another agent"
+        )
+    });
     let refusal = Manager::Pacemaker.file_of(machine, cib).err();
     of_agents.chain(refusal.map(|error| format!("Pacemaker refuses the configuration: {}", error.message))).collect()
 }

@@ -50,8 +50,11 @@ impl ReportArgs {
         let now = real_now();
         let (since, until) = (time::parse(&self.since)?, self.until.as_deref().map_or(Ok(now), time::parse)?);
         if since > until {
-            return Err(CommandError::new(status::USAGE, "the end of the report's period (--until) is earlier than its start \
-                (--since)"));
+            return Err(CommandError::new(
+                status::USAGE,
+                "the end of the report's period (--until) is earlier than its start \
+                (--since)",
+            ));
         }
         let (root, path) = self.names(now);
         let span = format!("from {} to {}", time::text(since), time::text(until));

@@ -51,8 +51,10 @@ impl ModgroupArgs {
         let in_group = |id: &String| primitive_in(group, id).ok_or_else(|| format!("'{id}' is not a member of {name}"));
         let (moved, parent, next) = match self.task {
             Task::Remove if in_group(member).is_ok() && group.children_named("primitive").count() == 1 => {
-                return Err(format!("{member} is the last member of {name}; 'delete {name}' removes the group and keeps this \
-                    resource"));
+                return Err(format!(
+                    "{member} is the last member of {name}; 'delete {name}' removes the group and keeps this \
+                    resource"
+                ));
             }
             Task::Remove => (in_group(member)?.element_id(), resources, None),
             Task::Add => {

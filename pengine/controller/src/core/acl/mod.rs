@@ -116,8 +116,11 @@ fn check_call(context: &Context, requester: &Requester, rights: &Rights, call: &
             Some(cib) => Ok(Permitted::PartOf(Box::new(cib))),
             None => needs(false, READ_ANYTHING),
         },
-        Ask::Configurations => needs(table.reads_all(cib), "view earlier configurations. That requires read access to the whole \
-            CIB"),
+        Ask::Configurations => needs(
+            table.reads_all(cib),
+            "view earlier configurations. That requires read access to the whole \
+            CIB",
+        ),
         Ask::Outcome { changes, .. } => check_outcome(context, requester, rights, changes),
         Ask::Preview(change) => {
             needs(table.reads_all(cib), "preview a change. That requires read access to the whole CIB")?;
@@ -136,10 +139,11 @@ fn check_call(context: &Context, requester: &Requester, rights: &Rights, call: &
             | AgentRequest::SetAttribute { lifetime: Lifetime::Forever, private: false, .. },
         ) => Ok(Permitted::Fully),
         what if what.is_change() => needs_everything(),
-        Ask::Agent(AgentRequest::GetOption { .. }) => {
-            needs(table.reads(cib.section("crm_config")), "read cluster options. That requires read access to the whole \
-                'crm_config' section")
-        }
+        Ask::Agent(AgentRequest::GetOption { .. }) => needs(
+            table.reads(cib.section("crm_config")),
+            "read cluster options. That requires read access to the whole \
+                'crm_config' section",
+        ),
         Ask::Agent(AgentRequest::GetParameter { resource, .. }) => {
             let mut resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
             let resource = resources.find(|at| at.id() == Some(resource));

@@ -84,13 +84,17 @@ fn primitives_to_refresh(context: &Context, resource: &str, node: Option<&str>) 
     let change = state_change_for(context, &Change::Resource { resource: resource.to_owned(), change: cleanup })?;
     let Some(StateChange::Forgotten { primitives, .. }) = change else { return Ok(Vec::new()) };
     if let Some(lost) = node.filter(|node| is_lost(context, node)) {
-        let reason = format!("{lost} is lost, and its operation history is the only record of what may still be running there; \
-            wait until {lost} is fenced");
+        let reason = format!(
+            "{lost} is lost, and its operation history is the only record of what may still be running there; \
+            wait until {lost} is fenced"
+        );
         return Err(Refusal::Invalid { reason });
     }
     if let Some(node) = node.filter(|node| is_to_be_fenced(context, &context.node_name(Some(node)))) {
-        let reason = format!("{node} is about to be fenced, so it can't be probed, and its operation history is the only record \
-            of what is running there");
+        let reason = format!(
+            "{node} is about to be fenced, so it can't be probed, and its operation history is the only record \
+            of what is running there"
+        );
         return Err(Refusal::Invalid { reason });
     }
     let is_meant = |operation: &&Operation| primitives.iter().any(|primitive| primitive == base_name(&operation.resource));

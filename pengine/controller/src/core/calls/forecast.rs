@@ -199,8 +199,10 @@ fn fencing_assumptions(core: &Core, rehearsal: &Rehearsal, actions: &[Step]) -> 
     });
     let failing = rehearsal.core.fencer.failures().filter_map(|FailedFencing { node, .. }| {
         let attempts = failures(node)?;
-        Some(format!("the fencing of {node} keeps failing, as {attempts} did. Once the fencing succeeds, the actions that wait \
-            for it will run"))
+        Some(format!(
+            "the fencing of {node} keeps failing, as {attempts} did. Once the fencing succeeds, the actions that wait \
+            for it will run"
+        ))
     });
     succeeding.chain(failing).collect()
 }

@@ -39,7 +39,8 @@ pub(in crate::core) fn counts(context: &mut Context, reporter: &str, operation: 
         Some(_) if remote.is_in_maintenance() => "it is in maintenance".to_owned(),
         // The nodes that can't be reached may have taken it over (REMOTE-33).
         Some(_) if ChannelEnd::is_superseded(result) && has_lost_node(context) => "a lost node may have taken over the \
-            connection".to_owned(),
+            connection"
+            .to_owned(),
         Some(_) => return true,
     };
     let reason = recording::reason_of(result);

@@ -27,8 +27,10 @@ fn check_contradictions(collector: &mut FindingCollector<'_>, cluster: &Cluster)
         let Some(requirement) = required.get(&(resource, node)).and_then(|id| collector.element(id)) else { continue };
         let Some(ban) = collector.element(id) else { continue };
         let (resource, node) = (&cluster[resource].id, &cluster[node].name);
-        let message = format!("{resource} is banned from {node} by this constraint, but another constraint requires it to run \
-            there");
+        let message = format!(
+            "{resource} is banned from {node} by this constraint, but another constraint requires it to run \
+            there"
+        );
         collector.note_pair(Code::ContradictingLocations, ban, (requirement, "this has no effect"), message);
     }
 }

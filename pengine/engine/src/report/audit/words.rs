@@ -79,8 +79,12 @@ impl Display for Cause {
                 write!(f, "Fencing is enabled, but there is no fence device. For an excerpt, use --assume-fencing.")
             }
             Self::NoQuorum { left, needed } => {
-                write!(f, "The cluster has no quorum. Quorum requires {}, and the cluster has only \
-                    {left}.", counted(*needed, "node"))
+                write!(
+                    f,
+                    "The cluster has no quorum. Quorum requires {}, and the cluster has only \
+                    {left}.",
+                    counted(*needed, "node")
+                )
             }
             Self::Unfenced { node, devices } => {
                 write!(f, "Nothing is taken over until {node} is fenced, and no other node can fence it")?;
@@ -165,14 +169,25 @@ impl Display for Assumption {
             Self::Quorum { needed, nodes } => {
                 write!(f, "Quorum requires {needed} of the {nodes} nodes. Use --quorum to assume a different number.")
             }
-            Self::AcceptedLosses(services) => write!(f, "Losing {} is allowed by --accept-loss, so such losses are not \
-                reported.", services.join(", ")),
+            Self::AcceptedLosses(services) => write!(
+                f,
+                "Losing {} is allowed by --accept-loss, so such losses are not \
+                reported.",
+                services.join(", ")
+            ),
             Self::NeedNoMonitor(services) => {
-                write!(f, "The agent of {} doesn't allow a recurring monitor, so a failure of the resource itself is not \
-                    simulated.", services.join(", "))
+                write!(
+                    f,
+                    "The agent of {} doesn't allow a recurring monitor, so a failure of the resource itself is not \
+                    simulated.",
+                    services.join(", ")
+                )
             }
-            Self::QuorumDevice => write!(f, "The two nodes have a quorum device. Without one, watchdog fencing doesn't work in a \
-                two-node cluster."),
+            Self::QuorumDevice => write!(
+                f,
+                "The two nodes have a quorum device. Without one, watchdog fencing doesn't work in a \
+                two-node cluster."
+            ),
         }
     }
 }

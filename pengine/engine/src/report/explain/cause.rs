@@ -46,8 +46,11 @@ pub(super) fn cause_text(cause: &MainCause) -> String {
             format!("{node} is in maintenance, so the cluster doesn't manage the resources there.")
         }
         MainCause::NotManaged { resource, setting } => {
-            format!("The cluster doesn't manage {resource}, so it doesn't start, stop or move \
-                it{}.", setting_text(setting.as_ref()))
+            format!(
+                "The cluster doesn't manage {resource}, so it doesn't start, stop or move \
+                it{}.",
+                setting_text(setting.as_ref())
+            )
         }
         MainCause::Held { resource, primary, node, dependent, is_blocked } => {
             let (state, end) = if *is_blocked { ("blocked", "cleaned up") } else { ("unmanaged", "managed again") };

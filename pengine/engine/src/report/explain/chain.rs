@@ -271,11 +271,14 @@ fn rule_text(Rule { setting, effect }: &Rule, fact: &Fact) -> String {
         (Effect::Stop, _) => format!("the cluster stops {it}"),
         (Effect::StopOthers, _) => format!("the cluster stops {it} on all nodes but one"),
         (Effect::Standby, _) => format!("the cluster puts {node} into standby"),
-        (Effect::Fence, Fact::Failure { .. }) => format!("the cluster fences {node} because of this failure, although the node \
-            is still reachable"),
+        (Effect::Fence, Fact::Failure { .. }) => format!(
+            "the cluster fences {node} because of this failure, although the node \
+            is still reachable"
+        ),
         (Effect::Fence, _) => format!("the cluster has to fence {node}"),
         (Effect::NoFencing, Fact::Failure { .. }) => "after a failed stop only fencing could help, but fencing is \
-            disabled".to_owned(),
+            disabled"
+            .to_owned(),
         (Effect::NoFencing, _) => "fencing is off, so nothing makes sure that it is down".to_owned(),
         (Effect::CountHealth, _) => "that attribute determines the health of the node".to_owned(),
         (Effect::Remember, _) => "the failure stays listed until somebody cleans it up".to_owned(),

@@ -62,8 +62,11 @@ fn obstacle_advice(at: &NodeObstacle, tool: Tool) -> Option<String> {
                     "find out why nothing sets the node attribute {missing}: a resource such as ocf:pacemaker:ping has to do that, or \
                      {id} has the wrong name"
                 ),
-                false => format!("set the node attribute on the nodes that should have it: \
-                    {}", set_attribute(tool, node, missing)),
+                false => format!(
+                    "set the node attribute on the nodes that should have it: \
+                    {}",
+                    set_attribute(tool, node, missing)
+                ),
             })
         }
         _ => None,
