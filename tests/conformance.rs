@@ -8,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 
-use pengine_testing::{Failed, Trial, expected, needs};
+use pengine_testing::{Completion, Failed, Trial, expected};
 use pengine_tests::{Case, cases, recorded_cases};
 
 /// The names of the cases that may fail.
@@ -21,7 +21,12 @@ fn recorded() -> Vec<Trial> {
     let known: KnownFailures = Arc::new(Mutex::new(text.lines().map(str::to_owned).collect()));
     let trial = |case: Case| {
         let (folder, known) = (folder.clone(), known.clone());
-        Trial::test(format!("conformance::{}", case.name), move || check(&folder, &case, &known))
+        Trial::ignorable_test(format!("conformance::{}", case.name), move || match check(&folder, &case, &known) {
+            Err(_) if case.lacks_time(&folder)? => {
+                Ok(Completion::ignored_with("skipped: needs the time of its recording, as the argument '-t TIME' in cases.tsv"))
+            }
+            result => result.map(|()| Completion::Completed),
+        })
     };
     cases(&folder).expect("the list of cases is readable").into_iter().map(trial).collect()
 }
@@ -32,9 +37,6 @@ fn list_of_known_failures() -> PathBuf {
 
 fn check(folder: &Path, case: &Case, known: &KnownFailures) -> Result<(), Failed> {
     let result = run(folder, case);
-    if result.is_err() && case.lacks_time(folder)? {
-        needs::not_offered("the time of its recording, as the argument '-t TIME' in cases.tsv");
-    }
     let mut known = known.lock().unwrap();
     if expected::accepts_changes() {
         if result.is_ok() {

@@ -15,7 +15,7 @@ pub use harness::{Cases, Test, Verdict, block_on};
 pub use harness::{Harness, run};
 #[doc(hidden)]
 pub use inventory;
-pub use libtest_mimic::{Failed, Trial};
+pub use libtest_mimic::{Completion, Failed, Trial};
 pub use pengine_test_attributes::{cases, test};
 
 use std::process::Command;
