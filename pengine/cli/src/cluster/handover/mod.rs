@@ -263,6 +263,9 @@ impl<'a> Handover<'a> {
     }
 
     fn connect_remotes(&self, frozen: &Cib) -> Result<(), CommandError> {
+        if self.to == Manager::Pacemaker {
+            self.forget_failed_connections(frozen)?;
+        }
         let cib = self.wait(self.to, |cib| self.unrest(cib).filter(|_| !remotes::has_holds(cib)))?;
         let missing = remotes::missing(frozen, &cib);
         // Pacemaker would have to leave a maintenance that the administrator has begun.
@@ -274,7 +277,12 @@ impl<'a> Handover<'a> {
         let (begin, end) = if self.to == Manager::Pengined {
             remotes::by_probes(&missing)
         } else {
-            self.forget_failed_connections(&cib, &missing)?;
+            let fenced = state::fenced_after_maintenance(&cib).join(", ");
+            if !fenced.is_empty() {
+                let problem =
+                    format!("Pacemaker would fence {fenced} instead of connecting the remote nodes; 'pengine explain' says why");
+                return Err(CommandError::new(status::INCOMPLETE, problem));
+            }
             HERE.run("cibadmin --modify --scope resources --xml-pipe", remotes::holds(&cib).as_bytes())?;
             let maintenance = |is_on: bool| format!("crm_attribute --name {MAINTENANCE} --update {is_on}");
             (vec![maintenance(false)], vec![maintenance(true), remotes::release_holds()])
@@ -296,19 +304,13 @@ impl<'a> Handover<'a> {
         Err(CommandError::new(status::INCOMPLETE, format_args!("{}. {advice}", left.join(", "))))
     }
 
-    /// After a failed attempt of an earlier run, Pacemaker would fence the node instead of connecting it.
-    fn forget_failed_connections(&self, cib: &Cib, missing: &BTreeMap<String, String>) -> Result<(), CommandError> {
-        let failed: Vec<&String> = missing.keys().filter(|remote| state::has_failed(cib, remote)).collect();
-        if failed.is_empty() && state::fenced_after_maintenance(cib).is_empty() {
-            return Ok(());
-        }
-        for remote in failed {
+    /// After a failed attempt of an earlier run, Pacemaker would fence the node instead of connecting it, or wait for it forever.
+    fn forget_failed_connections(&self, frozen: &Cib) -> Result<(), CommandError> {
+        let cib = self.wait(self.to, |_| None)?;
+        for remote in remotes::missing(frozen, &cib).keys().filter(|remote| state::has_failed(&cib, remote)) {
             self.to.tools(HERE, &format!("crm_resource --cleanup --resource={}", quote(remote)))?;
         }
-        let fenced = state::fenced_after_maintenance(&self.wait_until_quiet(self.to)?).join(", ");
-        let problem =
-            format_args!("Pacemaker would fence {fenced} instead of connecting the remote nodes; 'pengine explain' says why");
-        if fenced.is_empty() { Ok(()) } else { Err(CommandError::new(status::INCOMPLETE, problem)) }
+        Ok(())
     }
 
     /// Waits as long as further remote nodes are connected. Returns those that aren't.
