@@ -280,7 +280,7 @@ fn the_form_of_an_agent_makes_a_service_and_changes_its_parameters() {
         user.go(&["Create"]).await;
         user.page.fill("name", "ocf:heartbeat:IPaddr2\n").await;
         user.page.press("Other parameters").await;
-        user.fails(&[("id", "shop"), ("p:ip", "192.0.2.40"), ("p:cidr_netmask", "99")], "'99' is no netmask").await;
+        user.fails(&[("id", "shop"), ("p:ip", "192.0.2.40"), ("p:cidr_netmask", "99")], "'99' is not a valid netmask").await;
         user.makes(&[("p:cidr_netmask", "24")], "Create shop", "ip=192.0.2.40 cidr_netmask=24").await;
         user.go(&["shop"]).await;
         user.page.press("Other parameters").await;

@@ -104,7 +104,7 @@ impl fmt::Display for Advice {
 
             Self::EmptyService { name } => write!(f, "nothing of the service '{name}' could be converted, so it is left out"),
             Self::NoAddress { text } => write!(f, "'{text}' is no IP address: correct it in the result"),
-            Self::NoNetmask { text } => write!(f, "'{text}' is no netmask, so it is left out: write one such as 24 or 255.255.255.0"),
+            Self::NoNetmask { text } => write!(f, "'{text}' is not a valid netmask, so it is left out: write one such as 24 or 255.255.255.0"),
             Self::NoNodeInLine { word } => write!(
                 f,
                 "a line has a node and its resources, but here is only '{word}': if the line belongs to the one before, that must end in a \
