@@ -15,7 +15,9 @@ def steps(site):
     site.run("alice", f"{CRM} init --yes --skip-csync2 --name shop --interface 192.0.2.1")
     site.run("bob", f"{CRM} join --yes --cluster-node alice --interface 192.0.2.2")
     site.wait_for("alice", "crm status | grep 'Online: . alice bob'")
-    site.run("alice", "corosync-cfgtool -R")  # crmsh writes two_node after its own reload
+    # crmsh writes two_node after its own reload.
+    site.run("alice", "pengine cluster doctor | grep 'has not applied two_node'")
+    site.run("alice", "corosync-cfgtool -R; sleep 1; ! pengine cluster doctor | grep two_node")
     site.run("alice", "crm configure primitive web Dummy; crm configure location home web 100: bob")
     runs_on(site, "bob")
     site.run("bob", f"{CRM} stop; ! pidof pengined")

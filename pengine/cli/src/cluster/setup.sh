@@ -44,6 +44,9 @@ key=$(sed -n 's/^[[:space:]]*keyfile:[[:space:]]*//p' /etc/corosync/corosync.con
 echo "corosync-files=$(cat /etc/corosync/corosync.conf "${key:-/etc/corosync/authkey}" | sha256sum)"
 [ ! -s /etc/pacemaker/authkey ] || echo "remote-key=$(sha256sum </etc/pacemaker/authkey)"
 echo "remote-hosts=$(ss -Htn state established sport = 3121 | wc -l)"
+echo "two-node-file=$(sed -n 's/^[[:space:]]*two_node:[[:space:]]*//p' /etc/corosync/corosync.conf | tail -n 1)"
+echo "two-node=$(corosync_value runtime.votequorum.two_node)"
+echo "quorum-device=$(corosync_value quorum.device.model)"
 echo "token-ms=$(corosync_value runtime.config.totem.token)"
 echo "consensus-ms=$(corosync_value runtime.config.totem.consensus)"
 

@@ -10,6 +10,7 @@ use super::super::setup::Setup;
 
 pub(super) fn problems(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String> {
     let mut problems = Vec::from_iter(of_consensus(setup, cib));
+    problems.extend(of_two_node(setup, cib));
     let has_own_watchdog = manager == Manager::Pengined && setup.has_option("--watchdog");
     if has_own_watchdog {
         let fencing = FenceSetup::read(cib, &Settings { now: real_now(), ..Settings::default() });
@@ -61,6 +62,15 @@ fn of_consensus(setup: &Setup, cib: &Cib) -> Option<String> {
             "corosync's consensus ({consensus_ms} ms) is shorter than its token ({token_ms} ms), which is safe only for two nodes; \
              remove consensus from corosync.conf"
         )
+    })
+}
+
+/// `crm cluster join` writes `two_node` after it has reloaded corosync. Corosync ignores it beside a quorum device.
+fn of_two_node(setup: &Setup, cib: &Cib) -> Option<String> {
+    let is_unapplied = setup.number("two-node-file") == Some(1) && setup.number("two-node") == Some(0);
+    (is_unapplied && member_count(cib) == 2 && setup.text("quorum-device").is_empty()).then(|| {
+        "corosync has not applied two_node from corosync.conf, so all resources stop when one node does. Run 'corosync-cfgtool -R'"
+            .to_owned()
     })
 }
 
