@@ -25,6 +25,21 @@ impl SecretNames {
         assignments.chain(urls).filter(|place| !place.is_empty()).collect()
     }
 
+    /// A text with stars in those places.
+    #[cfg(feature = "configure")]
+    pub(crate) fn without_embedded(&self, text: &str) -> String {
+        let mut places = self.embedded_in(text);
+        places.sort_by_key(|place| place.start);
+        let (mut hidden, mut done) = (String::new(), 0);
+        for place in places {
+            if place.start >= done {
+                hidden.extend([&text[done..place.start], super::HIDDEN_VALUE]);
+            }
+            done = done.max(place.end);
+        }
+        hidden + &text[done..]
+    }
+
     /// Whether the value of this parameter is a secret itself, and not only where one comes from.
     pub(crate) fn is_secret(&self, name: &str) -> bool {
         self.secrecy(name) == Secrecy::Secret
