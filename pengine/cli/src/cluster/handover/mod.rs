@@ -31,6 +31,8 @@ const PAUSE: Duration = Duration::from_secs(1);
 const CONNECT_TIME: Duration = Duration::from_secs(30);
 /// How long restored attributes and tickets may take to show.
 const RESTORE_TIME: Duration = Duration::from_secs(30);
+/// How long the monitors may take to start after the maintenance.
+const SETTLE_TIME: Duration = Duration::from_secs(60);
 /// How often a long wait says what it waits for.
 const PROGRESS: Duration = Duration::from_secs(20);
 /// The machine where the command runs.
@@ -190,7 +192,7 @@ impl<'a> Handover<'a> {
         };
         format!(
             "Nothing stands in the way. The steps would be:\n1. Put the cluster into maintenance; resources keep running\n2. {swap}\n\
-             3. Wait for the probes, and restore transient attributes and tickets\n4. End the maintenance, if that changes no service"
+             3. Wait for the probes, and restore transient attributes and tickets\n4. End the maintenance, unless the cluster would then start, stop or move a resource"
         )
     }
 
@@ -348,8 +350,11 @@ impl<'a> Handover<'a> {
         print_line("The plan changes no service. Ending the maintenance")?;
         self.to.tools(HERE, &end)?;
         Record::clear()?;
-        self.wait_until_quiet(self.to)?;
-        print_line(&format!("{to} runs the cluster"))
+        // The handover is complete. A failure from now on is the new manager's task, and may take long.
+        let end = Instant::now() + SETTLE_TIME;
+        let cib = self.wait(self.to, |cib| self.unrest(cib).filter(|_| Instant::now() < end))?;
+        let unrest = self.unrest(&cib).map(|unrest| format!(", but the cluster isn't idle: {unrest}. Check its status"));
+        print_line(&format!("{to} runs the cluster{}", unrest.unwrap_or_default()))
     }
 
     fn unrest(&self, cib: &Cib) -> Option<String> {
