@@ -7,6 +7,7 @@ use clap::{Args, ValueEnum};
 use indicatif::ProgressBar;
 use pengine::explain::{Tool, Unknown, diagnose, diagnose_node, explain_action, explain_difference};
 use pengine::record::configured_remotes;
+use pengine::report::assumed_fencing;
 use pengine::search::WhyNot;
 use pengine::simulate::{Injections, TicketChange};
 use pengine::{Cib, Settings};
@@ -14,6 +15,7 @@ use pengine_controller::scenario::Question;
 
 use super::answer::{self, Format, answer_text};
 use super::input::{InputArgs, Source};
+use super::output::print_warning;
 use super::parallel::progress_bar;
 use super::socket::SocketArg;
 use super::{CommandError, status};
@@ -172,7 +174,11 @@ pub(super) fn run(args: &ExplainArgs, socket: &SocketArg) -> Result<u8, CommandE
             let difference = explain_difference([(&cib, &settings), (&other, &other_settings)], resource);
             answer_text!(format, difference.map_err(not_found)?)
         }
-        (None, Some(action), _) => answer_text!(format, explain_action(&cib, &settings, action, node).map_err(not_found)?),
+        (None, Some(action), _) => {
+            let text = answer_text!(format, explain_action(&cib, &settings, action, node).map_err(not_found)?);
+            assumed_fencing(&cib).iter().for_each(print_warning);
+            text
+        }
         (None, None, resource) => {
             let name = resource.unwrap_or_default();
             match diagnose(&cib, &settings, name, node) {

@@ -174,6 +174,13 @@ impl Snapshot<'_> {
         self
     }
 
+    /// The remote nodes that the cluster doesn't connect to before its maintenance ends.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unconnected_remotes(&self) -> Vec<String> {
+        self.run.cluster.unconnected_remotes().map(|node| self.run[node].name.clone()).collect()
+    }
+
     /// Returns whether the cluster waits for fencing, but has no device to fence with.
     #[must_use]
     pub fn misses_fence_device(&self) -> bool {

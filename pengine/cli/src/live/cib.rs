@@ -41,6 +41,7 @@ pub(in super::super) struct CibArgs {
 #[derive(Debug, Subcommand)]
 enum CibCommand {
     /// Show the CIB
+    #[command(aliases = ["show", "get"])]
     Query {
         /// Show only this section: configuration, status, nodes, resources, constraints, ...
         #[arg(long, value_name = "NAME")]

@@ -26,8 +26,12 @@ pub(super) fn show(daemon: &Daemon, resource: Option<&String>, node: Option<&Str
     let cib = Cib::parse(daemon.cib_text(None)?.0).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
     let status = Snapshot::read(&cib, &Settings { now: real_now(), ..Settings::default() }).status();
     let unknown = |what, name| Err(CommandError::new(exit_status::NO_SUCH, format_args!("there is no {what} '{name}'")));
-    let mut configured = cib.section("resources").into_iter().flat_map(|section| section.descendants());
-    if let Some(id) = resource.filter(|id| !configured.any(|element| element.id() == Some(id))) {
+    let is_configured =
+        |id: &str| cib.section("resources").is_some_and(|all| all.descendants().any(|element| element.id() == Some(id)));
+    // In pcs the command is 'failcount show RESOURCE'.
+    let (resource, node) =
+        if resource.is_some_and(|word| word == "show" && !is_configured(word)) { (node, None) } else { (resource, node) };
+    if let Some(id) = resource.filter(|id| !is_configured(id)) {
         return unknown("resource", id);
     }
     if let Some(name) = node.filter(|name| status.nodes.iter().all(|known| known.name != **name)) {

@@ -7,10 +7,12 @@ use pengine::cib::{ElementId, ElementRef};
 use pengine::record::configured_remotes;
 use pengine::{Cib, Settings, Severity, Snapshot, schedule};
 use pengine_control::{Change, ClientError, NodeChange, Refusal, Reply, Request, ResourceChange, exit_status};
+use pengine_controller::verdict::{Issue, IssueKind};
 use pengine_host::agents::{AgentCatalog, Remark, RemarkKind};
 
 use super::super::output::{print_message, print_stderr, print_warning};
 use super::super::{CommandError, real_now};
+use super::health::verdict_over;
 use super::{Daemon, unexpected_reply};
 
 /// The maximum number of findings to show: a change may cause thousands.
@@ -65,6 +67,14 @@ impl Preview {
             members.filter(|node| node.unclean == is_unclean).map(|node| node.name).collect()
         };
         nodes(&after, true).intersection(&nodes(&before, false)).cloned().collect()
+    }
+
+    /// The remote nodes that the cluster connects to only because of the change.
+    fn newly_connected(&self) -> Vec<String> {
+        let Some((before, after)) = self.documents() else { return Vec::new() };
+        let settings = Settings { now: real_now(), ..Settings::default() };
+        let nodes = Snapshot::read(&before, &settings).unconnected_remotes();
+        if nodes.is_empty() || Snapshot::read(&after, &settings).status().maintenance_mode { Vec::new() } else { nodes }
     }
 
     /// Whether the change leaves a resource without any node to run on.
@@ -205,6 +215,12 @@ pub(super) fn warning(daemon: &Daemon, change: &Change) -> Result<Option<String>
         {
             Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
         }
+        Change::Resource { change: ResourceChange::Stop, .. } => stop_warning(daemon)?,
+        Change::Several { changes, .. }
+            if changes.iter().any(|part| matches!(part, Change::Resource { change: ResourceChange::Stop, .. })) =>
+        {
+            stop_warning(daemon)?
+        }
         _ => None,
     })
 }
@@ -212,7 +228,21 @@ pub(super) fn warning(daemon: &Daemon, change: &Change) -> Result<Option<String>
 /// Managing the services of a node that has left gets it fenced (NODE-36).
 fn fencing_warning(preview: &Preview) -> Option<String> {
     let nodes = preview.newly_unclean().join(", ");
-    (!nodes.is_empty()).then(|| {
-        format!("this change gets {nodes} fenced, because services there can't be stopped; if pengined has exited there, start it first")
-    })
+    if !nodes.is_empty() {
+        return Some(format!(
+            "this change gets {nodes} fenced, because services there can't be stopped; if pengined has exited there, start it first"
+        ));
+    }
+    let remotes = preview.newly_connected().join(", ");
+    (!remotes.is_empty())
+        .then(|| format!("the cluster is not connected to {remotes}. After this change it fences a node that it can't reach"))
+}
+
+/// While fencing fails, the cluster stops resources, and starts none that requires fencing.
+fn stop_warning(daemon: &Daemon) -> Result<Option<String>, CommandError> {
+    let verdict = verdict_over(&mut daemon.connect_with_timeout()?)?;
+    let failures = verdict.problems().filter(|issue| matches!(issue.what, IssueKind::FailedFencing { .. }));
+    let nodes = failures.map(Issue::subject).collect::<Vec<_>>().join(", ");
+    Ok((!nodes.is_empty())
+        .then(|| format!("the fencing of {nodes} has failed so far. What you stop now may not start again until that succeeds")))
 }

@@ -18,6 +18,21 @@ pub(super) fn name_maintenance(status: &ClusterStatus, shortfalls: &mut [Shortfa
     }
 }
 
+/// Such a node is probably alive. So neither confirming that it is off, nor just ending the maintenance, is safe advice.
+pub(super) fn name_unconnected(nodes: &[String], issues: &mut [Issue]) {
+    for issue in issues.iter_mut().filter(|_| !nodes.is_empty()) {
+        match &issue.what {
+            IssueKind::UncleanNode { node, .. } if nodes.contains(node) => {
+                let remedy = Remedy::ReachBeforeManaging { node: node.clone() };
+                *issue = Issue::problem(IssueKind::UnconnectedRemote { node: node.clone() }, remedy);
+            }
+            IssueKind::Unmet(shortfall) if nodes.contains(&shortfall.resource) => issue.level = Level::Implied,
+            _ => {}
+        }
+        issue.remedy.take_if(|remedy| *remedy == Remedy::end_of_cluster_maintenance());
+    }
+}
+
 /// Names a node that is off once, and not for each cluster node that has failed to connect to it.
 pub(super) fn summarize(cib: &Cib, issues: &mut Vec<Issue>) {
     for state in cib.root().children_named("status").flat_map(|status| status.children_named("node_state")) {

@@ -104,6 +104,10 @@ pub enum IssueKind {
         was_fenced: bool,
         reason: String,
     },
+    /// The cluster is in maintenance, and has not connected to a remote node yet.
+    UnconnectedRemote {
+        node: String,
+    },
     NoFailover {
         resource: String,
         banned_from: Vec<String>,
@@ -222,6 +226,7 @@ impl Issue {
             | Kind::AwaitedDaemon { node }
             | Kind::LeftRunning { node, .. }
             | Kind::AbsentRemote { node, .. }
+            | Kind::UnconnectedRemote { node }
             | Kind::UnsavedConfiguration { node, .. }
             | Kind::CannotLeave { node }
             | Kind::FailedAlert { node, .. }
@@ -250,7 +255,7 @@ impl IssueKind {
     pub fn category(&self) -> ProblemKind {
         match self {
             Self::NoQuorum { .. } => ProblemKind::NoQuorum,
-            Self::UncleanNode { .. } | Self::AwaitedDaemon { .. } => ProblemKind::UncleanNode,
+            Self::UncleanNode { .. } | Self::AwaitedDaemon { .. } | Self::UnconnectedRemote { .. } => ProblemKind::UncleanNode,
             Self::FailedFencing { .. } => ProblemKind::FailedFencing,
             Self::NoFenceDevice { .. } => ProblemKind::NoFenceDevice,
             Self::Unmet(unmet) if unmet.wanted.is_outage() && unmet.hindrance.is_of_placement() => ProblemKind::StoppedResource,

@@ -20,6 +20,7 @@ impl Verdict {
     pub fn of(cib: &Cib, settings: &Settings, circumstances: Circumstances) -> Self {
         let mut snapshot = Snapshot::read(cib, settings).with_all_failures();
         let (misses_device, status) = (snapshot.misses_fence_device(), snapshot.status());
+        let unconnected = snapshot.unconnected_remotes();
         let Assessment { mut shortfalls, duplicates, passed_over, without_ticket, ignores_quorum, .. } =
             Assessment::of(cib, settings, circumstances);
 
@@ -47,6 +48,7 @@ impl Verdict {
         issues.extend(without_ticket.into_iter().map(ticket_note));
 
         bans::offer_clearing(cib, settings, &mut issues);
+        absent_remotes::name_unconnected(&unconnected, &mut issues);
         explain(cib, settings, &mut issues);
         absent_remotes::summarize(cib, &mut issues);
         let mut verdict = Self::default();

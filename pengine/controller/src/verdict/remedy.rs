@@ -63,6 +63,9 @@ pub enum Remedy {
     StartBeforeManaging {
         node: String,
     },
+    ReachBeforeManaging {
+        node: String,
+    },
     RepairOrUnmanage,
     FreeDisk {
         node: String,

@@ -54,6 +54,7 @@ impl fmt::Display for Issue {
             // These end with advice, which the cause must not seem to continue.
             IssueKind::Failed { aftermath: Aftermath::Blocked, .. }
             | IssueKind::FailedFencing { .. }
+            | IssueKind::UncleanNode { is_being_fenced: false, .. }
             | IssueKind::NoFenceDevice { .. }
             | IssueKind::Unusable { is_not_installed: true, .. } => write!(out, "{} ({cause})", self.what),
             what => write!(out, "{what}: {cause}"),
@@ -79,7 +80,7 @@ impl fmt::Display for IssueKind {
             }
             Self::UncleanNode { node, is_being_fenced: true } => format!("{node} is being fenced"),
             Self::UncleanNode { node, .. } => {
-                format!("the state of {node} is unknown until it is fenced, or confirmed to be off")
+                format!("the state of {node} is unknown until it is fenced. If you are certain that it is powered off, confirm that")
             }
             Self::FailedFencing { failure, is_forecast: true, .. } => {
                 format!("{} has to be fenced, and that would fail", failure.node)
@@ -122,6 +123,10 @@ impl fmt::Display for IssueKind {
             Self::AbsentRemote { node, .. } => {
                 format!("the remote node {node} has shut down, and the cluster tries to reconnect about every five minutes")
             }
+            Self::UnconnectedRemote { node } => format!(
+                "the remote node {node} is not connected, and may be running resources. When the maintenance ends, the cluster connects, \
+                 and fences {node} if that fails"
+            ),
             Self::LeftRunning { node, .. } => {
                 format!("{node} has left the cluster with unmanaged resources running. It is fenced as soon as they are managed again")
             }
@@ -210,9 +215,9 @@ fn shortfall_text(Shortfall { resource, wanted, hindrance }: &Shortfall) -> Stri
         Wanted::Stop(node) => should("stop on", node),
         Wanted::Restart(node) | Wanted::Correction(node, Objection::Parameters) => should("restart on", node),
         // The failure itself may be the only reason for the move or the demotion.
-        Wanted::Move(node) if is_behind_failure => format!("{resource} is held on {node}, and can't move"),
+        Wanted::Move(node) if is_behind_failure => format!("{resource} can't be moved away from {node}"),
         Wanted::Demotion(node) if is_behind_failure => {
-            format!("the primary of {resource} is held on {node}, and can't be demoted")
+            format!("{resource} can't be demoted on {node}")
         }
         Wanted::Move(node) => should("move away from", node),
         Wanted::Promotion(node) => should("be promoted on", node),
@@ -285,6 +290,10 @@ impl fmt::Display for Remedy {
             Self::RestoreQuorum => "start the other nodes, or fix the network between them".to_owned(),
             Self::StartOrUnlist { node } => format!("start pengined on {node}, or take it out of corosync's list"),
             Self::StartBeforeManaging { node } => format!("start the daemon on {node} before you end the maintenance"),
+            Self::ReachBeforeManaging { node } => format!(
+                "make sure that the daemon on {node} runs and can be reached. Then run 'pengine cluster adopt' again if that has \
+                 failed, or else end the maintenance"
+            ),
             Self::RepairOrUnmanage => {
                 "repair these resources, or unmanage them so that they keep running without the daemon".to_owned()
             }

@@ -217,7 +217,7 @@ pub enum Problem {
     WrongBracket { open: char, close: char },
     #[error("'{close}' closes nothing")]
     StrayBracket { close: char },
-    #[error("an attribute needs the element that it belongs to, such as type:nvpair attr:name")]
+    #[error("in an access rule, 'attr:' has to follow the element that has the attribute, as in 'type:nvpair attr:name'")]
     AttributeWithoutType,
     #[error("a comment can't have two dashes side by side or a dash at its end, because the configuration is saved as XML")]
     DashesInComment,

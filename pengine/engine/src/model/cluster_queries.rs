@@ -60,6 +60,15 @@ impl Cluster {
         self[node].is_remote_kind() && self.launcher_of(node).is_none()
     }
 
+    /// The remote nodes that are unclean only because no connection starts in maintenance mode. They may be running services.
+    pub(crate) fn unconnected_remotes(&self) -> impl Iterator<Item = NodeId> {
+        self.node_order.iter().copied().filter(|&id| {
+            let node = &self[id];
+            let is_untried = node.connection.is_some_and(|connection| !self[connection].failed);
+            self.options.maintenance_mode && self.is_remote(id) && node.unclean && !node.online && is_untried
+        })
+    }
+
     /// Whether a node is the one inside a bundle's container.
     #[must_use]
     pub fn is_bundle_node(&self, node: NodeId) -> bool {

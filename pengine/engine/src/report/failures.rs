@@ -107,16 +107,3 @@ fn failed_action_text(entry: ElementRef<'_>, key: &str, node: &str, zone: &TimeZ
     }
     text
 }
-
-/// Formats a time for a report that doesn't know the cluster's zone, like `2017-10-26 14:23:49 UTC`.
-pub(super) fn utc_text(seconds: i64) -> String {
-    TimeZone::default().format(seconds, "%F %T UTC")
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn dates_are_written_in_utc() {
-        assert_eq!(super::utc_text(1_509_027_829), "2017-10-26 14:23:49 UTC");
-    }
-}

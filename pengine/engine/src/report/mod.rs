@@ -43,6 +43,8 @@ pub(crate) use execution::*;
 #[doc(hidden)]
 pub use exit_text::operation_name;
 pub use exit_text::{execution_text, exit_text};
+#[doc(hidden)]
+pub use explain::assumed_fencing;
 pub use nodes::Health;
 
 pub use page::{Chunk, Page};

@@ -1,6 +1,8 @@
 //! Counts failures in the transient attributes of the node (SIM-80).
 
-use crate::cib::{ElementId, is_instance, parse_integer};
+use std::collections::BTreeSet;
+
+use crate::cib::{Cib, ElementId, ElementRef, is_instance, parse_integer};
 
 use super::StatusSection;
 
@@ -60,6 +62,17 @@ pub fn last_failure_entry(history: &str) -> String {
 pub const FAILED_FENCING: &str = "#failed-fencing";
 /// The transient attribute that a lost node has while `pengined` waits for its crashed daemon (NODE-50).
 pub const AWAITED_DAEMON: &str = "#awaited-daemon";
+
+/// The nodes that have a transient attribute, such as [`FAILED_FENCING`].
+#[must_use]
+pub fn nodes_with_attribute(cib: &Cib, attribute: &str) -> BTreeSet<String> {
+    let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+    let states = states.filter(|state| {
+        let mut pairs = state.children_named("transient_attributes").flat_map(ElementRef::descendants);
+        pairs.any(|pair| pair.attr("name") == Some(attribute))
+    });
+    states.filter_map(|state| state.attr("uname")).map(str::to_owned).collect()
+}
 
 /// Whether a transient attribute holds the fail count or the last failure of a resource or one of its instances.
 #[must_use]

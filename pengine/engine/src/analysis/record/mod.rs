@@ -16,8 +16,7 @@ pub use crate::actions::digest::WITHHELD;
 pub use crate::actions::digest::parameter_digest;
 pub use crate::cib::is_instance;
 #[doc(hidden)]
-#[doc(hidden)]
-pub use failure::{AWAITED_DAEMON, FAILED_FENCING};
+pub use failure::{AWAITED_DAEMON, FAILED_FENCING, nodes_with_attribute};
 pub use failure::{Failure, last_failure_entry, remembers_failures};
 pub use histories::{History, HistoryId};
 pub(crate) use last_entry::LAST_ENTRY;

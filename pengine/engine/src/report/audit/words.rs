@@ -73,10 +73,16 @@ impl Display for Caveat {
 impl Display for Cause {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoNodes => write!(f, "The configuration has no nodes. For an excerpt, name some with --nodes a,b."),
+            Self::NoNodes => write!(
+                f,
+                "The configuration has no nodes. If it is only a part of a cluster's configuration, name the nodes with --nodes a,b."
+            ),
             Self::NoNodeLeft => write!(f, "No node is online."),
             Self::NoFenceDevice => {
-                write!(f, "Fencing is enabled, but there is no fence device. For an excerpt, use --assume-fencing.")
+                write!(
+                    f,
+                    "Fencing is enabled, but there is no fence device. If this is only a part of the configuration, use --assume-fencing."
+                )
             }
             Self::NoQuorum { left, needed } => {
                 write!(

@@ -3,12 +3,9 @@
 use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
 
-use std::collections::BTreeSet;
-
 use crate::analysis::explain::{Bond, Chain, Dependency, Effect, Fact, MainCause, NodeEvent, Reach, Rule, Wait};
 use crate::cib::Score;
 use crate::model::Role;
-use crate::report::failures::utc_text;
 use crate::report::passage::{Item, Passage, PassageKind};
 
 use super::cause::cause_text;
@@ -57,7 +54,7 @@ impl Chain {
         }
         lines.extend(self.rules.iter().map(|rule| rule_text(rule, &self.fact)));
         if let Fact::Failure { failure, .. } = &self.fact {
-            lines.extend(failure.expires.map(|time| format!("the failure expires at {} (failure-timeout)", utc_text(time))));
+            lines.extend(failure.expiry_text().map(|time| format!("the failure expires at {time} (failure-timeout)")));
         }
         lines
     }
@@ -314,42 +311,6 @@ fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
         Bond::Parts { id } => format!("{resource} and {on} are parts of {id}"),
         Bond::Load => format!("{on} changes the load of the nodes"),
     }
-}
-
-/// Says that the plan isn't carried out yet, if the cluster waits for crashed daemons.
-pub(super) fn awaited_daemons_passage(nodes: &BTreeSet<String>) -> Option<Passage> {
-    let nodes = (!nodes.is_empty()).then(|| names_text(&Vec::from_iter(nodes)))?;
-    let text = format!(
-        "The cluster waits for the daemon of {nodes} to restart. What follows happens only if it doesn't return in time."
-    );
-    Some(Passage::new(PassageKind::Sentence, text))
-}
-
-/// Names the failed fencings that a resource doesn't wait for now, but would after a remedy.
-pub(super) fn unawaited_fencing_passage(waits: &[Wait], unfenced: &BTreeSet<String>) -> Option<Passage> {
-    let is_awaited = |name: &String| waits.iter().any(|wait| matches!(wait, Wait::Fencing { node, .. } if node == name));
-    let nodes: Vec<&String> = unfenced.iter().filter(|node| !is_awaited(node)).collect();
-    let nodes = (!nodes.is_empty()).then(|| names_text(&nodes))?;
-    let text = format!(
-        "The fencing of {nodes} has failed so far. The outcomes that are named here assume that it succeeds, because starts wait for it."
-    );
-    Some(Passage::new(PassageKind::Sentence, text))
-}
-
-/// Says which of the awaited fencings have failed so far. The plan takes each of them for a success.
-pub(super) fn failed_fencing_passages(waits: &[Wait], unfenced: &BTreeSet<String>) -> Vec<Passage> {
-    let passage = |wait: &Wait| match wait {
-        Wait::Fencing { node, .. } if unfenced.contains(node) => Some(Passage::new(
-            PassageKind::Sentence,
-            format!(
-                "The fencing of {node} has failed so far, and nothing that waits for it happens until it succeeds. 'pengine status' \
-                 shows the error, and what helps. The outcomes below assume that the fencing succeeds. The cluster \
-                 then plans again, so an action that can't be done in this plan may follow."
-            ),
-        )),
-        _ => None,
-    };
-    waits.iter().filter_map(passage).collect()
 }
 
 /// Says what a resource waits for. A node waits for nothing, so only its obstacles are said.

@@ -8,8 +8,9 @@ use crate::model::{PrintedKey, Role};
 use crate::report::passage::{Item, Passage, PassageKind, Topic, page_of};
 
 use super::advice::advice;
+use super::assumptions::{awaited_daemons_passage, failed_fencing_passages, unawaited_fencing_passage, unconnected_passage};
 use super::cause::cause_text;
-use super::chain::{awaited_daemons_passage, chain_passages, failed_fencing_passages, unawaited_fencing_passage, wait_passage};
+use super::chain::{chain_passages, wait_passage};
 use super::difference::action_text;
 use super::facts::{failure_clause, obstacle_text, promotion_text};
 use super::remedy::{general_advice, remedy_item};
@@ -75,8 +76,9 @@ impl Diagnosis {
                 .all(|chain| matches!(chain.fact, Fact::Failure { is_over: true, .. } | Fact::Unmonitored { .. }))
             || self.answer.as_ref().is_some_and(|answer| !answer.remedies.is_empty());
         let has_trouble = !self.explanation.runs() || self.explanation.failed || !self.waits.is_empty();
-        let caveat = unawaited_fencing_passage(&self.waits, &self.troubles.unfenced).filter(|_| has_remedy);
-        passages.extend(caveat.map(|passage| (Topic::Events, passage)));
+        let assumed =
+            [unawaited_fencing_passage(&self.waits, &self.troubles.unfenced), unconnected_passage(&self.troubles.unconnected)];
+        passages.extend(assumed.into_iter().flatten().map(|passage| (Topic::Events, passage)));
         passages.extend(Topic::Remedies.list(if has_trouble { "What helps" } else { "What would change that" }, remedies));
         let hints = self.hints.iter().map(Hint::to_text);
         passages.extend(Topic::Findings.list("What 'pengine check' says", hints));

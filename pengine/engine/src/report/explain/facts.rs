@@ -4,10 +4,9 @@ use super::words::{condition_text, contribution_text, precaution_text, source_te
 use crate::analysis::explain::{
     AttributeTest, DRBD_CONSTRAINT, FailureNote, LocationNote, NodeCondition, Obstacle, PromotionNote, SettingNote, SettingPlace,
 };
-use crate::cib::Score;
 use crate::cib::edit::MoveKind;
+use crate::cib::{Score, TimeZone};
 use crate::report::exit_text::{execution_text, exit_text, operation_name};
-use crate::report::failures::utc_text;
 
 /// What counts for an instance whose agent has set no promotion score.
 const NO_PROMOTION_SCORE: i64 = -1;
@@ -28,6 +27,17 @@ pub(super) fn setting_text(setting: Option<&SettingNote>) -> String {
     format!(" ({name}={value}{place})")
 }
 
+impl FailureNote {
+    /// A time as `status` shows it. Without a known zone, the text says that it is in UTC.
+    fn time_text(&self, seconds: i64) -> String {
+        self.zone.as_ref().map_or_else(|| TimeZone::default().format(seconds, "%F %T UTC"), |zone| zone.format(seconds, "%F %T"))
+    }
+
+    pub(super) fn expiry_text(&self) -> Option<String> {
+        self.expires.map(|time| self.time_text(time))
+    }
+}
+
 /// Says how an operation ended. Without its resource and node, it is "its" operation.
 pub(super) fn failure_clause(failure: &FailureNote, place: Option<(&str, &str)>) -> String {
     let operation = if failure.is_probe() { "probe" } else { operation_name(&failure.operation) };
@@ -44,7 +54,7 @@ pub(super) fn failure_clause(failure: &FailureNote, place: Option<(&str, &str)>)
         None => ("failed", Some(execution_text(failure.execution).to_lowercase())),
     };
     let reason = failure.reason.as_ref().map(|reason| format!("\"{reason}\""));
-    let details: Vec<String> = [failure.at.map(utc_text), result, reason].into_iter().flatten().collect();
+    let details: Vec<String> = [failure.at.map(|time| failure.time_text(time)), result, reason].into_iter().flatten().collect();
     format!("{what} {verb}{node} ({})", details.join(", "))
 }
 
@@ -82,7 +92,7 @@ fn failed_text(count: Score, threshold: Score, failure: Option<&FailureNote>) ->
         () if threshold.is_infinite() || count == Score::ZERO => String::new(),
         () => format!("; fail count {count}, and migration-threshold allows fewer than {threshold}"),
     };
-    let expiry = failure.and_then(|failure| failure.expires).map(|time| format!("; the failure expires at {}", utc_text(time)));
+    let expiry = failure.and_then(FailureNote::expiry_text).map(|time| format!("; the failure expires at {time}"));
     format!("{what}{limit}{}", expiry.unwrap_or_default())
 }
 

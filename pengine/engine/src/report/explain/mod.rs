@@ -2,6 +2,7 @@
 
 mod action;
 mod advice;
+mod assumptions;
 mod cause;
 mod chain;
 mod commands;
@@ -18,6 +19,7 @@ mod words;
 
 use super::{Chunk, Page};
 
+pub use assumptions::assumed_fencing;
 pub(super) use chain::chain_passages;
 pub(super) use resource::section;
 

@@ -4,7 +4,8 @@ use crate::analysis::explain::{NodeCondition, NodeDiagnosis, Wait};
 use crate::report::passage::{Passage, PassageKind, page_of};
 
 use super::advice::advice;
-use super::chain::{awaited_daemons_passage, chain_passages, failed_fencing_passages, wait_passage};
+use super::assumptions::{awaited_daemons_passage, failed_fencing_passages, unawaited_fencing_passage, unconnected_passage};
+use super::chain::{chain_passages, wait_passage};
 use super::resource::marked_part_text;
 use super::text_of;
 use super::words::condition_text;
@@ -23,6 +24,7 @@ impl NodeDiagnosis {
         let is_doubtful = self.troubles.unfenced.contains(&self.node)
             || self.waits.iter().any(|wait| matches!(wait, Wait::Fencing { obstacles: Some(_), .. }));
         let state = match self.condition {
+            NodeCondition::Unclean if self.troubles.unconnected.contains(&self.node) => "not connected, so its state is unknown",
             NodeCondition::Unclean if is_doubtful => "unclean, and has to be fenced",
             NodeCondition::Unclean if self.is_fenced && self.is_member => "still a member, and will be fenced",
             NodeCondition::Unclean if self.is_fenced => "unclean, and will be fenced",
@@ -37,6 +39,8 @@ impl NodeDiagnosis {
         passages.extend(chain_passages(&chains));
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, true)));
         passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced));
+        passages.extend(unawaited_fencing_passage(&self.waits, &self.troubles.unfenced));
+        passages.extend(unconnected_passage(&self.troubles.unconnected));
         passages.extend(Passage::list("What helps", advice(&self.chains, &self.waits, self.tool)));
         passages.extend(Passage::list("Its resources", self.parts.iter().map(|part| marked_part_text(part, &self.troubles))));
         passages

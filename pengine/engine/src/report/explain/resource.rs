@@ -91,10 +91,14 @@ impl Explanation {
         let is_held = waits.iter().any(|wait| matches!(wait, Wait::InTheWay { .. }));
         // What keeps it from stopping on a lost node no longer matters after the fencing.
         let is_lost = waits.iter().any(|wait| matches!(wait, Wait::Fencing { node, .. } if self.active_on.contains(node)));
+        let is_unknown = doubts.get(&self.resource) == Some(&Doubt::NotProbed);
         let next = match self.kind {
             ResourceKind::Primitive if is_held => ", and stays there for now".to_owned(),
             ResourceKind::Primitive if is_lost && self.assigned_to.is_some() && !self.can_start() => {
                 ", and the cluster decides about its start after the fencing".to_owned()
+            }
+            ResourceKind::Primitive if is_unknown && self.assigned_to.is_none() => {
+                ", and the cluster doesn't start it".to_owned()
             }
             ResourceKind::Primitive => format!(", and {}", self.future()),
             _ if is_held => String::new(),

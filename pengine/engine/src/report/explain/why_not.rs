@@ -1,11 +1,13 @@
 //! The answer to "why not?": whether some expectations hold, what stands in their way, and what would make them hold.
 
+use super::assumptions::assumed_fencing_passage;
 use super::chain::{chain_passages, wait_passage};
 use super::commands::commands;
 use super::remedy::{condition_text, measure_text};
 use super::text_of;
 use super::words::names_text;
 use crate::analysis::explain::{Chain, Condition, FORMAT, Hint, Measure, Tool, Wait};
+use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
 use crate::analysis::search::{self, Danger, Effort, Events, Expectations, SideEffect};
 use crate::analysis::simulate::SimulateError;
 use crate::cib::Cib;
@@ -30,6 +32,9 @@ pub struct WhyNot {
     pub obstacles: Vec<Chain>,
     /// The nodes that have to be fenced, and why no device can do that.
     pub waits: Vec<Wait>,
+    /// The nodes whose fencing has failed so far. The answer assumes that it succeeds.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub assumes_fenced: Vec<String>,
     /// What `check` finds about the resource that doesn't do what is expected.
     pub hints: Vec<Hint>,
     /// The smallest harmless changes that make all expectations hold, the best first. Each was tried.
@@ -93,7 +98,19 @@ impl WhyNot {
         });
         let (solutions, dangerous) = solutions.partition(|solution| solution.danger.is_none());
         let expectations = texts.iter().enumerate().map(judged).collect();
-        Ok(Self { format: FORMAT, holds: misses.is_empty(), expectations, obstacles, waits, hints, solutions, dangerous, effort })
+        let assumes_fenced = nodes_with_attribute(cib, FAILED_FENCING).into_iter().collect();
+        Ok(Self {
+            format: FORMAT,
+            holds: misses.is_empty(),
+            expectations,
+            obstacles,
+            waits,
+            assumes_fenced,
+            hints,
+            solutions,
+            dangerous,
+            effort,
+        })
     }
 
     /// The answer as readable text.
@@ -124,6 +141,7 @@ impl WhyNot {
         obstacles.first_mut().into_iter().for_each(|first| first.kind = PassageKind::Sentence);
         passages.extend(obstacles);
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, true)));
+        passages.extend(assumed_fencing_passage(&self.assumes_fenced));
         passages.extend(self.solution_passages());
         let hints = self.hints.iter().map(Hint::to_text);
         passages.extend(Passage::list("What 'pengine check' says", hints));

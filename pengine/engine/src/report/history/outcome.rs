@@ -45,7 +45,10 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
     /// The change with its outcome. A resource that was stopped and then not started gives two changes.
     pub(super) fn follow(&self, change: &PlannedChange) -> Vec<(PlannedChange, Outcome)> {
         let planned = match &change.action {
-            PlannedAction::Node(planned) if planned.action == NodeVerb::Fence && self.is_confirmed_off(&planned.node) => {
+            PlannedAction::Node(planned)
+                if planned.action == NodeVerb::Fence
+                    && (self.is_confirmed_off(&planned.node) || self.keeps_failing(&planned.node)) =>
+            {
                 return vec![(change.clone(), Outcome::Failed)];
             }
             PlannedAction::Node(planned) if planned.action == NodeVerb::Fence && self.is_taken_over(&planned.node) => {
@@ -84,6 +87,12 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
     fn is_confirmed_off(&self, node: &str) -> bool {
         let end = self.later.clone().find(|moment| !moment.plans_for_node(node, NodeVerb::Fence));
         end.is_some_and(|end| end.confirmed_off.as_deref() == Some(node))
+    }
+
+    /// Whether all later inputs still plan the fencing of a node, and the last one says that it has failed.
+    fn keeps_failing(&self, node: &str) -> bool {
+        self.later.clone().all(|moment| moment.plans_for_node(node, NodeVerb::Fence))
+            && self.later.clone().last().unwrap_or(self.now).unfenced.contains(node)
     }
 
     /// Whether a service of a node was started elsewhere by a plan that fences the node first.

@@ -370,6 +370,9 @@ pub struct FailureNote {
     pub is_fatal: bool,
     /// When the cluster forgets it, in seconds since the epoch.
     pub expires: Option<i64>,
+    /// The cluster's time zone, if the input says it.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) zone: Option<crate::cib::TimeZone>,
 }
 
 impl FailureNote {

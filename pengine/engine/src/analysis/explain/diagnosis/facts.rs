@@ -33,6 +33,7 @@ impl ExplainContext<'_, '_> {
             timeout_ms: self.failed_settings(failed).filter(|_| execution == TIMED_OUT).map(|settings| settings.timeout_ms),
             reason: entry.attr("exit-reason").filter(|text| !text.is_empty()).map(str::to_owned),
             expires: at.filter(|_| timeout > 0).map(|at| at.saturating_add(timeout)),
+            zone: run.cib.time_zone(),
             execution,
             operation,
             at,

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::record::{AWAITED_DAEMON, FAILED_FENCING};
-use crate::cib::ElementRef;
+use crate::analysis::record::{AWAITED_DAEMON, FAILED_FENCING, nodes_with_attribute};
 use crate::model::ResourceId;
 
 use super::super::context::ExplainContext;
@@ -20,6 +19,9 @@ pub(crate) struct Troubles {
     /// The nodes whose crashed daemons the cluster waits for.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub awaited: BTreeSet<String>,
+    /// The remote nodes that the cluster doesn't connect to before its maintenance ends.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub unconnected: BTreeSet<String>,
 }
 
 impl ExplainContext<'_, '_> {
@@ -27,19 +29,12 @@ impl ExplainContext<'_, '_> {
         let names = |is_meant: &dyn Fn(ResourceId) -> bool| {
             leaves.iter().copied().filter(|&leaf| is_meant(leaf)).map(|leaf| self.resource_name(leaf)).collect()
         };
-        let nodes_with = |attribute: &str| {
-            let states = self.run.cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-            let states = states.filter(|state| {
-                let mut pairs = state.children_named("transient_attributes").flat_map(ElementRef::descendants);
-                pairs.any(|pair| pair.attr("name") == Some(attribute))
-            });
-            states.filter_map(|state| state.attr("uname")).map(str::to_owned).collect()
-        };
         Troubles {
             failed: names(&|leaf| self.run[leaf].failed),
             blocked: names(&|leaf| self.run[leaf].blocked),
-            unfenced: nodes_with(FAILED_FENCING),
-            awaited: nodes_with(AWAITED_DAEMON),
+            unfenced: nodes_with_attribute(self.run.cib, FAILED_FENCING),
+            awaited: nodes_with_attribute(self.run.cib, AWAITED_DAEMON),
+            unconnected: self.run.cluster.unconnected_remotes().map(|node| self.node_name(node)).collect(),
         }
     }
 }

@@ -1,0 +1,69 @@
+//! Says what an explanation takes for granted, although the cluster can't count on it.
+
+use std::collections::BTreeSet;
+
+use super::words::names_text;
+use crate::analysis::explain::Wait;
+use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
+use crate::cib::Cib;
+use crate::report::passage::{Passage, PassageKind};
+
+/// Says that the plan isn't carried out yet, if the cluster waits for crashed daemons.
+pub(super) fn awaited_daemons_passage(nodes: &BTreeSet<String>) -> Option<Passage> {
+    let nodes = (!nodes.is_empty()).then(|| names_text(&Vec::from_iter(nodes)))?;
+    let text = format!(
+        "The cluster waits for the daemon of {nodes} to restart. What follows happens only if it doesn't return in time."
+    );
+    Some(Passage::new(PassageKind::Sentence, text))
+}
+
+/// Says that a plan takes these fencings for a success, although they have failed so far.
+pub(super) fn assumed_fencing_passage<'n>(nodes: impl IntoIterator<Item = &'n String>) -> Option<Passage> {
+    let nodes = Vec::from_iter(nodes);
+    let nodes = (!nodes.is_empty()).then(|| names_text(&nodes))?;
+    let text = format!(
+        "The fencing of {nodes} has failed so far. The outcomes that are named here assume that it succeeds, and the cluster may \
+         hold back starts and moves until then."
+    );
+    Some(Passage::new(PassageKind::Sentence, text))
+}
+
+/// The sentences that have to go with any plan for a CIB whose fencing has failed so far.
+#[must_use]
+pub fn assumed_fencing(cib: &Cib) -> Option<String> {
+    assumed_fencing_passage(&nodes_with_attribute(cib, FAILED_FENCING)).map(|passage| passage.text)
+}
+
+/// Names the failed fencings that a resource doesn't wait for by an ordering.
+pub(super) fn unawaited_fencing_passage(waits: &[Wait], unfenced: &BTreeSet<String>) -> Option<Passage> {
+    let is_awaited = |name: &String| waits.iter().any(|wait| matches!(wait, Wait::Fencing { node, .. } if node == name));
+    assumed_fencing_passage(unfenced.iter().filter(|node| !is_awaited(node)))
+}
+
+/// Warns that the end of the maintenance may get remote nodes fenced.
+pub(super) fn unconnected_passage(nodes: &BTreeSet<String>) -> Option<Passage> {
+    (!nodes.is_empty()).then(|| {
+        let text = format!(
+            "The cluster is not connected to {}, where resources may be running. When the maintenance ends, it connects, and fences \
+             a node that it can't reach. If 'pengine cluster adopt' has failed, run it again instead of ending the maintenance.",
+            names_text(&Vec::from_iter(nodes))
+        );
+        Passage::new(PassageKind::Sentence, text)
+    })
+}
+
+/// Says which of the awaited fencings have failed so far. The plan takes each of them for a success.
+pub(super) fn failed_fencing_passages(waits: &[Wait], unfenced: &BTreeSet<String>) -> Vec<Passage> {
+    let passage = |wait: &Wait| match wait {
+        Wait::Fencing { node, .. } if unfenced.contains(node) => Some(Passage::new(
+            PassageKind::Sentence,
+            format!(
+                "The fencing of {node} has failed so far, and nothing that waits for it happens until it succeeds. 'pengine status' \
+                 shows the error, and what helps. The outcomes below assume that the fencing succeeds. The cluster \
+                 then plans again, so an action that can't be done in this plan may follow."
+            ),
+        )),
+        _ => None,
+    };
+    waits.iter().filter_map(passage).collect()
+}
