@@ -25,7 +25,6 @@ fn answer(name: &str, words: &[&str]) -> Value {
     answer
 }
 
-#[track_caller]
 #[test]
 fn answers_follow_the_schema() {
     let questions = [

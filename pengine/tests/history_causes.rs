@@ -184,7 +184,7 @@ fn a_ban_or_an_attribute_from_the_time_of_maintenance_is_named_with_its_input() 
         let told = lines(&inputs).concat();
         assert!(
             told.starts_with(&format!("5 {MOVE}"))
-                && told.split("; ").any(|reason| reason.contains("in input 3, while blocked, unmanaged or in maintenance, ")
+                && told.split("; ").any(|reason| reason.contains("earlier, in input 3, when the cluster could not act on it, ")
                     && reason.contains(cause)),
             "{told}"
         );
@@ -201,7 +201,10 @@ fn a_standby_during_the_maintenance_of_its_node_is_named() {
     let inputs =
         [&Input::healthy(), &with(&["maintenance"], 21), &with(&["maintenance", "standby"], 22), &with(&["standby"], 23)];
     let told = lines(&inputs).pop().unwrap();
-    assert!(told.contains("in input 2, while blocked, unmanaged or in maintenance, ") && told.contains("standby=on"), "{told}");
+    assert!(
+        told.contains("earlier, in input 2, when the cluster could not act on it, ") && told.contains("standby=on"),
+        "{told}"
+    );
 }
 
 #[test]
@@ -242,4 +245,15 @@ fn the_rest_of_a_move_gets_no_line_of_its_own() {
     let stopped = ["vip", "shop"].into_iter().fold(banned.clone(), stop);
     let told = lines(&[&Input::healthy(), &banned, &stopped]);
     assert!(told.len() == 1 && told[0].starts_with(&format!("1 {MOVE}")), "{told:?}");
+}
+
+#[test]
+fn a_password_inside_a_value_is_hidden() {
+    let pair = "<instance_attributes id='link'><nvpair id='link-url' name='url' value='db://app:hunter2@oak/shop'/></instance_attributes>";
+    let resource = format!("<primitive id='feed' class='ocf' provider='site' type='Feed'>{pair}</primitive></resources>");
+    let folder = tempfile::tempdir().unwrap();
+    Input::healthy().save(folder.path().join("pe-input-0.xml"));
+    Input::healthy().with("</resources>", &resource).epoch(99).at_minute(9).save(folder.path().join("pe-input-1.xml"));
+    let told = history(folder.path(), &["--output-as=json"]);
+    assert!(told.contains("db://app:******@oak/shop") && !told.contains("hunter2"), "{told}");
 }

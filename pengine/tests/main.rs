@@ -5,6 +5,7 @@
 extern crate pengine_testing;
 
 mod agent;
+mod assumptions;
 mod audit;
 mod check;
 mod cli;

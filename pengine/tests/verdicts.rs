@@ -132,3 +132,18 @@ fn a_disabled_fence_device_is_a_problem_unless_another_one_serves() {
     expect(&cluster, &format!("{} --wait", remedy.splitn(4, ' ').last().unwrap()), 0, "");
     assert_eq!(problems(&cluster, "text"), [""; 0]);
 }
+
+#[test]
+fn withdrawing_a_failed_fencing_is_not_blamed_for_an_older_block() {
+    let cluster = Cluster::of(&format!(
+        "node a\nnode b\nprimitive power stonith:fence_dummy pcmk_host_list=b\nlocation home web 100: a
+         primitive web ocf:heartbeat:Dummy params practice-fails=stop op stop on-fail=block\n{}\n",
+        WEB.replace("web", "mail")
+    ));
+    expect(&cluster, "node online a --wait", 0, "");
+    expect(&cluster, "resource stop web --wait", 1, "stop of web");
+    expect(&cluster, "node fence a", 1, "");
+    assert!(problems(&cluster, "remedy").iter().all(|remedy| !remedy.contains("cleanup")));
+    expect(&cluster, "resource stop mail", 0, "may not start again");
+    expect(&cluster, "node attribute delete a terminate --lifetime=reboot --wait", 0, "");
+}

@@ -125,7 +125,7 @@ fn problems_of_resources(cib: &Cib, settings: &Settings) -> Vec<String> {
     let mut problems = verdict.problems().filter(|issue| matches!(issue.what, IssueKind::Unmet(_) | IssueKind::Duplicate(_)));
     let mut lines: Vec<String> = problems.by_ref().take(SHOWN).map(ToString::to_string).collect();
     lines.extend(Some(problems.count()).filter(|&more| more > 0).map(|more| format!("And {more} more")));
-    lines.extend(assumption);
+    lines.extend(assumption.map(|text| text.trim_end_matches('.').to_owned()));
     lines
 }
 

@@ -10,7 +10,7 @@ use pengine_host::files::ReadError;
 use pengine_host::pacemaker::{DAEMON_INPUTS, FoundInput, Report, SAVED_INPUTS, newest_inputs};
 
 use super::super::input::Source;
-use super::super::live::other_inputs::{OtherInputs, other_inputs};
+use super::super::live::other_inputs::{OtherInputs, other_inputs, present_cib};
 use super::super::output::print_message;
 use super::super::socket::{SocketArg, user_state_folder};
 use super::super::{CommandError, real_now, status};
@@ -37,6 +37,19 @@ pub(super) fn find(
     let fatal = if report.inputs.is_empty() { Some(problems.pop().unwrap_or_else(|| has_no_inputs(path))) } else { None };
     problems.iter().for_each(|problem| print_message(&problem.message));
     fatal.map_or_else(|| Ok(near(report.inputs, since, until)), Err)
+}
+
+/// The CIB of this machine's daemon, unless a path names other inputs. The daemon saves no input when it has nothing to do, so only
+/// this shows how its last transition ended.
+pub(super) fn present(path: Option<&Path>, socket: &SocketArg) -> Option<Cib> {
+    let found = if path.is_some() { Ok(None) } else { present_cib(socket) };
+    found.unwrap_or_else(|error| {
+        print_message(&format!(
+            "the outcome of the last transition is unknown, because the daemon can't be queried: {}",
+            error.message
+        ));
+        None
+    })
 }
 
 fn has_no_inputs(path: &Path) -> CommandError {

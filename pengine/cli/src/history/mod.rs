@@ -94,8 +94,9 @@ pub(super) fn run(args: &HistoryArgs, socket: &SocketArg) -> Result<u8, CommandE
     }
     let since = args.since.as_deref().map(time::parse).transpose()?;
     let until = args.until.as_deref().map(time::parse).transpose()?;
-    let found = inputs::find(args.common.dir.as_deref().or(args.report.as_deref()), socket, since, until)?;
-    let sequence = Sequence::read(&found, args.common.jobs)?;
+    let path = args.common.dir.as_deref().or(args.report.as_deref());
+    let found = inputs::find(path, socket, since, until)?;
+    let sequence = Sequence::read(&found, inputs::present(path, socket), args.common.jobs)?;
     let is_wanted = |time| since.is_none_or(|since| time >= since) && until.is_none_or(|until| time <= until);
     let wanted: Vec<_> = sequence.inputs.iter().enumerate().filter(|(_, input)| is_wanted(input.time)).collect();
     if args.compare {

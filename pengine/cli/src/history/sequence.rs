@@ -6,10 +6,11 @@ use std::path::Path;
 use std::sync::OnceLock;
 
 use pengine::history::{Moment, Timeline};
+use pengine::{Cib, Settings};
 use pengine_host::pacemaker::FoundInput;
 
 use super::super::output::print_message;
-use super::super::{CommandError, parallel, status};
+use super::super::{CommandError, parallel, real_now, status};
 use super::inputs::{self, Unusable};
 
 /// By how many seconds the clocks of two nodes may differ, at most.
@@ -18,7 +19,7 @@ const CLOCK_DIFFERENCE: u64 = 3600;
 /// The inputs of a cluster, each once, the oldest first.
 pub(super) struct Sequence<'i> {
     pub inputs: Vec<Named<'i>>,
-    /// It has the same positions as `inputs`.
+    /// It has the same positions as `inputs`, and may end with the present.
     pub timeline: Timeline,
     /// The inputs that can't be used, each with the reason.
     pub unusable: Vec<(&'i FoundInput, CommandError)>,
@@ -42,8 +43,8 @@ struct Recorded<'i> {
 }
 
 impl<'i> Sequence<'i> {
-    /// Reads all inputs and plans for them.
-    pub(super) fn read(found: &'i [FoundInput], jobs: Option<u16>) -> Result<Self, CommandError> {
+    /// Reads all inputs and plans for them. `present` is the CIB of the running cluster, if they are its inputs.
+    pub(super) fn read(found: &'i [FoundInput], present: Option<Cib>, jobs: Option<u16>) -> Result<Self, CommandError> {
         let refusal = OnceLock::new();
         let positions: Vec<&FoundInput> = found.iter().collect();
         let results = parallel::map(&positions, jobs, "inputs", |&input| {
@@ -77,7 +78,11 @@ impl<'i> Sequence<'i> {
             inputs.push(Named { name: name.clone(), time: moment.time, found, node });
             moments.push((name, moment));
         }
-        Ok(Self { inputs, timeline: Timeline::of(moments), unusable })
+        let timeline = match present {
+            Some(cib) => Timeline::until_now(moments, cib, &Settings { now: real_now(), ..Settings::default() }),
+            None => Timeline::of(moments),
+        };
+        Ok(Self { inputs, timeline, unusable })
     }
 
     /// The text of the input at a position.

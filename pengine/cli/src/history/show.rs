@@ -36,7 +36,7 @@ pub(super) fn run(args: &ShowArgs, socket: &SocketArg) -> Result<u8, CommandErro
     let found = inputs::find(args.common.dir.as_deref(), socket, None, None)?;
     let saved = found.iter().find(|input| is_named(input, &args.input)).and_then(inputs::file_time);
     let found = inputs::near(found, saved, saved);
-    let sequence = Sequence::read(&found, args.common.jobs)?;
+    let sequence = Sequence::read(&found, inputs::present(args.common.dir.as_deref(), socket), args.common.jobs)?;
     let (at, wanted) = position(&sequence, &args.input)?;
     let decision = sequence.timeline.decision(at, |at| sequence.text(at)).ok_or_else(|| unknown(&args.input))?;
     let inputs::Content { cib, settings, .. } = inputs::read(wanted).map_err(|unusable| unusable.error)?;

@@ -1,4 +1,4 @@
-//! Asks the daemon for the inputs that the other nodes have saved.
+//! Asks the daemon for what this node has not saved: the inputs of the other nodes, and the present state.
 
 use std::path::PathBuf;
 use std::time::{Duration, UNIX_EPOCH};
@@ -24,6 +24,14 @@ pub(crate) struct OtherInputs {
     pub(crate) missing: Vec<String>,
     /// The nodes that have sent only their newest.
     pub(crate) shortened: Vec<String>,
+}
+
+/// The CIB with its state. None if no daemon runs here.
+pub(crate) fn present_cib(socket: &SocketArg) -> Result<Option<Cib>, CommandError> {
+    match daemon_at(socket).cib_text(None) {
+        Err(error) if error.status == exit_status::DISCONNECTED => Ok(None),
+        text => Cib::parse(text?.0).map(Some).map_err(|error| CommandError::new(status::UNREADABLE, error)),
+    }
 }
 
 /// The inputs near a span of time. None if no daemon runs here.

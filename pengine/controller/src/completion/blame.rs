@@ -9,7 +9,7 @@ use pengine::wanted::{ConfigurationView, Hindrance, Shortfall, Wanted};
 use pengine_control::{Change, ClusterStatus, NodeChange, ProblemKind, ResourceChange, StepKind};
 
 use super::Expectation;
-use crate::verdict::{Issue, IssueKind, Level};
+use crate::verdict::{Issue, IssueKind, Level, TERMINATE};
 
 /// What an issue means for a change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -85,7 +85,7 @@ impl<'a> Blame<'a> {
             // A ban or a standby has reached its goal even if it leaves a resource no node.
             ProblemKind::StoppedResource if is_caused && edits(self.expectation) => Some(Weight::Miss),
             ProblemKind::StoppedResource => warning(is_caused || self.cleaned.contains_key(subject)),
-            ProblemKind::BlockedResource if self.only_unmanages() || self.is_held_follower(issue) => warning(is_caused),
+            ProblemKind::BlockedResource if self.asks_for_no_action() || self.is_held_follower(issue) => warning(is_caused),
             ProblemKind::BlockedResource if self.asked.contains(subject) => Some(Weight::Miss),
             _ if self.outlasts_cleanup(issue) => Some(Weight::Miss),
             // Failed operations are judged by themselves. A failed monitor is none of the change, but its recovery is downtime.
@@ -97,14 +97,13 @@ impl<'a> Blame<'a> {
         }
     }
 
-    /// Such a change asks for no action, so none can be left undone.
-    fn only_unmanages(&self) -> bool {
-        self.expectation.changes.iter().all(|change| {
-            matches!(
-                change,
-                Change::Resource { change: ResourceChange::Unmanage, .. }
-                    | Change::Node { change: NodeChange::Maintenance { on: true }, .. }
-            )
+    /// Unmanaging, and withdrawing a request for fencing, ask for no action. So none can be left undone.
+    fn asks_for_no_action(&self) -> bool {
+        self.expectation.changes.iter().all(|change| match change {
+            Change::Node { change: NodeChange::Attribute { name, value: None, .. }, .. } => name == TERMINATE,
+            Change::Resource { change: ResourceChange::Unmanage, .. }
+            | Change::Node { change: NodeChange::Maintenance { on: true }, .. } => true,
+            _ => false,
         })
     }
 

@@ -12,7 +12,6 @@ use super::change::ActiveResources;
 use super::configurator::ConfiguratorInput;
 use super::executor::ExecutorInput;
 use super::fencing::FencerInput;
-use super::fencing::TERMINATE;
 use super::journal::Journal;
 use super::members::Members;
 use super::open_commands::{OpenCommands, Purpose};
@@ -23,6 +22,7 @@ use super::{
     Address, Answer, CoreOutput, Document, Now, ResumeState, Settings, SharedChange, SharedState, StateChange, Takeover, Work,
     configured_nodes,
 };
+use crate::verdict::TERMINATE;
 
 /// What all parts of the core share.
 #[derive(Debug, Clone, Serialize, Deserialize)]

@@ -5,6 +5,9 @@ use pengine::fencing::WatchdogObstacle;
 use pengine::wanted::{Hindrance, Restraint, Shortfall};
 use serde::{Deserialize, Serialize};
 
+/// The transient attribute by which people request the fencing of a node.
+pub const TERMINATE: &str = "terminate";
+
 /// What ends an issue, or shows more about it. It prints as a command where there is one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Remedy {

@@ -9,7 +9,7 @@ use pengine::{Objection, pengine_command};
 use pengine_control::{FailedFencing, Failure};
 
 use super::failures::reason_of;
-use super::{Absence, Aftermath, Issue, IssueKind, Remedy};
+use super::{Absence, Aftermath, Issue, IssueKind, Remedy, TERMINATE};
 
 impl Issue {
     /// Why it is so. The text is empty if that is not known.
@@ -281,7 +281,7 @@ impl fmt::Display for Remedy {
             }
             Self::ConfirmOff { node } => pengine_command(&["node", "confirm-off", node]),
             Self::WithdrawFencing { node } => {
-                pengine_command(&["node", "attribute", "delete", node, "terminate", "--lifetime=reboot"])
+                pengine_command(&["node", "attribute", "delete", node, TERMINATE, "--lifetime=reboot"])
             }
             Self::DeleteNode { node } => pengine_command(&["configure", "delete", node]),
             Self::Explain { resource } => pengine_command(&["explain", resource]),

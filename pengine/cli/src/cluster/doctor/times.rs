@@ -170,6 +170,14 @@ mod tests {
     }
 
     #[test]
+    fn two_node_must_be_in_effect() {
+        let nodes = "<nodes><node id='1' uname='a'/><node id='2' uname='b'/></nodes>";
+        let cib = Cib::parse(format!("<cib validate-with='pacemaker-4.0'><configuration>{nodes}</configuration></cib>")).unwrap();
+        let is_found = |setup: &str| of_two_node(&Setup::parse(&format!("two-node-file=1\n{setup}")), &cib).is_some();
+        assert!(is_found("two-node=0") && !is_found("two-node=1") && !is_found("two-node=0\nquorum-device=net"));
+    }
+
+    #[test]
     fn the_consensus_must_fit_the_number_of_nodes() {
         let judged = |nodes: usize, consensus_ms: u64| {
             let nodes: String = (1..=nodes).map(|id| format!("<node id='{id}' uname='n{id}'/>")).collect();

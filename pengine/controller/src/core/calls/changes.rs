@@ -17,13 +17,14 @@ use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::executor::ExecutorInput;
 use crate::core::executor::demotions::prepare_restart;
+use crate::core::fencing::FencerInput;
 use crate::core::fencing::permission::{may_be_fenced, may_confirm_off};
-use crate::core::fencing::{FencerInput, TERMINATE};
 use crate::core::journal::{record_request, record_state_before};
 use crate::core::members::restarts::end_waits;
 use crate::core::storable::transient_value;
 use crate::core::tickets::{takes_ticket_away, ticket_change};
 use crate::core::{Call, Caller, ClusterOption, Core, StateChange};
+use crate::verdict::TERMINATE;
 
 pub(super) fn change(core: &mut Core, call: &Call, change: &Change) -> Result<Next, Refusal> {
     core.send(ExecutorInput::ForgetRepetitions);

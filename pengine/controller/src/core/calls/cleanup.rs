@@ -14,12 +14,13 @@ use crate::core::change::Forget;
 use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::executor::ExecutorInput;
+use crate::core::fencing::FencerInput;
 use crate::core::fencing::failures::failed_fencing;
 use crate::core::fencing::permission::is_lost;
-use crate::core::fencing::{FencerInput, TERMINATE};
 use crate::core::journal::{record_request, record_state_before};
 use crate::core::recording::ORIGIN;
 use crate::core::{Answer, Caller, Document, Operation, StateChange};
+use crate::verdict::TERMINATE;
 
 /// The exit status of an agent whose instance is promoted.
 const RUNNING_PROMOTED: i32 = 8;

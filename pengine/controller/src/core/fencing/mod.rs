@@ -57,8 +57,6 @@ const UNFENCE: &str = "on";
 const UNFENCED: &str = "#node-unfenced";
 /// The name of the scheduler in the history.
 const SCHEDULER: &str = "pengined";
-/// The node attribute that asks the scheduler for fencing.
-pub(super) const TERMINATE: &str = "terminate";
 
 /// The part of the core that fences. It has what only this coordinator knows about that.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]

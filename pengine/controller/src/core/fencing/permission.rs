@@ -9,7 +9,9 @@ use crate::core::context::Context;
 pub(in crate::core) fn may_be_fenced(context: &Context, node: &str) -> Result<(), Refusal> {
     match is_online_or_unclean(context, node) {
         (false, false) => {
-            let reason = format!("{node} is off, or has shut down gracefully, so there is nothing to fence");
+            let reason = format!(
+                "the cluster already treats {node} as off, for example after fencing or a graceful shutdown, so there is nothing to fence"
+            );
             Err(Refusal::Invalid { reason })
         }
         _ => Ok(()),

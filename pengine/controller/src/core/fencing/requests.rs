@@ -5,12 +5,13 @@ use pengine_control::{FenceAction, Happening, Refusal};
 
 use super::procedure::{Activity, Options};
 use super::record::{self, FencingRecord};
-use super::{Fencer, TERMINATE, UNFENCE, Waiter, share_fencing};
+use super::{Fencer, UNFENCE, Waiter, share_fencing};
 use crate::core::change::Editor;
 use crate::core::context::Context;
 use crate::core::members::restarts::end_waits;
 use crate::core::shared::{FencingChange, SharedChange};
 use crate::core::{Address, Answer, Caller, FenceRequest, StateChange};
+use crate::verdict::TERMINATE;
 
 impl Fencer {
     /// Fences a node at once. The answer follows when that has ended.

@@ -10,9 +10,9 @@ use pengine_control::Happening;
 use super::kept_state::kept_state;
 use crate::core::attributes::{newest_attribute, set_transient_attribute, update_attribute};
 use crate::core::context::Context;
-use crate::core::fencing::TERMINATE;
 use crate::core::shared::{DaemonRestart, Deadline, KeptState, RestartStage, SharedChange};
 use crate::core::status_change::{node_state, node_states};
+use crate::verdict::TERMINATE;
 
 /// How long to wait, unless `daemon-restart-timeout` is set.
 const WAIT_MS: u32 = 10_000;

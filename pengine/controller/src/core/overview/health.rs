@@ -8,14 +8,13 @@ use pengine_control::{FailedFencing, ProblemKind, TransitionState};
 
 use super::Overview;
 use crate::core::attributes::newest_attribute;
-use crate::core::fencing::TERMINATE;
 use crate::core::fencing::self_reset::useless_watchdogs;
 use crate::core::known_nodes::configured_nodes;
 use crate::core::members::changes::is_pending;
 use crate::core::members::restarts::awaited_daemons;
 use crate::core::status_change::node_states;
 use crate::core::{Caller, ClusterOption, acls_are_enabled, unsupported};
-use crate::verdict::{Absence, Issue, IssueKind, Level, Remedy, Verdict};
+use crate::verdict::{Absence, Issue, IssueKind, Level, Remedy, TERMINATE, Verdict};
 
 /// How the name of a private node attribute begins that says why an alert has failed there. The alert's id follows.
 pub const FAILED_ALERT: &str = "failed-alert-";
@@ -111,6 +110,16 @@ impl Overview<'_> {
             issue.remedy.take_if(|_| *is_being_fenced);
             known.iter().all(|known| known.subject() != node)
         });
+        for remedy in known.iter().filter_map(|issue| issue.remedy.as_ref()) {
+            let Remedy::WithdrawFencing { node } = remedy else { continue };
+            // No cleanup reaches a node while its fencing is requested.
+            verdict.retain(|issue| {
+                if matches!(&issue.what, IssueKind::Failed { failure, .. } if failure.node == *node) {
+                    issue.remedy = None;
+                }
+                true
+            });
+        }
         verdict.extend(known);
         if !self.context.members.online().quorum && !self.context.acts_as_with_quorum() {
             // The missing nodes may be the majority, which runs the resources.

@@ -133,7 +133,8 @@ impl WhyNot {
     pub fn passages(&self) -> Vec<Passage> {
         let verdict = |Judged { text, instead }: &Judged| match instead {
             Some(instead) => format!("'{text}' doesn't hold: {instead}."),
-            None => format!("'{text}' holds."),
+            None if self.assumes_fenced.is_empty() => format!("'{text}' holds."),
+            None => format!("'{text}' holds if the fencing of {} succeeds.", names_text(&self.assumes_fenced)),
         };
         let mut passages: Vec<Passage> =
             self.expectations.iter().map(|judged| Passage::new(PassageKind::Sequel, verdict(judged))).collect();

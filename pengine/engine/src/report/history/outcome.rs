@@ -89,10 +89,10 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
         end.is_some_and(|end| end.confirmed_off.as_deref() == Some(node))
     }
 
-    /// Whether all later inputs still plan the fencing of a node, and the last one says that it has failed.
+    /// Whether the fencing of a node has been planned ever since, and its last attempt has failed.
     fn keeps_failing(&self, node: &str) -> bool {
         self.later.clone().all(|moment| moment.plans_for_node(node, NodeVerb::Fence))
-            && self.later.clone().last().unwrap_or(self.now).unfenced.contains(node)
+            && self.later.clone().last().is_some_and(|present| present.unfenced.contains(node))
     }
 
     /// Whether a service of a node was started elsewhere by a plan that fences the node first.

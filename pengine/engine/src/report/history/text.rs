@@ -82,9 +82,9 @@ impl Reason {
                     Bearing::Recent => text,
                     Bearing::Aside => format!("meanwhile, {text}"),
                     Bearing::Delayed { input: Some(input) } => {
-                        format!("in input {input}, while blocked, unmanaged or in maintenance, {text}")
+                        format!("earlier, in input {input}, when the cluster could not act on it, {text}")
                     }
-                    Bearing::Delayed { input: None } => format!("while blocked, unmanaged or in maintenance, {text}"),
+                    Bearing::Delayed { input: None } => format!("earlier, when the cluster could not act on it, {text}"),
                 }
             }
             Self::Facts(chains) => summary(chains, true),
@@ -220,7 +220,7 @@ fn verb_text(verb: Verb) -> &'static str {
 }
 
 fn place_text(planned: &ResourceAction) -> String {
-    let blocked = if planned.blocked { ", which is blocked" } else { "" };
+    let blocked = if planned.blocked { " (this action is blocked)" } else { "" };
     match (&planned.origin, &planned.destination) {
         (Some(from), Some(to)) if from != to => format!(" from {from} to {to}{blocked}"),
         (Some(node), _) | (None, Some(node)) => format!(" on {node}{blocked}"),

@@ -10,7 +10,11 @@ use super::moment::{Moment, PlannedChange};
 use super::outcome::{Course, Outcome};
 use super::trial::Document;
 use crate::agent::SecretNames;
+use crate::analysis::careful::Policy;
+use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
+use crate::cib::Cib;
 use crate::crm_language::difference_hiding;
+use crate::model::Settings;
 
 /// Moments, each with the one that came before it and after it in the same partition of the cluster.
 #[derive(Debug, Clone)]
@@ -52,6 +56,16 @@ impl Timeline {
         }
         let secrets = places.iter().fold(SecretNames::default(), |all, place| all.with_marks_of(&place.moment.secrets));
         Self { places, secrets }
+    }
+
+    /// The same, followed by the present state of the cluster. That shows what became of the latest plans.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn until_now(moments: impl IntoIterator<Item = (String, Moment)>, mut cib: Cib, settings: &Settings) -> Self {
+        Policy::name_in(&mut cib);
+        let mut present = Moment::of(&cib, settings);
+        present.unfenced = nodes_with_attribute(&cib, FAILED_FENCING);
+        Self::of(moments.into_iter().chain([(String::new(), present)]))
     }
 
     /// What is new in the decision at a position. `None` if it has no selected change or event.
