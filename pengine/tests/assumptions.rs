@@ -72,3 +72,22 @@ fn nobody_is_told_to_end_the_maintenance_beside_an_unconnected_remote_node() {
         assert!(told(cib, &["explain", name]).contains("fences a node that it can't reach"), "{name}");
     }
 }
+
+#[test]
+fn a_blocked_resource_is_not_called_stopped_and_is_named_as_the_obstacle() {
+    let cluster = crate::practice::Cluster::of(
+        "node a\nproperty fencing-enabled=false\nprimitive base ocf:heartbeat:Dummy
+         primitive dep ocf:heartbeat:Dummy params practice-fails=stop\norder first Mandatory: base dep\n",
+    );
+    cluster.run("node online a --wait");
+    cluster.run("resource stop base --wait");
+    let cib = String::from_utf8(cluster.run("cib query").stdout).unwrap();
+    for (words, part) in [
+        (&["explain", "--expect", "dep started"][..], "the state of dep on a is unknown"),
+        (&["explain", "--action", "base_stop_0"], "dep_stop_0 on a"),
+        (&["explain", "dep"], "resource cleanup dep"),
+    ] {
+        let told = told(&cib, words);
+        assert!(told.contains(part), "{told}");
+    }
+}

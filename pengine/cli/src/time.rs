@@ -18,7 +18,8 @@ pub(crate) fn parse(text: &str) -> Result<i64, CommandError> {
 fn parse_at(text: &str, now: i64) -> Option<i64> {
     let text = text.trim();
     let ago = || {
-        let span: Span = text.trim_end_matches("ago").trim_end().parse().ok()?;
+        // 13:44:20 would also pass for a span.
+        let span: Span = Some(text).filter(|text| !text.contains(':'))?.trim_end_matches("ago").trim_end().parse().ok()?;
         Some(now.saturating_sub(span.to_duration(SpanRelativeTo::days_are_24_hours()).ok()?.as_secs().abs()))
     };
     let in_zone = |time: DateTime| TimeZone::system().to_timestamp(time).ok().map(|time| time.as_second());
@@ -60,6 +61,7 @@ mod tests {
         assert_eq!(parse_at("2023-11-15 00:13:20+02:00", NOW), Some(NOW));
         assert_eq!(parse_at("2020-01-02 08:00", NOW).map(text).as_deref(), Some("2020-01-02 08:00:00"));
         assert_eq!(parse_at("2020-1-2 8:0:0", NOW), parse_at("2020-01-02 08:00", NOW));
+        assert_eq!(parse_at("08:00:20", NOW), parse_at("08:00", NOW).map(|time| time + 20));
         assert_eq!(parse_at("08:00", NOW).map(text), Some(format!("{} 08:00:00", &text(NOW)[..10])));
     }
 }

@@ -461,3 +461,16 @@ fn new_parameters_of_an_unmanaged_service_are_a_problem() {
         );
     }
 }
+
+#[test]
+fn the_dry_run_of_a_fencing_shows_the_loss_of_quorum() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive a Dummy\nlocation home a 100: n1"));
+    let fencing = || Change::Node { node: name(2), change: pengine_control::NodeChange::Fence };
+    assert!(!plan_of(&mut world, fencing()).contains("quorum"));
+    world.stop_daemon(3);
+    world.run_for(20_000);
+    world.power_off(3);
+    world.run_for(20_000);
+    let plan = plan_of(&mut world, fencing());
+    assert!(plan.contains("no quorum") && plan.contains("* Stop       a") && !plan.contains("not carried out"), "{plan}");
+}

@@ -86,9 +86,10 @@ pub(super) fn hand_out(members: &[Member<'_>], addresses: &[String], is_dry_run:
     let written = members.iter().chain(&others).map(|member| key.install(*member)).collect::<Result<Vec<bool>, _>>()?;
     match written.iter().rposition(|is_written| *is_written) {
         None => print_line("Nothing to do: all of these machines have the same key"),
-        Some(last) if last >= members.len() => {
-            print_line("Next: restart pacemaker_remote where it runs, because it keeps its old key")
-        }
+        Some(last) if last >= members.len() => print_line(
+            "If a machine runs pacemaker_remote, restart that, because it keeps its old key; pengine-remoted needs no restart.\n\
+             If a connection has failed before, run 'pengine resource cleanup NODE'",
+        ),
         Some(_) => Ok(()),
     }
 }

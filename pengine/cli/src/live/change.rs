@@ -5,7 +5,8 @@ use std::time::{Duration, Instant};
 
 use clap::{Arg, Args};
 use pengine_control::{
-    Aim, Change, ClusterStatus, ExtendedRequest, Forecast, NodeChange, Reply, Request, RequestOptions, Version, exit_status,
+    Aim, Change, ClusterStatus, ExtendedRequest, Forecast, NodeChange, Reply, Request, RequestOptions, ResourceChange, Version,
+    exit_status,
 };
 use pengine_controller::compat::AskLine;
 use pengine_controller::core::{Ask, effect_text, outcome_text, stopping_text};
@@ -68,13 +69,15 @@ enum Form {
     Ask(Ask),
 }
 
+fn parts_of(change: &Change) -> &[Change] {
+    if let Change::Several { changes, .. } = change { changes } else { std::slice::from_ref(change) }
+}
+
 impl From<Change> for Submission {
     fn from(change: Change) -> Self {
-        let parts =
-            if let Change::Several { changes, .. } = &change { changes.as_slice() } else { std::slice::from_ref(&change) };
         let name = |part: &Change| if let Change::Resource { resource, .. } = part { Some(resource.clone()) } else { None };
         Self {
-            named: parts.iter().filter_map(name).collect(),
+            named: parts_of(&change).iter().filter_map(name).collect(),
             goal: change.clone(),
             form: Form::Change(change),
             lenient: false,
@@ -106,7 +109,11 @@ impl Submission {
         if self.changes_nothing(forecast) {
             return "Nothing has changed, because the configuration is already as requested".to_owned();
         }
-        after.map_or_else(|| effect_text(forecast), |after| outcome_text(forecast, after))
+        let is_cleanup = |change: &Change| matches!(change, Change::Resource { change: ResourceChange::Cleanup { .. }, .. });
+        after.map_or_else(
+            || effect_text(forecast),
+            |after| outcome_text(forecast, after, parts_of(&self.goal).iter().any(is_cleanup)),
+        )
     }
 
     /// The same, with the resources that the command names.

@@ -5,14 +5,16 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use pengine_control::{Change, ClientError, Event, Happening, NodeChange, NodeStatus, Reply, Request, exit_status};
+use pengine_control::{Change, ClientError, Event, Happening, NodeChange, NodeStatus, ProblemKind, Reply, Request, exit_status};
 use pengine_controller::verdict::{IssueKind, Verdict};
 use serde_json::json;
 use signal_hook::consts::SIGINT;
 use signal_hook::iterator::Signals;
 
 use super::super::CommandError;
+use super::super::output::print_warning;
 use super::super::status as exit;
+use super::change::{ChangeArgs, confirm};
 use super::health::verdict_over;
 use super::watch::events;
 use super::{Daemon, unexpected_reply};
@@ -34,6 +36,28 @@ pub(super) fn fence(daemon: &Daemon, node: &str, deadline: Option<Instant>) -> R
     print_message_on_interrupt(node)?;
     wait(daemon, &events, node, deadline)?;
     daemon.show(|_| format!("Done: {node} is fenced\n"), &json!({ "version": version }))
+}
+
+/// Warns if the other nodes would be too few for quorum. On a terminal, it then asks whether to go on.
+pub(super) fn warn_about_quorum(daemon: &Daemon, node: &str, yes: bool) -> Result<(), CommandError> {
+    // A lost node has no vote any more, and its fencing must not wait for a dry run.
+    if !state(daemon, node)?.is_some_and(|state| state.online) {
+        return Ok(());
+    }
+    let change = Change::Node { node: node.to_owned(), change: NodeChange::Fence };
+    let forecast = match ChangeArgs::dry_run().plan(daemon, &change.into()) {
+        Ok(plan) => plan.forecast,
+        Err(error) if error.status == exit_status::DISCONNECTED => return Err(error),
+        // The request itself says what is wrong with it.
+        Err(_) => None,
+    };
+    if forecast.iter().flat_map(|forecast| &forecast.problems).any(|problem| problem.kind == ProblemKind::NoQuorum) {
+        print_warning(format_args!(
+            "without {node}, the cluster loses quorum. By default it then stops all resources, on the other nodes too"
+        ));
+        confirm("Fence it anyway?", yes)?;
+    }
+    Ok(())
 }
 
 /// On Ctrl-C, says that the cluster continues to fence the node, and ends the program.

@@ -88,6 +88,9 @@ enum NodeCommand {
         /// Don't wait for the result
         #[arg(long)]
         no_wait: bool,
+        /// Don't ask for confirmation if the cluster would lose quorum
+        #[arg(long)]
+        yes: bool,
         #[command(flatten)]
         change: ChangeArgs,
     },
@@ -192,10 +195,13 @@ impl NodeArgs {
                 let end = NodeChange::Maintenance { on: false };
                 return change.make_with_warning(daemon, Change::Node { node: node.clone(), change: end }, *yes);
             }
-            NodeCommand::Fence { node, no_wait, change } if !no_wait && !change.is_dry_run() => {
-                return fence::fence(daemon, node, change.deadline());
-            }
-            NodeCommand::Fence { node, change, .. } => {
+            NodeCommand::Fence { node, no_wait, yes, change } => {
+                if !change.is_dry_run() {
+                    fence::warn_about_quorum(daemon, node, *yes)?;
+                    if !no_wait {
+                        return fence::fence(daemon, node, change.deadline());
+                    }
+                }
                 return change.not_waiting().make(daemon, Change::Node { node: node.clone(), change: NodeChange::Fence });
             }
             NodeCommand::ConfirmOff { node, yes, change } => {

@@ -215,12 +215,6 @@ pub(super) fn warning(daemon: &Daemon, change: &Change) -> Result<Option<String>
         {
             Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
         }
-        Change::Resource { change: ResourceChange::Stop, .. } => stop_warning(daemon)?,
-        Change::Several { changes, .. }
-            if changes.iter().any(|part| matches!(part, Change::Resource { change: ResourceChange::Stop, .. })) =>
-        {
-            stop_warning(daemon)?
-        }
         _ => None,
     })
 }
@@ -239,7 +233,7 @@ fn fencing_warning(preview: &Preview) -> Option<String> {
 }
 
 /// While fencing fails, the cluster stops resources, and starts none that requires fencing.
-fn stop_warning(daemon: &Daemon) -> Result<Option<String>, CommandError> {
+pub(super) fn stop_warning(daemon: &Daemon) -> Result<Option<String>, CommandError> {
     let verdict = verdict_over(&mut daemon.connect_with_timeout()?)?;
     let failures = verdict.problems().filter(|issue| matches!(issue.what, IssueKind::FailedFencing { .. }));
     let nodes = failures.map(Issue::subject).collect::<Vec<_>>().join(", ");

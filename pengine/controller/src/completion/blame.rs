@@ -74,6 +74,7 @@ impl<'a> Blame<'a> {
         match issue.what.category() {
             _ if issue.level == Level::Note => None,
             ProblemKind::Other => warning(is_new),
+            _ if self.has_fenced_away_quorum() => warning(is_new),
             // Its agent may need a while to choose a primary.
             _ if matches!(
                 issue.shortfall(),
@@ -95,6 +96,13 @@ impl<'a> Blame<'a> {
             ProblemKind::NotInstalled if !is_caused => warning(self.has_lost(subject)),
             _ => is_caused.then_some(Weight::Miss),
         }
+    }
+
+    /// Such a fencing is carried out, although nothing can be recovered after it.
+    fn has_fenced_away_quorum(&self) -> bool {
+        matches!(self.expectation.changes[..], [Change::Node { change: NodeChange::Fence, .. }])
+            && self.expectation.before.status.have_quorum
+            && !self.after.have_quorum
     }
 
     /// Unmanaging, and withdrawing a request for fencing, ask for no action. So none can be left undone.

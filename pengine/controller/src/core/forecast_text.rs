@@ -13,6 +13,15 @@ const LISTED: usize = 60;
 /// How many effects fit into one line.
 const IN_A_LINE: usize = 5;
 
+/// When effects are told.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Tense {
+    Before,
+    After,
+    /// After a cleanup, whose probes may have found a resource stopped already.
+    AfterProbes,
+}
+
 /// A forecast as the socket carries it. Its summary has the form that `pengine simulate` uses.
 #[must_use]
 pub fn forecast_text(forecast: &Forecast) -> String {
@@ -69,7 +78,7 @@ pub fn stopping_text(forecast: &Forecast) -> Option<String> {
 /// What a change sets off, in one line.
 #[must_use]
 pub fn effect_text(forecast: &Forecast) -> String {
-    let line = line_of(forecast, forecast.summary.iter().collect(), false);
+    let line = line_of(forecast, forecast.summary.iter().collect(), Tense::Before);
     if forecast.summary.iter().any(|step| step.action == StepKind::Fence) {
         format!("If the fencing succeeds: {line}")
     } else {
@@ -79,8 +88,9 @@ pub fn effect_text(forecast: &Forecast) -> String {
 
 /// The same for a cluster that has come to rest. Agents may have chosen another primary, or a fencing may have failed.
 #[must_use]
-pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus) -> String {
+pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus, is_cleanup: bool) -> String {
     const OTHERWISE: &str = "the cluster has not ended up as planned, see 'pengine status'";
+    let tense = if is_cleanup { Tense::AfterProbes } else { Tense::After };
     // The status can't show a restart or a reload. They are only believed if all else has come true.
     let is_as_planned = forecast.summary.iter().all(|step| has_come_true(step, after));
     let is_visible = |step: &Step| !matches!(step.action, StepKind::Restart | StepKind::Reload);
@@ -90,9 +100,9 @@ pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus) -> String {
         _ if forecast.summary.is_empty() && !forecast.assumptions.is_empty() => {
             "No start, stop or move was expected; 'pengine status' shows the present state".to_owned()
         }
-        (true_steps, others) if others.is_empty() => line_of(forecast, true_steps, true),
+        (true_steps, others) if others.is_empty() => line_of(forecast, true_steps, tense),
         (true_steps, _) if true_steps.is_empty() => format!("But {OTHERWISE}"),
-        (true_steps, _) => format!("{}; otherwise {OTHERWISE}", line_of(forecast, true_steps, true)),
+        (true_steps, _) => format!("{}; otherwise {OTHERWISE}", line_of(forecast, true_steps, tense)),
     }
 }
 
@@ -113,26 +123,27 @@ fn has_come_true(step: &Step, after: &ClusterStatus) -> bool {
     }
 }
 
-fn line_of(forecast: &Forecast, mut steps: Vec<&Step>, is_over: bool) -> String {
+fn line_of(forecast: &Forecast, mut steps: Vec<&Step>, tense: Tense) -> String {
     let homeless = forecast.problems.iter().filter(|problem| problem.kind == ProblemKind::StoppedResource);
     let homeless: BTreeSet<&str> = homeless.map(|problem| problem.subject.as_str()).collect();
     let is_stranded =
         |step: &Step| step.action == StepKind::Stop && step.resource.as_deref().is_some_and(|id| homeless.contains(id));
     // The line may be cut, so downtime comes first.
     steps.sort_by_key(|step| (!is_stranded(step), !step.action.interrupts()));
-    let mut effects: Vec<String> = steps.iter().take(IN_A_LINE).map(|step| effect(step, is_stranded(step), is_over)).collect();
+    let mut effects: Vec<String> = steps.iter().take(IN_A_LINE).map(|step| effect(step, is_stranded(step), tense)).collect();
     effects.extend((steps.len() > IN_A_LINE).then(|| format!("and {} more", steps.len() - IN_A_LINE)));
     if effects.is_empty() { "Nothing starts, stops or moves".to_owned() } else { effects.join("; ") }
 }
 
-fn effect(step: &Step, is_stranded: bool, is_over: bool) -> String {
+fn effect(step: &Step, is_stranded: bool, tense: Tense) -> String {
     let (resource, node) = (step.resource.as_deref().unwrap_or_default(), &step.node);
     let target = step.target.as_deref().unwrap_or_default();
     match step.action {
         StepKind::Stop if is_stranded => format!("{resource} stops on {node}, and can run nowhere"),
+        StepKind::Stop if tense == Tense::AfterProbes => format!("{resource} is stopped on {node}"),
         StepKind::Stop => format!("{resource} stops on {node}"),
         // A probe may have found it running.
-        StepKind::Start if is_over => format!("{resource} runs on {node}"),
+        StepKind::Start if tense != Tense::Before => format!("{resource} runs on {node}"),
         StepKind::Start => format!("{resource} starts on {node}"),
         StepKind::Restart => format!("{resource} restarts on {node}"),
         StepKind::Reload => format!("{resource} reloads on {node}"),
@@ -167,7 +178,7 @@ mod tests {
                 failed: false,
                 blocked: false,
             };
-            outcome_text(&forecast, &ClusterStatus { resources: vec![db], ..ClusterStatus::default() })
+            outcome_text(&forecast, &ClusterStatus { resources: vec![db], ..ClusterStatus::default() }, false)
         };
         assert_eq!(text(Role::Promoted), "db runs on n1; db is promoted on n1");
         assert!(text(Role::Unpromoted).starts_with("db runs on n1; otherwise the cluster has not ended up as planned"));

@@ -13,8 +13,8 @@ use super::document::base_name;
 use super::fencing::failures::has_fence_devices_of;
 use super::members::restarts::awaited_daemons;
 use super::{
-    Address, AgentCall, Answer, Call, CallEnd, CallResult, Command, Core, CoreInput, CoreOutput, Digests, Now, OnStuckRemoval,
-    Operation, ReportSource, RequestId, StateChange, WorkerReport, command,
+    Address, AgentCall, Answer, Call, CallEnd, CallResult, Command, Core, CoreInput, CoreOutput, Digests, Membership, NodeList,
+    Now, OnStuckRemoval, Operation, ReportSource, RequestId, StateChange, WorkerReport, command,
 };
 use crate::verdict::{hindrance_text, short_list};
 
@@ -51,6 +51,8 @@ pub(crate) struct Rehearsal {
     nodes: Option<BTreeSet<String>>,
     /// The CIB with the devices that have failed, if they are taken to keep failing.
     failing_devices: Option<Cib>,
+    /// The ids of the cluster nodes that it has fenced.
+    fenced_ids: BTreeSet<String>,
 }
 
 impl Rehearsal {
@@ -79,6 +81,7 @@ impl Rehearsal {
             stopped_first: BTreeSet::new(),
             nodes: None,
             failing_devices: None,
+            fenced_ids: BTreeSet::new(),
         };
         // The real core still has to hand these out.
         rehearsal.core.context.take_outputs();
@@ -140,6 +143,23 @@ impl Rehearsal {
         })
     }
 
+    /// The membership after a fencing, if too few nodes are left for quorum.
+    fn loss_of_quorum(&mut self, fenced: &str) -> Option<CoreInput> {
+        let (members, mut membership) = (&self.core.context.members, self.core.membership().clone());
+        let NodeList { nodes, has_majority_quorum } = members.node_list();
+        let (id, _) = nodes.iter().find(|(_, name)| name.as_deref() == Some(fenced))?;
+        // Corosync also counts the nodes whose daemons don't run.
+        let mut voters: BTreeSet<&String> = membership.members.iter().map(|member| &member.id).collect();
+        voters.extend(members.corosync().into_iter().flat_map(|corosync| &corosync.members));
+        self.fenced_ids.insert(id.clone());
+        voters.retain(|id| !self.fenced_ids.contains(*id));
+        if !(membership.quorum && *has_majority_quorum && 2 * voters.len() <= nodes.len()) {
+            return None;
+        }
+        membership.members.retain(|member| member.name != fenced);
+        Some(CoreInput::MembershipChanged(Membership { quorum: false, ..membership }))
+    }
+
     /// Makes a call, and does all that follows from it.
     pub(crate) fn call(&mut self, mut call: Call) -> Result<(), Refusal> {
         call.terms.needs_no_quorum = true;
@@ -190,6 +210,7 @@ impl Rehearsal {
                 CoreOutput::StateChanged(change) => {
                     if let StateChange::Fenced { node: fenced } = *change {
                         self.active.retain(|(_, node), _| *node != fenced);
+                        inputs.extend(self.loss_of_quorum(&fenced));
                     }
                 }
                 CoreOutput::Adopted(_) => inputs.extend(self.follow_nodes()),

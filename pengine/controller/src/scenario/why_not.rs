@@ -254,6 +254,16 @@ impl Expected<'_> {
         Some(Miss { message, question: judge::Question::Primitive(name.clone()) })
     }
 
+    /// The judge takes a primitive for stopped if it isn't known to run.
+    fn doubting_stop(course: &Course, miss: Miss) -> Miss {
+        let judge::Question::Primitive(name) = &miss.question else { return miss };
+        let is_unplaced = course.places.get(name).is_none_or(|places| places.is_empty());
+        match course.remnants.iter().find(|(remnant, _)| remnant == name && is_unplaced) {
+            Some((_, node)) => Miss { message: format!("in the end the state of {name} on {node} is unknown"), ..miss },
+            None => miss,
+        }
+    }
+
     /// Finds an order that holds only by chance: the later action also comes while the earlier one hasn't ended.
     fn find_accident(judge: &Judge<'_>, future: &Future<'_>, patterns: &[Pattern<'_>]) -> Option<Miss> {
         let selections: Vec<Selection> = patterns.iter().filter_map(|pattern| judge.select(pattern).ok()).collect();
@@ -277,6 +287,9 @@ impl Expectations for Expected<'_> {
             let Miss { message, question } = match (judge.judge(expectation).ok()?, expectation) {
                 (None, Expectation::Actions(patterns)) => Self::find_accident(&judge, future, patterns)?,
                 (None, Expectation::Absent { resource, nodes, .. }) => self.find_remnant(&future.course, *resource, nodes)?,
+                (Some(miss), Expectation::Placed { .. } | Expectation::Together { .. }) => {
+                    Self::doubting_stop(&future.course, miss)
+                }
                 (miss, _) => miss?,
             };
             let failed = world.diary.actions.iter().find(|action| !action.has_succeeded && !message.contains(" fails"));

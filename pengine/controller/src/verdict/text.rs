@@ -291,8 +291,8 @@ impl fmt::Display for Remedy {
             Self::StartOrUnlist { node } => format!("start pengined on {node}, or take it out of corosync's list"),
             Self::StartBeforeManaging { node } => format!("start the daemon on {node} before you end the maintenance"),
             Self::ReachBeforeManaging { node } => format!(
-                "make sure that the daemon on {node} runs and can be reached. Then run 'pengine cluster adopt' again if that has \
-                 failed, or else end the maintenance"
+                "make sure that the daemon on {node} runs and can be reached. If 'pengine cluster adopt' has failed, then run \
+                 it again on the same node. Otherwise end the maintenance"
             ),
             Self::RepairOrUnmanage => {
                 "repair these resources, or unmanage them so that they keep running without the daemon".to_owned()

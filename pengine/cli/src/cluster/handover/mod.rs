@@ -77,6 +77,12 @@ impl<'a> Handover<'a> {
     pub(super) fn run(&self, is_dry_run: bool) -> Result<(), CommandError> {
         let goes_on = self.may_go_on()?;
         if !self.is_restart() && self.runs_everywhere(self.to) && !goes_on {
+            if let Some(unfinished) = self.unfinished_elsewhere().next() {
+                return Err(CommandError::new(
+                    status::INCOMPLETE,
+                    format_args!("nothing was changed, for this reason:\n  * {unfinished}"),
+                ));
+            }
             return print_line(&format!("Nothing to do: {} runs on all nodes", self.to.unit()));
         }
         if !goes_on {
@@ -128,17 +134,17 @@ impl<'a> Handover<'a> {
         Ok(true)
     }
 
+    /// The handovers that were begun on other nodes, and can only go on there.
+    fn unfinished_elsewhere(&self) -> impl Iterator<Item = String> {
+        let others = self.members.iter().filter(|(member, _)| member.machine.address.is_some());
+        others.filter_map(|(member, setup)| Some(format!("{}: {}", member.name, setup.unfinished_handover()?)))
+    }
+
     /// Names all that stands in the way, before anything changes.
     fn check(&self) -> Result<(), CommandError> {
-        let mut found = Vec::new();
+        let mut found: Vec<String> = self.unfinished_elsewhere().collect();
         for (member, setup) in &self.members {
             let idle = (!setup.is_active(self.from.unit())).then(|| format!("{} doesn't run", self.from.unit()));
-            found.extend(
-                setup
-                    .unfinished_handover()
-                    .filter(|_| member.machine.address.is_some())
-                    .map(|text| format!("{}: {text}", member.name)),
-            );
             let others = if self.is_restart() { Vec::new() } else { obstacles::on_machine(setup, self.to) };
             found.extend(idle.into_iter().chain(others).map(|obstacle| format!("{}: {obstacle}", member.name)));
         }
@@ -353,7 +359,9 @@ impl<'a> Handover<'a> {
         // The handover is complete. A failure from now on is the new manager's task, and may take long.
         let end = Instant::now() + SETTLE_TIME;
         let cib = self.wait(self.to, |cib| self.unrest(cib).filter(|_| Instant::now() < end))?;
-        let unrest = self.unrest(&cib).map(|unrest| format!(", but the cluster isn't idle: {unrest}. Check its status"));
+        let unrest = self.unrest(&cib).map(|unrest| {
+            format!(", but it isn't idle: {unrest}. A node may have been fenced, or a resource may be down, so check the status")
+        });
         print_line(&format!("{to} runs the cluster{}", unrest.unwrap_or_default()))
     }
 

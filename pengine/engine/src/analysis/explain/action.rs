@@ -8,7 +8,9 @@ use super::{FORMAT, NodeCondition, PlacementLink, Unknown};
 use crate::analysis::careful::{Policy, decide};
 use crate::analysis::reason::{ReasonNote, describe};
 use crate::cib::Cib;
-use crate::model::{ActionId, ActionKey, ActionRef, NodeId, OrderingKinds, PrintedKey, Reason, ResourceId, Role, Settings, Task};
+use crate::model::{
+    Action, ActionId, ActionKey, ActionRef, NodeId, OrderingKinds, PrintedKey, Reason, ResourceId, Role, Settings, Task,
+};
 use crate::transition::{key_text, shown_key};
 
 /// What happens to an action, and why.
@@ -293,7 +295,7 @@ impl ExplainContext<'_, '_> {
             let action = self.action_name(first);
             return (if is_futile { ActionReason::StandsFor { action } } else { ActionReason::Behind { action } }, Some(first));
         }
-        if let Some(reason) = action.reason.as_ref().filter(|reason| is_current(reason, action.runnable, action.optional)) {
+        if let Some(reason) = action.reason.as_ref().filter(|reason| is_current(reason, action)) {
             return self.reason_of_plan(reason, action.task);
         }
         match self.verdict_of(id) {
@@ -416,12 +418,13 @@ impl ExplainContext<'_, '_> {
 }
 
 /// Whether a reason fits the final state of an action. An action mostly keeps its first reason, even if its state changes (ACT-24).
-fn is_current(reason: &Reason, runnable: bool, optional: bool) -> bool {
+fn is_current(reason: &Reason, action: &Action) -> bool {
     match reason {
-        Reason::Required(_) => runnable && !optional,
-        Reason::Unrunnable(_) | Reason::Colocation(_) | Reason::NoQuorum | Reason::QuorumFreeze => !runnable,
-        Reason::Unmigrateable(_) => !optional,
-        _ => true,
+        Reason::Required(_) => action.runnable && !action.optional,
+        Reason::Unrunnable(_) | Reason::Colocation(_) | Reason::NoQuorum | Reason::QuorumFreeze => !action.runnable,
+        Reason::Unmigrateable(_) => !action.optional,
+        // The other reasons say why a resource should go down, and not why it can't.
+        _ => action.runnable || !matches!(action.task, Task::Stop | Task::Demote),
     }
 }
 

@@ -111,6 +111,8 @@ pub(crate) struct Solution {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Outcome {
     pub misses: Vec<Miss>,
+    /// The cluster has no quorum in the end.
+    pub lacks_quorum: bool,
     /// The facts that lead to what the cluster does instead.
     pub obstacles: Vec<Chain>,
     pub waits: Vec<Wait>,
@@ -144,8 +146,9 @@ pub(crate) fn search(
     let settings = &Settings { keep_causes: false, keep_scores: false, ..settings.clone() };
     let (future, end) = Future::of(cib.clone(), settings, events)?;
     let misses = expectations.misses(&future);
+    let lacks_quorum = !future.course.has_quorum;
     if misses.is_empty() {
-        return Ok(Outcome::default());
+        return Ok(Outcome { lacks_quorum, ..Outcome::default() });
     }
     let start = &future.start.cib;
     let cluster = Snapshot::read(start, settings).run.cluster;
@@ -160,7 +163,7 @@ pub(crate) fn search(
     let (solutions, effort) = Trials { cib, settings, events, expectations, ties: &ties, blamed }.solve(candidates, progress);
     let hints = subjects.first().map(|subject| hints_about(start, settings, subject)).unwrap_or_default();
     let waits = unfenceable(&end, settings, &future.course.unfenced);
-    Ok(Outcome { misses, obstacles, waits, hints, solutions, effort })
+    Ok(Outcome { misses, lacks_quorum, obstacles, waits, hints, solutions, effort })
 }
 
 fn obstacles(cib: &Cib, settings: &Settings, ties: &Ties<'_>, subjects: &[&str]) -> Vec<Chain> {

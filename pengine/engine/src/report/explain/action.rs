@@ -87,7 +87,7 @@ fn reason_text(reason: &ActionReason) -> String {
         ActionReason::StandsFor { action } => format!("it follows from {action}"),
         ActionReason::NoNode => NO_NODE.to_owned(),
         ActionReason::Condition { condition } => format!("the node is {}", condition_text(*condition)),
-        ActionReason::Unmanaged => "the resource is not managed".to_owned(),
+        ActionReason::Unmanaged => "the resource is unmanaged, in maintenance, or blocked after a failure".to_owned(),
         ActionReason::Behind { action } => format!("{action} has to come first"),
         ActionReason::TooFew { needed } => format!("{needed} of the actions that have to come first must be possible"),
         ActionReason::AlreadySo => "nothing has to change".to_owned(),

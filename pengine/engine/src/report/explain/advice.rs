@@ -1,6 +1,6 @@
 //! Advice that follows from the facts, and can't be tried on a copy.
 
-use crate::analysis::explain::{Bond, Chain, Fact, Tool, Wait};
+use crate::analysis::explain::{Bond, Chain, Effect, Fact, Tool, Wait};
 use crate::model::Role;
 
 use super::commands::{cleanup, confirm_off, refresh};
@@ -39,6 +39,13 @@ pub(super) fn advice(chains: &[Chain], waits: &[Wait], tool: Tool) -> Vec<String
         }
     }
     all
+}
+
+/// The cleanup that ends a block, for an answer that has no tried remedy.
+pub(super) fn unblocking(chain: &Chain, tool: Tool) -> Option<String> {
+    let Fact::Failure { resource, node, is_over: false, .. } = &chain.fact else { return None };
+    let blocks = chain.rules.iter().any(|rule| rule.effect == Effect::Block);
+    blocks.then(|| format!("when the cause is fixed, unblock {resource}: {}", cleanup(tool, resource, node)))
 }
 
 fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {

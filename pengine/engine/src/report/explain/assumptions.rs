@@ -45,7 +45,7 @@ pub(super) fn unconnected_passage(nodes: &BTreeSet<String>) -> Option<Passage> {
     (!nodes.is_empty()).then(|| {
         let text = format!(
             "The cluster is not connected to {}, where resources may be running. When the maintenance ends, it connects, and fences \
-             a node that it can't reach. If 'pengine cluster adopt' has failed, run it again instead of ending the maintenance.",
+             a node that it can't reach. If 'pengine cluster adopt' has failed, run it again on the same node instead of ending the maintenance.",
             names_text(&Vec::from_iter(nodes))
         );
         Passage::new(PassageKind::Sentence, text)

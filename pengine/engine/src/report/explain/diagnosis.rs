@@ -7,7 +7,7 @@ use crate::cib::Score;
 use crate::model::{PrintedKey, Role};
 use crate::report::passage::{Item, Passage, PassageKind, Topic, page_of};
 
-use super::advice::advice;
+use super::advice::{advice, unblocking};
 use super::assumptions::{awaited_daemons_passage, failed_fencing_passages, unawaited_fencing_passage, unconnected_passage};
 use super::cause::cause_text;
 use super::chain::{chain_passages, wait_passage};
@@ -68,7 +68,8 @@ impl Diagnosis {
         };
         passages.extend(self.answer.iter().filter(|answer| !is_said(answer)).flat_map(|answer| answer.passages(is_explained)));
         let mut passages: Vec<_> = passages.into_iter().map(|passage| (Topic::Events, passage)).collect();
-        let remedies = self.remedies();
+        // Each remedy would end the maintenance, which is not safe before the remote nodes can be reached.
+        let remedies = if self.troubles.unconnected.is_empty() { self.remedies() } else { Vec::new() };
         let has_remedy = !remedies.is_empty()
             && !self
                 .chains
@@ -105,7 +106,9 @@ impl Diagnosis {
         };
         let mut waits = self.waits.clone();
         waits.retain(|wait| !matches!(wait, Wait::InTheWay { by, .. } if is_remedied(by)));
-        let of_facts = advice(&self.chains, &waits, self.tool).into_iter().map(Item::from);
+        let has_remedies = self.answer.as_ref().is_some_and(|answer| !answer.remedies.is_empty());
+        let unblocking = self.chains.iter().filter(|_| !has_remedies).filter_map(|chain| unblocking(chain, self.tool));
+        let of_facts = advice(&self.chains, &waits, self.tool).into_iter().chain(unblocking).map(Item::from);
         let Some(answer) = &self.answer else { return of_facts.collect() };
         let advice = general_advice(answer, self.tool).into_iter().map(Item::from);
         let remedies = answer.remedies.iter().map(|remedy| remedy_item(remedy, self.tool));

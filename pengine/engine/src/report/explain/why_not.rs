@@ -35,6 +35,9 @@ pub struct WhyNot {
     /// The nodes whose fencing has failed so far. The answer assumes that it succeeds.
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
     pub assumes_fenced: Vec<String>,
+    /// The cluster has no quorum in the end. A resource may then run only because its stop has to wait.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "std::ops::Not::not"))]
+    pub lacks_quorum: bool,
     /// What `check` finds about the resource that doesn't do what is expected.
     pub hints: Vec<Hint>,
     /// The smallest harmless changes that make all expectations hold, the best first. Each was tried.
@@ -83,7 +86,7 @@ impl WhyNot {
         tool: Tool,
         progress: &mut dyn FnMut(usize, usize),
     ) -> Result<Self, SimulateError> {
-        let search::Outcome { misses, obstacles, waits, hints, solutions, effort } =
+        let search::Outcome { misses, lacks_quorum, obstacles, waits, hints, solutions, effort } =
             search::search(cib, settings, events, expectations, progress)?;
         let judged = |(index, text): (usize, &&str)| Judged {
             text: (*text).to_owned(),
@@ -106,6 +109,7 @@ impl WhyNot {
             obstacles,
             waits,
             assumes_fenced,
+            lacks_quorum,
             hints,
             solutions,
             dangerous,
@@ -138,6 +142,9 @@ impl WhyNot {
         };
         let mut passages: Vec<Passage> =
             self.expectations.iter().map(|judged| Passage::new(PassageKind::Sequel, verdict(judged))).collect();
+        let warning =
+            "However, the cluster has no quorum in the end, so a resource may be running only because its stop has to wait.";
+        passages.extend((self.holds && self.lacks_quorum).then(|| Passage::new(PassageKind::Sequel, warning.to_owned())));
         let mut obstacles = chain_passages(&self.obstacles);
         obstacles.first_mut().into_iter().for_each(|first| first.kind = PassageKind::Sentence);
         passages.extend(obstacles);

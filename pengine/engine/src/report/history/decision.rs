@@ -36,6 +36,9 @@ pub struct Decision {
     pub(super) changes: Vec<FollowedChange>,
     /// The planned changes that never ran.
     pub(super) called_off: Vec<FollowedChange>,
+    /// The plan has changes that an earlier decision has shown, or that are not selected.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(super) has_other_changes: bool,
     /// All that has changed since the input before.
     pub(super) causes: Vec<Cause>,
     /// What led to the changes.
@@ -67,6 +70,7 @@ impl Decision {
             time: entry.time,
             changes: entry.changes.iter().map(|change| FollowedChange { change: change.clone(), outcome: None }).collect(),
             called_off: Vec::new(),
+            has_other_changes: false,
             causes: entry.causes.clone(),
             reasons: entry.causes.iter().cloned().map(Reason::from).collect(),
             chains: Vec::new(),

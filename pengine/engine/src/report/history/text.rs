@@ -62,7 +62,11 @@ impl Decision {
         // A reason tells of the resources that were found running.
         let called_off = self.called_off.iter().filter(|followed| followed.outcome != Some(Outcome::FoundRunning));
         let shown: Vec<&FollowedChange> = self.changes.iter().chain(called_off).collect();
-        let changes = if shown.is_empty() { "no action".to_owned() } else { changes_text(&shown) };
+        let changes = match (shown.is_empty(), self.has_other_changes) {
+            (true, true) => "no new action to show".to_owned(),
+            (true, false) => "no action".to_owned(),
+            (false, _) => changes_text(&shown),
+        };
         let reasons: IndexSet<String, FxBuildHasher> = self.reasons.iter().map(Reason::text).collect();
         format!("{changes}: {}", listed(&Vec::from_iter(reasons), "; "))
     }
@@ -165,11 +169,11 @@ fn listed(texts: &[String], separator: &str) -> String {
 
 /// Changes of the same kind, place and outcome are named together.
 fn changes_text(changes: &[&FollowedChange]) -> String {
-    let mut outcomes = changes.iter().map(|followed| outcome_text(followed.outcome));
+    let mut outcomes = changes.iter().map(|followed| outcome_text(followed));
     let common = outcomes.next().filter(|first| outcomes.all(|other| other == *first));
     let mut groups: IndexMap<(&str, String, &str), Vec<String>, FxBuildHasher> = IndexMap::default();
-    for FollowedChange { change, outcome } in changes {
-        let (verb, name, place) = match &change.action {
+    for followed in changes {
+        let (verb, name, place) = match &followed.change.action {
             PlannedAction::Node(planned) => {
                 let verb = match planned.action {
                     NodeVerb::Fence => "fence",
@@ -180,14 +184,16 @@ fn changes_text(changes: &[&FollowedChange]) -> String {
             }
             PlannedAction::Resource(planned) => (verb_text(planned.action), planned.resource.clone(), place_text(planned)),
         };
-        groups.entry((verb, place, if common.is_some() { "" } else { outcome_text(*outcome) })).or_default().push(name);
+        groups.entry((verb, place, if common.is_some() { "" } else { outcome_text(followed) })).or_default().push(name);
     }
     let texts = groups.iter().map(|((verb, place, outcome), names)| format!("{verb} {}{place}{outcome}", listed(names, ", ")));
     format!("{}{}", listed(&texts.collect::<Vec<_>>(), "; "), common.unwrap_or_default())
 }
 
-fn outcome_text(outcome: Option<Outcome>) -> &'static str {
+fn outcome_text(FollowedChange { change, outcome }: &FollowedChange) -> &'static str {
+    let is_possible = matches!(&change.action, PlannedAction::Resource(planned) if !planned.blocked);
     match outcome {
+        Some(Outcome::Blocked) if is_possible => " [waited for confirm-off]",
         None | Some(Outcome::Blocked) => "",
         Some(Outcome::Done) => " [done]",
         Some(Outcome::PartlyDone) => " [partly done]",

@@ -125,6 +125,7 @@ impl Timeline {
             time: now.time,
             changes,
             called_off,
+            has_other_changes: now.changes.len() > planned.len(),
             causes,
             reasons,
             chains: facts.leading,
