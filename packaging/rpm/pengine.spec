@@ -129,6 +129,8 @@ if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
 fi
 
 %post pacemaker-compat
+# A mask from Pacemaker's time would keep the daemon from starting.
+[ "$1" != 1 ] || [ "$(readlink /etc/systemd/system/pacemaker.service)" != /dev/null ] || rm /etc/systemd/system/pacemaker.service
 if [ -d /run/systemd/system ]; then
   systemctl daemon-reload
   ! systemctl --quiet is-enabled pengined.service || systemctl enable pacemaker.service
@@ -161,6 +163,7 @@ if [ -d /run/systemd/system ] && [ -f /usr/sbin/pacemaker-remoted ] && [ ! -L /u
 fi
 
 %post -n pacemaker-remote
+[ "$1" != 1 ] || [ "$(readlink /etc/systemd/system/pacemaker_remote.service)" != /dev/null ] || rm /etc/systemd/system/pacemaker_remote.service
 if [ -d /run/systemd/system ]; then
   systemctl daemon-reload
   ! systemctl --quiet is-enabled pengine-remoted.service || systemctl enable pacemaker_remote.service

@@ -47,6 +47,8 @@ def units(site):
     runs_on(site, "bob")
     site.run("bob", "systemctl is-enabled pacemaker | grep -x enabled; systemctl stop pacemaker; ! pidof pengined")
     site.run("bob", "[ ! -e /run/resource-agents/Dummy-web.state ]")
+    site.run("bob", "systemctl mask pacemaker; systemctl start pengined; ! pidof pengined")
+    site.run("bob", "systemctl unmask pacemaker")
     runs_on(site, "alice")
     site.run("bob", "systemctl start pacemaker")
     runs_on(site, "bob")

@@ -11,6 +11,7 @@ for unit in pengined pacemaker corosync sbd pengine-remoted pacemaker_remote; do
   echo "$unit-enabled=$(systemctl is-enabled "$unit.service")"
 done
 
+case $(readlink /usr/sbin/pacemakerd) in *pengined) echo "stand-in-enabled=$(systemctl is-enabled pacemaker.service)" ;; esac
 echo "corosync-wanted=$(systemctl list-dependencies --all --plain pengined.service | grep -c corosync.service)"
 
 for record in /var/lib/pengine/handover/*; do

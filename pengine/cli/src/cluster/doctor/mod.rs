@@ -101,6 +101,10 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
             setup.text("zone") != own.text("zone"),
             "the time zone differs from this machine's, so time-based rules shift when another node becomes the coordinator (DC)",
         ),
+        (
+            setup.text("stand-in-enabled").starts_with("masked"),
+            "pacemaker.service is masked, so pengined can't start again, and that unit can't stop it. Unless that is intended, unmask it",
+        ),
         (setup.is_enabled("pacemaker") && setup.is_enabled("pengined"), "both pacemaker and pengined start at boot; disable one"),
     ];
     let mut problems: Vec<String> = conditions.iter().filter(|(holds, _)| *holds).map(|(_, text)| (*text).to_owned()).collect();
