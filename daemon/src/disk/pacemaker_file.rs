@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use pengine::check::new_findings;
+use pengine::cib::{EditableCib, TimeZone};
 use pengine_host::files::NewFile;
 use pengine_host::users::User;
 use serde::{Deserialize, Serialize};
@@ -91,6 +92,7 @@ impl PacemakerFile {
         if let Some(error) = findings.iter().find(|finding| Checks::Validity.refuse(finding)) {
             return Ok(ignore(&file, &error.message, saved));
         }
+        let text = saved.as_deref().and_then(|saved| as_own_change(&text, saved)).unwrap_or(text);
         match first_configuration(store, None, None, &text) {
             Ok(_) => {
                 info!("{} was written while the daemon was stopped, so this node starts with that configuration", file.display());
@@ -135,6 +137,23 @@ impl PacemakerFile {
 fn ignore(file: &Path, reason: &dyn std::fmt::Display, saved: Option<String>) -> Option<String> {
     error!("{} can't be used, so it is ignored, and kept as a checkpoint: {reason}", file.display());
     saved
+}
+
+/// An edited file still has the version and the author of the change before it, unless a tool has raised its epoch. None if it is no
+/// CIB, which the caller finds out itself.
+fn as_own_change(text: &str, saved: &str) -> Option<String> {
+    let (mut cib, saved) = (EditableCib::parse(text).ok()?, EditableCib::parse(saved).ok()?);
+    let [epoch, saved_epoch] = [&cib, &saved].map(|cib| cib.root().attr("epoch").and_then(|epoch| epoch.parse::<u32>().ok()));
+    let root = cib.root().element_id();
+    if let Some(epoch) = epoch.filter(|_| epoch == saved_epoch) {
+        cib.tree_mut().set(root, "epoch", &epoch.saturating_add(1).to_string());
+    }
+    let now = TimeZone::default().date_text(jiff::Timestamp::now().as_second());
+    let author = [("update-user", "unknown"), ("update-client", "an edit of cib.xml"), ("update-origin", "unknown")];
+    for (name, value) in author.into_iter().chain([("cib-last-written", now.as_str())]) {
+        cib.tree_mut().set(root, name, value);
+    }
+    Some(cib.to_xml())
 }
 
 /// A saved configuration as `cibadmin` prints it.
@@ -235,6 +254,14 @@ mod tests {
         assert!(machine.starts_with(2) && !machine.path("cib-1.raw").exists());
         fs::copy(machine.path("cib-0.raw"), machine.path(CURRENT)).unwrap();
         assert!(machine.starts_with(1));
+    }
+
+    #[test]
+    fn an_edit_by_hand_is_a_change_of_its_own() {
+        let mut machine = Machine::new();
+        let resources = r#"<resources><primitive id="web" class="lsb" type="web"/></resources>"#;
+        fs::write(machine.path(CURRENT), configuration(2).replace("<resources/>", resources)).unwrap();
+        assert!(machine.starts_with(3));
     }
 
     #[test]
