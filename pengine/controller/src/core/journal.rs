@@ -1,5 +1,5 @@
-//! Keeps the inputs of decisions. Each request of a person is in an input of its own, also if no action follows from it. Each failure
-//! is in one, too.
+//! Keeps the inputs of decisions. Each request of a person is in an input of its own, also if no action follows from it. Each failure,
+//! fencing and departure of a node is in one, too.
 
 use std::collections::BTreeSet;
 
@@ -26,8 +26,10 @@ pub(super) struct Journal {
     waiting: Option<[String; 4]>,
     /// The node that this request has confirmed to be off.
     confirmed_off: Option<String>,
-    /// An operation has failed since the last input. A cleanup would erase the only trace of that.
-    has_failure: bool,
+    /// An operation has failed, or a node has gone, since the last input. A cleanup would erase the only trace of a failure, and a
+    /// later input would give the wrong time.
+    #[serde(rename = "has_failure")]
+    has_event: bool,
     /// The configuration of the last input.
     last: Option<Version>,
     #[serde(skip)]
@@ -48,19 +50,19 @@ impl Journal {
         self.confirmed_off = Some(node.to_owned());
     }
 
-    pub(super) fn note_failure(&mut self) {
-        self.has_failure = true;
+    pub(super) fn note_event(&mut self) {
+        self.has_event = true;
     }
 
-    /// Whether a request or a failure is in no input yet.
+    /// Whether a request or an event is in no input yet.
     pub(super) fn is_waiting(&self) -> bool {
-        self.waiting.is_some() || self.has_failure
+        self.waiting.is_some() || self.has_event
     }
 
     /// Takes the attributes for the next input, which has this version.
     fn take_attributes(&mut self, version: Version) -> Vec<(&'static str, String)> {
         self.last = Some(Version { num_updates: 0, ..version });
-        self.has_failure = false;
+        self.has_event = false;
         let request = self.waiting.take().into_iter().flat_map(|values| Requested::ATTRIBUTES.into_iter().zip(values));
         let confirmation = self.confirmed_off.take().map(|node| (Requested::CONFIRMED_OFF, node));
         request.chain(confirmation).chain([(Policy::MARK.0, Policy::MARK.1.to_owned())]).collect()

@@ -170,7 +170,7 @@ impl Executor {
         if operation.is_expected(&result) {
             self.keep_running_parameters(context, &mut operation, &mut digests);
         } else if !operation.is_probe() {
-            context.journal.note_failure();
+            context.journal.note_event();
         }
         note_arrival(context, &operation, &result);
         follow_result(context, &operation, &result);

@@ -43,6 +43,7 @@ impl Fencer {
     pub(super) fn mark_fenced(&mut self, context: &mut Context, target: &str) {
         drop_hidden_attributes(context, target);
         self.forget_failed_fencing(context, target);
+        context.journal.note_event();
         context.change_state(StateChange::Fenced { node: target.to_owned() });
     }
 

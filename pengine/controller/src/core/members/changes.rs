@@ -40,6 +40,7 @@ pub(in crate::core) fn follow_membership(context: &mut Context) {
     }
     for gone in context.document.online_members() {
         if !context.members.online().has(&gone.name) {
+            context.journal.note_event();
             await_daemon(context, &gone.name);
             drop_hidden_attributes(context, &gone.name);
         }
