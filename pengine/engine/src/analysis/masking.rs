@@ -201,6 +201,10 @@ mod tests {
         }
         let forms = r#"{"password": "a"} --password b secret: c token: 3000 password d"#;
         assert_eq!(masks.hide(forms), r#"{"password": "******"} --password ****** secret: ****** token: 3000 password d"#);
+        assert_eq!(
+            masks.hide("mysql -u root -pabc; curl -u me:def\nssh -p22"),
+            "mysql -u root -p******; curl -u me:******\nssh -p22"
+        );
         let log = "login with first-one failed\nDB_PASSWORD='a b' http://x:y@z é=";
         assert_eq!(masks.hide(log), "login with [masked 1] failed\nDB_PASSWORD='******' http://x:******@z é=");
     }

@@ -5,7 +5,8 @@ use std::ops::Range;
 use super::{Secrecy, SecretNames};
 
 impl SecretNames {
-    /// The places of the values of `password=…`, `"password": …` and `--password …`, and of the passwords in `scheme://user:password@host`.
+    /// The places of the values of `password=…`, `"password": …` and `--password …`, and of the passwords in
+    /// `scheme://user:password@host`, `-u user:password` and `mysql -ppassword`.
     pub(crate) fn embedded_in(&self, text: &str) -> Vec<Range<usize>> {
         let is_of_name = |sign: char| sign.is_ascii_alphanumeric() || "_-".contains(sign);
         let assignments = text.match_indices(['=', ':', ' ']).filter_map(|(at, separator)| {
@@ -22,7 +23,18 @@ impl SecretNames {
             let end = authority.rfind('@')?;
             Some(begin + authority[..end].find(':')? + 1..begin + end)
         });
-        assignments.chain(urls).filter(|place| !place.is_empty()).collect()
+        let logins = [" -u ", " --user ", " --user="].into_iter().flat_map(|option| text.match_indices(option)).filter_map(
+            |(at, option)| {
+                let login = value_at(text, at + option.len());
+                Some(login.start + text[login.clone()].find(':')? + 1..login.end)
+            },
+        );
+        // Other programs take a port behind -p.
+        let of_mysql = text.match_indices(" -p").filter_map(|(at, option)| {
+            let line = text[..at].rsplit('\n').next()?;
+            (line.contains("mysql") || line.contains("mariadb")).then(|| value_at(text, at + option.len()))
+        });
+        assignments.chain(urls).chain(logins).chain(of_mysql).filter(|place| !place.is_empty()).collect()
     }
 
     /// A text with stars in those places.

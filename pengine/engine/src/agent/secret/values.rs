@@ -4,17 +4,24 @@ use std::cmp::Reverse;
 
 use super::{HIDDEN_VALUE, Secrecy, SecretNames};
 
+/// The length of the shortest password that is taken from inside a value.
+const SHORTEST_EMBEDDED: usize = 4;
+
 /// The secret values among the parameters of a call.
 #[derive(Debug, Default)]
 pub struct SecretValues(Vec<String>);
 
 impl SecretValues {
-    /// Finds them by the names of the parameters.
+    /// Finds them by the names of the parameters, and inside values such as URLs.
     #[must_use]
     pub fn of<'p>(parameters: impl IntoIterator<Item = (&'p String, &'p String)>, names: &SecretNames) -> Self {
-        let secrets = parameters.into_iter().filter(|(name, _)| names.secrecy(name) == Secrecy::Secret);
+        let secrets = parameters.into_iter().flat_map(|(name, value)| {
+            // A few letters of a URL would also match ordinary words.
+            let places = names.embedded_in(value).into_iter().filter(|place| place.len() >= SHORTEST_EMBEDDED);
+            places.map(|place| &value[place]).chain((names.secrecy(name) == Secrecy::Secret).then_some(value.as_str()))
+        });
         // Logs are handled line by line.
-        let lines = secrets.flat_map(|(_, value)| value.lines()).map(str::trim).filter(|line| !line.is_empty());
+        let lines = secrets.flat_map(str::lines).map(str::trim).filter(|line| !line.is_empty());
         let mut lines: Vec<String> = lines.map(str::to_owned).collect();
         // A secret may be part of another one, so long ones are replaced first.
         lines.sort_by_key(|line| Reverse(line.len()));
@@ -31,5 +38,17 @@ impl SecretValues {
     #[must_use]
     pub fn hide(&self, text: &str) -> String {
         self.0.iter().fold(text.to_owned(), |text, secret| text.replace(secret, HIDDEN_VALUE))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_password_inside_a_parameter_is_hidden() {
+        let (name, url) = ("url".to_owned(), "db://app:hunter2@oak".to_owned());
+        let secrets = SecretValues::of([(&name, &url)], &SecretNames::default());
+        assert_eq!(secrets.hide(&format!("can't reach {url}")), "can't reach db://app:******@oak");
     }
 }

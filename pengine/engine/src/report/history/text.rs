@@ -305,12 +305,23 @@ fn author_text(author: &Author) -> String {
     format!("{who}{}{}{comma}", part("on", &author.node), part("with", &author.client))
 }
 
+/// The words of a line in the configuration language. A quoted value is part of its word.
+fn words(line: &str) -> impl Iterator<Item = &str> {
+    let (mut is_quoted, mut is_escaped) = (false, false);
+    let is_gap = move |letter: char| {
+        is_quoted ^= letter == '"' && !is_escaped;
+        is_escaped = letter == '\\' && !is_escaped;
+        letter.is_whitespace() && !is_quoted
+    };
+    line.split(is_gap).filter(|word| !word.is_empty())
+}
+
 /// A change of the configuration in a few words.
 fn change_text(change: &CommandChange) -> String {
     let is_list = ["property", "rsc_defaults", "op_defaults"].iter().any(|kind| change.element.starts_with(kind));
     match change.kind {
         ChangeKind::Added if is_list => {
-            let settings = change.added.iter().flat_map(|line| line.split_whitespace()).filter(|word| word.contains('='));
+            let settings = change.added.iter().flat_map(|line| words(line)).filter(|word| word.contains('='));
             format!("added {} ({})", change.element, listed(&settings.map(str::to_owned).collect::<Vec<_>>(), " "))
         }
         ChangeKind::Added => format!("added {}", change.element),
@@ -318,14 +329,15 @@ fn change_text(change: &CommandChange) -> String {
         ChangeKind::Changed => {
             let [old, new] = [&change.removed, &change.added].map(|lines| lines.join(" "));
             let missing = |these: &str, those: &str| -> Vec<String> {
-                let those: Vec<&str> = those.split_whitespace().collect();
-                these.split_whitespace().filter(|word| !those.contains(word)).map(str::to_owned).collect()
+                let those: Vec<&str> = words(those).collect();
+                words(these).filter(|word| !those.contains(word)).map(str::to_owned).collect()
             };
             let (gone, come) = (missing(&old, &new), missing(&new, &old));
             let what = match (gone.is_empty(), come.is_empty()) {
                 (false, false) => format!("{} instead of {}", listed(&come, " "), listed(&gone, " ")),
                 (true, false) => format!("now with {}", listed(&come, " ")),
                 (false, true) => format!("without {}", listed(&gone, " ")),
+                (true, true) if change.removed == change.added => "with another password".to_owned(),
                 (true, true) => "in another order".to_owned(),
             };
             format!("changed {} ({what})", change.element)
