@@ -37,6 +37,8 @@ impl Danger {
             | IssueKind::Duplicate(_)
             | IssueKind::NoQuorum { .. }
             | IssueKind::UncleanNode { .. }
+            | IssueKind::DueFencing { .. }
+            | IssueKind::UnconnectedRemote { .. }
             | IssueKind::FailedFencing { .. }
             | IssueKind::NoFenceDevice { .. }
             | IssueKind::Unmet(Shortfall { wanted: Wanted::Running | Wanted::Primary | Wanted::Recovery(_), .. })
@@ -129,7 +131,8 @@ fn alarm(issue: &Issue) -> Option<String> {
         IssueKind::Duplicate(duplicate) if duplicate.is_promoted => format!("{subject} has too many primaries."),
         IssueKind::Duplicate(_) => format!("{subject} is active on too many nodes."),
         IssueKind::NoQuorum { .. } => "The cluster has no quorum.".to_owned(),
-        IssueKind::UncleanNode { node, .. } => format!("{node} has to be fenced."),
+        IssueKind::UncleanNode { node, .. } | IssueKind::DueFencing { node } => format!("{node} has to be fenced."),
+        IssueKind::UnconnectedRemote { node } => format!("{node} is not connected."),
         IssueKind::FailedFencing { failure, .. } => format!("Fencing {} has failed.", failure.node),
         IssueKind::NoFenceDevice { .. } => "The cluster has no fence device.".to_owned(),
         IssueKind::Faulty { is_blocked: true, .. } => format!("{subject} is blocked."),

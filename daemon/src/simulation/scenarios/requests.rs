@@ -474,3 +474,21 @@ fn the_dry_run_of_a_fencing_shows_the_loss_of_quorum() {
     let plan = plan_of(&mut world, fencing());
     assert!(plan.contains("no quorum") && plan.contains("* Stop       a") && !plan.contains("not carried out"), "{plan}");
 }
+
+#[test]
+fn a_fencing_that_has_to_wait_says_that_it_will_cost_the_quorum() {
+    let mut world = Site::of(3).running(POWER);
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.power_off(3);
+    world.run_for(20_000);
+    let coordinator = name(world.coordinators()[0]);
+    world.change(2, Change::Node { node: coordinator.clone(), change: pengine_control::NodeChange::Fence });
+    world.run_for(1_000);
+    let mut problems = world.health(2).problems;
+    problems.retain(|problem| problem.subject == coordinator);
+    assert!(
+        problems.iter().any(|problem| problem.text.contains("loses quorum") && problem.remedy.contains("terminate")),
+        "{problems:?}"
+    );
+    assert!(problems.iter().all(|problem| !problem.text.contains("powered off")), "{problems:?}");
+}

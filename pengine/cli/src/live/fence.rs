@@ -86,7 +86,9 @@ fn wait(
     loop {
         let remaining = deadline.map_or(CHECK_INTERVAL, |deadline| deadline.saturating_duration_since(Instant::now()));
         if remaining.is_zero() {
-            let problem = format_args!("the cluster is still fencing {node}; 'pengine status' shows the result");
+            let problem = format_args!(
+                "{node} is not fenced yet, and the request stays in force; 'pengine status' shows what it waits for"
+            );
             return Err(CommandError::new(exit_status::FAILED, problem));
         }
         match events.recv_timeout(remaining.min(CHECK_INTERVAL)) {

@@ -173,7 +173,12 @@ pub fn is_same(old: &Issue, new: &Issue) -> bool {
             let waits = |hindrance: &Hindrance| {
                 matches!(hindrance, Hindrance::Fencing(_) | Hindrance::AwaitedDaemons(_) | Hindrance::Postponed)
             };
-            old.wanted == new.wanted && (waits(&old.hindrance) || !waits(&new.hindrance))
+            // A resource that no longer has to leave its node may still wait to restart after the same fencing.
+            let stays = matches!(
+                (&old.wanted, &old.hindrance, &new.wanted, &new.hindrance),
+                (Wanted::Move(_) | Wanted::Stop(_), Hindrance::Fencing(_), Wanted::Restart(_), Hindrance::Fencing(_))
+            );
+            stays || old.wanted == new.wanted && (waits(&old.hindrance) || !waits(&new.hindrance))
         }
         // One takes the place of the other when a failure repeats.
         _ if matches!(
@@ -183,6 +188,8 @@ pub fn is_same(old: &Issue, new: &Issue) -> bool {
         {
             true
         }
+        (IssueKind::DueFencing { .. }, IssueKind::UncleanNode { .. })
+        | (IssueKind::UncleanNode { .. }, IssueKind::DueFencing { .. }) => true,
         (IssueKind::Reported(_), _) | (_, IssueKind::Reported(_)) => categories.0 == categories.1,
         (old, new) => discriminant(old) == discriminant(new) && categories.0 == categories.1,
     }

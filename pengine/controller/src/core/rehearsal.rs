@@ -13,8 +13,8 @@ use super::document::base_name;
 use super::fencing::failures::has_fence_devices_of;
 use super::members::restarts::awaited_daemons;
 use super::{
-    Address, AgentCall, Answer, Call, CallEnd, CallResult, Command, Core, CoreInput, CoreOutput, Digests, Membership, NodeList,
-    Now, OnStuckRemoval, Operation, ReportSource, RequestId, StateChange, WorkerReport, command,
+    Address, AgentCall, Answer, Call, CallEnd, CallResult, Command, Core, CoreInput, CoreOutput, Digests, Membership, Now,
+    OnStuckRemoval, Operation, ReportSource, RequestId, StateChange, WorkerReport, command,
 };
 use crate::verdict::{hindrance_text, short_list};
 
@@ -51,8 +51,8 @@ pub(crate) struct Rehearsal {
     nodes: Option<BTreeSet<String>>,
     /// The CIB with the devices that have failed, if they are taken to keep failing.
     failing_devices: Option<Cib>,
-    /// The ids of the cluster nodes that it has fenced.
-    fenced_ids: BTreeSet<String>,
+    /// The nodes that it has fenced.
+    fenced: Vec<String>,
 }
 
 impl Rehearsal {
@@ -81,7 +81,7 @@ impl Rehearsal {
             stopped_first: BTreeSet::new(),
             nodes: None,
             failing_devices: None,
-            fenced_ids: BTreeSet::new(),
+            fenced: Vec::new(),
         };
         // The real core still has to hand these out.
         rehearsal.core.context.take_outputs();
@@ -145,17 +145,11 @@ impl Rehearsal {
 
     /// The membership after a fencing, if too few nodes are left for quorum.
     fn loss_of_quorum(&mut self, fenced: &str) -> Option<CoreInput> {
-        let (members, mut membership) = (&self.core.context.members, self.core.membership().clone());
-        let NodeList { nodes, has_majority_quorum } = members.node_list();
-        let (id, _) = nodes.iter().find(|(_, name)| name.as_deref() == Some(fenced))?;
-        // Corosync also counts the nodes whose daemons don't run.
-        let mut voters: BTreeSet<&String> = membership.members.iter().map(|member| &member.id).collect();
-        voters.extend(members.corosync().into_iter().flat_map(|corosync| &corosync.members));
-        self.fenced_ids.insert(id.clone());
-        voters.retain(|id| !self.fenced_ids.contains(*id));
-        if !(membership.quorum && *has_majority_quorum && 2 * voters.len() <= nodes.len()) {
+        self.fenced.push(fenced.to_owned());
+        if !self.core.context.members.loses_quorum_without(&self.fenced) {
             return None;
         }
+        let mut membership = self.core.membership().clone();
         membership.members.retain(|member| member.name != fenced);
         Some(CoreInput::MembershipChanged(Membership { quorum: false, ..membership }))
     }

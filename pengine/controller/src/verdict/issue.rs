@@ -43,6 +43,14 @@ pub enum IssueKind {
         node: String,
         is_being_fenced: bool,
     },
+    /// An online node has to be fenced, and that has not begun.
+    DueFencing {
+        node: String,
+    },
+    /// An online node has to be fenced, and the others are too few for quorum.
+    FencingCostsQuorum {
+        node: String,
+    },
     /// The daemon of a node has exited, and the cluster waits for the next one.
     AwaitedDaemon {
         node: String,
@@ -223,6 +231,8 @@ impl Issue {
             Kind::UncleanNode { node, .. }
             | Kind::FailedFencing { failure: FailedFencing { node, .. }, .. }
             | Kind::MissingNode { node, .. }
+            | Kind::DueFencing { node }
+            | Kind::FencingCostsQuorum { node }
             | Kind::AwaitedDaemon { node }
             | Kind::LeftRunning { node, .. }
             | Kind::AbsentRemote { node, .. }
@@ -255,7 +265,9 @@ impl IssueKind {
     pub fn category(&self) -> ProblemKind {
         match self {
             Self::NoQuorum { .. } => ProblemKind::NoQuorum,
-            Self::UncleanNode { .. } | Self::AwaitedDaemon { .. } | Self::UnconnectedRemote { .. } => ProblemKind::UncleanNode,
+            Self::UncleanNode { .. } | Self::DueFencing { .. } | Self::AwaitedDaemon { .. } | Self::UnconnectedRemote { .. } => {
+                ProblemKind::UncleanNode
+            }
             Self::FailedFencing { .. } => ProblemKind::FailedFencing,
             Self::NoFenceDevice { .. } => ProblemKind::NoFenceDevice,
             Self::Unmet(unmet) if unmet.wanted.is_outage() && unmet.hindrance.is_of_placement() => ProblemKind::StoppedResource,
@@ -278,6 +290,7 @@ impl IssueKind {
     pub(super) fn urgency(&self) -> (u8, ProblemKind) {
         let group = match self {
             Self::Duplicate(duplicate) => u8::from(!duplicate.is_promoted),
+            Self::FencingCostsQuorum { .. } => 2,
             _ if self.category() <= ProblemKind::NoFenceDevice => 2,
             // A failure comes before the downtime of the resources that depend on it.
             Self::Failed { aftermath: Aftermath::Blocked | Aftermath::Down | Aftermath::NotPromoted, .. }

@@ -66,7 +66,7 @@ fn unmet(shortfalls: Vec<Shortfall>, failed: &BTreeSet<String>) -> impl Iterator
         let level = match (wanted, hindrance) {
             (_, Hindrance::NoFenceDevice) => Level::Implied,
             // The resource runs well where it is.
-            (Wanted::Move(_), Hindrance::Fencing(_)) => Level::Implied,
+            (Wanted::Move(_), Hindrance::Fencing(_) | Hindrance::Held(_, Restraint::Failure)) => Level::Implied,
             // The scheduler has changed its mind after a transition. Actions that are repeated in vain have an issue of their own.
             (Wanted::Move(_) | Wanted::Promotion(_) | Wanted::Demotion(_) | Wanted::Restart(_), Hindrance::Postponed) => {
                 Level::Note
@@ -88,7 +88,7 @@ fn unmet(shortfalls: Vec<Shortfall>, failed: &BTreeSet<String>) -> impl Iterator
 fn explain(cib: &Cib, settings: &Settings, issues: &mut [Issue]) {
     fn subject(issue: &Issue) -> Option<Subject<'_>> {
         match &issue.what {
-            IssueKind::UncleanNode { node, .. } => Some(Subject::Node(node)),
+            IssueKind::UncleanNode { node, .. } | IssueKind::DueFencing { node } => Some(Subject::Node(node)),
             IssueKind::Unmet(Shortfall { resource, hindrance: Hindrance::NoNode, .. }) => Some(Subject::Resource(resource)),
             _ => None,
         }
@@ -132,7 +132,11 @@ fn of_nodes(status: &ClusterStatus) -> impl Iterator<Item = Issue> {
         let node = state.name.clone();
         if state.unclean {
             let remedy = (!state.online).then(|| Remedy::ConfirmOff { node: node.clone() });
-            let what = IssueKind::UncleanNode { node, is_being_fenced: false };
+            let what = if state.online {
+                IssueKind::DueFencing { node }
+            } else {
+                IssueKind::UncleanNode { node, is_being_fenced: false }
+            };
             return (state.kind != NodeType::Guest).then(|| Issue::problem(what, remedy));
         }
         let remedy = Remedy::StartBeforeManaging { node: node.clone() };

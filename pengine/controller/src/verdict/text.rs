@@ -82,8 +82,12 @@ impl fmt::Display for IssueKind {
             Self::UncleanNode { node, .. } => {
                 format!("the state of {node} is unknown until it is fenced. If you are certain that it is powered off, confirm that")
             }
+            Self::DueFencing { node } => format!("{node} is online, but has to be fenced, and that has not begun yet"),
+            Self::FencingCostsQuorum { node } => {
+                format!("the cluster loses quorum when {node} is fenced, and by default it then stops all resources")
+            }
             Self::FailedFencing { failure, is_forecast: true, .. } => {
-                format!("{} has to be fenced, and that would fail", failure.node)
+                format!("{} has to be fenced, and that is expected to fail again", failure.node)
             }
             Self::FailedFencing { failure: FailedFencing { node, attempts, .. }, is_online, .. } => {
                 let advice = if *is_online { "" } else { ". If you are certain that it is powered off, confirm that" };

@@ -66,7 +66,12 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         Level::Implied => is_new(issue),
         Level::Note => is_new(issue) && issue.what.category() == ProblemKind::UnheededOption,
     };
-    let problems = new.verdict.issues().iter().filter(is_listed).map(Problem::from).collect();
+    let problem = |issue: &Issue| match issue.what {
+        // In a forecast it makes no difference that the loss has to wait.
+        IssueKind::FencingCostsQuorum { .. } => Problem { kind: ProblemKind::NoQuorum, ..Problem::from(issue) },
+        _ => Problem::from(issue),
+    };
+    let problems = new.verdict.issues().iter().filter(is_listed).map(problem).collect();
     let mut forecast = Forecast::new(actions, problems, assumptions);
     let held_back = new
         .verdict

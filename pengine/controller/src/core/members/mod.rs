@@ -64,6 +64,16 @@ impl Members {
         &self.node_list
     }
 
+    /// Whether this partition has quorum, and is certain to lose it without some nodes.
+    pub fn loses_quorum_without(&self, names: &[String]) -> bool {
+        let NodeList { nodes, has_majority_quorum } = &self.node_list;
+        // Corosync also counts the nodes whose daemons don't run.
+        let mut voters: BTreeSet<&String> = self.online().members.iter().map(|member| &member.id).collect();
+        voters.extend(self.corosync().into_iter().flat_map(|corosync| &corosync.members));
+        voters.retain(|id| nodes.get(*id).and_then(Option::as_ref).is_none_or(|name| !names.contains(name)));
+        !names.is_empty() && self.online().quorum && *has_majority_quorum && 2 * voters.len() <= nodes.len()
+    }
+
     pub fn details(&self) -> &BTreeMap<String, NodeDetails> {
         &self.details
     }

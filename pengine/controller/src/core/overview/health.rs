@@ -98,6 +98,7 @@ impl Overview<'_> {
         let daemons = awaited_daemons(self.context);
         let awaited = daemons.keys().map(|&node| Issue::problem(IssueKind::AwaitedDaemon { node: node.to_owned() }, None));
         let known: Vec<Issue> = failed.chain(awaited).chain(self.missing_nodes()).collect();
+        let mut due = Vec::new();
         verdict.retain(|issue| {
             if let IssueKind::Unmet(Shortfall { hindrance, .. }) = &mut issue.what
                 && let Hindrance::Fencing(nodes) = hindrance
@@ -105,21 +106,29 @@ impl Overview<'_> {
             {
                 *hindrance = Hindrance::AwaitedDaemons(std::mem::take(nodes));
             }
-            let IssueKind::UncleanNode { node, is_being_fenced } = &mut issue.what else { return true };
-            *is_being_fenced = self.context.shared.fencing.is_fencing(node);
-            issue.remedy.take_if(|_| *is_being_fenced);
+            let (IssueKind::UncleanNode { node, .. } | IssueKind::DueFencing { node }) = issue.what.clone() else { return true };
+            if matches!(issue.what, IssueKind::DueFencing { .. }) {
+                issue.remedy = self.withdrawal(&node);
+                due.push(node.clone());
+            }
+            if self.context.shared.fencing.is_fencing(&node) {
+                (issue.what, issue.remedy) = (IssueKind::UncleanNode { node: node.clone(), is_being_fenced: true }, None);
+            }
             known.iter().all(|known| known.subject() != node)
         });
-        for remedy in known.iter().filter_map(|issue| issue.remedy.as_ref()) {
-            let Remedy::WithdrawFencing { node } = remedy else { continue };
-            // No cleanup reaches a node while its fencing is requested.
-            verdict.retain(|issue| {
-                if matches!(&issue.what, IssueKind::Failed { failure, .. } if failure.node == *node) {
-                    issue.remedy = None;
-                }
-                true
-            });
+        if self.context.members.loses_quorum_without(&due) && !self.context.document.has_quorum_policy(&["ignore"]) {
+            let issue =
+                |node: &String| Issue::problem(IssueKind::FencingCostsQuorum { node: node.clone() }, self.withdrawal(node));
+            verdict.extend(due.iter().map(issue));
         }
+        // No cleanup reaches a node while its fencing is requested.
+        due.retain(|node| self.withdrawal(node).is_some());
+        verdict.retain(|issue| {
+            if matches!(&issue.what, IssueKind::Failed { failure, .. } if due.contains(&failure.node)) {
+                issue.remedy = None;
+            }
+            true
+        });
         verdict.extend(known);
         if !self.context.members.online().quorum && !self.context.acts_as_with_quorum() {
             // The missing nodes may be the majority, which runs the resources.
@@ -130,13 +139,14 @@ impl Overview<'_> {
         }
     }
 
+    /// None unless a person has requested the fencing.
+    fn withdrawal(&self, node: &str) -> Option<Remedy> {
+        newest_attribute(self.context, node, TERMINATE).map(|_| Remedy::WithdrawFencing { node: node.to_owned() })
+    }
+
     fn failed_to_fence(&self, failure: FailedFencing) -> Issue {
         let (node, is_online) = (failure.node.clone(), self.context.is_online(&failure.node));
-        let remedy = if is_online {
-            newest_attribute(self.context, &node, TERMINATE).is_some().then_some(Remedy::WithdrawFencing { node })
-        } else {
-            Some(Remedy::ConfirmOff { node })
-        };
+        let remedy = if is_online { self.withdrawal(&node) } else { Some(Remedy::ConfirmOff { node }) };
         Issue::problem(IssueKind::FailedFencing { failure, is_online, is_forecast: false }, remedy)
     }
 

@@ -6,7 +6,7 @@ use super::commands::commands;
 use super::remedy::{condition_text, measure_text};
 use super::text_of;
 use super::words::names_text;
-use crate::analysis::explain::{Chain, Condition, FORMAT, Hint, Measure, Tool, Wait};
+use crate::analysis::explain::{Chain, Change, Condition, FORMAT, Hint, Measure, Tool, Wait};
 use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
 use crate::analysis::search::{self, Danger, Effort, Events, Expectations, SideEffect};
 use crate::analysis::simulate::SimulateError;
@@ -191,7 +191,8 @@ impl Solution {
     #[must_use]
     pub fn item(&self) -> Item {
         let more = self.also.len().checked_sub(SHOWN_EFFECTS).filter(|&more| more > 0).map(|more| format!("{more} more change"));
-        let effects: Vec<String> = self.also.iter().take(SHOWN_EFFECTS).map(effect_text).chain(more).collect();
+        let effects: Vec<String> =
+            self.also.iter().take(SHOWN_EFFECTS).map(|effect| effect_text(effect, &self.measure)).chain(more).collect();
         Item::Remedy {
             condition: self.condition.map_or("", condition_text),
             measure: self.measure.clone(),
@@ -205,9 +206,12 @@ impl Solution {
     }
 }
 
-fn effect_text(effect: &SideEffect) -> String {
+fn effect_text(effect: &SideEffect, measure: &Measure) -> String {
+    let is_probed = measure.steps().iter().any(|step| matches!(step, Measure::Change { change: Change::Cleanup { .. } }));
     let (resource, words, nodes) = match effect {
         SideEffect::Stop { resource, nodes } => (resource, "is stopped on", nodes),
+        // A probe may find it running.
+        SideEffect::Start { resource, nodes } if is_probed => (resource, "runs on", nodes),
         SideEffect::Start { resource, nodes } => (resource, "starts on", nodes),
         SideEffect::Move { resource, nodes } => (resource, "moves to", nodes),
         SideEffect::Restart { resource, nodes } => (resource, "restarts on", nodes),
