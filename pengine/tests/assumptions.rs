@@ -64,7 +64,7 @@ fn nobody_is_told_to_end_the_maintenance_beside_an_unconnected_remote_node() {
     let verdict = pengine_controller::verdict::Verdict::of(
         &Cib::parse(cib).unwrap(),
         &Settings::default(),
-        pengine::wanted::Circumstances::default(),
+        pengine_engine::wanted::Circumstances::default(),
     );
     let remedies: Vec<String> = verdict.problems().filter_map(|issue| Some(issue.remedy.as_ref()?.to_string())).collect();
     assert!(matches!(&remedies[..], [only] if only.contains("the daemon on dave runs")), "{verdict:?}");
@@ -89,5 +89,15 @@ fn a_blocked_resource_is_not_called_stopped_and_is_named_as_the_obstacle() {
     ] {
         let told = told(&cib, words);
         assert!(told.contains(part), "{told}");
+    }
+}
+
+#[test]
+fn answers_say_that_a_due_fencing_costs_the_quorum() {
+    let three = Input::healthy().with("</nodes>", "<node id='3' uname='ash'/></nodes>");
+    let requested = three.with_attributes_of_oak(&[("terminate", "true")]);
+    for words in [&["explain", "shop"][..], &["explain", "oak"], &["report", "--output", "-"]] {
+        let is_said = |input: &Input| told(&input.0, words).contains("too few nodes are left for quorum");
+        assert!(is_said(&requested) && !is_said(&three), "{words:?}");
     }
 }

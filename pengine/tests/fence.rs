@@ -182,9 +182,9 @@ fn the_command_can_end_without_waiting() {
         ("The change is saved; the CIB is at version 0.0.0\n".to_owned(), Some(0))
     );
     let change = Change::Node { node: "bob".to_owned(), change: NodeChange::Fence };
-    assert_eq!(daemon.changed(), [(change, false)]);
+    assert_eq!(daemon.changed(), [(change.clone(), true), (change, false)]);
     let (text, status) = daemon.run(&["node", "fence", "bob", "--wait", "--timeout=1s"]);
-    assert!(text.contains("still fencing bob") && status == Some(1), "{text}");
+    assert!(text.contains("bob is not fenced yet") && status == Some(1), "{text}");
 }
 
 #[test]

@@ -44,6 +44,7 @@ fn daemon_with_one_node() -> Scripted {
             }
             Request::Change { .. } => Reply::Changed { version: VERSION },
             Request::Health => Reply::Health(Box::default()),
+            Request::Status => Reply::Status(Box::default()),
             other => panic!("{other:?}"),
         };
         line(&reply)

@@ -7,7 +7,7 @@ use clap::{Args, ValueEnum};
 use indicatif::ProgressBar;
 use pengine::explain::{Tool, Unknown, diagnose, diagnose_node, explain_action, explain_difference};
 use pengine::record::configured_remotes;
-use pengine::report::assumed_fencing;
+use pengine::report::fencing_caveats;
 use pengine::search::WhyNot;
 use pengine::simulate::{Injections, TicketChange};
 use pengine::{Cib, Settings};
@@ -176,7 +176,7 @@ pub(super) fn run(args: &ExplainArgs, socket: &SocketArg) -> Result<u8, CommandE
         }
         (None, Some(action), _) => {
             let text = answer_text!(format, explain_action(&cib, &settings, action, node).map_err(not_found)?);
-            assumed_fencing(&cib).iter().for_each(print_warning);
+            fencing_caveats(&cib, &settings).iter().for_each(print_warning);
             text
         }
         (None, None, resource) => {

@@ -9,7 +9,8 @@ use pengine::cib::Escaped;
 use pengine::crm_language::is_language;
 use pengine::explain::ScoreSheet;
 use pengine::interruption::interruptions;
-use pengine::report::assumed_fencing;
+use pengine::record::{FAILED_FENCING, nodes_with_attribute};
+use pengine::report::fencing_caveats;
 use pengine::report::web::{
     FILTER, SCRIPT, STYLE, failures_section, findings_section, plan_section, scores_section, summary_with_problems,
     transition_section,
@@ -118,14 +119,13 @@ fn page(source: &Source, text: &str, mut cib: Cib, datetime: Option<&str>) -> Re
 /// The first problems of resources, as `status` names them. Failures and nodes have sections of their own.
 fn problems_of_resources(cib: &Cib, settings: &Settings) -> Vec<String> {
     const SHOWN: usize = 10;
-    let assumption = assumed_fencing(cib);
-    let fencing_fails = assumption.is_some();
+    let fencing_fails = !nodes_with_attribute(cib, FAILED_FENCING).is_empty();
     let verdict =
         Verdict::of(cib, settings, Circumstances { is_careful: is_of_pengined(cib), fencing_fails, ..Circumstances::default() });
     let mut problems = verdict.problems().filter(|issue| matches!(issue.what, IssueKind::Unmet(_) | IssueKind::Duplicate(_)));
     let mut lines: Vec<String> = problems.by_ref().take(SHOWN).map(ToString::to_string).collect();
     lines.extend(Some(problems.count()).filter(|&more| more > 0).map(|more| format!("And {more} more")));
-    lines.extend(assumption.map(|text| text.trim_end_matches('.').to_owned()));
+    lines.extend(fencing_caveats(cib, settings).iter().map(|text| text.trim_end_matches('.').to_owned()));
     lines
 }
 

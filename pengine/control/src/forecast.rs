@@ -32,6 +32,9 @@ pub struct Forecast {
     pub same_configuration: bool,
     /// Why the change would not be carried out, so that waiting for it would fail.
     pub miss: Option<String>,
+    /// Why the change would be rejected unless it is forced. All else describes the forced change.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub refusal: Option<String>,
 }
 
 /// Something that happens to a resource or a node.

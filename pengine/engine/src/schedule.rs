@@ -181,6 +181,13 @@ impl Snapshot<'_> {
         self.run.cluster.unconnected_remotes().map(|node| self.run[node].name.clone()).collect()
     }
 
+    /// Whether the cluster fences nodes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_fencing_enabled(&self) -> bool {
+        self.run.cluster.options.fencing_enabled
+    }
+
     /// Returns whether the cluster waits for fencing, but has no device to fence with.
     #[must_use]
     pub fn misses_fence_device(&self) -> bool {

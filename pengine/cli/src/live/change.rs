@@ -9,7 +9,7 @@ use pengine_control::{
     exit_status,
 };
 use pengine_controller::compat::AskLine;
-use pengine_controller::core::{Ask, effect_text, outcome_text, stopping_text};
+use pengine_controller::core::{Ask, effect_text, outcome_text, stop_warning, stopping_text};
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -222,7 +222,8 @@ impl ChangeArgs {
         if self.dry_run {
             let plan = self.plan(daemon, &change)?;
             daemon.show(|palette| plan.text(palette), &plan)?;
-            let would_fail = plan.forecast.is_some_and(|forecast| forecast.miss.is_some());
+            plan.forecast.iter().filter_map(stop_warning).for_each(print_warning);
+            let would_fail = plan.forecast.is_some_and(|forecast| forecast.miss.is_some() || forecast.refusal.is_some());
             let error = || CommandError::new(exit_status::FAILED, "nothing was changed; with --wait, this command would fail");
             return if would_fail { Err(CommandError { has_result: true, ..error() }) } else { Ok(()) };
         }
@@ -258,6 +259,7 @@ impl ChangeArgs {
         if let Some(text) = forecast.as_ref().and_then(stopping_text) {
             print_message(&text);
         }
+        forecast.iter().filter(|forecast| forecast.refusal.is_none()).filter_map(stop_warning).for_each(print_warning);
         let (reply, _) = match &change.form {
             Form::Change(edit) => {
                 // The daemon first stops the resources that a new configuration lacks.

@@ -86,9 +86,8 @@ fn wait(
     loop {
         let remaining = deadline.map_or(CHECK_INTERVAL, |deadline| deadline.saturating_duration_since(Instant::now()));
         if remaining.is_zero() {
-            let problem = format_args!(
-                "{node} is not fenced yet, and the request stays in force; 'pengine status' shows what it waits for"
-            );
+            let problem =
+                format_args!("{node} is not fenced yet, and the request stays in force; 'pengine status' shows the result");
             return Err(CommandError::new(exit_status::FAILED, problem));
         }
         match events.recv_timeout(remaining.min(CHECK_INTERVAL)) {

@@ -19,7 +19,10 @@ pub(super) fn text(palette: Palette, forecast: &Forecast) -> String {
     let steps =
         if rows.is_empty() { String::new() } else { format!("\n{}", table(palette, ["ACTION", "RESOURCE", "NODE"], &rows)) };
     let (tone, answer) = answer(forecast);
-    format!("{}\n{steps}{}", palette.paint(tone, &answer), details_text(forecast))
+    let refusal = forecast.refusal.as_ref().map_or_else(String::new, |refusal| {
+        format!("{}\n\nWith --force:\n", palette.paint(Tone::Bad, &format!("The change would be rejected:\n  * {refusal}")))
+    });
+    format!("{refusal}{}\n{steps}{}", palette.paint(tone, &answer), details_text(forecast))
 }
 
 fn answer(forecast: &Forecast) -> (Tone, String) {

@@ -7,12 +7,10 @@ use pengine::cib::{ElementId, ElementRef};
 use pengine::record::configured_remotes;
 use pengine::{Cib, Settings, Severity, Snapshot, schedule};
 use pengine_control::{Change, ClientError, NodeChange, Refusal, Reply, Request, ResourceChange, exit_status};
-use pengine_controller::verdict::{Issue, IssueKind};
 use pengine_host::agents::{AgentCatalog, Remark, RemarkKind};
 
 use super::super::output::{print_message, print_stderr, print_warning};
 use super::super::{CommandError, real_now};
-use super::health::verdict_over;
 use super::{Daemon, unexpected_reply};
 
 /// The maximum number of findings to show: a change may cause thousands.
@@ -67,6 +65,17 @@ impl Preview {
             members.filter(|node| node.unclean == is_unclean).map(|node| node.name).collect()
         };
         nodes(&after, true).intersection(&nodes(&before, false)).cloned().collect()
+    }
+
+    /// The lost nodes that the cluster takes for off, only because the change disables fencing.
+    fn given_up(&self) -> Vec<String> {
+        let Some((before, after)) = self.documents() else { return Vec::new() };
+        let settings = Settings { now: real_now(), ..Settings::default() };
+        let mut before = Snapshot::read(&before, &settings);
+        if !before.is_fencing_enabled() || Snapshot::read(&after, &settings).is_fencing_enabled() {
+            return Vec::new();
+        }
+        before.status().nodes.into_iter().filter(|node| node.unclean && !node.online).map(|node| node.name).collect()
     }
 
     /// The remote nodes that the cluster connects to only because of the change.
@@ -219,7 +228,7 @@ pub(super) fn warning(daemon: &Daemon, change: &Change) -> Result<Option<String>
     })
 }
 
-/// Managing the services of a node that has left gets it fenced (NODE-36).
+/// Managing the services of a node that has left gets it fenced (NODE-36). Disabling fencing may start its services twice.
 fn fencing_warning(preview: &Preview) -> Option<String> {
     let nodes = preview.newly_unclean().join(", ");
     if !nodes.is_empty() {
@@ -227,16 +236,13 @@ fn fencing_warning(preview: &Preview) -> Option<String> {
             "this change gets {nodes} fenced, because services there can't be stopped; if pengined has exited there, start it first"
         ));
     }
+    let lost = preview.given_up().join(", ");
+    if !lost.is_empty() {
+        return Some(format!(
+            "resources may still be running on {lost}. Without fencing, the cluster starts them on other nodes anyway, which can corrupt their data"
+        ));
+    }
     let remotes = preview.newly_connected().join(", ");
     (!remotes.is_empty())
         .then(|| format!("the cluster is not connected to {remotes}. After this change it fences a node that it can't reach"))
-}
-
-/// While fencing fails, the cluster stops resources, and starts none that requires fencing.
-pub(super) fn stop_warning(daemon: &Daemon) -> Result<Option<String>, CommandError> {
-    let verdict = verdict_over(&mut daemon.connect_with_timeout()?)?;
-    let failures = verdict.problems().filter(|issue| matches!(issue.what, IssueKind::FailedFencing { .. }));
-    let nodes = failures.map(Issue::subject).collect::<Vec<_>>().join(", ");
-    Ok((!nodes.is_empty())
-        .then(|| format!("the fencing of {nodes} has failed so far. What you stop now may not start again until that succeeds")))
 }

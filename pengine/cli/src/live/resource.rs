@@ -140,10 +140,7 @@ impl ResourceArgs {
             ResourceCommand::Param(args) => args.run(daemon, "params"),
             ResourceCommand::Meta(args) => args.run(daemon, "meta"),
             ResourceCommand::Start(args) => args.make(daemon, &args.resources, &ResourceChange::Start),
-            ResourceCommand::Stop(args) => {
-                super::preview::stop_warning(daemon)?.iter().for_each(super::super::output::print_warning);
-                args.make(daemon, &args.resources, &ResourceChange::Stop)
-            }
+            ResourceCommand::Stop(args) => args.make(daemon, &args.resources, &ResourceChange::Stop),
             ResourceCommand::Restart(args) => args.restart(daemon),
             ResourceCommand::Move(args) => args.run(daemon),
             ResourceCommand::Ban(args) => args.run(daemon),

@@ -75,6 +75,22 @@ pub fn stopping_text(forecast: &Forecast) -> Option<String> {
     Some(if others.is_empty() { text } else { format!("{text}; this also {verb} {}", short_list(others.into_iter())) })
 }
 
+/// While fencing fails, the cluster stops resources, and starts none that requires fencing.
+#[must_use]
+pub fn stop_warning(forecast: &Forecast) -> Option<String> {
+    let stops = forecast.summary.iter().filter(|step| step.action == StepKind::Stop);
+    let stopped: BTreeSet<&str> = stops.filter_map(|step| step.resource.as_deref()).collect();
+    let failures = forecast.problems.iter().filter(|problem| problem.kind == ProblemKind::FailedFencing);
+    let nodes: Vec<&str> = failures.map(|problem| problem.subject.as_str()).collect();
+    (!stopped.is_empty() && !nodes.is_empty()).then(|| {
+        format!(
+            "this change stops {}, which may not start again until the fencing of {} succeeds",
+            short_list(stopped.into_iter()),
+            short_list(nodes.into_iter())
+        )
+    })
+}
+
 /// What a change sets off, in one line.
 #[must_use]
 pub fn effect_text(forecast: &Forecast) -> String {

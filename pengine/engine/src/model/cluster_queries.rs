@@ -60,6 +60,20 @@ impl Cluster {
         self[node].is_remote_kind() && self.launcher_of(node).is_none()
     }
 
+    /// The online nodes that have to be fenced, if the others would normally be too few for quorum. The scheduler doesn't foresee that.
+    pub(crate) fn fenced_out_of_quorum(&self) -> Vec<NodeId> {
+        let members: Vec<NodeId> = self.node_order.iter().copied().filter(|&id| !self[id].is_remote_kind()).collect();
+        let (due, left): (Vec<NodeId>, Vec<NodeId>) =
+            members.iter().filter(|&&id| self[id].online || self[id].pending).partition(|&&id| self[id].unclean);
+        let matters = self.has_quorum && self.options.no_quorum_policy != crate::cib::NoQuorumPolicy::Ignore;
+        if matters && left.len() < Self::usual_quorum(members.len()) { due } else { Vec::new() }
+    }
+
+    /// How many nodes have quorum without a quorum device. One of two is enough, as with corosync's `two_node`.
+    pub(crate) fn usual_quorum(nodes: usize) -> usize {
+        if nodes == 2 { 1 } else { nodes / 2 + 1 }
+    }
+
     /// The remote nodes that are unclean only because no connection starts in maintenance mode. They may be running services.
     pub(crate) fn unconnected_remotes(&self) -> impl Iterator<Item = NodeId> {
         self.node_order.iter().copied().filter(|&id| {

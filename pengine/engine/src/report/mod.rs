@@ -44,7 +44,7 @@ pub(crate) use execution::*;
 pub use exit_text::operation_name;
 pub use exit_text::{execution_text, exit_text};
 #[doc(hidden)]
-pub use explain::assumed_fencing;
+pub use explain::fencing_caveats;
 pub use nodes::Health;
 
 pub use page::{Chunk, Page};

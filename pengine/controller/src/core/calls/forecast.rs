@@ -19,7 +19,7 @@ use crate::core::document::base_name;
 use crate::core::fencing::failures::fences_differently;
 use crate::core::fencing::fence_setup;
 use crate::core::rehearsal::Rehearsal;
-use crate::core::{Ask, Call, Core, Mode, RemoteState};
+use crate::core::{Ask, Call, Checks, Core, Mode, RemoteState};
 use crate::verdict::{Issue, IssueKind, Level, Verdict, last_attempts};
 
 /// What some requests of a caller lead to. Each is made when the cluster has carried out the one before.
@@ -27,6 +27,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let changes: Vec<Change> = asks.iter().filter_map(Ask::command).collect();
     let mut assumptions: Vec<String> = changes.iter().filter_map(|change| fencing_doubt(&core.context, change)).collect();
     let confirmed: Vec<String> = changes.iter().filter_map(confirmed_node).collect();
+    let asks_for_saving = changes.iter().any(|change| !change.is_of_state());
     let command = aim.command.clone().unwrap_or(Change::Several { changes, base: None });
     let mut rehearsal = Rehearsal::of(core).with_failing_fencing();
     if !asks.iter().any(may_end_wait_for_daemons) {
@@ -84,11 +85,13 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let is_own = |id: &&String| core.configurator.leaving_primitives().all(|other| other != *id);
     forecast.stopped_first = Some(rehearsal.stopped_first.iter().filter(is_own).cloned().collect());
     forecast.same_configuration = before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
-    let may_be_lost = || check_authority(&core.context, || fences_differently(&core.context, after)).is_err();
-    if !forecast.same_configuration && may_be_lost() && !core.context.document.has_quorum_policy(&["ignore"]) {
+    let is_saved = (asks_for_saving || !forecast.same_configuration) && !core.context.document.has_quorum_policy(&["ignore"]);
+    if is_saved && let Err(refusal) = check_authority(&core.context, || fences_differently(&core.context, after)) {
         let assumption = if expects_authority(&core.context) {
             "the lost node is fenced within a minute. The change waits for that, unless you use --force"
         } else {
+            let is_forced = call.terms.needs_no_quorum || call.terms.checks == Checks::Nothing;
+            forecast.refusal = (!is_forced).then(|| refusal.to_string());
             "you use --force. Too few nodes are online to confirm the change, so it may be lost later"
         };
         forecast.assumptions.push(assumption.to_owned());

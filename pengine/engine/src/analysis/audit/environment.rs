@@ -30,7 +30,7 @@ impl Environment {
         let fencing = (!premises.fencing_works).then(|| FenceSetup::read(cib, settings));
         let members: Vec<&str> = cluster_nodes(cluster).map(|node| cluster[node].name.as_str()).collect();
         let (nodes, present) = (members.len(), count_members(cib));
-        let usual = if nodes == 2 { 1 } else { nodes / 2 + 1 };
+        let usual = Cluster::usual_quorum(nodes);
         // Fewer nodes may have quorum now, by a quorum device. Nothing says that even fewer would.
         let quorum = premises.quorum.unwrap_or(if cluster.has_quorum { usual.min(present) } else { usual });
 

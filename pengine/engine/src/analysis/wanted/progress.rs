@@ -96,7 +96,10 @@ impl<'s, 'c> Progress<'s, 'c> {
         let Circumstances { is_idle, fencing_fails, .. } = self.circumstances;
         if self.actions(id, task).any(|action| self.can_run(action)) {
             // Our controller also lets a stop wait for fencing if the start has to.
-            let waits = is_idle || run[id].actions.iter().any(|action| self.after_fencing.contains_key(action));
+            // The same holds for a demotion and the promotion of another instance.
+            let tied = if task == Task::Demote { run.cluster.leaves(run.cluster.top_of(id)) } else { vec![id] };
+            let mut actions = tied.iter().flat_map(|&instance| &run[instance].actions);
+            let waits = is_idle || actions.any(|action| self.after_fencing.contains_key(action));
             return self.fencing().filter(|_| fencing_fails && waits).or(is_idle.then_some(Hindrance::Postponed));
         }
         if self.lacks_quorum(id) && matches!(task, Task::Start | Task::Promote) {

@@ -6,7 +6,9 @@ use super::words::names_text;
 use crate::analysis::explain::Wait;
 use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
 use crate::cib::Cib;
+use crate::model::Settings;
 use crate::report::passage::{Passage, PassageKind};
+use crate::schedule::Snapshot;
 
 /// Says that the plan isn't carried out yet, if the cluster waits for crashed daemons.
 pub(super) fn awaited_daemons_passage(nodes: &BTreeSet<String>) -> Option<Passage> {
@@ -28,10 +30,25 @@ pub(super) fn assumed_fencing_passage<'n>(nodes: impl IntoIterator<Item = &'n St
     Some(Passage::new(PassageKind::Sentence, text))
 }
 
-/// The sentences that have to go with any plan for a CIB whose fencing has failed so far.
+/// Says that a plan ends with a fencing after which too few nodes are left.
+pub(super) fn quorum_passage(nodes: &[String]) -> Option<Passage> {
+    (!nodes.is_empty()).then(|| {
+        let text = format!(
+            "Once the fencing of {} succeeds, too few nodes are left for quorum, unless a quorum device votes. The outcomes that are \
+             named here ignore that. Without quorum, the cluster by default stops all resources.",
+            names_text(nodes)
+        );
+        Passage::new(PassageKind::Sentence, text)
+    })
+}
+
+/// What has to be said with any plan for a CIB, about fencing that has failed so far or would cost the quorum.
 #[must_use]
-pub fn assumed_fencing(cib: &Cib) -> Option<String> {
-    assumed_fencing_passage(&nodes_with_attribute(cib, FAILED_FENCING)).map(|passage| passage.text)
+pub fn fencing_caveats(cib: &Cib, settings: &Settings) -> Vec<String> {
+    let cluster = Snapshot::read(cib, settings).run.cluster;
+    let last_voters: Vec<String> = cluster.fenced_out_of_quorum().into_iter().map(|node| cluster[node].name.clone()).collect();
+    let passages = [assumed_fencing_passage(&nodes_with_attribute(cib, FAILED_FENCING)), quorum_passage(&last_voters)];
+    passages.into_iter().flatten().map(|passage| passage.text).collect()
 }
 
 /// Names the failed fencings that a resource doesn't wait for by an ordering.

@@ -8,7 +8,9 @@ use crate::model::{PrintedKey, Role};
 use crate::report::passage::{Item, Passage, PassageKind, Topic, page_of};
 
 use super::advice::{advice, unblocking};
-use super::assumptions::{awaited_daemons_passage, failed_fencing_passages, unawaited_fencing_passage, unconnected_passage};
+use super::assumptions::{
+    awaited_daemons_passage, failed_fencing_passages, quorum_passage, unawaited_fencing_passage, unconnected_passage,
+};
 use super::cause::cause_text;
 use super::chain::{chain_passages, wait_passage};
 use super::difference::action_text;
@@ -77,8 +79,11 @@ impl Diagnosis {
                 .all(|chain| matches!(chain.fact, Fact::Failure { is_over: true, .. } | Fact::Unmonitored { .. }))
             || self.answer.as_ref().is_some_and(|answer| !answer.remedies.is_empty());
         let has_trouble = !self.explanation.runs() || self.explanation.failed || !self.waits.is_empty();
-        let assumed =
-            [unawaited_fencing_passage(&self.waits, &self.troubles.unfenced), unconnected_passage(&self.troubles.unconnected)];
+        let assumed = [
+            unawaited_fencing_passage(&self.waits, &self.troubles.unfenced),
+            quorum_passage(&self.troubles.last_voters),
+            unconnected_passage(&self.troubles.unconnected),
+        ];
         passages.extend(assumed.into_iter().flatten().map(|passage| (Topic::Events, passage)));
         passages.extend(Topic::Remedies.list(if has_trouble { "What helps" } else { "What would change that" }, remedies));
         let hints = self.hints.iter().map(Hint::to_text);

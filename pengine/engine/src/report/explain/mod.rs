@@ -19,7 +19,7 @@ mod words;
 
 use super::{Chunk, Page};
 
-pub use assumptions::assumed_fencing;
+pub use assumptions::fencing_caveats;
 pub(super) use chain::chain_passages;
 pub(super) use resource::section;
 

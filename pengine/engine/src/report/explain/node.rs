@@ -4,7 +4,9 @@ use crate::analysis::explain::{NodeCondition, NodeDiagnosis, Wait};
 use crate::report::passage::{Passage, PassageKind, page_of};
 
 use super::advice::advice;
-use super::assumptions::{awaited_daemons_passage, failed_fencing_passages, unawaited_fencing_passage, unconnected_passage};
+use super::assumptions::{
+    awaited_daemons_passage, failed_fencing_passages, quorum_passage, unawaited_fencing_passage, unconnected_passage,
+};
 use super::chain::{chain_passages, wait_passage};
 use super::resource::marked_part_text;
 use super::text_of;
@@ -40,6 +42,7 @@ impl NodeDiagnosis {
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, true)));
         passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced));
         passages.extend(unawaited_fencing_passage(&self.waits, &self.troubles.unfenced));
+        passages.extend(quorum_passage(&self.troubles.last_voters));
         passages.extend(unconnected_passage(&self.troubles.unconnected));
         passages.extend(Passage::list("What helps", advice(&self.chains, &self.waits, self.tool)));
         let is_lost = self.condition == NodeCondition::Unclean && !self.is_member;

@@ -22,6 +22,9 @@ pub(crate) struct Troubles {
     /// The remote nodes that the cluster doesn't connect to before its maintenance ends.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub unconnected: BTreeSet<String>,
+    /// The online nodes whose fencing normally costs the quorum.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub last_voters: Vec<String>,
 }
 
 impl ExplainContext<'_, '_> {
@@ -34,6 +37,7 @@ impl ExplainContext<'_, '_> {
             blocked: names(&|leaf| self.run[leaf].blocked),
             unfenced: nodes_with_attribute(self.run.cib, FAILED_FENCING),
             awaited: nodes_with_attribute(self.run.cib, AWAITED_DAEMON),
+            last_voters: self.run.cluster.fenced_out_of_quorum().into_iter().map(|node| self.node_name(node)).collect(),
             unconnected: self.run.cluster.unconnected_remotes().map(|node| self.node_name(node)).collect(),
         }
     }
