@@ -212,7 +212,7 @@ fn a_degraded_service_is_left_alone_and_its_reason_told() {
     assert_eq!(failure.reason, "a disk is about to fail");
     let health = world.health();
     let [problem] = health.problems.as_slice() else { panic!("{health:?}") };
-    assert_eq!(problem.text, "web runs on alice, and says that it might fail soon");
+    assert_eq!(problem.text, "web runs on alice, but its agent reports that it is degraded and might fail soon");
     assert_eq!((problem.cause.as_str(), problem.remedy.as_str()), ("a disk is about to fail", ""));
 }
 

@@ -160,7 +160,7 @@ fn the_verdict_says_that_fencing_is_off() {
 #[test]
 fn a_stuck_plan_names_what_is_in_its_way() {
     let told = Told::about_case("audit", "unmanaged-member.xml");
-    let stuck = "    * The plan is stuck behind nfs, which the cluster can't start or stop now.\n";
+    let stuck = "    * The planned actions have to wait for nfs, which the cluster can't start or stop now.\n";
     told.has(1, &["The monitor of fs failed on a (exit status 1: error occurred)", &format!("  * quorum is lost\n{stuck}")]);
     let causes = told.text.split("\n  * ").find(|point| point.starts_with("fs fails")).unwrap();
     assert!(

@@ -155,7 +155,7 @@ fn a_blocked_start_does_not_continue_a_transition() {
     let state = State { configuration, ..RUNNING };
     let more = r#"<primitive id="disk" class="lsb" type="disk"/><primitive id="db" class="lsb" type="db"/></resources>"#;
     let line = last_line([1_700_000_060, 1_800_000_000].map(|time| state.text(time).replace("</resources>", more)));
-    assert!(line.contains("stop web on alice [outcome unknown]: the period in the rule of late has begun"), "{line}");
+    assert!(line.contains("stop web on alice [outcome unknown]: the time period in the rule of late has begun"), "{line}");
 }
 
 /// An input in which `web` runs on alice, with the ids of entries that clusters use.

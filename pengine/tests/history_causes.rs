@@ -216,7 +216,7 @@ fn a_rule_whose_time_has_come_is_named() {
             .with("</constraints>", &format!("<rsc_location id='night' rsc='web'>{rule}</rsc_location></constraints>"))
     };
     let input = from("2026-01-01 00:01:30Z");
-    assert_eq!(lines(&[&input, &input]), [format!("1 {MOVE}: the period in the rule of night has begun")]);
+    assert_eq!(lines(&[&input, &input]), [format!("1 {MOVE}: the time period in the rule of night has begun")]);
     // This rule turns as well, but has no effect.
     let idle = input.with("value='oak'", "value='ash'");
     assert!(!lines(&[&idle, &idle.with_ban().epoch(21)]).concat().contains("night"));

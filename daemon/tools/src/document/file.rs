@@ -48,7 +48,10 @@ impl Session<'_> {
             return Err(ToolError::unusable(format_args!("nothing was changed: {}; --force changes it anyway", error.message)));
         }
         if is_packed(path) {
-            return Err(ToolError::failed(format_args!("{} is packed; unpack it, and change the new file", path.display())));
+            return Err(ToolError::failed(format_args!(
+                "{} is compressed; decompress it, and edit the decompressed file",
+                path.display()
+            )));
         }
         let configuration = |cib: &Cib| cib.root().child("configuration").map(write_xml);
         if configuration(before) != configuration(&after) {

@@ -364,7 +364,7 @@ fn both_names(configuration: &Section, name: &str, socket: &SocketArg) -> Result
     let Some(node) = listed.or_else(|| nodes.iter().find(|node| name_in_cluster(node).eq_ignore_ascii_case(name))) else {
         let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
         let problem =
-            format_args!("corosync's list has no node '{name}', only {}; see 'pengine configure delete'", names.join(", "));
+            format_args!("corosync's node list has no node '{name}', only {}; see 'pengine configure delete'", names.join(", "));
         return Err(CommandError::new(status::CANNOT_CREATE, problem));
     };
     let names = (node.name.clone(), name_in_cluster(node));

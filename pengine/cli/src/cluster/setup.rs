@@ -80,7 +80,9 @@ impl Setup {
     /// Why `pengined` must not run beside this machine's sbd.
     pub(super) fn sbd_obstacle(&self) -> Option<&'static str> {
         if self.is_active("sbd") && self.sbd_disks() == 0 {
-            Some("sbd runs without disks, and then protects nothing under pengined; give it disks, or use 'pengined --watchdog'")
+            Some(
+                "sbd runs without disks, and pengined doesn't support diskless sbd; configure sbd disks, or use 'pengined --watchdog'",
+            )
         } else if self.is_enabled("sbd") && !self.is_active("sbd") && self.is_active("corosync") {
             Some("sbd is enabled but doesn't run, so pengined doesn't start; repair or disable sbd")
         } else {

@@ -82,10 +82,10 @@ fn describe(what: &Happening) -> (Tone, String) {
         Happening::Elected { node } => (Tone::Notable, format!("{node} is the coordinator")),
         Happening::Warning { text } => (Tone::Bad, format!("warning: {text}")),
         Happening::Stopping { leave_running: true } => {
-            (Tone::Notable, "the daemon stops and leaves its services running".to_owned())
+            (Tone::Notable, "the daemon is exiting, and leaves its resources running".to_owned())
         }
         Happening::Stopping { leave_running: false } => {
-            (Tone::Notable, "the daemon stops its services, and then itself".to_owned())
+            (Tone::Notable, "the daemon is stopping its resources, and will then exit".to_owned())
         }
     }
 }

@@ -99,7 +99,7 @@ fn wait(
                 _ => {}
             },
             Err(RecvTimeoutError::Disconnected) => {
-                return Err(CommandError::new(exit_status::DISCONNECTED, "the daemon sends no more events"));
+                return Err(CommandError::new(exit_status::DISCONNECTED, "the daemon has stopped sending events"));
             }
             // The state can change before its event arrives, so only the second look at the same state counts.
             Err(RecvTimeoutError::Timeout) => match state(daemon, node)? {

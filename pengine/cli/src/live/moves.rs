@@ -135,8 +135,11 @@ impl MoveArgs {
         // The wait after the removal may have timed out, too.
         let is_as_before = || daemon.configuration().is_ok_and(|(now, _)| new_moves(&present, now.root()).is_empty());
         let is_gone = cleared.as_ref().is_some_and(|cleared| cleared.is_ok() || is_as_before());
-        let gone =
-            if is_gone { "\nThe constraint of the move is removed again, so the resource may end up where it was" } else { "" };
+        let gone = if is_gone {
+            "\nThe location constraint created for the move has been removed, so the resource may return to its previous node"
+        } else {
+            ""
+        };
         let mut saved = moved.map_err(|error| CommandError { message: format!("{}{gone}", error.message), ..error })?;
         if let Some(cleared) = cleared {
             saved.version = cleared?.version;
@@ -174,7 +177,7 @@ fn refuse_return(daemon: &Daemon, args: &ChangeArgs, first: &Submission, both: [
         return Ok(());
     }
     refusal(format!(
-        "it would not stay there. Without the constraint, the cluster would {}, and so on. Give it more resource-stickiness, or move it \
+        "the resource would not stay on its new node. Once the move's constraint is removed, the cluster would {}, and so on. Give it more resource-stickiness, or move it \
          without --once",
         later.join(", ")
     ))

@@ -233,7 +233,7 @@ fn fencing_warning(preview: &Preview) -> Option<String> {
     let nodes = preview.newly_unclean().join(", ");
     if !nodes.is_empty() {
         return Some(format!(
-            "this change gets {nodes} fenced, because services there can't be stopped; if pengined has exited there, start it first"
+            "this change causes {nodes} to be fenced, because resources there can't be stopped; if pengined has exited there, start pengined first"
         ));
     }
     let lost = preview.given_up().join(", ");

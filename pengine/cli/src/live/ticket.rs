@@ -55,7 +55,7 @@ enum TicketCommand {
 }
 
 #[derive(Debug, Args)]
-#[command(mut_arg("force", |force| force.help("Use the name although it is unknown, and similar to that of another ticket")))]
+#[command(mut_arg("force", |force| force.help("Accept an unknown ticket name even if it looks like a misspelling of another ticket")))]
 struct TicketChangeArgs {
     /// The ticket's name
     ticket: String,
@@ -106,7 +106,9 @@ fn warn_of_what_stays(daemon: &Daemon, ticket: &str) -> Result<(), CommandError>
     left.retain(|at| !at.managed && at.node.is_some() && users.iter().any(|user| is_instance(&at.id, user)));
     if !left.is_empty() {
         let names = left.into_iter().map(|at| at.id).collect::<Vec<_>>().join(", ");
-        print_warning(format_args!("the cluster doesn't manage {names}, so no ticket stops that"));
+        print_warning(format_args!(
+            "the cluster doesn't manage {names}, and unmanaged resources keep running even without the ticket"
+        ));
     }
     Ok(())
 }

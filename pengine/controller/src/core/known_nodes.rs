@@ -207,7 +207,8 @@ impl<'a> KnownNodes<'a> {
             match self.of_id(id) {
                 Some(_) if self.kind == Kind::Alone => {
                     let free = free_id(cib);
-                    corrections.push(format!("node {name} has the id of this node, '{id}': it gets {free}"));
+                    corrections
+                        .push(format!("node {name} has the same id as the local node, '{id}', so its id is changed to {free}"));
                     change_id(cib, entry, &free);
                 }
                 Some(node) if taken.insert(node.id) => {
@@ -221,9 +222,9 @@ impl<'a> KnownNodes<'a> {
                 Some(node) => {
                     let right = node.name.unwrap_or_default();
                     if let Reconciliation::Change(_) = reconciliation {
-                        return Err(invalid(format!("node '{name}' has the id {id}, which is that of {right}")));
+                        return Err(invalid(format!("node '{name}' has the id {id}, which belongs to {right}")));
                     }
-                    corrections.push(format!("node '{name}' has the id {id}, which is that of {right}: it is left out"));
+                    corrections.push(format!("node '{name}' has the id {id}, which belongs to {right}, so the entry is removed"));
                     cib.tree_mut().remove(*element);
                 }
                 None if self.kind == Kind::All && !was_there => {

@@ -231,7 +231,7 @@ impl Rehearsal {
         });
         let cause = cause.map_or_else(String::new, |cause| format!(", because {cause}"));
         let reason = format!(
-            "{} would not stop{cause}. Nothing was changed. To remove it anyway, tell it to stop first, and then use --force",
+            "{} would not stop{cause}. Nothing was changed. To remove it anyway, set its target-role to Stopped first, and then use --force",
             short_list(left.iter().map(String::as_str))
         );
         Refusal::Invalid { reason }

@@ -112,7 +112,7 @@ impl fmt::Display for IssueKind {
                     "{resource} can't run on {node}. Install what is missing there, or correct its settings, and then clean up"
                 )
             }
-            Self::Unusable { resource, node, .. } => format!("{resource} can't run on {node} with its parameters"),
+            Self::Unusable { resource, node, .. } => format!("{resource} can't run on {node}, because the agent rejects its parameters there"),
             Self::RepeatedActions { resource, .. } => {
                 format!("{resource} keeps restarting, so the cluster now pauses between the attempts")
             }
@@ -137,7 +137,7 @@ impl fmt::Display for IssueKind {
             Self::NoFailover { resource, .. } => format!("{resource} has no node to fail over to"),
             Self::PassedOver { resource, nodes } => {
                 format!(
-                    "{resource} stays promoted where it is, although {0} is preferred; a cleanup tries {0} again",
+                    "{resource} stays promoted on its current node, although {0} is preferred; clean up the failure to retry the promotion on {0}",
                     list(nodes)
                 )
             }
@@ -154,7 +154,7 @@ impl fmt::Display for IssueKind {
             Self::Unmanaged { resources, in_maintenance } => {
                 let verb = if resources.len() == 1 { "is" } else { "are" };
                 let state = if *in_maintenance { "in maintenance" } else { "unmanaged" };
-                format!("{} {verb} {state}, and not recovered after a failure", list(resources))
+                format!("{} {verb} {state}, and will not be recovered after a failure", list(resources))
             }
             Self::FencingDisabled => "fencing is disabled, so a split brain could run a resource on two nodes at once".to_owned(),
             Self::RecentFencing { node, at, offset_s, is_confirmed } => {
@@ -185,7 +185,9 @@ fn absence_text(absence: Absence) -> &'static str {
 fn failure_text(Failure { resource, node, operation, .. }: &Failure, aftermath: Aftermath) -> String {
     let operation = operation_name(operation);
     let now = match aftermath {
-        Aftermath::Degraded => return format!("{resource} runs on {node}, and says that it might fail soon"),
+        Aftermath::Degraded => {
+            return format!("{resource} runs on {node}, but its agent reports that it is degraded and might fail soon");
+        }
         Aftermath::Blocked => {
             return format!("{resource} is blocked, because its {operation} on {node} failed. Fix the cause, and then clean up");
         }
@@ -231,7 +233,7 @@ fn shortfall_text(Shortfall { resource, wanted, hindrance }: &Shortfall) -> Stri
         Wanted::Correction(node, Objection::TargetRole) => although(node, "it is told to stop"),
         Wanted::Correction(node, Objection::Standby) => although(node, "that node is in standby"),
         Wanted::Correction(node, Objection::Ban) => although(node, "a constraint forbids that"),
-        Wanted::Correction(node, Objection::Ticket) => although(node, "it needs a ticket that this site has given up"),
+        Wanted::Correction(node, Objection::Ticket) => although(node, "it needs a ticket that this site no longer holds"),
     }
 }
 
@@ -248,7 +250,10 @@ pub fn hindrance_text(resource: &str, hindrance: &Hindrance) -> String {
         Hindrance::Fencing(nodes) => format!("it waits for the fencing of {}", list(nodes)),
         Hindrance::AwaitedDaemons(nodes) => format!("the cluster waits for the daemon of {}", list(nodes)),
         Hindrance::PendingNodes(nodes) => {
-            format!("it may be running on {}, where pengined has to start first unless the node is fenced", list(nodes))
+            format!(
+                "it may be running on {}, so the cluster waits until pengined starts there or the node is fenced",
+                list(nodes)
+            )
         }
         Hindrance::NoQuorum => "this partition has no quorum".to_owned(),
         Hindrance::NoFenceDevice => "fencing is enabled, and there is no fence device".to_owned(),
@@ -261,7 +266,7 @@ fn restraint_text(restraint: &Restraint) -> &'static str {
     match restraint {
         Restraint::Failure => "has failed",
         Restraint::SeveralNodes => "is blocked by multiple-active=block",
-        Restraint::Frozen => "is frozen since its ticket was lost",
+        Restraint::Frozen => "is frozen because its ticket was lost (loss-policy=freeze)",
         Restraint::ClusterMaintenance | Restraint::Maintenance(_) => "is in maintenance",
         Restraint::NodeMaintenance(_) => "is on a node in maintenance",
         Restraint::Unmanaged(_) => "is unmanaged",
@@ -292,7 +297,7 @@ impl fmt::Display for Remedy {
             Self::ShowHistory { node } => pengine_command(&["history", "--node", node]),
             Self::ShowTickets => pengine_command(&["ticket", "list"]),
             Self::RestoreQuorum => "start the other nodes, or fix the network between them".to_owned(),
-            Self::StartOrUnlist { node } => format!("start pengined on {node}, or take it out of corosync's list"),
+            Self::StartOrUnlist { node } => format!("start pengined on {node}, or remove the node from corosync's node list"),
             Self::StartBeforeManaging { node } => format!("start the daemon on {node} before you end the maintenance"),
             Self::ReachBeforeManaging { node } => format!(
                 "make sure that the daemon on {node} runs and can be reached. If 'pengine cluster adopt' has failed, then run \

@@ -149,7 +149,7 @@ impl fmt::Display for Choice {
             Self::SetAttribute => "attribute of a set",
             Self::Boolean => "truth value",
             Self::Right => "right",
-            Self::Container => "program for containers that this schema knows",
+            Self::Container => "container runtime for this schema version",
             Self::Class => "class of agents",
             Self::EventKind => "kind of event",
         })
@@ -182,7 +182,9 @@ pub enum Problem {
     #[error("'{word}' needs a colon after it: write '{word}:'")]
     MissingColon { word: String },
     /// The id of a set of options lacks its colon.
-    #[error("'{word}' is read as the id of the set; write '{word}:', or crmsh reads a name without a value")]
+    #[error(
+        "'{word}' is read as the id of the set; write '{word}:' with a colon, because crmsh would otherwise read it as an option without a value"
+    )]
     IdWithoutColon { word: String },
     #[error("'{shown}' is not a command; if it belongs to the command before, that line needs a backslash at its end", shown = shown(word))]
     MissingBackslash { word: String },

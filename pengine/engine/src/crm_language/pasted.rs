@@ -26,7 +26,7 @@ pub enum ForeignText {
         "this is a file for Ansible; run it, then run 'pcs cluster cib >cib.xml' on the cluster, and pass that file to pengine"
     )]
     Ansible,
-    #[error("this has only comments and prompts; if a '#' is a prompt, remove it")]
+    #[error("the input contains no commands, only comments and prompts; if a leading '#' is a shell prompt, remove it")]
     NoCommands,
 }
 

@@ -95,7 +95,7 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
     let conditions = [
         (
             setup.text("corosync-files") != own.text("corosync-files"),
-            "corosync's files differ from those here; see 'pengine cluster propagate'",
+            "corosync's files differ from those on this machine; see 'pengine cluster propagate'",
         ),
         (
             setup.text("zone") != own.text("zone"),
@@ -103,7 +103,7 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
         ),
         (
             setup.text("stand-in-enabled").starts_with("masked"),
-            "pacemaker.service is masked, so pengined can't start again, and that unit can't stop it. Unless that is intended, unmask it",
+            "pacemaker.service is masked, so pengined can't be started again, and stopping pacemaker.service doesn't stop pengined. Unless that is intended, run 'systemctl unmask pacemaker'",
         ),
         (setup.is_enabled("pacemaker") && setup.is_enabled("pengined"), "both pacemaker and pengined start at boot; disable one"),
     ];

@@ -93,10 +93,13 @@ fn of_sbd(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String> {
     let mut problems = Vec::new();
     if manager == Manager::Pengined {
         if setup.sbd_disks() < 3 {
-            problems.push(format!("sbd has {} of three disks, so the loss of one resets all nodes", setup.sbd_disks()));
+            problems.push(format!(
+                "sbd has only {} of the three recommended disks, so losing one disk resets all nodes",
+                setup.sbd_disks()
+            ));
         }
         if ["sbd-pacemaker", "sbd-sync"].iter().any(|name| setup.text(name).is_empty() || is_true(setup.text(name))) {
-            problems.push("sbd waits for Pacemaker; set SBD_PACEMAKER=no and SBD_SYNC_RESOURCE_STARTUP=no".to_owned());
+            problems.push("sbd is configured to depend on Pacemaker, which pengined replaces; set SBD_PACEMAKER=no and SBD_SYNC_RESOURCE_STARTUP=no".to_owned());
         }
     }
     let (Some(watchdog_s), Some(wait_s)) = (setup.number("sbd-watchdog-s"), setup.number("sbd-msgwait-s")) else {
@@ -105,7 +108,7 @@ fn of_sbd(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String> {
     };
     if wait_s <= watchdog_s {
         problems.push(format!(
-            "sbd's msgwait ({wait_s} s) isn't above its watchdog's timeout ({watchdog_s} s), so fencing ends too early"
+            "sbd's msgwait ({wait_s} s) isn't above its watchdog's timeout ({watchdog_s} s), so fencing can be reported as successful before the node has reset. Increase msgwait"
         ));
     }
     let short = sbd_timeouts(cib).into_iter().filter(|&(_, timeout_ms)| timeout_ms <= wait_s * 1000);

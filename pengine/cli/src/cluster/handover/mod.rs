@@ -197,7 +197,7 @@ impl<'a> Handover<'a> {
             format!("Stop {from} on {nodes}, and start {to} there with the present configuration")
         };
         format!(
-            "Nothing stands in the way. The steps would be:\n1. Put the cluster into maintenance; resources keep running\n2. {swap}\n\
+            "All checks passed. The steps would be:\n1. Put the cluster into maintenance; resources keep running\n2. {swap}\n\
              3. Wait for the probes, and restore transient attributes and tickets\n4. End the maintenance, unless the cluster would then start, stop or move a resource"
         )
     }
@@ -304,10 +304,11 @@ impl<'a> Handover<'a> {
         }
         let advice = match self.to {
             Manager::Pengined => {
-                "The log of the cluster says why. pacemaker-remoted may need PCMK_tls_priorities=NORMAL:+ECDHE-PSK; a restart for that \
-                 stops no service now"
+                "The log of the cluster says why. pacemaker-remoted may need PCMK_tls_priorities=NORMAL:+ECDHE-PSK; restarting it now to apply that setting stops no resources"
             }
-            Manager::Pacemaker => "Pacemaker may have fenced such a node; 'stonith_admin --history \"*\"' shows that",
+            Manager::Pacemaker => {
+                "Pacemaker may have fenced the remote nodes that did not connect; the output of 'stonith_admin --history \"*\"' shows that"
+            }
         };
         Err(CommandError::new(status::INCOMPLETE, format_args!("{}. {advice}", left.join(", "))))
     }

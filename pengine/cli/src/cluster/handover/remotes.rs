@@ -38,7 +38,9 @@ pub(super) fn obstacles(cib: &Cib, is_for_pacemaker: bool) -> Vec<String> {
     let connected = hosts(cib);
     let of_node = |name: &str, is_guest: bool| {
         if !is_guest && !connected.contains_key(name) {
-            Some(format!("the remote node {name} is offline, so the next manager would fence it. Bring it online, or delete it"))
+            Some(format!(
+                "the remote node {name} is offline, so it would be fenced after the handover. Bring it online, or delete it"
+            ))
         } else if is_for_pacemaker && RemoteState::of(cib, name).is_some_and(RemoteState::has_own_daemon) {
             Some(format!(
                 "{name} runs pengine-remoted, whose tools don't work with Pacemaker. Replace it by pacemaker-remoted first"

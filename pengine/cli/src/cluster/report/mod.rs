@@ -71,7 +71,9 @@ impl ReportArgs {
         bundle.add_text("README.txt", gaps.iter().fold(about, |text, gap| text + gap + "\n"));
         let (names, mut bytes) = (SecretNames::default().with_marked(self.mask.iter().map(String::as_str)), Vec::new());
         for problem in bundle.write(&mut bytes, &root, names, now.unsigned_abs()).map_err(failed)? {
-            print_message(&format!("left out, because it can't be read and masked: {problem}"));
+            print_message(&format!(
+                "a file was left out of the report, because it can't be parsed to mask its secrets: {problem}"
+            ));
         }
         file.write_parts(&[&bytes], Durability::Visible).map_err(failed)?;
         print_line(&format!(

@@ -90,7 +90,7 @@ pub(in super::super) fn stop_removed(
     let message = match send(Change::Cib(CibChange::Replace { xml: before, base: Some(version) })) {
         Ok(_) => format!("{}. The old configuration is restored", error.message),
         Err(failure) => format!(
-            "{}. The old configuration can't be restored, so resources are still told to stop: {}",
+            "{}. The old configuration can't be restored, so the resources still have target-role=Stopped: {}",
             error.message, failure.message
         ),
     };
@@ -107,8 +107,7 @@ fn why_not_stopped(left: &[String], trouble: Option<String>, deadline: Option<In
         format!("{left} did not stop in time, so nothing was removed; repeat the change with a longer --timeout")
     } else {
         format!(
-            "{left} did not stop, so nothing was removed; 'pengine status' may say why. To remove what doesn't stop, tell it \
-             to stop, and then make the change with --force"
+            "{left} did not stop, so nothing was removed; 'pengine status' may say why. To remove a resource that doesn't stop, set its target-role to Stopped, and then repeat the change with --force"
         )
     })
 }

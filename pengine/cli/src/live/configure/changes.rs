@@ -41,8 +41,9 @@ impl DeleteArgs {
             let remotes = configured_remotes(document.read()?.0.root());
             let mut members = online.filter(|node| remotes.iter().all(|remote| remote.name != *node));
             if let Some(node) = members.find(|node| self.ids.contains(node)) {
-                let reason =
-                    format_args!("{node} is online, and would come back without its attributes; stop pengined there first");
+                let reason = format_args!(
+                    "{node} is online, so the cluster would add it again without its attributes; stop pengined on that node first"
+                );
                 return Err(CommandError::new(status::INCOMPLETE, reason));
             }
         }

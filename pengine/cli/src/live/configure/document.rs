@@ -88,7 +88,7 @@ impl<'d> Document<'d> {
         match self {
             Self::File(_) if edit.change.is_dry_run() => self.show_plan(cib, version, edit),
             Self::File(path) if Source::of(path).is_compressed() => {
-                let reason = format_args!("{} is packed; unpack it, and change the new file", path.display());
+                let reason = format_args!("{} is compressed; decompress it, and edit the decompressed file", path.display());
                 Err(CommandError::new(status::CANNOT_CREATE, reason))
             }
             Self::File(path) => {

@@ -152,7 +152,8 @@ fn are_managed(context: &Context, resource: &str, primitives: &[String]) -> Resu
     let mut own =
         status.primitives().into_iter().filter(|at| primitives.iter().any(|primitive| primitive == base_name(&at.id))).peekable();
     if own.peek().is_some() && own.all(|at| !at.managed) {
-        let reason = format!("nothing restarts '{resource}' as long as it is unmanaged, blocked by a failure, or in maintenance");
+        let reason =
+            format!("the cluster can't restart '{resource}' while it is unmanaged, blocked by a failure, or in maintenance");
         return Err(Refusal::Invalid { reason });
     }
     Ok(())

@@ -49,7 +49,7 @@ pub(super) fn check_restarts(core: &Core, changes: &[StateChange]) -> Result<(),
             let has_others = node.is_none() && core.context.active_resources().nodes_of(primitives).len() > 1;
             let advice = if has_others { "; restart the other instances individually" } else { "" };
             return Err(Refusal::Invalid {
-                reason: format!("nothing restarts '{resource}' on {place}, because {state}{advice}"),
+                reason: format!("the cluster can't restart '{resource}' on {place}, because {state}{advice}"),
             });
         }
     }
@@ -94,7 +94,7 @@ fn rehearse_restarts(core: &Core, changes: &[StateChange]) -> Result<(), Refusal
     let why = match (after.problems().find(is_in_the_way), rehearsal.work.first()) {
         (Some(issue), _) => format!("the restart would get stuck: {issue}"),
         (None, Some(work)) => format!("the cluster would {work}, and not restart {primitive}; stop and start it instead"),
-        (None, None) => format!("the restart would get stuck; 'pengine status' names what keeps {primitive} running"),
+        (None, None) => format!("the restart would get stuck; 'pengine status' shows what keeps {primitive} running"),
     };
     Err(Refusal::Invalid { reason: format!("nothing was changed, because {why}") })
 }

@@ -303,7 +303,9 @@ impl Configurator {
         let result = match result {
             Err(reason) if !pending.change.is_by_person() => {
                 self.is_unsaved = true;
-                let text = format!("configuration {version} takes effect, but is saved only with a later change: {reason}");
+                let text = format!(
+                    "configuration {version} is in effect, but could not be saved to disk, and will be saved with a later change: {reason}"
+                );
                 context.publish(Happening::Warning { text });
                 Ok(())
             }

@@ -41,8 +41,7 @@ impl fmt::Display for Unstoppable {
         };
         write!(
             out,
-            "nothing was removed, because these resources still run and are {state}: {}; {remedy}, or see with --force --dry-run what a forced \
-             change would do",
+            "nothing was removed, because these resources still run and are {state}: {}; {remedy}, or use --force --dry-run to preview a forced change",
             short_list(self.primitives.iter().map(String::as_str))
         )
     }
@@ -82,12 +81,11 @@ impl fmt::Display for StuckRemoval {
         match (self.trouble, &self.aftermath) {
             (Trouble::StillRunning, Aftermath::Kept) => write!(
                 out,
-                "{names} did not stop, so the change is not made; what it removes is still configured, with target-role=Stopped. 'pengine status' may say why. To remove it anyway, make the change again from the present configuration"
+                "{names} did not stop, so the change was not made; the resources to be removed are still configured, with target-role=Stopped. 'pengine status' may say why. To remove them anyway, get the current configuration and repeat the change"
             ),
             (Trouble::StillRunning, _) => write!(
                 out,
-                "{names} did not stop, so nothing was removed; 'pengine status' may say why. To remove what doesn't stop, tell it to \
-                 stop, and then make the change with --force"
+                "{names} did not stop, so nothing was removed; 'pengine status' may say why. To remove a resource that doesn't stop, set its target-role to Stopped, and then repeat the change with --force"
             ),
             (Trouble::StopFailed, _) => {
                 write!(out, "nothing was removed, because the stop of {names} has failed; see 'pengine status'")
@@ -100,7 +98,10 @@ impl fmt::Display for StuckRemoval {
             Aftermath::Kept => Ok(()),
             Aftermath::Restored => write!(out, ". The old configuration is restored"),
             Aftermath::NotRestored(reason) => {
-                write!(out, ". The old configuration can't be restored, so resources are still told to stop: {reason}")
+                write!(
+                    out,
+                    ". The old configuration can't be restored, so the resources still have target-role=Stopped: {reason}"
+                )
             }
         }
     }

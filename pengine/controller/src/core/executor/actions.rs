@@ -124,11 +124,11 @@ fn end_transition(context: &mut Context, fencer: &Fencer, runner: &TransitionRun
         context.decide_after(0, "an instance has recovered from a failed promotion");
     }
     if complete && !runner.plan().restarted_primaries().is_empty() {
-        context.decide_after(0, "a primary has restarted without a promotion");
+        context.decide_after(0, "a promoted instance was restarted, and has not been promoted again");
     }
     // Only the next plan can start what this one has stopped. Without a stop it would be the same plan.
     if runner.is_stuck() && runner.ended_steps().any(|step| step.verb.takes_down() && step.call().is_some()) {
-        context.decide_after(0, "a transition has stopped resources, and could not go on");
+        context.decide_after(0, "the previous transition stopped resources, but could not run its remaining actions");
     }
 }
 

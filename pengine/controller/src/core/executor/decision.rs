@@ -144,7 +144,7 @@ impl Executor {
         };
         if postponement.is_new {
             let text = format!(
-                "the same actions for {} are repeated without lasting effect; next try in {} s",
+                "the same actions for {} keep being repeated with no lasting effect; the next attempt is in {} s",
                 self.backoff.repeated().join(", "),
                 postponement.for_ms.div_ceil(1000)
             );

@@ -131,7 +131,7 @@ impl Executor {
         }
         let expected = operation.is_expected(&result);
         self.publish_result(context, &operation, &result, expected);
-        let cause = format!("{} on {} has ended outside of a transition", operation.key(), operation.node);
+        let cause = format!("{} on {} returned a result outside of a transition", operation.key(), operation.node);
         if counts_as_success(&operation, &result) {
             note_success(context, ActionKey::of(&operation));
         }

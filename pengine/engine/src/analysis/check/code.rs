@@ -173,7 +173,7 @@ codes! {
      INFINITY, for example 1000 for the preferred role and 100 for the fallback.";
     /// A constraint names a resource inside a clone.
     NamesCloneContent, "names-clone-content", Warning,
-    "A constraint that names the resource inside a clone applies to the whole clone, not to single instances. It applies only after the cluster has looked for an instance on some node. Name the clone instead.";
+    "A constraint that names the resource inside a clone applies to the whole clone, not to single instances. It has no effect until an instance has been probed on some node. Name the clone instead.";
     /// A resource needs more than any node has.
     UnofferedUtilization, "unoffered-utilization", Error,
     "Because placement-strategy is set, the cluster compares the utilization of each resource with the capacity of each node. \

@@ -164,7 +164,7 @@ fn check_orders(collector: &mut FindingCollector<'_>, view: &ConstraintView<'_>)
         let Some(order) = by_ends.get(&((dependent, task), primary)) else { continue };
         let (Some(element), Some(order)) = (collector.element(&colocation.id), collector.element(order)) else { continue };
         let (dependent, primary) = (&view.cluster[dependent].id, &view.cluster[primary].id);
-        let message = format!("{dependent} is placed where {primary} is, but {primary} waits for {dependent} to {verb}");
+        let message = format!("{dependent} is colocated with {primary}, but {primary} waits for {dependent} to {verb}");
         collector.note_pair(Code::ColocationAgainstOrder, element, (order, "the order"), message);
     }
 }

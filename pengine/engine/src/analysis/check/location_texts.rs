@@ -59,7 +59,7 @@ fn check_rule<'d>(collector: &mut FindingCollector<'d>, location: Node<'d, 'd>, 
     let effect = match rule.attribute("score") {
         Some(score) if score.starts_with('-') => match rule.attribute("role") {
             Some("Promoted" | "Master") => format!("{period}, {resource} is promoted on no node"),
-            _ => format!("{period}, {resource} is kept from every node"),
+            _ => format!("{period}, {resource} is banned from all nodes"),
         },
         _ => "it favours all nodes alike".to_owned(),
     };

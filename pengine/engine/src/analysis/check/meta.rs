@@ -157,8 +157,9 @@ fn check_parameter<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>,
     let mut members = owner.descendants().filter(|member| member.has_tag_name("primitive")).peekable();
     if is_collective(owner) && members.peek().is_some() && members.all(sets_it) {
         let id = owner.attribute("id").unwrap_or_default();
-        let message =
-            format!("the parameter {name} of {id} has no effect, because each member has its own; set it for the member");
+        let message = format!(
+            "the parameter {name} of {id} has no effect, because every member overrides it; set it on the members instead"
+        );
         collector.typo(Code::MisplacedSetting, pair, "name", message);
     }
 }

@@ -27,7 +27,7 @@ pub enum EditError {
     Exists { id: String },
     #[error("'{id}' can't be an id: an id begins with a letter, and has only letters, digits, '_', '-' and '.'")]
     InvalidId { id: String },
-    #[error("'{path}' names no value; write for example 'web.port' or 'web.meta.target-role'")]
+    #[error("'{path}' is not the path of a setting; write for example 'web.port' or 'web.meta.target-role'")]
     NoPath { path: String },
     #[error("'{id}' has no attributes to set")]
     NoAttributes { id: String },
@@ -37,9 +37,9 @@ pub enum EditError {
     NoOperation { id: String, operation: String },
     #[error("'{id}' has {count} operations '{operation}'; change them with 'edit {id}'")]
     SeveralOperations { id: String, operation: String, count: usize },
-    #[error("'{id}' is only a part of '{owner}'; name '{owner}'")]
+    #[error("'{id}' is nested inside '{owner}', and can't be used on its own here; specify '{owner}'")]
     Inner { id: String, owner: String },
-    #[error("a node's name comes from the cluster's communication layer")]
+    #[error("a node can't be renamed here, because its name comes from corosync")]
     NodeName,
 }
 

@@ -14,7 +14,7 @@ impl Audit {
         let name = declare(
             &mut text,
             "service_up",
-            "Whether a service runs when the cluster is at rest, with a primary if it should have one.",
+            "Whether a service is running once the cluster is idle, with a promoted instance if it is promotable.",
         );
         for (_, service, is_up) in &services {
             let _ = writeln!(text, "{name}{{service=\"{service}\"}} {}", u8::from(*is_up));

@@ -111,7 +111,7 @@ impl Display for Cause {
             }
             Self::Stuck { behind, has_failed } => {
                 let state = if *has_failed { "is blocked by its failure" } else { "the cluster can't start or stop now" };
-                write!(f, "The plan is stuck behind {behind}, which {state}.")
+                write!(f, "The planned actions have to wait for {behind}, which {state}.")
             }
             Self::Decision(chains) => f.write_str(&fact_sentences(chains).join(" ")),
         }

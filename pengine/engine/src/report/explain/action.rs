@@ -82,7 +82,7 @@ fn reason_text(reason: &ActionReason) -> String {
         ActionReason::Restart => "it is restarted there".to_owned(),
         ActionReason::MultiplyActive => "it is active on several nodes".to_owned(),
         ActionReason::AgentChanged => "its agent changed".to_owned(),
-        ActionReason::StartUnderWay => "a start was running, and its result is unknown".to_owned(),
+        ActionReason::StartUnderWay => "a start was in progress, and its result is unknown".to_owned(),
         ActionReason::ContentFailed { resource } => format!("{resource}, which it contains, failed"),
         ActionReason::StandsFor { action } => format!("it follows from {action}"),
         ActionReason::NoNode => NO_NODE.to_owned(),

@@ -23,7 +23,7 @@ pub(super) fn advice(chains: &[Chain], waits: &[Wait], tool: Tool) -> Vec<String
         Bond::Set { id, members } if members.len() > 2 => {
             let reversed: Vec<&str> = members.iter().rev().map(String::as_str).collect();
             Some(format!(
-                "{id} is a set, where each resource depends on the one before it. That is the opposite of the form with two resources. If you \
+                "{id} is a set, where each resource depends on the one before it. That is the reverse of the order in a colocation of only two resources. If you \
                  meant it the other way round, write: {}",
                 reversed.join(" ")
             ))
@@ -68,10 +68,10 @@ fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
         Fact::SeveralPrimaries { resource, .. } => vec![
             "find out which node has the newer data; that is usually the one that the cluster has promoted. Ban the other one, and rebuild it as a replica"
                 .to_owned(),
-            format!("make sure that nothing but the cluster starts {resource}, and especially not the system at boot"),
+            format!("make sure that nothing but the cluster starts {resource}, and in particular that it is not enabled at boot"),
         ],
         Fact::Unfencing { devices, has_changed: true, .. } => vec![format!(
-            "to avoid the restart, give {} its old parameters back. On Pacemaker, 'pcs stonith update-scsi-devices' changes the disks without one",
+            "to avoid the restart, give {} its old parameters back. On Pacemaker, 'pcs stonith update-scsi-devices' changes the disks without a restart",
             names_text(devices)
         )],
         Fact::Unfencing { devices, .. } => vec![format!(

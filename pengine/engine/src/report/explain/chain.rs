@@ -45,8 +45,8 @@ impl Chain {
             let is_harmless = failure.is_degraded() || self.rules.iter().any(|rule| rule.effect == Effect::Ignore);
             lines.extend((*is_over && !is_harmless).then(|| "the cluster has already recovered from this".to_owned()));
             lines.extend(forbids.map(|reach| match reach {
-                Reach::Node => format!("a retry can't fix that, so {resource} may not run on {node}"),
-                Reach::Cluster => format!("no other node can fix that, so {resource} may run nowhere"),
+                Reach::Node => format!("a retry can't fix this error, so {resource} is banned from {node}"),
+                Reach::Cluster => format!("this error would occur on every node, so {resource} is banned from all nodes"),
             }));
         }
         if let Fact::Decision { cause: MainCause::Promoted { nodes, .. } } = &self.fact {
@@ -178,7 +178,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
             }
         }
         Fact::NoNodeApart { resource, with, spared, by } => format!(
-            "{}, but {with} is on each node. The scheduler ignores the instance that it places last, which is the one on {spared}",
+            "{}, but {with} is on each node. The scheduler doesn't apply the constraint to the instance that it places last, which is the one on {spared}",
             dependency_text(resource, by, with)
         ),
         Fact::PromotionScore { resource, score: None, .. } => {
@@ -202,11 +202,11 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
             format!("{resource} is promoted on {} at the same time, so their data may differ{found}", names_text(nodes))
         }
         Fact::Unfencing { devices, has_changed: true, .. } => format!(
-            "the parameters of the fence device {} have changed, so the cluster unfences {nodes} again, and restarts all that requires unfencing there",
+            "the parameters of the fence device {} have changed, so the cluster unfences {nodes} again, and restarts all resources there that require unfencing",
             names_text(devices)
         ),
         Fact::Unfencing { devices, .. } => format!(
-            "the fence device {} has not unfenced {nodes} yet, and nothing that requires unfencing is probed or started there before that",
+            "the fence device {} has not unfenced {nodes} yet, and nothing that requires unfencing is probed or started there until then",
             names_text(devices)
         ),
         Fact::NoPrimary { resource } => format!("no instance of {resource} is promoted yet"),
@@ -247,20 +247,24 @@ fn rule_text(Rule { setting, effect }: &Rule, fact: &Fact) -> String {
     let (it, node) = match fact {
         Fact::Failure { resource, node, .. } => (resource.as_str(), node.as_str()),
         Fact::ActiveOnSeveral { resource, .. } => (resource.as_str(), ""),
-        Fact::Ticket { .. } => ("what needs it", "the nodes of what needs it"),
+        Fact::Ticket { .. } => ("what needs it", "the nodes that run resources that need the ticket"),
         _ => ("", "the node"),
     };
     let text = match (effect, fact) {
         (Effect::Ignore, _) => "the cluster ignores that".to_owned(),
         (Effect::Demote, _) => format!("the cluster demotes {it}"),
-        (Effect::Restart, Fact::ActiveOnSeveral { .. }) => format!("the cluster stops {it} everywhere, and starts it once"),
+        (Effect::Restart, Fact::ActiveOnSeveral { .. }) => {
+            format!("the cluster stops {it} on all nodes, and then starts it on one")
+        }
         (Effect::Restart, Fact::Failure { forbids: Some(Reach::Cluster), .. }) => format!("the cluster stops {it}"),
         (Effect::Restart, _) => format!("the cluster stops {it}, and starts it where it may run"),
         (Effect::Reconnect, _) => "the cluster recovers the remote node and its connection".to_owned(),
-        (Effect::RestartContainer, _) => format!("the cluster restarts what {it} runs in"),
-        (Effect::Ban, Fact::Failure { failure, .. }) if failure.is_fatal => format!("one failed start keeps {it} off {node}"),
+        (Effect::RestartContainer, _) => format!("the cluster restarts the container or virtual machine that {it} runs in"),
+        (Effect::Ban, Fact::Failure { failure, .. }) if failure.is_fatal => {
+            format!("a single failed start bans {it} from {node}")
+        }
         (Effect::Ban, Fact::Failure { count, .. }) if setting.name != "on-fail" => {
-            format!("a fail count of {count} keeps {it} off {node}")
+            format!("a fail count of {count} bans {it} from {node}")
         }
         (Effect::Ban, _) => format!("that keeps {it} off {node}"),
         (Effect::Block, Fact::Failure { .. }) => format!("the cluster blocks {it} until you clean up the failure"),
@@ -332,11 +336,12 @@ pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
             "{resource} can't {}: {by} is in the way, and the cluster can't start or stop it now.",
             if *change == "demote" { "be demoted" } else { change }
         )),
-        Wait::Probes { nodes } => {
-            sequel(format!("Its start waits for the probes on {}, and is dropped if they find it running.", names_text(nodes)))
-        }
+        Wait::Probes { nodes } => sequel(format!(
+            "Its start waits for the probes on {}, and is cancelled if they find it already running.",
+            names_text(nodes)
+        )),
         Wait::UnorderedStop { constraint, first, then } => sequel(format!(
-            "Its stop does not wait for the start of {first}: {constraint} orders only the start of {then}. For the stop, it has to say {then}:stop."
+            "Its stop does not wait for the start of {first}: {constraint} orders only the start of {then}. To order the stop as well, add an order constraint with {then}:stop."
         )),
     })
 }

@@ -159,7 +159,7 @@ impl Answer {
         let names = |notes: &[&PromotionNote]| names_text(&notes.iter().map(|note| &note.node).collect::<Vec<_>>());
         (matches!(primaries[..], [only] if only.is_promoted) && !others.is_empty() && others.iter().all(is_ruled_out)).then(|| {
             format!(
-                "So no node takes over if {} fails. The agent sets these scores: look at the replication and at its log on {}, and don't override them.",
+                "So no node takes over if {} fails. The agent sets these promotion scores. Check the replication and the agent's log on {}, and don't override them.",
                 names(&primaries),
                 names(&others)
             )

@@ -90,7 +90,7 @@ fn failed_text(count: Score, threshold: Score, failure: Option<&FailureNote>) ->
     let limit = match () {
         () if is_fatal => "; one failed start is enough (start-failure-is-fatal=true)".to_owned(),
         () if threshold.is_infinite() || count == Score::ZERO => String::new(),
-        () => format!("; fail count {count}, and migration-threshold allows fewer than {threshold}"),
+        () => format!("; fail count {count}, and migration-threshold is {threshold}"),
     };
     let expiry = failure.and_then(FailureNote::expiry_text).map(|time| format!("; the failure expires at {time}"));
     format!("{what}{limit}{}", expiry.unwrap_or_default())

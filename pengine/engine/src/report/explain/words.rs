@@ -71,7 +71,7 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
             format!("{source} requires it to run with {other}, which will not run there in the required role")
         }
         (Some(Relation::Apart), true) => format!("{source} requires it to run apart from {other}, which will run there"),
-        (Some(Relation::For), true) => format!("{source} makes {other} follow it, and that resource can't run there"),
+        (Some(Relation::For), true) => format!("{source} requires {other} to run with it, and {other} can't run there"),
         (Some(Relation::With | Relation::Apart), false) => format!("{source}: where {other} is"),
         _ if id == GROUP_MEMBERS => format!("the preferences and the stickiness of the group member {other}"),
         _ => format!("{source}: the preferences of {other}"),
@@ -87,7 +87,7 @@ fn plain_text(cause: CauseKind) -> &'static str {
         CauseKind::FailedStop => "a stop failed there",
         CauseKind::Failure => "an operation failed, and its on-fail setting bans the resource",
         CauseKind::HardError => "an operation failed there with an error that a retry can't fix",
-        CauseKind::FatalError => "an operation failed with an error that no other node can fix",
+        CauseKind::FatalError => "an operation failed with an error that would occur on every node",
         CauseKind::MaskedProbe => "its probe found the agent or a setting unusable there",
         CauseKind::Removed => "removed from the configuration",
         CauseKind::ShutdownLock => "locked to a node that was shut down",
@@ -97,7 +97,7 @@ fn plain_text(cause: CauseKind) -> &'static str {
         CauseKind::NestedRemote => "remote nodes can't run fence devices or remote connections",
         CauseKind::TargetRole => "it has to be stopped",
         CauseKind::Utilization => "the node has too little capacity left",
-        CauseKind::Instances => "the node has its maximum of instances, or enough run elsewhere",
+        CauseKind::Instances => "the node already has its maximum number of instances, or enough instances run on other nodes",
         CauseKind::Promotion => "promotion score",
         CauseKind::Location | CauseKind::Health | CauseKind::Ticket | CauseKind::Colocation => "",
     }

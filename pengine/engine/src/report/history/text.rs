@@ -93,8 +93,8 @@ impl Reason {
             }
             Self::Facts(chains) => summary(chains, true),
             Self::TicketActive(ticket) => format!("ticket {ticket} left standby"),
-            Self::Date { id, holds: true } => format!("the period in the rule of {id} has begun"),
-            Self::Date { id, holds: false } => format!("the period in the rule of {id} has ended"),
+            Self::Date { id, holds: true } => format!("the time period in the rule of {id} has begun"),
+            Self::Date { id, holds: false } => format!("the time period in the rule of {id} has ended"),
             Self::Fenced(node) => format!("{node} was fenced"),
             Self::Crash { node, is_back: false } => format!("the cluster waits for the daemon of {node}, which has exited"),
             Self::Crash { node, is_back: true } => format!("the daemon of {node} has restarted, and the cluster probes the node"),
