@@ -256,4 +256,8 @@ fn a_password_inside_a_value_is_hidden() {
     Input::healthy().with("</resources>", &resource).epoch(99).at_minute(9).save(folder.path().join("pe-input-1.xml"));
     let told = history(folder.path(), &["--output-as=json"]);
     assert!(told.contains("db://app:******@oak/shop") && !told.contains("hunter2"), "{told}");
+
+    let masked = resource.replace("db://app:hunter2@oak/shop", "mysql -p[masked 1]");
+    Input::healthy().with("</resources>", &masked).epoch(99).at_minute(9).save(folder.path().join("pe-input-1.xml"));
+    assert!(history(folder.path(), &["--output-as=json"]).contains("mysql -p[masked 1]"));
 }

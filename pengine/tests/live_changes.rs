@@ -89,7 +89,7 @@ fn the_end_of_a_maintenance_warns_if_it_gets_the_node_fenced() {
     });
     for command in [&["node", "maintenance", "alice", "off"][..], &["node", "attribute", "delete", "alice", "maintenance"]] {
         let output = daemon.run(command, "");
-        assert!(errors(&output).contains("this change gets alice fenced"), "{}", errors(&output));
+        assert!(errors(&output).contains("this change causes alice to be fenced"), "{}", errors(&output));
     }
     let output = daemon.run(&["property", "maintenance-mode=false", "--yes"], "");
     assert!(errors(&output).contains("there is no flag '--yes'"), "{}", errors(&output));

@@ -139,17 +139,19 @@ fn ignore(file: &Path, reason: &dyn std::fmt::Display, saved: Option<String>) ->
     saved
 }
 
-/// An edited file still has the version and the author of the change before it, unless a tool has raised its epoch. None if it is no
-/// CIB, which the caller finds out itself.
+/// An edited or restored file has the version and the author of an earlier change, and would take that one's place in the log. None if
+/// it is no CIB, which the caller finds out itself.
 fn as_own_change(text: &str, saved: &str) -> Option<String> {
     let (mut cib, saved) = (EditableCib::parse(text).ok()?, EditableCib::parse(saved).ok()?);
-    let [epoch, saved_epoch] = [&cib, &saved].map(|cib| cib.root().attr("epoch").and_then(|epoch| epoch.parse::<u32>().ok()));
+    let number = |cib: &EditableCib, name| cib.root().attr(name).and_then(|number| number.parse::<u32>().ok()).unwrap_or(0);
+    let [version, (admin_epoch, epoch)] = [&cib, &saved].map(|cib| (number(cib, "admin_epoch"), number(cib, "epoch")));
     let root = cib.root().element_id();
-    if let Some(epoch) = epoch.filter(|_| epoch == saved_epoch) {
+    if version <= (admin_epoch, epoch) {
+        cib.tree_mut().set(root, "admin_epoch", &admin_epoch.to_string());
         cib.tree_mut().set(root, "epoch", &epoch.saturating_add(1).to_string());
     }
     let now = TimeZone::default().date_text(jiff::Timestamp::now().as_second());
-    let author = [("update-user", "unknown"), ("update-client", "an edit of cib.xml"), ("update-origin", "unknown")];
+    let author = [("update-user", "unknown"), ("update-client", "a new cib.xml"), ("update-origin", "unknown")];
     for (name, value) in author.into_iter().chain([("cib-last-written", now.as_str())]) {
         cib.tree_mut().set(root, name, value);
     }
@@ -253,7 +255,7 @@ mod tests {
         let mut machine = Machine::new();
         assert!(machine.starts_with(2) && !machine.path("cib-1.raw").exists());
         fs::copy(machine.path("cib-0.raw"), machine.path(CURRENT)).unwrap();
-        assert!(machine.starts_with(1));
+        assert!(machine.starts_with(3));
     }
 
     #[test]

@@ -67,6 +67,8 @@ fn unmet(shortfalls: Vec<Shortfall>, failed: &BTreeSet<String>) -> impl Iterator
             (_, Hindrance::NoFenceDevice) => Level::Implied,
             // The resource runs well where it is.
             (Wanted::Move(_), Hindrance::Fencing(_) | Hindrance::Held(_, Restraint::Failure)) => Level::Implied,
+            // Only the failure may make the scheduler want that, and the failure is a problem of its own.
+            (Wanted::Demotion(_), Hindrance::Held(_, Restraint::Failure)) => Level::Implied,
             // The scheduler has changed its mind after a transition. Actions that are repeated in vain have an issue of their own.
             (Wanted::Move(_) | Wanted::Promotion(_) | Wanted::Demotion(_) | Wanted::Restart(_), Hindrance::Postponed) => {
                 Level::Note

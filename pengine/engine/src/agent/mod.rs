@@ -27,6 +27,7 @@ pub use name::{AgentClass, AgentName, AgentNameError};
 pub(crate) use needs::{Need, has_need};
 pub use parse::MetadataError;
 #[doc(hidden)]
+pub(crate) use secret::NUMBERED_MASK;
 pub use secret::{HIDDEN_VALUE, STORED_SECRET, SecretNames, SecretValues, SourceText};
 pub use time::ActionTime;
 

@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::digests::histories;
-use crate::agent::{HIDDEN_VALUE, STORED_SECRET, SecretNames};
+use crate::agent::{HIDDEN_VALUE, NUMBERED_MASK, STORED_SECRET, SecretNames};
 use crate::cib::{Cib, ElementId, ElementRef};
 use crate::model::Settings;
 use crate::read::history::matching::base_name;
@@ -51,7 +51,7 @@ impl Masks {
             // A script may have the secret in its command line, so such a parameter is masked as a whole.
             for secret in self.names.hides(name).then_some(value).into_iter().chain(embedded) {
                 if !secret.is_empty() && self.mask_of(secret).is_none() {
-                    self.secrets.push((secret.to_owned(), format!("[masked {}]", self.secrets.len() + 1)));
+                    self.secrets.push((secret.to_owned(), format!("{NUMBERED_MASK}{}]", self.secrets.len() + 1)));
                 }
             }
         }

@@ -41,6 +41,8 @@ impl SecretNames {
     #[cfg(feature = "configure")]
     pub(crate) fn without_embedded(&self, text: &str) -> String {
         let mut places = self.embedded_in(text);
+        // A support bundle has its own masks, which tell different secrets apart.
+        places.retain(|place| !text[place.start..].starts_with(super::NUMBERED_MASK));
         places.sort_by_key(|place| place.start);
         let (mut hidden, mut done) = (String::new(), 0);
         for place in places {

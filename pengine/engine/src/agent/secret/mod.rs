@@ -16,6 +16,8 @@ pub use values::SecretValues;
 
 /// What stands in place of a secret in texts for people.
 pub const HIDDEN_VALUE: &str = "******";
+/// How the mask of a secret begins in a support bundle.
+pub(crate) const NUMBERED_MASK: &str = "[masked ";
 /// The value in the configuration of a parameter whose real value is in a file on each node.
 pub const STORED_SECRET: &str = "lrm://";
 

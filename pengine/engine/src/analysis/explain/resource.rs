@@ -182,7 +182,13 @@ impl ExplainContext<'_, '_> {
             condition: self.condition(node),
             bans: self.bans(resource, node).into_iter().map(|ban| self.note(ban)).collect(),
             fail_count: counts.iter().find(|(at, _)| *at == node).map(|&(_, count)| count).unwrap_or_default(),
-            chosen: self.run.cluster.assigned_nodes(resource).contains(&node),
+            chosen: self.run.cluster.leaves(resource).into_iter().any(|leaf| self.is_placed_on(leaf, node, resource)),
         }
+    }
+
+    /// The connection of a bundle's replica gets a node even if its container has none. That is no choice for the bundle.
+    fn is_placed_on(&self, leaf: ResourceId, node: NodeId, explained: ResourceId) -> bool {
+        let lacks_container = self.run[leaf].launcher.is_some_and(|launcher| self.run[launcher].assigned.is_none());
+        self.run[leaf].assigned == Some(node) && (leaf == explained || !lacks_container)
     }
 }

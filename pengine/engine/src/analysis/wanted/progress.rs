@@ -112,7 +112,8 @@ impl<'s, 'c> Progress<'s, 'c> {
             None => match run.cluster.ancestry(id).find(|&parent| !run[parent].managed) {
                 Some(parent) => self.held_by(&run[parent].xml_id, None),
                 None => self
-                    .fencing()
+                    .fencing_before_stop(id, task)
+                    .or_else(|| self.fencing())
                     .or_else(|| self.pending_nodes(id))
                     .or_else(|| self.blocked_partner(id))
                     .unwrap_or(Hindrance::Ordering),
@@ -143,6 +144,20 @@ impl<'s, 'c> Progress<'s, 'c> {
         let unclean = cluster.node_order.iter().filter(|&&node| cluster[node].unclean);
         let nodes: Vec<String> = unclean.map(|&node| cluster[node].name.clone()).collect();
         (!nodes.is_empty()).then_some(Hindrance::Fencing(nodes))
+    }
+
+    /// The lost nodes whose resources have to stop before an instance can. Unlike a start, a stop waits for no other fencing.
+    fn fencing_before_stop(&self, id: ResourceId, task: Task) -> Option<Hindrance> {
+        let run = &self.plan.run;
+        let is_last_action = task == Task::Stop && (run[id].assigned.is_none() || self.lacks_quorum(id));
+        let (mut open, mut seen) = (Vec::from_iter(self.actions(id, task).filter(|_| is_last_action)), BTreeSet::new());
+        while let Some(action) = open.pop() {
+            let earlier = run.plan.graph.neighbors_directed(action, petgraph::Incoming);
+            open.extend(earlier.filter(|&first| !run[first].optional && !self.can_run(first) && seen.insert(first)));
+        }
+        let lost = seen.into_iter().filter_map(|action| run[action].node).filter(|&node| run[node].unclean);
+        let names: BTreeSet<&String> = lost.map(|node| &run[node].name).collect();
+        (!names.is_empty()).then(|| Hindrance::Fencing(names.into_iter().cloned().collect()))
     }
 
     /// The pending nodes where a probe of an instance, or of another one of its clone, can't run.

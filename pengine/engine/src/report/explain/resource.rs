@@ -269,7 +269,7 @@ impl Explanation {
         let is_up = self.assigned_to.is_some() && self.can_start();
         // A ban or a standby always sends it away, so the search doesn't try them.
         let without = if is_up {
-            "neither adding a location preference nor removing a constraint would move it"
+            "no single preference or removal of a constraint was found for that; 'pengine explain --expect' searches further"
         } else {
             "no single change helps"
         };

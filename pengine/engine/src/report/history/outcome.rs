@@ -85,13 +85,13 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
 
     /// Whether a person had to confirm that a node is off, because no device has fenced it.
     fn is_confirmed_off(&self, node: &str) -> bool {
-        let end = self.later.clone().find(|moment| !moment.plans_for_node(node, NodeVerb::Fence));
+        let end = self.later.clone().find(|moment| !awaits_fencing(moment, node));
         end.is_some_and(|end| end.confirmed_off.as_deref() == Some(node))
     }
 
-    /// Whether the fencing of a node has been planned ever since, and its last attempt has failed.
+    /// Whether a node has been waiting for its fencing ever since, and its last attempt has failed.
     fn keeps_failing(&self, node: &str) -> bool {
-        self.later.clone().all(|moment| moment.plans_for_node(node, NodeVerb::Fence))
+        self.later.clone().all(|moment| awaits_fencing(moment, node))
             && self.later.clone().last().is_some_and(|present| present.unfenced.contains(node))
     }
 
@@ -154,6 +154,11 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
                 && (node == destination || !later.plans(name, (Operation::Start, destination)))
         })
     }
+}
+
+/// Without quorum and in maintenance, no fencing is planned for an unclean node.
+fn awaits_fencing(moment: &Moment, node: &str) -> bool {
+    moment.plans_for_node(node, NodeVerb::Fence) || moment.node(node).is_some_and(|node| node.unclean)
 }
 
 /// What a later input says about a step of a plan.
