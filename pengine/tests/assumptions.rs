@@ -39,9 +39,12 @@ fn each_answer_says_that_a_fencing_has_failed_so_far() {
 fn only_the_present_tells_how_the_last_fencing_has_ended() {
     let (cib, settings) = (|input: &Input| Cib::parse(input.0.as_str()).unwrap(), Settings::default());
     let saved = [Input::healthy(), unfenced()];
-    for (present, mark) in
-        [(None, "[outcome unknown]"), (Some(unfenced()), "[failed]"), (Some(Input::healthy().without_oak()), "[done]")]
-    {
+    for (present, mark) in [
+        (None, "[outcome unknown]"),
+        (Some(unfenced()), "[failed]"),
+        (Some(Input::healthy()), "[failed]"),
+        (Some(Input::healthy().without_oak()), "[done]"),
+    ] {
         let moments = saved.iter().map(|input| ("1".to_owned(), Moment::of(&cib(input), &settings)));
         let timeline = match present {
             Some(present) => Timeline::until_now(moments, cib(&present), &settings),

@@ -147,3 +147,13 @@ fn withdrawing_a_failed_fencing_is_not_blamed_for_an_older_block() {
     expect(&cluster, "resource stop mail", 0, "may not start again");
     expect(&cluster, "node attribute delete a terminate --lifetime=reboot --wait", 0, "");
 }
+
+#[test]
+fn the_end_of_a_maintenance_is_not_blamed_for_an_older_block() {
+    let cluster = cluster(
+        "primitive ip ocf:heartbeat:Dummy\nprimitive web ocf:heartbeat:Dummy params practice-fails=stop\ngroup site ip web",
+    );
+    expect(&cluster, "resource restart web --wait", 1, "stop of web");
+    expect(&cluster, "property maintenance-mode=true --wait", 0, "");
+    expect(&cluster, "property maintenance-mode=false --wait", 0, "");
+}

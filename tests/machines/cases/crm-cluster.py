@@ -12,6 +12,8 @@ def steps(site):
         site.run(name, f"{INSTALL} crmsh cpio sudo >/dev/null; systemctl stop corosync; systemctl disable corosync")
         # Debian's crmsh 5 takes sh for bash, and looks for the configuration of csync2 in the wrong directory.
         site.run(name, "ln --symbolic --force bash /bin/sh; touch /etc/csync2.cfg")
+        # It also takes the greeting of a login shell for a part of the CIB.
+        site.run(name, "rm --force /root/.bashrc")
     site.run("alice", f"{CRM} init --yes --skip-csync2 --name shop --interface 192.0.2.1")
     site.run("bob", f"{CRM} join --yes --cluster-node alice --interface 192.0.2.2")
     site.wait_for("alice", "crm status | grep 'Online: . alice bob'")

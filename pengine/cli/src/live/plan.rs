@@ -26,9 +26,15 @@ pub(super) fn text(palette: Palette, forecast: &Forecast) -> String {
 }
 
 fn answer(forecast: &Forecast) -> (Tone, String) {
-    if let Some(miss) = &forecast.miss {
-        return (Tone::Bad, format!("The change would be saved, but not carried out:\n  * {miss}"));
+    let Some(miss) = &forecast.miss else { return effects(forecast) };
+    let text = format!("The change would be saved, but not carried out:\n  * {miss}");
+    match effects(forecast) {
+        (Tone::Notable, effects) => (Tone::Bad, format!("{text}\nSome of its actions would run. {effects}")),
+        _ => (Tone::Bad, text),
     }
+}
+
+fn effects(forecast: &Forecast) -> (Tone, String) {
     let fenced = forecast.summary.iter().filter(|step| step.action == StepKind::Fence).map(|step| step.node.as_str());
     let interrupted = forecast.summary.iter().filter(|step| step.action.interrupts()).filter_map(|step| step.resource.as_deref());
     let listed = |names: BTreeSet<&str>| (!names.is_empty()).then(|| short_list(names.into_iter()));

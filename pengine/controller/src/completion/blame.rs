@@ -5,7 +5,7 @@ use std::mem::discriminant;
 
 use pengine::base_name;
 use pengine::record::is_instance;
-use pengine::wanted::{ConfigurationView, Hindrance, Shortfall, Wanted};
+use pengine::wanted::{ConfigurationView, Hindrance, Restraint, Shortfall, Wanted};
 use pengine_control::{Change, ClusterStatus, NodeChange, ProblemKind, ResourceChange, StepKind};
 
 use super::Expectation;
@@ -74,7 +74,7 @@ impl<'a> Blame<'a> {
         match issue.what.category() {
             _ if issue.level == Level::Note => None,
             ProblemKind::Other => warning(is_new),
-            _ if self.has_fenced_away_quorum() => warning(is_new),
+            _ if self.fences_without_quorum() => warning(is_new),
             // Its agent may need a while to choose a primary.
             _ if matches!(
                 issue.shortfall(),
@@ -86,6 +86,7 @@ impl<'a> Blame<'a> {
             // A ban or a standby has reached its goal even if it leaves a resource no node.
             ProblemKind::StoppedResource if is_caused && edits(self.expectation) => Some(Weight::Miss),
             ProblemKind::StoppedResource => warning(is_caused || self.cleaned.contains_key(subject)),
+            ProblemKind::BlockedResource if self.shows_after_maintenance(issue) => None,
             ProblemKind::BlockedResource if self.asks_for_no_action() || self.is_held_follower(issue) => warning(is_caused),
             ProblemKind::BlockedResource if self.asked.contains(subject) => Some(Weight::Miss),
             _ if self.outlasts_cleanup(issue) => Some(Weight::Miss),
@@ -98,11 +99,27 @@ impl<'a> Blame<'a> {
         }
     }
 
-    /// Such a fencing is carried out, although nothing can be recovered after it.
-    fn has_fenced_away_quorum(&self) -> bool {
-        matches!(self.expectation.changes[..], [Change::Node { change: NodeChange::Fence, .. }])
-            && self.expectation.before.status.have_quorum
-            && !self.after.have_quorum
+    /// Such a fencing or confirmation is carried out, although nothing can be recovered after it.
+    fn fences_without_quorum(&self) -> bool {
+        let is_meant = match self.expectation.changes[..] {
+            [Change::Node { change: NodeChange::Fence, .. }] => self.expectation.before.status.have_quorum,
+            [Change::Node { change: NodeChange::ConfirmOff, .. }] => true,
+            _ => false,
+        };
+        is_meant && !self.after.have_quorum
+    }
+
+    /// Whether the scheduler only wants to move a resource away from an older failure, now that it is managed again.
+    fn shows_after_maintenance(&self, issue: &Issue) -> bool {
+        let Some(Shortfall {
+            resource,
+            wanted: Wanted::Move(_) | Wanted::Demotion(_),
+            hindrance: Hindrance::Held(_, Restraint::Failure),
+        }) = issue.shortfall()
+        else {
+            return false;
+        };
+        self.expectation.before.status.resources.iter().any(|instance| !instance.managed && is_instance(&instance.id, resource))
     }
 
     /// Unmanaging, and withdrawing a request for fencing, ask for no action. So none can be left undone.

@@ -80,7 +80,7 @@ impl fmt::Display for IssueKind {
             }
             Self::UncleanNode { node, is_being_fenced: true } => format!("{node} is being fenced"),
             Self::UncleanNode { node, .. } => {
-                format!("the state of {node} is unknown until it is fenced. If you are certain that it is powered off, confirm that")
+                format!("the state of {node} is unknown until it is fenced. Confirm that it is off only if you are certain of that")
             }
             Self::DueFencing { node } => format!("{node} is online, but has to be fenced, and that has not begun yet"),
             Self::FencingCostsQuorum { node } => {
@@ -90,7 +90,7 @@ impl fmt::Display for IssueKind {
                 format!("{} has to be fenced, and that is expected to fail again", failure.node)
             }
             Self::FailedFencing { failure: FailedFencing { node, attempts, .. }, is_online, .. } => {
-                let advice = if *is_online { "" } else { ". If you are certain that it is powered off, confirm that" };
+                let advice = if *is_online { "" } else { ". Repair the fencing, or confirm that the node is off if you are certain of that" };
                 format!("{node} has to be fenced, and {} failed{advice}", last_attempts(*attempts))
             }
             Self::NoFenceDevice { .. } => {

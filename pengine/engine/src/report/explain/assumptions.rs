@@ -25,7 +25,7 @@ pub(super) fn assumed_fencing_passage<'n>(nodes: impl IntoIterator<Item = &'n St
     let nodes = (!nodes.is_empty()).then(|| names_text(&nodes))?;
     let text = format!(
         "The fencing of {nodes} has failed so far. The outcomes that are named here assume that it succeeds, and the cluster may \
-         hold back starts and moves until then."
+         hold back starts and moves until then. After the fencing it plans again, and may do more."
     );
     Some(Passage::new(PassageKind::Sentence, text))
 }

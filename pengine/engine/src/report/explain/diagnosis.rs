@@ -113,7 +113,13 @@ impl Diagnosis {
         waits.retain(|wait| !matches!(wait, Wait::InTheWay { by, .. } if is_remedied(by)));
         let has_remedies = self.answer.as_ref().is_some_and(|answer| !answer.remedies.is_empty());
         let unblocking = self.chains.iter().filter(|_| !has_remedies).filter_map(|chain| unblocking(chain, self.tool));
-        let of_facts = advice(&self.chains, &waits, self.tool).into_iter().chain(unblocking).map(Item::from);
+        let repairs = waits.iter().filter_map(|wait| match wait {
+            Wait::Fencing { node, obstacles: None } if self.troubles.unfenced.contains(node) => {
+                Some(format!("repair the fencing of {node}; 'pengine status' shows the error, and what else you can do"))
+            }
+            _ => None,
+        });
+        let of_facts = repairs.chain(advice(&self.chains, &waits, self.tool)).chain(unblocking).map(Item::from);
         let Some(answer) = &self.answer else { return of_facts.collect() };
         let advice = general_advice(answer, self.tool).into_iter().map(Item::from);
         let remedies = answer.remedies.iter().map(|remedy| remedy_item(remedy, self.tool));

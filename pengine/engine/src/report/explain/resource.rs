@@ -97,6 +97,9 @@ impl Explanation {
             ResourceKind::Primitive if is_lost && self.assigned_to.is_some() && !self.can_start() => {
                 ", and the cluster decides about its start after the fencing".to_owned()
             }
+            ResourceKind::Primitive if is_lost && !self.managed && !self.blocked => {
+                ", and the cluster decides about it after the fencing".to_owned()
+            }
             ResourceKind::Primitive if is_unknown && self.assigned_to.is_none() => {
                 ", and the cluster doesn't start it".to_owned()
             }

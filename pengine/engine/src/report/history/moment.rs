@@ -11,6 +11,7 @@ use super::records::Records;
 use super::steps::{Operation, Step, steps_of};
 use crate::agent::SecretNames;
 use crate::analysis::careful::Policy;
+use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
 use crate::cib::{Cib, ElementRef, TimeZone, parse_integer};
 use crate::model::{Cluster, PrintedKey, ResourceId, Settings, Task};
 use crate::read::history::matching::base_name;
@@ -42,8 +43,10 @@ pub struct Moment {
     pub(super) request: Option<Requested>,
     /// The node that this request has confirmed to be off.
     pub(super) confirmed_off: Option<String>,
-    /// The nodes whose last fencing has failed. Only the present has them, because in a saved input another attempt follows.
+    /// The nodes whose last fencing has failed.
     pub(super) unfenced: BTreeSet<String>,
+    /// It is the present state, and no saved input.
+    pub(super) is_present: bool,
     /// The nodes whose daemons have crashed. Nothing is planned until they are back and probed.
     pub(super) crashed_daemons: Vec<String>,
     /// The input lacks the records of connections, so it doesn't show the true states of remote nodes.
@@ -196,7 +199,8 @@ impl Moment {
             author: Author { user: text("update-user"), client: text("update-client"), node: text("update-origin") },
             request: Requested::of(cib),
             confirmed_off: Requested::confirmed_off(cib),
-            unfenced: BTreeSet::new(),
+            unfenced: nodes_with_attribute(cib, FAILED_FENCING),
+            is_present: false,
             crashed_daemons,
             is_probing_remotes,
             unseen,

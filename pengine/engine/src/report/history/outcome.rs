@@ -54,7 +54,12 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
             PlannedAction::Node(planned) if planned.action == NodeVerb::Fence && self.is_taken_over(&planned.node) => {
                 return vec![(change.clone(), Outcome::Done)];
             }
-            PlannedAction::Node(planned) => return vec![(change.clone(), self.of_node(&planned.node, planned.action))],
+            PlannedAction::Node(planned) => {
+                let outcome = self.of_node(&planned.node, planned.action);
+                let has_failed =
+                    outcome == Outcome::Unknown && planned.action == NodeVerb::Fence && self.was_given_up(&planned.node);
+                return vec![(change.clone(), if has_failed { Outcome::Failed } else { outcome })];
+            }
             PlannedAction::Resource(planned) if planned.blocked => return vec![(change.clone(), Outcome::Blocked)],
             PlannedAction::Resource(planned) => planned,
         };
@@ -92,7 +97,15 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
     /// Whether a node has been waiting for its fencing ever since, and its last attempt has failed.
     fn keeps_failing(&self, node: &str) -> bool {
         self.later.clone().all(|moment| awaits_fencing(moment, node))
-            && self.later.clone().last().is_some_and(|present| present.unfenced.contains(node))
+            && self.later.clone().last().is_some_and(|last| last.is_present && last.unfenced.contains(node))
+    }
+
+    /// Whether a node is online again after its fencing has failed. The daemon would have saved an input after a success.
+    fn was_given_up(&self, node: &str) -> bool {
+        let waiting = once(self.now).chain(self.later.clone()).take_while(|moment| awaits_fencing(moment, node));
+        let end = self.later.clone().find(|moment| !awaits_fencing(moment, node));
+        waiting.last().is_some_and(|last| last.unfenced.contains(node))
+            && end.and_then(|end| end.node(node)).is_some_and(|node| node.online)
     }
 
     /// Whether a service of a node was started elsewhere by a plan that fences the node first.

@@ -11,7 +11,6 @@ use super::outcome::{Course, Outcome};
 use super::trial::Document;
 use crate::agent::SecretNames;
 use crate::analysis::careful::Policy;
-use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
 use crate::cib::Cib;
 use crate::crm_language::difference_hiding;
 use crate::model::Settings;
@@ -64,7 +63,7 @@ impl Timeline {
     pub fn until_now(moments: impl IntoIterator<Item = (String, Moment)>, mut cib: Cib, settings: &Settings) -> Self {
         Policy::name_in(&mut cib);
         let mut present = Moment::of(&cib, settings);
-        present.unfenced = nodes_with_attribute(&cib, FAILED_FENCING);
+        present.is_present = true;
         Self::of(moments.into_iter().chain([(String::new(), present)]))
     }
 

@@ -327,7 +327,9 @@ impl ExplainContext<'_, '_> {
             let gains = now.0 > before.0 || (now.0 == before.0 && self.stays(leaf, now.1.as_deref()));
             let first = if gains { &mut outcome.gain } else { &mut outcome.moved };
             if !asked_parts.contains(&leaf) {
-                outcome.also.push(part);
+                // A resource whose move is blocked reaches no node in the plan, although it keeps running.
+                let is_held = before.0 == Role::Stopped && cluster[leaf].assigned.is_some() && cluster[leaf].role == now.0;
+                outcome.also.extend((!(is_held && self.stays(leaf, now.1.as_deref()))).then_some(part));
             } else if first.is_none() {
                 *first = Some(part);
             } else if now.1.is_some() && self.current(leaf).is_some() && !self.stays(leaf, now.1.as_deref()) {
