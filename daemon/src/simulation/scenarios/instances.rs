@@ -85,3 +85,22 @@ fn a_parameter_that_fits_in_no_environment_is_refused() {
     let change = replacement(&format!("{POWER}primitive web Dummy params path={}", "x".repeat(200_000)));
     assert!(matches!(world.try_change(1, change), Reply::Refused(refusal) if refusal.to_string().contains("127 KiB")));
 }
+
+#[test]
+fn a_replica_is_monitored_while_its_promotion_waits_for_fencing() {
+    let monitors = "op monitor interval=2s role=Promoted op monitor interval=3s";
+    let home = "location home dbs role=Promoted 100: n3";
+    let mut world =
+        Site::of(3).running(&format!("{POWER}primitive db Stateful {monitors}\nclone dbs db meta promotable=true\n{home}"));
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.power_off(3);
+    world.run_for(20_000);
+    let first = world.all_calls.len();
+    world.run_for(10_000);
+    let mut monitored = nodes_with(&world, first, "db", "monitor");
+    monitored.dedup();
+    assert_eq!(monitored, [1, 2]);
+    world.mend();
+    world.run_for(90_000);
+    assert_eq!(world.promoted("db").len(), 1);
+}

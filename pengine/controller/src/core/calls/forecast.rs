@@ -215,8 +215,7 @@ fn fencing_assumptions(core: &Core, rehearsal: &Rehearsal, actions: &[Step]) -> 
     succeeding.chain(failing).collect()
 }
 
-/// Names the running primitives that have had no monitor for a reason other than maintenance. For example, the monitor for the old role
-/// is cancelled even if the change of the role has to wait.
+/// Names the running primitives that have had no monitor for a reason other than maintenance.
 fn monitor_assumption(rehearsal: &Rehearsal, actions: &[Step], before: &ConfigurationView) -> Option<String> {
     let is_untouched = |id: &&String| actions.iter().all(|step| step.resource.as_ref() != Some(id));
     let is_outside_maintenance = |id: &&String| before.primitives().get(*id).is_some_and(|old| old.instances_in_maintenance == 0);

@@ -1,8 +1,9 @@
-//! Makes stops wait for fencing if the resource can start again only after it, because fencing may fail for a long time.
+//! Makes stops wait for fencing if the resource can start again only after it, because fencing may fail for a long time. For the same
+//! reason, an instance keeps its monitor while a change of its role waits for fencing.
 
 use std::collections::BTreeSet;
 
-use super::{Plan, PlanStep, Precedence, Verb};
+use super::{Plan, PlanStep, Precedence, StepWork, Verb};
 
 impl Plan {
     /// These orderings. A node that shuts down doesn't wait.
@@ -25,6 +26,21 @@ impl Plan {
                 && !before.contains(&step.id)
         };
         let waiting = self.steps.iter().enumerate().filter(|(_, step)| has_to_wait(step));
-        waiting.flat_map(|(index, _)| fencing.iter().map(move |&fencing| (fencing, index))).collect()
+        let mut orderings: Vec<Precedence> =
+            waiting.flat_map(|(index, _)| fencing.iter().map(move |&fencing| (fencing, index))).collect();
+        for &fencing in &fencing {
+            let after = self.with_dependents(|step| step.id == fencing);
+            let role_changes = self.calls_of(Verb::Promote).chain(self.calls_of(Verb::Demote));
+            let places: BTreeSet<_> =
+                role_changes.filter(|step| after.contains(&step.id) || has_to_wait(step)).map(PlanStep::place).collect();
+            let is_early_cancellation = |step: &PlanStep| {
+                matches!(step.work, StepWork::CancelRecurring { .. })
+                    && places.contains(&step.place())
+                    && !before.contains(&step.id)
+            };
+            let cancellations = self.steps.iter().enumerate().filter(|(_, step)| is_early_cancellation(step));
+            orderings.extend(cancellations.map(|(index, _)| (fencing, index)));
+        }
+        orderings
     }
 }
