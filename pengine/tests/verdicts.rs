@@ -157,3 +157,12 @@ fn the_end_of_a_maintenance_is_not_blamed_for_an_older_block() {
     expect(&cluster, "property maintenance-mode=true --wait", 0, "");
     expect(&cluster, "property maintenance-mode=false --wait", 0, "");
 }
+
+#[test]
+fn a_replica_that_cannot_take_over_is_noted() {
+    let cluster =
+        cluster("primitive db ocf:pacemaker:Stateful\nclone dbs db meta promotable=true\nlocation home dbs role=Promoted 100: a");
+    assert!(!String::from_utf8(cluster.run("status").stdout).unwrap().contains("no replica"));
+    expect(&cluster, "node attribute set b master-db -INFINITY --lifetime=reboot --wait", 0, "");
+    expect(&cluster, "status", 0, "no replica of db can take over now");
+}

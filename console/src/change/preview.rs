@@ -129,6 +129,9 @@ pub(super) async fn preview(
             (findings::list(&findings, &remarks))
             (staying(&session, &changes, &plan, &cib))
             (plan::element(&plan))
+            @if obstacle.is_some() {
+                p.verdict.bad { "If you apply this, the request stays in force. The cluster then makes the move by itself, with downtime, as soon as it can." }
+            }
             @if let Some(obstacle) = obstacle { section.panel { h2 { "Why it stays as it is" } (obstacle) } }
             @if moves { p.soft { "This leaves a location constraint. To remove it, choose " strong { "Clear moves and bans" } " on the page of the resource." } }
             (equal_commands(&drafts))

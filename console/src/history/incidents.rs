@@ -16,6 +16,7 @@ const PAUSE: i64 = 60;
 fn continues(earlier: &Entry, entry: &Entry) -> bool {
     let is_related = match entry.kind {
         Kind::Other => true,
+        Kind::Failure if entry.has_crashed && entry.headline != earlier.headline => false,
         Kind::Failure => !entry.failed.is_empty() && entry.failed == earlier.failed,
         Kind::Fencing => earlier.kind == Kind::Fencing,
         Kind::Change => false,

@@ -41,6 +41,8 @@ pub(crate) struct Entry {
     pub(crate) headline: String,
     /// The services that have just failed.
     pub(crate) failed: BTreeSet<String>,
+    /// One of them was running, and a monitor has found it failed.
+    pub(crate) has_crashed: bool,
     /// Where the services ran until then.
     pub(crate) before: Places,
 }
@@ -156,6 +158,14 @@ impl Entry {
             }
             .to_owned()
         });
-        Self { decision, kind, headline, failed, before: now.seen.since(&earlier.seen, &earlier.moment.changes, &causes) }
+        let has_crashed = causes.iter().any(|cause| matches!(cause, Cause::Failure { operation } if operation.interval_ms > 0));
+        Self {
+            decision,
+            kind,
+            headline,
+            failed,
+            has_crashed,
+            before: now.seen.since(&earlier.seen, &earlier.moment.changes, &causes),
+        }
     }
 }

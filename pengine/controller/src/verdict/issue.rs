@@ -120,6 +120,11 @@ pub enum IssueKind {
         resource: String,
         banned_from: Vec<String>,
     },
+    /// The agent has ruled out the promotion of the replicas on these nodes, and there are no others.
+    OutdatedReplicas {
+        resource: String,
+        nodes: Vec<String>,
+    },
     /// A primary stays although these nodes are preferred, because promotions have failed there.
     PassedOver {
         resource: String,
@@ -226,6 +231,7 @@ impl Issue {
             | Kind::RepeatedActions { resource, .. }
             | Kind::Unsupported { resource, .. }
             | Kind::NoFailover { resource, .. }
+            | Kind::OutdatedReplicas { resource, .. }
             | Kind::PassedOver { resource, .. }
             | Kind::MissingTicket { resource } => resource,
             Kind::UncleanNode { node, .. }

@@ -9,6 +9,7 @@ mod failures;
 mod issue;
 mod of_cib;
 mod remedy;
+mod replicas;
 mod text;
 
 use std::collections::BTreeSet;

@@ -9,7 +9,7 @@ use pengine::report::document::{ClusterStatus, NodeType, PrimitiveStatus};
 use pengine::wanted::{Assessment, Circumstances, Hindrance, Restraint, Shortfall, Wanted};
 use pengine::{Cib, Objection, Settings, Snapshot, base_name};
 
-use super::{Issue, IssueKind, Level, Remedy, Verdict, absent_remotes, bans, failures};
+use super::{Issue, IssueKind, Level, Remedy, Verdict, absent_remotes, bans, failures, replicas};
 
 /// For how many issues causes are searched. Each search may visit the whole cluster.
 const MOST_EXPLANATIONS: usize = 20;
@@ -43,6 +43,7 @@ impl Verdict {
             let remedy = Remedy::cleanup(&resource);
             Issue::problem(IssueKind::PassedOver { resource, nodes: nodes.into_iter().collect() }, remedy)
         }));
+        issues.extend(replicas::outdated(&status));
         issues.extend(unmanaged(&status));
         let ticket_note = |resource| Issue::note(IssueKind::MissingTicket { resource }, Remedy::ShowTickets);
         issues.extend(without_ticket.into_iter().map(ticket_note));

@@ -135,6 +135,11 @@ impl fmt::Display for IssueKind {
                 format!("{node} has left the cluster with unmanaged resources running. It is fenced as soon as they are managed again")
             }
             Self::NoFailover { resource, .. } => format!("{resource} has no node to fail over to"),
+            Self::OutdatedReplicas { resource, nodes } => format!(
+                "no replica of {resource} can take over now, because its agent has set a negative promotion score on {}. If that lasts, \
+                 check the replication",
+                list(nodes)
+            ),
             Self::PassedOver { resource, nodes } => {
                 format!(
                     "{resource} stays promoted on its current node, although {0} is preferred; clean up the failure to retry the promotion on {0}",
