@@ -53,7 +53,9 @@ impl Setup {
     /// Says that a handover was begun on this machine, and has not ended.
     pub(super) fn unfinished_handover(&self) -> Option<String> {
         let command = self.0.get("handover")?;
-        Some(format!("'pengine cluster {command}' has not finished; run it again there, or remove /var/lib/pengine/handover"))
+        Some(format!(
+            "'pengine cluster {command}' was started on that node, and has not finished. If it was interrupted, run it again there. To abandon it, remove /var/lib/pengine/handover"
+        ))
     }
 
     pub(super) fn sbd_disks(&self) -> usize {

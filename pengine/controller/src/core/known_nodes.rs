@@ -389,7 +389,7 @@ mod tests {
     fn impossible_nodes_are_refused_in_changes_only() {
         let clash = r#"<node id="2" uname="bob"/><node id="2" uname="eve"/>"#;
         assert_eq!(settled(clash, Reconciliation::Present), expect(&["1 alice", "2 bob", "3 carol"], 1));
-        assert!(settled(clash, Reconciliation::Change(&cib(""))).unwrap_err().contains("which is that of bob"));
+        assert!(settled(clash, Reconciliation::Change(&cib(""))).unwrap_err().contains("which belongs to bob"));
         let stranger = r#"<node id="9" uname="eve"/>"#;
         assert_eq!(settled(stranger, Reconciliation::Present), expect(&["1 alice", "2 bob", "3 carol", "9 eve"], 0));
         assert!(settled(stranger, Reconciliation::Change(&cib(""))).unwrap_err().contains("alice, bob, carol"));

@@ -208,7 +208,7 @@ mod tests {
         assert_finds(
             "sbd-active=active, sbd-disks=a;b;c, sbd-pacemaker=no, sbd-sync=no, sbd-watchdog-s=15, sbd-msgwait-s=30",
             &[
-                ("sbd-disks=a", "1 of three"),
+                ("sbd-disks=a", "only 1 of the three"),
                 ("sbd-disks=", "without disks"),
                 ("sbd-pacemaker=", "SBD_PACEMAKER"),
                 ("sbd-msgwait-s=15", "too early"),

@@ -20,7 +20,9 @@ impl Executor {
         let instance = active.iter().find(|(name, on)| on == node && (name == resource || base_name(name) == resource));
         let history = instance.and_then(|(name, _)| context.document.history(node, name));
         let Some(history) = history.filter(|_| context.is_online(node)) else {
-            let reason = format!("no primitive '{resource}' runs on {node}; name a primitive, and the node where it has failed");
+            let reason = format!(
+                "no primitive '{resource}' runs on {node}. Only a primitive that the cluster considers running on that node can be marked as failed"
+            );
             return Err(Refusal::Invalid { reason });
         };
         let operation = Operation::unplanned(history, node, REPORTED_FAILURE, &context.settings.run_id);

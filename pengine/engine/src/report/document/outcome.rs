@@ -123,6 +123,16 @@ pub struct ResourceAction {
     pub reason: Option<ReasonNote>,
 }
 
+impl ResourceAction {
+    /// Whether it also promotes an instance, although its verb says something else.
+    #[cfg(feature = "configure")]
+    pub(crate) fn promotes_besides(&self) -> bool {
+        matches!(self.action, Verb::Recover | Verb::Restart | Verb::Move)
+            && self.role != Role::Promoted
+            && self.next_role == Role::Promoted
+    }
+}
+
 /// The result of carrying out a transition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]

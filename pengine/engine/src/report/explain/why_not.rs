@@ -229,7 +229,7 @@ fn danger_text(danger: Danger) -> &'static str {
         Danger::SecondInstance => "a service could then run twice, which corrupts data",
         Danger::NoStorage => "a service could then run without its storage, and lose what it writes",
         Danger::NoPrimary => "a service would then be without the primary that it needs",
-        Danger::OutdatedData => "a node could be promoted whose data may be old, which loses the newer data",
+        Danger::OutdatedData => "the cluster might promote a node with outdated data, and the newer data would be lost",
         Danger::Neglect => "the cluster would then no longer recover a service that fails",
         Danger::Fencing => "a healthy node would be fenced",
     }

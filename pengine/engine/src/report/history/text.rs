@@ -226,11 +226,12 @@ fn verb_text(verb: Verb) -> &'static str {
 }
 
 fn place_text(planned: &ResourceAction) -> String {
-    let blocked = if planned.blocked { " (this action is blocked)" } else { "" };
+    let role = if planned.promotes_besides() { " as the primary" } else { "" };
+    let remark = role.to_owned() + if planned.blocked { " (this action is blocked)" } else { "" };
     match (&planned.origin, &planned.destination) {
-        (Some(from), Some(to)) if from != to => format!(" from {from} to {to}{blocked}"),
-        (Some(node), _) | (None, Some(node)) => format!(" on {node}{blocked}"),
-        (None, None) => blocked.to_owned(),
+        (Some(from), Some(to)) if from != to => format!(" from {from} to {to}{remark}"),
+        (Some(node), _) | (None, Some(node)) => format!(" on {node}{remark}"),
+        (None, None) => remark,
     }
 }
 

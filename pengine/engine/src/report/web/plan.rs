@@ -119,6 +119,9 @@ fn service_states(places: &Places<'_>, others: &Places<'_>) -> String {
 
 fn service_action(action: &ResourceAction, absences: &Absences<'_>) -> String {
     let mut line = format!("<b>{}</b>", action.action.as_str());
+    if action.promotes_besides() {
+        line += " and <b>Promote</b>";
+    }
     match (&action.origin, &action.destination) {
         (Some(from), Some(to)) if from != to => {
             let _ = write!(line, " from <i>{}</i> to <i>{}</i>", Escaped(from), Escaped(to));

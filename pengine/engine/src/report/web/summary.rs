@@ -69,8 +69,9 @@ fn count(number: usize, one: &str, several: &str, target: &str, action: &str) ->
 fn services_by_verb(services: &[Service<'_>]) -> HashMap<&'static str, usize> {
     let mut numbers = HashMap::new();
     for service in services {
-        let verbs: BTreeSet<&str> =
-            service.actions.iter().filter(|action| !action.blocked).map(|action| action.action.as_str()).collect();
+        let actions = || service.actions.iter().filter(|action| !action.blocked);
+        let promotion = actions().any(|action| action.promotes_besides()).then_some(Verb::Promote);
+        let verbs: BTreeSet<&str> = actions().map(|action| action.action).chain(promotion).map(Verb::as_str).collect();
         verbs.into_iter().for_each(|verb| *numbers.entry(verb).or_default() += 1);
     }
     numbers

@@ -12,7 +12,7 @@ use crate::analysis::careful::{Policy, decide};
 use crate::analysis::fencing::FenceSetup;
 use crate::cib::edit::{MoveKind, Sets};
 use crate::cib::{Cib, ElementId, ElementRef, Score};
-use crate::model::{Cluster, NodeId, Resource, ResourceId, Role, Settings, amount};
+use crate::model::{Cluster, NodeId, Resource, ResourceId, Role, Settings, Task, amount};
 use crate::schedule;
 
 /// The greatest number of remedies that are tried.
@@ -328,7 +328,8 @@ impl ExplainContext<'_, '_> {
             let first = if gains { &mut outcome.gain } else { &mut outcome.moved };
             if !asked_parts.contains(&leaf) {
                 // A resource whose move is blocked reaches no node in the plan, although it keeps running.
-                let is_held = before.0 == Role::Stopped && cluster[leaf].assigned.is_some() && cluster[leaf].role == now.0;
+                let stops = self.run.plan.with_task(leaf, Task::Stop).iter().any(|&stop| self.is_step(stop));
+                let is_held = before.0 == Role::Stopped && !stops && cluster[leaf].role == now.0;
                 outcome.also.extend((!(is_held && self.stays(leaf, now.1.as_deref()))).then_some(part));
             } else if first.is_none() {
                 *first = Some(part);
