@@ -166,3 +166,13 @@ fn a_replica_that_cannot_take_over_is_noted() {
     expect(&cluster, "node attribute set b master-db -INFINITY --lifetime=reboot --wait", 0, "");
     expect(&cluster, "status", 0, "no replica of db can take over now");
 }
+
+#[test]
+fn an_interruption_that_waits_for_fencing_is_refused() {
+    let cluster = Cluster::of(&format!(
+        "node a\nnode b\nnode c\nprimitive power stonith:fence_dummy pcmk_host_list=\"a b\"\n{WEB}\nlocation home web 100: a\nlocation aside power 100: b\n"
+    ));
+    expect(&cluster, "node online a --wait", 0, "");
+    expect(&cluster, "node fence c", 1, "");
+    expect(&cluster, "node standby a --no-interruption", 1, "web once the fencing has succeeded");
+}

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use pengine::base_name;
 use pengine::cib::ElementRef;
-use pengine_control::{Forecast, Step, exit_status};
+use pengine_control::{Forecast, ProblemKind, Step, exit_status};
 
 use super::super::CommandError;
 use super::Daemon;
@@ -23,11 +24,28 @@ pub(super) fn refuse_interruptions(daemon: &Daemon, forecast: Option<&Forecast>,
     let is_unwanted = |step: &&Step| step.action.interrupts() && step.resource.as_deref().is_none_or(|id| !named.contains(id));
     let unwanted: Vec<String> = forecast.summary.iter().filter(is_unwanted).map(Step::to_string).collect();
     if unwanted.is_empty() {
-        return Ok(());
+        let later = postponed(daemon, forecast, &named)?.join(", ");
+        if later.is_empty() {
+            return Ok(());
+        }
+        return refusal(format!(
+            "--no-interruption is given, and the change may interrupt {later} once the fencing has succeeded"
+        ));
     }
     let more = if unwanted.len() > NAMED { ", and more" } else { "" };
     refusal(format!(
         "--no-interruption is given, and the cluster would {}{more}",
         unwanted[..unwanted.len().min(NAMED)].join(", ")
     ))
+}
+
+/// The running primitives whose actions are missing from a forecast, because they wait for a fencing that fails.
+fn postponed(daemon: &Daemon, forecast: &Forecast, named: &BTreeSet<&str>) -> Result<Vec<String>, CommandError> {
+    if forecast.problems.iter().all(|problem| problem.kind != ProblemKind::FailedFencing) {
+        return Ok(Vec::new());
+    }
+    let status = daemon.status()?;
+    let running = status.resources.iter().filter(|instance| instance.node.is_some() && !status.is_unknown(instance));
+    let running: BTreeSet<&str> = running.map(|instance| base_name(&instance.id)).collect();
+    Ok(forecast.held_back.iter().filter(|id| running.contains(id.as_str()) && !named.contains(id.as_str())).cloned().collect())
 }

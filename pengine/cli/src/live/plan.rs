@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use pengine_control::{Forecast, Step, StepKind};
+use pengine_control::{Forecast, ProblemKind, Step, StepKind};
 use pengine_controller::core::details_text;
 use pengine_controller::verdict::short_list;
 
@@ -44,7 +44,9 @@ fn effects(forecast: &Forecast) -> (Tone, String) {
         (None, Some(resources)) => (Tone::Notable, format!("The cluster would interrupt {resources}.")),
         (Some(nodes), others) => {
             let others = others.map_or_else(String::new, |resources| format!(" It would also interrupt {resources}."));
-            (Tone::Notable, format!("The cluster would fence {nodes}, which kills whatever runs there.{others}"))
+            let loses_quorum = forecast.problems.iter().any(|problem| problem.kind == ProblemKind::NoQuorum);
+            let quorum = if loses_quorum { " It would then have no quorum." } else { "" };
+            (Tone::Notable, format!("The cluster would fence {nodes}, which kills whatever runs there.{quorum}{others}"))
         }
     }
 }
