@@ -103,6 +103,8 @@ fn the_timeline_shows_where_services_ran_and_leads_to_the_entries() {
                 page.has(&format!("//details[@open][summary/strong='{headline}']//a[starts-with(@href, '/history/')]")).await;
             }
             assert_eq!(stretches(page, "mail").await, ["on bob", "on carol", "failed"]);
+            // In a narrower window, the oldest marks are scrolled out of view.
+            page.picture(2000, 800).await;
             for (mark, text) in [("Failure of mail", "failed"), ("Fencing", "fence"), ("Change of the configuration", "operator")]
             {
                 practice.open(page, "/history").await;
