@@ -136,7 +136,7 @@ impl fmt::Display for IssueKind {
             }
             Self::NoFailover { resource, .. } => format!("{resource} has no node to fail over to"),
             Self::OutdatedReplicas { resource, nodes } => format!(
-                "no replica of {resource} can take over now, because its agent has set a negative promotion score on {}. If that lasts, \
+                "no replica of {resource} can take over now, because the promotion score is negative on {}. If that lasts, \
                  check the replication",
                 list(nodes)
             ),

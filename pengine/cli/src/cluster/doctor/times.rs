@@ -211,7 +211,7 @@ mod tests {
                 ("sbd-disks=a", "only 1 of the three"),
                 ("sbd-disks=", "without disks"),
                 ("sbd-pacemaker=", "SBD_PACEMAKER"),
-                ("sbd-msgwait-s=15", "too early"),
+                ("sbd-msgwait-s=15", "before the node has reset"),
                 ("sbd-msgwait-s=60", "fencing by disks times out"),
             ],
         );
