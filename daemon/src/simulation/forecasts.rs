@@ -392,3 +392,29 @@ fn nothing_reaches_a_resource_that_a_lost_ticket_has_frozen() {
     assert!(cluster.loads("params path=1", "", freezes));
     assert!(!cluster.makes(&ticket("standby", true)));
 }
+
+#[test]
+fn replicas_that_wait_for_fencing_do_not_fail_a_change_of_another_resource() {
+    for lost in 1..=3 {
+        let world = Site::of(3).running(&format!(
+            "primitive power stonith:fence_power params pcmk_host_check=none\nlocation power-home power 50: {}\n\
+             primitive db Dummy op monitor interval=5s\nclone dbs db\nrsc_defaults resource-stickiness=10",
+            name(lost)
+        ));
+        let mut trial = Trial { world, chance: Rng::with_seed(0), services: Vec::new(), stickiness: 0 };
+        let (world, survivors) = (&mut trial.world, Vec::from_iter((1..=3).filter(|&node| node != lost)));
+        world.fault(None, "power", "reboot", Fault::Exits(1));
+        world.power_off(lost);
+        survivors.iter().for_each(|&node| world.crash_service(node, "db"));
+        world.run_for(60_000);
+        world.change(survivors[0], resource_change("db", ResourceChange::Cleanup { node: None }));
+        world.run_for(5_000);
+
+        let problems = world.health(survivors[0]).problems;
+        for &node in &survivors {
+            let start = format!("db should start on {}", name(node));
+            assert!(problems.iter().any(|problem| problem.text.starts_with(&start)), "{start}: {problems:#?}");
+        }
+        assert_eq!(trial.forecast(survivors[0], &resource_change("power", ResourceChange::Stop)).unwrap().miss, None);
+    }
+}

@@ -73,9 +73,11 @@ impl<'s, 'c> Progress<'s, 'c> {
         let must_stop = || self.actions(id, Task::Stop).any(|stop| !run[stop].optional);
         let may_start = || self.actions(id, Task::Start).any(|start| run[start].runnable);
         let present = resource.active_on.iter().copied().find(|&node| run[node].online);
+        // Which instance of an anonymous clone gets a free node is chance, so the start of one from a lost node is listed, too.
+        let is_replica = run.cluster.is_anonymous_clone(run.cluster.top_of(id));
         Some(match (present, resource.assigned) {
             _ if !resource.managed || resource.pending.is_some() => return None,
-            (None, Some(next)) if resource.active_on.is_empty() => (Wanted::Start(name(next)), Task::Start),
+            (None, Some(next)) if resource.active_on.is_empty() || is_replica => (Wanted::Start(name(next)), Task::Start),
             (None, _) => return None,
             (Some(present), None) => (Wanted::Stop(name(present)), Task::Stop),
             (Some(present), Some(next)) if present != next => (Wanted::Move(name(present)), Task::Stop),
