@@ -265,7 +265,7 @@ impl Explanation {
         }
         let place = |change: &Change, to: &str| match change {
             Change::Prefer { node, .. } if node == to => String::new(),
-            _ if is_collective => format!(": it would be on {to} as well"),
+            _ if is_collective => format!(": an instance would then start on {to}"),
             _ => format!(": it would be on {to}"),
         };
         let text = self.change.as_ref().map(|note| change_text(&note.change) + &place(&note.change, &note.assigned_to));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::model::{ActionKey, NodeId, ResourceId, Task};
+use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Task};
 
 use super::super::context::ExplainContext;
 
@@ -32,8 +32,9 @@ impl ExplainContext<'_, '_> {
     pub(super) fn doubts(&self, resource: ResourceId) -> Doubts {
         let run = self.run;
         let has_state = self.has_state();
-        let is_probed_later =
-            |leaf: ResourceId| run[leaf].actions.iter().any(|&action| run[action].key == ActionKey::once(Task::Monitor));
+        // A bundle orders probes of its containers even if none is due. Such a probe has no node.
+        let is_probe = |&action: &ActionId| run[action].key == ActionKey::once(Task::Monitor) && run[action].node.is_some();
+        let is_probed_later = |leaf: ResourceId| run[leaf].actions.iter().any(is_probe);
         // In maintenance no remote node is connected, and so none is probed.
         let may_be_on_remote = |leaf: ResourceId| {
             let mut unseen = run.cluster.nodes.iter().filter(|(_, node)| node.is_remote_kind() && node.unclean && !node.online);
