@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::crm_language::{ChangeKind, CommandChange};
-use pengine::history::{Cause, NodeChange};
+use pengine::history::{Cause, Moment, NodeChange};
 
 use super::places::failed_service;
 use crate::words::{listed, with_verb};
@@ -20,20 +20,21 @@ const CHANGES: [(NodeChange, &str, &str); 7] = [
 ];
 
 /// The gravest of some causes. `None` if none of them is worth a headline.
-pub(super) fn headline(causes: &[Cause]) -> Option<String> {
-    let of_nodes = |wanted: NodeChange, singular, plural| {
-        let nodes = causes.iter().filter_map(|cause| match cause {
+pub(super) fn headline(causes: &[Cause], now: &Moment) -> Option<String> {
+    let changed = |wanted: NodeChange| {
+        causes.iter().filter_map(move |cause| match cause {
             Cause::Node { node, change } if *change == wanted => Some(node.as_str()),
             _ => None,
-        });
-        let nodes: Vec<&str> = nodes.collect();
-        (!nodes.is_empty()).then(|| with_verb(&nodes, singular, plural))
+        })
     };
+    let of_nodes = |nodes: Vec<&str>, singular, plural| (!nodes.is_empty()).then(|| with_verb(&nodes, singular, plural));
+    let (disconnected, lost) = changed(NodeChange::Lost).partition(|node| now.is_remote(node));
     let loses_quorum = causes.iter().any(|cause| matches!(cause, Cause::Quorum { has_quorum: false }));
-    of_nodes(NodeChange::Lost, "was lost", "were lost")
+    of_nodes(lost, "was lost", "were lost")
+        .or_else(|| of_nodes(disconnected, "lost its connection", "lost their connections"))
         .or_else(|| loses_quorum.then(|| "The cluster lost quorum".to_owned()))
         .or_else(|| failures(causes))
-        .or_else(|| CHANGES.into_iter().find_map(|(change, singular, plural)| of_nodes(change, singular, plural)))
+        .or_else(|| CHANGES.into_iter().find_map(|(change, singular, plural)| of_nodes(changed(change).collect(), singular, plural)))
         .or_else(|| causes.iter().filter(|cause| !is_of_node_attributes(cause)).find_map(other))
         .or_else(|| causes.iter().any(is_of_node_attributes).then(|| "Node attributes were changed".to_owned()))
 }

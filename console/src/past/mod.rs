@@ -150,7 +150,7 @@ impl Entry {
         } else {
             Kind::Change
         };
-        let headline = headline::headline(&causes).unwrap_or_else(|| {
+        let headline = headline::headline(&causes, &now.moment).unwrap_or_else(|| {
             match kind {
                 Kind::Fencing => "A node had to be fenced",
                 Kind::Change => "The configuration was changed",

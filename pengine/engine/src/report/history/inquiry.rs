@@ -164,6 +164,12 @@ impl Inquiry<'_> {
         if chains.is_empty() {
             chains.extend(self.facts.aside(&cause));
         }
+        if let Cause::Node { node, change: NodeChange::Lost } = &cause
+            && chains.is_empty()
+            && self.now.is_remote(node)
+        {
+            return Some(Reason::Disconnected { node: node.clone(), cause });
+        }
         let bearing = if is_aside && !self.planned.is_empty() { Bearing::Aside } else { Bearing::Recent };
         Some(Reason::Change { cause, chains, bearing })
     }

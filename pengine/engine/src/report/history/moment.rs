@@ -315,6 +315,12 @@ impl Moment {
         self.leaving.get(node) == Some(&verb)
     }
 
+    /// Whether a node is a remote, guest or bundle node. The cluster knows of such a node only through its connection.
+    #[must_use]
+    pub fn is_remote(&self, name: &str) -> bool {
+        self.node(name).is_some_and(|node| node.kind != NodeType::Member)
+    }
+
     pub(super) fn node(&self, name: &str) -> Option<&NodeStatus> {
         self.nodes.get(name)
     }

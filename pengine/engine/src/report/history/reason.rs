@@ -11,6 +11,8 @@ pub(super) enum Reason {
     Request(Requested),
     /// Something has changed. If the input has chains for that, they tell it.
     Change { cause: Cause, chains: Vec<Chain>, bearing: Bearing },
+    /// The connection to a remote node is lost, and nothing says that the node itself is.
+    Disconnected { node: String, cause: Cause },
     /// Facts of the input for which no change is known.
     Facts(Vec<Chain>),
     /// A node that had to be fenced is known to be down.
@@ -46,7 +48,7 @@ impl From<Cause> for Reason {
 
 impl Reason {
     pub(super) fn cause(&self) -> Option<&Cause> {
-        if let Self::Change { cause, .. } = self { Some(cause) } else { None }
+        if let Self::Change { cause, .. } | Self::Disconnected { cause, .. } = self { Some(cause) } else { None }
     }
 
     pub(super) fn chains(&self) -> &[Chain] {

@@ -91,6 +91,7 @@ impl Reason {
                     Bearing::Delayed { input: None } => format!("earlier, when the cluster could not act on it, {text}"),
                 }
             }
+            Self::Disconnected { node, .. } => format!("the connection to {node} was lost"),
             Self::Facts(chains) => summary(chains, true),
             Self::TicketActive(ticket) => format!("ticket {ticket} left standby"),
             Self::Date { id, holds: true } => format!("the time period in the rule of {id} has begun"),
@@ -118,7 +119,7 @@ impl Reason {
             Self::Change { bearing: Bearing::Aside, .. } => "meanwhile",
             Self::Change { bearing: Bearing::Delayed { .. }, .. } => "change_in_maintenance",
             Self::Facts(_) => "facts",
-            Self::TicketActive(_) | Self::Date { .. } => "change",
+            Self::Disconnected { .. } | Self::TicketActive(_) | Self::Date { .. } => "change",
             Self::Fenced(_) => "fenced",
             Self::Crash { .. } => "daemon_crash",
             Self::Erased { .. } => "erased",
