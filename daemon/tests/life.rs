@@ -84,7 +84,7 @@ fn a_missing_result_counts_as_timed_out() {
     assert!(world.status().failures.is_empty(), "20 s for the agent and 30 s for the word of it");
     world.settle();
     let failure = &world.status().failures[0];
-    assert_eq!((failure.resource.as_str(), failure.reason.as_str()), ("web", "alice did not answer in time"));
+    assert_eq!((failure.resource.as_str(), failure.reason.as_str()), ("web", "alice did not return a result in time"));
     assert_eq!(world.active(), ["ip"]);
     assert!(world.log().ends_with(&["web stop".to_owned()]), "nobody knows how far it came: {:?}", world.log());
     world.mend("web");

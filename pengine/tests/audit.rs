@@ -150,8 +150,8 @@ fn a_node_that_nobody_can_fence_is_in_each_report() {
 fn the_verdict_says_that_fencing_is_off() {
     let configuration = format!("{WEB}\nproperty stonith-enabled=false");
     Told::about_three("audit", &configuration)
-        .has(0, &["PASSED without fencing", "only if a lost node is really off", "run twice"]);
-    Told::about_three("audit --output-as=json", &configuration).has(0, &[r#""without_fencing": true"#, "run twice"]);
+        .has(0, &["PASSED without fencing", "only if a lost node is really off", "on two nodes at once"]);
+    Told::about_three("audit --output-as=json", &configuration).has(0, &[r#""without_fencing": true"#, "on two nodes at once"]);
     Told::about_three("audit --output-as=prometheus", &configuration).has(0, &[r#"node_fenceable{target="a"} 0"#]);
     let alone = Told::about_text("audit", &format!("node a\n{configuration}"));
     assert!(!alone.text.contains("really off"), "{}", alone.text);
@@ -164,7 +164,7 @@ fn a_stuck_plan_names_what_is_in_its_way() {
     told.has(1, &["The monitor of fs failed on a (exit status 1: error occurred)", &format!("  * quorum is lost\n{stuck}")]);
     let causes = told.text.split("\n  * ").find(|point| point.starts_with("fs fails")).unwrap();
     assert!(
-        causes.contains(stuck.trim_end()) && !told.text.contains("ignore") && !told.text.contains("at rest"),
+        causes.contains(stuck.trim_end()) && !told.text.contains("ignore") && !told.text.contains("never becomes stable"),
         "{}",
         told.text
     );

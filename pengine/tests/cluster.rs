@@ -266,9 +266,10 @@ fn a_login_that_interferes_is_noticed() {
     let machines = Machines::new();
     assert_eq!(machines.run(&["init", "alice", "bob"]).0, Some(0));
     let reading = fs::read_to_string(machines.folder("ssh")).unwrap().replace("echo 'Note: production'", "read -r answer");
-    for (ssh, words) in
-        [(reading.as_str(), "by ssh: the file arrived incomplete"), ("#!/bin/sh\necho Log in as admin\n", "forced command")]
-    {
+    for (ssh, words) in [
+        (reading.as_str(), "by ssh: the file arrived incomplete"),
+        ("#!/bin/sh\necho Log in as admin\n", "forces another command"),
+    ] {
         machines.program("ssh", ssh);
         let (status, text) = machines.run(&["propagate"]);
         assert!(status == Some(102) && text.contains(words) && !machines.folder("bob/authkey").exists(), "{text}");

@@ -133,7 +133,7 @@ fn hidden_passwords_stay() {
     fs::write(scratch.folder.path().join("shown.crm"), shown.replace("60s", "30s")).unwrap();
     scratch.ok(&["load", "update", "shown.crm"]);
     assert!(scratch.ok(&["save", "-"]).contains("password=secret \\\n\top monitor interval=30s"));
-    assert!(scratch.refused(&["primitive", "other", "stonith:mine", "password=******"]).contains("the password is hidden"));
+    assert!(scratch.refused(&["primitive", "other", "stonith:mine", "password=******"]).contains("this password is masked"));
 }
 
 #[test]

@@ -55,13 +55,13 @@ fn a_misspelt_setting_only_goes_to_the_agent() {
         "misspelt-on-fail",
         &["check"],
         1,
-        &["on_fail only goes to the agent", "on-fail is a setting of the operation"],
+        &["on_fail is only passed to the agent", "on-fail is a setting of the operation"],
     );
 }
 
 #[test]
 fn nothing_starts_before_the_unfencing() {
-    assert_answer("never-unfenced", &["explain", "app"], 0, &["disks has not unfenced oak yet", "the history of fencing"]);
+    assert_answer("never-unfenced", &["explain", "app"], 0, &["disks has not unfenced oak yet", "the fencing history"]);
 }
 
 #[test]

@@ -93,7 +93,7 @@ fn a_restart_that_cannot_be_completed_stops_nothing() {
          clone storages storage meta interleave=true\norder first Mandatory: storages web\ncolocation with inf: web storages"
     ));
     expect(&cluster, "resource unmanage gfs --wait", 0, "");
-    expect(&cluster, "resource param lock state /run/other --wait", 1, "gfs is in the way");
+    expect(&cluster, "resource param lock state /run/other --wait", 1, "held up by gfs");
     expect(&cluster, "explain web", 0, "web is started");
     expect(&cluster, "resource manage gfs --wait", 0, "web restarts");
 }

@@ -101,7 +101,7 @@ fn judge(healthy: &Healthy, events: &[Event]) {
             // An event is a cause if it affects the resource by itself, and some change would be missing without it.
             let is_cause = alone.contains_key(&name) && alternative.get(&name).is_none_or(|other| !planned.is_subset(other));
             // Anything may tip the balance of the load.
-            let is_cause = is_cause && !text.contains("the tie is broken by their load and their names");
+            let is_cause = is_cause && !text.contains("the tie is broken by the load of the nodes and by their names");
             assert!(!is_cause || is_named(event), "{event:?} is not named: {}", context());
         }
         assert_eq!(wrong_link(&text), None, "a colocation is named for other resources: {}", context());

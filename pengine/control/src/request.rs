@@ -336,7 +336,8 @@ pub enum Refusal {
     },
     /// The change was made from an old version.
     #[error(
-        "the change was made from version {base}, but the configuration is at {present} by now; get it again and repeat the change"
+        "the change is based on CIB version {base}, but the configuration has since changed to version {present}; \
+         query the CIB again and repeat the change"
     )]
     Stale {
         /// The version that the change was made from.
@@ -351,7 +352,7 @@ pub enum Refusal {
         reason: String,
     },
     /// The change can't be written to the disk, so it is not made.
-    #[error("the change could not be saved and is not made: {reason}")]
+    #[error("the change is not made, because it could not be saved: {reason}")]
     NotSaved {
         /// The error of the operating system.
         reason: String,

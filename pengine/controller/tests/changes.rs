@@ -106,7 +106,7 @@ fn a_primary_stays_below_an_unmanaged_resource() {
     assert_eq!(world.change(Change::standby("a", true)), NOTHING);
     let problems: Vec<String> = world.cluster.status().problems.iter().map(ToString::to_string).collect();
     assert!(
-        problems.iter().any(|problem| problem.contains("should be demoted on a, but can't (vm is in the way")),
+        problems.iter().any(|problem| problem.contains("should be demoted on a, but can't (it is held up by vm")),
         "{problems:?}"
     );
     let explanation = world.cluster.explain("disk").unwrap().to_text();
@@ -257,7 +257,7 @@ fn the_status_names_the_unmanaged_resource_that_holds_a_move_back() {
     world.change(Change::manage("web", false));
     assert_eq!(world.change(Change::move_to("address", "c")), NOTHING);
     let problems: Vec<String> = world.cluster.status().problems.iter().map(ToString::to_string).collect();
-    assert!(problems.iter().any(|problem| problem.contains("web is in the way, and is unmanaged")), "{problems:?}");
+    assert!(problems.iter().any(|problem| problem.contains("held up by web, which is unmanaged")), "{problems:?}");
 }
 
 #[test]
@@ -265,7 +265,7 @@ fn a_restart_that_could_not_begin_is_refused() {
     let mut world = World::running(three().resource(Resource::group("site", [vm("address"), vm("web")])));
     world.change(Change::manage("web", false));
     let error = world.cluster.apply(world.now, Change::restart("address")).unwrap_err().to_string();
-    assert!(error.contains("web is in the way"), "{error}");
+    assert!(error.contains("held up by web"), "{error}");
     assert_eq!(world.change(Change::manage("web", true)), NOTHING);
 }
 
@@ -299,7 +299,7 @@ fn a_blocked_dependent_is_not_blamed_for_a_takeover_that_waits_for_fencing() {
     lose_b(&mut world);
     let problems: Vec<String> = world.cluster.status().problems.iter().map(ToString::to_string).collect();
     assert!(problems.iter().any(|text| text.contains("the last attempt failed")), "{problems:#?}");
-    assert!(!world.cluster.explain("web").unwrap().to_text().contains("in the way"));
+    assert!(!world.cluster.explain("web").unwrap().to_text().contains("held up by"));
     world.machines.broken.clear();
     assert!(world.run_for(secs(100)).iter().any(|work| work.starts_with("start web")));
 }

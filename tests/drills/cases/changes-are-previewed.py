@@ -58,7 +58,7 @@ def refused(c, words, reason):
 
 def blocked_changes(c):
     change(c, "resource unmanage httpd")
-    refused(c, "resource restart ip --wait", "httpd is in the way")
+    refused(c, "resource restart ip --wait", "held up by httpd")
     c.expect(change(c, "resource manage httpd") == [], "a refused restart runs later")
     change(c, "resource unmanage httpd")
     refused(c, "resource param ip password new --wait", "httpd")

@@ -56,7 +56,7 @@ def doctor(site):
     for words in [
         "bob: the agent ocf:heartbeat:nginx",
         "bob: ssh.service starts at boot",
-        "device power doesn't answer",
+        "device power doesn't respond",
     ]:
         site.expect(words in found, f"the doctor misses '{words}': {found}")
 

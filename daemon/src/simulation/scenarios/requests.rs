@@ -420,8 +420,8 @@ fn the_status_warns_of_a_node_that_has_left_in_maintenance() {
 fn the_dry_run_of_fencing_says_if_no_device_knows_the_node() {
     let mut world = Site::of(3).running("primitive power stonith:fence_power params pcmk_host_list=n1,n2");
     let plan = plan_of(&mut world, node_change(2, NodeChange::Fence));
-    assert!(plan.contains("* Fence n2") && !plan.contains("No other node"), "{plan}");
-    assert!(plan_of(&mut world, node_change(3, NodeChange::Fence)).contains("No other node has a device for n3"));
+    assert!(plan.contains("* Fence n2") && !plan.contains("no other node"), "{plan}");
+    assert!(plan_of(&mut world, node_change(3, NodeChange::Fence)).contains("no other node has a fence device for n3"));
 }
 
 #[test]
@@ -458,7 +458,7 @@ fn new_parameters_of_an_unmanaged_service_are_a_problem() {
         world.run_for(5_000);
         let problems = world.health(1).problems;
         assert_eq!(
-            problems.iter().any(|problem| problem.cause == "it has new parameters, and it is unmanaged"),
+            problems.iter().any(|problem| problem.cause == "its parameters have changed, and it is unmanaged"),
             size == 2,
             "{problems:?}"
         );

@@ -36,7 +36,12 @@ pub(super) fn refusal_reason(output: &str, directory: &Path) -> Option<String> {
     if directory != Path::new("/etc/corosync") && (is_unknown_host || reason.contains("failed to parse bindnet address")) {
         return None;
     }
-    let hint = if is_unknown_host { "; corosync finds this machine by its host name or one of its addresses" } else { "" };
+    let hint = if is_unknown_host {
+        "; corosync's node list must contain this machine's host \
+         name or one of its addresses"
+    } else {
+        ""
+    };
     Some(format!("{reason}{hint}"))
 }
 
@@ -52,7 +57,10 @@ Dec 19 01:54:47.292 error   [MAIN  ] Corosync Cluster Engine exiting with status
     #[test]
     fn the_reason_is_the_first_error() {
         let reason = refusal_reason(OUTPUT, Path::new("/etc/corosync")).unwrap_or_default();
-        assert!(reason.starts_with("parse error in config: No valid name found for local host; corosync finds"), "{reason}");
+        assert!(
+            reason.starts_with("parse error in config: No valid name found for local host; corosync's node list"),
+            "{reason}"
+        );
         assert_eq!(refusal_reason(OUTPUT, Path::new("/tmp/other")), None);
         assert_eq!(refusal_reason("line 3 is wrong\n", Path::new("/tmp/other")).as_deref(), Some("line 3 is wrong"));
     }

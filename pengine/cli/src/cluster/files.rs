@@ -56,11 +56,14 @@ pub(super) fn new_key() -> Result<Vec<u8>, CommandError> {
 /// Returns the host name of this machine.
 pub(super) fn host_name() -> Result<String, CommandError> {
     let name = fs::read_to_string("/proc/sys/kernel/hostname").map_err(|error| {
-        CommandError::new(status::USAGE, format_args!("can't read the host name: {error}; name this machine's node with --here"))
+        CommandError::new(
+            status::USAGE,
+            format_args!("can't read the host name: {error}; specify this machine's node name with --here"),
+        )
     })?;
     let name = name.trim().to_owned();
     if name.is_empty() {
-        return Err(CommandError::new(status::USAGE, "this machine has no host name; name its node with --here"));
+        return Err(CommandError::new(status::USAGE, "this machine has no host name; specify its node name with --here"));
     }
     Ok(name)
 }

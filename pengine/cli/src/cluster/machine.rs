@@ -77,8 +77,8 @@ impl Machine<'_> {
             None if output.status.success() && !output.stdout.is_empty() => {
                 return Err(self.failure(
                     command,
-                    "the output did not come from this command. Check the login shell and any \
-                    forced command there",
+                    "ssh returned output that did not come from this command. Check the login shell on that machine, \
+                     and whether sshd forces another command",
                 ));
             }
             None => Vec::new(),

@@ -196,8 +196,8 @@ impl ClusterArgs {
     fn already_in_cluster(&self) -> CommandError {
         let file = self.directory.join("corosync.conf");
         let problem = format_args!(
-            "{} already belongs to a cluster; --force replaces the file and keeps a \
-            backup",
+            "{} already exists and defines a cluster; --force \
+                 replaces the file and keeps a backup",
             file.display()
         );
         CommandError::new(status::USAGE, problem)
@@ -254,7 +254,7 @@ impl ClusterArgs {
         if own.name == *listed {
             return Err(CommandError::new(
                 status::USAGE,
-                format_args!("this machine is {name}; run the command on another node"),
+                format_args!("this machine is {name}, and a node can't remove itself; run the command on another node"),
             ));
         }
         configuration.remove_node(listed);
@@ -363,8 +363,11 @@ fn both_names(configuration: &Section, name: &str, socket: &SocketArg) -> Result
     let listed = nodes.iter().find(|node| node.name.eq_ignore_ascii_case(name));
     let Some(node) = listed.or_else(|| nodes.iter().find(|node| name_in_cluster(node).eq_ignore_ascii_case(name))) else {
         let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
-        let problem =
-            format_args!("corosync's node list has no node '{name}', only {}; see 'pengine configure delete'", names.join(", "));
+        let problem = format_args!(
+            "corosync's node list has no node '{name}', only {}; to remove a node that is only in the CIB, use \
+             'pengine configure delete'",
+            names.join(", ")
+        );
         return Err(CommandError::new(status::CANNOT_CREATE, problem));
     };
     let names = (node.name.clone(), name_in_cluster(node));

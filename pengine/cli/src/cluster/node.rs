@@ -29,7 +29,7 @@ pub(super) enum NodeError {
     SameAddress(String, String, String),
     #[error("node '{0}' has the address {1} twice: each link needs its own address")]
     SameLink(String, String),
-    #[error("node '{0}' has {1}, but node '{2}' has {3}: all nodes need one for each link")]
+    #[error("node '{0}' has {1}, but node '{2}' has {3}: every node needs one address for each link")]
     OtherLinks(String, Addresses, String, Addresses),
 }
 
@@ -162,7 +162,10 @@ mod tests {
         let same = checked(&["alice=192.0.2.1", "bob=192.0.2.1"]).unwrap_err().to_string();
         assert_eq!(same, "nodes 'alice' and 'bob' have the same address 192.0.2.1");
         let links = checked(&["alice=192.0.2.1,198.51.100.1", "bob=192.0.2.2"]).unwrap_err().to_string();
-        assert_eq!(links, "node 'alice' has 2 addresses, but node 'bob' has 1 address: all nodes need one for each link");
+        assert_eq!(
+            links,
+            "node 'alice' has 2 addresses, but node 'bob' has 1 address: every node needs one address for each link"
+        );
     }
 
     #[test]

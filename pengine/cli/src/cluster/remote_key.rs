@@ -50,8 +50,7 @@ impl RemoteKey {
             return Ok(());
         }
         let problem = format_args!(
-            "nothing was changed, because {} has another key and is already managed by a \
-            cluster",
+            "nothing was changed, because {} has a different authentication key and is already managed by a cluster",
             member.name
         );
         Err(CommandError::new(status::INCOMPLETE, problem))

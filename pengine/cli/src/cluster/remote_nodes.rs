@@ -39,7 +39,7 @@ impl AddRemoteArgs {
         }
         let is_same = |member: &&Member<'_>| member.name.eq_ignore_ascii_case(name) || member.machine.address == Some(address);
         if let Some(member) = members.iter().find(is_same) {
-            return refuse(format!("the cluster node {} has this name or address", member.name));
+            return refuse(format!("the cluster node {} already has this name or address", member.name));
         }
         // With reconnect_interval, a node that was fenced comes back by itself.
         let text = format!(
@@ -82,7 +82,8 @@ impl AddRemoteArgs {
         );
         if fencing.candidates(name).next().is_none() {
             print_message(&format!(
-                "no fence device can fence {name}. Add it to one, or its resources can't be recovered when it fails"
+                "no fence device can fence {name}. Add it to the host list of a fence device, or its resources can't \
+                 be recovered when it fails"
             ));
         }
         addition.make(is_dry_run)

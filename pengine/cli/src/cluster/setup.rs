@@ -86,7 +86,7 @@ impl Setup {
                 "sbd runs without disks, and pengined doesn't support diskless sbd; configure sbd disks, or use 'pengined --watchdog'",
             )
         } else if self.is_enabled("sbd") && !self.is_active("sbd") && self.is_active("corosync") {
-            Some("sbd is enabled but doesn't run, so pengined doesn't start; repair or disable sbd")
+            Some("sbd is enabled but not running, which prevents pengined from starting; fix or disable sbd")
         } else {
             None
         }

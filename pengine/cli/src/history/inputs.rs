@@ -72,7 +72,8 @@ fn of_this_cluster(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -
     let mut found = near(Report::from(found).inputs, since, until);
     found.extend(others);
     if found.is_empty() {
-        let reason = "no cluster has saved inputs on this machine; name a directory or a report that has some with --dir";
+        let reason = "there are no saved scheduler inputs on this machine; use --dir to specify a directory or a report \
+         that contains some";
         return Err(CommandError::new(status::CANNOT_CREATE, reason));
     }
     Ok(found)

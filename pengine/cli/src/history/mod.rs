@@ -109,7 +109,7 @@ pub(super) fn run(args: &HistoryArgs, socket: &SocketArg) -> Result<u8, CommandE
     let decisions: Vec<_> = parallel::map(&wanted, args.common.jobs, "transitions", news)?.into_iter().flatten().collect();
     if decisions.is_empty() && args.common.output_as == Format::Text {
         let advice = if selection.resource.or(selection.node).is_some() { "; is the name spelt right?" } else { "" };
-        print_message(&format!("none of {} saved inputs shows such a transition{advice}", sequence.inputs.len()));
+        print_message(&format!("none of the {} saved inputs has a matching transition{advice}", sequence.inputs.len()));
     }
     let decisions = Decisions::of(decisions);
     write(match args.common.output_as {

@@ -84,7 +84,10 @@ fn position<'i>(sequence: &Sequence<'i>, name: &str) -> Result<(usize, &'i Found
 }
 
 fn unknown(name: &str) -> CommandError {
-    CommandError::new(status::CANNOT_CREATE, format_args!("there is no saved input '{name}'; 'pengine history' names them"))
+    CommandError::new(
+        status::CANNOT_CREATE,
+        format_args!("there is no saved input '{name}'; 'pengine history' lists the saved inputs"),
+    )
 }
 
 /// Whether a user may mean this input: by its short name, its file name or its path.

@@ -224,7 +224,12 @@ impl ChangeArgs {
             daemon.show(|palette| plan.text(palette), &plan)?;
             plan.forecast.iter().filter_map(stop_warning).for_each(print_warning);
             let would_fail = plan.forecast.is_some_and(|forecast| forecast.miss.is_some() || forecast.refusal.is_some());
-            let error = || CommandError::new(exit_status::FAILED, "nothing was changed; with --wait, this command would fail");
+            let error = || {
+                CommandError::new(
+                    exit_status::FAILED,
+                    "nothing was changed (dry run); a real run of this command with --wait would fail",
+                )
+            };
             return if would_fail { Err(CommandError { has_result: true, ..error() }) } else { Ok(()) };
         }
         self.show_saved(daemon, &self.carry_out(daemon, &change, deadline)?)

@@ -130,8 +130,8 @@ fn base_version(daemon: &Daemon, source: &Source, xml: &str) -> Result<Option<Ve
     let configuration = |version: Version| (version.admin_epoch, version.epoch);
     if configuration(file_version) < configuration(current) {
         let reason = format_args!(
-            "{} was made from version {file_version}, but the configuration has changed to version {current}; get it again and repeat \
-             the change, or use --force",
+            "{} is based on CIB version {file_version}, but the configuration has since changed to version {current}; \
+             query the CIB again and repeat the change, or use --force",
             source.name()
         );
         return Err(CommandError::new(exit_status::FAILED, reason));

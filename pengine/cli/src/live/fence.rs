@@ -146,7 +146,9 @@ fn fencing_failure(daemon: &Daemon, node: &str, reason: String) -> CommandError 
     let verdict = daemon.connect_with_timeout().and_then(|mut client| verdict_over(&mut client));
     let is_in_maintenance = |verdict: &Verdict| verdict.issues().iter().any(|issue| issue.what == IssueKind::ClusterMaintenance);
     let next = match verdict {
-        Ok(verdict) if is_in_maintenance(&verdict) => "In maintenance the cluster doesn't try again, so repeat the command",
+        Ok(verdict) if is_in_maintenance(&verdict) => {
+            "The cluster doesn't retry fencing in maintenance mode, so run the command again to retry"
+        }
         _ => "The cluster keeps trying",
     };
     let text = format_args!("{node} could not be fenced:{reasons}\n{next}; {hint}");

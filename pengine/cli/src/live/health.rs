@@ -110,7 +110,8 @@ impl StatusReport {
         let notes: String = self.verdict.notes().map(|note| format!("  * {note}\n")).collect();
         let mut text: String = self.verdict.problems().map(|problem| text(palette, problem, self.socket.as_deref())).collect();
         if let Some(reason) = &health.local_copy {
-            let problem = format!("there may be other problems: {} only knows its own copy of the state", self.status.local_node);
+            let problem =
+                format!("there may be other problems: {} only has its local copy of the cluster status", self.status.local_node);
             text += &format!("  * {}\n      why: {reason}\n", palette.paint(Tone::Bad, &problem));
         }
         let section = |name: &str, text: String| if text.is_empty() { text } else { format!("{name}:\n{text}\n") };

@@ -29,12 +29,12 @@ pub(super) fn refuse_interruptions(daemon: &Daemon, forecast: Option<&Forecast>,
             return Ok(());
         }
         return refusal(format!(
-            "--no-interruption is given, and the change may interrupt {later} once the fencing has succeeded"
+            "you specified --no-interruption, but the change may interrupt {later} once the fencing has succeeded"
         ));
     }
     let more = if unwanted.len() > NAMED { ", and more" } else { "" };
     refusal(format!(
-        "--no-interruption is given, and the cluster would {}{more}",
+        "you specified --no-interruption, but the cluster would {}{more}",
         unwanted[..unwanted.len().min(NAMED)].join(", ")
     ))
 }

@@ -226,7 +226,7 @@ impl Daemon {
                 is_too_old: true,
                 ..CommandError::new(
                     exit_status::FAILED,
-                    "the running daemon is too old for that; update pengined, and restart it",
+                    "the running daemon is too old for this command; update pengined, and restart it",
                 )
             },
             error => error.into(),

@@ -22,7 +22,10 @@ pub(crate) fn refuse_running_node(socket: &SocketArg, name: &str) -> Result<(), 
         _ if !status.have_quorum => "the cluster has no quorum; start more of its nodes".to_owned(),
         Some(node) if node.online => format!("{name} is online; stop pengined and corosync there first"),
         Some(node) if node.unclean => {
-            format!("{name} may still run services; wait for its fencing, or use 'pengine node confirm-off'")
+            format!(
+                "{name} may still be running resources; wait until it is fenced, or use 'pengine node confirm-off' if \
+                 you are certain that it is powered off"
+            )
         }
         _ if status.resources.iter().any(|resource| resource.node.as_deref() == Some(name)) => {
             format!("{name} left the cluster while resources were still running on it")

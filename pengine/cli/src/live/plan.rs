@@ -29,7 +29,7 @@ fn answer(forecast: &Forecast) -> (Tone, String) {
     let Some(miss) = &forecast.miss else { return effects(forecast) };
     let text = format!("The change would be saved, but not carried out:\n  * {miss}");
     match effects(forecast) {
-        (Tone::Notable, effects) => (Tone::Bad, format!("{text}\nSome of its actions would run. {effects}")),
+        (Tone::Notable, effects) => (Tone::Bad, format!("{text}\nSome of the resulting actions would still run. {effects}")),
         _ => (Tone::Bad, text),
     }
 }

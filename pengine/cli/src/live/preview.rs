@@ -139,7 +139,8 @@ pub(super) fn check_change(daemon: &Daemon, change: &Change, refuses: Refuses) -
                 Err(error) if !matches!(error, ClientError::Refused(Refusal::Malformed { .. })) => return Err(error.into()),
                 _ => {}
             }
-            let reason = "the daemon can't show the effect of the change; try without --strict to see what is wrong with it";
+            let reason = "the daemon can't preview the change, which --strict requires; try without --strict to see what is \
+             wrong with the change";
             return Err(CommandError::new(exit_status::FAILED, reason));
         }
         None => return Ok(None),
@@ -243,6 +244,10 @@ fn fencing_warning(preview: &Preview) -> Option<String> {
         ));
     }
     let remotes = preview.newly_connected().join(", ");
-    (!remotes.is_empty())
-        .then(|| format!("the cluster is not connected to {remotes}. After this change it fences a node that it can't reach"))
+    (!remotes.is_empty()).then(|| {
+        format!(
+            "the cluster is not connected to {remotes}. After this change it tries to connect, and fences any remote \
+             node that it can't reach"
+        )
+    })
 }

@@ -200,7 +200,7 @@ impl OnNodeArgs {
             }
             (_, Some(node)) => Err(CommandError::new(
                 exit_status::USAGE,
-                format_args!("'{node}' is not a resource; with a node, name only one resource"),
+                format_args!("'{node}' is not a resource; to specify a node, give exactly one resource before it"),
             )),
         }
     }

@@ -96,9 +96,10 @@ fn transition(palette: Palette, transition: &TransitionStatus, is_healthy: bool)
     let TransitionStatus { state, number, done, total, running, next_check } = transition;
     let progress = format!("{done} of {} done", counted(*total, "action"));
     let (tone, words) = match state {
-        TransitionState::Starting => {
-            (Tone::Notable, "No decision is known yet: the daemon is starting, or waits for other nodes".to_owned())
-        }
+        TransitionState::Starting => (
+            Tone::Notable,
+            "No transition has been planned yet: the daemon is starting, or is waiting for other nodes".to_owned(),
+        ),
         TransitionState::Idle if is_healthy => (Tone::Good, "Idle: nothing to do".to_owned()),
         TransitionState::Idle => (Tone::Notable, "Idle: no action is running, and the problems above need attention".to_owned()),
         TransitionState::Running => (Tone::Notable, format!("Transition {number} is running: {progress}")),

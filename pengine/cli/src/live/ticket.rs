@@ -95,7 +95,9 @@ fn warn_of_what_stays(daemon: &Daemon, ticket: &str) -> Result<(), CommandError>
     let constraints = cib.section("constraints").into_iter().flat_map(|section| section.children_named("rsc_ticket"));
     let uses: Vec<ElementRef<'_>> = constraints.filter(|constraint| constraint.attr("ticket") == Some(ticket)).collect();
     if uses.is_empty() {
-        print_warning(format_args!("no resource needs the ticket '{ticket}', so nothing stops; see 'pengine ticket list'"));
+        print_warning(format_args!(
+            "no resource depends on the ticket '{ticket}', so no resource will be stopped; see 'pengine ticket list'"
+        ));
         return Ok(());
     }
     let members = uses.iter().flat_map(|constraint| constraint.descendants()).filter(|part| part.name() == "resource_ref");

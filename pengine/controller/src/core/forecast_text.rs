@@ -55,7 +55,7 @@ pub fn details_text(forecast: &Forecast) -> String {
     };
     let sections: [(&str, Vec<String>); 3] = [
         ("Actions, in a possible order", actions.filter(|_| forecast.actions.len() > forecast.summary.len()).collect()),
-        ("Problems that would be new, or stay blocked", forecast.problems.iter().map(problem).collect()),
+        ("New problems, and resources that would stay blocked", forecast.problems.iter().map(problem).collect()),
         ("This plan assumes", forecast.assumptions.clone()),
     ];
     let filled = sections.iter().filter(|(_, lines)| !lines.is_empty());
@@ -105,7 +105,7 @@ pub fn effect_text(forecast: &Forecast) -> String {
 /// The same for a cluster that has come to rest. Agents may have chosen another primary, or a fencing may have failed.
 #[must_use]
 pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus, is_cleanup: bool) -> String {
-    const OTHERWISE: &str = "the cluster has not ended up as planned, see 'pengine status'";
+    const OTHERWISE: &str = "the cluster has not reached the planned state; see 'pengine status'";
     let tense = if is_cleanup { Tense::AfterProbes } else { Tense::After };
     // The status can't show a restart or a reload. They are only believed if all else has come true.
     let is_as_planned = forecast.summary.iter().all(|step| has_come_true(step, after));
@@ -197,6 +197,6 @@ mod tests {
             outcome_text(&forecast, &ClusterStatus { resources: vec![db], ..ClusterStatus::default() }, false)
         };
         assert_eq!(text(Role::Promoted), "db runs on n1; db is promoted on n1");
-        assert!(text(Role::Unpromoted).starts_with("db runs on n1; otherwise the cluster has not ended up as planned"));
+        assert!(text(Role::Unpromoted).starts_with("db runs on n1; otherwise the cluster has not reached the planned state"));
     }
 }

@@ -174,12 +174,14 @@ impl<'a> KnownNodes<'a> {
                 if let Reconciliation::Change(_) = reconciliation {
                     return Err(invalid(format!("two nodes are called {name}, with the ids '{}' and '{}'", first.id, other.id)));
                 }
-                corrections.push(format!("the configuration has node {name} twice: both entries are merged"));
+                corrections.push(format!("the configuration lists node {name} twice, so the two entries are merged"));
                 merge(cib, first.element, other.element);
             }
             if first.id != node.id {
-                corrections
-                    .push(format!("the id of node {name} is {}, not '{}' as in the configuration: corrected", node.id, first.id));
+                corrections.push(format!(
+                    "the id of node {name} is {}, not '{}' as in the configuration, so the configuration is corrected",
+                    node.id, first.id
+                ));
                 change_id(cib, &first, node.id);
             }
         }
@@ -215,7 +217,10 @@ impl<'a> KnownNodes<'a> {
                     // A node that is offline may call itself by another name than the list.
                     let right = node.name.filter(|_| node.is_online || !was_there);
                     if let Some(right) = right {
-                        corrections.push(format!("node {id} is called {right}, not '{name}' as in the configuration: corrected"));
+                        corrections.push(format!(
+                            "node {id} is called {right}, not '{name}' as in the configuration, so the configuration \
+                             is corrected"
+                        ));
                         cib.tree_mut().set(*element, "uname", right);
                     }
                 }
@@ -230,7 +235,8 @@ impl<'a> KnownNodes<'a> {
                 None if self.kind == Kind::All && !was_there => {
                     let known: Vec<&str> = self.nodes.iter().map(|node| node.name.unwrap_or(node.id)).collect();
                     return Err(invalid(format!(
-                        "node '{name}' can't be part of this cluster: corosync's list of nodes has {}; add it there first, or leave it out",
+                        "node '{name}' can't be part of this cluster: corosync's list of nodes has only {}; add the \
+                         node to corosync.conf first, or leave it out",
                         known.join(", ")
                     )));
                 }

@@ -106,7 +106,7 @@ pub(super) fn ticket_change(context: &Context, ticket: &str, change: &TicketChan
         check_ticket_attribute(name, value.as_deref().unwrap_or_default())?;
         let is_switch = matches!(name.as_str(), GRANTED | "standby");
         if let Some(value) = value.as_ref().filter(|value| is_switch && parse_bool(value).is_none()) {
-            return Err(invalid(format!("'{value}' is not a valid value for {name}: it is true or false")));
+            return Err(invalid(format!("'{value}' is not a valid value for {name}; use true or false")));
         }
     }
     if attributes.get(GRANTED).and_then(Option::as_deref).is_some_and(is_true) {

@@ -46,7 +46,7 @@ impl Unsupported {
             Kind::Guest => "guest nodes (remote-node)",
             Kind::Bundle => "bundles",
         };
-        format!("{what} need a pengined on every node that is new enough, and was built with the feature 'remote'")
+        format!("{what} need every node to run a pengined that is new enough and was built with the feature 'remote'")
     }
 }
 

@@ -26,7 +26,7 @@ impl Issue {
                 _ => format!("the fence devices {} are disabled (target-role=Stopped)", list(devices)),
             },
             IssueKind::Unmet(Shortfall { resource, wanted: Wanted::Correction(_, Objection::Parameters), hindrance }) => {
-                format!("it has new parameters, and {}", hindrance_text(resource, hindrance))
+                format!("its parameters have changed, and {}", hindrance_text(resource, hindrance))
             }
             IssueKind::Unmet(shortfall) => hindrance_text(&shortfall.resource, &shortfall.hindrance),
             IssueKind::Failed { failure, .. } | IssueKind::RepeatedActions { failure: Some(failure), .. } => {
@@ -36,7 +36,9 @@ impl Issue {
             | IssueKind::AbsentRemote { reason: text, .. }
             | IssueKind::UnsavedConfiguration { error: text, .. }
             | IssueKind::FailedAlert { error: text, .. } => text.clone(),
-            IssueKind::NoFailover { banned_from, .. } => format!("a move or a ban excludes {}", list(banned_from)),
+            IssueKind::NoFailover { banned_from, .. } => {
+                format!("a constraint from a move or ban command keeps it from running on {}", list(banned_from))
+            }
             IssueKind::PassedOver { nodes, .. } => format!("the promotion has failed on {}", list(nodes)),
             IssueKind::UselessWatchdogs(watchdogs) => watchdogs.obstacle.to_string(),
             IssueKind::Reported(problem) => problem.cause.clone(),
@@ -75,22 +77,30 @@ impl fmt::Display for IssueKind {
             Self::NoQuorum { .. } => "this partition has no quorum, so it can't fence nodes or take over resources".to_owned(),
             Self::AwaitedDaemon { node } => {
                 format!(
-                    "the daemon of {node} has exited; the cluster waits for its restart, and treats the node as lost after that"
+                    "the daemon of {node} has exited; the cluster waits for its restart, and treats the node as lost \
+                     if it doesn't restart in time"
                 )
             }
             Self::UncleanNode { node, is_being_fenced: true } => format!("{node} is being fenced"),
             Self::UncleanNode { node, .. } => {
-                format!("the state of {node} is unknown until it is fenced. Confirm that it is off only if you are certain of that")
+                format!(
+                    "the state of {node} is unknown until it is fenced. Confirm the fencing manually only if you are \
+                     certain that the node is powered off"
+                )
             }
-            Self::DueFencing { node } => format!("{node} is online, but has to be fenced, and that has not begun yet"),
+            Self::DueFencing { node } => format!("{node} is online, but has to be fenced, and the fencing has not started yet"),
             Self::FencingCostsQuorum { node } => {
                 format!("the cluster loses quorum when {node} is fenced, and by default it then stops all resources")
             }
             Self::FailedFencing { failure, is_forecast: true, .. } => {
-                format!("{} has to be fenced, and that is expected to fail again", failure.node)
+                format!("{} has to be fenced, and the fencing is expected to fail again", failure.node)
             }
             Self::FailedFencing { failure: FailedFencing { node, attempts, .. }, is_online, .. } => {
-                let advice = if *is_online { "" } else { ". Repair the fencing, or confirm that the node is off if you are certain of that" };
+                let advice = if *is_online {
+                    ""
+                } else {
+                    ". Fix the fencing, or confirm it manually if you are certain that the node is powered off"
+                };
                 format!("{node} has to be fenced, and {} failed{advice}", last_attempts(*attempts))
             }
             Self::NoFenceDevice { .. } => {
@@ -106,7 +116,7 @@ impl fmt::Display for IssueKind {
             Self::Faulty { resource, is_on_several: true, .. } => {
                 format!("{resource} is blocked, because it is active on several nodes. Stop it by hand on all but one, and then clean up")
             }
-            Self::Faulty { resource, .. } => format!("{resource} is blocked until somebody fixes it and cleans up"),
+            Self::Faulty { resource, .. } => format!("{resource} is blocked until you fix the cause and clean up the resource"),
             Self::Unusable { resource, node, is_not_installed: true, .. } => {
                 format!(
                     "{resource} can't run on {node}. Install what is missing there, or correct its settings, and then clean up"
@@ -154,7 +164,9 @@ impl fmt::Display for IssueKind {
             }
             Self::UnheededOption { name, instead } => format!("the option {name} has no effect: {instead}"),
             Self::Probing => "the cluster is still probing, so a resource that is shown as stopped may be running".to_owned(),
-            Self::ClusterMaintenance => "the cluster is in maintenance, so it starts, stops and recovers nothing".to_owned(),
+            Self::ClusterMaintenance => {
+                "the cluster is in maintenance, so it doesn't start, stop or recover any resource".to_owned()
+            }
             Self::NodeMaintenance { node } => format!("{node} is in maintenance, so the cluster doesn't manage its resources"),
             Self::Unmanaged { resources, in_maintenance } => {
                 let verb = if resources.len() == 1 { "is" } else { "are" };
@@ -217,7 +229,7 @@ fn shortfall_text(Shortfall { resource, wanted, hindrance }: &Shortfall) -> Stri
     let although = |node: &str, why: &str| format!("{resource} still runs on {node}, although {why}");
     match wanted {
         Wanted::Running if *hindrance == Hindrance::NoNode => {
-            format!("{resource} does not run: there is no node where it can start")
+            format!("{resource} is not running, because there is no node where it can start")
         }
         Wanted::Running => format!("{resource} does not run"),
         Wanted::Primary => format!("{resource} has no primary"),
@@ -235,9 +247,9 @@ fn shortfall_text(Shortfall { resource, wanted, hindrance }: &Shortfall) -> Stri
         Wanted::Demotion(node) => should("be demoted on", node),
         // After a failure, nobody knows whether it still runs.
         Wanted::Correction(node, _) if matches!(hindrance, Hindrance::Held(_, Restraint::Failure)) => should("stop on", node),
-        Wanted::Correction(node, Objection::TargetRole) => although(node, "it is told to stop"),
+        Wanted::Correction(node, Objection::TargetRole) => although(node, "its target-role is Stopped"),
         Wanted::Correction(node, Objection::Standby) => although(node, "that node is in standby"),
-        Wanted::Correction(node, Objection::Ban) => although(node, "a constraint forbids that"),
+        Wanted::Correction(node, Objection::Ban) => although(node, "a constraint bans it from that node"),
         Wanted::Correction(node, Objection::Ticket) => although(node, "it needs a ticket that this site no longer holds"),
     }
 }
@@ -251,9 +263,9 @@ pub fn hindrance_text(resource: &str, hindrance: &Hindrance) -> String {
         Hindrance::NoPromotionScore(of) => format!("it needs the primary of {of}, whose agent has set no promotion score"),
         Hindrance::Awaits(other) => format!("it waits for {other}, which does not run"),
         Hindrance::Held(by, restraint) if by == resource => format!("it {}", restraint_text(restraint)),
-        Hindrance::Held(by, restraint) => format!("{by} is in the way, and {}", restraint_text(restraint)),
+        Hindrance::Held(by, restraint) => format!("it is held up by {by}, which {}", restraint_text(restraint)),
         Hindrance::Fencing(nodes) => format!("it waits for the fencing of {}", list(nodes)),
-        Hindrance::AwaitedDaemons(nodes) => format!("the cluster waits for the daemon of {}", list(nodes)),
+        Hindrance::AwaitedDaemons(nodes) => format!("the cluster is waiting for pengined to restart on {}", list(nodes)),
         Hindrance::PendingNodes(nodes) => {
             format!(
                 "it may be running on {}, so the cluster waits until pengined starts there or the node is fenced",
@@ -262,7 +274,7 @@ pub fn hindrance_text(resource: &str, hindrance: &Hindrance) -> String {
         }
         Hindrance::NoQuorum => "this partition has no quorum".to_owned(),
         Hindrance::NoFenceDevice => "fencing is enabled, and there is no fence device".to_owned(),
-        Hindrance::Postponed => "the cluster has postponed that until its next decision".to_owned(),
+        Hindrance::Postponed => "the cluster has postponed the action until the next transition".to_owned(),
         Hindrance::Ordering => "it has to wait for another action, which can't run".to_owned(),
     }
 }
@@ -309,7 +321,7 @@ impl fmt::Display for Remedy {
                  it again on the same node. Otherwise end the maintenance"
             ),
             Self::RepairOrUnmanage => {
-                "repair these resources, or unmanage them so that they keep running without the daemon".to_owned()
+                "fix these resources, or unmanage them so that the daemon can shut down and leave them running".to_owned()
             }
             Self::FreeDisk { node } => {
                 format!(

@@ -165,7 +165,7 @@ pub enum Problem {
     OpenQuote { mark: char },
     #[error("there is no command '{shown}'{}", suggestion(nearest.as_deref()), shown = shown(word))]
     UnknownCommand { word: String, nearest: Option<String> },
-    #[error("this is a command of the shell, not of the configuration: leave out '{word}'")]
+    #[error("this is a crm shell command, not part of a configuration; leave out '{word}'")]
     ShellCommand { word: String },
     #[error("expected {0}")]
     Missing(Expected),
@@ -201,7 +201,7 @@ pub enum Problem {
     CommentBehindCommand,
     #[error("a rule has either 'and' or 'or', not both; use two rules")]
     MixedRule,
-    #[error("a date needs at least two of start=, end= and a duration")]
+    #[error("a date range needs at least two of start=, end= and a duration")]
     IncompleteDateRange,
     #[error("'{word}' must be the last word of the command")]
     NotLast { word: String },
@@ -227,11 +227,11 @@ pub enum Problem {
     NotXml { message: String },
     #[error("{reason}")]
     Unstorable { reason: String },
-    #[error("<{name}> is no element of a configuration")]
+    #[error("<{name}> is not a valid configuration element")]
     UnknownElement { name: String },
     #[error("'{}' can't be an id: an id begins with a letter, and has only letters, digits, '_', '-' and '.'", shown(id))]
     InvalidId { id: String },
-    #[error("'{id}' is given twice; the first time in line {first_line}")]
+    #[error("'{id}' is defined twice; the first definition is in line {first_line}")]
     Duplicate { id: String, first_line: u32 },
     #[error("'{id}' already exists; change it with 'set' or 'edit'")]
     Exists { id: String },
@@ -259,15 +259,15 @@ pub enum Problem {
     InvalidValue { attribute: String, value: String, known: Vec<&'static str> },
     #[error("'{score}' is not a score; write a number, 'inf' or '-inf'")]
     InvalidScore { score: String },
-    #[error("the password is hidden here; write the real one")]
+    #[error("this password is masked with asterisks; replace them with the real password")]
     HiddenPassword,
     #[error("all operations of a resource must be listed together")]
     ScatteredOperations,
-    #[error("this needs at least one resource")]
+    #[error("a group or clone needs at least one resource")]
     EmptyContainer,
     #[error("'user' is for old schemas; write 'acl_target ID ROLE', and put the permissions in a 'role'")]
     OldUser,
-    #[error("'{word}' has no value, so it is read as a name; did you mean '{keyword}'?")]
+    #[error("'{word}' has no value, so it is read as the name of a parameter or attribute; did you mean '{keyword}'?")]
     SuspiciousName { word: String, keyword: String },
     #[error("this is a parameter called 'description'; to describe the resource, put the description before its parameters")]
     LateDescription,
@@ -283,9 +283,9 @@ pub enum Problem {
 
 fn explain_container(container: &str) -> &'static str {
     match container {
-        "group" => "a group consists of primitives",
-        "bundle" => "a bundle has one primitive",
-        _ => "a clone has one primitive or one group",
+        "group" => "a group can contain only primitives",
+        "bundle" => "a bundle can contain only one primitive",
+        _ => "a clone can contain only one primitive or one group",
     }
 }
 

@@ -24,7 +24,7 @@ fn messages_name_the_mistake_and_the_remedy() {
             "params ip=1",
             "1: 'params' is not a command; if it belongs to the command before, that line needs a backslash at its end",
         ),
-        ("commit force", "1: this is a command of the shell, not of the configuration: leave out 'commit'"),
+        ("commit force", "1: this is a crm shell command, not part of a configuration; leave out 'commit'"),
         ("location l web 100 alice", "16: '100' needs a colon after it: write '100:'"),
         ("location l web infinty: alice", "16: 'infinty' is not a score; write a number, 'inf' or '-inf'"),
         ("location l web rule 100 #uname eq alice", "21: '100' needs a colon after it: write '100:'"),
@@ -48,7 +48,7 @@ fn messages_name_the_mistake_and_the_remedy() {
             "primitive 1st apache",
             "11: '1st' can't be an id: an id begins with a letter, and has only letters, digits, '_', '-' and '.'",
         ),
-        ("primitive web nginx", "1: 'web' is given twice; the first time in line 2"),
+        ("primitive web nginx", "1: 'web' is defined twice; the first definition is in line 2"),
         ("group g web db web", "16: 'web' is a member twice"),
         (
             "primitive x apache port=80 # here",

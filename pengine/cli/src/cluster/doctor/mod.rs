@@ -52,7 +52,7 @@ pub(super) fn examine_all(members: &[Member<'_>]) -> Result<Findings, CommandErr
     for (name, address) in &remotes {
         if has_devices && fencing.candidates(name).next().is_none() {
             problems
-                .entry("no fence device can fence it, so its resources can't be recovered".to_owned())
+                .entry("no fence device can fence this remote node, so its resources can't be recovered if it fails".to_owned())
                 .or_default()
                 .insert(name);
         }

@@ -88,7 +88,7 @@ fn of_devices(cib: &Cib, caller: &str) -> Tests {
         devices.extend(usable.map(|used| (&used.device.id, used.device)));
     }
     devices.retain(|_, device| device.agent != WATCHDOG_AGENT);
-    devices.values().map(|device| (format!("the fence device {} doesn't answer", device.id), monitor(device))).collect()
+    devices.values().map(|device| (format!("the fence device {} doesn't respond", device.id), monitor(device))).collect()
 }
 
 fn monitor(device: &FenceDevice) -> String {

@@ -42,7 +42,8 @@ pub(super) fn downtime(setup: &Setup, cib: &Cib) -> Option<String> {
     let (token_ms, consensus_ms) = corosync_times(setup)?;
     let seconds = |ms: u64| format!("{}.{} s", (ms + 50) / 1000, (ms + 50) % 1000 / 100);
     let advice = if member_count(cib) == 2 && consensus_ms >= token_ms {
-        " With two nodes, 'consensus: 500' in the totem section of corosync.conf shortens that, but the cluster then tolerates only shorter outages of its network."
+        " With two nodes, 'consensus: 500' in the totem section of corosync.conf shortens this downtime, but the \
+         cluster then becomes more sensitive to brief network outages."
     } else {
         ""
     };
@@ -69,7 +70,8 @@ fn of_consensus(setup: &Setup, cib: &Cib) -> Option<String> {
 fn of_two_node(setup: &Setup, cib: &Cib) -> Option<String> {
     let is_unapplied = setup.number("two-node-file") == Some(1) && setup.number("two-node") == Some(0);
     (is_unapplied && member_count(cib) == 2 && setup.text("quorum-device").is_empty()).then(|| {
-        "corosync has not applied two_node from corosync.conf, so all resources stop when one node does. Run 'corosync-cfgtool -R'"
+        "corosync has not applied two_node from corosync.conf, so all resources stop if either node goes down. Run \
+         'corosync-cfgtool -R'"
             .to_owned()
     })
 }

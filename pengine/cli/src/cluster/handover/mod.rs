@@ -304,10 +304,12 @@ impl<'a> Handover<'a> {
         }
         let advice = match self.to {
             Manager::Pengined => {
-                "The log of the cluster says why. pacemaker-remoted may need PCMK_tls_priorities=NORMAL:+ECDHE-PSK; restarting it now to apply that setting stops no resources"
+                "See the cluster log for the reason. pacemaker-remoted may need \
+                 PCMK_tls_priorities=NORMAL:+ECDHE-PSK; you can restart it now to apply that setting without stopping any \
+                 resources"
             }
             Manager::Pacemaker => {
-                "Pacemaker may have fenced the remote nodes that did not connect; the output of 'stonith_admin --history \"*\"' shows that"
+                "Pacemaker may have fenced the remote nodes that did not connect; check with 'stonith_admin --history \"*\"'"
             }
         };
         Err(CommandError::new(status::INCOMPLETE, format_args!("{}. {advice}", left.join(", "))))
@@ -344,17 +346,20 @@ impl<'a> Handover<'a> {
         let by_hand = if self.to == Manager::Pengined { format!("pengine property {MAINTENANCE}=false") } else { end.clone() };
         if !self.record.owns_maintenance()? {
             Record::clear()?;
-            return print_line(&format!("{to} runs. The cluster was in maintenance before, and stays so until '{by_hand}'"));
+            return print_line(&format!(
+                "{to} runs. The cluster was in maintenance before, and stays in maintenance until you run '{by_hand}'"
+            ));
         }
         if !work.is_empty() {
             let problem = format_args!(
-                "{to} runs, but the cluster stays in maintenance, because it would then do this:\n  * {}\n'pengine explain' says why. \
-                 Repair that and run the command again, or accept it with '{by_hand}'",
+                "{to} runs, but the cluster stays in maintenance, because ending the maintenance would cause these \
+                 actions:\n  * {}\n'pengine explain' says why. Fix the cause and run the command again, or accept the \
+                 actions with '{by_hand}'",
                 work.join("\n  * ")
             );
             return Err(CommandError::new(status::INCOMPLETE, problem));
         }
-        print_line("The plan changes no service. Ending the maintenance")?;
+        print_line("No resource will be started, stopped or moved. Ending the maintenance")?;
         self.to.tools(HERE, &end)?;
         Record::clear()?;
         // The handover is complete. A failure from now on is the new manager's task, and may take long.

@@ -46,7 +46,9 @@ pub(super) fn on_machine(setup: &Setup, next: Manager) -> Vec<String> {
     let sbd = setup.sbd_obstacle().filter(|_| next == Manager::Pengined).map(str::to_owned);
     let options = ["--standalone", "--state-dir", "--socket", "--node", "--watchdog", "--agent-dir"].into_iter();
     let options = options.filter(|option| setup.has_option(option));
-    let options = options.map(|option| format!("a handover doesn't work with {option} in /etc/default/pengined"));
+    let options = options.map(|option| {
+        format!("the cluster can't be handed over between Pacemaker and pengined while {option} is set in /etc/default/pengined")
+    });
     missing.into_iter().chain(sbd).chain(options).collect()
 }
 

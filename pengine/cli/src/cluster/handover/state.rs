@@ -65,7 +65,7 @@ pub(super) fn unrest(cib: &Cib, nodes: &[&str]) -> Option<String> {
             .nodes
             .iter()
             .find(|node| node.unclean && !is_unseen_remote(&node.name))
-            .map(|node| format!("{} is lost, and not fenced", node.name))
+            .map(|node| format!("{} is lost, and has not been fenced yet", node.name))
     };
     let pending = || {
         let entry = state_of(cib).find(|entry| entry.attr("op-status") == Some("-1") && !has_failed_since(*entry))?;

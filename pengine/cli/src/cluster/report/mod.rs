@@ -67,7 +67,7 @@ impl ReportArgs {
         let mut collection = Collection { since, until, bundle: Bundle::default(), reached: Vec::new(), gaps: Vec::new() };
         self.collect(&mut collection, members, socket)?;
         let Collection { mut bundle, reached, gaps, .. } = collection;
-        let about = format!("This report covers the time {span}.\nIt has the files of {}.\n", reached.join(", "));
+        let about = format!("This report covers the time {span}.\nIt contains files from {}.\n", reached.join(", "));
         bundle.add_text("README.txt", gaps.iter().fold(about, |text, gap| text + gap + "\n"));
         let (names, mut bytes) = (SecretNames::default().with_marked(self.mask.iter().map(String::as_str)), Vec::new());
         for problem in bundle.write(&mut bytes, &root, names, now.unsigned_abs()).map_err(failed)? {
@@ -107,7 +107,7 @@ impl ReportArgs {
         }
         let known = || members.iter().map(|member| member.name).chain(remotes.iter().map(|(name, _)| name.as_str()));
         if let Some(name) = self.node.iter().find(|name| !known().any(|known| known.eq_ignore_ascii_case(name))) {
-            let problem = format_args!("there is no node '{name}', only {}", known().collect::<Vec<_>>().join(", "));
+            let problem = format_args!("there is no node '{name}'; the nodes are {}", known().collect::<Vec<_>>().join(", "));
             return Err(CommandError::new(status::CANNOT_CREATE, problem));
         }
         collection.add_inputs_of(&skipped, socket);

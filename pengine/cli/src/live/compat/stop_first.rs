@@ -60,7 +60,7 @@ pub(in super::super) fn stop_removed(
         match send(stop(resource)) {
             Ok(Reply::Changed { version: next }) if next.epoch <= version.epoch + 1 => version = next,
             Ok(Reply::Changed { .. }) => {
-                let reason = "somebody else has changed the configuration meanwhile; get it again and repeat the change";
+                let reason = "somebody else has changed the configuration meanwhile; query the CIB again and repeat the change";
                 return Err(CommandError::stale(exit_status::FAILED, reason));
             }
             answer => {

@@ -155,7 +155,7 @@ impl LoadArgs {
         let text = source.read_text()?;
         if is_xml(&text) {
             let reason = format_args!(
-                "{} is XML, and not a text in the configuration language; use 'pengine cib replace' for it",
+                "{} is XML, but this command expects crm shell syntax; use 'pengine cib replace' to load XML",
                 source.name()
             );
             return Err(CommandError::new(status::UNREADABLE, reason));

@@ -61,7 +61,8 @@ pub(super) fn edit(document: &Document<'_>, ids: &[String], args: &EditArgs) -> 
                         if is_wanted { document.save(&changed, version, args, ids) } else { Err(unchanged()) }
                     });
                 return result.map_err(|error| {
-                    let place = draft.keep().map(|path| format!("; your text is in {}", path.display())).unwrap_or_default();
+                    let place =
+                        draft.keep().map(|path| format!("; your edits are saved in {}", path.display())).unwrap_or_default();
                     CommandError { message: format!("{}{place}", error.message), ..error }
                 });
             }

@@ -45,7 +45,7 @@ fn find(entries: &[Entry], number: Option<u32>) -> Result<&Entry, CommandError> 
         let which = number.map_or_else(|| "by a user".to_owned(), |number| format!("with the number {number}"));
         CommandError::new(
             exit_status::NO_SUCH,
-            format_args!("this node has saved no change {which}; see 'pengine configure log'"),
+            format_args!("this node's configuration log has no change {which}; see 'pengine configure log'"),
         )
     })
 }
@@ -64,7 +64,7 @@ pub(super) fn log(daemon: &Daemon) -> Result<(), CommandError> {
     };
     let rows: Vec<_> = entries.iter().map(row).collect();
     let text = |palette| match rows.len() {
-        0 => "This node has saved no changes\n".to_owned(),
+        0 => "This node has recorded no configuration changes\n".to_owned(),
         _ => table(palette, ["NUMBER", "TIME", "USER", "PROGRAM", "CHANGE"], &rows),
     };
     daemon.show(text, &BTreeMap::from([("changes", &entries)]))

@@ -267,7 +267,10 @@ impl ConfigureArgs {
             ConfigureCommand::Save { file, force } => return save(&document, file, *force),
             ConfigureCommand::Delete(args) => return args.run(daemon, &document),
             ConfigureCommand::Log | ConfigureCommand::Diff { .. } | ConfigureCommand::Undo(_) if self.xml_file.is_some() => {
-                return Err(CommandError::new(exit_status::USAGE, "a file has no log of its changes; leave out --xml-file"));
+                return Err(CommandError::new(
+                    exit_status::USAGE,
+                    "only a running cluster keeps a log of configuration changes; leave out --xml-file",
+                ));
             }
             ConfigureCommand::Log => return log::log(daemon),
             ConfigureCommand::Diff { number } => return log::diff(daemon, *number),

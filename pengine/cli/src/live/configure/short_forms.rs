@@ -73,7 +73,7 @@ impl PropertyArgs {
     pub(in super::super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         let document = Document::Cluster(daemon);
         if let Some(flag) = self.command.words.iter().find(|word| word.starts_with("--")) {
-            let problem = format_args!("there is no flag '{flag}'; 'pengine property --help' lists them");
+            let problem = format_args!("unknown option '{flag}'; 'pengine property --help' lists the valid options");
             return Err(CommandError::new(status::USAGE, problem));
         }
         match self.command.words.as_slice() {

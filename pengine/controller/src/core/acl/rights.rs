@@ -141,13 +141,19 @@ impl Permission {
             Some("read") => Right::Read,
             Some("write") => Right::Write,
             Some("deny") => Right::Deny,
-            _ => return Err(unusable("permission", &id, "its kind is none of read, write and deny")),
+            _ => return Err(unusable("permission", &id, "its 'kind' must be read, write or deny")),
         };
         let place = match (text("xpath"), text("reference"), text("object-type")) {
             (Some(path), None, None) => ElementPlace::XPath(path),
             (None, Some(reference), None) => ElementPlace::Id(reference),
             (None, None, Some(name)) => ElementPlace::Kind { name, attribute: text("attribute") },
-            _ => return Err(unusable("permission", &id, "it needs one of xpath, reference and object-type")),
+            _ => {
+                return Err(unusable(
+                    "permission",
+                    &id,
+                    "it needs exactly one of the attributes xpath, reference and object-type",
+                ));
+            }
         };
         Ok(Self { id, right, place })
     }

@@ -101,7 +101,7 @@ fn primitives_to_refresh(context: &Context, resource: &str, node: Option<&str>) 
     let is_meant = |operation: &&Operation| primitives.iter().any(|primitive| primitive == base_name(&operation.resource));
     if let Some(migration) = context.commands.operations().filter(is_meant).find(|operation| operation.is_migration()) {
         // Only the history tells the scheduler how far a migration has come.
-        let reason = format!("{} is migrating; refresh it when that has ended", migration.resource);
+        let reason = format!("{} is migrating; refresh it after the migration has finished", migration.resource);
         return Err(Refusal::Invalid { reason });
     }
     Ok(primitives)

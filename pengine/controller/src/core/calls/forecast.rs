@@ -142,7 +142,12 @@ fn fencing_doubt(context: &Context, change: &Change) -> Option<String> {
     let Change::Node { node, change: NodeChange::Fence } = change else { return None };
     let is_guest = context.remote(node).is_some_and(RemoteState::is_guest);
     let is_unfenceable = !is_guest && fence_setup(context).is_unfenceable(node);
-    is_unfenceable.then(|| format!("{node} is fenced. No other node has a device for {node}, so expect the fencing to fail"))
+    is_unfenceable.then(|| {
+        format!(
+            "{node} is fenced. However, no other node has a fence device for \
+             {node}, so expect the fencing to fail"
+        )
+    })
 }
 
 /// What the probes are taken to find, where the cluster can't know.
@@ -208,8 +213,8 @@ fn fencing_assumptions(core: &Core, rehearsal: &Rehearsal, actions: &[Step]) -> 
     let failing = rehearsal.core.fencer.failures().filter_map(|FailedFencing { node, .. }| {
         let attempts = failures(node)?;
         Some(format!(
-            "the fencing of {node} keeps failing, as {attempts} did. Once the fencing succeeds, the actions that wait \
-            for it will run"
+            "the fencing of {node} keeps failing ({attempts} failed so far). Once the fencing succeeds, the actions \
+             that wait for it will run"
         ))
     });
     succeeding.chain(failing).collect()
@@ -221,8 +226,9 @@ fn monitor_assumption(rehearsal: &Rehearsal, actions: &[Step], before: &Configur
     let is_outside_maintenance = |id: &&String| before.primitives().get(*id).is_some_and(|old| old.instances_in_maintenance == 0);
     let names: Vec<&str> =
         rehearsal.monitored.iter().filter(is_untouched).filter(is_outside_maintenance).map(String::as_str).collect();
-    (!names.is_empty())
-        .then(|| format!("the recorded state of {} is still true. A monitor will check that", short_list(names.into_iter())))
+    (!names.is_empty()).then(|| {
+        format!("the recorded state of {} is still correct. A monitor operation will verify it", short_list(names.into_iter()))
+    })
 }
 
 /// Drops what holds only for a rehearsal. Returns false if the outcome depends on promotion scores that real agents would set.
@@ -265,7 +271,8 @@ fn maintenance_assumption([before, after]: &[ConfigurationView; 2]) -> Option<St
     let names: Vec<&str> = before.primitives().iter().filter(is_monitored_again).map(|(name, _)| name.as_str()).collect();
     (!names.is_empty()).then(|| {
         format!(
-            "the recorded state of {} is still true. Nothing is monitored during maintenance, so check with 'pengine resource refresh' first",
+            "the recorded state of {} is still correct. Nothing is monitored during maintenance, so check with \
+             'pengine resource refresh' first",
             short_list(names.into_iter())
         )
     })

@@ -44,8 +44,10 @@ impl LocalCopy<'_> {
             Answer::Status(mut status) => {
                 status.nodes.iter_mut().for_each(|node| node.dc = false);
                 let node = &self.settings.node;
-                status.text =
-                    format!("{node} answers from its own copy of the state, which may be old: {reason}\n\n{}", status.text);
+                status.text = format!(
+                    "{node} is showing its local copy of the cluster status, which may be out of date: {reason}\n\n{}",
+                    status.text
+                );
                 Answer::Status(status)
             }
             Answer::Verdict { verdict, .. } => Answer::Verdict { verdict, local_copy: Some(reason.to_owned()) },

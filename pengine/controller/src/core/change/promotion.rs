@@ -16,8 +16,8 @@ pub(super) fn refuse_host_of_bundle(cib: &Cib, resource: &str, node: &str) -> Re
     let mut around = bundles.filter(|bundle| bundle.descendants().any(|element| element.id() == Some(resource)));
     let Some(bundle) = around.find(|bundle| !is_made_for(node, *bundle)).and_then(ElementRef::id) else { return Ok(()) };
     let reason = format!(
-        "the primary of {bundle} runs in a container. Instead of {node}, name the container's node, such as {bundle}-0; \
-         'pengine status' shows their hosts"
+        "the primary of {bundle} runs in a container. Instead of {node}, name the container's node, such as \
+         {bundle}-0; 'pengine status' shows which node hosts each container"
     );
     Err(Refusal::Invalid { reason })
 }
@@ -31,7 +31,8 @@ pub(super) fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str, now: i
     let failed = failed_promotions(cib, &Settings { now, ..Settings::default() });
     if failed.iter().any(|(primitive, nodes)| ids.contains(primitive.as_str()) && nodes.contains(node)) {
         let cleanup = Remedy::Cleanup { resource: resource.to_owned(), node: Some(node.to_owned()) };
-        let reason = format!("nothing was changed, because the promotion has failed on {node}; repair that, and run '{cleanup}'");
+        let reason =
+            format!("nothing was changed, because the promotion has failed on {node}; fix the cause, and run '{cleanup}'");
         return Err(Refusal::Invalid { reason });
     }
     let is_score = |pair: &ElementRef<'_>| {
@@ -46,7 +47,8 @@ pub(super) fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str, now: i
         return Ok(());
     }
     let reason = format!(
-        "nothing was changed, because {resource} has no promotion score on {node}, or a negative one; its data may be old. --force promotes it anyway"
+        "nothing was changed, because {resource} has no promotion score on {node}, or a negative one; the data there \
+         may be outdated. --force promotes it anyway"
     );
     Err(Refusal::Invalid { reason })
 }

@@ -29,8 +29,8 @@ impl Layout {
         let missing = || {
             let name = self.filled.iter().find(|name| section(changed, name).is_none())?;
             Some(format!(
-                "the new configuration has no section <{name}>; begin with the whole document of 'pengine cib query', or write \
-                 <{name}/> to remove everything in that section"
+                "the new configuration has no section <{name}>; edit the complete output of 'pengine cib query', or \
+                 write <{name}/> to remove everything in that section"
             ))
         };
         let mistake = mistakes(changed).into_iter().find(|mistake| !self.mistakes.contains(mistake));

@@ -351,7 +351,8 @@ impl Configurator {
                     reason
                 } else {
                     format!(
-                        "{reason}. Resources that were already stopped for this removal stay stopped; repeat it, or start them again"
+                        "{reason}. Resources that were already stopped for this removal stay stopped; repeat the \
+                         removal, or start them again"
                     )
                 };
                 pending.reply(context, Err(Refusal::NotSaved { reason }));

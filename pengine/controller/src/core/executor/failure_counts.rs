@@ -30,7 +30,7 @@ impl Executor {
         let result = CallResult { end: CallEnd::Exited, exit_status: 1, reason, output: String::new(), exec_ms: 0, queue_ms: 0 };
         self.publish_result(context, &operation, &result, false);
         self.record(context, operation, result, Digests::default());
-        context.request_decision(&format!("somebody reported that {resource} has failed on {node}"));
+        context.request_decision(&format!("a client reported that {resource} has failed on {node}"));
         Ok(())
     }
 }

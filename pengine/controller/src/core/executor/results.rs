@@ -90,7 +90,7 @@ impl Executor {
             let result = CallResult {
                 end: CallEnd::TimedOut,
                 exit_status: 1,
-                reason: format!("{} did not answer in time", command.node),
+                reason: format!("{} did not return a result in time", command.node),
                 output: String::new(),
                 exec_ms: 0,
                 queue_ms: 0,

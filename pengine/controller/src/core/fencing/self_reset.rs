@@ -33,7 +33,11 @@ pub fn watchdog_problem(cib: &Cib, epoch_s: i64, node: &str, watchdog_ms: Option
             "fencing-watchdog-timeout relies on a watchdog that {node} lacks: start pengined there with --watchdog, or remove the option"
         ),
         (configured @ 1.., Some(own)) if configured < own => {
-            format!("fencing-watchdog-timeout is shorter than the {} s of the watchdog of {node}: set it to -1", own / 1000)
+            format!(
+                "fencing-watchdog-timeout is shorter than the {} s timeout of the watchdog of {node}: set it to -1 to \
+                 have it calculated automatically",
+                own / 1000
+            )
         }
         _ => return None,
     };

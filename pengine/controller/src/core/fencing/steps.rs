@@ -95,7 +95,12 @@ impl Fencer {
             }
             Some(Step::SwitchOn(id)) => {
                 if !succeeded {
-                    let text = format!("{id} could not switch {} on again: {}", fencing.record.target, reason_of(result));
+                    let text = format!(
+                        "the fence device {id} could not \
+                             power {} back on: {}",
+                        fencing.record.target,
+                        reason_of(result)
+                    );
                     context.publish(Happening::Warning { text });
                 }
                 fencing.pass_step();

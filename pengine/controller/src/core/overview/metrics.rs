@@ -57,7 +57,7 @@ impl Overview<'_> {
             ("gauge", "failures", "Failures that have not been cleaned up and have not expired.", count(status.failures.len())),
             ("gauge", "problems", "Problems that 'pengine status' names.", count(verdict.problems().count())),
             ("gauge", "notes", "Notes that 'pengine status' shows, such as a maintenance.", count(verdict.notes().count())),
-            ("gauge", "calls_running", "Calls of agents that are in progress.", count(self.context.commands.iter().count())),
+            ("gauge", "calls_running", "Agent operations that are in progress.", count(self.context.commands.iter().count())),
             ("gauge", "quorum", "Whether this partition has quorum.", u64::from(status.have_quorum)),
         ];
         values.map(|(kind, name, help, value)| metric(kind, name, help, value)).concat()

@@ -27,9 +27,9 @@ pub(in crate::core) fn check_removed_remotes(context: &Context, changed: &Cib, c
         let will_stop = can_stop_first && is_usable && involved.all(|at| at.managed && !at.blocked && !at.maintenance);
         if !there.is_empty() && !will_stop {
             let reason = format!(
-                "nothing was changed, because {} may be running on {node}, and the cluster can't stop anything there now. Without {node} \
-                 it would start a second copy elsewhere. First end any maintenance, or have {node} fenced. If {node} is off, run 'pengine \
-                 node confirm-off {node}'",
+                "nothing was changed, because {} may be running on {node}, and the cluster can't stop anything there \
+                 now. If {node} were removed, the cluster would start a second copy elsewhere. First end any maintenance, \
+                 or have {node} fenced. If {node} is off, run 'pengine node confirm-off {node}'",
                 short_list(there.iter().map(|at| at.name.as_str()))
             );
             return Err(Refusal::Invalid { reason });

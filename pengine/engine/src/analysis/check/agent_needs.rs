@@ -42,7 +42,7 @@ fn lacks(cluster: &Cluster, leaf: ResourceId, needs: impl Fn(Need) -> bool) -> V
                     role={}", role.as_str())
             }),
         ),
-        setting(Need::Promotable, (!is_promotable).then(|| format!("works only in a promotable clone, and {id} is in none"))),
+        setting(Need::Promotable, (!is_promotable).then(|| format!("works only in a promotable clone, but {id} is not in one"))),
         setting(Need::Cloned, (clone.is_none() && has_others).then(|| format!("has to run on each node, so {id} belongs in a clone"))),
         setting(
             Need::Freeze,

@@ -24,9 +24,10 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, view: &ConstraintView<
         let (first, then) = (&cluster[first].id, &cluster[then].id);
         let (Some(element), Some(clone)) = (collector.element(&order.id), collector.element(then)) else { continue };
         let message = format!(
-            "each instance of {then} waits for all instances of {first}, also on other nodes; set interleave=true for {then}"
+            "each instance of {then} waits for all instances of {first}, including those on other nodes; set \
+             interleave=true for {then}"
         );
-        collector.note_pair(Code::NoInterleave, element, (clone, "this has no interleave=true"), message);
+        collector.note_pair(Code::NoInterleave, element, (clone, "interleave=true is not set here"), message);
     }
 }
 

@@ -133,7 +133,7 @@ impl ColocatedSets {
             }
         }
         for (set, _) in banned.iter().filter(|(set, nodes)| !banned_everywhere.contains(*set) && view.are_all(nodes)) {
-            let message = "every node is banned for at least one of these resources, so they can't run together";
+            let message = "on every node, at least one of these resources is banned, so they can't run together";
             let group = || view.cluster[view.cluster.outermost_of(ResourceId::new(*set))].id.as_str();
             let id = self.bound_by.get(set).map_or_else(group, String::as_str);
             if let Some(element) = collector.element(id) {

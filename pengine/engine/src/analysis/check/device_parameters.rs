@@ -25,7 +25,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
             _ => Vec::new(),
         };
         if let Some(delay) = delays.iter().find(|delay| !delay.is_empty() && parse_interval_ms(delay).is_none()) {
-            let message = format!("'{delay}' is not a duration, so {name} is treated as 0; write one such as 5s");
+            let message = format!("'{delay}' is not a duration, so {name} is treated as 0; write for example 5s");
             collector.typo(Code::InvalidValue, pair, "value", message);
         }
         lists_of_nodes.push((pair, name, nodes));

@@ -34,7 +34,7 @@ fn check_leftover<'d>(collector: &mut FindingCollector<'d>, location: Node<'d, '
     let id = location.attribute("id").unwrap_or_default();
     let effect = match MoveKind::of_id(id) {
         Some(MoveKind::Ban) => "keeps it away from",
-        Some(MoveKind::Prefer) => "draws it to",
+        Some(MoveKind::Prefer) => "makes it prefer",
         None => return,
     };
     if has_time(location) {
@@ -43,7 +43,8 @@ fn check_leftover<'d>(collector: &mut FindingCollector<'d>, location: Node<'d, '
     let resource = location.attribute("rsc").unwrap_or("RESOURCE");
     let node = location.attribute("node").unwrap_or("a node");
     let message = format!(
-        "a command to move or ban {resource} left this constraint, which still {effect} {node}; 'pengine resource clear {resource}' removes it"
+        "this constraint is left over from a command to move or ban {resource}, and still {effect} {node}; 'pengine \
+         resource clear {resource}' removes it"
     );
     collector.note(Code::LeftoverConstraint, location, "id", message);
 }
@@ -63,7 +64,10 @@ fn check_rule<'d>(collector: &mut FindingCollector<'d>, location: Node<'d, 'd>, 
         },
         _ => "it favours all nodes alike".to_owned(),
     };
-    let message = format!("this rule names no node, so {effect}; add an expression about #uname if you mean one node");
+    let message = format!(
+        "this rule has no condition on the node, so {effect}; add a #uname \
+         expression to limit it to one node"
+    );
     collector.note(Code::RuleWithoutNode, rule, "", message);
 }
 

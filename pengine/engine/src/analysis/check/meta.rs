@@ -142,8 +142,10 @@ fn check_parameter<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>,
                 Home::Clone => "a meta-attribute of the clone",
                 Home::Operation => "a setting of the operation itself",
             };
-            let message =
-                format!("{name} only goes to the agent as a parameter, and the cluster doesn't read it; {meant} is {place}");
+            let message = format!(
+                "{name} is only passed to the agent as a parameter, and the cluster doesn't read it; {meant} is \
+                     {place}"
+            );
             collector.warn(Code::MisplacedSetting, pair, "name", message);
         }
         _ => {}
@@ -187,7 +189,7 @@ pub fn is_meta_attribute(name: &str) -> bool {
 #[must_use]
 pub fn node_attribute_doubt(name: &str) -> Option<String> {
     let meant = nearest(name, NODE_SWITCHES.into_iter())?;
-    Some(format!("the node attribute '{name}' means nothing to the cluster{}", suggestion(Some(meant))))
+    Some(format!("the node attribute '{name}' has no special meaning to the cluster{}", suggestion(Some(meant))))
 }
 
 /// Says what is wrong with the value of a node attribute, if anything is.

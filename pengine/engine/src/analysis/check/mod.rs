@@ -209,7 +209,10 @@ impl KnownFindings {
 fn check_newer(collector: &mut FindingCollector<'_>) {
     let root = collector.root();
     let version = root.attribute("crm_feature_set").unwrap_or_default();
-    let message = format!("the feature set {version} is newer than {FEATURE_SET}, which this program knows, so it plans nothing");
+    let message = format!(
+        "the feature set {version} is newer than {FEATURE_SET}, the latest that pengine supports, so pengine \
+         schedules no actions"
+    );
     collector.note(Code::NewerFeatureSet, root, "crm_feature_set", message);
     ids::check(collector);
     references::check(collector);

@@ -38,7 +38,7 @@ fn check_promotable(collector: &mut FindingCollector<'_>, view: &ConstraintView<
         let element = collector.element(id).filter(|element| !can_be_promoted && !element.has_attribute("rsc-pattern"));
         let Some(element) = element.filter(|_| seen.insert(id)) else { continue };
         let message =
-            format!("this constraint is about the promotion of {}, which is not a promotable clone", cluster[resource].id);
+            format!("this constraint refers to the promotion of {}, which is not a promotable clone", cluster[resource].id);
         match stranded {
             Some(other) => {
                 collector.note(Code::RunsNowhere, element, "", format!("{message}, so {} can't run", cluster[other].id))
@@ -66,7 +66,8 @@ fn check_places(collector: &mut FindingCollector<'_>, view: &ConstraintView<'_>)
         let Some(element) = collector.element(&order.id) else { continue };
         let (first, then) = (&view.cluster[first].id, &view.cluster[then].id);
         let message = format!(
-            "{then} starts after {first} was promoted, but maybe on another node; add a colocation of {then} with the promoted {first}"
+            "{then} starts after {first} was promoted, but not necessarily on the same node; add a colocation of \
+             {then} with the promoted {first}"
         );
         collector.note(Code::OrderWithoutColocation, element, "", message);
     }

@@ -109,7 +109,8 @@ fn check_pattern<'d>(collector: &mut FindingCollector<'d>, location: Node<'d, 'd
     let Some(regex) = pattern::compile(text) else { return };
     let mut resources = collector.named("resources").flat_map(|section| section.children());
     if !resources.any(|resource| resource.attribute("id").is_some_and(|id| regex.is_match(id))) {
-        let message = format!("the pattern '{text}' matches no resource; it doesn't apply to the members of groups and clones");
+        let message =
+            format!("the pattern '{text}' matches no resource; patterns don't match resources inside groups and clones");
         collector.warn(Code::DanglingReference, location, "rsc-pattern", message);
     }
 }

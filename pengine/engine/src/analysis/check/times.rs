@@ -38,8 +38,10 @@ fn check_ranges<'d>(collector: &mut FindingCollector<'d>, spec: Node<'d, 'd>) {
         };
         if low > high {
             let name = range.name();
-            let message =
-                format!("{name}={low}-{high} never matches; join two conditions with 'or': {name}={low}- and {name}=-{high}");
+            let message = format!(
+                "{name}={low}-{high} never matches, because ranges don't wrap around; join two conditions with 'or': \
+                 {name}={low}- and {name}=-{high}"
+            );
             collector.typo(Code::InvalidValue, spec, name, message);
         }
     }

@@ -44,7 +44,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
                     format!("{id} can run nowhere: it needs {needed} {name}, and no node offers more than {offered}")
                 }
                 None => format!(
-                    "{id} can run nowhere: it needs '{name}', and no node offers that{}",
+                    "{id} can run nowhere: it needs the utilization attribute '{name}', and no node offers that{}",
                     collector.suggest(name, most.keys().copied())
                 ),
             };

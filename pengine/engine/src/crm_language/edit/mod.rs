@@ -35,7 +35,7 @@ pub enum EditError {
     UnknownAttribute { id: String, name: String, known: Vec<&'static str> },
     #[error("'{id}' has no operation '{operation}'; add it with 'edit {id}'")]
     NoOperation { id: String, operation: String },
-    #[error("'{id}' has {count} operations '{operation}'; change them with 'edit {id}'")]
+    #[error("'{id}' has {count} operations named '{operation}'; change them with 'edit {id}'")]
     SeveralOperations { id: String, operation: String, count: usize },
     #[error("'{id}' is nested inside '{owner}', and can't be used on its own here; specify '{owner}'")]
     Inner { id: String, owner: String },

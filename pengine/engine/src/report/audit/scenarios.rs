@@ -22,7 +22,9 @@ impl AuditReport {
         section(&mut page, "Not running even without a failure", &self.stopped, |page, service| page.item(service));
         let lines = |at: &ScenarioReport| format!("{}: {}", scenario_text(&at.scenario), cycle_of(&at.end).join(", "));
         let restless = self.scenarios.iter().filter(|at| at.end != End::Settled).map(lines);
-        section(&mut page, "Never at rest", &self.shortened(restless.collect(), "scenarios"), |page, line| page.item(line));
+        section(&mut page, "The cluster never becomes stable", &self.shortened(restless.collect(), "scenarios"), |page, line| {
+            page.item(line)
+        });
         let points = self
             .single_points
             .iter()

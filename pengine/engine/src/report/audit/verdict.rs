@@ -90,8 +90,10 @@ impl Verdict {
         let ends = std::iter::once(("nothing happens".to_owned(), &self.report.start)).chain(ends);
         let restless =
             ends.filter(|(_, end)| **end != End::Settled).map(|(name, end)| format!("{name}: {}", cycle_of(end).join(", ")));
-        section(&mut page, "Never at rest", &shortened(restless.collect(), "scenarios"), |page, line| page.item(line));
-        section(&mut page, "Services keep running that should stop", &self.stuck_plans, |page, plan| {
+        section(&mut page, "The cluster never becomes stable", &shortened(restless.collect(), "scenarios"), |page, line| {
+            page.item(line)
+        });
+        section(&mut page, "Services that should stop but keep running", &self.stuck_plans, |page, plan| {
             write_causes(page, &scenario_text(&plan.scenario), &plan.causes);
         });
         section(&mut page, "Warnings", &self.warnings, |page, warning| page.item(warning));

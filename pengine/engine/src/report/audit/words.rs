@@ -51,7 +51,7 @@ pub(super) fn cycle_of(end: &End) -> Vec<String> {
         End::Cycle { rounds } => {
             rounds.iter().map(|actions| format!("the cluster plans {} again and again", actions.join(" and "))).collect()
         }
-        End::Unsettled => vec!["always something else to do".to_owned()],
+        End::Unsettled => vec!["the cluster keeps scheduling new actions".to_owned()],
         End::Broken { problem } => vec![problem.clone()],
     }
 }
@@ -93,7 +93,7 @@ impl Display for Cause {
                 )
             }
             Self::Unfenced { node, devices } => {
-                write!(f, "Nothing is taken over until {node} is fenced, and no other node can fence it")?;
+                write!(f, "No resource fails over until {node} is fenced, and no other node can fence it")?;
                 if devices.is_empty() {
                     write!(f, ": the cluster has no fence device.")
                 } else {
@@ -166,8 +166,8 @@ impl Display for Assumption {
             Self::FencingWorks => write!(f, "Each node can be fenced."),
             Self::LostNodesAreOff => write!(
                 f,
-                "A lost node is really off. Fencing is disabled, so nothing makes sure of that. If the node only hangs or is cut off, its \
-                 services run twice, which can destroy their data."
+                "A lost node is really off. Fencing is disabled, so nothing makes sure of that. If the node only \
+                 hangs or is cut off, its services run on two nodes at once, which can destroy their data."
             ),
             Self::Quorum { needed: 1, nodes: 2 } => {
                 write!(f, "One of the two nodes keeps quorum, because corosync.conf sets two_node or there is a quorum device.")

@@ -17,7 +17,7 @@ impl ActionReport {
     pub fn to_text(&self) -> String {
         let mut page = Page::new(false);
         if let Some(part) = &self.absent {
-            page.line(format_args!("{}: the plan has no such action; {}.", self.action, part_text(part)));
+            page.line(format_args!("{}: the transition has no such action; {}.", self.action, part_text(part)));
         }
         for (index, action) in self.found.iter().enumerate() {
             if index > 0 {
@@ -89,7 +89,7 @@ fn reason_text(reason: &ActionReason) -> String {
         ActionReason::Condition { condition } => format!("the node is {}", condition_text(*condition)),
         ActionReason::Unmanaged => "the resource is unmanaged, in maintenance, or blocked after a failure".to_owned(),
         ActionReason::Behind { action } => format!("{action} has to come first"),
-        ActionReason::TooFew { needed } => format!("{needed} of the actions that have to come first must be possible"),
+        ActionReason::TooFew { needed } => format!("at least {needed} of the actions ordered before it must be runnable"),
         ActionReason::AlreadySo => "nothing has to change".to_owned(),
         ActionReason::Unspoken => "it follows from other actions".to_owned(),
     }

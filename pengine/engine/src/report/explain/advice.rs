@@ -14,7 +14,7 @@ pub(super) fn advice(chains: &[Chain], waits: &[Wait], tool: Tool) -> Vec<String
     let of_waits = waits.iter().flat_map(|wait| match wait {
         Wait::Fencing { node, obstacles: Some(_) } => vec![
             format!("add, enable or correct a fence device, so that another node can fence {node}"),
-            format!("only after you have seen that {node} is off: {}", confirm_off(tool, node)),
+            format!("only after you have verified that {node} is powered off: {}", confirm_off(tool, node)),
         ],
         Wait::InTheWay { by, .. } => vec![format!("unblock {by} first; the explanation of {by} says how")],
         _ => Vec::new(),
@@ -51,19 +51,22 @@ pub(super) fn unblocking(chain: &Chain, tool: Tool) -> Option<String> {
 fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
     match fact {
         Fact::Failure { resource, node, is_over: true, .. } => {
-            vec![format!("to remove the old failure: {}", cleanup(tool, resource, node))]
+            vec![format!("to clean up the old failure: {}", cleanup(tool, resource, node))]
         }
         Fact::Failure { resource, failure, .. } if failure.timeout_ms.is_some() => {
             vec![format!("find out why the {} of {resource} takes so long, or give it a longer timeout", failure.operation)]
         }
         Fact::Failure { resource, failure, .. } if failure.has_exit_status() && BAD_PARAMETERS.contains(&failure.status) => {
-            vec![format!("correct the parameters of {resource}, or what they refer to: its agent doesn't accept them")]
+            vec![format!(
+                "the agent rejects the parameters of {resource}: correct them, or whatever they refer to, such as a file \
+                 or a device"
+            )]
         }
         Fact::Failure { resource, failure, .. } if failure.operation == "stop" => {
             vec![format!("find out why the stop of {resource} fails, and fix that")]
         }
         Fact::ParametersChanged { resource, is_reloaded: false } => {
-            vec![format!("to avoid the restart, give {resource} its old parameters back")]
+            vec![format!("to avoid the restart, restore the old parameters of {resource}")]
         }
         Fact::SeveralPrimaries { resource, .. } => vec![
             "find out which node has the newer data; that is usually the one that the cluster has promoted. Ban the other one, and rebuild it as a replica"
@@ -71,11 +74,12 @@ fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
             format!("make sure that nothing but the cluster starts {resource}, and in particular that it is not enabled at boot"),
         ],
         Fact::Unfencing { devices, has_changed: true, .. } => vec![format!(
-            "to avoid the restart, give {} its old parameters back. On Pacemaker, 'pcs stonith update-scsi-devices' changes the disks without a restart",
+            "to avoid the restart, restore the old parameters of {}. On Pacemaker, 'pcs stonith update-scsi-devices' \
+             changes the disks without a restart",
             names_text(devices)
         )],
         Fact::Unfencing { devices, .. } => vec![format!(
-            "if this doesn't change, the unfencing keeps failing: look at the history of fencing, and try {} by hand",
+            "if this state persists, the unfencing is failing: check the fencing history, and test {} by hand",
             names_text(devices)
         )],
         Fact::Unmonitored { resource, role } => {
@@ -85,7 +89,7 @@ fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
                 None => "interval=30s",
             };
             vec![format!(
-                "give {resource} a monitor, such as 'op monitor {example}'; to check it once: {}",
+                "give {resource} a monitor, such as 'op monitor {example}'; to probe its state once now: {}",
                 refresh(tool, resource)
             )]
         }
@@ -113,6 +117,7 @@ fn keep_together(chains: &[Chain]) -> Option<String> {
     let (resource, first) = needs.next()?;
     let (_, second) = needs.find(|&(same, other)| same == resource && other != first)?;
     Some(format!(
-        "nothing keeps {first} and {second} together: colocate them, or make them a group. A score for one node helps only until one of them moves"
+        "nothing keeps {first} and {second} together: colocate them, or make them a group. A location preference for \
+         one node helps only until one of them moves"
     ))
 }

@@ -14,7 +14,8 @@ use crate::schedule::Snapshot;
 pub(super) fn awaited_daemons_passage(nodes: &BTreeSet<String>) -> Option<Passage> {
     let nodes = (!nodes.is_empty()).then(|| names_text(&Vec::from_iter(nodes)))?;
     let text = format!(
-        "The cluster waits for the daemon of {nodes} to restart. What follows happens only if it doesn't return in time."
+        "The cluster waits for the daemon of {nodes} to restart. The actions below happen only if the daemon doesn't \
+         restart in time."
     );
     Some(Passage::new(PassageKind::Sentence, text))
 }
@@ -24,8 +25,8 @@ pub(super) fn assumed_fencing_passage<'n>(nodes: impl IntoIterator<Item = &'n St
     let nodes = Vec::from_iter(nodes);
     let nodes = (!nodes.is_empty()).then(|| names_text(&nodes))?;
     let text = format!(
-        "The fencing of {nodes} has failed so far. The outcomes that are named here assume that it succeeds, and the cluster may \
-         hold back starts and moves until then. After the fencing it plans again, and may do more."
+        "The fencing of {nodes} has failed so far. The outcomes shown here assume that it succeeds, and the cluster \
+         may hold back starts and moves until then. After the fencing it plans again, and may do more."
     );
     Some(Passage::new(PassageKind::Sentence, text))
 }
@@ -34,8 +35,8 @@ pub(super) fn assumed_fencing_passage<'n>(nodes: impl IntoIterator<Item = &'n St
 pub(super) fn quorum_passage(nodes: &[String]) -> Option<Passage> {
     (!nodes.is_empty()).then(|| {
         let text = format!(
-            "Once the fencing of {} succeeds, too few nodes are left for quorum, unless a quorum device votes. The outcomes that are \
-             named here ignore that. Without quorum, the cluster by default stops all resources.",
+            "Once the fencing of {} succeeds, too few nodes are left for quorum, unless a quorum device votes. The \
+             outcomes shown here don't take that into account. Without quorum, the cluster by default stops all resources.",
             names_text(nodes)
         );
         Passage::new(PassageKind::Sentence, text)
@@ -75,9 +76,9 @@ pub(super) fn failed_fencing_passages(waits: &[Wait], unfenced: &BTreeSet<String
         Wait::Fencing { node, .. } if unfenced.contains(node) => Some(Passage::new(
             PassageKind::Sentence,
             format!(
-                "The fencing of {node} has failed so far, and nothing that waits for it happens until it succeeds. 'pengine status' \
-                 shows the error, and what helps. The outcomes below assume that the fencing succeeds. The cluster \
-                 then plans again, so an action that can't be done in this plan may follow."
+                "The fencing of {node} has failed so far, and nothing that waits for it happens until it succeeds. \
+                 'pengine status' shows the error and how to fix it. The outcomes below assume that the fencing succeeds. \
+                 The cluster then plans again, so an action that is blocked now may run later."
             ),
         )),
         _ => None,

@@ -10,7 +10,7 @@ use super::placement::link_text;
 pub(super) fn cause_text(cause: &MainCause) -> String {
     match cause {
         MainCause::NoFenceDevice => {
-            "Fencing is enabled, but there is no fence device. So the cluster starts and stops nothing.".to_owned()
+            "Fencing is enabled, but there is no fence device. So the cluster doesn't start or stop any resource.".to_owned()
         }
         MainCause::MaintenanceMode => {
             "The cluster is in maintenance mode (maintenance-mode=true). So it doesn't start, stop or recover any resource."
@@ -33,7 +33,7 @@ pub(super) fn cause_text(cause: &MainCause) -> String {
         MainCause::Blocked { resource, failure, is_fencing_off } => {
             let is_failed_stop = failure.as_ref().is_some_and(|failure| failure.operation == "stop");
             let fencing = match is_failed_stop && *is_fencing_off {
-                true => " After a failed stop, only fencing could help, and fencing is off.",
+                true => " A failed stop can only be recovered by fencing, which is disabled.",
                 false => "",
             };
             format!("{resource} failed, and is blocked until you clean up the failure.{fencing}")
@@ -75,8 +75,8 @@ pub(super) fn cause_text(cause: &MainCause) -> String {
         }
         MainCause::KeptOff { resource, .. } => format!("{resource} can run on no node:"),
         MainCause::FailedWhereForbidden { resource, node, constraint, .. } => format!(
-            "{resource} may not run on {node} ({constraint}). But the cluster looks for running instances on every node, and the agent failed \
-             there:"
+            "{resource} may not run on {node} ({constraint}). But the cluster probes resources on every node, and the \
+             agent failed there:"
         ),
         MainCause::NotPromoted { resource, .. } => format!("No instance of {resource} is promoted:"),
         MainCause::Promoted { resource, nodes } => {

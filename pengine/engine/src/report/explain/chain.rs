@@ -71,7 +71,7 @@ pub(in crate::report) fn chain_passages(chains: &[Chain]) -> Vec<Passage> {
         let items = chain.consequences().into_iter().chain(way).map(Item::from).collect();
         passages.push(Passage { kind: PassageKind::Sequel, text: sentence(&text), items });
     }
-    let more = more.map(|more| format!("There are {more} more causes; --output-as=json has all."));
+    let more = more.map(|more| format!("There are {more} more causes; --output-as=json lists all of them."));
     passages.extend(more.map(|text| Passage::new(PassageKind::Sequel, text)));
     passages
 }
@@ -133,8 +133,8 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         Fact::NoRecord { resource, nodes } => {
             format!("the cluster has no record of {resource} on {}, so its state there is unknown", names_text(nodes))
         }
-        Fact::NotRunning { resource, node: None } => format!("{resource} should run, and doesn't yet"),
-        Fact::NotRunning { resource, .. } => format!("{resource} should run on {nodes}, and doesn't yet"),
+        Fact::NotRunning { resource, node: None } => format!("{resource} should be running, but has not started yet"),
+        Fact::NotRunning { resource, .. } => format!("{resource} should be running on {nodes}, but has not started there yet"),
         Fact::Unmonitored { resource, role: Some(role) } => format!(
             "{resource} has no recurring monitor with role={}, so the cluster would not notice a failure in that role",
             role.as_str()
@@ -173,12 +173,13 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
             match by {
                 Bond::Followed { .. } => format!("{link}, and prefers not to run on {nodes}"),
                 Bond::Apart { .. } => format!("{link}, which lowers its score on {nodes}"),
-                Bond::Colocation { role: Some(_), .. } => format!("{link}, and it is not in that role on {nodes}"),
+                Bond::Colocation { role: Some(_), .. } => format!("{link}, and {with} is not in that role on {nodes}"),
                 _ => format!("{link}, and {with} is not on {nodes}"),
             }
         }
         Fact::NoNodeApart { resource, with, spared, by } => format!(
-            "{}, but {with} is on each node. The scheduler doesn't apply the constraint to the instance that it places last, which is the one on {spared}",
+            "{}, but {with} runs on every node. The scheduler doesn't apply the constraint to the instance that it \
+             places last, which is the one on {spared}",
             dependency_text(resource, by, with)
         ),
         Fact::PromotionScore { resource, score: None, .. } => {
@@ -189,7 +190,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
             format!("the promotion score of {resource} is {score} on {nodes}{rival}")
         }
         Fact::TooManyInstances { resource, most } => {
-            format!("{resource} has more instances than it may have (clone-max is {most})")
+            format!("{resource} has more instances than allowed (clone-max is {most})")
         }
         Fact::SeveralPrimaries { resource, nodes, found } => {
             let found = match found.len() {
@@ -221,7 +222,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         }
         Fact::Obstacle { resource, at } => format!("{resource} can't be on {nodes}: {}", obstacle_text(&at.obstacle)),
         Fact::Decision { cause } => cause_text(cause).trim_end_matches(['.', ':']).to_owned(),
-        Fact::Planned { action, reason } => format!("the plan has {action}, because {}", reason.text),
+        Fact::Planned { action, reason } => format!("{action} is scheduled, because {}", reason.text),
     }
 }
 
@@ -230,7 +231,7 @@ fn event_text(event: NodeEvent, nodes: &str, are_several: bool) -> String {
     match event {
         NodeEvent::Lost => format!("{nodes} {is} lost: {it} {has} left the cluster without a graceful shutdown"),
         NodeEvent::ManagerGone => format!("the cluster manager on {nodes} has exited without a graceful shutdown"),
-        NodeEvent::NeverSeen => format!("the cluster has not seen {nodes} yet, so anything may run there"),
+        NodeEvent::NeverSeen => format!("the cluster has not seen {nodes} yet, so any resource could be running there"),
         NodeEvent::LeftWithResources => format!("{nodes} {is} offline, and resources were left running there"),
         NodeEvent::JoinTimedOut => format!("{nodes} {has} not joined the cluster in time (node-pending-timeout)"),
         NodeEvent::Refused => format!("the cluster has not let {nodes} join"),
@@ -277,10 +278,10 @@ fn rule_text(Rule { setting, effect }: &Rule, fact: &Fact) -> String {
             is still reachable"
         ),
         (Effect::Fence, _) => format!("the cluster has to fence {node}"),
-        (Effect::NoFencing, Fact::Failure { .. }) => "after a failed stop only fencing could help, but fencing is \
-            disabled"
-            .to_owned(),
-        (Effect::NoFencing, _) => "fencing is off, so nothing makes sure that it is down".to_owned(),
+        (Effect::NoFencing, Fact::Failure { .. }) => {
+            "a failed stop can only be recovered by fencing, which is disabled".to_owned()
+        }
+        (Effect::NoFencing, _) => "fencing is disabled, so the cluster can't make sure that the node is down".to_owned(),
         (Effect::CountHealth, _) => "that attribute determines the health of the node".to_owned(),
         (Effect::Remember, _) => "the failure stays listed until somebody cleans it up".to_owned(),
     };
@@ -313,7 +314,7 @@ fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
         Bond::Ordered { id } => format!("{resource} and {on} start and stop in a fixed order ({id})"),
         Bond::Node { node } => format!("what happens to {resource} on {node} depends on {on}"),
         Bond::Parts { id } => format!("{resource} and {on} are parts of {id}"),
-        Bond::Load => format!("{on} changes the load of the nodes"),
+        Bond::Load => format!("{on} affects how resources are balanced across the nodes"),
     }
 }
 
@@ -325,7 +326,7 @@ pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
             let text = if is_for_node {
                 format!("No device can fence {node}")
             } else {
-                format!("It waits until {node} is fenced, and no device can do that")
+                format!("It waits until {node} is fenced, but no device can fence that node")
             };
             let items = obstacles.iter().take(SHOWN_CAUSES).map(|at| format!("{}: {}", at.device, at.reason).into()).collect();
             Passage { items, ..sequel(text + if obstacles.is_empty() { "." } else { ":" }) }
@@ -333,7 +334,7 @@ pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
         Wait::Fencing { .. } if is_for_node => return None,
         Wait::Fencing { node, .. } => sequel(format!("It waits until {node} is fenced.")),
         Wait::InTheWay { resource, change, by } => sequel(format!(
-            "{resource} can't {}: {by} is in the way, and the cluster can't start or stop it now.",
+            "{resource} can't {}: it is held up by {by}, which the cluster can't start or stop now.",
             if *change == "demote" { "be demoted" } else { change }
         )),
         Wait::Probes { nodes } => sequel(format!(

@@ -163,13 +163,16 @@ impl Answer {
         let is_ruled_out =
             |note: &&PromotionNote| note.agent_score.is_none_or(Score::is_negative) && note.total.is_some_and(Score::is_negative);
         let names = |notes: &[&PromotionNote]| names_text(&notes.iter().map(|note| &note.node).collect::<Vec<_>>());
-        (matches!(primaries[..], [only] if only.is_promoted) && !others.is_empty() && others.iter().all(is_ruled_out)).then(|| {
-            format!(
-                "So no node takes over if {} fails. The agent sets these promotion scores. Check the replication and the agent's log on {}, and don't override them.",
-                names(&primaries),
-                names(&others)
-            )
-        })
+        (matches!(primaries[..], [only] if only.is_promoted) && !others.is_empty() && others.iter().all(is_ruled_out)).then(
+            || {
+                format!(
+                    "So no node takes over if {} fails. These promotion scores come from the agent, so don't override \
+                 them. Check the replication and the agent's log on {}.",
+                    names(&primaries),
+                    names(&others)
+                )
+            },
+        )
     }
 
     /// The main cause in one sentence or two.

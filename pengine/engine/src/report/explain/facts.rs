@@ -77,9 +77,9 @@ pub(super) fn obstacle_text(obstacle: &Obstacle) -> String {
             format!("it needs {needed} of {attribute}, and {free} is free{used}")
         }
         Obstacle::Colocation { id, with, role: Some(role) } => {
-            format!("{with} would have to be {} there, and isn't ({id})", role.as_str().to_lowercase())
+            format!("it needs {with} to be {} on that node, which is not the case ({id})", role.as_str().to_lowercase())
         }
-        Obstacle::Colocation { id, with, role: None } => format!("{with} would have to be there, and isn't ({id})"),
+        Obstacle::Colocation { id, with, role: None } => format!("it must run with {with}, which is not on that node ({id})"),
         Obstacle::Other { by } => contribution_text(by),
     }
 }
@@ -117,10 +117,10 @@ pub(super) fn location_facts(by: &LocationNote) -> String {
 pub(super) fn location_origin(by: &LocationNote) -> &'static str {
     match &by.id {
         id if id.starts_with(DRBD_CONSTRAINT) => {
-            ". DRBD made this constraint when it lost the other node, because the data here may be old. DRBD removes it when both nodes \
-             have the same data"
+            ". DRBD created this constraint when it lost contact with its peer, because the data on this node may be \
+             outdated. DRBD removes it when both nodes have the same data"
         }
-        id if MoveKind::of_id(id).is_some() => ". A command to move or ban a resource left this constraint",
+        id if MoveKind::of_id(id).is_some() => ". This constraint was created by a move or ban command",
         _ => "",
     }
 }
@@ -157,7 +157,7 @@ fn sum_text(agent: Option<Score>, mut terms: Vec<(Score, String)>, total: Option
         Some(score) if terms.is_empty() && total.is_none_or(|total| total == score) => {
             return format!("the agent gives it a promotion score of {score}");
         }
-        None => (format!("{NO_PROMOTION_SCORE} as the agent has set no promotion score"), Score::new(NO_PROMOTION_SCORE)),
+        None => (format!("{NO_PROMOTION_SCORE} because the agent has set no promotion score"), Score::new(NO_PROMOTION_SCORE)),
         Some(score) => (format!("{score} from the agent"), score),
     };
     let sum = terms.iter().fold(first, |sum, (score, _)| sum + *score);

@@ -39,10 +39,10 @@ pub(super) fn link_text(link: &PlacementLink) -> String {
             })
         }
         PlacementReason::Stays { node, score } => {
-            format!("{resource} has a score of {score} on {node} as well, but is on {here} already")
+            format!("{resource} has a score of {score} on {node} as well, but stays on {here}, where it is already running")
         }
         PlacementReason::Tie { node, score } => {
-            let ties = "the tie is broken by their load and their names";
+            let ties = "the tie is broken by the load of the nodes and by their names";
             format!("{resource} has a score of {score} on {node} as well as on {here}: {ties}")
         }
     }

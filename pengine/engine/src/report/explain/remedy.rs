@@ -15,15 +15,14 @@ pub(super) fn general_advice(answer: &Answer, tool: Tool) -> Option<String> {
     match &answer.cause {
         MainCause::TargetRole { .. } => answer.path.iter().find_map(|at| match &at.by {
             Bond::Group { id } => Some(format!(
-                "if the members of {id} needn't start in order: replace the group by a colocation of a set with sequential=false, which \
-                 only keeps them together"
+                "if the members of {id} don't have to start in order: replace the group with a colocation set with \
+                 sequential=false, which only keeps them together"
             )),
             _ => None,
         }),
-        MainCause::ActiveOnSeveral { resource, nodes } => Some(format!(
-            "stop {resource} by hand on all but one of {}, then: {}",
-            nodes.join(", "), refresh(tool, resource)
-        )),
+        MainCause::ActiveOnSeveral { resource, nodes } => {
+            Some(format!("stop {resource} by hand on all but one of {}, then: {}", nodes.join(", "), refresh(tool, resource)))
+        }
         MainCause::NoFenceDevice => Some(format!("add a fence device; '{}' shows the agents", list_devices(tool))),
         MainCause::NotPromoted { nodes, .. } => promotion_advice(nodes),
         MainCause::KeptOff { nodes, .. } => nodes.iter().find_map(|at| obstacle_advice(at, tool)),
@@ -37,7 +36,7 @@ fn promotion_advice(nodes: &[PromotionNote]) -> Option<String> {
     if let Some(away) = away.filter(|_| nodes.iter().any(|note| note.locations.iter().any(is_made_by_drbd))) {
         let node = &away.node;
         return Some(format!(
-            "bring {node} back: DRBD then copies the data, and removes the constraint when both nodes have the same"
+            "bring {node} back: DRBD then resynchronizes, and removes the constraint once both nodes are in sync"
         ));
     }
     let lacks_score =
@@ -59,8 +58,8 @@ fn obstacle_advice(at: &NodeObstacle, tool: Tool) -> Option<String> {
             let (node, id) = (&at.node, &by.id);
             Some(match missing.contains("ping") {
                 true => format!(
-                    "find out why nothing sets the node attribute {missing}: a resource such as ocf:pacemaker:ping has to do that, or \
-                     {id} has the wrong name"
+                    "find out why nothing sets the node attribute {missing}: a resource such as ocf:pacemaker:ping \
+                     has to set it, or else the rule in {id} uses the wrong attribute name"
                 ),
                 false => format!(
                     "set the node attribute on the nodes that should have it: \

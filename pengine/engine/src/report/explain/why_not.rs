@@ -143,7 +143,7 @@ impl WhyNot {
         let mut passages: Vec<Passage> =
             self.expectations.iter().map(|judged| Passage::new(PassageKind::Sequel, verdict(judged))).collect();
         let warning =
-            "However, the cluster has no quorum in the end, so a resource may be running only because its stop has to wait.";
+            "However, the cluster ends up without quorum, so a resource may be running only because it can't be stopped yet.";
         passages.extend((self.holds && self.lacks_quorum).then(|| Passage::new(PassageKind::Sequel, warning.to_owned())));
         let mut obstacles = chain_passages(&self.obstacles);
         obstacles.first_mut().into_iter().for_each(|first| first.kind = PassageKind::Sentence);
@@ -167,7 +167,7 @@ impl WhyNot {
             let kind = if self.dangerous.is_empty() { "" } else { "safe " };
             passages.push(Passage::new(
                 PassageKind::Sentence,
-                format!("No {kind}change that was tried makes {it} hold ({tried} in all)."),
+                format!("No {kind}change was found that makes {it} hold ({tried} tried)."),
             ));
         }
         let warnings = self.dangerous.iter().filter_map(|solution| {
@@ -226,7 +226,7 @@ fn danger_text(danger: Danger) -> &'static str {
         Danger::NoFencing => "services could then start while a lost node still runs them, which corrupts data",
         Danger::NoQuorum => "both sides of a split brain could then run services, which corrupts data",
         Danger::SecondPrimary => "two primaries could then accept writes that can't be merged",
-        Danger::SecondInstance => "a service could then run twice, which corrupts data",
+        Danger::SecondInstance => "a service could then run on two nodes at once, which corrupts data",
         Danger::NoStorage => "a service could then run without its storage, and lose what it writes",
         Danger::NoPrimary => "a service would then be without the primary that it needs",
         Danger::OutdatedData => "the cluster might promote a node with outdated data, and the newer data would be lost",

@@ -58,7 +58,7 @@ pub(super) fn precaution_text(reason: BanReason) -> &'static str {
     match reason {
         BanReason::FailedPromotion => "the failed promotion is not retried until a cleanup, because the primary is healthy",
         BanReason::HeldPrimary => "the present primary can't be demoted",
-        BanReason::AbsentRemote => "the remote node is not connected again yet",
+        BanReason::AbsentRemote => "the cluster has not reconnected to the remote node yet",
         BanReason::FailedStop => "its stop has failed there, and it is blocked until a cleanup",
     }
 }
@@ -88,7 +88,7 @@ fn plain_text(cause: CauseKind) -> &'static str {
         CauseKind::Failure => "an operation failed, and its on-fail setting bans the resource",
         CauseKind::HardError => "an operation failed there with an error that a retry can't fix",
         CauseKind::FatalError => "an operation failed with an error that would occur on every node",
-        CauseKind::MaskedProbe => "its probe found the agent or a setting unusable there",
+        CauseKind::MaskedProbe => "its probe reported 'not installed' or 'invalid parameter' there",
         CauseKind::Removed => "removed from the configuration",
         CauseKind::ShutdownLock => "locked to a node that was shut down",
         CauseKind::Stickiness => "its resource-stickiness, because it already runs there",
