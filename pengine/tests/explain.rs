@@ -195,3 +195,17 @@ fn no_remedy_allows_a_device_only_on_its_target() {
     let text = about("f", &Input(cluster.to_owned()));
     assert!(text.contains("f started on a") && !text.contains("f started on b"), "{text}");
 }
+
+#[test]
+fn a_container_that_was_probed_everywhere_is_certainly_stopped() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("cib.xml");
+    std::fs::copy(fixture("bundle-primitive"), &file).unwrap();
+    let pengine = || Command::new(env!("CARGO_BIN_EXE_pengine"));
+    for event in [&[][..], &[], &["--node-down", "n2"]] {
+        let output = pengine().args(["simulate", "-S"]).args(event).arg("-x").arg(&file).arg("-O").arg(&file).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+    }
+    let text = String::from_utf8(pengine().args(["explain", "httpd"]).arg(&file).output().unwrap().stdout).unwrap();
+    assert!(text.contains("httpd-podman-1: stopped\n"), "{text}");
+}

@@ -261,3 +261,12 @@ fn a_password_inside_a_value_is_hidden() {
     Input::healthy().with("</resources>", &masked).epoch(99).at_minute(9).save(folder.path().join("pe-input-1.xml"));
     assert!(history(folder.path(), &["--output-as=json"]).contains("mysql -p[masked 1]"));
 }
+
+#[test]
+fn only_the_connection_of_a_remote_node_is_known_to_be_lost() {
+    let cib = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../fixtures/remote-lost/cib.xml")).unwrap();
+    let connected = Input(cib.clone()).with(cib.lines().find(|line| line.contains("r1_last_failure_0")).unwrap(), "");
+    let told =
+        lines(&[&connected, &connected.with(r#""r1_start_0" operation="start""#, r#""r1_stop_0" operation="stop""#)]).concat();
+    assert!(told.contains("the connection to r1 was lost"), "{told}");
+}

@@ -34,7 +34,9 @@ pub(super) fn headline(causes: &[Cause], now: &Moment) -> Option<String> {
         .or_else(|| of_nodes(disconnected, "lost its connection", "lost their connections"))
         .or_else(|| loses_quorum.then(|| "The cluster lost quorum".to_owned()))
         .or_else(|| failures(causes))
-        .or_else(|| CHANGES.into_iter().find_map(|(change, singular, plural)| of_nodes(changed(change).collect(), singular, plural)))
+        .or_else(|| {
+            CHANGES.into_iter().find_map(|(change, singular, plural)| of_nodes(changed(change).collect(), singular, plural))
+        })
         .or_else(|| causes.iter().filter(|cause| !is_of_node_attributes(cause)).find_map(other))
         .or_else(|| causes.iter().any(is_of_node_attributes).then(|| "Node attributes were changed".to_owned()))
 }

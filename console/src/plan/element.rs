@@ -45,7 +45,7 @@ pub(crate) fn element(plan: &Plan) -> Markup {
 }
 
 /// What the daemon says will happen, over all transitions.
-fn forecast_element(plan: &Plan, Forecast { actions, problems, assumptions, miss, .. }: &Forecast) -> Markup {
+fn forecast_element(plan: &Plan, Forecast { actions, problems, assumptions, follow_ups, miss, .. }: &Forecast) -> Markup {
     let details = html! {
         ol { @for step in actions { li { (step) } } }
         @if plan.stopping.is_none() { (PreEscaped(web::transition_section(plan.transition.as_ref()))) }
@@ -57,6 +57,7 @@ fn forecast_element(plan: &Plan, Forecast { actions, problems, assumptions, miss
         @for problem in problems.iter().take(FEW) {
             p.verdict.notable { "Afterwards " (problem.text) "." @if !problem.cause.is_empty() { " " small { (problem.cause) } } }
         }
+        @for follow_up in follow_ups { p.verdict.notable { (follow_up) "." } }
         (steps(plan, &details))
         @if !assumptions.is_empty() {
             details { summary { "What this plan assumes" } ul { @for assumption in assumptions { li { (assumption) } } } }

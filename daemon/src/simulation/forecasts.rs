@@ -394,7 +394,7 @@ fn nothing_reaches_a_resource_that_a_lost_ticket_has_frozen() {
 }
 
 #[test]
-fn replicas_that_wait_for_fencing_do_not_fail_a_change_of_another_resource() {
+fn replicas_that_wait_for_fencing_are_not_blamed_on_a_change_of_another_resource() {
     for lost in 1..=3 {
         let world = Site::of(3).running(&format!(
             "primitive power stonith:fence_power params pcmk_host_check=none\nlocation power-home power 50: {}\n\
@@ -415,6 +415,25 @@ fn replicas_that_wait_for_fencing_do_not_fail_a_change_of_another_resource() {
             let start = format!("db should start on {}", name(node));
             assert!(problems.iter().any(|problem| problem.text.starts_with(&start)), "{start}: {problems:#?}");
         }
-        assert_eq!(trial.forecast(survivors[0], &resource_change("power", ResourceChange::Stop)).unwrap().miss, None);
+        let miss = trial.forecast(survivors[0], &resource_change("power", ResourceChange::Stop)).unwrap().miss.unwrap();
+        assert!(miss.starts_with("power may still run"), "{miss}");
+    }
+}
+
+#[test]
+fn a_switchover_announces_the_repair_that_the_agent_needs() {
+    for (agent, repairs) in [("pgsql", 1), ("Dummy", 0)] {
+        let configuration = |home| {
+            format!(
+                "property stonith-enabled=false\nprimitive db {agent}\nclone dbs db meta promotable=true\n\
+                 location home dbs role=Promoted 500: {}",
+                name(home)
+            )
+        };
+        let world = Site::of(2).running(&configuration(1));
+        let mut trial = Trial { world, chance: Rng::with_seed(0), services: Vec::new(), stickiness: 0 };
+        let Forecast { follow_ups, .. } = trial.forecast(1, &replacement(&configuration(2))).unwrap();
+        assert_eq!(follow_ups.len(), repairs, "{follow_ups:?}");
+        assert!(follow_ups.iter().all(|text| text.starts_with(&format!("db will stay down on {}", name(1)))), "{follow_ups:?}");
     }
 }

@@ -255,7 +255,7 @@ impl<'e> Session<'e> {
 
     /// Sends an extended request that nothing can replace.
     pub(super) fn extended(&mut self, request: &ExtendedRequest) -> Result<(), ToolError> {
-        let too_old = || ToolError::failed("the running daemon is too old for that; update pengined, and restart it");
+        let too_old = || ToolError::failed("the running daemon is too old for this command; update pengined, and restart it");
         self.try_extended(request)?.then_some(()).ok_or_else(too_old)
     }
 

@@ -31,7 +31,7 @@ Examples:
   Fail a pipeline if the configuration has a single point of failure:
     pengine audit cib.xml --output-as=json > audit.json || exit 1
 
-Exit status: 0 if the cluster settles in every scenario and each service survives each single failure and standby, 1 if not
+Exit status: 0 if the cluster settles in every scenario and each resource survives each single failure and standby, 1 if not
 (but 0 with --output-as=prometheus), 64 for wrong usage, 65 if the file can't be read, 74 if the output can't be written,
 78 if the file is not a usable CIB.";
 

@@ -276,6 +276,7 @@ impl ChangeArgs {
             Form::Ask(ask) => daemon.send_ask(&AskLine { ask: ask.clone(), dry_run: false }, &options)?,
         };
         let Reply::Changed { version } = reply else { return Err(unexpected_reply(reply)) };
+        forecast.iter().flat_map(|forecast| &forecast.follow_ups).for_each(print_warning);
         let after = waiter.map(|waiter| waiter.naming(&self.names(change)).wait(daemon)).transpose()?;
         if let Some(miss) = forecast.as_ref().and_then(|forecast| forecast.miss.as_ref()).filter(|_| !self.wait.is_wanted()) {
             print_warning(format_args!("after this change, {miss}"));

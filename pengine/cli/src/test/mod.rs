@@ -45,7 +45,7 @@ Examples:
     pengine test clusters/ --junit report.xml
 
 Exit status: 0 if all scenarios pass, 1 if one fails, 64 for wrong usage, 65 if a scenario has a mistake or a file can't be read,
-74 if the output can't be written, 105 if a folder has no scenarios or the report can't be created.";
+74 if the output can't be written, 105 if a directory has no scenarios or the report can't be created.";
 
 /// Test a configuration with scenarios: let things fail, and say what you expect
 ///

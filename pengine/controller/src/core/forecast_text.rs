@@ -45,7 +45,7 @@ pub fn forecast_text(forecast: &Forecast) -> String {
     text
 }
 
-/// The order of the actions, the problems and the assumptions of a forecast. Each list begins with an empty line.
+/// The order of the actions, the problems, the follow-ups and the assumptions of a forecast. Each list begins with an empty line.
 #[must_use]
 pub fn details_text(forecast: &Forecast) -> String {
     let more = forecast.actions.len().checked_sub(LISTED).filter(|&more| more > 0).map(|more| format!("and {more} more"));
@@ -53,9 +53,10 @@ pub fn details_text(forecast: &Forecast) -> String {
     let problem = |Problem { text, cause, .. }: &Problem| {
         if cause.is_empty() { text.clone() } else { format!("{text}\n      why: {cause}") }
     };
-    let sections: [(&str, Vec<String>); 3] = [
+    let sections: [(&str, Vec<String>); 4] = [
         ("Actions, in a possible order", actions.filter(|_| forecast.actions.len() > forecast.summary.len()).collect()),
         ("New problems, and resources that would stay blocked", forecast.problems.iter().map(problem).collect()),
+        ("What you have to do afterwards", forecast.follow_ups.clone()),
         ("This plan assumes", forecast.assumptions.clone()),
     ];
     let filled = sections.iter().filter(|(_, lines)| !lines.is_empty());

@@ -19,13 +19,18 @@ pub(crate) enum Need {
     Fencing,
     /// It must have no recurring monitor.
     NoMonitor,
+    /// It doesn't start a former primary again until somebody has repaired its data.
+    RepairAfterSwitchover,
     /// The device cuts a node off its storage, so it needs `provides=unfencing`.
     Unfencing,
     /// The device can't make sure that a node is off, so another one has to follow it.
     AnotherDevice,
 }
 
-use Need::{AnotherDevice, Cloned, Fencing, Freeze, NoMonitor, Notifications, Promotable, RoleMonitors, Storage, Unfencing};
+use Need::{
+    AnotherDevice, Cloned, Fencing, Freeze, NoMonitor, Notifications, Promotable, RepairAfterSwitchover, RoleMonitors, Storage,
+    Unfencing,
+};
 
 /// The agents by their types.
 const AGENTS: &[(&str, &[Need])] = &[
@@ -52,7 +57,7 @@ const AGENTS: &[(&str, &[Need])] = &[
     ("ping", &[Cloned]),
     ("o2cb", &[Storage, Cloned]),
     ("pgsqlms", &[Promotable, Notifications, RoleMonitors]),
-    ("pgsql", &[Notifications, RoleMonitors]),
+    ("pgsql", &[Notifications, RoleMonitors, RepairAfterSwitchover]),
     ("mysql", &[Notifications, RoleMonitors]),
     ("mariadb", &[Notifications, RoleMonitors]),
     ("redis", &[Notifications, RoleMonitors]),

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::agent::{Need, has_need};
 use crate::analysis::blocked::ticket_uses;
 use crate::cib::{Cib, ElementRef};
 use crate::model::{LossPolicy, Role, Settings, TicketUse, parameters};
@@ -21,6 +22,7 @@ pub struct ConfigurationView {
 
 /// A primitive. The instances of a clone share one.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct PrimitiveView {
     /// Its target role is `Stopped`.
     pub is_told_to_stop: bool,
@@ -30,6 +32,8 @@ pub struct PrimitiveView {
     pub parameters: BTreeSet<(String, String)>,
     /// The tickets that it needs.
     pub tickets: BTreeSet<TicketNeed>,
+    /// Its agent doesn't start a former primary again until somebody has repaired its data.
+    pub needs_repair_after_switchover: bool,
 }
 
 /// A ticket that a primitive needs.
@@ -67,6 +71,8 @@ impl ConfigurationView {
             primitive.is_told_to_stop = requested_role(&run, id) == Some(Role::Stopped);
             primitive.instances_in_maintenance += usize::from(run[id].maintenance);
             primitive.parameters.extend(values.iter().map(|(name, value)| (name.to_string(), value.to_string())));
+            primitive.needs_repair_after_switchover =
+                run[id].meta("type").is_some_and(|agent| has_need(agent, Need::RepairAfterSwitchover));
             primitive.tickets.extend(ticket_uses(&run.cluster, id).filter_map(need));
         }
         for (_, location) in run.cluster.locations.iter() {

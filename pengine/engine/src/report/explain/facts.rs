@@ -120,7 +120,7 @@ pub(super) fn location_origin(by: &LocationNote) -> &'static str {
             ". DRBD created this constraint when it lost contact with its peer, because the data on this node may be \
              outdated. DRBD removes it when both nodes have the same data"
         }
-        id if MoveKind::of_id(id).is_some() => ". This constraint was created by a move or ban command",
+        id if MoveKind::of_id(id).is_some() => " (a move or ban command created this constraint)",
         _ => "",
     }
 }
