@@ -437,3 +437,24 @@ fn a_switchover_announces_the_repair_that_the_agent_needs() {
         assert!(follow_ups.iter().all(|text| text.starts_with(&format!("db will stay down on {}", name(1)))), "{follow_ups:?}");
     }
 }
+
+#[test]
+fn maintenance_begins_although_a_restart_waits_for_fencing() {
+    let configuration = |size: u8, more: &str| {
+        format!(
+            "primitive power stonith:fence_power params pcmk_host_check=none\nprimitive web Dummy params size={size}\n\
+             location home web 50: {}\n{more}",
+            name(1)
+        )
+    };
+    let mut world = Site::of(3).running(&configuration(1, ""));
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.power_off(3);
+    world.run_for(60_000);
+    world.change(1, replacement(&configuration(2, "")));
+    world.run_for(5_000);
+    let mut trial = Trial { world, chance: Rng::with_seed(0), services: Vec::new(), stickiness: 0 };
+    let forecast = trial.forecast(1, &replacement(&configuration(2, "property maintenance-mode=true"))).unwrap();
+    assert!(forecast.problems.iter().any(|problem| problem.text.starts_with("web should restart")), "{forecast:#?}");
+    assert_eq!(forecast.miss, None);
+}

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
-use pengine::base_name;
 use pengine::record::is_instance;
 use pengine::wanted::{ConfigurationView, Hindrance, Restraint, Shortfall, Wanted};
+use pengine::{Objection, base_name};
 use pengine_control::{Change, ClusterStatus, NodeChange, ProblemKind, ResourceChange, StepKind};
 
 use super::Expectation;
@@ -195,7 +195,15 @@ pub fn is_same(old: &Issue, new: &Issue) -> bool {
                 (&old.wanted, &old.hindrance, &new.wanted, &new.hindrance),
                 (Wanted::Move(_) | Wanted::Stop(_), Hindrance::Fencing(_), Wanted::Restart(_), Hindrance::Fencing(_))
             );
-            stays || old.wanted == new.wanted && (waits(&old.hindrance) || !waits(&new.hindrance))
+            // Maintenance takes a due action out of the plan. It was not asked for by the change that began the maintenance.
+            let is_suspended = match (&old.wanted, &new.wanted) {
+                (Wanted::Restart(due), Wanted::Correction(node, Objection::Parameters)) => due == node,
+                (Wanted::Stop(due) | Wanted::Move(due), Wanted::Correction(node, objection)) => {
+                    due == node && *objection != Objection::Parameters
+                }
+                _ => false,
+            };
+            stays || is_suspended || old.wanted == new.wanted && (waits(&old.hindrance) || !waits(&new.hindrance))
         }
         // One takes the place of the other when a failure repeats.
         _ if matches!(

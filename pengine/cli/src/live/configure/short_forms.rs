@@ -61,7 +61,8 @@ impl MaintenanceArgs {
             _ => (self.words.as_slice(), true),
         };
         let named = selection::resources(daemon, names);
-        change(&Document::Cluster(daemon), &self.edit, &named, |cib| {
+        // Maintenance asks for no action, so a repeated command doesn't fail if one is due.
+        change(&Document::Cluster(daemon), &self.edit, if is_on { &[] } else { &named }, |cib| {
             // A member's own setting would outlast that of its group.
             let ids = if is_on { named.clone() } else { selection::with_members(cib.section("resources"), &named) };
             ids.iter().try_for_each(|id| set_value(cib, &format!("{id}.meta.maintenance"), is_on.then_some("true")))
