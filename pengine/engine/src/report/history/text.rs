@@ -18,6 +18,7 @@ use crate::report::operation_name;
 
 /// How many names a line shows before it only counts them.
 const SHOWN_NAMES: usize = 4;
+const DONE: &str = " [done]";
 
 impl History {
     /// A line for each transition: its input, the time in UTC, what changed, and why.
@@ -171,7 +172,8 @@ fn listed(texts: &[String], separator: &str) -> String {
 /// Changes of the same kind, place and outcome are named together.
 fn changes_text(changes: &[&FollowedChange]) -> String {
     let mut outcomes = changes.iter().map(|followed| outcome_text(followed));
-    let common = outcomes.next().filter(|first| outcomes.all(|other| other == *first));
+    // A shared mark at the end would let the earlier changes look as if they were done, unless they are.
+    let common = outcomes.next().filter(|&first| first == DONE && outcomes.all(|other| other == first));
     let mut groups: IndexMap<(&str, String, &str), Vec<String>, FxBuildHasher> = IndexMap::default();
     for followed in changes {
         let (verb, name, place) = match &followed.change.action {
@@ -196,7 +198,7 @@ fn outcome_text(FollowedChange { change, outcome }: &FollowedChange) -> &'static
     match outcome {
         Some(Outcome::Blocked) if is_possible => " [waited for confirm-off]",
         None | Some(Outcome::Blocked) => "",
-        Some(Outcome::Done) => " [done]",
+        Some(Outcome::Done) => DONE,
         Some(Outcome::PartlyDone) => " [partly done]",
         Some(Outcome::Failed) => " [failed]",
         Some(Outcome::NotDone) => " [not done]",
