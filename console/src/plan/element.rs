@@ -7,6 +7,7 @@ use pengine::base_name;
 use pengine::report::document::Role;
 use pengine::report::web;
 use pengine_control::Forecast;
+use pengine_controller::core::miss_heading;
 
 use super::downtime::Downtime;
 use super::rows::{Kind, Row, rows, with_switches};
@@ -45,7 +46,8 @@ pub(crate) fn element(plan: &Plan) -> Markup {
 }
 
 /// What the daemon says will happen, over all transitions.
-fn forecast_element(plan: &Plan, Forecast { actions, problems, assumptions, follow_ups, miss, .. }: &Forecast) -> Markup {
+fn forecast_element(plan: &Plan, forecast: &Forecast) -> Markup {
+    let Forecast { actions, problems, assumptions, follow_ups, miss, .. } = forecast;
     let details = html! {
         ol { @for step in actions { li { (step) } } }
         @if plan.stopping.is_none() { (PreEscaped(web::transition_section(plan.transition.as_ref()))) }
@@ -53,7 +55,7 @@ fn forecast_element(plan: &Plan, Forecast { actions, problems, assumptions, foll
     html! {
         @if let Some(first) = &plan.stopping { (warnings::element(first)) }
         (warnings::element(plan))
-        @if let Some(miss) = miss { p.verdict.bad { "The change would be saved, but not carried out. " small { (miss) } } }
+        @if let Some(miss) = miss { p.verdict.bad { (miss_heading(forecast)) ". " small { (miss) } } }
         @for problem in problems.iter().take(FEW) {
             p.verdict.notable { "Afterwards " (problem.text) "." @if !problem.cause.is_empty() { " " small { (problem.cause) } } }
         }

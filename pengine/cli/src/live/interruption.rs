@@ -29,7 +29,8 @@ pub(super) fn refuse_interruptions(daemon: &Daemon, forecast: Option<&Forecast>,
             return Ok(());
         }
         return refusal(format!(
-            "you specified --no-interruption, but the change may interrupt {later} once the fencing has succeeded"
+            "you specified --no-interruption, but a node is waiting to be fenced, and the change may interrupt {later} once \
+             the fencing has succeeded"
         ));
     }
     let more = if unwanted.len() > NAMED { ", and more" } else { "" };

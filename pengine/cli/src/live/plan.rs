@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine_control::{Forecast, ProblemKind, Step, StepKind};
-use pengine_controller::core::details_text;
+use pengine_controller::core::{details_text, miss_heading};
 use pengine_controller::verdict::short_list;
 
 use super::palette::{Palette, Tone};
@@ -27,7 +27,7 @@ pub(super) fn text(palette: Palette, forecast: &Forecast) -> String {
 
 fn answer(forecast: &Forecast) -> (Tone, String) {
     let Some(miss) = &forecast.miss else { return effects(forecast) };
-    let text = format!("The change would be saved, but not carried out:\n  * {miss}");
+    let text = format!("{}:\n  * {miss}", miss_heading(forecast));
     match effects(forecast) {
         (Tone::Notable, effects) => (Tone::Bad, format!("{text}\nSome of the resulting actions would still run. {effects}")),
         _ => (Tone::Bad, text),

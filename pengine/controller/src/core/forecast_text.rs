@@ -40,9 +40,19 @@ pub fn forecast_text(forecast: &Forecast) -> String {
     };
     text += &details_text(forecast);
     if let Some(miss) = &forecast.miss {
-        text += &format!("\nThe change would be saved, but not carried out:\n  * {miss}\n");
+        text += &format!("\n{}:\n  * {miss}\n", miss_heading(forecast));
     }
     text
+}
+
+/// The words that introduce the reason why a change would not be carried out.
+#[must_use]
+pub fn miss_heading(forecast: &Forecast) -> &'static str {
+    if forecast.same_configuration {
+        "The request would be accepted, but not carried out"
+    } else {
+        "The change would be saved, but not carried out"
+    }
 }
 
 /// The order of the actions, the problems, the follow-ups and the assumptions of a forecast. Each list begins with an empty line.

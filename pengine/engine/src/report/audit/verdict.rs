@@ -25,7 +25,7 @@ impl Verdict {
             some(self.weak_points.len(), "single point", "of failure"),
             some(report.stopped.len(), "service", self.idle_words()),
             some(self.unpromoted.len(), "service", "without a primary"),
-            restless.then(|| "the cluster does not always become stable".to_owned()),
+            restless.then(|| "in some scenarios the cluster keeps repeating actions without end".to_owned()),
         ];
         let problems: Vec<String> = problems.into_iter().flatten().collect();
         let tried = format!("{}, {}", counted(report.services.len(), "service"), counted(report.scenarios.len(), "scenario"));

@@ -272,8 +272,8 @@ impl Explanation {
         let is_up = self.assigned_to.is_some() && self.can_start();
         // A ban or a standby always sends it away, so the search doesn't try them.
         let without = if is_up {
-            "no single change was found (adding a location preference or removing a constraint); 'pengine explain \
-             --expect' searches further"
+            "neither one new location preference nor the removal of one constraint would be enough; 'pengine explain \
+             --expect' tries other changes"
         } else {
             "no single change helps"
         };
