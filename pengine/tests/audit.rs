@@ -59,7 +59,7 @@ const WEB: &str = "primitive web Dummy op monitor interval=10s";
 
 #[test]
 fn promotion_scores_are_assumed_without_live_state() {
-    let assumed = "Agents set a promotion score on each node where they run: db.";
+    let assumed = "A promotion score for each of these services, set by its agent on every node where it runs: db.";
     Told::about_case("audit", "primary-with-address.crm").has(0, &["PASSED", assumed]);
     let told = Told::about_case("audit", "primary-on-one-node.crm");
     told.has(1, &["FAILED: 1 single point of failure", "* oak fails: db has no primary\n", "primary-only-on-oak", assumed]);

@@ -54,7 +54,8 @@ impl Setup {
     pub(super) fn unfinished_handover(&self) -> Option<String> {
         let command = self.0.get("handover")?;
         Some(format!(
-            "'pengine cluster {command}' was started on that node, and has not finished. If it was interrupted, run it again there. To abandon it, remove /var/lib/pengine/handover"
+            "this node has an unfinished 'pengine cluster {command}'. If the command was interrupted, log in to the node \
+             and run it again there. To abandon it, remove /var/lib/pengine/handover on the node"
         ))
     }
 

@@ -29,7 +29,13 @@ fn answer(forecast: &Forecast) -> (Tone, String) {
     let Some(miss) = &forecast.miss else { return effects(forecast) };
     let text = format!("{}:\n  * {miss}", miss_heading(forecast));
     match effects(forecast) {
-        (Tone::Notable, effects) => (Tone::Bad, format!("{text}\nSome of the resulting actions would still run. {effects}")),
+        (Tone::Notable, effects) => (
+            Tone::Bad,
+            format!(
+                "{text}\nAlthough the requested state would not be reached, \
+             the cluster would still run some actions. {effects}"
+            ),
+        ),
         _ => (Tone::Bad, text),
     }
 }

@@ -234,7 +234,8 @@ fn fencing_warning(preview: &Preview) -> Option<String> {
     let nodes = preview.newly_unclean().join(", ");
     if !nodes.is_empty() {
         return Some(format!(
-            "this change causes {nodes} to be fenced, because resources there can't be stopped; if pengined has exited there, start pengined first"
+            "this change causes {nodes} to be fenced, because the cluster can't stop the resources there. If pengined is \
+             not running there, start it first to avoid the fencing"
         ));
     }
     let lost = preview.given_up().join(", ");

@@ -200,7 +200,10 @@ impl OnNodeArgs {
             }
             (_, Some(node)) => Err(CommandError::new(
                 exit_status::USAGE,
-                format_args!("'{node}' is not a resource; to specify a node, give exactly one resource before it"),
+                format_args!(
+                    "there is no resource '{node}'. If you meant a node, name only one resource: 'pengine \
+                     resource restart RESOURCE NODE'"
+                ),
             )),
         }
     }

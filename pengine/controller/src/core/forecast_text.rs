@@ -49,9 +49,9 @@ pub fn forecast_text(forecast: &Forecast) -> String {
 #[must_use]
 pub fn miss_heading(forecast: &Forecast) -> &'static str {
     if forecast.same_configuration {
-        "The request would be accepted, but not carried out"
+        "The request would be accepted, but not carried out, for this reason"
     } else {
-        "The change would be saved, but not carried out"
+        "The change would be saved, but not carried out, for this reason"
     }
 }
 

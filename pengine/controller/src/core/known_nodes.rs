@@ -209,8 +209,10 @@ impl<'a> KnownNodes<'a> {
             match self.of_id(id) {
                 Some(_) if self.kind == Kind::Alone => {
                     let free = free_id(cib);
-                    corrections
-                        .push(format!("node {name} has the same id as the local node, '{id}', so its id is changed to {free}"));
+                    corrections.push(format!(
+                        "node {name} in the configuration has the id '{id}', which belongs to the \
+                             local node. Ids must be unique, so the id of {name} is changed to {free}"
+                    ));
                     change_id(cib, entry, &free);
                 }
                 Some(node) if taken.insert(node.id) => {

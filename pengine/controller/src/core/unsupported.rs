@@ -46,7 +46,10 @@ impl Unsupported {
             Kind::Guest => "guest nodes (remote-node)",
             Kind::Bundle => "bundles",
         };
-        format!("{what} need every node to run a pengined that is new enough and was built with the feature 'remote'")
+        format!(
+            "{what} are supported only if every cluster node runs a recent enough pengined that was built with \
+             the Cargo feature 'remote'"
+        )
     }
 }
 

@@ -317,8 +317,9 @@ impl fmt::Display for Remedy {
             Self::StartOrUnlist { node } => format!("start pengined on {node}, or remove the node from corosync's node list"),
             Self::StartBeforeManaging { node } => format!("start the daemon on {node} before you end the maintenance"),
             Self::ReachBeforeManaging { node } => format!(
-                "make sure that the daemon on {node} runs and can be reached. If 'pengine cluster adopt' has failed, then run \
-                 it again on the same node. Otherwise end the maintenance"
+                "make sure that the daemon on {node} runs and can be reached, and only then end the maintenance. If the \
+                 maintenance was left by a failed 'pengine cluster adopt', don't end it yourself, but repeat that command \
+                 on the node where you ran it"
             ),
             Self::RepairOrUnmanage => {
                 "fix these resources, or unmanage them so that the daemon can shut down and leave them running".to_owned()

@@ -183,7 +183,8 @@ pub enum Problem {
     MissingColon { word: String },
     /// The id of a set of options lacks its colon.
     #[error(
-        "'{word}' is read as the id of the set; write '{word}:' with a colon, because crmsh would otherwise read it as an option without a value"
+        "'{word}' has no colon after it. pengine treats it as the id of the set, but crmsh 4 would treat it as an option \
+         without a value; write '{word}:'"
     )]
     IdWithoutColon { word: String },
     #[error("'{shown}' is not a command; if it belongs to the command before, that line needs a backslash at its end", shown = shown(word))]
@@ -201,7 +202,10 @@ pub enum Problem {
     CommentBehindCommand,
     #[error("a rule has either 'and' or 'or', not both; use two rules")]
     MixedRule,
-    #[error("a date range needs at least two of start=, end= and a duration")]
+    #[error(
+        "this date range is incomplete; give both start= and end=, or one of them and a duration. For an \
+         open-ended range, use 'date gt' or 'date lt'"
+    )]
     IncompleteDateRange,
     #[error("'{word}' must be the last word of the command")]
     NotLast { word: String },
@@ -265,9 +269,12 @@ pub enum Problem {
     ScatteredOperations,
     #[error("a group or clone needs at least one resource")]
     EmptyContainer,
-    #[error("'user' is for old schemas; write 'acl_target ID ROLE', and put the permissions in a 'role'")]
+    #[error(
+        "the ACL command 'user' works only with old CIB schemas; define the permissions with 'role', and assign \
+         them with 'acl_target ID ROLE'"
+    )]
     OldUser,
-    #[error("'{word}' has no value, so it is read as the name of a parameter or attribute; did you mean '{keyword}'?")]
+    #[error("'{word}' is not a keyword, so it is read as a parameter or attribute without a value; did you mean '{keyword}'?")]
     SuspiciousName { word: String, keyword: String },
     #[error("this is a parameter called 'description'; to describe the resource, put the description before its parameters")]
     LateDescription,

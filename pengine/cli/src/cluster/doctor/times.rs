@@ -96,7 +96,8 @@ fn of_sbd(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String> {
     if manager == Manager::Pengined {
         if setup.sbd_disks() < 3 {
             problems.push(format!(
-                "sbd has only {} of the three recommended disks, so losing one disk resets all nodes",
+                "sbd has only {} of the three recommended disks. It needs a majority of its disks, so with fewer than \
+                 three, losing one disk resets all nodes",
                 setup.sbd_disks()
             ));
         }

@@ -47,7 +47,10 @@ pub(super) fn on_machine(setup: &Setup, next: Manager) -> Vec<String> {
     let options = ["--standalone", "--state-dir", "--socket", "--node", "--watchdog", "--agent-dir"].into_iter();
     let options = options.filter(|option| setup.has_option(option));
     let options = options.map(|option| {
-        format!("the cluster can't be handed over between Pacemaker and pengined while {option} is set in /etc/default/pengined")
+        format!(
+            "{option} is set in /etc/default/pengined, but a handover between Pacemaker and pengined works only \
+             without that option. Remove it first"
+        )
     });
     missing.into_iter().chain(sbd).chain(options).collect()
 }

@@ -154,7 +154,10 @@ impl Collection {
         let found = match other_inputs(socket, Some(self.since), Some(self.until)) {
             Ok(found) => found.unwrap_or_default(),
             Err(error) => {
-                return self.note_gap(format!("The daemon can't get the saved inputs of the skipped nodes: {}", error.message));
+                return self.note_gap(format!(
+                    "The local daemon can't fetch the saved scheduler inputs from the nodes that were skipped above: {}",
+                    error.message
+                ));
             }
         };
         for Member { name, .. } in skipped {

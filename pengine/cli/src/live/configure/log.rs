@@ -94,7 +94,8 @@ impl UndoArgs {
             && !self.edit.change.is_forced()
         {
             let reason = format_args!(
-                "nothing was changed, because {later}; undo that change first, or try --force --dry-run to see the result"
+                "nothing was changed, because {later}. Undo that later change first, or use --force --dry-run to preview \
+                 the result of undoing this one anyway"
             );
             return Err(CommandError::new(exit_status::FAILED, reason));
         }

@@ -39,12 +39,15 @@ pub(super) fn check_call(context: &Context, remote: &str, call: &Call) -> Result
         Ask::Change(Change::Node { node, change: NodeChange::Attribute { name, .. } }) => {
             (may_set(remote, node, name), "set this attribute for another node")
         }
-        Ask::SetMatchingAttributes { node, .. } => (is_own(node), "change the attributes of another node by a pattern"),
+        Ask::SetMatchingAttributes { node, .. } => {
+            (is_own(node), "change another node's attributes, including those selected by a name pattern")
+        }
         Ask::FailResource { node, .. } => (is_own(node), "report failures on another node"),
         Ask::Refresh { resource, node }
-        | Ask::Change(Change::Resource { resource, change: ResourceChange::Cleanup { node } }) => {
-            (may_refresh(resource, node), "clean up resources that it doesn't run")
-        }
+        | Ask::Change(Change::Resource { resource, change: ResourceChange::Cleanup { node } }) => (
+            may_refresh(resource, node),
+            "clean up or refresh a resource on other nodes, unless the resource runs on this remote node",
+        ),
         Ask::Change(change) => (!is_of_state(change), "fence nodes, restart resources or change tickets"),
         Ask::Status
         | Ask::Verdict
@@ -95,7 +98,8 @@ pub(in crate::core) fn check_draft(context: &Context, remote: &str, draft: &Draf
     }
     Err(forbidden(
         remote,
-        "change anything but node attributes, the cluster properties that its agents set, and bans of the resources that it runs",
+        "make this change. A remote node may change only node attributes, cluster properties set by its resource agents, \
+         and bans of its own resources",
     ))
 }
 

@@ -62,8 +62,11 @@ pub(super) fn refresh(context: &mut Context, by: &Caller, resource: &str, node: 
     let primitives = primitives_to_refresh(context, resource, node)?;
     // The probes may wait for a lost node. Until then the resource looks stopped, so its dependents would be stopped, too.
     if !context.members.online().quorum && context.document.has_quorum_policy(&["freeze"]) {
-        let reason =
-            format!("without quorum, a refresh of '{resource}' could stop what depends on it; wait until quorum is back");
+        let reason = format!(
+            "'{resource}' can't be refreshed without quorum. It would appear stopped until it is probed \
+                 again, and the probes may have to wait for a lost node, so resources that depend on it could be \
+                 stopped. Wait until quorum is back"
+        );
         return Err(Refusal::Invalid { reason });
     }
     context.tell(ExecutorInput::ForgetRepetitions);

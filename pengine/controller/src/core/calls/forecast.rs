@@ -89,11 +89,11 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let is_saved = (asks_for_saving || !forecast.same_configuration) && !core.context.document.has_quorum_policy(&["ignore"]);
     if is_saved && let Err(refusal) = check_authority(&core.context, || fences_differently(&core.context, after)) {
         let assumption = if expects_authority(&core.context) {
-            "the lost node is fenced within a minute. The change waits for that, unless you use --force"
+            "successful fencing of the lost node within a minute. The change waits for the fencing, unless you use --force"
         } else {
             let is_forced = call.terms.needs_no_quorum || call.terms.checks == Checks::Nothing;
             forecast.refusal = (!is_forced).then(|| refusal.to_string());
-            "you use --force. Too few nodes are online to confirm the change, so it may be lost later"
+            "the use of --force. Too few nodes are online to confirm the change, so it may be lost later"
         };
         forecast.assumptions.push(assumption.to_owned());
     }
@@ -205,7 +205,8 @@ fn score_assumptions(context: &Context, actions: &[Step]) -> Vec<String> {
     }
     let text = |(primitive, scores): (String, Vec<String>)| {
         format!(
-            "the agent of {primitive} changes no promotion score ({}); different scores could lead to different promotions",
+            "unchanged promotion scores for {primitive} (currently {}). If its agent changes them, the cluster may promote \
+             a different instance",
             scores.join(", ")
         )
     };
@@ -244,7 +245,10 @@ fn monitor_assumption(rehearsal: &Rehearsal, actions: &[Step], before: &Configur
     let names: Vec<&str> =
         rehearsal.monitored.iter().filter(is_untouched).filter(is_outside_maintenance).map(String::as_str).collect();
     (!names.is_empty()).then(|| {
-        format!("the recorded state of {} is still correct. A monitor operation will verify it", short_list(names.into_iter()))
+        format!(
+            "no unnoticed change in the state of {}. A monitor operation will verify the recorded state",
+            short_list(names.into_iter())
+        )
     })
 }
 
@@ -288,8 +292,8 @@ fn maintenance_assumption([before, after]: &[ConfigurationView; 2]) -> Option<St
     let names: Vec<&str> = before.primitives().iter().filter(is_monitored_again).map(|(name, _)| name.as_str()).collect();
     (!names.is_empty()).then(|| {
         format!(
-            "the recorded state of {} is still correct. Nothing is monitored during maintenance, so check with \
-             'pengine resource refresh' first",
+            "no change in the state of {} during maintenance, when nothing is monitored. To make sure, run 'pengine \
+             resource refresh' first",
             short_list(names.into_iter())
         )
     })

@@ -94,7 +94,7 @@ fn rehearse_restarts(core: &Core, changes: &[StateChange]) -> Result<(), Refusal
     let why = match (after.problems().find(is_in_the_way), rehearsal.work.first()) {
         (Some(issue), _) => format!("the restart would get stuck: {issue}"),
         (None, Some(work)) => {
-            format!("the cluster would {work} instead of restarting {primitive}; stop the resource and then start it")
+            format!("{primitive} would not be restarted; the cluster would {work} instead. Stop the resource and then start it")
         }
         (None, None) => format!("the restart would get stuck; 'pengine status' shows what keeps {primitive} running"),
     };

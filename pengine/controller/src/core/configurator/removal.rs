@@ -249,8 +249,8 @@ pub(super) fn check_removal_of_failed(context: &Context, changed: &Cib) -> Resul
         return Ok(());
     };
     let reason = format!(
-        "{node} would be fenced, because {primitive} has failed there; stop it by hand, run 'pengine resource cleanup {primitive}', \
-         and then remove it"
+        "{primitive} has failed on {node} and is blocked. Removing it also removes its on-fail=block, so {node} would be \
+         fenced. Stop {primitive} by hand, run 'pengine resource cleanup {primitive}', and then remove the resource"
     );
     Err(Refusal::Invalid { reason })
 }

@@ -44,7 +44,10 @@ impl Configurator {
         // The earlier coordinator may have made the change in its last moment.
         if primitives.iter().all(|id| context.document.primitives().have(id)) {
             let names = short_list(primitives.iter().map(String::as_str));
-            let text = format!("the removal of {names} is cancelled, because a node has joined or left");
+            let text = format!(
+                "the removal of {names} is cancelled, because a node joined or left and the cluster \
+                 elected a coordinator (DC) while the removal was in progress. Repeat the change"
+            );
             context.publish(Happening::Warning { text });
             let terms = Terms { checks: Checks::Nothing, ..Terms::default() };
             let nothing = ConfigurationChange::Command(Change::Several { changes: Vec::new(), base: None });

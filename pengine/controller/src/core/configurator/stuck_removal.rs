@@ -81,7 +81,10 @@ impl fmt::Display for StuckRemoval {
         match (self.trouble, &self.aftermath) {
             (Trouble::StillRunning, Aftermath::Kept) => write!(
                 out,
-                "{names} did not stop, so the change was not made; the resources to be removed are still configured, with target-role=Stopped. 'pengine status' may say why. To remove them anyway, get the current configuration and repeat the change"
+                "{names} did not stop, so the change was not made; the resources to be removed are still configured, with \
+                 target-role=Stopped. 'pengine status' may say why. To remove them without stopping them, fetch the \
+                 current configuration and repeat the change; a second attempt doesn't wait for resources that are known \
+                 not to stop"
             ),
             (Trouble::StillRunning, _) => write!(
                 out,

@@ -128,7 +128,10 @@ fn end_transition(context: &mut Context, fencer: &Fencer, runner: &TransitionRun
     }
     // Only the next plan can start what this one has stopped. Without a stop it would be the same plan.
     if runner.is_stuck() && runner.ended_steps().any(|step| step.verb.takes_down() && step.call().is_some()) {
-        context.decide_after(0, "the previous transition stopped resources, but could not run its remaining actions");
+        context.decide_after(
+            0,
+            "the previous transition got stuck after it had stopped resources, which may have to be started again",
+        );
     }
 }
 

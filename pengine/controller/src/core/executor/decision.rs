@@ -150,7 +150,7 @@ impl Executor {
             );
             context.publish(Happening::Warning { text });
         }
-        self.timer.request(now, postponement.for_ms, "the pause before a repeated transition is over");
+        self.timer.request(now, postponement.for_ms, "the delay before retrying actions that had no lasting effect has expired");
         true
     }
 

@@ -38,8 +38,8 @@ pub(in crate::core) fn counts(context: &mut Context, reporter: &str, operation: 
         Some(host) if host != reporter => format!("{host} is connected to it"),
         Some(_) if remote.is_in_maintenance() => "it is in maintenance".to_owned(),
         // The nodes that can't be reached may have taken it over (REMOTE-33).
-        Some(_) if ChannelEnd::is_superseded(result) && has_lost_node(context) => "a lost node may have taken over the \
-            connection"
+        Some(_) if ChannelEnd::is_superseded(result) && has_lost_node(context) => "a cluster node that is now \
+             unreachable may have connected to it instead"
             .to_owned(),
         Some(_) => return true,
     };
@@ -198,7 +198,9 @@ fn drop_attributes(context: &mut Context, node: &str) {
 /// The daemon of a remote node wants to shut down. A refusal tells it to leave its services running (REMOTE-41, REMOTE-43).
 pub(in crate::core) fn request_shutdown(context: &mut Context, by: &Caller) -> Result<Answer, Refusal> {
     let refusal = |reason: String| Refusal::Invalid { reason };
-    let node = by.remote.as_deref().ok_or_else(|| refusal("only a remote node can ask for its shutdown".to_owned()))?;
+    let node = by.remote.as_deref().ok_or_else(|| {
+        refusal("this shutdown request did not come from a remote node; only the daemon of a remote node may send one".to_owned())
+    })?;
     if context.remote(node).is_some_and(|remote| remote.is_in_maintenance()) {
         return Err(refusal(format!("{node} is in maintenance, so its services keep running")));
     }

@@ -51,10 +51,12 @@ fn lacks(cluster: &Cluster, leaf: ResourceId, needs: impl Fn(Need) -> bool) -> V
                     .to_owned()
             }),
         ),
-        setting(Need::NoMonitor, monitors().next().map(|_| format!("must have no recurring monitor, and {id} has one"))),
+        setting(Need::NoMonitor, monitors().next().map(|_| format!("is not meant to be monitored by the cluster, but \
+             {id} has a recurring monitor; remove that operation"))),
         fencing(
             Need::Fencing,
-            (!options.fencing_enabled && has_others).then(|| "waits for the fencing of a lost node, so it hangs without fencing".to_owned()),
+            (!options.fencing_enabled && has_others).then(|| "hangs when a node is lost, because it waits for that \
+                 node to be fenced and fencing is disabled".to_owned()),
         ),
         fencing(
             Need::Unfencing,

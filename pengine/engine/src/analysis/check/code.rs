@@ -81,10 +81,10 @@ codes! {
      constraint has no effect.";
     /// Resources have to be together and apart.
     ContradictingColocations, "contradicting-colocations", Error,
-    "Some resources have to be on the same node, because of colocations or because they are members of a group, but another \
-     colocation keeps them apart. At least one of them can never run. If that colocation has a finite score, the finding is only \
-     a warning. It then means that the combined stickiness of a group's members outweighs the score, so the group never moves \
-     away from the other resource.";
+    "Some resources have to be on the same node, because of colocations or because they are members of a group, but \
+    another colocation keeps them apart. At least one of them can never run. This code is also reported as a warning if a \
+    colocation with a finite negative score should keep a group away from another resource, but the combined stickiness of \
+    the group's members outweighs that score. Once the two share a node, the group never moves away.";
     /// Resources have to be together, but no node is allowed for all of them.
     ImpossibleColocation, "impossible-colocation", Error,
     "Some resources have to be on the same node, but on every node at least one of them is banned, so they can't all run. Remove \
@@ -130,8 +130,9 @@ codes! {
      of 1000 and amounts to at least an hour, milliseconds were probably intended. Write the unit: 30s, 5min or 30000ms.";
     /// The daemon ignores an option.
     UnheededOption, "unheeded-option", Warning,
-    "The document comes from a cluster that pengined manages, and sets a cluster option that only Pacemaker uses. The finding's \
-     message says what pengined offers instead. The option does no harm; remove it if nothing else needs it.";
+    "The configuration belongs to a cluster that runs pengined, but sets a cluster option that pengined ignores, for \
+    example one left over from Pacemaker. The finding's message says what pengined offers instead. The option does no \
+    harm; remove it if nothing else needs it.";
     /// An order waits for a promotion, but nothing is placed with the promoted instance.
     OrderWithoutColocation, "order-without-colocation", Warning,
     "A resource waits until another one is promoted, but no colocation places it on the node of the promoted instance. An order \
@@ -173,7 +174,9 @@ codes! {
      INFINITY, for example 1000 for the preferred role and 100 for the fallback.";
     /// A constraint names a resource inside a clone.
     NamesCloneContent, "names-clone-content", Warning,
-    "A constraint that names the resource inside a clone applies to the whole clone, not to single instances. It has no effect until an instance has been probed on some node. Name the clone instead.";
+    "A constraint names the resource inside a clone instead of the clone itself. The cluster ignores such a constraint \
+    until an instance has been probed on some node. From then on, it applies to the whole clone, not to single instances. \
+    Name the clone instead.";
     /// A resource needs more than any node has.
     UnofferedUtilization, "unoffered-utilization", Error,
     "Because placement-strategy is set, the cluster compares the utilization of each resource with the capacity of each node. \

@@ -128,7 +128,10 @@ fn check_unit<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>, attrib
     let bare = leading_integer(text).filter(|number| number.rest.is_empty());
     let Some(seconds) = bare.map(|number| number.value).filter(|&value| value >= AN_HOUR && value % 1000 == 0) else { return };
     let (hours, minutes) = (seconds / AN_HOUR, seconds % AN_HOUR / 60);
-    let message = format!("{text} has no unit, so it means seconds ({hours} h {minutes} min); did you mean {}s?", seconds / 1000);
+    let message = format!(
+        "{text} has no unit, so it is read as seconds ({hours} h {minutes} min), not milliseconds; did you mean {}s?",
+        seconds / 1000
+    );
     collector.note(Code::SuspiciousUnit, op, attribute, message);
 }
 

@@ -18,8 +18,15 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, is_of_pengined: bool) 
                     let message = format!("pengined ignores the option {name}: {}", option.instead);
                     collector.note(Code::UnheededOption, pair, "name", message);
                 }
-                if let Some(place) = successor(name).filter(|_| collector.follows_modern_schema() && !collector.is_upgraded()) {
-                    collector.warn(Code::InvalidValue, pair, "name", format!("{name} no longer has an effect; set {place}"));
+                if let Some(replacement) =
+                    successor(name).filter(|_| collector.follows_modern_schema() && !collector.is_upgraded())
+                {
+                    collector.warn(
+                        Code::InvalidValue,
+                        pair,
+                        "name",
+                        format!("{name} no longer has an effect; set {replacement} instead"),
+                    );
                 }
                 if accepts(name, value) == Some(false) && !value.eq_ignore_ascii_case("#default") {
                     collector.note(

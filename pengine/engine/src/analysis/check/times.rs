@@ -39,8 +39,8 @@ fn check_ranges<'d>(collector: &mut FindingCollector<'d>, spec: Node<'d, 'd>) {
         if low > high {
             let name = range.name();
             let message = format!(
-                "{name}={low}-{high} never matches, because ranges don't wrap around; join two conditions with 'or': \
-                 {name}={low}- and {name}=-{high}"
+                "{name}={low}-{high} never matches, because ranges don't wrap around. Use two open-ended ranges instead: \
+                 '{name}={low}-' (from {low}) or '{name}=-{high}' (up to {high}), as two conditions joined with 'or'"
             );
             collector.typo(Code::InvalidValue, spec, name, message);
         }

@@ -79,7 +79,7 @@ impl AuditReport {
         let left_out = self.scenarios.iter().filter(|at| !is_shown(at)).count();
         if left_out > 0 {
             page.line(format_args!(
-                "In {} that are not shown, no service is lost, moves or is disturbed.",
+                "Not shown: {} in which no service is lost, moved or disturbed.",
                 counted(left_out, "scenario")
             ));
         }
@@ -104,7 +104,12 @@ impl AuditReport {
             page.line("A higher resource-stickiness may prevent moves of resources whose own node did not fail.");
         }
         let single_node = self.single_node_services.iter().map(|at| format!("{}: {}", at.service, at.node));
-        section(page, "Services that only one node can run", &self.shortened(single_node.collect(), "services"), write);
+        section(
+            page,
+            "Services that have no other node to fail over to",
+            &self.shortened(single_node.collect(), "services"),
+            write,
+        );
     }
 }
 

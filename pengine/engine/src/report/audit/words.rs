@@ -143,7 +143,11 @@ impl Display for Assumption {
         match self {
             Self::NoLiveState => write!(f, "All nodes are online and healthy, because the input has no live state."),
             Self::PromotionScores(services) => {
-                write!(f, "Agents set a promotion score on each node where they run: {}.", listed(services, "services"))
+                write!(
+                    f,
+                    "A promotion score for each of these services, set by its agent on every node where it runs: {}.",
+                    listed(services, "services")
+                )
             }
             Self::AgentAttributes(attributes) => {
                 let attributes: Vec<String> = attributes.iter().map(|(name, value)| format!("{name}={value}")).collect();

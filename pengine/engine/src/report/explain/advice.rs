@@ -23,8 +23,9 @@ pub(super) fn advice(chains: &[Chain], waits: &[Wait], tool: Tool) -> Vec<String
         Bond::Set { id, members } if members.len() > 2 => {
             let reversed: Vec<&str> = members.iter().rev().map(String::as_str).collect();
             Some(format!(
-                "{id} is a set, where each resource depends on the one before it. That is the reverse of the order in a colocation of only two resources. If you \
-                 meant it the other way round, write: {}",
+                "{id} is a resource set, in which each resource depends on the one listed before it. A colocation of two \
+                 resources works the other way round: the first depends on the second. If you meant each resource to \
+                 depend on the next, write: {}",
                 reversed.join(" ")
             ))
         }
@@ -69,7 +70,9 @@ fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
             vec![format!("to avoid the restart, restore the old parameters of {resource}")]
         }
         Fact::SeveralPrimaries { resource, .. } => vec![
-            "find out which node has the newer data; that is usually the one that the cluster has promoted. Ban the other one, and rebuild it as a replica"
+            "find out which node has the newer data. That is usually the node where the cluster itself promoted the \
+             resource, rather than one where a probe found it already promoted. Ban the resource from the other node, and \
+             rebuild it as a replica"
                 .to_owned(),
             format!("make sure that nothing but the cluster starts {resource}, and in particular that it is not enabled at boot"),
         ],
@@ -100,9 +103,15 @@ fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
         Fact::Health { attributes, watchers, .. } => {
             let names: Vec<&String> = attributes.iter().map(|(name, _)| name).collect();
             let watchers = watchers.iter().map(|watcher| {
-                format!("{watcher} is banned from unhealthy nodes, too. If it is the resource that reports their recovery, give it allow-unhealthy-nodes=true")
+                format!(
+                    "{watcher} is also banned from unhealthy nodes, so it can't report that a node has \
+                     recovered. If {watcher} updates the health attribute, give it allow-unhealthy-nodes=true"
+                )
             });
-            [format!("on a node that is healthy again, set {} to 0", names_text(&names))].into_iter().chain(watchers).collect()
+            [format!("once a node is healthy again, reset its health status by setting {} to 0", names_text(&names))]
+                .into_iter()
+                .chain(watchers)
+                .collect()
         }
         _ => Vec::new(),
     }

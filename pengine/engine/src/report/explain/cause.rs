@@ -55,8 +55,8 @@ pub(super) fn cause_text(cause: &MainCause) -> String {
         MainCause::Held { resource, primary, node, dependent, is_blocked } => {
             let (state, end) = if *is_blocked { ("blocked", "cleaned up") } else { ("unmanaged", "managed again") };
             format!(
-                "{dependent} is {state}, and needs {primary} promoted on {node}. So the cluster leaves {resource} there until \
-                 {dependent} is {end}."
+                "The cluster leaves {resource} as it is on {node}, because {dependent} is {state} and needs {primary} to \
+                 stay promoted there. This lasts until {dependent} is {end}."
             )
         }
         MainCause::TargetRole { resource, setting } => {

@@ -178,8 +178,8 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
             }
         }
         Fact::NoNodeApart { resource, with, spared, by } => format!(
-            "{}, but {with} runs on every node. The scheduler doesn't apply the constraint to the instance that it \
-             places last, which is the one on {spared}",
+            "{}, but {with} runs on every node, so no node satisfies the constraint. The scheduler ignores the instance of \
+             {with} that it places last, so the constraint has no effect on {spared}",
             dependency_text(resource, by, with)
         ),
         Fact::PromotionScore { resource, score: None, .. } => {
@@ -248,7 +248,7 @@ fn rule_text(Rule { setting, effect }: &Rule, fact: &Fact) -> String {
     let (it, node) = match fact {
         Fact::Failure { resource, node, .. } => (resource.as_str(), node.as_str()),
         Fact::ActiveOnSeveral { resource, .. } => (resource.as_str(), ""),
-        Fact::Ticket { .. } => ("what needs it", "the nodes that run resources that need the ticket"),
+        Fact::Ticket { .. } => ("what needs it", "every node that runs a resource depending on the ticket"),
         _ => ("", "the node"),
     };
     let text = match (effect, fact) {
@@ -304,7 +304,7 @@ fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
     match by {
         Bond::Group { id } => format!("{resource} and {on} are in the group {id}, where each member needs those before it"),
         Bond::Colocation { id, role: Some(role) } if *role > Role::Started => {
-            format!("{resource} has to be where {on} is {} ({id})", role.as_str().to_lowercase())
+            format!("{resource} has to run on the node where {on} has the {} role ({id})", role.as_str())
         }
         Bond::Colocation { id, .. } | Bond::Set { id, .. } => format!("{resource} has to be with {on} ({id})"),
         Bond::Preferred { id } => format!("{resource} should be with {on} ({id})"),
@@ -312,9 +312,11 @@ fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
         Bond::Followed { id } => format!("{on} follows {resource} ({id})"),
         Bond::Order => format!("{resource} depends on {on}"),
         Bond::Ordered { id } => format!("{resource} and {on} start and stop in a fixed order ({id})"),
-        Bond::Node { node } => format!("what happens to {resource} on {node} depends on {on}"),
+        Bond::Node { node } => format!("{resource} is affected by the state of the node {node}, which in turn depends on {on}"),
         Bond::Parts { id } => format!("{resource} and {on} are parts of {id}"),
-        Bond::Load => format!("{on} affects how resources are balanced across the nodes"),
+        Bond::Load => {
+            format!("{on} changes the load on the nodes, which the scheduler takes into account when it places other resources")
+        }
     }
 }
 
@@ -342,7 +344,8 @@ pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
             names_text(nodes)
         )),
         Wait::UnorderedStop { constraint, first, then } => sequel(format!(
-            "Its stop does not wait for the start of {first}: {constraint} orders only the start of {then}. To order the stop as well, add an order constraint with {then}:stop."
+            "The cluster may stop {then} on its old node before {first} has started there, because {constraint} orders \
+             only the start of {then}. To make the stop wait as well, add an order constraint with {then}:stop."
         )),
     })
 }

@@ -122,7 +122,10 @@ pub(super) fn measure_text(measure: &Measure) -> String {
         Measure::StopChecks { constraint, .. } => format!("resource-discovery=never in the constraint {constraint}"),
         Measure::SetPriorities { priorities } => {
             let settings: Vec<String> = priorities.iter().map(|(resource, priority)| format!("{resource} {priority}")).collect();
-            format!("these priorities, so that the resources with the greatest needs are placed first: {}", settings.join(", "))
+            format!(
+                "setting the following priorities, so that the resources with the highest utilization are placed first: {}",
+                settings.join(", ")
+            )
         }
         Measure::SetPromotionScore { resource, node, score } => {
             format!("setting the promotion score of {resource} on {node} to {score}")

@@ -142,8 +142,8 @@ impl WhyNot {
         };
         let mut passages: Vec<Passage> =
             self.expectations.iter().map(|judged| Passage::new(PassageKind::Sequel, verdict(judged))).collect();
-        let warning =
-            "However, the cluster ends up without quorum, so a resource may be running only because it can't be stopped yet.";
+        let warning = "However, the cluster ends up without quorum. A resource that still runs in this result may just be \
+             waiting for a stop that is blocked for now.";
         passages.extend((self.holds && self.lacks_quorum).then(|| Passage::new(PassageKind::Sequel, warning.to_owned())));
         let mut obstacles = chain_passages(&self.obstacles);
         obstacles.first_mut().into_iter().for_each(|first| first.kind = PassageKind::Sentence);
@@ -178,7 +178,11 @@ impl WhyNot {
         let left_out: Vec<String> =
             left_out.iter().filter(|(count, _)| *count > 0).map(|(count, what)| format!("{count} {what}")).collect();
         if !left_out.is_empty() {
-            let text = format!("Only the most promising changes were tried; the search skipped {}.", left_out.join(" and "));
+            let text = format!(
+                "The search for a configuration change that would help tried only the most promising \
+                 candidates, and skipped {}.",
+                left_out.join(" and ")
+            );
             passages.push(Passage::new(PassageKind::Sentence, text));
         }
         passages

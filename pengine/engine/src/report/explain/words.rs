@@ -56,7 +56,10 @@ pub(super) fn source_text(note: &ContributionNote) -> String {
 /// Why a precaution keeps a resource off a node.
 pub(super) fn precaution_text(reason: BanReason) -> &'static str {
     match reason {
-        BanReason::FailedPromotion => "the failed promotion is not retried until a cleanup, because the primary is healthy",
+        BanReason::FailedPromotion => {
+            "its promotion failed there, and is not retried until a cleanup, because the \
+             instance promoted on another node is healthy"
+        }
         BanReason::HeldPrimary => "the present primary can't be demoted",
         BanReason::AbsentRemote => "the cluster has not reconnected to the remote node yet",
         BanReason::FailedStop => "its stop has failed there, and it is blocked until a cleanup",
