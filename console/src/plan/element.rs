@@ -7,7 +7,7 @@ use pengine::base_name;
 use pengine::report::document::Role;
 use pengine::report::web;
 use pengine_control::Forecast;
-use pengine_controller::core::miss_heading;
+use pengine_controller::core::{miss_heading, repair_warnings};
 
 use super::downtime::Downtime;
 use super::rows::{Kind, Row, rows, with_switches};
@@ -47,7 +47,7 @@ pub(crate) fn element(plan: &Plan) -> Markup {
 
 /// What the daemon says will happen, over all transitions.
 fn forecast_element(plan: &Plan, forecast: &Forecast) -> Markup {
-    let Forecast { actions, problems, assumptions, follow_ups, miss, .. } = forecast;
+    let Forecast { actions, problems, assumptions, miss, .. } = forecast;
     let details = html! {
         ol { @for step in actions { li { (step) } } }
         @if plan.stopping.is_none() { (PreEscaped(web::transition_section(plan.transition.as_ref()))) }
@@ -55,11 +55,11 @@ fn forecast_element(plan: &Plan, forecast: &Forecast) -> Markup {
     html! {
         @if let Some(first) = &plan.stopping { (warnings::element(first)) }
         (warnings::element(plan))
-        @if let Some(miss) = miss { p.verdict.bad { (miss_heading(forecast)) ". " small { (miss) } } }
+        @if let Some(miss) = miss { p.verdict.bad { (miss_heading(forecast)) ": " small { (miss) } } }
         @for problem in problems.iter().take(FEW) {
             p.verdict.notable { "Afterwards " (problem.text) "." @if !problem.cause.is_empty() { " " small { (problem.cause) } } }
         }
-        @for follow_up in follow_ups { p.verdict.notable { (follow_up) "." } }
+        @for warning in repair_warnings(forecast) { p.verdict.notable { (warning) "." } }
         (steps(plan, &details))
         @if !assumptions.is_empty() {
             details { summary { "What this plan assumes" } ul { @for assumption in assumptions { li { (assumption) } } } }

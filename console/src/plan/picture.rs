@@ -19,6 +19,8 @@ enum State {
     Running,
     Primary,
     Failed,
+    /// A former primary that its agent keeps down.
+    NeedsRepair,
     /// Its node has to be fenced.
     Unknown,
 }
@@ -99,6 +101,12 @@ impl<'p> Card<'p> {
                 after.insert(row.subject(), if row.is_promoted.unwrap_or(was_primary) { State::Primary } else { State::Running });
             }
         }
+        let repairs = plan.forecast.iter().flat_map(|forecast| &forecast.repairs).filter(|step| step.node == name);
+        for resource in repairs.filter_map(|step| step.resource.as_deref()) {
+            if let Some(state) = after.get_mut(resource) {
+                *state = State::NeedsRepair;
+            }
+        }
         let condition = if is_fenced { Some(("bad", "fenced")) } else { node.and_then(condition) };
         Self { name, before, after, condition }
     }
@@ -128,6 +136,7 @@ fn chips(load: &Load<'_>, other: &Load<'_>, change: &str) -> Markup {
                         State::Running => {}
                         State::Primary => { " " b { "primary" } }
                         State::Failed => { " " b.failed { "failed" } }
+                        State::NeedsRepair => { " " b.failed { "needs repair" } }
                         State::Unknown => { " " b.failed { "unknown" } }
                     }
                 }

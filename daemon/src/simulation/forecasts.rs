@@ -4,8 +4,11 @@ use std::collections::BTreeSet;
 
 use fastrand::Rng;
 use pengine::{Cib, Settings};
-use pengine_control::{Change, Forecast, NodeChange, Reply, Request, ResourceChange, StepKind, TicketChange, TransitionState};
+use pengine_control::{
+    Change, Forecast, NodeChange, Reply, Request, ResourceChange, Step, StepKind, TicketChange, TransitionState,
+};
 use pengine_controller::completion::{Expectation, Judgement};
+use pengine_controller::verdict::IssueKind;
 
 use super::agents::Fault;
 use super::site::{Site, name, number, with_real_names};
@@ -432,9 +435,15 @@ fn a_switchover_announces_the_repair_that_the_agent_needs() {
         };
         let world = Site::of(2).running(&configuration(1));
         let mut trial = Trial { world, chance: Rng::with_seed(0), services: Vec::new(), stickiness: 0 };
-        let Forecast { follow_ups, .. } = trial.forecast(1, &replacement(&configuration(2))).unwrap();
-        assert_eq!(follow_ups.len(), repairs, "{follow_ups:?}");
-        assert!(follow_ups.iter().all(|text| text.starts_with(&format!("db will stay down on {}", name(1)))), "{follow_ups:?}");
+        let forecast = trial.forecast(1, &replacement(&configuration(2))).unwrap();
+        assert_eq!(forecast.repairs, vec![Step::new(StepKind::Demote, Some("db"), &name(1)); repairs]);
+
+        trial.world.fault(1, "db", "start", Fault::Exits(1));
+        trial.world.change(1, resource_change("dbs", ResourceChange::Restart));
+        trial.settle();
+        let verdict = trial.world.observe(1).verdict;
+        let notes = verdict.issues().iter().filter(|issue| matches!(issue.what, IssueKind::MayNeedRepair { .. }));
+        assert_eq!(notes.count(), repairs, "{verdict:#?}");
     }
 }
 

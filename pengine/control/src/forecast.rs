@@ -20,9 +20,9 @@ pub struct Forecast {
     pub problems: Vec<Problem>,
     /// What must hold for all this to come true.
     pub assumptions: Vec<String>,
-    /// What the administrator has to do afterwards, because the cluster can't.
+    /// The demotions after which the agent doesn't start the instance again until somebody has repaired its data.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub follow_ups: Vec<String>,
+    pub repairs: Vec<Step>,
     /// The primitives that get new parameters, a new target role or a ban, and are blocked or unmanaged.
     pub held_back: Vec<String>,
     /// The primitives whose actions follow a fencing that is under way, with or without the change.

@@ -9,7 +9,7 @@ use pengine_control::{
     exit_status,
 };
 use pengine_controller::compat::AskLine;
-use pengine_controller::core::{Ask, effect_text, outcome_text, stop_warning, stopping_text};
+use pengine_controller::core::{Ask, effect_text, outcome_text, repair_warnings, stop_warning, stopping_text};
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -276,7 +276,7 @@ impl ChangeArgs {
             Form::Ask(ask) => daemon.send_ask(&AskLine { ask: ask.clone(), dry_run: false }, &options)?,
         };
         let Reply::Changed { version } = reply else { return Err(unexpected_reply(reply)) };
-        forecast.iter().flat_map(|forecast| &forecast.follow_ups).for_each(print_warning);
+        forecast.iter().flat_map(repair_warnings).for_each(print_warning);
         let after = waiter.map(|waiter| waiter.naming(&self.names(change)).wait(daemon)).transpose()?;
         if let Some(miss) = forecast.as_ref().and_then(|forecast| forecast.miss.as_ref()).filter(|_| !self.wait.is_wanted()) {
             print_warning(format_args!("after this change, {miss}"));

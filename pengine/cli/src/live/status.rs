@@ -94,7 +94,11 @@ pub(super) fn failed_operation(failure: &FailedOperation) -> String {
 /// Formats the progress of the transition as text.
 fn transition(palette: Palette, transition: &TransitionStatus, is_healthy: bool) -> String {
     let TransitionStatus { state, number, done, total, running, next_check } = transition;
-    let progress = format!("{done} of {} done", counted(*total, "action"));
+    let progress = if *total == 0 && !running.is_empty() {
+        "it waits for actions that an earlier transition started".to_owned()
+    } else {
+        format!("{done} of {} done", counted(*total, "action"))
+    };
     let (tone, words) = match state {
         TransitionState::Starting => (
             Tone::Notable,

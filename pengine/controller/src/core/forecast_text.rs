@@ -6,7 +6,7 @@ use pengine::record::is_instance;
 use pengine::report::document::Role;
 use pengine_control::{ClusterStatus, Forecast, Problem, ProblemKind, Step, StepKind};
 
-use crate::verdict::short_list;
+use crate::verdict::{REPAIR_GUIDE, short_list};
 
 /// How many actions the text lists in their order. The summary has all.
 const LISTED: usize = 60;
@@ -55,7 +55,7 @@ pub fn miss_heading(forecast: &Forecast) -> &'static str {
     }
 }
 
-/// The order of the actions, the problems, the follow-ups and the assumptions of a forecast. Each list begins with an empty line.
+/// The order of the actions, the problems, the repairs and the assumptions of a forecast. Each list begins with an empty line.
 #[must_use]
 pub fn details_text(forecast: &Forecast) -> String {
     let more = forecast.actions.len().checked_sub(LISTED).filter(|&more| more > 0).map(|more| format!("and {more} more"));
@@ -66,11 +66,22 @@ pub fn details_text(forecast: &Forecast) -> String {
     let sections: [(&str, Vec<String>); 4] = [
         ("Actions, in a possible order", actions.filter(|_| forecast.actions.len() > forecast.summary.len()).collect()),
         ("New problems, and resources that would stay blocked", forecast.problems.iter().map(problem).collect()),
-        ("What you have to do afterwards", forecast.follow_ups.clone()),
+        ("What you have to do afterwards", repair_warnings(forecast).collect()),
         ("This plan assumes", forecast.assumptions.clone()),
     ];
     let filled = sections.iter().filter(|(_, lines)| !lines.is_empty());
     filled.map(|(title, lines)| format!("\n{title}:\n  * {}\n", lines.join("\n  * "))).collect()
+}
+
+/// Names the former primaries that will stay down.
+pub fn repair_warnings(forecast: &Forecast) -> impl Iterator<Item = String> {
+    forecast.repairs.iter().filter_map(|Step { resource, node, .. }| {
+        Some(format!(
+            "{} will stay down on {node} after the switchover, because its agent doesn't restart a former primary. Repair it \
+             on {node} as described in {REPAIR_GUIDE}",
+            resource.as_ref()?
+        ))
+    })
 }
 
 /// Names what stops before a change removes it, and what else stops for that. None if nothing does.

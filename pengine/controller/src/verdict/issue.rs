@@ -125,6 +125,11 @@ pub enum IssueKind {
         resource: String,
         nodes: Vec<String>,
     },
+    /// An instance has failed on this node, and its agent doesn't start it again if it was the primary.
+    MayNeedRepair {
+        resource: String,
+        node: String,
+    },
     /// A primary stays although these nodes are preferred, because promotions have failed there.
     PassedOver {
         resource: String,
@@ -232,6 +237,7 @@ impl Issue {
             | Kind::Unsupported { resource, .. }
             | Kind::NoFailover { resource, .. }
             | Kind::OutdatedReplicas { resource, .. }
+            | Kind::MayNeedRepair { resource, .. }
             | Kind::PassedOver { resource, .. }
             | Kind::MissingTicket { resource } => resource,
             Kind::UncleanNode { node, .. }

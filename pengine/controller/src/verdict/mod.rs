@@ -20,6 +20,7 @@ use serde::{Deserialize, Serialize};
 pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
 pub use remedy::{Remedy, TERMINATE};
+pub(crate) use text::REPAIR_GUIDE;
 pub use text::{hindrance_text, last_attempts, short_list};
 
 /// All issues of a cluster, the most urgent first.

@@ -44,6 +44,7 @@ impl Verdict {
             Issue::problem(IssueKind::PassedOver { resource, nodes: nodes.into_iter().collect() }, remedy)
         }));
         issues.extend(replicas::outdated(&status));
+        issues.extend(replicas::may_need_repair(cib, settings, &issues));
         issues.extend(unmanaged(&status));
         let ticket_note = |resource| Issue::note(IssueKind::MissingTicket { resource }, Remedy::ShowTickets);
         issues.extend(without_ticket.into_iter().map(ticket_note));

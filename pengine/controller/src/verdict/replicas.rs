@@ -1,11 +1,12 @@
-//! Finds the primaries that no replica could take over from.
+//! Finds the replicas that can't take over from their primary.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::base_name;
 use pengine::report::document::{ClusterStatus, PrimitiveStatus, Role};
+use pengine::wanted::ConfigurationView;
+use pengine::{Cib, Settings, base_name};
 
-use super::{Issue, IssueKind, Remedy};
+use super::{Aftermath, Issue, IssueKind, Remedy};
 
 /// Only notes, because a replica that has just started has such a score until it has caught up.
 pub(super) fn outdated(status: &ClusterStatus) -> Vec<Issue> {
@@ -21,6 +22,25 @@ pub(super) fn outdated(status: &ClusterStatus) -> Vec<Issue> {
         Some(Issue::note(IssueKind::OutdatedReplicas { resource: resource.clone(), nodes }, Remedy::Explain { resource }))
     };
     clones.into_iter().filter_map(issue).collect()
+}
+
+/// Notes for the failed instances that stay down, where the usual cleanup may not be enough.
+pub(super) fn may_need_repair(cib: &Cib, settings: &Settings, issues: &[Issue]) -> Vec<Issue> {
+    let down = issues.iter().filter_map(|issue| match &issue.what {
+        IssueKind::Failed { failure, aftermath: Aftermath::RunsElsewhere | Aftermath::Down } => {
+            Some((base_name(&failure.resource), &failure.node))
+        }
+        _ => None,
+    });
+    let down: BTreeSet<(&str, &String)> = down.collect();
+    if down.is_empty() {
+        return Vec::new();
+    }
+    let view = ConfigurationView::of(cib, settings);
+    let note = |(resource, node): (&str, &String)| {
+        Issue::note(IssueKind::MayNeedRepair { resource: resource.to_owned(), node: node.clone() }, None)
+    };
+    down.into_iter().filter(|(resource, _)| view.needs_repair_after_switchover(resource)).map(note).collect()
 }
 
 /// Whether an agent has set a negative promotion score on a node.

@@ -11,6 +11,9 @@ use pengine_control::{FailedFencing, Failure};
 use super::failures::reason_of;
 use super::{Absence, Aftermath, Issue, IssueKind, Remedy, TERMINATE};
 
+/// Where the repair of a former primary is described.
+pub(crate) const REPAIR_GUIDE: &str = "the manual's guide \"A PostgreSQL cluster\"";
+
 impl Issue {
     /// Why it is so. The text is empty if that is not known.
     #[must_use]
@@ -149,6 +152,10 @@ impl fmt::Display for IssueKind {
                 "no replica of {resource} can take over now, because the promotion score is negative on {}. If that lasts, \
                  check the replication",
                 list(nodes)
+            ),
+            Self::MayNeedRepair { resource, node } => format!(
+                "if {resource} was the primary on {node}, a cleanup is not enough. Don't just delete the agent's lock file, because \
+                 the data may have diverged. Follow {REPAIR_GUIDE}"
             ),
             Self::PassedOver { resource, nodes } => {
                 format!(

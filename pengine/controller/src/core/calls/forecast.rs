@@ -81,7 +81,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         .filter(|issue| is_blocked(issue) && (has_new_orders(issue, &views) || issue.shortfall().is_some() && is_new(issue)));
     let held_back: BTreeSet<&str> = held_back.map(|issue| base_name(issue.subject())).collect();
     forecast.held_back = held_back.into_iter().map(str::to_owned).collect();
-    forecast.follow_ups = repairs(&forecast.actions, &views[1]);
+    forecast.repairs = repairs(&forecast.actions, &views[1]);
     forecast.unrelated = unrelated(core, &forecast.actions, &views)?;
     let is_own = |id: &&String| core.configurator.leaving_primitives().all(|other| other != *id);
     forecast.stopped_first = Some(rehearsal.stopped_first.iter().filter(is_own).cloned().collect());
@@ -117,20 +117,14 @@ fn unrelated(core: &Core, actions: &[Step], [before, after]: &[ConfigurationView
     Ok(same.map(|(&id, _)| id.to_owned()).collect())
 }
 
-/// The former primaries that their agents will refuse to start again.
-fn repairs(actions: &[Step], view: &ConfigurationView) -> Vec<String> {
+/// The demotions of primaries that their agents will refuse to start again.
+fn repairs(actions: &[Step], view: &ConfigurationView) -> Vec<Step> {
     let of_kind = |kind| actions.iter().filter(move |step| step.action == kind);
-    let repair = |demotion: &Step| {
-        let (primitive, node) = (demotion.resource.as_ref()?, &demotion.node);
-        let is_replaced = of_kind(StepKind::Promote).any(|step| step.resource == demotion.resource && step.node != *node);
-        (is_replaced && view.primitives().get(primitive)?.needs_repair_after_switchover).then(|| {
-            format!(
-                "{primitive} will stay down on {node} after the switchover, because its agent doesn't restart a former primary. \
-                 Repair it on {node} as described in the manual's guide \"A PostgreSQL cluster\""
-            )
-        })
+    let needs_repair = |Step { resource, node, .. }: &&Step| {
+        resource.as_ref().is_some_and(|primitive| view.needs_repair_after_switchover(primitive))
+            && of_kind(StepKind::Promote).any(|step| step.resource == *resource && step.node != *node)
     };
-    of_kind(StepKind::Demote).filter_map(repair).collect()
+    of_kind(StepKind::Demote).filter(needs_repair).cloned().collect()
 }
 
 fn by_primitive(steps: &[Step]) -> BTreeMap<&str, Vec<&Step>> {

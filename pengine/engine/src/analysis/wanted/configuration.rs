@@ -18,11 +18,11 @@ pub struct ConfigurationView {
     members: BTreeMap<String, Vec<String>>,
     /// The resources that each location constraint is for.
     locations: BTreeMap<String, BTreeSet<String>>,
+    repaired_by_hand: BTreeSet<String>,
 }
 
 /// A primitive. The instances of a clone share one.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PrimitiveView {
     /// Its target role is `Stopped`.
     pub is_told_to_stop: bool,
@@ -32,8 +32,6 @@ pub struct PrimitiveView {
     pub parameters: BTreeSet<(String, String)>,
     /// The tickets that it needs.
     pub tickets: BTreeSet<TicketNeed>,
-    /// Its agent doesn't start a former primary again until somebody has repaired its data.
-    pub needs_repair_after_switchover: bool,
 }
 
 /// A ticket that a primitive needs.
@@ -71,9 +69,12 @@ impl ConfigurationView {
             primitive.is_told_to_stop = requested_role(&run, id) == Some(Role::Stopped);
             primitive.instances_in_maintenance += usize::from(run[id].maintenance);
             primitive.parameters.extend(values.iter().map(|(name, value)| (name.to_string(), value.to_string())));
-            primitive.needs_repair_after_switchover =
-                run[id].meta("type").is_some_and(|agent| has_need(agent, Need::RepairAfterSwitchover));
             primitive.tickets.extend(ticket_uses(&run.cluster, id).filter_map(need));
+            if run.cluster.is_promotable(id)
+                && run[id].meta("type").is_some_and(|agent| has_need(agent, Need::RepairAfterSwitchover))
+            {
+                view.repaired_by_hand.insert(run[id].xml_id.clone());
+            }
         }
         for (_, location) in run.cluster.locations.iter() {
             view.locations.entry(location.id.clone()).or_default().insert(run[location.resource].xml_id.clone());
@@ -104,6 +105,12 @@ impl ConfigurationView {
     pub fn primitives_named(&self, id: &str) -> impl Iterator<Item = &String> {
         let placed = self.locations.get(id).into_iter().flatten().flat_map(|resource| self.primitives_of(resource));
         self.primitives_of(id).iter().chain(placed)
+    }
+
+    /// Whether the agent of a primitive refuses to start a former primary until somebody has repaired its data.
+    #[must_use]
+    pub fn needs_repair_after_switchover(&self, primitive: &str) -> bool {
+        self.repaired_by_hand.contains(primitive)
     }
 
     /// Whether a primitive of a resource has the target role `Stopped`.
