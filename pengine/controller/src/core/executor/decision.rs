@@ -68,7 +68,7 @@ impl Executor {
         end_start_wait(context);
         end_waits(context);
         probe_after_lost_migrations(context);
-        retry_left_nodes(context);
+        let next_retry = retry_left_nodes(context);
         forget_removed(context);
         self.compare_demoted_instances(context);
         let (decision, changed) = self.ask_engine(context);
@@ -76,7 +76,7 @@ impl Executor {
         context.counters.decisions += 1;
         self.manages_all = !decision.has_unmanaged_resources;
         publish_warnings(context, decision.warnings);
-        self.plan_next_check(context, decision.next_check);
+        self.plan_next_check(context, decision.next_check.into_iter().chain(next_retry).min());
         cancel_unwanted_delayed(context, &whole);
         let targets = whole.steps.iter().filter(|step| step.fencing().is_some()).filter_map(PlanStep::node);
         context.tell(FencerInput::Decided { targets: targets.map(str::to_owned).collect(), reasons: decision.fence_reasons });

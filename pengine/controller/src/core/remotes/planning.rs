@@ -20,16 +20,20 @@ const RETRY_S: i64 = 5 * 60;
 pub const FORMER_REMOTES: &str = "pengine-former-remotes";
 
 /// Lets the scheduler try again to connect the nodes that have shut down gracefully. They may stay off for any time (REMOTE-42).
-pub(in crate::core) fn retry_left_nodes(context: &mut Context) {
+/// Returns when the next attempt is due, in seconds since the epoch.
+pub(in crate::core) fn retry_left_nodes(context: &mut Context) -> Option<i64> {
     let left = RemoteState::all(context.document.cib()).filter(|remote| remote.idleness() == Some(Idleness::Left));
+    let mut later = Vec::new();
     for node in left.map(|remote| remote.name().to_owned()).collect::<Vec<_>>() {
         let attribute = format!("last-failure-{node}#start_0");
         let hosts = context.members.online().members.iter();
         let last_s = hosts.filter_map(|host| number(newest_attribute(context, &host.name, &attribute)?)).max();
-        if last_s.is_some_and(|last_s| last_s + RETRY_S <= context.now.epoch_s) {
-            clear_fail_counts(context, &node, None);
+        match last_s.map(|last_s| last_s.saturating_add(RETRY_S)) {
+            Some(due_s) if due_s <= context.now.epoch_s => clear_fail_counts(context, &node, None),
+            due_s => later.extend(due_s),
         }
     }
+    later.into_iter().min()
 }
 
 /// Leaves out the starts of connections to nodes in maintenance. Their failure would get these nodes fenced (REMOTE-43).
