@@ -241,3 +241,26 @@ fn what_runs_in_a_guest_of_a_lost_host_is_unknown_and_not_failed() {
     assert!(problems.iter().any(|text| text.starts_with("the state of inner on g1 is unknown")), "{problems:#?}");
     assert!(problems.iter().all(|text| !text.contains("failed") && !text.contains("disconnected")), "{problems:#?}");
 }
+
+#[test]
+fn an_unmanaged_resource_ends_with_its_guest() {
+    let mut life = Life::new(0);
+    life.cluster.apply(life.now, Change::manage("inner", false)).unwrap();
+    life.run(5);
+    life.cluster.apply(life.now, Change::stop("vm")).unwrap();
+    life.run(20);
+    let status = life.cluster.status();
+    assert_eq!((status.running_on("vm"), status.running_on("inner")), (vec![], vec![]), "{:#?}", life.log);
+}
+
+#[test]
+fn a_remote_node_that_is_off_is_not_blamed_for_another_connection() {
+    let mut life = Life::new(0);
+    for remote in REMOTES {
+        life.faulty.insert(remote.to_owned());
+        life.switch_off(remote);
+    }
+    life.run(40);
+    let text = life.cluster.explain("r1").unwrap().to_text();
+    assert!(!text.contains("of r2"), "{text}");
+}

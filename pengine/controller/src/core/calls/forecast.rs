@@ -6,7 +6,10 @@ use pengine::cib::write_xml;
 use pengine::report::document::Role;
 use pengine::transition::Work;
 use pengine::wanted::{ConfigurationView, Hindrance, PrimitiveView, Shortfall, Wanted};
-use pengine_control::{Aim, Change, FailedFencing, Forecast, NodeChange, Problem, ProblemKind, Refusal, Step, StepKind};
+use pengine_control::{
+    Aim, Change, ClusterStatus, FailedFencing, Forecast, NodeChange, Problem, ProblemKind, Refusal, ResourceStatus, Step,
+    StepKind,
+};
 
 use super::agents::permanent_attribute;
 use super::cleanup::failed_primitives;
@@ -81,6 +84,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         .filter(|issue| is_blocked(issue) && (has_new_orders(issue, &views) || issue.shortfall().is_some() && is_new(issue)));
     let held_back: BTreeSet<&str> = held_back.map(|issue| base_name(issue.subject())).collect();
     forecast.held_back = held_back.into_iter().map(str::to_owned).collect();
+    forecast.summary.extend(stops_with_guests(&core.context, &old.status, &forecast.actions));
     forecast.repairs = repairs(&forecast.actions, &views[1]);
     forecast.unrelated = unrelated(core, &forecast.actions, &views)?;
     let is_own = |id: &&String| core.configurator.leaving_primitives().all(|other| other != *id);
@@ -115,6 +119,17 @@ fn unrelated(core: &Core, actions: &[Step], [before, after]: &[ConfigurationView
     let same =
         planned.iter().filter(|&(id, steps)| due.get(id) == Some(steps) && parameters(before, id) == parameters(after, id));
     Ok(same.map(|(&id, _)| id.to_owned()).collect())
+}
+
+/// The unmanaged instances that end because their virtual machine or container is stopped. No agent is called for them.
+fn stops_with_guests(context: &Context, before: &ClusterStatus, actions: &[Step]) -> Vec<Step> {
+    let stops =
+        |launcher: &str| actions.iter().any(|step| step.action == StepKind::Stop && step.resource.as_deref() == Some(launcher));
+    let stop = |instance: &ResourceStatus| {
+        let guest = instance.node.as_deref()?;
+        stops(context.remote(guest)?.launcher()?).then(|| Step::new(StepKind::Stop, Some(base_name(&instance.id)), guest))
+    };
+    before.resources.iter().filter(|instance| !instance.managed).filter_map(stop).collect()
 }
 
 /// The demotions of primaries that their agents will refuse to start again.

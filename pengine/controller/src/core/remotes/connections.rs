@@ -75,6 +75,9 @@ pub(super) fn close(context: &mut Context, node: &str, host: &str) {
 /// Draws the consequences of a result that is about to be recorded.
 pub(in crate::core) fn follow_result(context: &mut Context, operation: &Operation, result: &CallResult) {
     if !operation.is_connection() {
+        if operation.action == "stop" && result.is_success() {
+            super::end_unmanaged_guest(context, &operation.resource, &operation.node);
+        }
         return track_instance(context, operation, result);
     }
     let node = &operation.resource;

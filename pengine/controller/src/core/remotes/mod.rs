@@ -69,6 +69,22 @@ pub(super) fn mark_fenced(context: &mut Context, node: &str) {
     context.change_state(StateChange::Fenced { node: node.to_owned() });
 }
 
+/// Forgets what ran in the guest of a launcher that has just stopped. The scheduler plans no stop for unmanaged resources there, and
+/// would go on taking them for active (REMOTE-39).
+fn end_unmanaged_guest(context: &mut Context, launcher: &str, node: &str) {
+    let is_meant = |guest: &RemoteState<'_>| guest.launcher() == Some(launcher) && guest.host().is_none();
+    let Some(guest) = RemoteState::all(context.document.cib()).find(is_meant).map(|guest| guest.name().to_owned()) else {
+        return;
+    };
+    let active = context.active_in(context.document.cib());
+    let is_left = active.iter().any(|instance| !instance.managed && instance.nodes.iter().any(|place| place.name == guest));
+    // After a live migration, the launcher runs on another node.
+    if is_left && guests_on(context, node).contains(&guest) {
+        mark_fenced(context, &guest);
+        context.request_decision(&format!("{guest} was stopped with unmanaged resources in it"));
+    }
+}
+
 /// The guest and bundle nodes whose launchers run on a node, and nowhere else.
 pub(super) fn guests_on(context: &Context, node: &str) -> Vec<String> {
     let guests: Vec<RemoteState<'_>> =

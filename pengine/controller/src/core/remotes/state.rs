@@ -75,7 +75,7 @@ impl<'c> RemoteState<'c> {
         self.0.attr(RUN)
     }
 
-    pub(super) fn launcher(self) -> Option<&'c str> {
+    pub(in crate::core) fn launcher(self) -> Option<&'c str> {
         self.0.attr(LAUNCHER)
     }
 
