@@ -449,9 +449,9 @@ fn a_switchover_announces_the_repair_that_the_agent_needs() {
 
 #[test]
 fn maintenance_begins_although_a_restart_waits_for_fencing() {
-    let configuration = |size: u8, more: &str| {
+    let configuration = |path: u8, more: &str| {
         format!(
-            "primitive power stonith:fence_power params pcmk_host_check=none\nprimitive web Dummy params size={size}\n\
+            "primitive power stonith:fence_power params pcmk_host_check=none\nprimitive web Dummy params path={path}\n\
              location home web 50: {}\n{more}",
             name(1)
         )

@@ -110,7 +110,7 @@ fn a_primary_stays_below_an_unmanaged_resource() {
         "{problems:?}"
     );
     let explanation = world.cluster.explain("disk").unwrap().to_text();
-    assert!(explanation.contains("vm is unmanaged, and needs") && !explanation.contains("is-managed"), "{explanation}");
+    assert!(explanation.contains("vm is unmanaged and needs") && !explanation.contains("is-managed"), "{explanation}");
     assert_eq!(world.change(Change::manage("vm", true))[..2], ["stop vm on a", "demote disk on a"]);
 }
 

@@ -62,7 +62,8 @@ def measure_crashes(c, name, node, victims):
     pauses, times = random.Random(1), []
     for _ in range(CRASHES):
         c.watch(pauses.uniform(5, 15))
-        times.append(downtime(c, node, f"kill -KILL {victims}", name, node))
+        # A child may exit by itself once its parent is dead.
+        times.append(downtime(c, node, f"kill -KILL {victims} || true", name, node))
         c.run(node, f"crm_resource --cleanup --resource {name}")
     record(f"# figure crash-of-{name} {statistics.mean(times):.2f}")
 

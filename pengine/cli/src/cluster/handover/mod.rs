@@ -359,7 +359,7 @@ impl<'a> Handover<'a> {
             );
             return Err(CommandError::new(status::INCOMPLETE, problem));
         }
-        print_line("No resource will be started, stopped or moved. Ending the maintenance")?;
+        print_line("No resource other than a fence device will be started, stopped or moved. Ending the maintenance")?;
         self.to.tools(HERE, &end)?;
         Record::clear()?;
         // The handover is complete. A failure from now on is the new manager's task, and may take long.

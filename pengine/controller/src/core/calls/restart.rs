@@ -12,6 +12,7 @@ use crate::core::document::base_name;
 use crate::core::executor::ExecutorInput;
 use crate::core::executor::demotions::prepare_restart;
 use crate::core::journal::{record_request, record_state_before};
+use crate::core::remotes::guests_on;
 use crate::core::{Answer, Caller, Core, Forget, Rehearsal, StateChange};
 use crate::verdict::{Issue, hindrance_text};
 
@@ -23,7 +24,15 @@ pub(super) fn restart_on(core: &mut Core, by: &Caller, resource: &str, node: &st
         return Ok(core.context.changed());
     };
     if !core.context.active_resources().nodes_of(&primitives).contains(&node) {
-        return Err(Refusal::Invalid { reason: format!("{resource} does not run on {node}") });
+        let places = core.context.active_resources().nodes_of(&primitives);
+        let reason = if places.iter().any(|place| guests_on(&core.context, &node).contains(place)) {
+            format!(
+                "{resource} runs in a container or virtual machine on {node}. Name that guest node instead; 'pengine status' shows it"
+            )
+        } else {
+            format!("{resource} does not run on {node}")
+        };
+        return Err(Refusal::Invalid { reason });
     }
     let change = StateChange::Forgotten { primitives: primitives.clone(), node: Some(node.clone()), what };
     check_restarts(core, std::slice::from_ref(&change))?;

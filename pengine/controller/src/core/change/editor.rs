@@ -4,6 +4,7 @@ use pengine::Cib;
 use pengine::cib::edit::{self, Sets, is_resource};
 use pengine::cib::{ElementId, ElementRef, Tree};
 use pengine::record::configured_remotes;
+use pengine::record::is_made_for;
 use pengine_control::Refusal;
 
 use crate::verdict::short_list;
@@ -63,8 +64,12 @@ impl<'c> Editor<'c> {
     pub fn resource(&self, id: &str) -> Result<ElementId, Refusal> {
         let found = self.resources().find(|element| element.id() == Some(id));
         found.map(ElementRef::element_id).ok_or_else(|| {
-            let known = self.resources().filter_map(ElementRef::id);
-            Refusal::Unknown { what: "resource".to_owned(), id: id.to_owned(), known: short_list(known) }
+            let mut bundles = self.resources().filter(|resource| resource.name() == "bundle" && is_made_for(id, *resource));
+            let known = match bundles.find_map(ElementRef::id) {
+                Some(bundle) => format!("the bundle {bundle}, which creates {id} as one of its parts. Name the bundle instead"),
+                None => short_list(self.resources().filter_map(ElementRef::id)),
+            };
+            Refusal::Unknown { what: "resource".to_owned(), id: id.to_owned(), known }
         })
     }
 

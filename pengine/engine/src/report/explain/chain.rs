@@ -344,7 +344,7 @@ pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
             names_text(nodes)
         )),
         Wait::UnorderedStop { constraint, first, then } => sequel(format!(
-            "The cluster may stop {then} on its old node before {first} has started there, because {constraint} orders \
+            "The cluster may stop {then} on its old node before {first} has started, because {constraint} orders \
              only the start of {then}. To make the stop wait as well, add an order constraint with {then}:stop."
         )),
     })

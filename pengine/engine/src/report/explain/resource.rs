@@ -126,9 +126,7 @@ impl Explanation {
             ([], Some(to)) if can_start && self.next_role == Role::Promoted => format!("will be promoted on {to}"),
             ([], Some(to)) if can_start => format!("will be started on {to}"),
             ([at], Some(to)) if !can_start && at == to && !self.is_planned("stop", at) => "stays as it is".to_owned(),
-            ([at], Some(to)) if !can_start && at == to => {
-                "will be stopped and will stay stopped, since a new start there is blocked".to_owned()
-            }
+            ([at], Some(to)) if !can_start && at == to => "will be stopped. It can't start there again for now".to_owned(),
             (_, Some(to)) if !can_start => format!("its start on {to} is blocked"),
             ([at], Some(to)) if at == to && self.next_role > Role::Started && self.role != self.next_role => {
                 format!("will be {} there", self.next_role.as_str().to_lowercase())

@@ -84,7 +84,9 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
 fn plain_text(cause: CauseKind) -> &'static str {
     match cause {
         CauseKind::Node => "the node's own score",
-        CauseKind::BundleNode => "a bundle's resource runs only in its containers, and nothing else runs in them",
+        CauseKind::BundleNode => {
+            "a bundle's resource runs only in its containers, and other resources are kept out of them by default"
+        }
         CauseKind::Unmanaged => "active there and not managed",
         CauseKind::MultiplyActive => "active on several nodes, so stopped on all (multiple-active)",
         CauseKind::FailedStop => "a stop failed there",

@@ -11,7 +11,15 @@ use crate::model::{Cause, Contribution, LocationId, NodeId, ResourceId, Role, th
 impl ExplainContext<'_, '_> {
     pub(super) fn why_off(&self, contest: Contest, leads: &mut Leads) {
         let (cluster, Contest { resource, node, rather }) = (&self.run.cluster, contest);
-        if self.is_unusable(node) {
+        // The troubles of a remote node are no cause if the resource could not run there anyway.
+        let is_excluded = || {
+            let is_lasting =
+                |ban: &Contribution| matches!(ban.cause, Cause::NestedRemote | Cause::Location(_) | Cause::BundleNode);
+            cluster[node].is_remote_kind()
+                && cluster[resource].assigned != Some(node)
+                && self.bans(resource, node).iter().any(is_lasting)
+        };
+        if self.is_unusable(node) && !is_excluded() {
             return leads.ask(Question::Node(node));
         }
         if !cluster[resource].is_primitive() {
