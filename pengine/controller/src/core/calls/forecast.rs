@@ -93,7 +93,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let is_saved = (asks_for_saving || !forecast.same_configuration) && !core.context.document.has_quorum_policy(&["ignore"]);
     if is_saved && let Err(refusal) = check_authority(&core.context, || fences_differently(&core.context, after)) {
         let assumption = if expects_authority(&core.context) {
-            "successful fencing of the lost node within a minute. The change waits for the fencing, unless you use --force"
+            "the cluster manages to fence the lost node within a minute. Unless you use --force, the change waits for that fencing"
         } else {
             let is_forced = call.terms.needs_no_quorum || call.terms.checks == Checks::Nothing;
             forecast.refusal = (!is_forced).then(|| refusal.to_string());
@@ -169,10 +169,7 @@ fn fencing_doubt(context: &Context, change: &Change) -> Option<String> {
     let is_guest = context.remote(node).is_some_and(RemoteState::is_guest);
     let is_unfenceable = !is_guest && fence_setup(context).is_unfenceable(node);
     is_unfenceable.then(|| {
-        format!(
-            "{node} is fenced. However, no other node has a fence device for \
-             {node}, so expect the fencing to fail"
-        )
+        format!("the fencing of {node} succeeds. Expect it to fail, however, because no other node has a fence device for {node}")
     })
 }
 

@@ -272,7 +272,7 @@ impl Explanation {
         let is_up = self.assigned_to.is_some() && self.can_start();
         // A ban or a standby always sends it away, so the search doesn't try them.
         let without = if is_up {
-            "neither one new location preference nor the removal of one constraint would be enough; 'pengine explain \
+            "adding a single location preference or removing a single constraint would not be enough; 'pengine explain \
              --expect' tries other changes"
         } else {
             "no single change helps"
