@@ -59,7 +59,7 @@ const WEB: &str = "primitive web Dummy op monitor interval=10s";
 
 #[test]
 fn promotion_scores_are_assumed_without_live_state() {
-    let assumed = "A promotion score for each of these services, set by its agent on every node where it runs: db.";
+    let assumed = "The agent of each of these resources sets a promotion score on every node where the resource runs: db.";
     Told::about_case("audit", "primary-with-address.crm").has(0, &["PASSED", assumed]);
     let told = Told::about_case("audit", "primary-on-one-node.crm");
     told.has(1, &["FAILED: 1 single point of failure", "* oak fails: db has no primary\n", "primary-only-on-oak", assumed]);
@@ -160,7 +160,7 @@ fn the_verdict_says_that_fencing_is_off() {
 #[test]
 fn a_stuck_plan_names_what_is_in_its_way() {
     let told = Told::about_case("audit", "unmanaged-member.xml");
-    let stuck = "    * The planned actions have to wait for nfs, which the cluster can't start or stop now.\n";
+    let stuck = "    * The planned actions have to wait for nfs, which can't be started or stopped at the moment.\n";
     told.has(1, &["The monitor of fs failed on a (exit status 1: error occurred)", &format!("  * quorum is lost\n{stuck}")]);
     let causes = told.text.split("\n  * ").find(|point| point.starts_with("fs fails")).unwrap();
     assert!(

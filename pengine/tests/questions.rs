@@ -55,7 +55,7 @@ fn a_misspelt_setting_only_goes_to_the_agent() {
         "misspelt-on-fail",
         &["check"],
         1,
-        &["on_fail is only passed to the agent", "on-fail is a setting of the operation"],
+        &["on_fail is only passed to the agent", "set on-fail as an attribute of the operation"],
     );
 }
 
@@ -127,7 +127,7 @@ fn no_answer_takes_an_address_away_from_its_primary() {
     let resources = "primitive db Stateful; clone dbs db meta promotable=true; primitive vip IPaddr2; location home dbs role=Promoted 100: a; \
                      colocation with-db inf: vip dbs:Promoted; order after-db Mandatory: dbs:promote vip:start";
     let answer = answer_for(resources, &["-e", "vip on b", "-e", "db promoted on a"], &["without the primary that it needs"]);
-    assert!(!answer.contains("makes them hold:"), "{answer}");
+    assert!(!answer.contains("makes the expectations hold:"), "{answer}");
 }
 
 #[test]

@@ -118,7 +118,7 @@ fn an_expectation_gets_its_answer() {
         cluster.enter(page).await;
         page.open(&cluster.url("/what-if?expect=web+on+bob")).await;
         page.shows("'web on bob' doesn't hold").await;
-        page.shows("it hold").await;
+        page.shows("the expectation").await;
         page.open(&cluster.url("/what-if?node:alice=fails&expect=web+on+bob")).await;
         page.shows("'web on bob' holds").await;
         page.open(&cluster.url("/what-if?expect=web+on+nobody")).await;

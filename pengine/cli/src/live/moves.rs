@@ -170,15 +170,20 @@ fn refuse_return(daemon: &Daemon, args: &ChangeArgs, first: &Submission, both: [
     let refusal =
         |reason: String| Err(CommandError::new(exit_status::FAILED, format_args!("nothing was changed, because {reason}")));
     let (Some(alone), Some(whole)) = (alone, details.forecast) else {
-        return refusal("the daemon can't tell whether the resource would move back; move it without --once".to_owned());
+        return refusal(
+            "the daemon can't predict whether the resource would stay on its new node after --once removes the \
+            move's constraint. Move it without --once, which keeps the constraint"
+                .to_owned(),
+        );
     };
     let later: Vec<String> = whole.actions.iter().skip(alone.actions.len()).take(3).map(Step::to_string).collect();
     if later.is_empty() {
         return Ok(());
     }
+    let later = later.join(", ");
     refusal(format!(
-        "the resource would not stay on its new node. Once the move's constraint is removed, the cluster would {}, and so on. Give it more resource-stickiness, or move it \
-         without --once",
-        later.join(", ")
+        "the resource would not stay on its new node after --once removes the move's constraint. The cluster's next actions \
+         would be: {later}. Increase the resource's resource-stickiness, or move it without --once, which keeps the \
+         constraint"
     ))
 }

@@ -32,8 +32,8 @@ fn answer(forecast: &Forecast) -> (Tone, String) {
         (Tone::Notable, effects) => (
             Tone::Bad,
             format!(
-                "{text}\nAlthough the requested state would not be reached, \
-             the cluster would still run some actions. {effects}"
+                "{text}\nThe cluster would still run some actions, although they would not achieve what you asked for. \
+                 {effects}"
             ),
         ),
         _ => (Tone::Bad, text),

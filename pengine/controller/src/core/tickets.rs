@@ -101,7 +101,8 @@ pub(super) fn ticket_change(context: &Context, ticket: &str, change: &TicketChan
     }
     for (name, value) in &attributes {
         if name == "id" || !is_id(name) {
-            return Err(invalid(format!("'{name}' can't be the name of a ticket's attribute: {RULE}, and isn't 'id'")));
+            let reason = if name == "id" { "that name is reserved for the ticket's own id" } else { RULE };
+            return Err(invalid(format!("'{name}' can't be the name of a ticket's attribute: {reason}")));
         }
         check_ticket_attribute(name, value.as_deref().unwrap_or_default())?;
         let is_switch = matches!(name.as_str(), GRANTED | "standby");

@@ -183,8 +183,8 @@ pub enum Problem {
     MissingColon { word: String },
     /// The id of a set of options lacks its colon.
     #[error(
-        "'{word}' has no colon after it. pengine treats it as the id of the set, but crmsh 4 would treat it as an option \
-         without a value; write '{word}:'"
+        "'{word}' has no colon after it. pengine treats it as the id of this set of options, but the same line would define \
+         an option without a value if you loaded it with crmsh 4. Write '{word}:', which both read as an id"
     )]
     IdWithoutColon { word: String },
     #[error("'{shown}' is not a command; if it belongs to the command before, that line needs a backslash at its end", shown = shown(word))]

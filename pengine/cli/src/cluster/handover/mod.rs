@@ -287,8 +287,10 @@ impl<'a> Handover<'a> {
         } else {
             let fenced = state::fenced_after_maintenance(&cib).join(", ");
             if !fenced.is_empty() {
-                let problem =
-                    format!("Pacemaker would fence {fenced} instead of connecting the remote nodes; 'pengine explain' says why");
+                let problem = format!(
+                    "the remote nodes were not connected. Pacemaker has to leave maintenance mode to connect them, \
+                     and it would then fence {fenced}. Run 'pengine explain' to see why"
+                );
                 return Err(CommandError::new(status::INCOMPLETE, problem));
             }
             HERE.run("cibadmin --modify --scope resources --xml-pipe", remotes::holds(&cib).as_bytes())?;

@@ -61,7 +61,10 @@ pub(super) fn on_remotes(cib: &Cib, next: Manager) -> Result<Vec<String>, Comman
     for (name, address) in addresses(cib).into_iter().filter(|_| next == Manager::Pengined) {
         match Setup::of(Machine { address: Some(&address) }) {
             Ok(setup) => found.extend(setup.remote_obstacle().map(|obstacle| format!("{name}: {obstacle}"))),
-            Err(_) => print_line(&format!("{name} can't be reached by ssh. Make sure that sbd doesn't run there"))?,
+            Err(_) => print_line(&format!(
+                "The remote node {name} can't be reached by ssh, so it was not checked for sbd. \
+                Make sure that sbd doesn't run on it, because pengined doesn't support sbd on remote nodes"
+            ))?,
         }
     }
     Ok(found)

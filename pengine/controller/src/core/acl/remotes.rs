@@ -44,10 +44,9 @@ pub(super) fn check_call(context: &Context, remote: &str, call: &Call) -> Result
         }
         Ask::FailResource { node, .. } => (is_own(node), "report failures on another node"),
         Ask::Refresh { resource, node }
-        | Ask::Change(Change::Resource { resource, change: ResourceChange::Cleanup { node } }) => (
-            may_refresh(resource, node),
-            "clean up or refresh a resource on other nodes, unless the resource runs on this remote node",
-        ),
+        | Ask::Change(Change::Resource { resource, change: ResourceChange::Cleanup { node } }) => {
+            (may_refresh(resource, node), "clean up or refresh other nodes' history of a resource that it doesn't run itself")
+        }
         Ask::Change(change) => (!is_of_state(change), "fence nodes, restart resources or change tickets"),
         Ask::Status
         | Ask::Verdict

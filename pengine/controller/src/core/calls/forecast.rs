@@ -49,7 +49,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         assumptions.push("each action succeeds, and nothing else happens meanwhile".to_owned());
     }
     if !rehearsal.has_come_to_rest() && !rehearsal.core.fencer.has_failures() {
-        assumptions.push("the list of actions is cut off here. The cluster would keep repeating some of them".to_owned());
+        assumptions.push("the cluster keeps repeating some of the actions, so the plan lists only the first ones".to_owned());
     }
     let (before, after) = (core.context.document.cib(), rehearsal.core.document().cib());
     let settings = core.context.engine_settings();
@@ -180,7 +180,10 @@ fn probe_assumptions(context: &Context, rehearsal: &Rehearsal, before: &Configur
     let doubtful = rehearsal.probed.iter().filter(|&(place, &runs)| failed.contains(place) || (runs && is_unmonitored(&place.0)));
     let found = doubtful.map(|((primitive, node), &runs)| {
         if runs {
-            format!("a probe finds {primitive} running on {node}. If it was started with other parameters, it also restarts")
+            format!(
+                "a probe finds {primitive} running on {node}. If {primitive} was started with parameters other than the \
+                configured ones, the cluster will restart it after the probe"
+            )
         } else {
             format!("a probe finds {primitive} stopped on {node}")
         }

@@ -66,7 +66,10 @@ impl<'c> Editor<'c> {
         found.map(ElementRef::element_id).ok_or_else(|| {
             let mut bundles = self.resources().filter(|resource| resource.name() == "bundle" && is_made_for(id, *resource));
             let known = match bundles.find_map(ElementRef::id) {
-                Some(bundle) => format!("the bundle {bundle}, which creates {id} as one of its parts. Name the bundle instead"),
+                Some(bundle) => format!(
+                    "the bundle {bundle}. The cluster generates {id} from that bundle, so {id} has no \
+                    configuration of its own. Name the bundle instead"
+                ),
                 None => short_list(self.resources().filter_map(ElementRef::id)),
             };
             Refusal::Unknown { what: "resource".to_owned(), id: id.to_owned(), known }

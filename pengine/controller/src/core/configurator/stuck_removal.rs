@@ -81,10 +81,10 @@ impl fmt::Display for StuckRemoval {
         match (self.trouble, &self.aftermath) {
             (Trouble::StillRunning, Aftermath::Kept) => write!(
                 out,
-                "{names} did not stop, so the change was not made; the resources to be removed are still configured, with \
-                 target-role=Stopped. 'pengine status' may say why. To remove them without stopping them, fetch the \
-                 current configuration and repeat the change; a second attempt doesn't wait for resources that are known \
-                 not to stop"
+                "{names} did not stop, so the change was not made. The resources to be removed are still configured, now \
+                 with target-role=Stopped. 'pengine status' may say why the stop didn't happen. A removal doesn't wait for \
+                 resources that already have target-role=Stopped. So to remove them while they are still \
+                 running, fetch the current configuration and repeat the change"
             ),
             (Trouble::StillRunning, _) => write!(
                 out,

@@ -245,7 +245,10 @@ impl Fencer {
         if failures.is_empty() {
             let reason = match context.remote(&record.target).and_then(|remote| remote.launcher()) {
                 Some(launcher) => {
-                    format!("it is a guest node, which the cluster resets only by restarting {launcher} after a failure")
+                    format!(
+                        "it is a guest node, which can't be fenced on request without a fence device. When a guest node \
+                        fails, the cluster recovers it by restarting its resource {launcher}"
+                    )
                 }
                 None => "there is no enabled fence device for it".to_owned(),
             };

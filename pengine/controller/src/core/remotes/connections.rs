@@ -38,8 +38,8 @@ pub(in crate::core) fn counts(context: &mut Context, reporter: &str, operation: 
         Some(host) if host != reporter => format!("{host} is connected to it"),
         Some(_) if remote.is_in_maintenance() => "it is in maintenance".to_owned(),
         // The nodes that can't be reached may have taken it over (REMOTE-33).
-        Some(_) if ChannelEnd::is_superseded(result) && has_lost_node(context) => "a cluster node that is now \
-             unreachable may have connected to it instead"
+        Some(_) if ChannelEnd::is_superseded(result) && has_lost_node(context) => "another cluster node, which is now \
+            unreachable, may have taken over the connection"
             .to_owned(),
         Some(_) => return true,
     };

@@ -95,8 +95,9 @@ codes! {
     ColocationAgainstOrder, "colocation-against-order", Warning,
     "A colocation makes resource A depend on resource B, but an order constraint starts A before B. If B can't run, A either \
      starts needlessly or doesn't start at all. Usually the resources are swapped in one of the two constraints. In a \
-     colocation, 'rsc' is placed with 'with-rsc'; in an order constraint, 'then' waits for 'first'. The resource sets of a \
-     colocation are placed from the last to the first.";
+     colocation, 'rsc' is placed with 'with-rsc'; in an order constraint, 'then' waits for 'first'. In a colocation with \
+     several resource sets, each set depends on the set after it. Within a set, each resource by default depends on the one \
+     before it.";
     /// Order constraints form a loop.
     OrderingLoop, "ordering-loop", Error,
     "Order constraints form a loop, so the resources wait for each other and none of them can start as configured. The implicit \

@@ -140,11 +140,11 @@ fn check_parameter<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>,
                 Home::Cluster => "an option of the cluster",
                 Home::Resource => "a meta-attribute of the resource",
                 Home::Clone => "a meta-attribute of the clone",
-                Home::Operation => "a setting of the operation itself",
+                Home::Operation => "an attribute of the operation itself",
             };
             let message = format!(
-                "{name} is only passed to the agent as a parameter, and the cluster doesn't read it; {meant} is \
-                     {place}"
+                "{name} is only passed to the agent as a parameter, and the cluster doesn't read it. If you meant it for the \
+                 cluster, set {meant} as {place}"
             );
             collector.warn(Code::MisplacedSetting, pair, "name", message);
         }

@@ -110,7 +110,7 @@ impl Display for Cause {
                 )
             }
             Self::Stuck { behind, has_failed } => {
-                let state = if *has_failed { "is blocked by its failure" } else { "the cluster can't start or stop now" };
+                let state = if *has_failed { "is blocked by its failure" } else { "can't be started or stopped at the moment" };
                 write!(f, "The planned actions have to wait for {behind}, which {state}.")
             }
             Self::Decision(chains) => f.write_str(&fact_sentences(chains).join(" ")),
@@ -141,12 +141,16 @@ fn fact_sentences(chains: &[Chain]) -> Vec<String> {
 impl Display for Assumption {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoLiveState => write!(f, "All nodes are online and healthy, because the input has no live state."),
+            Self::NoLiveState => write!(
+                f,
+                "All nodes are online and healthy. The input has no live state, so their real \
+                state is unknown."
+            ),
             Self::PromotionScores(services) => {
                 write!(
                     f,
-                    "A promotion score for each of these services, set by its agent on every node where it runs: {}.",
-                    listed(services, "services")
+                    "The agent of each of these resources sets a promotion score on every node where the resource runs: {}.",
+                    listed(services, "resources")
                 )
             }
             Self::AgentAttributes(attributes) => {

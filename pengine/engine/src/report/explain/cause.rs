@@ -53,10 +53,10 @@ pub(super) fn cause_text(cause: &MainCause) -> String {
             )
         }
         MainCause::Held { resource, primary, node, dependent, is_blocked } => {
-            let (state, end) = if *is_blocked { ("blocked", "cleaned up") } else { ("unmanaged", "managed again") };
+            let (state, remedy) = if *is_blocked { ("blocked", "clean up") } else { ("unmanaged", "let the cluster manage") };
             format!(
-                "The cluster leaves {resource} as it is on {node}, because {dependent} is {state} and needs {primary} to \
-                 stay promoted there. This lasts until {dependent} is {end}."
+                "{dependent} is {state} and needs {primary} to stay promoted on {node}, so the cluster leaves {resource} as \
+                 it is on that node. To release {resource}, {remedy} {dependent}."
             )
         }
         MainCause::TargetRole { resource, setting } => {

@@ -178,8 +178,9 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
             }
         }
         Fact::NoNodeApart { resource, with, spared, by } => format!(
-            "{}, but {with} runs on every node, so no node satisfies the constraint. The scheduler ignores the instance of \
-             {with} that it places last, so the constraint has no effect on {spared}",
+            "{}, but {with} runs on every node, so the two can't be kept apart. The scheduler applies the constraint to \
+             every instance of {with} except the one that it places last. That instance is on {spared}, so the constraint \
+             doesn't lower the score of {resource} there",
             dependency_text(resource, by, with)
         ),
         Fact::PromotionScore { resource, score: None, .. } => {
@@ -312,10 +313,10 @@ fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
         Bond::Followed { id } => format!("{on} follows {resource} ({id})"),
         Bond::Order => format!("{resource} depends on {on}"),
         Bond::Ordered { id } => format!("{resource} and {on} start and stop in a fixed order ({id})"),
-        Bond::Node { node } => format!("{resource} is affected by the state of the node {node}, which in turn depends on {on}"),
+        Bond::Node { node } => format!("the state of {on} affects whether {resource} can run on the node {node} or move off it"),
         Bond::Parts { id } => format!("{resource} and {on} are parts of {id}"),
         Bond::Load => {
-            format!("{on} changes the load on the nodes, which the scheduler takes into account when it places other resources")
+            format!("the placement of {resource} depends on the load of the nodes, and {on} changes that load")
         }
     }
 }
@@ -344,8 +345,9 @@ pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
             names_text(nodes)
         )),
         Wait::UnorderedStop { constraint, first, then } => sequel(format!(
-            "The cluster may stop {then} on its old node before {first} has started, because {constraint} orders \
-             only the start of {then}. To make the stop wait as well, add an order constraint with {then}:stop."
+            "The cluster may stop {then} on its old node before {first} has started, because {constraint} orders only the \
+             start of {then}. To make the stop wait as well, add an order constraint that puts {first}:start before \
+             {then}:stop."
         )),
     })
 }

@@ -35,7 +35,7 @@ pub(super) fn link_text(link: &PlacementLink) -> String {
         PlacementReason::Outscored { node, score, own, by } => {
             let scores = format!("{resource} has a score of {own} on {here} and of {score} on {node}");
             by.as_ref().map_or(scores.clone(), |(on, by)| {
-                format!("{scores}. The score on {on} includes {} from this source: {}", by.score, contribution_text(by))
+                format!("{scores}. The score on {on} includes {} for this reason: {}", by.score, contribution_text(by))
             })
         }
         PlacementReason::Stays { node, score } => {

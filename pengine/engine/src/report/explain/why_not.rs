@@ -142,8 +142,8 @@ impl WhyNot {
         };
         let mut passages: Vec<Passage> =
             self.expectations.iter().map(|judged| Passage::new(PassageKind::Sequel, verdict(judged))).collect();
-        let warning = "However, the cluster ends up without quorum. A resource that still runs in this result may just be \
-             waiting for a stop that is blocked for now.";
+        let warning = "However, the cluster would have no quorum. A resource may then be running only because the cluster \
+            can't stop it yet.";
         passages.extend((self.holds && self.lacks_quorum).then(|| Passage::new(PassageKind::Sequel, warning.to_owned())));
         let mut obstacles = chain_passages(&self.obstacles);
         obstacles.first_mut().into_iter().for_each(|first| first.kind = PassageKind::Sentence);
@@ -158,16 +158,16 @@ impl WhyNot {
 
     /// What would make the expectations hold, or that nothing would.
     fn solution_passages(&self) -> Vec<Passage> {
-        let it = if self.expectations.len() > 1 { "them" } else { "it" };
+        let goal = if self.expectations.len() > 1 { "the expectations" } else { "the expectation" };
         let title = if self.solutions.len() > 1 { "Each of these changes makes" } else { "This change makes" };
         let mut passages =
-            Vec::from_iter(Passage::list(&format!("{title} {it} hold"), self.solutions.iter().map(Solution::item)));
+            Vec::from_iter(Passage::list(&format!("{title} {goal} hold"), self.solutions.iter().map(Solution::item)));
         let Effort { tried, singles_left_out, pairs_left_out } = self.effort;
         if !self.holds && self.solutions.is_empty() {
             let kind = if self.dangerous.is_empty() { "" } else { "safe " };
             passages.push(Passage::new(
                 PassageKind::Sentence,
-                format!("No {kind}change was found that makes {it} hold ({tried} tried)."),
+                format!("No {kind}change was found that would satisfy {goal} ({tried} tried)."),
             ));
         }
         let warnings = self.dangerous.iter().filter_map(|solution| {

@@ -57,8 +57,8 @@ pub(super) fn source_text(note: &ContributionNote) -> String {
 pub(super) fn precaution_text(reason: BanReason) -> &'static str {
     match reason {
         BanReason::FailedPromotion => {
-            "its promotion failed there, and is not retried until a cleanup, because the \
-             instance promoted on another node is healthy"
+            "its promotion failed there, and is not retried until the failure is cleaned up or expires, because a retry \
+             would demote the healthy promoted instance on another node"
         }
         BanReason::HeldPrimary => "the present primary can't be demoted",
         BanReason::AbsentRemote => "the cluster has not reconnected to the remote node yet",
