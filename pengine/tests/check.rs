@@ -68,7 +68,7 @@ fn a_missing_monitor_gets_a_note_and_is_no_finding() {
 #[test]
 fn warnings_about_the_text_are_shown() {
     let output = run(&["../pasted/defaults-id-without-colon.crm"], "");
-    assert!(String::from_utf8_lossy(&output.stderr).contains("write 'op-options:'"), "{output:?}");
+    assert!(String::from_utf8_lossy(&output.stderr).contains("Write 'op-options:'"), "{output:?}");
 }
 
 /// Each of these is correct, though it looks like one of the mistakes.

@@ -70,7 +70,7 @@ fn notify_belongs_to_the_clone() {
         "notify-in-wrong-place",
         &["explain", "db-clone"],
         0,
-        &["not installed", "notify is a meta-attribute of the clone"],
+        &["not installed", "set notify as a meta-attribute of the clone"],
     );
 }
 

@@ -262,5 +262,11 @@ fn a_remote_node_that_is_off_is_not_blamed_for_another_connection() {
     }
     life.run(40);
     let text = life.cluster.explain("r1").unwrap().to_text();
-    assert!(!text.contains("of r2"), "{text}");
+    assert!(!text.contains("of r2") && !text.contains("not started on r2"), "{text}");
+}
+
+#[test]
+fn a_guest_without_a_fence_device_is_not_foreseen_to_be_fenced() {
+    let error = Life::new(0).cluster.preview(&Change::fence("box-0")).unwrap_err();
+    assert!(error.to_string().contains("has no fence device"), "{error}");
 }

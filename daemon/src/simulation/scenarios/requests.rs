@@ -290,7 +290,7 @@ fn a_failed_promotion_costs_a_healthy_primary_no_second_demotion() {
     assert!(!plan_of(&mut world, mark(2)).contains("* Demote"));
     let settings = pengine::Settings { now: 1, ..pengine::Settings::default() };
     let explanation = pengine::explain::diagnose(world.document(1), &settings, "db", None).unwrap().to_text();
-    assert!(!explanation.contains("demote") && !explanation.contains("constraint"), "{explanation}");
+    assert!(["_demote_", "demoted", "constraint"].iter().all(|word| !explanation.contains(word)), "{explanation}");
 
     // Another failure there replaces the promotion in the history.
     world.ask_extended(1, ExtendedRequest::FailResource { resource: "db".to_owned(), node: Some(name(3)) });

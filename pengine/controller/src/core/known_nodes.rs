@@ -231,7 +231,8 @@ impl<'a> KnownNodes<'a> {
                     if let Reconciliation::Change(_) = reconciliation {
                         return Err(invalid(format!("node '{name}' has the id {id}, which belongs to {right}")));
                     }
-                    corrections.push(format!("node '{name}' has the id {id}, which belongs to {right}, so the entry is removed"));
+                    corrections
+                        .push(format!("node '{name}' is removed from the CIB, because its id {id} belongs to the node {right}"));
                     cib.tree_mut().remove(*element);
                 }
                 None if self.kind == Kind::All && !was_there => {

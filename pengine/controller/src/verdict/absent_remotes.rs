@@ -3,17 +3,20 @@
 use pengine::Cib;
 use pengine::careful::Idleness;
 use pengine::report::document::ClusterStatus;
-use pengine::wanted::{Hindrance, Restraint, Shortfall};
+use pengine::wanted::{Hindrance, Restraint, Shortfall, Wanted};
 use pengine_control::Failure;
 
 use super::failures::reason_of;
 use super::{Issue, IssueKind, Level, Remedy};
 
-/// The connection to a node in maintenance is planned, and not started before that ends (REMOTE-43).
+/// The connection to a node in maintenance is planned, and not started before that ends (REMOTE-43). Neither is what would run there.
 pub(super) fn name_maintenance(status: &ClusterStatus, shortfalls: &mut [Shortfall]) {
-    for Shortfall { resource, hindrance, .. } in shortfalls.iter_mut().filter(|found| found.hindrance == Hindrance::Postponed) {
-        if status.nodes.iter().any(|node| node.name == *resource && node.maintenance && !node.online) {
-            *hindrance = Hindrance::Held(resource.clone(), Restraint::NodeMaintenance(resource.clone()));
+    let is_held = |name: &&String| status.nodes.iter().any(|node| node.name == **name && node.maintenance && !node.online);
+    for Shortfall { resource, wanted, hindrance } in shortfalls.iter_mut().filter(|found| found.hindrance == Hindrance::Postponed)
+    {
+        let destination = if let Wanted::Start(node) = &*wanted { Some(node) } else { None };
+        if let Some(node) = [&*resource].into_iter().chain(destination).find(is_held) {
+            *hindrance = Hindrance::Held(resource.clone(), Restraint::NodeMaintenance(node.clone()));
         }
     }
 }

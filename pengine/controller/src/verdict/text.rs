@@ -132,7 +132,8 @@ impl fmt::Display for IssueKind {
             Self::Unsupported { resource, reason } => format!("{resource} is left alone: {reason}"),
             Self::MissingNode { node, absence } => format!("{node} {}", absence_text(*absence)),
             Self::LeftRunning { node, is_remote: true } => format!(
-                "{node} is disconnected with unmanaged resources running. When they are managed again, the cluster reconnects, and fences {node} if that fails"
+                "{node} is disconnected with unmanaged resources running. Unless the cluster is stopping {node}, it reconnects when they \
+                 are managed again, and fences {node} if that fails"
             ),
             Self::AbsentRemote { node, was_fenced: true, .. } => {
                 format!("the remote node {node} was fenced, and the cluster has not been able to reconnect")

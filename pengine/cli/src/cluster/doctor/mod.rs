@@ -103,8 +103,8 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
         ),
         (
             setup.text("stand-in-enabled").starts_with("masked"),
-            "pacemaker.service is masked, so pengined refuses to start, and 'systemctl stop pacemaker' doesn't stop a \
-             running pengined. Unless that is intended, run 'systemctl unmask pacemaker'",
+            "pacemaker.service is masked. The compatibility package makes that unit start and stop pengined, so pengined refuses \
+             to start, and 'systemctl stop pacemaker' has no effect. Unless that is intended, run 'systemctl unmask pacemaker'",
         ),
         (setup.is_enabled("pacemaker") && setup.is_enabled("pengined"), "both pacemaker and pengined start at boot; disable one"),
     ];

@@ -162,9 +162,9 @@ impl Collection {
         };
         for Member { name, .. } in skipped {
             if found.report.inputs.iter().any(|found| found.input.path.starts_with(name)) {
-                let which = if found.shortened.iter().any(|node| node == name) { "newest saved inputs" } else { "saved inputs" };
+                let inputs = if found.shortened.iter().any(|node| node == name) { "newest saved inputs" } else { "saved inputs" };
                 self.note_gap(format!(
-                    "The report is incomplete for {name}. It contains only the {which} that the node's daemon has sent."
+                    "The report is incomplete for {name}. It has no logs from that node, only the {inputs} that its daemon has sent."
                 ));
             }
         }

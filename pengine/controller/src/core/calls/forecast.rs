@@ -22,7 +22,7 @@ use crate::core::document::base_name;
 use crate::core::fencing::failures::fences_differently;
 use crate::core::fencing::fence_setup;
 use crate::core::rehearsal::Rehearsal;
-use crate::core::{Ask, Call, Checks, Core, Mode, RemoteState};
+use crate::core::{Ask, Call, Checks, Core, Mode};
 use crate::verdict::{Issue, IssueKind, Level, Verdict, last_attempts};
 
 /// What some requests of a caller lead to. Each is made when the cluster has carried out the one before.
@@ -166,9 +166,7 @@ fn may_end_wait_for_daemons(ask: &Ask) -> bool {
 /// Says that a requested fencing will hardly succeed.
 fn fencing_doubt(context: &Context, change: &Change) -> Option<String> {
     let Change::Node { node, change: NodeChange::Fence } = change else { return None };
-    let is_guest = context.remote(node).is_some_and(RemoteState::is_guest);
-    let is_unfenceable = !is_guest && fence_setup(context).is_unfenceable(node);
-    is_unfenceable.then(|| {
+    fence_setup(context).is_unfenceable(node).then(|| {
         format!("the fencing of {node} succeeds. Expect it to fail, however, because no other node has a fence device for {node}")
     })
 }

@@ -65,14 +65,14 @@ impl<'c> Editor<'c> {
         let found = self.resources().find(|element| element.id() == Some(id));
         found.map(ElementRef::element_id).ok_or_else(|| {
             let mut bundles = self.resources().filter(|resource| resource.name() == "bundle" && is_made_for(id, *resource));
-            let known = match bundles.find_map(ElementRef::id) {
-                Some(bundle) => format!(
-                    "the bundle {bundle}. The cluster generates {id} from that bundle, so {id} has no \
-                    configuration of its own. Name the bundle instead"
+            let (what, known) = match bundles.find_map(ElementRef::id) {
+                Some(bundle) => (
+                    "separately configured resource",
+                    format!("the bundle {bundle}, which creates {id}. Name the bundle instead, or ban it from a node to stop one replica"),
                 ),
-                None => short_list(self.resources().filter_map(ElementRef::id)),
+                None => ("resource", short_list(self.resources().filter_map(ElementRef::id))),
             };
-            Refusal::Unknown { what: "resource".to_owned(), id: id.to_owned(), known }
+            Refusal::Unknown { what: what.to_owned(), id: id.to_owned(), known }
         })
     }
 

@@ -243,15 +243,7 @@ impl Fencer {
     fn fencing_failed(&mut self, context: &mut Context, fencing: Fencing) {
         let Fencing { record, options, actions, mut failures, .. } = fencing;
         if failures.is_empty() {
-            let reason = match context.remote(&record.target).and_then(|remote| remote.launcher()) {
-                Some(launcher) => {
-                    format!(
-                        "it is a guest node, which can't be fenced on request without a fence device. When a guest node \
-                        fails, the cluster recovers it by restarting its resource {launcher}"
-                    )
-                }
-                None => "there is no enabled fence device for it".to_owned(),
-            };
+            let reason = "there is no enabled fence device for it".to_owned();
             failures.push(DeviceFailure { device: String::new(), by: String::new(), reason });
         }
         let reason = failures.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ");

@@ -3,10 +3,18 @@
 use pengine::Snapshot;
 use pengine_control::Refusal;
 
+use crate::core::RemoteState;
 use crate::core::context::Context;
 
 /// Fails if a node is off or has left in order. Fencing would end nothing, and would hit the node when it comes back.
 pub(in crate::core) fn may_be_fenced(context: &Context, node: &str) -> Result<(), Refusal> {
+    if context.remote(node).is_some_and(RemoteState::is_guest) && super::fence_setup(context).is_unfenceable(node) {
+        let reason = format!(
+            "{node} is a guest or bundle node, and has no fence device. To reset it, restart its virtual machine's resource, or ban \
+             its bundle from the container's host and then clear the ban"
+        );
+        return Err(Refusal::Invalid { reason });
+    }
     match is_online_or_unclean(context, node) {
         (false, false) => {
             let reason = format!(

@@ -6,20 +6,20 @@ use super::super::{MainCause, NodeObstacle};
 use super::Fact;
 use super::search::{Contest, Leads, Question, Tie};
 use crate::cib::Score;
-use crate::model::{Cause, Contribution, LocationId, NodeId, ResourceId, Role, this_with};
+use crate::model::{BanReason, Cause, Contribution, LocationId, NodeId, ResourceId, Role, this_with};
 
 impl ExplainContext<'_, '_> {
     pub(super) fn why_off(&self, contest: Contest, leads: &mut Leads) {
         let (cluster, Contest { resource, node, rather }) = (&self.run.cluster, contest);
         // The troubles of a remote node are no cause if the resource could not run there anyway.
-        let is_excluded = || {
-            let is_lasting =
-                |ban: &Contribution| matches!(ban.cause, Cause::NestedRemote | Cause::Location(_) | Cause::BundleNode);
-            cluster[node].is_remote_kind()
-                && cluster[resource].assigned != Some(node)
-                && self.bans(resource, node).iter().any(is_lasting)
+        let is_absence = |ban: &Contribution| matches!(ban.cause, Cause::Location(id) if cluster[id].precaution == Some(BanReason::AbsentRemote));
+        let is_lasting = |ban: &Contribution| {
+            matches!(ban.cause, Cause::NestedRemote | Cause::Location(_) | Cause::BundleNode) && !is_absence(ban)
         };
-        if self.is_unusable(node) && !is_excluded() {
+        let is_excluded = cluster[node].is_remote_kind()
+            && cluster[resource].assigned != Some(node)
+            && self.bans(resource, node).iter().any(is_lasting);
+        if self.is_unusable(node) && !is_excluded {
             return leads.ask(Question::Node(node));
         }
         if !cluster[resource].is_primitive() {
@@ -42,7 +42,8 @@ impl ExplainContext<'_, '_> {
                 node: self.node_name(node),
             });
         }
-        let bans = self.bans(resource, node);
+        let mut bans = self.bans(resource, node);
+        bans.retain(|ban| !(is_excluded && is_absence(ban)));
         if !bans.is_empty() {
             bans.iter().for_each(|&ban| self.blame(contest, ban, leads));
             // Others avoid a node for the sake of a resource that is banned there. That is no second cause.
