@@ -108,7 +108,8 @@ pub(super) fn run(args: &HistoryArgs, socket: &SocketArg) -> Result<u8, CommandE
     let news = |(at, _): &(usize, _)| sequence.timeline.news(*at, selection, |at| sequence.text(at));
     let decisions: Vec<_> = parallel::map(&wanted, args.common.jobs, "transitions", news)?.into_iter().flatten().collect();
     if decisions.is_empty() && args.common.output_as == Format::Text {
-        let advice = if selection.resource.or(selection.node).is_some() { "; is the name spelt right?" } else { "" };
+        let name = selection.resource.or(selection.node);
+        let advice = name.map_or_else(String::new, |name| format!(" that concerns '{name}'; is that name spelt correctly?"));
         print_message(&format!("none of the {} saved inputs has a matching transition{advice}", sequence.inputs.len()));
     }
     let decisions = Decisions::of(decisions);

@@ -61,7 +61,7 @@ impl fmt::Display for Issue {
             | IssueKind::FailedFencing { .. }
             | IssueKind::UncleanNode { is_being_fenced: false, .. }
             | IssueKind::NoFenceDevice { .. }
-            | IssueKind::Unusable { is_not_installed: true, .. } => write!(out, "{} ({cause})", self.what),
+            | IssueKind::Unusable { is_not_installed: true, .. } => write!(out, "{} (cause: {cause})", self.what),
             what => write!(out, "{what}: {cause}"),
         }
     }

@@ -112,7 +112,10 @@ fn only_node(editor: &mut Editor<'_>, resource: ElementId, id: &str, at: &Active
     let reason = match &nodes[..] {
         [node] => return Ok(node.clone()),
         [] => format!("'{id}' runs nowhere, so there is no node to move it from; name a node"),
-        several => format!("'{id}' runs on several nodes ({}); name one of them", several.join(", ")),
+        several => format!(
+            "'{id}' runs on several nodes ({}); to take it off one of them, run 'pengine resource ban {id} NODE'",
+            several.join(", ")
+        ),
     };
     Err(Refusal::Invalid { reason })
 }

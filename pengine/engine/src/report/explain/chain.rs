@@ -172,7 +172,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
             let link = dependency_text(resource, by, with);
             match by {
                 Bond::Followed { .. } => format!("{link}, and prefers not to run on {nodes}"),
-                Bond::Apart { .. } => format!("{link}, which lowers its score on {nodes}"),
+                Bond::Apart { .. } => format!("{link}, which lowers the score of {resource} on {nodes}"),
                 Bond::Colocation { role: Some(_), .. } => format!("{link}, and {with} is not in that role on {nodes}"),
                 _ => format!("{link}, and {with} is not on {nodes}"),
             }

@@ -44,11 +44,17 @@ impl Explanation {
 
     /// All but the first line.
     pub(super) fn details(&self, Detail { with_causes, with_change }: Detail, caveats: Caveats<'_>) -> Vec<(Topic, Passage)> {
+        let fenced =
+            caveats.waits.iter().filter_map(|wait| if let Wait::Fencing { node, .. } = wait { Some(node) } else { None });
+        let actions = match &fenced.collect::<Vec<_>>()[..] {
+            [] => "Actions".to_owned(),
+            nodes => format!("Actions, provided that the fencing of {} succeeds", names_text(nodes)),
+        };
         let lists = [
             Topic::Details.list("It consists of", self.parts.iter().map(|part| self.part_line(part, caveats))),
             Topic::Placement.list("Why", self.causes.iter().filter(|_| with_causes).map(link_text)),
             Topic::Scores.list("Nodes, best first", self.nodes.iter().map(|node| self.node_item(node))),
-            Topic::Details.list("Actions", self.actions.iter().map(|action| action_item(action, with_causes))),
+            Topic::Details.list(&actions, self.actions.iter().map(|action| action_item(action, with_causes))),
             self.smallest_change().filter(|_| with_change),
         ];
         lists.into_iter().flatten().collect()
