@@ -123,8 +123,9 @@ fn unrelated(core: &Core, actions: &[Step], [before, after]: &[ConfigurationView
 
 /// The unmanaged instances that end because their virtual machine or container is stopped. No agent is called for them.
 fn stops_with_guests(context: &Context, before: &ClusterStatus, actions: &[Step]) -> Vec<Step> {
-    let stops =
-        |launcher: &str| actions.iter().any(|step| step.action == StepKind::Stop && step.resource.as_deref() == Some(launcher));
+    let has = |kind, launcher: &str| actions.iter().any(|step| step.action == kind && step.resource.as_deref() == Some(launcher));
+    // A live migration ends with a stop on the old node, which the guest survives.
+    let stops = |launcher: &str| has(StepKind::Stop, launcher) && !has(StepKind::Migrate, launcher);
     let stop = |instance: &ResourceStatus| {
         let guest = instance.node.as_deref()?;
         stops(context.remote(guest)?.launcher()?).then(|| Step::new(StepKind::Stop, Some(base_name(&instance.id)), guest))
