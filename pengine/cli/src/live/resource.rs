@@ -5,6 +5,7 @@ use std::slice;
 
 use clap::{Args, Subcommand};
 use pengine::base_name;
+use pengine::record::configured_remotes;
 use pengine_control::{Change, ExtendedRequest, ResourceChange, exit_status};
 
 use super::super::CommandError;
@@ -169,7 +170,8 @@ impl ResourcesArgs {
 }
 
 impl OnNodeArgs {
-    /// The resources, and the node that follows them. The last word is a node unless it is only the name of a resource or tag.
+    /// The resources, and the node that follows them. The last word is a node unless it is only the name of a resource or tag. A remote
+    /// node has the name of its connection, which is meant only after other connections, because these never run on a remote node.
     fn with_node(&self, daemon: &Daemon) -> (&[String], Option<String>) {
         if self.named_node.is_some() {
             return (&self.common.resources, self.named_node.clone());
@@ -181,6 +183,11 @@ impl OnNodeArgs {
             let has = |section, name| {
                 cib.section(section).is_some_and(|all| all.descendants().any(|element| element.attr(name) == Some(last)))
             };
+            let remotes = configured_remotes(cib.root());
+            let is_remote = |name: &String| remotes.iter().any(|remote| remote.name == *name);
+            if is_remote(last) {
+                return names.iter().all(is_remote);
+            }
             (has("resources", "id") || has("tags", "id")) && !has("nodes", "uname")
         });
         if is_resource { (&self.common.resources, None) } else { (names, Some(last.clone())) }
