@@ -270,3 +270,11 @@ fn a_guest_without_a_fence_device_is_not_foreseen_to_be_fenced() {
     let error = Life::new(0).cluster.preview(&Change::fence("box-0")).unwrap_err();
     assert!(error.to_string().contains("has no fence device"), "{error}");
 }
+
+#[test]
+fn only_a_whole_bundle_goes_into_maintenance() {
+    let life = Life::new(0);
+    let error = life.cluster.preview(&Change::maintenance("box-0", true)).unwrap_err();
+    assert!(error.to_string().contains("pengine resource maintenance box on"), "{error}");
+    assert!(life.cluster.preview(&Change::maintenance("g1", true)).is_ok());
+}

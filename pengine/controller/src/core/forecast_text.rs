@@ -45,13 +45,13 @@ pub fn forecast_text(forecast: &Forecast) -> String {
     text
 }
 
-/// The words that introduce the reason why a change would not be carried out.
+/// The words that introduce the reason why a change would not succeed.
 #[must_use]
 pub fn miss_heading(forecast: &Forecast) -> &'static str {
     if forecast.same_configuration {
-        "The request would be accepted, but not carried out, for this reason"
+        "The request would be accepted, but would leave this problem"
     } else {
-        "The change would be saved, but not carried out, for this reason"
+        "The change would be saved, but would leave this problem"
     }
 }
 
@@ -127,7 +127,7 @@ pub fn effect_text(forecast: &Forecast) -> String {
 /// The same for a cluster that has come to rest. Agents may have chosen another primary, or a fencing may have failed.
 #[must_use]
 pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus, is_cleanup: bool) -> String {
-    const OTHERWISE: &str = "the cluster has not reached the planned state; see 'pengine status'";
+    const OTHERWISE: &str = "cluster has not reached the planned state; see 'pengine status'";
     let tense = if is_cleanup { Tense::AfterProbes } else { Tense::After };
     // The status can't show a restart or a reload. They are only believed if all else has come true.
     let is_as_planned = forecast.summary.iter().all(|step| has_come_true(step, after));
@@ -139,9 +139,17 @@ pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus, is_cleanup: bool
             "No start, stop or move was expected; 'pengine status' shows the present state".to_owned()
         }
         (true_steps, others) if others.is_empty() => line_of(forecast, true_steps, tense),
-        (true_steps, _) if true_steps.is_empty() => format!("But {OTHERWISE}"),
-        (true_steps, _) => format!("{}; otherwise {OTHERWISE}", line_of(forecast, true_steps, tense)),
+        (true_steps, _) if true_steps.is_empty() => format!("The {OTHERWISE}"),
+        (true_steps, _) => format!("{}; otherwise the {OTHERWISE}", line_of(forecast, true_steps, tense)),
     }
+}
+
+/// The primitives that are stopped and promoted again on one node. That holds only if their agents keep the promotion scores.
+pub fn restarted_primaries(actions: &[Step]) -> impl Iterator<Item = &str> {
+    let is_stopped = |again: &&Step| {
+        actions.iter().any(|step| step.action == StepKind::Stop && step.resource == again.resource && step.node == again.node)
+    };
+    actions.iter().filter(|step| step.action == StepKind::Promote).filter(is_stopped).filter_map(|step| step.resource.as_deref())
 }
 
 fn has_come_true(step: &Step, after: &ClusterStatus) -> bool {
@@ -181,7 +189,7 @@ fn effect(step: &Step, is_stranded: bool, tense: Tense) -> String {
         StepKind::Stop if tense == Tense::AfterProbes => format!("{resource} is stopped on {node}"),
         StepKind::Stop => format!("{resource} stops on {node}"),
         // A probe may have found it running.
-        StepKind::Start if tense != Tense::Before => format!("{resource} runs on {node}"),
+        StepKind::Start if tense != Tense::Before => format!("{resource} now runs on {node}"),
         StepKind::Start => format!("{resource} starts on {node}"),
         StepKind::Restart => format!("{resource} restarts on {node}"),
         StepKind::Reload => format!("{resource} reloads on {node}"),
@@ -218,7 +226,7 @@ mod tests {
             };
             outcome_text(&forecast, &ClusterStatus { resources: vec![db], ..ClusterStatus::default() }, false)
         };
-        assert_eq!(text(Role::Promoted), "db runs on n1; db is promoted on n1");
-        assert!(text(Role::Unpromoted).starts_with("db runs on n1; otherwise the cluster has not reached the planned state"));
+        assert_eq!(text(Role::Promoted), "db now runs on n1; db is promoted on n1");
+        assert!(text(Role::Unpromoted).starts_with("db now runs on n1; otherwise the cluster has not reached the planned state"));
     }
 }

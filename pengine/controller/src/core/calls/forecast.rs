@@ -21,6 +21,7 @@ use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::fencing::failures::fences_differently;
 use crate::core::fencing::fence_setup;
+use crate::core::forecast_text::restarted_primaries;
 use crate::core::rehearsal::Rehearsal;
 use crate::core::{Ask, Call, Checks, Core, Mode};
 use crate::verdict::{Issue, IssueKind, Level, Verdict, last_attempts};
@@ -84,7 +85,12 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         .filter(|issue| is_blocked(issue) && (has_new_orders(issue, &views) || issue.shortfall().is_some() && is_new(issue)));
     let held_back: BTreeSet<&str> = held_back.map(|issue| base_name(issue.subject())).collect();
     forecast.held_back = held_back.into_iter().map(str::to_owned).collect();
-    forecast.summary.extend(stops_with_guests(&core.context, &old.status, &forecast.actions));
+    let killed = stops_with_guests(&core.context, &old.status, &forecast.actions);
+    forecast.assumptions.extend(killed.iter().filter_map(|Step { resource, node, .. }| {
+        let resource = resource.as_ref()?;
+        Some(format!("{resource} may be killed together with {node}. It is unmanaged, so its agent is not called to stop it"))
+    }));
+    forecast.summary.extend(killed);
     forecast.repairs = repairs(&forecast.actions, &views[1]);
     forecast.unrelated = unrelated(core, &forecast.actions, &views)?;
     let is_own = |id: &&String| core.configurator.leaving_primitives().all(|other| other != *id);
@@ -212,11 +218,13 @@ fn score_assumptions(context: &Context, actions: &[Step]) -> Vec<String> {
         }
     }
     let text = |(primitive, scores): (String, Vec<String>)| {
-        format!(
-            "unchanged promotion scores for {primitive} (currently {}). If its agent changes them, the cluster may promote \
-             a different instance",
-            scores.join(", ")
-        )
+        let doubt = match restarted_primaries(actions).any(|restarted| restarted == primitive) {
+            true => {
+                "Many agents remove the score when they stop, so expect another instance to be promoted, and resources that are colocated with the primary to move"
+            }
+            false => "If its agent changes them, the cluster may promote a different instance",
+        };
+        format!("unchanged promotion scores for {primitive} (currently {}). {doubt}", scores.join(", "))
     };
     scores.into_iter().map(text).collect()
 }

@@ -27,7 +27,7 @@ pub(super) fn rehearse(core: &Core, call: &Call) -> Result<(), Refusal> {
     match blocked.find(|issue| ran.contains(issue.subject()) && !running.contains(issue.subject())) {
         Some(issue) => Err(Refusal::Invalid {
             reason: format!(
-                "nothing was changed, because the move would stop {} and then get stuck behind a blocked or unmanaged resource. 'pengine status' shows which one. On the command line, --force makes the move anyway",
+                "nothing was changed, because the move would stop {0}, and {0} could not start again while it, or a resource that it depends on, is blocked or unmanaged. 'pengine status' shows such resources. On the command line, --force makes the move anyway",
                 issue.subject()
             ),
         }),

@@ -3,8 +3,8 @@
 use pengine::Cib;
 use pengine::cib::edit::{self, Sets, is_resource};
 use pengine::cib::{ElementId, ElementRef, Tree};
-use pengine::record::configured_remotes;
 use pengine::record::is_made_for;
+use pengine::record::{configured_remotes, guest_of};
 use pengine_control::Refusal;
 
 use crate::verdict::short_list;
@@ -64,16 +64,24 @@ impl<'c> Editor<'c> {
     pub fn resource(&self, id: &str) -> Result<ElementId, Refusal> {
         let found = self.resources().find(|element| element.id() == Some(id));
         found.map(ElementRef::element_id).ok_or_else(|| {
-            let mut bundles = self.resources().filter(|resource| resource.name() == "bundle" && is_made_for(id, *resource));
-            let (what, known) = match bundles.find_map(ElementRef::id) {
-                Some(bundle) => (
+            let launches = |resource: &ElementRef<'_>| guest_of(*resource).is_some_and(|guest| guest == id);
+            let (what, known) = match (self.bundle_that_creates(id), self.resources().find(launches).and_then(ElementRef::id)) {
+                (Some(bundle), _) => (
                     "separately configured resource",
                     format!("the bundle {bundle}, which creates {id}. Name the bundle instead, or ban it from a node to stop one replica"),
                 ),
-                None => ("resource", short_list(self.resources().filter_map(ElementRef::id))),
+                (None, Some(launcher)) => {
+                    ("separately configured resource", format!("{launcher}, which runs the guest node {id}. Name {launcher} instead"))
+                }
+                (None, None) => ("resource", short_list(self.resources().filter_map(ElementRef::id))),
             };
             Refusal::Unknown { what: what.to_owned(), id: id.to_owned(), known }
         })
+    }
+
+    /// The bundle that has a container, a connection or a node of this name.
+    pub(super) fn bundle_that_creates(&self, name: &str) -> Option<&str> {
+        self.resources().filter(|resource| resource.name() == "bundle" && is_made_for(name, *resource)).find_map(ElementRef::id)
     }
 
     fn resources(&self) -> impl Iterator<Item = ElementRef<'_>> {

@@ -10,6 +10,13 @@ pub(super) fn configure(editor: &mut Editor<'_>, node: &str, change: &NodeChange
     match change {
         NodeChange::Standby { on: standby } => set_permanent_attribute(editor, node, "standby", on(*standby)),
         NodeChange::Maintenance { on: maintenance } => {
+            if let Some(bundle) = editor.bundle_that_creates(node).filter(|_| *maintenance) {
+                let reason = format!(
+                    "{node} is a node of the bundle {bundle}, and maintenance of that node would not keep the cluster from stopping its \
+                     container. Put the bundle into maintenance instead: pengine resource maintenance {bundle} on"
+                );
+                return Err(Refusal::Invalid { reason });
+            }
             set_permanent_attribute(editor, node, "maintenance", maintenance.then_some("true"))
         }
         NodeChange::Attribute { name, value, lifetime: Lifetime::Forever } => {

@@ -53,6 +53,10 @@ impl Context {
     }
 
     fn change_remote(&mut self, node: &str, change: RemoteChange) {
+        // Otherwise the history would show this with the next transition, as if it were a cause of that.
+        if matches!(change, RemoteChange::Fenced { .. } | RemoteChange::Down { .. }) {
+            self.journal.note_event();
+        }
         self.share(SharedChange::Status(StatusChange::Remote { node: node.to_owned(), change }));
     }
 }
