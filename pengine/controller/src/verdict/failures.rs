@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::cib::ElementRef;
+use pengine::cib::{ElementRef, Score};
 use pengine::report::document::{ClusterStatus, FailedAction, PrimitiveStatus, Role};
 use pengine::{Cib, base_name};
 use pengine_control::Failure;
@@ -65,7 +65,23 @@ pub(super) fn issues(cib: &Cib, status: &ClusterStatus) -> Vec<Issue> {
     for (name, instances) in by_name.iter().filter(|(name, _)| !failed.contains(*name)) {
         issues.extend(instances.iter().find_map(|instance| without_failure(instance, probes.get(name).copied())));
     }
+    issues.extend(unlisted_bans(status, &newest));
     issues
+}
+
+/// A handover and a planned restart of the daemon keep the fail counts of a node, but not its failed operations.
+fn unlisted_bans(status: &ClusterStatus, listed: &BTreeMap<(String, String), Failure>) -> Vec<Issue> {
+    let listed: BTreeSet<(&str, &str)> = listed.keys().map(|(resource, node)| (base_name(resource), node.as_str())).collect();
+    let counts = status.fail_counts.iter().flatten().flat_map(|own| own.failures.iter().map(|entry| (own.node.as_str(), entry)));
+    let bans = counts.filter(|(_, entry)| {
+        !entry.orphaned && entry.migration_threshold > Score::ZERO && entry.fail_count >= entry.migration_threshold
+    });
+    let bans: BTreeSet<(&str, &str)> = bans.map(|(node, entry)| (base_name(&entry.resource), node)).collect();
+    let note = |&(resource, node): &(&str, &str)| {
+        let remedy = Remedy::Cleanup { resource: resource.to_owned(), node: Some(node.to_owned()) };
+        Issue::note(IssueKind::BannedByFailCount { resource: resource.to_owned(), node: node.to_owned() }, remedy)
+    };
+    bans.difference(&listed).map(note).collect()
 }
 
 fn of_failure(failure: &Failure, instances: &[&PrimitiveStatus]) -> Issue {

@@ -125,6 +125,11 @@ pub enum IssueKind {
         resource: String,
         nodes: Vec<String>,
     },
+    /// A fail count bans a resource from this node, and no failed operation shows that.
+    BannedByFailCount {
+        resource: String,
+        node: String,
+    },
     /// An instance has failed on this node, and its agent doesn't start it again if it was the primary.
     MayNeedRepair {
         resource: String,
@@ -237,6 +242,7 @@ impl Issue {
             | Kind::Unsupported { resource, .. }
             | Kind::NoFailover { resource, .. }
             | Kind::OutdatedReplicas { resource, .. }
+            | Kind::BannedByFailCount { resource, .. }
             | Kind::MayNeedRepair { resource, .. }
             | Kind::PassedOver { resource, .. }
             | Kind::MissingTicket { resource } => resource,

@@ -143,7 +143,8 @@ fn of_nodes(status: &ClusterStatus) -> impl Iterator<Item = Issue> {
             };
             return (state.kind != NodeType::Guest).then(|| Issue::problem(what, remedy));
         }
-        let remedy = Remedy::StartBeforeManaging { node: node.clone() };
+        // The cluster itself may be stopping a guest.
+        let remedy = (state.kind != NodeType::Guest).then(|| Remedy::StartBeforeManaging { node: node.clone() });
         let what = IssueKind::LeftRunning { node, is_remote: matches!(state.kind, NodeType::Remote | NodeType::Guest) };
         let is_left = |primitive: &&PrimitiveStatus| !primitive.managed && primitive.nodes.iter().any(|at| at.name == state.name);
         (!state.online && state.resources_running > 0 && status.primitives().iter().any(is_left))

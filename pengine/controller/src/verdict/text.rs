@@ -154,6 +154,10 @@ impl fmt::Display for IssueKind {
                  check the replication",
                 list(nodes)
             ),
+            Self::BannedByFailCount { resource, node } => {
+                let cleanup = pengine_command(&["resource", "cleanup", resource, node]);
+                format!("{resource} is banned from {node} because of earlier failures there. Once their cause is fixed, run '{cleanup}'")
+            }
             Self::MayNeedRepair { resource, node } => format!(
                 "if {resource} was the primary on {node}, a cleanup is not enough. Don't just delete the agent's lock file, because \
                  the data may have diverged. Follow {REPAIR_GUIDE}"
