@@ -24,7 +24,7 @@ const WHOLE: &str = include_str!("validation.xml");
 const STRICTER: [(&str, &str); 3] = [
     ("for the option fencing-action", "the cluster would reboot a node that should stay off"),
     ("is not a valid timeout", "the cluster would use 20 seconds"),
-    ("on-fail=stop is not allowed for a stop", "the cluster would fence the node, or block the resource"),
+    ("a stop operation can't have on-fail=stop", "the cluster would fence the node, or block the resource"),
 ];
 
 /// Why the controller refuses a configuration that `cibadmin` of our own sends.

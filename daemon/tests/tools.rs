@@ -246,7 +246,7 @@ fn users_may_do_what_their_groups_may() {
     for (line, group) in [(change, watchers), (look, nobody), (change, nobody)] {
         let (status, out, err) = tool(line, group);
         assert_eq!((status, out.as_str()), (Some(77), ""), "{line}");
-        assert!(err.contains(": you are not allowed to do that. Only root and the members of the daemon's"), "{err}");
+        assert!(err.contains(": you are not allowed to do that. Changes need root or membership in"), "{err}");
     }
     node.end();
     let node = Node::start(None, None);

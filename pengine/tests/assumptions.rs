@@ -104,3 +104,58 @@ fn answers_say_that_a_due_fencing_costs_the_quorum() {
         assert!(is_said(&requested) && !is_said(&three), "{words:?}");
     }
 }
+
+#[test]
+fn an_unmanaged_resource_is_foreseen_to_stop_with_its_guest_unless_that_migrates_live() {
+    for can_migrate in [false, true] {
+        let cluster = crate::practice::Cluster::of(&format!(
+            "node a\nnode b\nproperty fencing-enabled=false\nlocation home vm 10: a
+             primitive vm ocf:heartbeat:Dummy meta remote-node=guest allow-migrate={can_migrate}
+             primitive inner ocf:heartbeat:Dummy\nlocation inside inner rule -inf: #uname ne guest\n"
+        ));
+        cluster.run("resource start inner --wait");
+        cluster.run("resource unmanage inner --wait");
+        let plan = String::from_utf8(cluster.run("resource ban vm a --dry-run").stdout).unwrap();
+        let has_row = |action: &str, resource| plan.lines().any(|line| line.split_whitespace().take(2).eq([action, resource]));
+        assert_eq!([has_row("Migrate", "vm"), has_row("Stop", "inner")], [can_migrate, !can_migrate], "{plan}");
+    }
+}
+
+#[test]
+fn a_ban_whose_failed_operation_is_gone_is_still_noted() {
+    let notes = |count| {
+        let input = Input::healthy().with_attributes_of_oak(&[("fail-count-fence#start_0", count)]);
+        let circumstances = pengine_engine::wanted::Circumstances::default();
+        let verdict =
+            pengine_controller::verdict::Verdict::of(&Cib::parse(&input.0).unwrap(), &Settings::default(), circumstances);
+        verdict.issues().iter().filter_map(|issue| Some(issue.remedy.as_ref()?.to_string())).collect::<Vec<_>>()
+    };
+    assert_eq!(notes("INFINITY"), ["pengine resource cleanup fence oak"]);
+    assert_eq!(notes("1"), [""; 0]);
+}
+
+#[test]
+fn a_remote_node_behind_a_resource_is_a_node() {
+    let cluster = crate::practice::Cluster::of(
+        "node a\nproperty fencing-enabled=false\nprimitive dave ocf:pacemaker:remote\nprimitive erin ocf:pacemaker:remote
+         primitive web ocf:heartbeat:Dummy params practice-fails=start\n",
+    );
+    let told = |words: &str| String::from_utf8(cluster.run(words).stdout).unwrap();
+    let has_failed_everywhere = || told("resource cleanup web --dry-run").matches("a probe finds web stopped").count() == 3;
+    pengine_testing::wait_for("the failures of web", || has_failed_everywhere().then_some(()));
+    let plan = told("resource cleanup web dave --dry-run");
+    assert!(plan.contains("a probe finds web stopped on dave") && plan.matches("a probe finds").count() == 1, "{plan}");
+    assert!(cluster.run("resource cleanup erin dave --dry-run").status.success());
+}
+
+#[test]
+fn the_restart_of_a_primary_may_interrupt_what_runs_with_it() {
+    let cluster = crate::practice::Cluster::of(
+        "node a\nnode b\nproperty fencing-enabled=false\nprimitive db ocf:pacemaker:Stateful\nclone dbs db meta promotable=true
+         location home dbs role=Promoted 100: a\nprimitive ip ocf:heartbeat:Dummy\ncolocation with-db inf: ip dbs:Promoted\n",
+    );
+    cluster.run("resource start ip --wait");
+    let refusal = String::from_utf8(cluster.run("resource restart db a --no-interruption").stderr).unwrap();
+    assert!(refusal.contains("would interrupt ip"), "{refusal}");
+    assert!(cluster.run("resource restart db b --no-interruption").status.success());
+}

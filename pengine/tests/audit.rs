@@ -111,10 +111,14 @@ fn an_attribute_follows_its_resource() {
 
 #[test]
 fn nothing_is_taken_over_from_a_node_that_nobody_can_fence() {
-    let lost = ["* elm fails: vip is lost\n", "until elm is fenced", "fence: it is disabled (target-role=Stopped)"];
+    let lost = [
+        "* elm fails: vip is lost\n",
+        "until elm is fenced",
+        "the device 'fence' can't be used: it is disabled (target-role=Stopped)",
+    ];
     Told::about_case("audit", "device-stopped.crm").has(1, &lost);
     Told::about_case("audit", "devices-on-their-targets.crm")
-        .has(1, &["vip is lost", "fence-elm: no other online node may use it"]);
+        .has(1, &["vip is lost", "'fence-elm' can't be used: no other online node may use it"]);
     Told::about_case("audit --assume-fencing", "device-stopped.crm").has(0, &["Each node can be fenced."]);
     let found = Told::about_case("check", "devices-on-their-targets.crm");
     assert!(found.text.contains("no device can fence elm, oak"), "{found:?}");
@@ -127,7 +131,7 @@ fn the_setting_that_keeps_a_device_from_fencing_is_named() {
     };
     let opt_in = "property symmetric-cluster=false\nlocation other web 0: b\nlocation own f 0: a";
     for (hosts, rest, cause) in [
-        ("b", "", "f: it is not configured for a (pcmk_host_list=b)."),
+        ("b", "", "'f' can't be used: it is not configured for a (pcmk_host_list=b)."),
         ("a,b", "location la f -inf: b", "may use it (the constraint la keeps it off b)."),
         ("a,b", "location la f rule -inf: #uname ne a", "may use it (the constraint la keeps it off b)."),
         ("a,b", opt_in, "may use it (symmetric-cluster=false, and no constraint allows it on b)."),
@@ -142,7 +146,10 @@ fn a_node_that_nobody_can_fence_is_in_each_report() {
     Told::about_text("audit", &configuration).has(0, &["Warnings:\n  * no device can fence c\n"]);
     Told::about_text("audit --output-as=prometheus", &configuration).has(0, &[r#"{target="b"} 1"#, r#"{target="c"} 0"#]);
     let report: Value = serde_json::from_str(&Told::about_text("audit --output-as=json", &configuration).text).unwrap();
-    let warnings = json!(["no device can fence c", "why c can't be fenced: f: it is not configured for c (pcmk_host_list=a,b)"]);
+    let warnings = json!([
+        "no device can fence c",
+        "c can't be fenced, because the device 'f' can't be used: it is not configured for c (pcmk_host_list=a,b)"
+    ]);
     assert_eq!((&report["warnings"], &report["without_fencing"]), (&warnings, &json!(false)));
 }
 

@@ -121,7 +121,10 @@ fn only_a_difference_in_delays_keeps_nodes_from_fencing_each_other() {
     assert!(!is_mutual("pcmk_delay_max", "5s"));
     assert!(!is_mutual("delay", "5"));
     let half = messages_about("primitive off stonith:fence_x meta target-role=Stopped\nfencing_topology n2: f,off");
-    assert!(half.contains("no device can fence n2; off: it is disabled") && !half.contains("each other"), "{half}");
+    assert!(
+        half.contains("no device can fence n2; the device 'off' can't be used: it is disabled") && !half.contains("each other"),
+        "{half}"
+    );
 }
 
 #[test]

@@ -163,7 +163,7 @@ fn an_unmanaged_member_keeps_its_group_on_a_banned_node() {
     let text = about("shop", &input);
     assert!(text.contains("doesn't manage vip") && !text.contains("outweighs"), "{text}");
     let text = about("web", &input);
-    assert!(text.contains("resource manage vip -> vip started on elm; also shop started on elm"), "{text}");
+    assert!(text.contains("resource manage vip -> then vip runs on elm, and shop runs on elm"), "{text}");
 }
 
 #[test]
@@ -193,7 +193,7 @@ fn a_remedy_ends_both_the_stop_and_the_unmanaged_mode() {
 fn no_remedy_allows_a_device_only_on_its_target() {
     let cluster = "node a\nnode b\nprimitive f stonith:fence_x pcmk_host_list=b\nproperty symmetric-cluster=false";
     let text = about("f", &Input(cluster.to_owned()));
-    assert!(text.contains("f started on a") && !text.contains("f started on b"), "{text}");
+    assert!(text.contains("f runs on a") && !text.contains("f runs on b"), "{text}");
 }
 
 #[test]

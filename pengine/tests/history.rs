@@ -155,7 +155,7 @@ fn a_blocked_start_does_not_continue_a_transition() {
     let state = State { configuration, ..RUNNING };
     let more = r#"<primitive id="disk" class="lsb" type="disk"/><primitive id="db" class="lsb" type="db"/></resources>"#;
     let line = last_line([1_700_000_060, 1_800_000_000].map(|time| state.text(time).replace("</resources>", more)));
-    assert!(line.contains("stop web on alice [outcome unknown]: the time period in the rule of late has begun"), "{line}");
+    assert!(line.contains("stop web on alice [outcome unknown]. Cause: the time period in the rule of late has begun"), "{line}");
 }
 
 /// An input in which `web` runs on alice, with the ids of entries that clusters use.
@@ -173,7 +173,9 @@ fn a_refresh_is_named_and_its_start_is_left_out_if_a_probe_finds_the_service() {
     let refreshed = [&running[..start], &running[end + "</lrm_resource>".len()..]].concat();
     let line = last_line([running.clone(), refreshed.clone()]);
     assert!(
-        line.ends_with("start web on alice [outcome unknown]: the recorded state of web on alice was reset, as by a refresh"),
+        line.ends_with(
+            "start web on alice [outcome unknown]. Cause: the recorded state of web on alice was reset, as by a refresh"
+        ),
         "{line}"
     );
 

@@ -145,11 +145,23 @@ fn records_that_a_new_start_of_the_cluster_has_dropped_are_no_refresh() {
 }
 
 #[test]
+fn a_failure_that_a_new_daemon_has_not_restored_yet_was_not_cleaned_up() {
+    let failed = Input::healthy().set("id=\"shop_monitor_30000\"", "rc-code", 7);
+    let probing = failed.without_records_of_oak().with("<status>", "<status crashed-daemons='oak'>");
+    let told = lines(&[&failed, &probing]).concat();
+    assert!(told.contains("the daemon of oak has restarted") && !told.contains("cleaned up"), "{told}");
+    let told = lines(&[&probing, &Input::healthy().set("id=\"shop_last_0\"", "operation", "stop")]).concat();
+    assert!(!told.contains("Cause: unknown, because the saved"), "{told}");
+    let told = lines(&[&failed, &failed.without_records_of_oak()]).concat();
+    assert!(told.contains("cleaned up"), "{told}");
+}
+
+#[test]
 fn only_the_change_that_moves_a_service_is_named() {
     let healthy = Input::healthy();
     let noted = healthy.with_option("last-lrm-refresh", "1767225700").with_attributes_of_oak(&[("replication", "ok")]).epoch(22);
     let told = lines(&[&healthy, &noted.with_ban()]).concat();
-    assert!(told.starts_with(&format!("1 {MOVE}: somebody added location away")), "{told}");
+    assert!(told.starts_with(&format!("1 {MOVE}. Cause: somebody added location away")), "{told}");
     assert!(!told.contains("last-lrm-refresh") && !told.contains("replication"), "{told}");
     let told = lines(&[&healthy, &noted.without_member("oak")]).concat();
     assert!(told.contains("oak is lost") && !told.contains("somebody"), "{told}");
@@ -184,7 +196,7 @@ fn a_ban_or_an_attribute_from_the_time_of_maintenance_is_named_with_its_input() 
         let told = lines(&inputs).concat();
         assert!(
             told.starts_with(&format!("5 {MOVE}"))
-                && told.split("; ").any(|reason| reason.contains("earlier, in input 3, when the cluster could not act on it, ")
+                && told.split("; ").any(|reason| reason.contains("could not act on until now (first seen in input 3)")
                     && reason.contains(cause)),
             "{told}"
         );
@@ -201,10 +213,7 @@ fn a_standby_during_the_maintenance_of_its_node_is_named() {
     let inputs =
         [&Input::healthy(), &with(&["maintenance"], 21), &with(&["maintenance", "standby"], 22), &with(&["standby"], 23)];
     let told = lines(&inputs).pop().unwrap();
-    assert!(
-        told.contains("earlier, in input 2, when the cluster could not act on it, ") && told.contains("standby=on"),
-        "{told}"
-    );
+    assert!(told.contains("could not act on until now (first seen in input 2)") && told.contains("standby=on"), "{told}");
 }
 
 #[test]
@@ -216,7 +225,7 @@ fn a_rule_whose_time_has_come_is_named() {
             .with("</constraints>", &format!("<rsc_location id='night' rsc='web'>{rule}</rsc_location></constraints>"))
     };
     let input = from("2026-01-01 00:01:30Z");
-    assert_eq!(lines(&[&input, &input]), [format!("1 {MOVE}: the time period in the rule of night has begun")]);
+    assert_eq!(lines(&[&input, &input]), [format!("1 {MOVE}. Cause: the time period in the rule of night has begun")]);
     // This rule turns as well, but has no effect.
     let idle = input.with("value='oak'", "value='ash'");
     assert!(!lines(&[&idle, &idle.with_ban().epoch(21)]).concat().contains("night"));

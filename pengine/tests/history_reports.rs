@@ -67,7 +67,7 @@ fn the_inputs_of_an_archive_are_compared_by_their_names() {
     let packed = folder.path().join("packed");
     stand_in_for_crm_simulate(&packed);
     let text = history(&packed, &["--compare", "--since", "2026-01-01 00:02"]);
-    assert!(text.starts_with("3 inputs") && text.contains("\nelm/1:\n") && !text.contains("oak/0"), "{text}");
+    assert!(text.contains(" of the 3 inputs") && text.contains("\nelm/1:\n") && !text.contains("oak/0"), "{text}");
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn series_that_wrap_and_warnings_keep_their_order() {
     let told = lines(folder.path());
     let names: Vec<&str> = told.iter().filter_map(|line| line.split(' ').next()).collect();
     assert_eq!(names, ["elm/0", "elm/error-0", "elm/0.2"]);
-    assert!(told[1].contains("[not done]: somebody added location away"), "{told:?}");
+    assert!(told[1].contains("[not done]. Cause: somebody added location away"), "{told:?}");
 }
 
 #[test]
@@ -134,7 +134,7 @@ fn the_halves_of_a_split_cluster_are_not_compared_with_each_other() {
     let [elm, oak, end] = &told[..] else { panic!("{told:?}") };
     assert!(elm.starts_with("elm/1 fence oak (reboot) [done]") && elm.contains("oak is lost"), "{elm}");
     assert!(
-        oak.starts_with("oak/0 fence elm") && oak.contains("[outcome unknown]: elm is lost") && !oak.contains("online"),
+        oak.starts_with("oak/0 fence elm") && oak.contains("[outcome unknown]. Cause: elm is lost") && !oak.contains("online"),
         "{oak}"
     );
     assert!(end.ends_with(": oak was fenced"), "{end}");

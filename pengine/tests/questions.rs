@@ -87,7 +87,7 @@ fn an_order_says_nothing_about_the_node() {
 
 #[test]
 fn a_shutdown_waits_for_an_unmanaged_member() {
-    assert_why_not("shutdown-hangs-on-unmanaged", "stop files", &["is-managed=false of server", "resource manage server"]);
+    assert_why_not("shutdown-hangs-on-unmanaged", "stop files", &["is-managed=false is set on server", "resource manage server"]);
 }
 
 #[test]

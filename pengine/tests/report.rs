@@ -112,7 +112,7 @@ fn the_plan_shows_before_and_after_with_reasons() {
 fn the_plan_says_for_how_long_a_service_is_away() {
     let entry = r#"operation_key="ip_start_0""#;
     let page = |times: &str| changed_page("changed-parameter", &[(entry, &format!("{entry} {times}"))]);
-    assert!(row(&page("exec-time=\"2600\""), "ip").contains("<b>Restart</b> on <i>n1</i>, away for at least 2 s: "));
+    assert!(row(&page("exec-time=\"2600\""), "ip").contains("<b>Restart</b> on <i>n1</i>, down for at least 2 s: "));
     assert!(row(&page(""), "ip").contains("<b>Restart</b> on <i>n1</i>: "));
 }
 

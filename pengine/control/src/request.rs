@@ -315,7 +315,7 @@ pub enum Reply {
 pub enum Refusal {
     /// The user may not do this.
     #[error(
-        "you are not allowed to do that. Only root and the members of the daemon's --group may make changes, and the members of its --read-group may read"
+        "you are not allowed to do that. Changes need root or membership in the daemon's group (set with 'pengined --group'). Read access is granted with 'pengined --read-group'"
     )]
     NotAllowed,
     /// The line is not a request.

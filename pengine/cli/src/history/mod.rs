@@ -5,6 +5,7 @@ mod inputs;
 mod sequence;
 mod show;
 
+use std::io::{self, IsTerminal};
 use std::path::PathBuf;
 
 use crate::time;
@@ -109,8 +110,14 @@ pub(super) fn run(args: &HistoryArgs, socket: &SocketArg) -> Result<u8, CommandE
     let decisions: Vec<_> = parallel::map(&wanted, args.common.jobs, "transitions", news)?.into_iter().flatten().collect();
     if decisions.is_empty() && args.common.output_as == Format::Text {
         let name = selection.resource.or(selection.node);
-        let advice = name.map_or_else(String::new, |name| format!(" that concerns '{name}'; is that name spelt correctly?"));
-        print_message(&format!("none of the {} saved inputs has a matching transition{advice}", sequence.inputs.len()));
+        let advice = name.map_or_else(String::new, |name| format!(" for '{name}'; check the name and the period"));
+        print_message(&format!("the {} saved inputs show no transition{advice}", sequence.inputs.len()));
+    }
+    if !decisions.is_empty() && args.common.output_as == Format::Text && io::stdout().is_terminal() {
+        write(
+            "Each line begins with the name of a saved scheduler input. For details, run 'pengine history show NAME'.\n\n"
+                .to_owned(),
+        )?;
     }
     let decisions = Decisions::of(decisions);
     write(match args.common.output_as {

@@ -18,7 +18,7 @@ Examples:
   Take it out of service, and back:
     pengine node standby alice
     pengine node online alice
-  Its fence device has lost power too, and you have checked that the node is off:
+  Confirm that a node which can't be fenced is powered off, after you have checked that:
     pengine node confirm-off alice
   Store its site in an attribute:
     pengine node attribute set alice site north";

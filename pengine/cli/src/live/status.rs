@@ -83,7 +83,7 @@ pub(super) fn failed_operation(failure: &FailedOperation) -> String {
     let count = match count {
         Some(1) => "once, at".to_owned(),
         Some(count) => format!("{count} times, last at"),
-        None => "permanently, at".to_owned(),
+        None => "(fail count INFINITY) at".to_owned(),
     };
     format!(
         "{operation} of {resource}{every} on {node} failed {count} {}, with '{exit_text}' ({exit_status}){reason}",

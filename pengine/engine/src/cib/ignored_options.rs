@@ -25,7 +25,7 @@ pub const UNHEEDED_OPTIONS: &[UnheededOption] = &[
     option("crmd-integration-timeout", TIMEOUTS),
     option("join-finalization-timeout", TIMEOUTS),
     option("crmd-finalization-timeout", TIMEOUTS),
-    option("load-threshold", "node-action-limit and batch-limit say how much is done at once"),
+    option("load-threshold", "only node-action-limit and batch-limit limit the number of parallel actions"),
     option("cluster-ipc-limit", "a program that sends too many requests has to wait"),
     option("pe-error-series-max", INPUTS),
     option("pe-warn-series-max", INPUTS),

@@ -62,7 +62,7 @@ impl ComparisonReport {
     pub fn to_text(&self) -> String {
         let all = self.agreeing + self.differing.len() + self.failed.len();
         let (same, other, scheduler) = (self.agreeing, self.differing.len(), &self.scheduler);
-        let mut text = format!("{all} inputs: pengine and {scheduler} plan the same for {same}, and differ for {other}.");
+        let mut text = format!("pengine and {scheduler} agree on {same} of the {all} inputs, and differ on {other} of them.");
         if !self.failed.is_empty() {
             // Writing into a string can't fail.
             let _ = write!(text, " {} could not be compared.", self.failed.len());

@@ -1,4 +1,4 @@
-//! Says for how long a service is away.
+//! Says for how long a service is down.
 
 use crate::analysis::interruption::{Interruption, InterruptionKind};
 
@@ -6,11 +6,11 @@ use crate::analysis::interruption::{Interruption, InterruptionKind};
 const MOST_SECONDS: u64 = 120;
 
 impl Interruption {
-    /// Says for how long the service is away, such as "away for about 3 s". `None` if nothing is known about the time, or if it has no end.
+    /// Says for how long the service is down, such as "down for about 3 s". `None` if nothing is known about the time, or if it has no end.
     #[must_use]
     pub fn to_text(&self) -> Option<String> {
         let lack = match self.kind {
-            InterruptionKind::Stopped => "away",
+            InterruptionKind::Stopped => "down",
             InterruptionKind::Demoted => "not promoted",
         };
         let time = self.duration_ms?;
@@ -40,8 +40,8 @@ mod tests {
             (120_000, "about 120 s", Some("120 s")),
             (179_000, "about 3 min", Some("2 min")),
         ] {
-            assert_eq!(text(Some(time), true), Some(format!("away for {about}")));
-            assert_eq!(text(Some(time), false), at_least.map(|time| format!("away for at least {time}")));
+            assert_eq!(text(Some(time), true), Some(format!("down for {about}")));
+            assert_eq!(text(Some(time), false), at_least.map(|time| format!("down for at least {time}")));
         }
         assert_eq!(text(None, true), None);
     }

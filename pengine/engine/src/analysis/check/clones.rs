@@ -42,7 +42,9 @@ pub(super) fn check_names(collector: &mut FindingCollector<'_>) {
     let found: Vec<_> = found.collect();
     for (element, attribute, name) in found {
         if let Some(clone) = clone_around(collector, name) {
-            let message = format!("{name} is inside the clone {clone}, so this applies to all of {clone}; name {clone} instead");
+            let message = format!(
+                "this constraint refers to {name}, which is inside the clone {clone}, so it is ignored until an instance has been probed, and then applies to the whole clone; refer to {clone} instead"
+            );
             collector.note(Code::NamesCloneContent, element, attribute, message);
         }
     }

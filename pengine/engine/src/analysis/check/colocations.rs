@@ -164,7 +164,9 @@ fn check_orders(collector: &mut FindingCollector<'_>, view: &ConstraintView<'_>)
         let Some(order) = by_ends.get(&((dependent, task), primary)) else { continue };
         let (Some(element), Some(order)) = (collector.element(&colocation.id), collector.element(order)) else { continue };
         let (dependent, primary) = (&view.cluster[dependent].id, &view.cluster[primary].id);
-        let message = format!("{dependent} is colocated with {primary}, but {primary} waits for {dependent} to {verb}");
+        let message = format!(
+            "the colocation makes {dependent} depend on {primary}, but the order makes {primary} wait for {dependent} to {verb}; you probably meant to colocate {primary} with {dependent}"
+        );
         collector.note_pair(Code::ColocationAgainstOrder, element, (order, "the order"), message);
     }
 }

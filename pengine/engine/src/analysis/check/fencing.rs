@@ -2,6 +2,7 @@
 
 use super::{Code, collector::FindingCollector};
 use crate::analysis::fencing::FenceSetup;
+use crate::analysis::fencing::unusable_device_text;
 use crate::model::Cluster;
 
 /// How many devices a message names, each with its obstacle.
@@ -32,7 +33,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
             let first = setup.unfenceable_nodes().next();
             let obstacles = first.map(|node| setup.lasting_obstacles(node)).unwrap_or_default();
             let obstacles: String =
-                obstacles.iter().take(NAMED).map(|(device, reason)| format!("{device}: {reason}; ")).collect();
+                obstacles.iter().take(NAMED).map(|(device, reason)| unusable_device_text(device, reason) + "; ").collect();
             let message = format!(
                 "no device can fence {nodes}; {obstacles}list each node in the pcmk_host_list or pcmk_host_map of a device that is enabled and may run on another node. In a fencing level, every device must list it"
             );

@@ -5,6 +5,7 @@ use roxmltree::Node;
 use super::{Code, collector::FindingCollector};
 use crate::base::spelling::{nearest, suggestion};
 use crate::cib::edit::MoveKind;
+use crate::model::Role;
 
 /// The node attributes that the cluster itself sets.
 pub(super) const BUILT_IN: [&str; 6] = ["#uname", "#id", "#kind", "#is_dc", "#cluster-name", "#site-name"];
@@ -32,8 +33,11 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
 /// Finds constraints that a command made to move or ban a resource. Those that end by themselves are left out.
 fn check_leftover<'d>(collector: &mut FindingCollector<'d>, location: Node<'d, 'd>) {
     let id = location.attribute("id").unwrap_or_default();
+    let is_of_primary = location.attribute("role").and_then(Role::parse) == Some(Role::Promoted);
     let effect = match MoveKind::of_id(id) {
+        Some(MoveKind::Ban) if is_of_primary => "prevents its promotion on",
         Some(MoveKind::Ban) => "keeps it away from",
+        Some(MoveKind::Prefer) if is_of_primary => "makes its promoted role prefer",
         Some(MoveKind::Prefer) => "makes it prefer",
         None => return,
     };

@@ -119,7 +119,8 @@ fn check_failed_stop<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>)
         let Some(text) = element.attribute(attribute).filter(|text| is_one_of(text, &["stop", "standby", "demote"])) else {
             continue;
         };
-        let message = format!("on-fail={text} is not allowed for a stop, so the default applies; use fence, block or ignore");
+        let message =
+            format!("a stop operation can't have on-fail={text}, so this setting is ignored; use fence, block or ignore");
         collector.note(Code::InvalidValue, element, attribute, message);
     }
 }

@@ -15,7 +15,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, is_of_pengined: bool) 
             let value = pair.attribute("value").unwrap_or_default();
             if is_option(name) {
                 if let Some(option) = UNHEEDED_OPTIONS.iter().find(|option| option.name == name && is_of_pengined) {
-                    let message = format!("pengined ignores the option {name}: {}", option.instead);
+                    let message = format!("pengined ignores the option {name}, because {}", option.instead);
                     collector.note(Code::UnheededOption, pair, "name", message);
                 }
                 if let Some(replacement) =

@@ -34,7 +34,10 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, view: &ConstraintView<
             }
             None => {
                 let order = &view.orders[orders[0]];
-                let message = format!("{} would have to wait for itself because of this ordering", view.cluster[order.then.0].id);
+                let message = format!(
+                    "this order constraint creates a cycle, for example by contradicting the order of a group, so {} would wait for itself",
+                    view.cluster[order.then.0].id
+                );
                 collector.note(Code::OrderingLoop, element, "", message);
             }
         }

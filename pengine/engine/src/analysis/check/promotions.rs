@@ -66,8 +66,8 @@ fn check_places(collector: &mut FindingCollector<'_>, view: &ConstraintView<'_>)
         let Some(element) = collector.element(&order.id) else { continue };
         let (first, then) = (&view.cluster[first].id, &view.cluster[then].id);
         let message = format!(
-            "{then} starts after {first} was promoted, but not necessarily on the same node; add a colocation of \
-             {then} with the promoted {first}"
+            "{then} is ordered after the promotion of {first}, but may start on another node; add a colocation of \
+             {then} with the promoted role of {first}"
         );
         collector.note(Code::OrderWithoutColocation, element, "", message);
     }

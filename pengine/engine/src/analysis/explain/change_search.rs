@@ -77,8 +77,10 @@ impl ChangeSearch<'_, '_, '_> {
     fn least_preference(&self) -> Option<ChangeNote> {
         let preferable = self.relevant_resources().into_iter().filter(|&at| self.may_be_preferred(at));
         let candidates = preferable.flat_map(|resource| {
-            let may_help =
-                move |&node: &NodeId| self.context.run[node].is_available() && self.context.bans(resource, node).is_empty();
+            // A preference can put any resource into the container of a bundle, but that is no advice.
+            let is_usable =
+                |node: NodeId| self.context.run[node].is_available() && !self.context.run.cluster.is_bundle_node(node);
+            let may_help = move |&node: &NodeId| is_usable(node) && self.context.bans(resource, node).is_empty();
             self.nodes.iter().copied().filter(may_help).take(MAX_NODES).map(move |node| (resource, node))
         });
         let mut least: Option<(i32, ChangeNote)> = None;

@@ -310,3 +310,8 @@ fn forget_failures(run: &mut SchedulerState<'_>) {
         resources::add_default_nodes(run, resource);
     }
 }
+
+/// One of the obstacles to a fencing as a clause. It says "device", because names such as `fence` or `power` read as ordinary words.
+pub(crate) fn unusable_device_text(id: &str, reason: &str) -> String {
+    format!("the device '{id}' can't be used: {reason}")
+}

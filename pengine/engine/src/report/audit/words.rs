@@ -4,6 +4,7 @@ use std::fmt::{self, Display};
 
 use crate::analysis::audit::{Assumption, Cause, Caveat, End, Scenario};
 use crate::analysis::explain::Chain;
+use crate::analysis::fencing::unusable_device_text;
 use crate::report::explain::chain_passages;
 
 /// How many entries a shortened list has.
@@ -57,14 +58,14 @@ pub(super) fn cycle_of(end: &End) -> Vec<String> {
 }
 
 fn obstacles_text(devices: &[(String, String)]) -> String {
-    shortened(devices.iter().map(|(id, obstacle)| format!("{id}: {obstacle}")).collect(), "devices").join(". ")
+    shortened(devices.iter().map(|(id, obstacle)| unusable_device_text(id, obstacle)).collect(), "devices").join("; ")
 }
 
 impl Display for Caveat {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unfenceable(nodes) => write!(f, "no device can fence {}", listed(nodes, "nodes")),
-            Self::Obstacles { node, devices } => write!(f, "why {node} can't be fenced: {}", obstacles_text(devices)),
+            Self::Obstacles { node, devices } => write!(f, "{node} can't be fenced, because {}", obstacles_text(devices)),
             Self::Unmonitored(services) => write!(f, "a monitor is missing for {}", listed(services, "services")),
         }
     }
@@ -97,7 +98,7 @@ impl Display for Cause {
                 if devices.is_empty() {
                     write!(f, ": the cluster has no fence device.")
                 } else {
-                    write!(f, ". {}.", obstacles_text(devices))
+                    write!(f, "; {}.", obstacles_text(devices))
                 }
             }
             Self::Unnoticed { service, only_promoted: false } => {

@@ -50,9 +50,9 @@ pub(super) fn action_item(action: &ActionExplanation, with_causes: bool) -> Item
 
 fn verdict_text(action: &str, node: Option<&str>, verdict: Verdict) -> String {
     let outcome = match verdict {
-        Verdict::Planned => "will be done",
+        Verdict::Planned => "is scheduled",
         Verdict::NotNeeded => "is not needed",
-        Verdict::Impossible => "can't be done",
+        Verdict::Impossible => "can't run",
         Verdict::Held => "is held back",
     };
     match node {
@@ -75,7 +75,7 @@ fn reason_text(reason: &ActionReason) -> String {
         ActionReason::Plan { reason } if reason.kind == "node_availability" => NO_NODE.to_owned(),
         ActionReason::Plan { reason } => reason.text.clone(),
         ActionReason::NotThere => "it should run there, and isn't running yet".to_owned(),
-        ActionReason::Leaves { to } => format!("it goes to {to}"),
+        ActionReason::Leaves { to } => format!("it moves to {to}"),
         ActionReason::Stops => "it has to be stopped".to_owned(),
         ActionReason::Failed => "it failed there".to_owned(),
         ActionReason::Role { next } => format!("it has to be {}", next.as_str().to_lowercase()),

@@ -16,16 +16,16 @@ pub(super) fn advice(chains: &[Chain], waits: &[Wait], tool: Tool) -> Vec<String
             format!("add, enable or correct a fence device, so that another node can fence {node}"),
             format!("only after you have verified that {node} is powered off: {}", confirm_off(tool, node)),
         ],
-        Wait::InTheWay { by, .. } => vec![format!("unblock {by} first; the explanation of {by} says how")],
+        Wait::InTheWay { by, .. } => vec![format!("{by} has to be unblocked; to see how, run 'pengine explain {by}'")],
         _ => Vec::new(),
     });
     let of_sets = chains.iter().flat_map(|chain| &chain.path).filter_map(|link| match &link.by {
         Bond::Set { id, members } if members.len() > 2 => {
             let reversed: Vec<&str> = members.iter().rev().map(String::as_str).collect();
             Some(format!(
-                "{id} is a resource set, in which each resource depends on the one listed before it. A colocation of two \
-                 resources works the other way round: the first depends on the second. If you meant each resource to \
-                 depend on the next, write: {}",
+                "check the order in the resource set of the colocation '{id}': in '{}', each resource depends on the one before it. \
+                 For the opposite direction, write '{}'",
+                members.join(" "),
                 reversed.join(" ")
             ))
         }

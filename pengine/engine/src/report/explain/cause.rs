@@ -61,7 +61,7 @@ pub(super) fn cause_text(cause: &MainCause) -> String {
         }
         MainCause::TargetRole { resource, setting } => {
             let is_stopped = setting.as_ref().is_none_or(|note| note.value.eq_ignore_ascii_case("stopped"));
-            let what = if is_stopped { "has to be stopped" } else { "may not be promoted" };
+            let what = if is_stopped { "is disabled" } else { "may not be promoted" };
             format!("{resource} {what}{}.", setting_text(setting.as_ref()))
         }
         MainCause::Removed { resource } => format!("{resource} was removed from the configuration."),
@@ -75,8 +75,8 @@ pub(super) fn cause_text(cause: &MainCause) -> String {
         }
         MainCause::KeptOff { resource, .. } => format!("{resource} can run on no node:"),
         MainCause::FailedWhereForbidden { resource, node, constraint, .. } => format!(
-            "{resource} may not run on {node} ({constraint}). But the cluster probes resources on every node, and the \
-             agent failed there:"
+            "The constraint {constraint} bans {resource} from {node}. A ban doesn't prevent probes, so its agent was called there, and \
+             failed:"
         ),
         MainCause::NotPromoted { resource, .. } => format!("No instance of {resource} is promoted:"),
         MainCause::Promoted { resource, nodes } => {

@@ -4,6 +4,7 @@ use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
 
 use crate::analysis::explain::{Bond, Chain, Dependency, Effect, Fact, MainCause, NodeEvent, Reach, Rule, Wait};
+use crate::analysis::fencing::unusable_device_text;
 use crate::cib::Score;
 use crate::model::Role;
 use crate::report::passage::{Item, Passage, PassageKind};
@@ -150,7 +151,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         Fact::Ticket { ticket, standby: false } => format!("the ticket {ticket} is not granted to this site"),
         Fact::Ticket { ticket, standby: true } => format!("the ticket {ticket} is in standby"),
         Fact::Location { resource, by, for_promotion, rather, .. } => {
-            let what = if *for_promotion { format!("the promotion of {resource}") } else { resource.clone() };
+            let what = if *for_promotion { format!("the promoted role of {resource}") } else { resource.clone() };
             if by.is_of_controller() {
                 let done = if *for_promotion { "promoted" } else { "started" };
                 return format!("{resource} is not {done} on {nodes}: {}", location_text(by));
@@ -163,7 +164,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
                 Some((other, there)) => format!("{} on {other}{}, and {here}", there.score, location_facts(there)),
                 None => here,
             };
-            format!("the constraint {} gives {what} {scores}{}", by.id, location_origin(by))
+            format!("the constraint {} gives {what} a score of {scores}{}", by.id, location_origin(by))
         }
         Fact::NotAllowed { resource, .. } => {
             format!("no location constraint allows {resource} on {nodes}, and this cluster is opt-in (symmetric-cluster=false)")
@@ -171,7 +172,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         Fact::Colocation { resource, with, by, .. } => {
             let link = dependency_text(resource, by, with);
             match by {
-                Bond::Followed { .. } => format!("{link}, and prefers not to run on {nodes}"),
+                Bond::Followed { .. } => format!("{link}, and {with} prefers not to run on {nodes}"),
                 Bond::Apart { .. } => format!("{link}, which lowers the score of {resource} on {nodes}"),
                 Bond::Colocation { role: Some(_), .. } => format!("{link}, and {with} is not in that role on {nodes}"),
                 _ => format!("{link}, and {with} is not on {nodes}"),
@@ -213,12 +214,12 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         ),
         Fact::NoPrimary { resource } => format!("no instance of {resource} is promoted yet"),
         Fact::Stickiness { resource, node, members, sum, against, .. } => {
-            let members =
-                if *members > 1 { format!(", which is added for each of its {members} members,") } else { String::new() };
+            let total =
+                if *members > 1 { format!("the total stickiness of its {members} members") } else { "its stickiness".to_owned() };
             format!(
-                "{resource} stays on {node}, because its stickiness{members} is {sum} and outweighs the {} of the constraint {}",
-                against.score,
-                against.id.as_deref().unwrap_or_default()
+                "{resource} stays on {node}, because {total} ({sum}) outweighs the constraint {} (score {})",
+                against.id.as_deref().unwrap_or_default(),
+                against.score
             )
         }
         Fact::Obstacle { resource, at } => format!("{resource} can't be on {nodes}: {}", obstacle_text(&at.obstacle)),
@@ -295,26 +296,29 @@ fn connection(path: &[Dependency]) -> Option<String> {
     let steps = steps.filter_map(|steps| Some((steps.first()?, steps.last()?))).filter(|(first, last)| first.resource != last.on);
     let mut links: Vec<String> = steps.map(|(first, last)| dependency_text(&first.resource, &first.by, &last.on)).collect();
     if let Some(hidden) = links.len().checked_sub(2 * SHOWN_LINKS).filter(|&hidden| hidden > 1) {
-        links.splice(SHOWN_LINKS..SHOWN_LINKS + hidden, [format!("so on, for {hidden} more")]);
+        links.splice(SHOWN_LINKS..SHOWN_LINKS + hidden, [format!("{hidden} more dependencies follow")]);
     }
     let resource = &path.first().filter(|_| !links.is_empty())?.resource;
-    Some(format!("this affects {resource}, because {}", links.join(", and ")))
+    Some(match &links[..] {
+        [only] => format!("this affects {resource}, because {only}"),
+        _ => format!("this affects {resource} through a chain of dependencies: {}", links.join("; ")),
+    })
 }
 
 fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
     match by {
         Bond::Group { id } => format!("{resource} and {on} are in the group {id}, where each member needs those before it"),
         Bond::Colocation { id, role: Some(role) } if *role > Role::Started => {
-            format!("{resource} has to run on the node where {on} has the {} role ({id})", role.as_str())
+            format!("{resource} must run on the node where {on} has the {} role (colocation {id})", role.as_str())
         }
-        Bond::Colocation { id, .. } | Bond::Set { id, .. } => format!("{resource} has to be with {on} ({id})"),
-        Bond::Preferred { id } => format!("{resource} should be with {on} ({id})"),
-        Bond::Apart { id } => format!("{resource} and {on} are configured to run apart ({id})"),
-        Bond::Followed { id } => format!("{on} follows {resource} ({id})"),
+        Bond::Colocation { id, .. } | Bond::Set { id, .. } => format!("{resource} must run with {on} (colocation {id})"),
+        Bond::Preferred { id } => format!("{resource} prefers to run with {on} (colocation {id})"),
+        Bond::Apart { id } => format!("{resource} and {on} are configured to run apart (colocation {id})"),
+        Bond::Followed { id } => format!("the node preferences of {on} also apply to {resource} (colocation {id})"),
         Bond::Order => format!("{resource} depends on {on}"),
-        Bond::Ordered { id } => format!("{resource} and {on} start and stop in a fixed order ({id})"),
+        Bond::Ordered { id } => format!("{resource} and {on} start and stop in a fixed order (constraint {id})"),
         Bond::Node { node } => format!("the state of {on} affects whether {resource} can run on the node {node} or move off it"),
-        Bond::Parts { id } => format!("{resource} and {on} are parts of {id}"),
+        Bond::Parts { id } => format!("{resource} and {on} belong to the same bundle or clone ({id})"),
         Bond::Load => {
             format!("the placement of {resource} depends on the load of the nodes, and {on} changes that load")
         }
@@ -329,25 +333,25 @@ pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
             let text = if is_for_node {
                 format!("No device can fence {node}")
             } else {
-                format!("It waits until {node} is fenced, but no device can fence that node")
+                format!("This resource has to wait until {node} is fenced, but no device can fence that node")
             };
-            let items = obstacles.iter().take(SHOWN_CAUSES).map(|at| format!("{}: {}", at.device, at.reason).into()).collect();
+            let items =
+                obstacles.iter().take(SHOWN_CAUSES).map(|at| unusable_device_text(&at.device, &at.reason).into()).collect();
             Passage { items, ..sequel(text + if obstacles.is_empty() { "." } else { ":" }) }
         }
         Wait::Fencing { .. } if is_for_node => return None,
-        Wait::Fencing { node, .. } => sequel(format!("It waits until {node} is fenced.")),
+        Wait::Fencing { node, .. } => sequel(format!("This resource has to wait until {node} is fenced.")),
         Wait::InTheWay { resource, change, by } => sequel(format!(
             "{resource} can't {}: it is held up by {by}, which the cluster can't start or stop now.",
             if *change == "demote" { "be demoted" } else { change }
         )),
         Wait::Probes { nodes } => sequel(format!(
-            "Its start waits for the probes on {}, and is cancelled if they find it already running.",
+            "The start waits for the probes on {}, and is cancelled if they find the resource already running.",
             names_text(nodes)
         )),
         Wait::UnorderedStop { constraint, first, then } => sequel(format!(
-            "The cluster may stop {then} on its old node before {first} has started, because {constraint} orders only the \
-             start of {then}. To make the stop wait as well, add an order constraint that puts {first}:start before \
-             {then}:stop."
+            "The order constraint {constraint} delays only the start of {then}, not its stop. So {then} may stop on its old node before \
+             {first} has started. To prevent that, add an order constraint that puts {first}:start before {then}:stop."
         )),
     })
 }

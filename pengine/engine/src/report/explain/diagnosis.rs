@@ -91,10 +91,17 @@ impl Diagnosis {
         let is_held = matches!(cause, Some(MainCause::Held { .. }));
         let with_change = !has_remedy && !is_held && (self.explanation.change.is_some() || self.hints.is_empty());
         passages.extend(self.explanation.details(Detail { with_causes: !is_general && !is_explained, with_change }, caveats));
-        let companions = self.companions.iter().map(|other| format!("{} ({})", part_text(&other.part), other.constraint));
+        let companions = self
+            .companions
+            .iter()
+            .map(|other| format!("{} (the two are connected by {})", part_text(&other.part), other.constraint));
         passages.extend(Topic::Details.list("What changes with it", companions));
         let later = self.later.iter().map(|later| {
-            let constraint = later.constraint.clone().or_else(|| Some(format!("the group {}", later.group.as_ref()?)));
+            let constraint = later
+                .constraint
+                .as_ref()
+                .map(|id| format!("constraint {id}"))
+                .or_else(|| Some(format!("their order in the group {}", later.group.as_ref()?)));
             let constraint = constraint.map_or_else(String::new, |source| format!(" ({source})"));
             format!("{}, after {}{constraint}", step_text(&later.then), step_text(&later.first))
         });

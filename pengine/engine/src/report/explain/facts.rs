@@ -16,10 +16,11 @@ const SHOWN_USERS: usize = 3;
 pub(super) fn setting_text(setting: Option<&SettingNote>) -> String {
     let Some(SettingNote { name, value, place }) = setting else { return String::new() };
     let place = match place {
-        SettingPlace::Resource { id } | SettingPlace::Constraint { id } => format!(" of {id}"),
+        SettingPlace::Resource { id } => format!(" is set on {id}"),
+        SettingPlace::Constraint { id } => format!(" in the constraint {id}"),
         SettingPlace::Template { id } => format!(" in the template {id}"),
         SettingPlace::Defaults => " in rsc_defaults, which applies to all resources".to_owned(),
-        SettingPlace::Operation { name } => format!(" of its operation {name}"),
+        SettingPlace::Operation { name } => format!(" for its {name} operation"),
         SettingPlace::OperationDefaults => " in op_defaults".to_owned(),
         SettingPlace::Options => ", a cluster option".to_owned(),
         SettingPlace::Default => ", the default".to_owned(),
@@ -70,11 +71,11 @@ pub(super) fn obstacle_text(obstacle: &Obstacle) -> String {
             format!("it is locked to {locked_to}, which was shut down (shutdown-lock=true), and waits for that node")
         }
         Obstacle::Capacity { attribute, needed, free, users } => {
-            let named = users.iter().take(SHOWN_USERS).map(|(resource, amount)| format!("{resource} uses {amount}"));
+            let named = users.iter().take(SHOWN_USERS).map(|(resource, amount)| format!("the resource {resource} uses {amount}"));
             let others = users.len().saturating_sub(SHOWN_USERS);
             let used: Vec<String> = named.chain((others > 0).then(|| format!("and {others} more use the rest"))).collect();
-            let used = if used.is_empty() { String::new() } else { format!("; {}", used.join(", ")) };
-            format!("it needs {needed} of {attribute}, and {free} is free{used}")
+            let used = if used.is_empty() { String::new() } else { format!(" ({})", used.join(", ")) };
+            format!("it needs {attribute}={needed}, but the node has only {free} left{used}")
         }
         Obstacle::Colocation { id, with, role: Some(role) } => {
             format!("it needs {with} to be {} on that node, which is not the case ({id})", role.as_str().to_lowercase())
@@ -99,7 +100,7 @@ fn failed_text(count: Score, threshold: Score, failure: Option<&FailureNote>) ->
 pub(super) fn location_text(by: &LocationNote) -> String {
     match by.precaution {
         Some(reason) => precaution_text(reason).to_owned(),
-        None => format!("the constraint {} gives it {}{}{}", by.id, by.score, location_facts(by), location_origin(by)),
+        None => format!("the constraint {} gives it a score of {}{}{}", by.id, by.score, location_facts(by), location_origin(by)),
     }
 }
 

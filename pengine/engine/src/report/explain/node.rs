@@ -28,7 +28,7 @@ impl NodeDiagnosis {
         let state = match self.condition {
             NodeCondition::Unclean if self.troubles.unconnected.contains(&self.node) => "not connected, so its state is unknown",
             NodeCondition::Unclean if is_doubtful => "unclean, and has to be fenced",
-            NodeCondition::Unclean if self.is_fenced && self.is_member => "still a member, and will be fenced",
+            NodeCondition::Unclean if self.is_fenced && self.is_member => "online, but will be fenced",
             NodeCondition::Unclean if self.is_fenced => "unclean, and will be fenced",
             NodeCondition::Unclean => "unclean, and the cluster can't fence it now",
             condition => condition_text(condition),

@@ -2,7 +2,7 @@
 
 use crate::analysis::explain::{PlacementLink, PlacementReason};
 
-use super::words::{condition_text, contribution_text};
+use super::words::{condition_text, contribution_text, source_text};
 
 /// Describes one link of the chain of causes.
 pub(super) fn link_text(link: &PlacementLink) -> String {
@@ -29,13 +29,13 @@ pub(super) fn link_text(link: &PlacementLink) -> String {
         PlacementReason::Unwanted { node, score, by } => {
             let mostly = by
                 .as_ref()
-                .map_or_else(String::new, |by| format!(", of which {} comes from this: {}", by.score, contribution_text(by)));
+                .map_or_else(String::new, |by| format!(". The largest single factor is {} ({})", source_text(by), by.score));
             format!("{resource} has a score of {score} on {node}{mostly}")
         }
         PlacementReason::Outscored { node, score, own, by } => {
             let scores = format!("{resource} has a score of {own} on {here} and of {score} on {node}");
             by.as_ref().map_or(scores.clone(), |(on, by)| {
-                format!("{scores}. The score on {on} includes {} for this reason: {}", by.score, contribution_text(by))
+                format!("{scores}. A main factor is {} ({} on {on})", source_text(by), by.score)
             })
         }
         PlacementReason::Stays { node, score } => {

@@ -5,6 +5,7 @@ use crate::analysis::explain::{
     Part, PromotionNote, Remedy, Tool,
 };
 use crate::cib::Score;
+use crate::model::Role;
 use crate::report::passage::Item;
 
 use super::commands::{commands, list_devices, refresh, set_attribute};
@@ -73,7 +74,7 @@ fn obstacle_advice(at: &NodeObstacle, tool: Tool) -> Option<String> {
 }
 
 /// What a remedy does that neither starts nor moves the resource.
-const KEEPS_PLACE: &str = "the cluster manages it again";
+const KEEPS_PLACE: &str = "the cluster manages the resource again";
 
 /// Describes a remedy: its condition, the command, and what it does.
 pub(super) fn remedy_item(remedy: &Remedy, tool: Tool) -> Item {
@@ -81,24 +82,28 @@ pub(super) fn remedy_item(remedy: &Remedy, tool: Tool) -> Item {
     let instruction = commands(tool, &remedy.measure, &remedy.spots).unwrap_or_else(|| measure_text(&remedy.measure));
     let also = match &remedy.also[..] {
         [] => String::new(),
-        [only] => format!("; also {}", next_text(only)),
-        [first, second] => format!("; also {} and {}", next_text(first), next_text(second)),
-        [first, others @ ..] => format!("; also {} and {} other resources", next_text(first), others.len()),
+        [only] => format!(", and {}", next_text(only)),
+        [first, second] => format!(", {}, and {}", next_text(first), next_text(second)),
+        [first, others @ ..] => format!(", {}, and {} other resources change as well", next_text(first), others.len()),
     };
     let effect = remedy.effect.as_ref().map_or_else(|| KEEPS_PLACE.to_owned(), next_text);
-    Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: effect + &also }
+    Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: format!("then {effect}{also}") }
 }
 
 /// Describes what a primitive will be.
 fn next_text(part: &Part) -> String {
-    format!("{} {}", part.resource, place_text(part.next_role, part.assigned_to.as_slice()))
+    match &part.assigned_to {
+        Some(node) if part.next_role <= Role::Started => format!("{} runs on {node}", part.resource),
+        Some(node) if part.next_role == Role::Unpromoted => format!("{} runs on {node} in the Unpromoted role", part.resource),
+        node => format!("{} is {}", part.resource, place_text(part.next_role, node.as_slice())),
+    }
 }
 
 pub(super) fn condition_text(condition: Condition) -> &'static str {
     match condition {
         Condition::Mended => "after fixing the cause: ",
         Condition::TestCluster => "only in a test cluster: ",
-        Condition::GoodData => "only if the data there are up to date: ",
+        Condition::GoodData => "only if the node to be promoted has up-to-date data: ",
         Condition::TicketIsFree => "if no other site has the ticket: ",
         Condition::NodeStaysAway => "if the node doesn't come back soon: ",
         Condition::AgentMigrates => "if its agent can migrate: ",
@@ -121,11 +126,9 @@ pub(super) fn measure_text(measure: &Measure) -> String {
         Measure::ActivateTicket { ticket } => format!("ending the standby of the ticket {ticket}"),
         Measure::StopChecks { constraint, .. } => format!("resource-discovery=never in the constraint {constraint}"),
         Measure::SetPriorities { priorities } => {
-            let settings: Vec<String> = priorities.iter().map(|(resource, priority)| format!("{resource} {priority}")).collect();
-            format!(
-                "setting the following priorities, so that the resources with the highest utilization are placed first: {}",
-                settings.join(", ")
-            )
+            let settings: Vec<String> =
+                priorities.iter().map(|(resource, priority)| format!("priority={priority} on {resource}")).collect();
+            format!("placing the largest resources first, by setting {}", settings.join(", "))
         }
         Measure::SetPromotionScore { resource, node, score } => {
             format!("setting the promotion score of {resource} on {node} to {score}")

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::explain::{
-    Change, Doubt, Doubts, Explanation, NodeCondition, NodeVerdict, Part, ResourceKind, Troubles, Verdict, Wait,
+    Doubt, Doubts, Explanation, NodeCondition, NodeVerdict, Part, ResourceKind, Troubles, Verdict, Wait,
 };
 use crate::cib::Score;
 use crate::model::{Role, Task};
@@ -84,13 +84,14 @@ impl Explanation {
             (_, []) => present_text(Role::Stopped, &[], doubts.values().find(|&doubt| *doubt == Doubt::NotProbed)),
             (_, nodes) if nodes.iter().any(is_lost_node) => {
                 let (lost, others): (Vec<&String>, Vec<&String>) = nodes.iter().partition(|node| is_lost_node(node));
-                let lost = format!("possibly still active on {} (lost)", names_text(&lost));
+                let noun = if lost.len() > 1 { "nodes" } else { "node" };
+                let lost = format!("possibly still active on the lost {noun} {}", names_text(&lost));
                 if others.is_empty() { lost } else { format!("active on {}, and {lost}", names_text(&others)) }
             }
             (_, nodes) if marks_nodes => {
                 let on = |node: &String| self.parts.iter().filter(|part| part.active_on.contains(node)).collect::<Vec<_>>();
                 let nodes: Vec<String> = nodes.iter().map(|node| node.clone() + &trouble_text(&on(node), troubles)).collect();
-                format!("active on {}", nodes.join(", "))
+                format!("active on {}", nodes.join(" and on "))
             }
             (_, nodes) => format!("active on {}", nodes.join(", ")),
         };
@@ -119,9 +120,12 @@ impl Explanation {
         });
         let condition = match &unfenced.collect::<Vec<_>>()[..] {
             [] => String::new(),
-            nodes => format!(", but not before the fencing of {}", names_text(nodes)),
+            nodes => format!(" once the cluster has fenced {}", names_text(nodes)),
         };
-        format!("{}{kind} is {now}{remarks}{next}{condition}.", self.resource)
+        match self.active_on.len() > 1 && self.kind == ResourceKind::Primitive {
+            true => format!("{}{remarks} is {now}{next}{condition}.", self.resource),
+            false => format!("{}{kind} is {now}{remarks}{next}{condition}.", self.resource),
+        }
     }
 
     fn future(&self) -> String {
@@ -132,7 +136,7 @@ impl Explanation {
             ([], Some(to)) if can_start && self.next_role == Role::Promoted => format!("will be promoted on {to}"),
             ([], Some(to)) if can_start => format!("will be started on {to}"),
             ([at], Some(to)) if !can_start && at == to && !self.is_planned("stop", at) => "stays as it is".to_owned(),
-            ([at], Some(to)) if !can_start && at == to => "will be stopped. It can't start there again for now".to_owned(),
+            ([at], Some(to)) if !can_start && at == to => "will be stopped. Its next start is blocked".to_owned(),
             (_, Some(to)) if !can_start => format!("its start on {to} is blocked"),
             ([at], Some(to)) if at == to && self.next_role > Role::Started && self.role != self.next_role => {
                 format!("will be {} there", self.next_role.as_str().to_lowercase())
@@ -142,7 +146,8 @@ impl Explanation {
             }
             ([at], Some(to)) if at == to => "stays there".to_owned(),
             (_, Some(to)) if self.migrates() => format!("migrates live to {to}"),
-            (_, Some(to)) => format!("goes to {to}"),
+            (nodes, Some(to)) if nodes.contains(to) => format!("should run only on {to}"),
+            (_, Some(to)) => format!("will move to {to}"),
         }
     }
 
@@ -182,7 +187,8 @@ impl Explanation {
         if nodes.is_empty() {
             ", and will be stopped".to_owned()
         } else {
-            format!(", and will be active on {}", nodes.join(", "))
+            let is_shrinking = nodes.iter().all(|node| self.active_on.iter().any(|active| active == node));
+            format!(", and will be active {}on {}", if is_shrinking { "only " } else { "" }, nodes.join(", "))
         }
     }
 
@@ -241,7 +247,8 @@ impl Explanation {
     fn node_item(&self, node: &NodeVerdict) -> Item {
         let mut facts = vec![node.score.to_string()];
         if node.chosen {
-            facts.push("chosen".to_owned());
+            let is_stuck = node.score.is_negative() && self.active_on.contains(&node.node);
+            facts.push(if is_stuck { "left there despite this score" } else { "chosen" }.to_owned());
         }
         if node.condition != NodeCondition::Online {
             facts.push(condition_text(node.condition).to_owned());
@@ -250,12 +257,13 @@ impl Explanation {
             let most = self.migration_threshold.map_or_else(String::new, |most| format!(" (migration-threshold {most})"));
             facts.push(format!("fail count {}{most}", node.fail_count));
         }
-        let scores = node.contributions.iter().map(|note| format!("{}: {}", note.score, contribution_text(note)));
         let bans = node.bans.iter().filter(|ban| !node.contributions.contains(ban));
-        let bans = bans.map(|ban| format!("afterwards {}: {}", ban.score, contribution_text(ban)));
-        let mut below: Vec<String> = scores.chain(bans).collect();
+        let scores = node.contributions.iter().map(|note| (note, format!("{}: {}", note.score, contribution_text(note))));
+        let mut below: Vec<_> =
+            scores.chain(bans.map(|ban| (ban, format!("ruled out, because {}", contribution_text(ban))))).collect();
         // A ban is no stronger for being there twice.
-        below.dedup_by(|one, other| one == other && one.contains("-INFINITY:"));
+        below.dedup_by(|(note, text), (_, other)| note.is_ban() && text == other);
+        let below = below.into_iter().map(|(_, text)| text).collect();
         Item::Text { text: format!("{}: {}", node.node, facts.join(", ")), below }
     }
 
@@ -269,12 +277,13 @@ impl Explanation {
         if self.change.is_none() && !self.can_start() && self.assigned_to.as_ref().is_some_and(|to| self.active_on.contains(to)) {
             return None;
         }
-        let place = |change: &Change, to: &str| match change {
-            Change::Prefer { node, .. } if node == to => String::new(),
-            _ if is_collective => format!(": an instance would then start on {to}"),
-            _ => format!(": it would be on {to}"),
+        let effect = |to: &String| match is_collective {
+            true => format!("an instance starts on {to}"),
+            false if self.active_on.contains(to) => format!("{} stays on {to}", self.resource),
+            false => format!("{} runs on {to}", self.resource),
         };
-        let text = self.change.as_ref().map(|note| change_text(&note.change) + &place(&note.change, &note.assigned_to));
+        let text =
+            self.change.as_ref().map(|note| format!("{} -> then {}", change_text(&note.change), effect(&note.assigned_to)));
         let is_up = self.assigned_to.is_some() && self.can_start();
         // A ban or a standby always sends it away, so the search doesn't try them.
         let without = if is_up {
@@ -286,7 +295,7 @@ impl Explanation {
         let text = text.unwrap_or_else(|| without.to_owned());
         let title = match (is_collective, is_up) {
             (true, _) => "What would start an additional instance on another node",
-            (false, true) => "What would move it to another node",
+            (false, true) => "What would place it differently",
             (false, false) => "What would let it run",
         };
         Topic::Details.list(title, [text])
@@ -333,7 +342,11 @@ pub(super) fn movement_text(part: &Part) -> String {
 
 fn movement_from(now: String, part: &Part) -> String {
     let next = place_text(part.next_role, part.assigned_to.as_slice());
-    if place_text(part.role, &part.active_on) == next { now } else { format!("{now}, will be {next}") }
+    match (&part.active_on[..], &part.assigned_to) {
+        _ if place_text(part.role, &part.active_on) == next => now,
+        ([from], Some(to)) if from != to && part.role == part.next_role => format!("{now}, will move to {to}"),
+        _ => format!("{now}, will be {next}"),
+    }
 }
 
 /// Describes the current state of a primitive, as far as it is known.
@@ -344,7 +357,7 @@ fn present_text(role: Role, nodes: &[String], doubt: Option<&Doubt>) -> String {
             let others: Vec<String> = nodes.iter().filter(|node| !lost.contains(node)).cloned().collect();
             return format!("{}, and possibly still on {} (lost)", place_text(role, &others), lost.join(", "));
         }
-        Some(Doubt::NotProbed) => return "stopped unless a probe finds it".to_owned(),
+        Some(Doubt::NotProbed) => return "presumed stopped (not probed yet)".to_owned(),
         Some(Doubt::Pending(Task::Start, node)) => ("starting", node),
         Some(Doubt::Pending(Task::Stop, node)) => ("stopping", node),
         Some(Doubt::Pending(Task::Promote, node)) => ("being promoted", node),

@@ -26,7 +26,7 @@ pub(super) fn place_text(role: Role, nodes: &[String]) -> String {
         return "stopped".to_owned();
     }
     let role = if role > Role::Started { role.as_str().to_lowercase() } else { "started".to_owned() };
-    format!("{role} on {}", nodes.join(", "))
+    format!("{role} on {}", nodes.join(" and "))
 }
 
 /// Describes the cause of a contribution to a score.
@@ -34,10 +34,10 @@ pub(super) fn contribution_text(note: &ContributionNote) -> String {
     let id = note.id.as_deref().unwrap_or_default();
     match note.cause {
         CauseKind::Location => {
-            BanReason::of_id(id).map_or_else(|| format!("location {id}"), |ban| precaution_text(ban).to_owned())
+            BanReason::of_id(id).map_or_else(|| format!("the location constraint {id}"), |ban| precaution_text(ban).to_owned())
         }
-        CauseKind::Health => format!("health of the node (node-health-strategy={id})"),
-        CauseKind::Ticket => format!("a ticket that is not granted, or is in standby ({id})"),
+        CauseKind::Health => format!("the health of the node (node-health-strategy={id})"),
+        CauseKind::Ticket => format!("the constraint {id} needs a ticket that is not granted, or is in standby"),
         CauseKind::Colocation => colocation_text(note, id),
         other => plain_text(other).to_owned(),
     }
@@ -68,39 +68,48 @@ pub(super) fn precaution_text(reason: BanReason) -> &'static str {
 
 fn colocation_text(note: &ContributionNote, id: &str) -> String {
     let other = note.resource.as_deref().unwrap_or_default();
-    let source = if id == GROUP_MEMBERS { "its group".to_owned() } else { format!("colocation {id}") };
+    let is_group = id == GROUP_MEMBERS;
     match (note.relation, note.is_ban()) {
-        (Some(Relation::With), true) => {
-            format!("{source} requires it to run with {other}, which will not run there in the required role")
+        (Some(Relation::With), true) if is_group => {
+            format!("it must run with the group member {other}, which will not run there")
         }
-        (Some(Relation::Apart), true) => format!("{source} requires it to run apart from {other}, which will run there"),
-        (Some(Relation::For), true) => format!("{source} requires {other} to run with it, and {other} can't run there"),
-        (Some(Relation::With | Relation::Apart), false) => format!("{source}: where {other} is"),
-        _ if id == GROUP_MEMBERS => format!("the preferences and the stickiness of the group member {other}"),
-        _ => format!("{source}: the preferences of {other}"),
+        // The other resource may run there, but in another role than the colocation names.
+        (Some(Relation::With), true) => {
+            format!("it must run with {other} (colocation {id}), and the placement of {other} rules out this node")
+        }
+        (Some(Relation::Apart), true) => format!("it must not run with {other} (colocation {id}), which will run there"),
+        (Some(Relation::For), true) if is_group => format!("the group member {other} can't run there"),
+        (Some(Relation::For), true) => {
+            format!(
+                "{other} can't run on this node, and the colocation {id} passes that ban on to the resource that {other} depends on"
+            )
+        }
+        (Some(Relation::With | Relation::Apart), false) if is_group => format!("the placement of the group member {other}"),
+        (Some(Relation::With), false) => format!("the colocation {id}, which draws it to the nodes of {other}"),
+        (Some(Relation::Apart), false) => format!("the colocation {id}, which keeps it away from {other}"),
+        _ if is_group => format!("the stickiness and location scores of the group member {other}"),
+        _ => format!("the stickiness and location scores of {other}, passed on by the colocation {id}"),
     }
 }
 
 fn plain_text(cause: CauseKind) -> &'static str {
     match cause {
         CauseKind::Node => "the node's own score",
-        CauseKind::BundleNode => {
-            "a bundle's resource runs only in its containers, and other resources are kept out of them by default"
-        }
-        CauseKind::Unmanaged => "active there and not managed",
-        CauseKind::MultiplyActive => "active on several nodes, so stopped on all (multiple-active)",
+        CauseKind::BundleNode => "a bundle's containers are reserved for the bundle's resource, which runs nowhere else",
+        CauseKind::Unmanaged => "the cluster may not move it (unmanaged or blocked), so it is pinned to this node",
+        CauseKind::MultiplyActive => "it is active on several nodes, so it is stopped on all of them (multiple-active)",
         CauseKind::FailedStop => "a stop failed there",
         CauseKind::Failure => "an operation failed, and its on-fail setting bans the resource",
         CauseKind::HardError => "an operation failed there with an error that a retry can't fix",
         CauseKind::FatalError => "an operation failed with an error that would occur on every node",
         CauseKind::MaskedProbe => "its probe reported 'not installed' or 'invalid parameter' there",
-        CauseKind::Removed => "removed from the configuration",
-        CauseKind::ShutdownLock => "locked to a node that was shut down",
+        CauseKind::Removed => "it was removed from the configuration",
+        CauseKind::ShutdownLock => "it is locked to a node that was shut down (shutdown-lock)",
         CauseKind::Stickiness => "its resource-stickiness, because it already runs there",
-        CauseKind::Failures => "failed there as often as migration-threshold allows",
+        CauseKind::Failures => "its fail count there has reached migration-threshold",
         CauseKind::ExclusiveDiscovery => "resource-discovery allows other nodes only",
         CauseKind::NestedRemote => "remote nodes can't run fence devices or remote connections",
-        CauseKind::TargetRole => "it has to be stopped",
+        CauseKind::TargetRole => "it is disabled",
         CauseKind::Utilization => "the node has too little capacity left",
         CauseKind::Instances => "the node already has its maximum number of instances, or enough instances run on other nodes",
         CauseKind::Promotion => "promotion score",
@@ -112,13 +121,13 @@ fn plain_text(cause: CauseKind) -> &'static str {
 pub(super) fn change_text(change: &Change) -> String {
     match change {
         Change::Prefer { resource, node, score } => {
-            format!("another location constraint that gives {resource} a score of {score} on {node}")
+            format!("adding a location constraint that gives {resource} a score of {score} on {node}")
         }
         Change::Cleanup { resource, node } => format!("cleaning up the failures of {resource} on {node}"),
         Change::LeaveStandby { node } => format!("taking {node} out of standby"),
         Change::LeaveMaintenance { node } => format!("taking {node} out of maintenance"),
         Change::Recover { node } => format!("the health of {node} turning green"),
-        Change::Enlarge { node, attribute, by } => format!("giving {node} {by} more of {attribute}"),
+        Change::Enlarge { node, attribute, by } => format!("raising the {attribute} capacity of {node} by {by}"),
         Change::Online { node } => format!("bringing {node} online"),
         Change::Manage { resource } => format!("letting the cluster manage {resource}"),
         Change::Start { resource } => format!("setting target-role of {resource} to Started"),

@@ -175,10 +175,11 @@ pub(super) fn was_fenced_and_is_back(before: &Moment, now: &Moment, node: &str) 
         && !has_attributes(now)
 }
 
-/// The nodes that were members all the time. Others lose their records without a cleanup.
+/// The nodes that were members all the time, with the same daemon. Others lose their records without a cleanup.
 fn steady_nodes<'m>(before: &Moment, now: &'m Moment) -> BTreeSet<&'m String> {
     let is_member = |moment: &Moment, name: &str| moment.node(name).is_some_and(|node| node.online && !node.pending);
-    now.nodes.keys().filter(|name| is_member(before, name) && is_member(now, name) && !has_rejoined(before, now, name)).collect()
+    let is_back = |name: &String| now.crashed_daemons.contains(name) || has_rejoined(before, now, name);
+    now.nodes.keys().filter(|name| is_member(before, name) && is_member(now, name) && !is_back(name)).collect()
 }
 
 fn place_of(failed: &FailedAction) -> Option<(&str, &str)> {

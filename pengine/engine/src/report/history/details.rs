@@ -115,6 +115,7 @@ fn write_commands(page: &mut Page, cause: &Cause) {
 fn write_lines(page: &mut Page, change: &CommandChange) {
     page.open(&change.element);
     change.removed.iter().for_each(|line| page.item(format_args!("before: {line}")));
-    change.added.iter().for_each(|line| page.item(format_args!("now: {line}")));
+    let label = if change.removed.is_empty() { "added" } else { "after" };
+    change.added.iter().for_each(|line| page.item(format_args!("{label}: {line}")));
     page.end();
 }

@@ -139,8 +139,13 @@ impl Inquiry<'_> {
             _ => true,
         };
         let chains: Vec<Chain> = self.facts.leading.iter().filter(says_more).cloned().collect();
+        let has_recovered =
+            |node: &String| !self.now.crashed_daemons.contains(node) && self.now.node(node).is_some_and(|node| node.online);
         match self.before {
             _ if !chains.is_empty() => Reason::Facts(chains),
+            Some((before, _)) if !before.crashed_daemons.is_empty() && before.crashed_daemons.iter().all(has_recovered) => {
+                Reason::Probed { nodes: before.crashed_daemons.clone() }
+            }
             Some((before, _)) if self.now.continues(before) => Cause::Continuation.into(),
             Some(_) => Cause::Unknown.into(),
             None => Cause::Beginning.into(),
@@ -320,7 +325,7 @@ impl<'c> Told<'c> {
 fn erasures(before: &Moment, now: &Moment) -> Vec<Reason> {
     let with_records: BTreeSet<&String> = now.records.places().map(|(_, node)| node).collect();
     let mut groups: BTreeMap<Option<Vec<String>>, Vec<String>> = BTreeMap::new();
-    for (node, resources) in erased_records(before, now).into_iter().filter(|(node, _)| !now.crashed_daemons.contains(node)) {
+    for (node, resources) in erased_records(before, now) {
         let is_all = resources.len() > 1 && !with_records.contains(node);
         groups.entry((!is_all).then(|| resources.into_iter().cloned().collect())).or_default().push(node.clone());
     }

@@ -19,6 +19,8 @@ pub(super) enum Reason {
     Fenced(String),
     /// The daemon of a node has crashed. The cluster waits for the next one, or probes the node because that is back.
     Crash { node: String, is_back: bool },
+    /// The new daemons of these nodes have been probed, so the cluster acts again.
+    Probed { nodes: Vec<String> },
     /// A ticket is no longer in standby.
     TicketActive(String),
     /// A condition about the time has another result than before. `id` is that of its constraint, resource or list of settings.

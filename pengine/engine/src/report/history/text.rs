@@ -63,13 +63,13 @@ impl Decision {
         // A reason tells of the resources that were found running.
         let called_off = self.called_off.iter().filter(|followed| followed.outcome != Some(Outcome::FoundRunning));
         let shown: Vec<&FollowedChange> = self.changes.iter().chain(called_off).collect();
-        let changes = match (shown.is_empty(), self.has_other_changes) {
-            (true, true) => "no new action to show".to_owned(),
-            (true, false) => "no action".to_owned(),
-            (false, _) => changes_text(&shown),
-        };
         let reasons: IndexSet<String, FxBuildHasher> = self.reasons.iter().map(Reason::text).collect();
-        format!("{changes}: {}", listed(&Vec::from_iter(reasons), "; "))
+        let reasons = listed(&Vec::from_iter(reasons), "; ");
+        match (shown.is_empty(), self.has_other_changes) {
+            (true, true) => format!("no new action on the selected resources and nodes. Event: {reasons}"),
+            (true, false) => format!("no action. Event: {reasons}"),
+            (false, _) => format!("{}. Cause: {reasons}", changes_text(&shown)),
+        }
     }
 }
 
@@ -87,9 +87,9 @@ impl Reason {
                     Bearing::Recent => text,
                     Bearing::Aside => format!("meanwhile, {text}"),
                     Bearing::Delayed { input: Some(input) } => {
-                        format!("earlier, in input {input}, when the cluster could not act on it, {text}")
+                        format!("{text}, which the cluster could not act on until now (first seen in input {input})")
                     }
-                    Bearing::Delayed { input: None } => format!("earlier, when the cluster could not act on it, {text}"),
+                    Bearing::Delayed { input: None } => format!("{text}, which the cluster could not act on until now"),
                 }
             }
             Self::Disconnected { node, .. } => format!("the connection to {node} was lost"),
@@ -100,6 +100,9 @@ impl Reason {
             Self::Fenced(node) => format!("{node} was fenced"),
             Self::Crash { node, is_back: false } => format!("the cluster waits for the daemon of {node}, which has exited"),
             Self::Crash { node, is_back: true } => format!("the daemon of {node} has restarted, and the cluster probes the node"),
+            Self::Probed { nodes } => {
+                format!("the probes after the restart of the daemon on {} have finished", listed(nodes, ", "))
+            }
             Self::Erased { resources, nodes, may_be_refresh } => {
                 let resources = resources.as_ref().map_or_else(|| "all resources".to_owned(), |some| listed(some, ", "));
                 erased_text(&resources, &listed(nodes, ", ")) + if *may_be_refresh { ", as by a refresh" } else { "" }
@@ -122,7 +125,7 @@ impl Reason {
             Self::Facts(_) => "facts",
             Self::Disconnected { .. } | Self::TicketActive(_) | Self::Date { .. } => "change",
             Self::Fenced(_) => "fenced",
-            Self::Crash { .. } => "daemon_crash",
+            Self::Crash { .. } | Self::Probed { .. } => "daemon_crash",
             Self::Erased { .. } => "erased",
             Self::FoundRunning(_) => "found_running",
         }
@@ -253,7 +256,7 @@ pub(super) fn cause_text(cause: &Cause) -> String {
         }
         Cause::Forgotten { operation, node } => match operation.strip_suffix(LAST_ENTRY) {
             Some(resource) => erased_text(resource, node),
-            None => format!("the failure of {operation} on {node} was cleaned up or expired"),
+            None => format!("the earlier failure of {operation} on {node} was cleaned up or expired"),
         },
         Cause::Attribute { node, name, now, .. } if counted_resource(name).is_some() => {
             let failed = counted_resource(name).unwrap_or_default();
@@ -268,9 +271,9 @@ pub(super) fn cause_text(cause: &Cause) -> String {
             (Some(before), Some(now)) => format!("attribute {name} of {node} changed from {before} to {now}"),
             (_, None) => format!("{node} lost the attribute {name}"),
         },
-        Cause::Continuation => "continues the previous transition".to_owned(),
-        Cause::Unknown => "the cause is unknown; the inputs don't show it".to_owned(),
-        Cause::Beginning => "the previous input is not saved, so the cause is unknown".to_owned(),
+        Cause::Continuation => "this continues the previous transition".to_owned(),
+        Cause::Unknown => "unknown, because the saved inputs don't show it".to_owned(),
+        Cause::Beginning => "unknown, because there is no earlier input to compare with".to_owned(),
     }
 }
 
@@ -302,11 +305,10 @@ fn node_change_text(change: NodeChange) -> &'static str {
 }
 
 fn author_text(author: &Author) -> String {
-    let who = author.user.as_deref().unwrap_or("somebody");
-    let part = |word: &str, value: &Option<String>| value.as_ref().map_or_else(String::new, |value| format!(" {word} {value}"));
-    // The name of a program may end in a remark.
-    let comma = if author.client.as_ref().is_some_and(|client| client.contains(", ")) { "," } else { "" };
-    format!("{who}{}{}{comma}", part("on", &author.node), part("with", &author.client))
+    let who = author.user.as_ref().map_or_else(|| "somebody".to_owned(), |user| format!("user {user}"));
+    let parts = [("on", &author.node), ("with", &author.client)];
+    let parts: Vec<String> = parts.into_iter().filter_map(|(word, value)| Some(format!("{word} {}", value.as_ref()?))).collect();
+    if parts.is_empty() { who } else { format!("{who} ({})", parts.join(", ")) }
 }
 
 /// The words of a line in the configuration language. A quoted value is part of its word.
