@@ -157,6 +157,21 @@ fn a_failure_that_a_new_daemon_has_not_restored_yet_was_not_cleaned_up() {
 }
 
 #[test]
+fn the_stop_of_a_move_is_told_although_its_start_was_not_needed() {
+    let records = |id: &str| {
+        let input = Input::healthy().0;
+        let start = input.rfind(&format!("<lrm_resource id=\"{id}\"")).unwrap();
+        input[start..start + input[start..].find("</lrm_resource>").unwrap() + "</lrm_resource>".len()].to_owned()
+    };
+    let (moving, probe) = (Input::healthy().with_ban().epoch(99), records("shop"));
+    let found = moving.with(&probe, &probe.replace("rc-code=\"7\"", "rc-code=\"0\"").replace("\"0:7;", "\"0:0;"));
+    let stopped = [("operation", "stop"), ("operation_key", "shop_stop_0"), ("call-id", "9"), ("last-rc-change", "1767225730")];
+    let found = stopped.iter().fold(found, |input, (name, value)| input.set("id=\"shop_last_0\"", name, value));
+    let told = lines(&[&Input::healthy(), &moving.with(&probe, ""), &found]).concat();
+    assert!(told.contains("stop shop on oak [done]") && told.contains("found shop running"), "{told}");
+}
+
+#[test]
 fn only_the_change_that_moves_a_service_is_named() {
     let healthy = Input::healthy();
     let noted = healthy.with_option("last-lrm-refresh", "1767225700").with_attributes_of_oak(&[("replication", "ok")]).epoch(22);

@@ -29,7 +29,11 @@ impl ClusterStatus {
     /// Whether a primitive is on a node that is lost and not fenced yet. Its role is then only the last one that was known.
     #[must_use]
     pub fn is_unknown(&self, resource: &ResourceStatus) -> bool {
-        self.nodes.iter().any(|node| node.unclean && !node.online && resource.node.as_ref() == Some(&node.name))
+        // A guest is never unclean. When its host is lost, the scheduler takes what runs in it for failed.
+        let is_in_lost_guest = resource.failed && resource.managed;
+        self.nodes
+            .iter()
+            .any(|node| !node.online && (node.unclean || is_in_lost_guest) && resource.node.as_ref() == Some(&node.name))
     }
 }
 

@@ -240,6 +240,8 @@ fn what_runs_in_a_guest_of_a_lost_host_is_unknown_and_not_failed() {
     let problems: Vec<String> = life.cluster.status().problems.iter().map(ToString::to_string).collect();
     assert!(problems.iter().any(|text| text.starts_with("the state of inner on g1 is unknown")), "{problems:#?}");
     assert!(problems.iter().all(|text| !text.contains("failed") && !text.contains("disconnected")), "{problems:#?}");
+    let inner = life.cluster.status().resources.into_iter().find(|resource| resource.name == "inner").unwrap();
+    assert!(inner.instances[0].unknown, "{inner:?}");
 }
 
 #[test]

@@ -127,7 +127,7 @@ pub fn effect_text(forecast: &Forecast) -> String {
 /// The same for a cluster that has come to rest. Agents may have chosen another primary, or a fencing may have failed.
 #[must_use]
 pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus, is_cleanup: bool) -> String {
-    const OTHERWISE: &str = "cluster has not reached the planned state; see 'pengine status'";
+    const OTHERWISE: &str = "result differs from the plan; 'pengine status' shows where the resources run now";
     let tense = if is_cleanup { Tense::AfterProbes } else { Tense::After };
     // The status can't show a restart or a reload. They are only believed if all else has come true.
     let is_as_planned = forecast.summary.iter().all(|step| has_come_true(step, after));
@@ -227,6 +227,6 @@ mod tests {
             outcome_text(&forecast, &ClusterStatus { resources: vec![db], ..ClusterStatus::default() }, false)
         };
         assert_eq!(text(Role::Promoted), "db now runs on n1; db is promoted on n1");
-        assert!(text(Role::Unpromoted).starts_with("db now runs on n1; otherwise the cluster has not reached the planned state"));
+        assert!(text(Role::Unpromoted).starts_with("db now runs on n1; otherwise the result differs from the plan"));
     }
 }

@@ -148,8 +148,7 @@ fn check_duplicates<'d>(collector: &mut FindingCollector<'d>, ops: &[Node<'d, 'd
             let message = match interval {
                 0 => format!("the operation {name} is defined twice"),
                 _ => format!(
-                    "two {name} operations have the same interval of {}, so the cluster runs only one of them; give the other \
-                     one an interval of {}",
+                    "two {name} operations have the same interval of {}, so the cluster runs only one of them; change one of the intervals, for example to {}",
                     ActionTime { ms: interval },
                     ActionTime { ms: interval + 1000 }
                 ),

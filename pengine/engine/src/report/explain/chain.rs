@@ -250,7 +250,7 @@ fn rule_text(Rule { setting, effect }: &Rule, fact: &Fact) -> String {
     let (it, node) = match fact {
         Fact::Failure { resource, node, .. } => (resource.as_str(), node.as_str()),
         Fact::ActiveOnSeveral { resource, .. } => (resource.as_str(), ""),
-        Fact::Ticket { .. } => ("what needs it", "every node that runs a resource depending on the ticket"),
+        Fact::Ticket { .. } => ("the resources that need this ticket", "every node that runs a resource depending on the ticket"),
         _ => ("", "the node"),
     };
     let text = match (effect, fact) {

@@ -93,6 +93,9 @@ pub(super) fn remedy_item(remedy: &Remedy, tool: Tool) -> Item {
 /// Describes what a primitive will be.
 fn next_text(part: &Part) -> String {
     match &part.assigned_to {
+        Some(node) if part.role == part.next_role && part.active_on.contains(node) => {
+            format!("{} stays on {node}", part.resource)
+        }
         Some(node) if part.next_role <= Role::Started => format!("{} runs on {node}", part.resource),
         Some(node) if part.next_role == Role::Unpromoted => format!("{} runs on {node} in the Unpromoted role", part.resource),
         node => format!("{} is {}", part.resource, place_text(part.next_role, node.as_slice())),

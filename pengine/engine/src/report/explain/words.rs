@@ -96,7 +96,7 @@ fn plain_text(cause: CauseKind) -> &'static str {
     match cause {
         CauseKind::Node => "the node's own score",
         CauseKind::BundleNode => "a bundle's containers are reserved for the bundle's resource, which runs nowhere else",
-        CauseKind::Unmanaged => "the cluster may not move it (unmanaged or blocked), so it is pinned to this node",
+        CauseKind::Unmanaged => "it is unmanaged or blocked, so it stays on this node whatever the other scores are",
         CauseKind::MultiplyActive => "it is active on several nodes, so it is stopped on all of them (multiple-active)",
         CauseKind::FailedStop => "a stop failed there",
         CauseKind::Failure => "an operation failed, and its on-fail setting bans the resource",

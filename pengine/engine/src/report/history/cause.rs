@@ -123,7 +123,11 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
     for node in now.nodes.values().filter(|node| !now.unseen.contains(&node.name)) {
         let change = node_change(before.node(&node.name), node)
             .or_else(|| has_rejoined(before, now, &node.name).then_some(NodeChange::Joined));
-        found.extend(change.map(|change| Cause::Node { node: node.name.clone(), change }));
+        // The scheduler shuts a remote or guest node down when its resource is disabled. That is an effect of the change.
+        let is_effect = |change: &NodeChange| {
+            *change == NodeChange::ShuttingDown && node.kind != NodeType::Member && !configuration.is_empty()
+        };
+        found.extend(change.filter(|change| !is_effect(change)).map(|change| Cause::Node { node: node.name.clone(), change }));
     }
     if before.has_quorum != now.has_quorum {
         found.push(Cause::Quorum { has_quorum: now.has_quorum });

@@ -176,6 +176,11 @@ impl Moment {
             }
             with_requested_restart(action, &records, &primitives)
         });
+        // The connection of a guest that doesn't run has a blocked start in each plan, which nobody is waiting for.
+        let is_guest = |name: &str| status.nodes.iter().any(|node| node.name == name && node.kind == NodeType::Guest);
+        let actions = actions.filter(|action| {
+            !matches!(action, PlannedAction::Resource(planned) if planned.blocked && planned.action == Verb::Start && is_guest(&planned.resource))
+        });
         let changes = actions.map(|action| PlannedChange::of(cluster, &ids, action)).collect();
         let root = |name: &str| cib.root().attr(name);
         let number = |name| root(name).and_then(|text| text.parse().ok()).unwrap_or(0);

@@ -70,9 +70,12 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
         let any = |wanted| steps.iter().any(|(_, outcome)| *outcome == wanted);
         let outcome = match steps.last().map_or(Outcome::Unknown, |(_, goal)| *goal) {
             _ if any(Outcome::Failed) => Outcome::Failed,
+            _ if is(Operation::Start, Outcome::FoundRunning) && is(Operation::Stop, Outcome::Done) => {
+                return halves(change, planned, Outcome::FoundRunning);
+            }
             _ if is(Operation::Start, Outcome::FoundRunning) => Outcome::FoundRunning,
             Outcome::NotDone if is(Operation::Stop, Outcome::Done) && is(Operation::Start, Outcome::NotDone) => {
-                return halves(change, planned);
+                return halves(change, planned, Outcome::NotDone);
             }
             Outcome::NotDone if any(Outcome::Done) => Outcome::PartlyDone,
             goal => goal,
@@ -213,10 +216,10 @@ pub(super) fn progress(planner: &Moment, later: &Moment, name: &str, (operation,
 }
 
 /// Splits a change into a stop that was done and a start that was not.
-fn halves(change: &PlannedChange, planned: &ResourceAction) -> Vec<(PlannedChange, Outcome)> {
+fn halves(change: &PlannedChange, planned: &ResourceAction, of_start: Outcome) -> Vec<(PlannedChange, Outcome)> {
     let half = |action| PlannedChange { action: PlannedAction::Resource(action), parts_of: change.parts_of.clone() };
     let stop = ResourceAction { action: Verb::Stop, destination: None, next_role: Role::Stopped, ..planned.clone() };
     let destination = planned.destination.clone().or_else(|| planned.origin.clone());
     let start = ResourceAction { action: Verb::Start, origin: None, destination, role: Role::Stopped, ..planned.clone() };
-    vec![(half(stop), Outcome::Done), (half(start), Outcome::NotDone)]
+    vec![(half(stop), Outcome::Done), (half(start), of_start)]
 }

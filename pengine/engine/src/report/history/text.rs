@@ -66,7 +66,7 @@ impl Decision {
         let reasons: IndexSet<String, FxBuildHasher> = self.reasons.iter().map(Reason::text).collect();
         let reasons = listed(&Vec::from_iter(reasons), "; ");
         match (shown.is_empty(), self.has_other_changes) {
-            (true, true) => format!("no new action on the selected resources and nodes. Event: {reasons}"),
+            (true, true) => format!("no new action. Event: {reasons}"),
             (true, false) => format!("no action. Event: {reasons}"),
             (false, _) => format!("{}. Cause: {reasons}", changes_text(&shown)),
         }
