@@ -160,7 +160,7 @@ impl Event {
             }
             Self::Location { .. } => vec!["new-location".to_owned()],
             Self::Colocation { .. } => vec!["new-colocation".to_owned()],
-            Self::Stopped { resource } => vec![format!("target-role=Stopped of {resource})")],
+            Self::Stopped { resource } => vec![format!("target-role=Stopped is set on {resource})")],
             Self::Refresh { .. } => vec!["has no record of".to_owned()],
             Self::NoQuorum => vec!["has no quorum".to_owned()],
         }

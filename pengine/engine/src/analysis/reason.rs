@@ -97,3 +97,6 @@ fn describe_fencing(cluster: &Cluster, reason: FenceReason) -> ReasonNote {
     };
     note(kind, text.to_owned())
 }
+
+/// What takes the place of the text for a changed definition if somebody has only asked for a restart.
+pub(crate) const REQUESTED_RESTART: &str = "a request for a restart";

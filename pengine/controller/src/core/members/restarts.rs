@@ -79,6 +79,12 @@ pub(in crate::core) fn awaited_daemons(context: &Context) -> BTreeMap<&str, u64>
     if !awaited.is_empty() && can_wait() { awaited } else { BTreeMap::new() }
 }
 
+/// Whether a daemon has returned, and the cluster has yet to find out what runs on its node. Until then the scheduler takes the
+/// containers and virtual machines there for failed, and the remote nodes that were connected to it for lost.
+pub(in crate::core) fn is_probing_after_restart(context: &Context) -> bool {
+    !nodes_where(context, |stage| matches!(stage, RestartStage::Probing { .. })).is_empty()
+}
+
 /// Waits for no daemon any longer.
 pub(in crate::core) fn end_waits(context: &mut Context) {
     for node in nodes_where(context, |stage| matches!(stage, RestartStage::Awaited { .. })) {

@@ -6,6 +6,7 @@ use pengine::report::{Chunk, Page, PendingState, StatusOptions};
 use pengine_control::{ClusterStatus, NodeStatus, ResourceStatus};
 
 use super::Overview;
+use crate::core::members::restarts::is_probing_after_restart;
 use crate::verdict::{IssueKind, failures};
 
 impl Overview<'_> {
@@ -85,7 +86,7 @@ impl Overview<'_> {
             pending: self.pending(&primitive.name, node.as_deref()),
             node,
             managed: primitive.managed,
-            failed: primitive.failed,
+            failed: primitive.failed && !(primitive.nodes.is_empty() && is_probing_after_restart(self.context)),
             blocked: primitive.blocked,
         };
         nodes.into_iter().map(on).collect()

@@ -43,7 +43,7 @@ pub(super) fn check_names(collector: &mut FindingCollector<'_>) {
     for (element, attribute, name) in found {
         if let Some(clone) = clone_around(collector, name) {
             let message = format!(
-                "this constraint refers to {name}, which is inside the clone {clone}, so it is ignored until an instance has been probed, and then applies to the whole clone; refer to {clone} instead"
+                "this constraint names {name} instead of its clone {clone}, so it has no effect until the clone has been probed; use the id of the clone"
             );
             collector.note(Code::NamesCloneContent, element, attribute, message);
         }

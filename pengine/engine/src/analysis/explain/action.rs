@@ -6,7 +6,8 @@ use petgraph::visit::EdgeRef;
 use super::context::{ExplainContext, with_causes};
 use super::{FORMAT, NodeCondition, PlacementLink, Unknown};
 use crate::analysis::careful::{Policy, decide};
-use crate::analysis::reason::{ReasonNote, describe};
+use crate::analysis::reason::{REQUESTED_RESTART, ReasonNote, describe};
+use crate::analysis::record::OUTDATED;
 use crate::cib::Cib;
 use crate::model::{
     Action, ActionId, ActionKey, ActionRef, NodeId, OrderingKinds, PrintedKey, Reason, ResourceId, Role, Settings, Task,
@@ -296,7 +297,13 @@ impl ExplainContext<'_, '_> {
             return (if is_futile { ActionReason::StandsFor { action } } else { ActionReason::Behind { action } }, Some(first));
         }
         if let Some(reason) = action.reason.as_ref().filter(|reason| is_current(reason, action)) {
-            return self.reason_of_plan(reason, action.task);
+            let (mut reason, next) = self.reason_of_plan(reason, action.task);
+            if let ActionReason::Plan { reason: note } = &mut reason
+                && self.is_requested_restart(action)
+            {
+                REQUESTED_RESTART.clone_into(&mut note.text);
+            }
+            return (reason, next);
         }
         match self.verdict_of(id) {
             Verdict::Impossible => self.why_impossible(id),
@@ -304,6 +311,13 @@ impl ExplainContext<'_, '_> {
             Verdict::NotNeeded => (ActionReason::AlreadySo, None),
             Verdict::Planned => self.why_required(id),
         }
+    }
+
+    /// `pengined` restarts a resource by marking its parameters as outdated, although they have not changed.
+    fn is_requested_restart(&self, action: &Action) -> bool {
+        let entry = action.resource.and_then(|resource| self.run.history.changed_parameters.get(&resource));
+        matches!(action.reason, Some(Reason::DefinitionChange))
+            && entry.is_some_and(|&entry| self.run.cib.element(entry).attr("op-digest") == Some(OUTDATED))
     }
 
     fn reason_of_plan(&self, reason: &Reason, task: Task) -> ActionStep {
@@ -392,6 +406,12 @@ impl ExplainContext<'_, '_> {
         match action.task {
             Task::Start | Task::MigrateFrom if active_there => (ActionReason::Restart, other(Task::Stop)),
             Task::Start | Task::MigrateFrom => (ActionReason::NotThere, None),
+            // A primary that restarts or moves is demoted only so that it can stop.
+            Task::Demote if resource.next_role == Role::Promoted => match other(Task::Stop) {
+                Some(stop) => (ActionReason::StandsFor { action: self.action_name(stop) }, Some(stop)),
+                None if resource.failed => (ActionReason::Failed, None),
+                None => (ActionReason::Unspoken, None),
+            },
             Task::Promote | Task::Demote => (ActionReason::Role { next: resource.next_role }, None),
             Task::Stop | Task::MigrateTo => match resource.assigned {
                 None => (ActionReason::Stops, None),

@@ -314,7 +314,7 @@ fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
         Bond::Colocation { id, .. } | Bond::Set { id, .. } => format!("{resource} must run with {on} (colocation {id})"),
         Bond::Preferred { id } => format!("{resource} prefers to run with {on} (colocation {id})"),
         Bond::Apart { id } => format!("{resource} and {on} are configured to run apart (colocation {id})"),
-        Bond::Followed { id } => format!("the node preferences of {on} also apply to {resource} (colocation {id})"),
+        Bond::Followed { id } => format!("{resource} is placed so as to suit {on}, which is colocated with it (colocation {id})"),
         Bond::Order => format!("{resource} depends on {on}"),
         Bond::Ordered { id } => format!("{resource} and {on} start and stop in a fixed order (constraint {id})"),
         Bond::Node { node } => format!("the state of {on} affects whether {resource} can run on the node {node} or move off it"),

@@ -91,10 +91,14 @@ impl Diagnosis {
         let is_held = matches!(cause, Some(MainCause::Held { .. }));
         let with_change = !has_remedy && !is_held && (self.explanation.change.is_some() || self.hints.is_empty());
         passages.extend(self.explanation.details(Detail { with_causes: !is_general && !is_explained, with_change }, caveats));
-        let companions = self
-            .companions
-            .iter()
-            .map(|other| format!("{} (the two are connected by {})", part_text(&other.part), other.constraint));
+        let companions = self.companions.iter().map(|other| {
+            format!(
+                "{} (it is connected to {} through the colocation {})",
+                part_text(&other.part),
+                self.explanation.resource,
+                other.constraint
+            )
+        });
         passages.extend(Topic::Details.list("What changes with it", companions));
         let later = self.later.iter().map(|later| {
             let constraint = later
@@ -173,8 +177,8 @@ impl Answer {
         (matches!(primaries[..], [only] if only.is_promoted) && !others.is_empty() && others.iter().all(is_ruled_out)).then(
             || {
                 format!(
-                    "So no node takes over if {} fails. These promotion scores come from the agent, so don't override \
-                 them. Check the replication and the agent's log on {}.",
+                    "If {} fails, no other instance can be promoted, because the agent has ruled that out with its promotion \
+                     scores. Don't override these scores. Check the replication and the agent's log on {}.",
                     names(&primaries),
                     names(&others)
                 )

@@ -35,7 +35,9 @@ pub(super) fn link_text(link: &PlacementLink) -> String {
         PlacementReason::Outscored { node, score, own, by } => {
             let scores = format!("{resource} has a score of {own} on {here} and of {score} on {node}");
             by.as_ref().map_or(scores.clone(), |(on, by)| {
-                format!("{scores}. A main factor is {} ({} on {on})", source_text(by), by.score)
+                let is_all = i64::from(own.value()) - i64::from(score.value()) == i64::from(by.score.value()).abs();
+                let share = if is_all { "The difference comes" } else { "Among several contributions, the largest comes" };
+                format!("{scores}. {share} from {} ({} on {on})", source_text(by), by.score)
             })
         }
         PlacementReason::Stays { node, score } => {

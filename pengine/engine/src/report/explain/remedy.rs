@@ -82,9 +82,9 @@ pub(super) fn remedy_item(remedy: &Remedy, tool: Tool) -> Item {
     let instruction = commands(tool, &remedy.measure, &remedy.spots).unwrap_or_else(|| measure_text(&remedy.measure));
     let also = match &remedy.also[..] {
         [] => String::new(),
-        [only] => format!(", and {}", next_text(only)),
-        [first, second] => format!(", {}, and {}", next_text(first), next_text(second)),
-        [first, others @ ..] => format!(", {}, and {} other resources change as well", next_text(first), others.len()),
+        [only] => format!("; also, {}", next_text(only)),
+        [first, second] => format!("; also, {}, and {}", next_text(first), next_text(second)),
+        [first, others @ ..] => format!("; also, {}, and {} other resources change", next_text(first), others.len()),
     };
     let effect = remedy.effect.as_ref().map_or_else(|| KEEPS_PLACE.to_owned(), next_text);
     Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: format!("then {effect}{also}") }

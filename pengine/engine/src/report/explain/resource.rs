@@ -248,7 +248,7 @@ impl Explanation {
         let mut facts = vec![node.score.to_string()];
         if node.chosen {
             let is_stuck = node.score.is_negative() && self.active_on.contains(&node.node);
-            facts.push(if is_stuck { "left there despite this score" } else { "chosen" }.to_owned());
+            facts.push(if is_stuck { format!("but {} can't be moved away now", self.resource) } else { "chosen".to_owned() });
         }
         if node.condition != NodeCondition::Online {
             facts.push(condition_text(node.condition).to_owned());

@@ -81,11 +81,13 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
         (Some(Relation::For), true) if is_group => format!("the group member {other} can't run there"),
         (Some(Relation::For), true) => {
             format!(
-                "{other} can't run on this node, and the colocation {id} passes that ban on to the resource that {other} depends on"
+                "{other} must run with this resource (colocation {id}) but can't run on this node, so this resource avoids it too"
             )
         }
         (Some(Relation::With | Relation::Apart), false) if is_group => format!("the placement of the group member {other}"),
-        (Some(Relation::With), false) => format!("the colocation {id}, which draws it to the nodes of {other}"),
+        (Some(Relation::With), false) => {
+            format!("the colocation {id} with {other}; the amount depends on the placement and the scores of {other}")
+        }
         (Some(Relation::Apart), false) => format!("the colocation {id}, which keeps it away from {other}"),
         _ if is_group => format!("the stickiness and location scores of the group member {other}"),
         _ => format!("the stickiness and location scores of {other}, passed on by the colocation {id}"),
@@ -95,8 +97,10 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
 fn plain_text(cause: CauseKind) -> &'static str {
     match cause {
         CauseKind::Node => "the node's own score",
-        CauseKind::BundleNode => "a bundle's containers are reserved for the bundle's resource, which runs nowhere else",
-        CauseKind::Unmanaged => "it is unmanaged or blocked, so it stays on this node whatever the other scores are",
+        CauseKind::BundleNode => {
+            "a bundle's resource runs only inside the bundle's containers, and other resources run only outside them by default"
+        }
+        CauseKind::Unmanaged => "the scheduler gives this score to the current node of a resource that is unmanaged or blocked",
         CauseKind::MultiplyActive => "it is active on several nodes, so it is stopped on all of them (multiple-active)",
         CauseKind::FailedStop => "a stop failed there",
         CauseKind::Failure => "an operation failed, and its on-fail setting bans the resource",

@@ -11,6 +11,7 @@ use super::records::Records;
 use super::steps::{Operation, Step, steps_of};
 use crate::agent::SecretNames;
 use crate::analysis::careful::Policy;
+use crate::analysis::reason::REQUESTED_RESTART;
 use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
 use crate::cib::{Cib, ElementRef, TimeZone, parse_integer};
 use crate::model::{Cluster, PrintedKey, ResourceId, Settings, Task};
@@ -176,10 +177,14 @@ impl Moment {
             }
             with_requested_restart(action, &records, &primitives)
         });
-        // The connection of a guest that doesn't run has a blocked start in each plan, which nobody is waiting for.
-        let is_guest = |name: &str| status.nodes.iter().any(|node| node.name == name && node.kind == NodeType::Guest);
-        let actions = actions.filter(|action| {
-            !matches!(action, PlannedAction::Resource(planned) if planned.blocked && planned.action == Verb::Start && is_guest(&planned.resource))
+        // While a guest doesn't run, each plan has blocked starts of its connection and its contents, which nobody is waiting for.
+        let is_off =
+            |name: &String| status.nodes.iter().any(|node| node.name == *name && node.kind == NodeType::Guest && !node.online);
+        let actions = actions.filter(|action| match action {
+            PlannedAction::Resource(planned) if planned.blocked && planned.action == Verb::Start => {
+                !is_off(&planned.resource) && !planned.destination.as_ref().is_some_and(is_off)
+            }
+            _ => true,
         });
         let changes = actions.map(|action| PlannedChange::of(cluster, &ids, action)).collect();
         let root = |name: &str| cib.root().attr(name);
@@ -435,7 +440,7 @@ fn with_requested_restart(
         && records.is_restart_requested(record_name(primitives, &planned.resource))
         && let Some(reason) = &mut planned.reason
     {
-        reason.text = "a request for a restart".to_owned();
+        REQUESTED_RESTART.clone_into(&mut reason.text);
     }
     action
 }

@@ -340,7 +340,7 @@ fn change_text(change: &CommandChange) -> String {
             };
             let (gone, come) = (missing(&old, &new), missing(&new, &old));
             let what = match (gone.is_empty(), come.is_empty()) {
-                (false, false) => format!("{} instead of {}", listed(&come, " "), listed(&gone, " ")),
+                (false, false) => format!("now {} instead of {}", listed(&come, " "), listed(&gone, " ")),
                 (true, false) => format!("now with {}", listed(&come, " ")),
                 (false, true) => format!("without {}", listed(&gone, " ")),
                 (true, true) if change.removed == change.added => "with another password".to_owned(),
