@@ -20,6 +20,8 @@ use crate::session::{Draft, Rights, Secret, Session};
 /// How many of the newest changes are listed.
 const LISTED: usize = 50;
 
+const OF_AGENT: &str = "A resource agent may have written this, so the console doesn't offer to undo it.";
+
 /// The form of the button.
 #[derive(Debug, Deserialize)]
 pub(super) struct Undo {
@@ -43,6 +45,9 @@ impl Undo {
         let Some(at) = log.iter().rposition(|entry| entry.number == number) else {
             return Ok(Err(format!("Change {number} can't be undone, because this node no longer has it.")));
         };
+        if may_be_of_agent(&log[at]) {
+            return Ok(Err(format!("Change {number} can't be undone here. {OF_AGENT}")));
+        }
         in_background(move || {
             let (entry, present) = (&log[at], editable(&copy.text)?);
             Ok(match entry.check_undo(&log, &present) {
@@ -89,6 +94,11 @@ pub(super) async fn element(app: &App, session: &Session) -> Markup {
     }
 }
 
+/// Agents such as `pgsql` record in node attributes which node has the current data. An old value could get outdated data promoted.
+fn may_be_of_agent(entry: &Entry) -> bool {
+    entry.program.as_deref() == Some("crm_attribute") && entry.changes.iter().any(|change| change.element.starts_with("node "))
+}
+
 fn item(session: &Session, entry: &Entry) -> Markup {
     let Entry { number, seconds, user, program, changes, .. } = entry;
     html! {
@@ -109,7 +119,9 @@ fn item(session: &Session, entry: &Entry) -> Markup {
                     }
                 }
             }
-            @if session.user.rights != Rights::Look {
+            @if may_be_of_agent(entry) {
+                small { (OF_AGENT) }
+            } @else if session.user.rights != Rights::Look {
                 form method="post" action=(PATH) {
                     (token_field(session))
                     button name="number" value=(number) aria-label={ "Undo change " (number) } { "Undo" }
