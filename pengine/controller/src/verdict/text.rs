@@ -12,7 +12,7 @@ use super::failures::reason_of;
 use super::{Absence, Aftermath, Issue, IssueKind, Remedy, TERMINATE};
 
 /// Where the repair of a former primary is described.
-pub(crate) const REPAIR_GUIDE: &str = "the manual's guide \"A PostgreSQL cluster\"";
+pub(crate) const REPAIR_GUIDE: &str = "the manual's guide \"A PostgreSQL cluster\" (/usr/share/doc/pengine/docs/database.md)";
 
 impl Issue {
     /// Why it is so. The text is empty if that is not known.

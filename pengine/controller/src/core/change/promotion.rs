@@ -48,7 +48,7 @@ pub(super) fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str, now: i
     }
     let reason = format!(
         "nothing was changed, because {resource} has no promotion score on {node}, or a negative one; the data there \
-         may be outdated. --force promotes it anyway"
+         may be outdated. --force adds the constraint anyway, but the agent's score may still prevent the promotion"
     );
     Err(Refusal::Invalid { reason })
 }

@@ -43,7 +43,9 @@ fn promotion_advice(nodes: &[PromotionNote]) -> Option<String> {
     let lacks_score =
         |note: &PromotionNote| note.condition == NodeCondition::Online && note.agent_score.is_none_or(Score::is_negative);
     nodes.iter().all(lacks_score).then(|| {
-        "find out from the agent's log why it sets no promotion score. It sets one only where the data are up to date".to_owned()
+        "find out from the agent's log why it allows the promotion on no node. It allows that only where the data are up to date, so \
+         if a former primary has failed, recover that instance instead of overriding the scores"
+            .to_owned()
     })
 }
 

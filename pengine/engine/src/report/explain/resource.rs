@@ -246,9 +246,9 @@ impl Explanation {
 
     fn node_item(&self, node: &NodeVerdict) -> Item {
         let mut facts = vec![node.score.to_string()];
-        if node.chosen {
-            let is_stuck = node.score.is_negative() && self.active_on.contains(&node.node);
-            facts.push(if is_stuck { format!("but {} can't be moved away now", self.resource) } else { "chosen".to_owned() });
+        let is_stuck = node.chosen && node.score.is_negative() && self.active_on.contains(&node.node);
+        if node.chosen && !is_stuck {
+            facts.push("chosen".to_owned());
         }
         if node.condition != NodeCondition::Online {
             facts.push(condition_text(node.condition).to_owned());
@@ -264,7 +264,8 @@ impl Explanation {
         // A ban is no stronger for being there twice.
         below.dedup_by(|(note, text), (_, other)| note.is_ban() && text == other);
         let below = below.into_iter().map(|(_, text)| text).collect();
-        Item::Text { text: format!("{}: {}", node.node, facts.join(", ")), below }
+        let stuck = if is_stuck { format!("; {} can't be moved off this node now", self.resource) } else { String::new() };
+        Item::Text { text: format!("{}: {}{stuck}", node.node, facts.join(", ")), below }
     }
 
     fn smallest_change(&self) -> Option<(Topic, Passage)> {

@@ -75,7 +75,9 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
         }
         // The other resource may run there, but in another role than the colocation names.
         (Some(Relation::With), true) => {
-            format!("it must run with {other} (colocation {id}), and the placement of {other} rules out this node")
+            format!(
+                "it must run with {other} (colocation {id}), but {other} will not run there, or not in the role that the colocation names"
+            )
         }
         (Some(Relation::Apart), true) => format!("it must not run with {other} (colocation {id}), which will run there"),
         (Some(Relation::For), true) if is_group => format!("the group member {other} can't run there"),

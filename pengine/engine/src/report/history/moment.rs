@@ -171,15 +171,24 @@ impl Moment {
             .collect();
         let records = Records::of(cib, |name| record_name(&primitives, name));
         let stuck = stuck_resources(&schedule);
+        let stopping = actions.iter().filter_map(|action| match action {
+            PlannedAction::Resource(planned) if planned.action == Verb::Stop => Some(planned.resource.clone()),
+            _ => None,
+        });
+        let stopping: BTreeSet<String> = stopping.collect();
         let actions = actions.into_iter().map(|mut action| {
             if let PlannedAction::Resource(planned) = &mut action {
                 planned.blocked |= stuck.contains(planned.resource.as_str());
             }
             with_requested_restart(action, &records, &primitives)
         });
-        // While a guest doesn't run, each plan has blocked starts of its connection and its contents, which nobody is waiting for.
-        let is_off =
-            |name: &String| status.nodes.iter().any(|node| node.name == *name && node.kind == NodeType::Guest && !node.online);
+        // While a guest is stopped or stopping, each plan has blocked starts of its connection and its contents, which nobody waits for.
+        let is_off = |name: &String| {
+            status
+                .nodes
+                .iter()
+                .any(|node| node.name == *name && node.kind == NodeType::Guest && (!node.online || stopping.contains(name)))
+        };
         let actions = actions.filter(|action| match action {
             PlannedAction::Resource(planned) if planned.blocked && planned.action == Verb::Start => {
                 !is_off(&planned.resource) && !planned.destination.as_ref().is_some_and(is_off)

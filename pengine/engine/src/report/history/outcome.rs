@@ -185,7 +185,9 @@ pub(super) fn progress(planner: &Moment, later: &Moment, name: &str, (operation,
     let is_known = later.node(node).is_some_and(|node| node.online) || (is_off(planner) && is_off(later));
     let untouched = if is_known { Progress::Untouched } else { unknown };
     let old = planner.records.get(name, node);
-    let Some(new) = later.records.get(name, node) else { return if old.is_none() { untouched } else { unknown } };
+    // A guest drops its old records when it is connected again.
+    let has_returned = planner.is_remote(node) && is_off(planner);
+    let Some(new) = later.records.get(name, node) else { return if old.is_none() || has_returned { untouched } else { unknown } };
     if new.state == State::Pending {
         return Progress::Pending;
     }

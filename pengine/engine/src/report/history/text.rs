@@ -268,7 +268,9 @@ pub(super) fn cause_text(cause: &Cause) -> String {
         }
         Cause::Attribute { node, name, before, now } => match (before, now) {
             (None, Some(now)) => format!("{node} got the attribute {name}={now}"),
-            (Some(before), Some(now)) => format!("attribute {name} of {node} changed from {before} to {now}"),
+            (Some(before), Some(now)) => {
+                format!("attribute {name} of {node} changed from {before} to {now} since the previous input")
+            }
             (_, None) => format!("{node} lost the attribute {name}"),
         },
         Cause::Continuation => "this continues the previous transition".to_owned(),
