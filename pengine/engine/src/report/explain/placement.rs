@@ -36,12 +36,18 @@ pub(super) fn link_text(link: &PlacementLink) -> String {
             let scores = format!("{resource} has a score of {own} on {here} and of {score} on {node}");
             by.as_ref().map_or(scores.clone(), |(on, by)| {
                 let is_all = i64::from(own.value()) - i64::from(score.value()) == i64::from(by.score.value()).abs();
-                let share = if is_all { "The difference comes" } else { "Among several contributions, the largest comes" };
-                format!("{scores}. {share} from {} ({} on {on})", source_text(by), by.score)
+                let lead = if is_all {
+                    "The difference comes from".to_owned()
+                } else {
+                    format!("The strongest single reason for {here} is")
+                };
+                format!("{scores}. {lead} {} ({} on {on})", source_text(by), by.score)
             })
         }
         PlacementReason::Stays { node, score } => {
-            format!("{resource} has a score of {score} on {node} as well, but stays on {here}, where it is already running")
+            format!(
+                "{resource} has the same score ({score}) on {here} and {node}, so it stays on {here}, where it is already running"
+            )
         }
         PlacementReason::Tie { node, score } => {
             let ties = "the tie is broken by the load of the nodes and by their names";

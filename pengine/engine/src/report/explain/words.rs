@@ -48,6 +48,7 @@ pub(super) fn source_text(note: &ContributionNote) -> String {
     match (note.cause, note.id.as_deref(), note.resource.as_deref()) {
         (CauseKind::Colocation, Some(id), Some(other)) if id != GROUP_MEMBERS => format!("the colocation with {other} ({id})"),
         (CauseKind::Location, Some(id), _) if BanReason::of_id(id).is_none() => format!("the constraint {id}"),
+        (CauseKind::Colocation, _, Some(other)) if !note.is_ban() => format!("the score of the group member {other}"),
         (CauseKind::Stickiness, ..) => "stickiness".to_owned(),
         _ => contribution_text(note),
     }
