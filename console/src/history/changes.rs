@@ -45,7 +45,7 @@ impl Undo {
         let Some(at) = log.iter().rposition(|entry| entry.number == number) else {
             return Ok(Err(format!("Change {number} can't be undone, because this node no longer has it.")));
         };
-        if may_be_of_agent(&log[at]) {
+        if log[at].may_be_of_agent() {
             return Ok(Err(format!("Change {number} can't be undone here. {OF_AGENT}")));
         }
         in_background(move || {
@@ -94,11 +94,6 @@ pub(super) async fn element(app: &App, session: &Session) -> Markup {
     }
 }
 
-/// Agents such as `pgsql` record in node attributes which node has the current data. An old value could get outdated data promoted.
-fn may_be_of_agent(entry: &Entry) -> bool {
-    entry.program.as_deref() == Some("crm_attribute") && entry.changes.iter().any(|change| change.element.starts_with("node "))
-}
-
 fn item(session: &Session, entry: &Entry) -> Markup {
     let Entry { number, seconds, user, program, changes, .. } = entry;
     html! {
@@ -119,7 +114,7 @@ fn item(session: &Session, entry: &Entry) -> Markup {
                     }
                 }
             }
-            @if may_be_of_agent(entry) {
+            @if entry.may_be_of_agent() {
                 small { (OF_AGENT) }
             } @else if session.user.rights != Rights::Look {
                 form method="post" action=(PATH) {

@@ -57,6 +57,13 @@ impl Entry {
         Self { number, time, seconds, user, program, node, changes: difference_hiding(&before, &after, secrets), before, after }
     }
 
+    /// Whether a resource agent may have made it. Agents such as `pgsql` record in node attributes which node has the current data,
+    /// so an old value could get outdated data promoted.
+    #[must_use]
+    pub fn may_be_of_agent(&self) -> bool {
+        self.program.as_deref() == Some("crm_attribute") && self.changes.iter().any(|change| change.element.starts_with("node "))
+    }
+
     /// What it did, as a sentence without subject.
     #[must_use]
     pub fn summary(&self) -> String {

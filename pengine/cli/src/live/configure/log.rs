@@ -40,7 +40,8 @@ fn entries(daemon: &Daemon) -> Result<Vec<Entry>, CommandError> {
 }
 
 fn find(entries: &[Entry], number: Option<u32>) -> Result<&Entry, CommandError> {
-    let is_meant = |entry: &&Entry| number.map_or(entry.user.is_some(), |number| entry.number == number);
+    let is_meant =
+        |entry: &&Entry| number.map_or(entry.user.is_some() && !entry.may_be_of_agent(), |number| entry.number == number);
     entries.iter().rfind(is_meant).ok_or_else(|| {
         let which = number.map_or_else(|| "by a user".to_owned(), |number| format!("with the number {number}"));
         CommandError::new(
@@ -88,6 +89,14 @@ impl UndoArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         let log = entries(daemon)?;
         let entry = find(&log, self.number)?;
+        if entry.may_be_of_agent() && !self.edit.change.is_forced() {
+            let reason = format_args!(
+                "nothing was changed, because a resource agent may have made change {} to record which node has the current data. \
+                 If you made that change yourself, use --force",
+                entry.number
+            );
+            return Err(CommandError::new(exit_status::FAILED, reason));
+        }
         let document = Document::Cluster(daemon);
         let (present, version) = document.read()?;
         if let Err(later) = entry.check_undo(&log, &present)
