@@ -35,6 +35,28 @@ fn an_interrupted_migration_goes_on_although_there_was_one_before() {
     assert_eq!((world.active("vm"), world.calls("vm", "migrate_from").len(), world.calls("vm", "start").len()), (vec![3], 3, 1));
 }
 
+/// EXEC-12: the history of the target has the second half of the migration, and that of the source keeps the first.
+#[test]
+fn a_migrated_guest_is_not_restarted_when_its_new_node_loses_its_history() {
+    let configuration = "primitive vm Dummy meta allow-migrate=true\nlocation home vm 100: n2\n\
+                         primitive user Dummy\norder later Mandatory: vm user";
+    let refresh = |world: &mut World| {
+        let (resource, node) = ("vm".to_owned(), Some(name(3)));
+        let plan = world.ask_extended(1, ExtendedRequest::TryRefresh { resource: resource.clone(), node: node.clone() });
+        assert!(matches!(&plan, Reply::Plan { text } if text.contains("Nothing starts")), "{plan:?}");
+        world.ask_extended(1, ExtendedRequest::Refresh { resource, node });
+    };
+    for erase in [refresh, |world: &mut World| world.crash_daemon(3)] {
+        let mut world = Site::of(3).running(&format!("{POWER}{configuration}"));
+        move_guest(&mut world, 3);
+        let stops = |world: &World| ["vm", "user"].map(|resource| world.calls(resource, "stop").len());
+        let before = stops(&world);
+        erase(&mut world);
+        world.run_for(60_000);
+        assert_eq!((world.active("vm"), stops(&world)), (vec![3], before));
+    }
+}
+
 /// NODE-9: a node doesn't leave while a guest is on its way there.
 #[test]
 fn the_target_of_a_migration_waits_before_it_leaves() {

@@ -4,6 +4,8 @@
 //! or starts a new daemon. Then the guest could start a second time (EXEC-11).
 
 use pengine::careful::{PlanStep, Verb};
+use pengine::cib::ElementRef;
+use pengine::record::last_entry;
 
 use crate::core::context::Context;
 use crate::core::shared::{Migration, SharedChange};
@@ -36,6 +38,28 @@ pub(super) fn note_arrival(context: &mut Context, operation: &Operation, result:
         _ => return,
     }
     context.share(SharedChange::Migration { resource, migration: None });
+}
+
+/// A probe has ended. If it has found its resource, this drops the records of the finished migrations that led to its node. Without
+/// the `migrate_from` that was in the erased history, the scheduler would take them for unfinished, and restart the resource.
+pub(super) fn forget_finished_migrations(context: &mut Context, probe: &Operation, result: &CallResult) {
+    if !probe.is_probe() || probe.is_expected(result) || context.shared.migrations.contains_key(&probe.resource) {
+        return;
+    }
+    let call = |entry: ElementRef<'_>| entry.attr("call-id")?.parse::<i64>().ok();
+    let has_left = |history: ElementRef<'_>| {
+        let is_departure = |entry: &ElementRef<'_>| {
+            entry.attr("operation") == Some("migrate_to") && entry.attr("migrate_target") == Some(&probe.node)
+        };
+        let stop = last_entry(history).filter(|last| last.attr("operation") == Some("stop") && last.attr("rc-code") == Some("0"));
+        history.children().find(is_departure).zip(stop).is_some_and(|(departure, stop)| call(departure) < call(stop))
+    };
+    let mut sources: Vec<String> = context.online_nodes().map(str::to_owned).collect();
+    sources.retain(|node| context.document.indexed_history(node, &probe.resource).is_some_and(has_left));
+    for node in sources {
+        let key = RecurringKey { resource: probe.resource.clone(), action: "migrate_to".to_owned(), interval_ms: 0 };
+        context.change_state(StateChange::RecurringCancelled { node, key });
+    }
 }
 
 /// Whether a step starts a guest that may run in another partition. With `no-quorum-policy=freeze` the scheduler lets the

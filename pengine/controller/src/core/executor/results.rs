@@ -4,7 +4,7 @@ use pengine::cib::ElementRef;
 use pengine_control::Happening;
 
 use super::demotions::record_as_starts;
-use super::migrations::note_arrival;
+use super::migrations::{forget_finished_migrations, note_arrival};
 use super::notifications::note_success;
 use super::{ActionPlace, Executor};
 use crate::core::context::Context;
@@ -173,6 +173,7 @@ impl Executor {
             context.journal.note_event();
         }
         note_arrival(context, &operation, &result);
+        forget_finished_migrations(context, &operation, &result);
         follow_result(context, &operation, &result);
         let Operation { node, resource, action, .. } = operation.clone();
         // On a node without a history, a probe is expected to find nothing.
