@@ -171,6 +171,11 @@ pub struct ResourceStatus {
     pub pending: Option<String>,
 }
 
+impl ResourceStatus {
+    /// The value of [`pending`](Self::pending) while the cluster is finding out whether the primitive runs.
+    pub const PROBING: &str = "probing";
+}
+
 /// An operation that failed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Failure {

@@ -1,9 +1,12 @@
 """A crash of the daemon that has the connections interrupts nothing on remote nodes, guests and bundles.
 
 Situation: n2 runs the connection of r1, the guest g1 and a container. Its daemon is killed, and restarted at once.
-Right result: nobody is fenced, and nothing stops or starts. All three services are monitored again.
+Right result: nobody is fenced, and nothing stops or starts. Once n2 is back, the status calls nothing lost,
+failed or stopped. All three services are monitored again.
 Rules: REMOTE-23 (a probe connects again), REMOTE-31.
 """
+
+import json
 
 NOT_UNDER_PACEMAKER = "Pacemaker fences a node whose controller has ended"
 REMOTES, GUESTS, BUNDLES = 1, 1, True
@@ -37,6 +40,19 @@ BUNDLE = """
   </primitive>
 </bundle>
 """
+POLL = "timeout 6 sh -c 'while pengine status --output-as=json; do :; done'"
+
+
+def documents(text):
+    """The complete ones of several indented JSON documents."""
+    return [json.loads(document + "\n}") for document in text.split("\n}")[:-1]]
+
+
+def untruths(status):
+    """What a status says against healthy nodes and resources."""
+    nodes = [node for node in status["nodes"] if node["unclean"] or not node["online"]]
+    looks_stopped = [resource for resource in status["resources"] if not resource["node"] and not resource["pending"]]
+    return nodes + looks_stopped + [resource for resource in status["resources"] if resource["failed"]]
 
 
 def steps(c):
@@ -51,6 +67,9 @@ def steps(c):
     c.signal("n2", "KILL")
     c.wait_ended("n2")
     c.start_daemon("n2")
+    for status in documents(c.attempt("n1", POLL).output):
+        if any(node["name"] == "n2" and node["online"] for node in status["nodes"]):
+            c.expect(not untruths(status), f"the status is wrong about {untruths(status)}")
     c.wait_online("n1", "n2", "r1", "g1")
     c.settle()
     c.watch(5)

@@ -64,6 +64,9 @@ impl Outline {
                 ResourceStatus { id, node: None, .. } if self.doubtful.contains(id) => {
                     ((Tone::Bad, Role::Unknown.as_str().to_owned()), (Tone::Bad, "not probed".to_owned()))
                 }
+                ResourceStatus { node: None, pending: Some(pending), .. } if pending == ResourceStatus::PROBING => {
+                    ((Tone::Notable, Role::Unknown.as_str().to_owned()), self.state(resource))
+                }
                 _ => (role(resource), self.state(resource)),
             };
             let node = resource.node.as_deref().unwrap_or("-");

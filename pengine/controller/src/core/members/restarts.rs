@@ -79,10 +79,10 @@ pub(in crate::core) fn awaited_daemons(context: &Context) -> BTreeMap<&str, u64>
     if !awaited.is_empty() && can_wait() { awaited } else { BTreeMap::new() }
 }
 
-/// Whether a daemon has returned, and the cluster has yet to find out what runs on its node. Until then the scheduler takes the
-/// containers and virtual machines there for failed, and the remote nodes that were connected to it for lost.
-pub(in crate::core) fn is_probing_after_restart(context: &Context) -> bool {
-    !nodes_where(context, |stage| matches!(stage, RestartStage::Probing { .. })).is_empty()
+/// The nodes whose daemons have returned, and where the cluster has yet to find out what runs. Until then the scheduler takes the
+/// containers and virtual machines there for failed, and the remote nodes that were connected to them for lost.
+pub(in crate::core) fn returned_daemons(context: &Context) -> BTreeSet<String> {
+    nodes_where(context, |stage| matches!(stage, RestartStage::Probing { .. }))
 }
 
 /// Waits for no daemon any longer.
@@ -98,8 +98,7 @@ pub(in crate::core) fn nodes_being_probed(context: &mut Context, plan: &Plan) ->
         plan.steps.iter().any(|step| step.is_probe() && step.node() == Some(node))
             || context.commands.operations().any(|open| open.is_probe() && open.node == *node)
     };
-    let returned = nodes_where(context, |stage| matches!(stage, RestartStage::Probing { .. }));
-    let (probed, recovered): (BTreeSet<String>, _) = returned.into_iter().partition(is_probed);
+    let (probed, recovered): (BTreeSet<String>, _) = returned_daemons(context).into_iter().partition(is_probed);
     recovered.iter().for_each(|node| set_stage(context, node, RestartStage::Over));
     probed
 }

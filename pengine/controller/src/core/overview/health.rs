@@ -11,7 +11,7 @@ use crate::core::attributes::newest_attribute;
 use crate::core::fencing::self_reset::useless_watchdogs;
 use crate::core::known_nodes::configured_nodes;
 use crate::core::members::changes::is_pending;
-use crate::core::members::restarts::{awaited_daemons, is_probing_after_restart};
+use crate::core::members::restarts::awaited_daemons;
 use crate::core::status_change::node_states;
 use crate::core::{Caller, ClusterOption, acls_are_enabled, unsupported};
 use crate::verdict::{Absence, Issue, IssueKind, Level, Remedy, TERMINATE, Verdict};
@@ -45,7 +45,7 @@ impl Overview<'_> {
         let is_unfenced = self.context.settings.has_cluster && self.context.document.is_off(ClusterOption::FencingEnabled);
         let notes =
             unheeded_options(self.context.document.cib()).map(unheeded).chain(is_unfenced.then_some(IssueKind::FencingDisabled));
-        let notes = notes.chain(self.executor.is_probing(self.context).then_some(IssueKind::Probing));
+        let notes = notes.chain(self.is_probing().then_some(IssueKind::Probing));
         verdict.extend(notes.map(|what| Issue::note(what, None)).chain(self.recent_fencing()));
         verdict
     }
@@ -66,13 +66,10 @@ impl Overview<'_> {
         );
         let is_unsupported = |name: &str| unsupported.iter().any(|found| found.resource == name);
         let is_starting = self.executor.state(self.context) == TransitionState::Starting;
-        let is_rediscovering = is_probing_after_restart(self.context);
-        let is_restarting = is_rediscovering || !awaited_daemons(self.context).is_empty();
+        let is_restarting = self.is_rediscovering() || !awaited_daemons(self.context).is_empty();
         verdict.retain(|issue| match &mut issue.what {
             IssueKind::Faulty { is_blocked: false, is_on_several: false, .. } => !is_restarting,
-            IssueKind::UncleanNode { node, .. } if is_rediscovering => {
-                !self.context.is_remote(node) || self.context.shared.fencing.is_fencing(node)
-            }
+            IssueKind::UncleanNode { node, .. } => !self.only_looks_lost(node),
             // Before the first decision nothing has been probed, so a resource without a history may well run.
             IssueKind::Unmet(shortfall) if is_starting => matches!(shortfall.wanted, Wanted::Recovery(_)),
             // A placeholder only looks as if it were in maintenance.

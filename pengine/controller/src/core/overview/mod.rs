@@ -2,6 +2,7 @@
 
 pub(super) mod health;
 pub(super) mod metrics;
+mod rediscovery;
 mod status;
 
 use super::context::Context;

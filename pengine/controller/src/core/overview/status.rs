@@ -1,12 +1,12 @@
 //! The state of the cluster for people.
 
-use pengine::Snapshot;
 use pengine::report::document::{self, PrimitiveStatus, Role};
 use pengine::report::{Chunk, Page, PendingState, StatusOptions};
-use pengine_control::{ClusterStatus, NodeStatus, ResourceStatus};
+use pengine::{Snapshot, base_name};
+use pengine_control::{ClusterStatus, Failure, NodeStatus, ResourceStatus};
 
 use super::Overview;
-use crate::core::members::restarts::is_probing_after_restart;
+use crate::core::members::restarts::returned_daemons;
 use crate::verdict::{IssueKind, failures};
 
 impl Overview<'_> {
@@ -23,11 +23,30 @@ impl Overview<'_> {
     }
 
     pub(crate) fn status_without_text(&self, status: &document::ClusterStatus) -> ClusterStatus {
+        let (failures, is_rediscovering) = (failures(status), self.is_rediscovering());
+        let mut resources: Vec<ResourceStatus> =
+            status.primitives().into_iter().flat_map(|primitive| self.resource_status(primitive)).collect();
+        let returned = returned_daemons(self.context);
+        for resource in resources.iter_mut().filter(|_| is_rediscovering) {
+            match resource.node.as_deref() {
+                None => {
+                    resource.failed = false;
+                    resource.pending.get_or_insert_with(|| ResourceStatus::PROBING.to_owned());
+                }
+                // The scheduler takes all in a guest that looks lost for failed, and its container or virtual machine, too.
+                Some(node) if self.only_looks_lost(node) || returned.contains(node) => {
+                    let is_own =
+                        |failure: &Failure| failure.node == node && base_name(&failure.resource) == base_name(&resource.id);
+                    resource.failed &= failures.iter().any(is_own);
+                }
+                Some(_) => {}
+            }
+        }
         ClusterStatus {
             local_node: self.context.settings.node.clone(),
             nodes: status.nodes.iter().map(|node| self.node_status(node)).collect(),
-            resources: status.primitives().into_iter().flat_map(|primitive| self.resource_status(primitive)).collect(),
-            failures: failures(status),
+            resources,
+            failures,
             have_quorum: self.context.members.online().quorum,
             transition: self.executor.status(self.context),
             version: self.context.document.version(),
@@ -53,19 +72,20 @@ impl Overview<'_> {
 
     /// A resource without a history is shown as stopped, though it may run.
     fn probing_note(&self) -> Option<String> {
-        self.executor.is_probing(self.context).then(|| format!("Note: {}.\n\n", IssueKind::Probing))
+        self.is_probing().then(|| format!("Note: {}.\n\n", IssueKind::Probing))
     }
 
     fn node_status(&self, node: &document::NodeStatus) -> NodeStatus {
+        let only_looks_lost = !node.online && self.only_looks_lost(&node.name);
         NodeStatus {
             name: node.name.clone(),
             // The scheduler takes a pending node for online and in standby.
-            online: node.online && !node.pending,
+            online: (node.online && !node.pending) || only_looks_lost,
             standby: node.standby && !node.pending,
             maintenance: node.maintenance,
             // Only the coordinator answers, so this node is it.
             dc: self.context.is_local(&node.name),
-            unclean: node.unclean,
+            unclean: node.unclean && !only_looks_lost,
         }
     }
 
@@ -86,7 +106,7 @@ impl Overview<'_> {
             pending: self.pending(&primitive.name, node.as_deref()),
             node,
             managed: primitive.managed,
-            failed: primitive.failed && !(primitive.nodes.is_empty() && is_probing_after_restart(self.context)),
+            failed: primitive.failed,
             blocked: primitive.blocked,
         };
         nodes.into_iter().map(on).collect()
@@ -104,7 +124,7 @@ impl Overview<'_> {
                 "stop" => "stopping",
                 "promote" => "promoting",
                 "demote" => "demoting",
-                "monitor" => "probing",
+                "monitor" => ResourceStatus::PROBING,
                 _ => return None,
             })
         });
