@@ -114,7 +114,7 @@ fn commands_remove_each_obstacle(tool: &str) {
         // That one looks for the node in the network.
         for commands in suggested(&before).into_iter().filter(|commands| !commands.contains("crm node online")) {
             fs::write(&file, &cluster).unwrap();
-            let script = commands.replace(", then ", " && ").replace("pcs ", "pcs -f cib.xml ");
+            let script = commands.replace("pcs ", "pcs -f cib.xml ");
             let mut shell = Command::new("sh");
             shell.args(["-c", &script]).current_dir(folder.path()).env("CIB_file", &file).env("HOME", folder.path());
             let output = shell.stdin(Stdio::null()).output().unwrap();

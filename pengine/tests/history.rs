@@ -174,7 +174,7 @@ fn a_refresh_is_named_and_its_start_is_left_out_if_a_probe_finds_the_service() {
     let line = last_line([running.clone(), refreshed.clone()]);
     assert!(
         line.ends_with(
-            "start web on alice [outcome unknown]. Cause: the recorded state of web on alice was reset, as by a refresh"
+            "start web on alice [outcome unknown]. Cause: the recorded state of web on alice was reset (a refresh has this effect)"
         ),
         "{line}"
     );

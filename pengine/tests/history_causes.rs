@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use crate::history::{expect, history};
 
@@ -211,8 +212,7 @@ fn a_ban_or_an_attribute_from_the_time_of_maintenance_is_named_with_its_input() 
         let told = lines(&inputs).concat();
         assert!(
             told.starts_with(&format!("5 {MOVE}"))
-                && told.split("; ").any(|reason| reason.contains("could not act on until now (first seen in input 3)")
-                    && reason.contains(cause)),
+                && told.split("; ").any(|reason| reason.contains("earlier, at saved input 3,") && reason.contains(cause)),
             "{told}"
         );
     }
@@ -228,7 +228,7 @@ fn a_standby_during_the_maintenance_of_its_node_is_named() {
     let inputs =
         [&Input::healthy(), &with(&["maintenance"], 21), &with(&["maintenance", "standby"], 22), &with(&["standby"], 23)];
     let told = lines(&inputs).pop().unwrap();
-    assert!(told.contains("could not act on until now (first seen in input 2)") && told.contains("standby=on"), "{told}");
+    assert!(told.contains("earlier, at saved input 2,") && told.contains("standby=on"), "{told}");
 }
 
 #[test]
@@ -293,4 +293,24 @@ fn only_the_connection_of_a_remote_node_is_known_to_be_lost() {
     let told =
         lines(&[&connected, &connected.with(r#""r1_start_0" operation="start""#, r#""r1_stop_0" operation="stop""#)]).concat();
     assert!(told.contains("the connection to r1 was lost"), "{told}");
+}
+
+#[test]
+fn a_guest_that_is_stopped_on_request_is_no_cause_and_awaits_no_start() {
+    let after_plan = |input: &Input| {
+        let folder = tempfile::tempdir().unwrap();
+        let [before, after] = ["before.xml", "after.xml"].map(|name| folder.path().join(name));
+        input.save(&before);
+        let mut simulate = Command::new(env!("CARGO_BIN_EXE_pengine"));
+        simulate.args(["simulate", "--simulate", "--xml-file"]).arg(before).arg("--save-output").arg(&after);
+        assert!(simulate.output().unwrap().status.success());
+        Input(fs::read_to_string(after).unwrap())
+    };
+    let cib = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../fixtures/guest-start/cib.xml")).unwrap();
+    let running = after_plan(&after_plan(&Input(cib)));
+    let meta = r#"<meta_attributes id="vm-meta">"#;
+    let disabled = running.with(meta, &format!("{meta}<nvpair id='off' name='target-role' value='Stopped'/>")).epoch(13);
+    let told = lines(&[&running, &disabled, &after_plan(&disabled)]);
+    assert!(told[0].ends_with("Cause: somebody changed primitive vm (now with target-role=Stopped)"), "{told:#?}");
+    assert!(told.iter().all(|line| !line.contains("start guest")), "{told:#?}");
 }

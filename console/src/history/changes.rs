@@ -54,7 +54,7 @@ impl Undo {
                 Ok(()) => {
                     Ok(replacement(format!("Undo change {number}, which {}", entry.summary()), copy, &entry.undone(&present)))
                 }
-                Err(later) => Err(format!("Change {number} can't be undone, because {later}. Undo that one first.")),
+                Err(later) => Err(format!("Change {number} can't be undone, because {later}. {}", later.advice())),
             })
         })
         .await?

@@ -74,7 +74,7 @@ pub(super) fn element(view: &View, board: &Board, entries: &[&[&Issue]]) -> Mark
     let worst = problems.iter().map(|issue| Danger::of(issue)).max();
     let (danger, headline) = match worst {
         _ if !outages.is_empty() => (Danger::Outage, outages.join(" ")),
-        None => without_problems(board),
+        None => without_redundancy(view).unwrap_or_else(|| without_problems(board)),
         Some(Danger::Healed) => {
             let healed = Vec::from_iter(problems.iter().map(|issue| service_id(issue.subject())).collect::<BTreeSet<_>>());
             let danger = if has_all_nodes(board) { Danger::Healed } else { Danger::Risk };
@@ -139,6 +139,14 @@ fn alarm(issue: &Issue) -> Option<String> {
         IssueKind::Failed { .. } | IssueKind::Faulty { .. } => format!("{subject} has failed."),
         _ => return None,
     })
+}
+
+/// Names the promotable resources that no replica could take over. That is only a note, because a new replica soon catches up.
+fn without_redundancy(view: &View) -> Option<(Danger, String)> {
+    let outdated = view.verdict.issues().iter().filter(|issue| matches!(issue.what, IssueKind::OutdatedReplicas { .. }));
+    let resources: Vec<&str> = outdated.map(Issue::subject).collect();
+    let text = || with_verb(&resources, "has no replica that could take over.", "have no replicas that could take over.");
+    (!resources.is_empty()).then(|| (Danger::Risk, text()))
 }
 
 /// What to say if the daemon knows of no problem. Resources that somebody has stopped are none.

@@ -7,7 +7,7 @@ use pengine::base_name;
 use pengine::report::document::Role;
 use pengine::report::web;
 use pengine_control::Forecast;
-use pengine_controller::core::{miss_heading, repair_warnings};
+use pengine_controller::core::{kill_warnings, miss_heading, repair_warnings};
 
 use super::downtime::Downtime;
 use super::rows::{Kind, Row, rows, with_switches};
@@ -59,7 +59,7 @@ fn forecast_element(plan: &Plan, forecast: &Forecast) -> Markup {
         @for problem in problems.iter().take(FEW) {
             p.verdict.notable { "Afterwards " (problem.text) "." @if !problem.cause.is_empty() { " " small { (problem.cause) } } }
         }
-        @for warning in repair_warnings(forecast) { p.verdict.notable { (warning) "." } }
+        @for warning in kill_warnings(forecast).chain(repair_warnings(forecast)) { p.verdict.notable { (warning) "." } }
         (steps(plan, &details))
         @if !assumptions.is_empty() {
             details { summary { "What this plan assumes" } ul { @for assumption in assumptions { li { (assumption) } } } }

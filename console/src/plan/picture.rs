@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, html};
 use pengine::report::document::{ClusterStatus, NodeStatus, Role};
+use pengine_control::StepKind;
 
 use super::Plan;
 use super::rows::{Kind, Row};
@@ -101,7 +102,11 @@ impl<'p> Card<'p> {
                 after.insert(row.subject(), if row.is_promoted.unwrap_or(was_primary) { State::Primary } else { State::Running });
             }
         }
-        let repairs = plan.forecast.iter().flat_map(|forecast| &forecast.repairs).filter(|step| step.node == name);
+        let repairs = plan
+            .forecast
+            .iter()
+            .flat_map(|forecast| &forecast.repairs)
+            .filter(|step| step.node == name && step.action == StepKind::Demote);
         for resource in repairs.filter_map(|step| step.resource.as_deref()) {
             if let Some(state) = after.get_mut(resource) {
                 *state = State::NeedsRepair;
@@ -136,7 +141,7 @@ fn chips(load: &Load<'_>, other: &Load<'_>, change: &str) -> Markup {
                         State::Running => {}
                         State::Primary => { " " b { "primary" } }
                         State::Failed => { " " b.failed { "failed" } }
-                        State::NeedsRepair => { " " b.failed { "needs repair" } }
+                        State::NeedsRepair => { " " b.failed { "down, needs repair" } }
                         State::Unknown => { " " b.failed { "unknown" } }
                     }
                 }

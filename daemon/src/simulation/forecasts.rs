@@ -444,6 +444,9 @@ fn a_switchover_announces_the_repair_that_the_agent_needs() {
         let verdict = trial.world.observe(1).verdict;
         let notes = verdict.issues().iter().filter(|issue| matches!(issue.what, IssueKind::MayNeedRepair { .. }));
         assert_eq!(notes.count(), repairs, "{verdict:#?}");
+
+        let cleanup = trial.forecast(1, &resource_change("db", ResourceChange::Cleanup { node: None })).unwrap();
+        assert_eq!(cleanup.repairs, vec![Step::new(StepKind::Start, Some("db"), &name(1)); repairs]);
     }
 }
 

@@ -20,9 +20,16 @@ pub struct Forecast {
     pub problems: Vec<Problem>,
     /// What must hold for all this to come true.
     pub assumptions: Vec<String>,
-    /// The demotions after which the agent doesn't start the instance again until somebody has repaired its data.
+    /// The demotions after which the agent doesn't start the instance again until somebody has repaired its data, and the starts of
+    /// failed instances that may need this repair first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub repairs: Vec<Step>,
+    /// The unmanaged resources that end with their container or virtual machine, without a call of their agent. The summary has them, too.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub killed: Vec<Step>,
+    /// Whether a node enters or leaves standby or maintenance although the configuration stays the same, through a transient attribute.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub changes_node_mode: bool,
     /// The primitives that get new parameters, a new target role or a ban, and are blocked or unmanaged.
     pub held_back: Vec<String>,
     /// The primitives whose actions follow a fencing that is under way, with or without the change.

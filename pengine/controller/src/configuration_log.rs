@@ -41,11 +41,29 @@ pub struct Entry {
 
 /// Why a change should not be taken back: that would also take back a part of a later one.
 #[derive(Debug, thiserror::Error)]
-#[error("{} concerns {}, too", .number.map_or("a later change".to_owned(), |number| format!("change {number}")), .elements.join(", "))]
+#[error("{} changed {} again", .number.map_or("somebody".to_owned(), |number| format!("change {number}")), .elements.join(", "))]
 pub struct LaterChange {
     /// The newest of these changes, if the log has it.
     number: Option<u32>,
+    /// What both changes concern.
     elements: Vec<String>,
+    may_be_of_agent: bool,
+}
+
+impl LaterChange {
+    /// What the user can do instead, as a sentence.
+    #[must_use]
+    pub fn advice(&self) -> String {
+        match self.number {
+            Some(number) if self.may_be_of_agent => {
+                format!(
+                    "A resource agent may have made change {number}, so leave it in place, and reverse your own change by hand."
+                )
+            }
+            Some(number) => format!("Undo change {number} first."),
+            None => "Undo the later change first.".to_owned(),
+        }
+    }
 }
 
 impl Entry {
@@ -121,9 +139,17 @@ impl Entry {
         if both.is_empty() {
             return Ok(());
         }
-        let concerns_them = |entry: &&Self| entry.changes.iter().any(|change| both.contains(&entry.name(&change.element)));
-        let newest = log.iter().rev().take_while(|entry| entry.number > self.number).find(concerns_them);
-        Err(LaterChange { number: newest.map(|entry| entry.number), elements: both })
+        let in_the_way = |entry: &Self| {
+            let elements: Vec<String> =
+                entry.changes.iter().map(|change| entry.name(&change.element)).filter(|name| both.contains(name)).collect();
+            (!elements.is_empty()).then(|| LaterChange {
+                number: Some(entry.number),
+                elements,
+                may_be_of_agent: entry.may_be_of_agent(),
+            })
+        };
+        let newest = log.iter().rev().take_while(|entry| entry.number > self.number).find_map(in_the_way);
+        Err(newest.unwrap_or(LaterChange { number: None, elements: both, may_be_of_agent: false }))
     }
 
     /// The present configuration without this change.
@@ -202,7 +228,26 @@ mod tests {
             )
         });
         let (log, present) = (entries(&saved, |_| SecretNames::default()).unwrap(), EditableCib::parse(&saved[3].xml).unwrap());
-        assert_eq!(log[0].check_undo(&log, &present).unwrap_err().to_string(), "change 3 concerns primitive web, too");
+        assert_eq!(log[0].check_undo(&log, &present).unwrap_err().to_string(), "change 3 changed primitive web again");
+    }
+
+    #[test]
+    fn a_refused_undo_protects_the_record_of_an_agent() {
+        let saved = [(1, "", 1, 1), (2, "pengine", 2, 2), (3, "crm_attribute", 3, 2), (4, "pengine", 3, 3)];
+        let saved = saved.map(|(epoch, program, rack, size)| {
+            let text = format!("node 1: alice attributes rack={rack}\nprimitive web ocf:test:Web params size={size}");
+            let xml = pengine::crm_language::parse(&text).unwrap().0.to_xml();
+            let xml = xml.replacen("<cib ", &format!("<cib update-client=\"{program}\" "), 1);
+            SavedConfiguration::new(Version { epoch, ..Version::default() }, xml)
+        });
+        let refusal = |count: usize| {
+            let log = entries(&saved[..count], |_| SecretNames::default()).unwrap();
+            assert_eq!([log[0].may_be_of_agent(), log[1].may_be_of_agent()], [false, true]);
+            let later = log[0].check_undo(&log, &EditableCib::parse(&saved[count - 1].xml).unwrap()).unwrap_err();
+            format!("{later}. {}", later.advice())
+        };
+        assert!(refusal(3).starts_with("change 3 changed node alice again. A resource agent may have made change 3"));
+        assert_eq!(refusal(4), "change 4 changed primitive web again. Undo change 4 first.");
     }
 
     #[test]

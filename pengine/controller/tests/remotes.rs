@@ -52,8 +52,12 @@ struct Life {
 
 impl Life {
     fn new(seed: u64) -> Self {
+        Self::with(CONFIG, seed)
+    }
+
+    fn with(configuration: &str, seed: u64) -> Self {
         let mut cib = EditableCib::empty("pacemaker-4.0");
-        load(&mut cib, CONFIG, &LoadOptions::new(LoadMode::Add)).unwrap();
+        load(&mut cib, configuration, &LoadOptions::new(LoadMode::Add)).unwrap();
         let now = Time::from_secs(1_700_000_000);
         let mut life = Self {
             cluster: Controller::new(&Config::from_cib(&Cib::parse(cib.to_xml()).unwrap()).unwrap(), now).unwrap(),
@@ -279,4 +283,45 @@ fn only_a_whole_bundle_goes_into_maintenance() {
     let error = life.cluster.preview(&Change::maintenance("box-0", true)).unwrap_err();
     assert!(error.to_string().contains("pengine resource maintenance box on"), "{error}");
     assert!(life.cluster.preview(&Change::maintenance("g1", true)).is_ok());
+}
+
+#[test]
+fn a_bundle_node_that_is_configured_to_be_in_maintenance_is_a_problem() {
+    let problems = |life: &Life| life.cluster.status().problems.iter().map(ToString::to_string).collect::<Vec<_>>();
+    let life = Life::with(&format!("{CONFIG}node box-1:remote attributes maintenance=true"), 0);
+    assert!(
+        problems(&life).iter().any(|text| text.starts_with("the bundle node box-1 is in maintenance")),
+        "{:#?}",
+        problems(&life)
+    );
+}
+
+#[test]
+fn the_maintenance_of_a_bundle_is_not_ended_on_its_nodes() {
+    let mut life = Life::new(0);
+    life.cluster.apply(life.now, Change::manage("box", false)).unwrap();
+    life.run(5);
+    let text = life.cluster.explain("db").unwrap().to_text();
+    assert!(text.contains("pengine resource manage box") && !text.contains("node maintenance"), "{text}");
+}
+
+#[test]
+fn a_bundle_node_in_maintenance_does_not_keep_the_other_replicas_down() {
+    let mut life = Life::with(&format!("{CONFIG}node box-1:remote attributes maintenance=true"), 0);
+    for change in [Change::stop("box"), Change::start("box")] {
+        life.cluster.apply(life.now, change).unwrap();
+        life.run(20);
+    }
+    assert!(life.cluster.status().running_on("db").contains(&"box-0"), "{:#?}", life.log);
+}
+
+#[test]
+fn no_start_is_promised_for_the_connection_to_a_node_in_maintenance() {
+    let mut life = Life::new(0);
+    life.cluster.apply(life.now, Change::maintenance("r2", true)).unwrap();
+    life.run(5);
+    life.switch_off("r2");
+    life.run(20);
+    let text = life.cluster.explain("r2").unwrap().to_text();
+    assert!(text.contains("once you end the maintenance of r2"), "{text}");
 }

@@ -53,11 +53,11 @@ pub(super) fn present(path: Option<&Path>, socket: &SocketArg) -> Option<Cib> {
 }
 
 fn has_no_inputs(path: &Path) -> CommandError {
-    let advice = "only the coordinator (DC) saves scheduler inputs, and a report contains only the inputs from the period that \
-        it covers";
+    let advice = "Only the coordinator (DC) saves them. If this is a support bundle, it has only the inputs from the period \
+        that it covers";
     CommandError::new(
         status::CANNOT_CREATE,
-        format_args!("{} has no saved inputs (pe-*.gz or pe-*.bz2); {advice}", path.display()),
+        format_args!("{} has no saved inputs of the scheduler (pe-*.gz or pe-*.bz2). {advice}", path.display()),
     )
 }
 

@@ -110,7 +110,8 @@ pub(super) fn run(args: &HistoryArgs, socket: &SocketArg) -> Result<u8, CommandE
     let decisions: Vec<_> = parallel::map(&wanted, args.common.jobs, "transitions", news)?.into_iter().flatten().collect();
     if decisions.is_empty() && args.common.output_as == Format::Text {
         let name = selection.resource.or(selection.node);
-        let advice = name.map_or_else(String::new, |name| format!(" for '{name}'; check the name and the period"));
+        let advice =
+            name.map_or_else(String::new, |name| format!(" for '{name}'; check the name, and any time range that you asked for"));
         print_message(&format!("the {} saved inputs show no transition{advice}", sequence.inputs.len()));
     }
     if !decisions.is_empty() && args.common.output_as == Format::Text && io::stdout().is_terminal() {

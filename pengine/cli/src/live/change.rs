@@ -9,7 +9,7 @@ use pengine_control::{
     exit_status,
 };
 use pengine_controller::compat::AskLine;
-use pengine_controller::core::{Ask, effect_text, outcome_text, repair_warnings, stop_warning, stopping_text};
+use pengine_controller::core::{Ask, effect_text, kill_warnings, outcome_text, repair_warnings, stop_warning, stopping_text};
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -101,7 +101,7 @@ impl Submission {
             Change::Several { changes, .. } => changes.iter().any(Change::is_of_state),
             change => change.is_of_state(),
         };
-        forecast.same_configuration && forecast.actions.is_empty() && !is_of_state
+        forecast.same_configuration && !forecast.changes_node_mode && forecast.actions.is_empty() && !is_of_state
     }
 
     /// What the change sets off, in one line. `after` is the status after a wait.
@@ -265,6 +265,7 @@ impl ChangeArgs {
             print_message(&text);
         }
         forecast.iter().filter(|forecast| forecast.refusal.is_none()).filter_map(stop_warning).for_each(print_warning);
+        forecast.iter().filter(|forecast| forecast.refusal.is_none()).flat_map(kill_warnings).for_each(print_warning);
         let (reply, _) = match &change.form {
             Form::Change(edit) => {
                 // The daemon first stops the resources that a new configuration lacks.

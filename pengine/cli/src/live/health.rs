@@ -7,7 +7,7 @@ use pengine_control::{
     Client, ClientError, ClusterStatus, Health, Problem, Refusal, Reply, ReplyDetails, Request, RequestOptions, TransitionState,
 };
 use pengine_controller::verdict::compat::from_reply;
-use pengine_controller::verdict::{Issue, Verdict, short_list};
+use pengine_controller::verdict::{Issue, IssueKind, Verdict, short_list};
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -71,6 +71,7 @@ impl StatusReport {
     /// Says in one sentence whether all is well.
     pub(super) fn headline(&self) -> (Tone, String) {
         let offline: Vec<&str> = self.status.nodes.iter().filter(|node| !node.online).map(|node| node.name.as_str()).collect();
+        let lacks_replica = |issue: &Issue| matches!(issue.what, IssueKind::OutdatedReplicas { .. });
         let (tone, text) = match (self.verdict.problems().count(), self.status.transition.state) {
             (count @ 1.., _) => return (Tone::Bad, format!("The cluster has {}.", counted(count, "problem"))),
             _ if self.is_local_copy() => (
@@ -86,6 +87,9 @@ impl StatusReport {
                     Tone::Notable,
                     format!("{} {verb} offline. The cluster has no other problems.", short_list(offline.into_iter())),
                 );
+            }
+            (_, TransitionState::Idle) if self.verdict.issues().iter().any(lacks_replica) => {
+                (Tone::Notable, "Nothing has failed, but a primary has no replica that could take over.")
             }
             (_, TransitionState::Idle) => (Tone::Good, "The cluster has no problems."),
             (_, TransitionState::Starting) => (Tone::Notable, "The cluster is starting, and doesn't know its state yet."),

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use pengine::base_name;
-use pengine::cib::{EditableCib, ElementRef};
+use pengine::cib::ElementRef;
+use pengine::record::is_made_for;
 use pengine_control::{Forecast, ProblemKind, Step, exit_status};
-use pengine_controller::core::restarted_primaries;
+use pengine_controller::core::follower_of_restarted_primary;
 
 use super::super::CommandError;
 use super::Daemon;
@@ -21,7 +22,11 @@ pub(super) fn refuse_interruptions(daemon: &Daemon, forecast: Option<&Forecast>,
     let (cib, _) = daemon.configuration()?;
     let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
     let named = resources.filter(|resource| resource.id().is_some_and(|id| named.iter().any(|name| name == id)));
-    let named: BTreeSet<&str> = named.flat_map(ElementRef::descendants).filter_map(ElementRef::id).collect();
+    let parts: Vec<ElementRef<'_>> = named.flat_map(ElementRef::descendants).collect();
+    let affected = forecast.summary.iter().filter_map(|step| step.resource.as_deref());
+    // The containers and connections of a bundle, and the connection of a guest, are not in the configuration.
+    let implicit = affected.filter(|id| parts.iter().any(|part| is_made_for(id, *part)));
+    let named: BTreeSet<&str> = parts.iter().copied().filter_map(ElementRef::id).chain(implicit).collect();
     let is_unwanted = |step: &&Step| step.action.interrupts() && step.resource.as_deref().is_none_or(|id| !named.contains(id));
     let unwanted: Vec<String> = forecast.summary.iter().filter(is_unwanted).map(Step::to_string).collect();
     if unwanted.is_empty() {
@@ -45,33 +50,6 @@ pub(super) fn refuse_interruptions(daemon: &Daemon, forecast: Option<&Forecast>,
         "you specified --no-interruption, but the cluster would {}{more}",
         unwanted[..unwanted.len().min(NAMED)].join(", ")
     ))
-}
-
-/// A primitive whose primary is restarted, and a resource that is colocated with it and is not named.
-fn follower_of_restarted_primary<'c>(
-    cib: &'c EditableCib,
-    forecast: &'c Forecast,
-    named: &BTreeSet<&str>,
-) -> Option<(&'c str, &'c str)> {
-    let colocations = || cib.section("constraints").into_iter().flat_map(|all| all.children_named("rsc_colocation"));
-    restarted_primaries(&forecast.actions).find_map(|primitive| {
-        let mut wholes = cib.section("resources")?.children();
-        let whole = wholes.find(|whole| whole.descendants().any(|part| part.id() == Some(primitive)))?;
-        let is_part = |id: &str| whole.id() == Some(id) || whole.descendants().any(|part| part.id() == Some(id));
-        let dependent = colocations().find_map(|colocation| {
-            let in_sets = colocation.descendants().filter(|member| member.name() == "resource_ref").filter_map(ElementRef::id);
-            let members: Vec<&str> = match colocation.attr("rsc").zip(colocation.attr("with-rsc")) {
-                Some((dependent, primary)) => is_part(primary).then(|| vec![primary, dependent])?,
-                None => in_sets.collect(),
-            };
-            members
-                .iter()
-                .copied()
-                .find(|id| !is_part(id) && !named.contains(id))
-                .filter(|_| members.iter().any(|id| is_part(id)))
-        });
-        Some((primitive, dependent?))
-    })
 }
 
 /// The running primitives whose actions are missing from a forecast, because they wait for a fencing that fails.

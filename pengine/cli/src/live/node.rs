@@ -18,7 +18,7 @@ Examples:
   Take it out of service, and back:
     pengine node standby alice
     pengine node online alice
-  Confirm that a node which can't be fenced is powered off, after you have checked that:
+  If fencing fails, check that the node is powered off, and then tell the cluster:
     pengine node confirm-off alice
   Store its site in an attribute:
     pengine node attribute set alice site north";

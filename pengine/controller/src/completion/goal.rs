@@ -5,7 +5,7 @@ use std::slice;
 
 use pengine::cib::edit::{MoveKind, moves};
 use pengine::cib::is_true;
-use pengine::record::is_instance;
+use pengine::record::{is_bundle_node, is_instance};
 use pengine::report::document::Role;
 use pengine::wanted::{ConfigurationView, Hindrance, Shortfall, Wanted};
 use pengine::{Cib, base_name};
@@ -92,7 +92,16 @@ impl Goals<'_> {
             Change::Resource { resource, change: ResourceChange::Cleanup { node } } => self.unprobed(resource, node.as_deref()),
             Change::Resource { resource, change } => self.of_resource(resource, change),
             Change::Node { node, change: NodeChange::Standby { on: true } } => self.lost(node).or_else(|| {
-                let left = self.after.status.resources.iter().find(|instance| is_active(instance) && is_on(instance, node))?;
+                // The standby of a bundle node only demotes the resource in its container.
+                let may_stay = |instance: &ResourceStatus| {
+                    is_bundle_node(self.cib, node) && instance.role != Role::Promoted.as_str() && !instance.failed
+                };
+                let left = self
+                    .after
+                    .status
+                    .resources
+                    .iter()
+                    .find(|instance| is_active(instance) && is_on(instance, node) && !may_stay(instance))?;
                 Some(self.miss(base_name(&left.id), still_active(&[left], Some(node))?))
             }),
             Change::Node { node, change: NodeChange::Fence } => {

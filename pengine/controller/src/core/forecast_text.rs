@@ -63,24 +63,32 @@ pub fn details_text(forecast: &Forecast) -> String {
     let problem = |Problem { text, cause, .. }: &Problem| {
         if cause.is_empty() { text.clone() } else { format!("{text}\n      why: {cause}") }
     };
-    let sections: [(&str, Vec<String>); 4] = [
+    let sections: [(&str, Vec<String>); 5] = [
         ("Actions, in a possible order", actions.filter(|_| forecast.actions.len() > forecast.summary.len()).collect()),
         ("New problems, and resources that would stay blocked", forecast.problems.iter().map(problem).collect()),
-        ("What you have to do afterwards", repair_warnings(forecast).collect()),
+        ("What would not stop gracefully", kill_warnings(forecast).collect()),
+        ("What you have to do yourself", repair_warnings(forecast).collect()),
         ("This plan assumes", forecast.assumptions.clone()),
     ];
     let filled = sections.iter().filter(|(_, lines)| !lines.is_empty());
     filled.map(|(title, lines)| format!("\n{title}:\n  * {}\n", lines.join("\n  * "))).collect()
 }
 
-/// Names the former primaries that will stay down.
+/// Names the former primaries that stay down until somebody repairs them.
 pub fn repair_warnings(forecast: &Forecast) -> impl Iterator<Item = String> {
-    forecast.repairs.iter().filter_map(|Step { resource, node, .. }| {
-        Some(format!(
-            "{} will stay down on {node} after the switchover, because its agent doesn't restart a former primary. Repair it \
-             on {node} as described in {REPAIR_GUIDE}",
-            resource.as_ref()?
-        ))
+    forecast.repairs.iter().filter_map(|Step { action, resource, node, .. }| {
+        let resource = resource.as_ref()?;
+        Some(if *action == StepKind::Start {
+            format!(
+                "If {resource} was the primary on {node}, its start there fails unless you have repaired its data. The repair is \
+                 described in {REPAIR_GUIDE}"
+            )
+        } else {
+            format!(
+                "{resource} will stay down on {node} after the switchover, because its agent doesn't restart a former primary. \
+                 Repair it on {node} as described in {REPAIR_GUIDE}"
+            )
+        })
     })
 }
 
@@ -113,6 +121,14 @@ pub fn stop_warning(forecast: &Forecast) -> Option<String> {
     })
 }
 
+/// Names the unmanaged resources that end with their container or virtual machine.
+pub fn kill_warnings(forecast: &Forecast) -> impl Iterator<Item = String> {
+    forecast.killed.iter().filter_map(|Step { resource, node, .. }| {
+        let resource = resource.as_ref()?;
+        Some(format!("{resource} may be killed together with {node}. It is unmanaged, so its agent is not called to stop it"))
+    })
+}
+
 /// What a change sets off, in one line.
 #[must_use]
 pub fn effect_text(forecast: &Forecast) -> String {
@@ -142,14 +158,6 @@ pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus, is_cleanup: bool
         (true_steps, _) if true_steps.is_empty() => format!("The {OTHERWISE}"),
         (true_steps, _) => format!("{}; otherwise the {OTHERWISE}", line_of(forecast, true_steps, tense)),
     }
-}
-
-/// The primitives that are stopped and promoted again on one node. That holds only if their agents keep the promotion scores.
-pub fn restarted_primaries(actions: &[Step]) -> impl Iterator<Item = &str> {
-    let is_stopped = |again: &&Step| {
-        actions.iter().any(|step| step.action == StepKind::Stop && step.resource == again.resource && step.node == again.node)
-    };
-    actions.iter().filter(|step| step.action == StepKind::Promote).filter(is_stopped).filter_map(|step| step.resource.as_deref())
 }
 
 fn has_come_true(step: &Step, after: &ClusterStatus) -> bool {

@@ -38,6 +38,7 @@ mod own_schema;
 mod recording;
 mod rehearsal;
 mod remotes;
+mod restarted_primaries;
 mod saving;
 mod settings;
 mod shared;
@@ -76,7 +77,7 @@ pub use event::*;
 pub(crate) use fencing::split_fencing_key;
 pub use fencing::{ASK_AUTOMATIC, Banishment, HISTORY_SECTION, IS_AUTOMATIC, WATCHDOG_AGENT, lists, watchdog_problem};
 pub use forecast_text::{
-    details_text, effect_text, forecast_text, miss_heading, outcome_text, repair_warnings, restarted_primaries, stop_warning,
+    details_text, effect_text, forecast_text, kill_warnings, miss_heading, outcome_text, repair_warnings, stop_warning,
     stopping_text,
 };
 pub use journal::NO_TRANSITION;
@@ -93,6 +94,7 @@ pub(crate) use rehearsal::{Rehearsal, ideal_device_answer};
 pub use remotes::channel::{ChannelEnd, ChannelEvent, Greeting};
 pub use remotes::planning::FORMER_REMOTES;
 pub use remotes::state::{RemoteState, has_remote_states};
+pub use restarted_primaries::follower_of_restarted_primary;
 pub use settings::{ResumeState, Settings};
 pub use shared::{JoinedDaemon, SharedChange, SharedState};
 pub(crate) use started::StartedInstances;

@@ -163,6 +163,11 @@ pub enum IssueKind {
     NodeMaintenance {
         node: String,
     },
+    /// A bundle node is in maintenance, but its container is managed.
+    BundleNodeMaintenance {
+        node: String,
+        bundle: String,
+    },
     Unmanaged {
         resources: Vec<String>,
         in_maintenance: bool,
@@ -259,6 +264,7 @@ impl Issue {
             | Kind::CannotLeave { node }
             | Kind::FailedAlert { node, .. }
             | Kind::NodeMaintenance { node }
+            | Kind::BundleNodeMaintenance { node, .. }
             | Kind::RecentFencing { node, .. } => node,
             Kind::UnheededOption { name, .. } => name,
             Kind::Reported(problem) => &problem.subject,

@@ -1,11 +1,11 @@
 //! The issues that a CIB shows, whichever cluster manager runs it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::{ElementRef, is_true};
 use pengine::explain::{Chain, Fact, Subject, chains};
 use pengine::fencing::FenceSetup;
-use pengine::report::document::{ClusterStatus, NodeType, PrimitiveStatus};
+use pengine::report::document::{ClusterStatus, NodeStatus, NodeType, PrimitiveStatus, ResourceStatus};
 use pengine::wanted::{Assessment, Circumstances, Hindrance, Restraint, Shortfall, Wanted};
 use pengine::{Cib, Objection, Settings, Snapshot, base_name};
 
@@ -152,19 +152,30 @@ fn of_nodes(status: &ClusterStatus) -> impl Iterator<Item = Issue> {
     })
 }
 
-/// Notes on what is in maintenance or unmanaged.
+/// What is in maintenance or unmanaged.
 fn unmanaged(status: &ClusterStatus) -> Vec<Issue> {
     if status.maintenance_mode {
         return vec![Issue::note(IssueKind::ClusterMaintenance, Remedy::end_of_cluster_maintenance())];
     }
-    let nodes: BTreeSet<&String> = status.nodes.iter().filter(|node| node.maintenance).map(|node| &node.name).collect();
-    let of_node = |&node: &&String| {
-        Issue::note(IssueKind::NodeMaintenance { node: node.clone() }, Remedy::EndNodeMaintenance { node: node.clone() })
-    };
-    let mut notes: Vec<Issue> = nodes.iter().map(of_node).collect();
+    let nodes: BTreeMap<&String, &NodeStatus> =
+        status.nodes.iter().filter(|node| node.maintenance).map(|node| (&node.name, node)).collect();
     let mut primitives = status.primitives();
+    let held: BTreeSet<&String> =
+        primitives.iter().filter(|primitive| !primitive.managed).map(|primitive| &primitive.id).collect();
+    let of_node = |node: &NodeStatus| {
+        let remedy = Remedy::EndNodeMaintenance { node: node.name.clone() };
+        match bundle_with_managed_container(status, node) {
+            Some(bundle) => Issue::problem(IssueKind::BundleNodeMaintenance { node: node.name.clone(), bundle }, remedy),
+            // An unmanaged connection keeps its node in maintenance, whatever the node's attribute says.
+            None => Issue::note(
+                IssueKind::NodeMaintenance { node: node.name.clone() },
+                (!held.contains(&node.name)).then_some(remedy),
+            ),
+        }
+    };
+    let mut notes: Vec<Issue> = nodes.values().copied().map(of_node).collect();
     primitives.retain(|primitive| !primitive.managed && !primitive.blocked && !primitive.agent.starts_with("stonith:"));
-    primitives.retain(|primitive| primitive.nodes.iter().all(|node| !nodes.contains(&node.name)));
+    primitives.retain(|primitive| primitive.nodes.iter().all(|node| !nodes.contains_key(&node.name)));
     for in_maintenance in [true, false] {
         let alike = primitives.iter().filter(|primitive| primitive.maintenance == in_maintenance);
         let names: BTreeSet<String> = alike.map(|primitive| base_name(&primitive.name).to_owned()).collect();
@@ -173,4 +184,17 @@ fn unmanaged(status: &ClusterStatus) -> Vec<Issue> {
         }
     }
     notes
+}
+
+/// The bundle of a bundle node, if the cluster manages the container of that node.
+fn bundle_with_managed_container(status: &ClusterStatus, node: &NodeStatus) -> Option<String> {
+    let container = node.launcher.as_ref()?;
+    let is_container =
+        |part: &ResourceStatus| matches!(part, ResourceStatus::Primitive(part) if part.id == *container && part.managed);
+    status.resources.iter().find_map(|resource| match resource {
+        ResourceStatus::Bundle(bundle) if bundle.replicas.iter().flat_map(|replica| &replica.resources).any(is_container) => {
+            Some(bundle.id.clone())
+        }
+        _ => None,
+    })
 }

@@ -180,6 +180,11 @@ impl fmt::Display for IssueKind {
                 "the cluster is in maintenance, so it doesn't start, stop or recover any resource".to_owned()
             }
             Self::NodeMaintenance { node } => format!("{node} is in maintenance, so the cluster doesn't manage its resources"),
+            Self::BundleNodeMaintenance { node, bundle } => format!(
+                "the bundle node {node} is in maintenance, but that doesn't keep the cluster from stopping or starting its container. \
+                 The state that is shown for the resource in that container may be out of date. End the maintenance of {node}, and \
+                 put the bundle {bundle} into maintenance instead"
+            ),
             Self::Unmanaged { resources, in_maintenance } => {
                 let verb = if resources.len() == 1 { "is" } else { "are" };
                 let state = if *in_maintenance { "in maintenance" } else { "unmanaged" };
@@ -274,6 +279,9 @@ pub fn hindrance_text(resource: &str, hindrance: &Hindrance) -> String {
         Hindrance::NoPromotionScore(of) if of == resource => "its agent has set no promotion score".to_owned(),
         Hindrance::NoPromotionScore(of) => format!("it needs the primary of {of}, whose agent has set no promotion score"),
         Hindrance::Awaits(other) => format!("it waits for {other}, which does not run"),
+        Hindrance::Held(_, Restraint::NodeMaintenance(node)) if node == resource => {
+            format!("the cluster doesn't connect to {node} while that node is in maintenance")
+        }
         Hindrance::Held(by, restraint) if by == resource => format!("it {}", restraint_text(restraint)),
         Hindrance::Held(by, restraint) => format!("it is held up by {by}, which {}", restraint_text(restraint)),
         Hindrance::Fencing(nodes) => format!("it waits for the fencing of {}", list(nodes)),

@@ -25,7 +25,7 @@ pub const UNHEEDED_OPTIONS: &[UnheededOption] = &[
     option("crmd-integration-timeout", TIMEOUTS),
     option("join-finalization-timeout", TIMEOUTS),
     option("crmd-finalization-timeout", TIMEOUTS),
-    option("load-threshold", "only node-action-limit and batch-limit limit the number of parallel actions"),
+    option("load-threshold", "the number of parallel actions is limited only by node-action-limit and batch-limit"),
     option("cluster-ipc-limit", "a program that sends too many requests has to wait"),
     option("pe-error-series-max", INPUTS),
     option("pe-warn-series-max", INPUTS),

@@ -103,8 +103,9 @@ impl UndoArgs {
             && !self.edit.change.is_forced()
         {
             let reason = format_args!(
-                "nothing was changed, because {later}. Undo that later change first, or use --force --dry-run to preview \
-                 the result of undoing this one anyway"
+                "change {} can't be undone, because {later}.\n{}\nTo preview the result of undoing it anyway, use --force --dry-run",
+                entry.number,
+                later.advice()
             );
             return Err(CommandError::new(exit_status::FAILED, reason));
         }

@@ -11,7 +11,7 @@ use super::Next;
 use super::cleanup::cleanup_changes;
 use super::restart::check_restarts;
 use crate::core::attributes::drop_waiting_value;
-use crate::core::change::{Editor, Forget, describe, primitives_below};
+use crate::core::change::{Editor, Forget, describe, primitives_below, refuse_bundle_maintenance};
 use crate::core::configurator::ConfigurationChange;
 use crate::core::context::Context;
 use crate::core::document::base_name;
@@ -122,6 +122,7 @@ pub(super) fn state_change_for(context: &Context, change: &Change) -> Result<Opt
             StateChange::Fenced { node }
         }
         Change::Node { node, change: NodeChange::Attribute { name, value, lifetime: Lifetime::Reboot } } => {
+            refuse_bundle_maintenance(&editor, node, name, value.as_deref())?;
             StateChange::Attribute {
                 node: editor.node_name(node)?,
                 name: name.clone(),

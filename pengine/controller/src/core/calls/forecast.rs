@@ -21,8 +21,8 @@ use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::fencing::failures::fences_differently;
 use crate::core::fencing::fence_setup;
-use crate::core::forecast_text::restarted_primaries;
 use crate::core::rehearsal::Rehearsal;
+use crate::core::restarted_primaries::restarted_primaries;
 use crate::core::{Ask, Call, Checks, Core, Mode};
 use crate::verdict::{Issue, IssueKind, Level, Verdict, last_attempts};
 
@@ -85,17 +85,15 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         .filter(|issue| is_blocked(issue) && (has_new_orders(issue, &views) || issue.shortfall().is_some() && is_new(issue)));
     let held_back: BTreeSet<&str> = held_back.map(|issue| base_name(issue.subject())).collect();
     forecast.held_back = held_back.into_iter().map(str::to_owned).collect();
-    let killed = stops_with_guests(&core.context, &old.status, &forecast.actions);
-    forecast.assumptions.extend(killed.iter().filter_map(|Step { resource, node, .. }| {
-        let resource = resource.as_ref()?;
-        Some(format!("{resource} may be killed together with {node}. It is unmanaged, so its agent is not called to stop it"))
-    }));
-    forecast.summary.extend(killed);
-    forecast.repairs = repairs(&forecast.actions, &views[1]);
+    forecast.killed = stops_with_guests(&core.context, &old.status, &forecast.actions);
+    forecast.summary.extend(forecast.killed.clone());
+    forecast.repairs = [repairs(&forecast.actions, &views[1]), doubtful_starts(&forecast.actions, &old.verdict)].concat();
     forecast.unrelated = unrelated(core, &forecast.actions, &views)?;
     let is_own = |id: &&String| core.configurator.leaving_primitives().all(|other| other != *id);
     forecast.stopped_first = Some(rehearsal.stopped_first.iter().filter(is_own).cloned().collect());
     forecast.same_configuration = before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
+    let modes = |status: &ClusterStatus| status.nodes.iter().map(|node| (node.standby, node.maintenance)).collect::<Vec<_>>();
+    forecast.changes_node_mode = forecast.same_configuration && modes(&old.status) != modes(&new.status);
     let is_saved = (asks_for_saving || !forecast.same_configuration) && !core.context.document.has_quorum_policy(&["ignore"]);
     if is_saved && let Err(refusal) = check_authority(&core.context, || fences_differently(&core.context, after)) {
         let assumption = if expects_authority(&core.context) {
@@ -147,6 +145,15 @@ fn repairs(actions: &[Step], view: &ConfigurationView) -> Vec<Step> {
             && of_kind(StepKind::Promote).any(|step| step.resource == *resource && step.node != *node)
     };
     of_kind(StepKind::Demote).filter(needs_repair).cloned().collect()
+}
+
+/// The starts of failed instances that their agents refuse if these were the primary, unless somebody has repaired them.
+fn doubtful_starts(actions: &[Step], before: &Verdict) -> Vec<Step> {
+    let starts = before.issues().iter().filter_map(|issue| match &issue.what {
+        IssueKind::MayNeedRepair { resource, node } => Some(Step::new(StepKind::Start, Some(resource), node)),
+        _ => None,
+    });
+    starts.filter(|start| actions.contains(start)).collect()
 }
 
 fn by_primitive(steps: &[Step]) -> BTreeMap<&str, Vec<&Step>> {

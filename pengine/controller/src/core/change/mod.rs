@@ -21,6 +21,7 @@ pub(super) use crate::verdict::short_list;
 pub use description::describe;
 pub use editor::Editor;
 pub use limited_move::Move;
+pub(super) use node::refuse_bundle_maintenance;
 pub use node::set_permanent_attribute;
 pub use option::set_option;
 pub use patch::{SECTIONS, modify as merge};

@@ -1,5 +1,6 @@
 //! Changes of nodes.
 
+use pengine::cib::is_true;
 use pengine_control::{Lifetime, NodeChange, Refusal};
 
 use super::Editor;
@@ -10,13 +11,6 @@ pub(super) fn configure(editor: &mut Editor<'_>, node: &str, change: &NodeChange
     match change {
         NodeChange::Standby { on: standby } => set_permanent_attribute(editor, node, "standby", on(*standby)),
         NodeChange::Maintenance { on: maintenance } => {
-            if let Some(bundle) = editor.bundle_that_creates(node).filter(|_| *maintenance) {
-                let reason = format!(
-                    "{node} is a node of the bundle {bundle}, and maintenance of that node would not keep the cluster from stopping its \
-                     container. Put the bundle into maintenance instead: pengine resource maintenance {bundle} on"
-                );
-                return Err(Refusal::Invalid { reason });
-            }
             set_permanent_attribute(editor, node, "maintenance", maintenance.then_some("true"))
         }
         NodeChange::Attribute { name, value, lifetime: Lifetime::Forever } => {
@@ -32,16 +26,37 @@ pub(super) fn configure(editor: &mut Editor<'_>, node: &str, change: &NodeChange
 ///
 /// # Errors
 ///
-/// If there is no such node, or no name.
+/// If there is no such node or no name, or if that would put a bundle node into maintenance.
 pub fn set_permanent_attribute(editor: &mut Editor<'_>, node: &str, name: &str, value: Option<&str>) -> Result<(), Refusal> {
     if name.is_empty() {
         return Err(Refusal::Invalid { reason: "an attribute needs a name".to_owned() });
     }
+    refuse_bundle_maintenance(editor, node, name, value)?;
     if value.is_none() && editor.node(node).is_err() {
         return editor.node_name(node).map(|_| ());
     }
     let element = editor.node_entry(node)?;
     let id = format!("nodes-{}", editor.tree().get(element).id().unwrap_or(node));
     editor.sets(element, "instance_attributes").with_new_id(&id).set(name, value);
+    Ok(())
+}
+
+/// Fails for a node attribute that would put a bundle node into maintenance.
+pub(in crate::core) fn refuse_bundle_maintenance(
+    editor: &Editor<'_>,
+    node: &str,
+    name: &str,
+    value: Option<&str>,
+) -> Result<(), Refusal> {
+    if name == "maintenance"
+        && value.is_some_and(is_true)
+        && let Some(bundle) = editor.bundle_that_creates(node)
+    {
+        let reason = format!(
+            "{node} is a node of the bundle {bundle}, and maintenance of that node would not keep the cluster from stopping its \
+             container. Put the bundle into maintenance instead: pengine resource maintenance {bundle} on"
+        );
+        return Err(Refusal::Invalid { reason });
+    }
     Ok(())
 }

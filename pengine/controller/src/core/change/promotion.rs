@@ -16,8 +16,8 @@ pub(super) fn refuse_host_of_bundle(cib: &Cib, resource: &str, node: &str) -> Re
     let mut around = bundles.filter(|bundle| bundle.descendants().any(|element| element.id() == Some(resource)));
     let Some(bundle) = around.find(|bundle| !is_made_for(node, *bundle)).and_then(ElementRef::id) else { return Ok(()) };
     let reason = format!(
-        "the primary of {bundle} runs in a container. Instead of {node}, name the container's node, such as \
-         {bundle}-0; 'pengine status' shows which node hosts each container"
+        "the primary of {bundle} runs in a container. Instead of {node}, name the node inside a container ({bundle}-0, \
+         {bundle}-1 and so on); 'pengine status' shows which cluster node hosts each container"
     );
     Err(Refusal::Invalid { reason })
 }

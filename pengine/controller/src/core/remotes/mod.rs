@@ -77,11 +77,13 @@ pub(super) fn mark_fenced(context: &mut Context, node: &str) {
 /// would go on taking them for active (REMOTE-39).
 fn end_unmanaged_guest(context: &mut Context, launcher: &str, node: &str) {
     let is_meant = |guest: &RemoteState<'_>| guest.launcher() == Some(launcher) && guest.host().is_none();
-    let Some(guest) = RemoteState::all(context.document.cib()).find(is_meant).map(|guest| guest.name().to_owned()) else {
-        return;
-    };
+    let Some(state) = RemoteState::all(context.document.cib()).find(is_meant) else { return };
+    // A transient attribute for maintenance has ended with the connection, so its resources no longer look unmanaged.
+    let (guest, was_in_maintenance) = (state.name().to_owned(), state.is_in_maintenance());
     let active = context.active_in(context.document.cib());
-    let is_left = active.iter().any(|instance| !instance.managed && instance.nodes.iter().any(|place| place.name == guest));
+    let is_left = active
+        .iter()
+        .any(|instance| (was_in_maintenance || !instance.managed) && instance.nodes.iter().any(|place| place.name == guest));
     // After a live migration, the launcher runs on another node.
     if is_left && guests_on(context, node).contains(&guest) {
         mark_fenced(context, &guest);

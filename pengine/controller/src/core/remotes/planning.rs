@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use pengine::Snapshot;
 use pengine::careful::{AgentInput, Idleness, Plan, PlanStep, Verb};
 use pengine::cib::is_true;
+use pengine::record::is_bundle_node;
 
 use super::state::RemoteState;
 use crate::core::attributes::{newest_attribute, number};
@@ -37,11 +38,13 @@ pub(in crate::core) fn retry_left_nodes(context: &mut Context) -> Option<i64> {
 }
 
 /// Leaves out the starts of connections to nodes in maintenance. Their failure would get these nodes fenced (REMOTE-43).
+/// A bundle node is connected anyway: its daemon runs as long as its container does, and all replicas would wait for it.
 pub(in crate::core) fn without_connecting_in_maintenance(context: &Context, plan: Plan) -> Plan {
     let connects = |step: &PlanStep| {
         step.verb == Verb::Start
             && step.call().is_some_and(AgentInput::is_connection)
             && context.remote(step.primitive()).is_some_and(|remote| remote.is_in_maintenance() && !remote.is_up())
+            && !is_bundle_node(context.document.cib(), step.primitive())
     };
     if !plan.steps.iter().any(connects) {
         return plan;

@@ -43,7 +43,7 @@ pub(super) fn check_names(collector: &mut FindingCollector<'_>) {
     for (element, attribute, name) in found {
         if let Some(clone) = clone_around(collector, name) {
             let message = format!(
-                "this constraint names {name} instead of its clone {clone}, so it has no effect until the clone has been probed; use the id of the clone"
+                "this constraint refers to the resource '{name}' instead of the clone '{clone}', so it has no effect until the clone has been probed; use '{clone}'"
             );
             collector.note(Code::NamesCloneContent, element, attribute, message);
         }

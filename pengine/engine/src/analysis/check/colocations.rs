@@ -113,7 +113,7 @@ impl ColocatedSets {
             if first_role != role {
                 let (dependent, primary) = (&view.cluster[colocation.dependent].id, &view.cluster[colocation.primary].id);
                 let message = format!(
-                    "{dependent} can run nowhere: it has to be where {primary} is promoted, and also where it is unpromoted; \
+                    "{dependent} can't run on any node, because it must run with both the promoted and an unpromoted instance of {primary}; \
                      use scores below INFINITY"
                 );
                 collector.note_pair(Code::ContradictingRoles, element, (first, "the other role"), message);

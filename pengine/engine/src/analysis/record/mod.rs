@@ -25,7 +25,7 @@ pub use last_entry::{has_failed_stop, has_healed_failure, last_entry};
 pub(crate) use outcome::OWN_ORIGIN;
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
 #[doc(hidden)]
-pub use remotes::{ConfiguredRemote, configured_remotes, guest_of, is_made_for};
+pub use remotes::{ConfiguredRemote, configured_remotes, guest_of, is_bundle_node, is_made_for};
 #[doc(hidden)]
 pub use section::OUTDATED;
 pub use section::{AgentName, StateError, StatusSection};

@@ -1,6 +1,6 @@
 //! The nodes and primitives that resources define without an element of their own (STATE-15, RSC-106).
 
-use crate::cib::ElementRef;
+use crate::cib::{Cib, ElementRef};
 use crate::read::nodes::is_connection;
 use crate::read::resources::bundle_config::node_count;
 
@@ -48,6 +48,12 @@ pub fn is_made_for(primitive: &str, resource: ElementRef<'_>) -> bool {
     let Some(part) = resource.id().and_then(|id| primitive.strip_prefix(id)?.strip_prefix('-')) else { return false };
     let offset = ["podman-", "docker-"].into_iter().find_map(|kind| part.strip_prefix(kind)).unwrap_or(part);
     offset.parse::<u32>().is_ok() || part.starts_with("ip-")
+}
+
+/// Whether a node is the one inside a container of a bundle.
+#[must_use]
+pub fn is_bundle_node(cib: &Cib, node: &str) -> bool {
+    cib.section("resources").into_iter().flat_map(|all| all.children_named("bundle")).any(|bundle| is_made_for(node, bundle))
 }
 
 /// The guest node that a resource launches.

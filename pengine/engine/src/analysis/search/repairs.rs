@@ -6,6 +6,7 @@ use super::candidate::{Candidate, Kind, pairs, set_value};
 use super::ties::{Ties, failures};
 use super::{Aim, Events};
 use crate::analysis::explain::{Change, Condition, Measure, ValueList};
+use crate::analysis::wanted::condition_of_cleanup;
 use crate::cib::edit::MoveKind;
 use crate::cib::{ElementRef, parse_integer};
 use crate::model::Node;
@@ -49,11 +50,11 @@ fn cleanups(ties: &Ties<'_>, events: &Events) -> Vec<Candidate> {
     }
     let of_primitive = |(resource, measures): (&str, Vec<Measure>)| {
         let all = (measures.len() > 1).then(|| Measure::Several { measures: measures.clone() });
-        let topic = format!("failures {resource}");
+        let (topic, condition) = (format!("failures {resource}"), condition_of_cleanup(ties.cluster, resource));
         measures
             .into_iter()
             .chain(all)
-            .map(move |measure| Candidate::new(Kind::Repair, topic.clone(), measure).only_if(Condition::Mended))
+            .map(move |measure| Candidate::new(Kind::Repair, topic.clone(), measure).only_if(condition))
     };
     by_primitive.into_iter().flat_map(of_primitive).collect()
 }

@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::agent::{Need, has_need};
 use crate::analysis::blocked::ticket_uses;
+use crate::analysis::explain::Condition;
 use crate::cib::{Cib, ElementRef};
-use crate::model::{LossPolicy, Role, Settings, TicketUse, parameters};
+use crate::model::{Cluster, LossPolicy, ResourceId, Role, Settings, TicketUse, parameters};
 use crate::read::constraints;
 use crate::read::resources::properties::requested_role;
 use crate::schedule::Snapshot;
@@ -70,9 +71,7 @@ impl ConfigurationView {
             primitive.instances_in_maintenance += usize::from(run[id].maintenance);
             primitive.parameters.extend(values.iter().map(|(name, value)| (name.to_string(), value.to_string())));
             primitive.tickets.extend(ticket_uses(&run.cluster, id).filter_map(need));
-            if run.cluster.is_promotable(id)
-                && run[id].meta("type").is_some_and(|agent| has_need(agent, Need::RepairAfterSwitchover))
-            {
+            if is_repaired_by_hand(&run.cluster, id) {
                 view.repaired_by_hand.insert(run[id].xml_id.clone());
             }
         }
@@ -118,4 +117,16 @@ impl ConfigurationView {
     pub fn is_told_to_stop(&self, resource: &str) -> bool {
         self.primitives_of(resource).iter().filter_map(|id| self.primitives.get(id)).any(|primitive| primitive.is_told_to_stop)
     }
+}
+
+/// Whether the agent of an instance refuses to start a former primary until somebody has repaired its data.
+fn is_repaired_by_hand(cluster: &Cluster, instance: ResourceId) -> bool {
+    cluster.is_promotable(instance)
+        && cluster[instance].meta("type").is_some_and(|agent| has_need(agent, Need::RepairAfterSwitchover))
+}
+
+/// What has to be done before a cleanup lets a primitive start again.
+pub(crate) fn condition_of_cleanup(cluster: &Cluster, primitive: &str) -> Condition {
+    let mut instances = cluster.resources.iter().filter(|(_, instance)| instance.xml_id == primitive);
+    if instances.any(|(id, _)| is_repaired_by_hand(cluster, id)) { Condition::DataRepaired } else { Condition::Mended }
 }

@@ -9,6 +9,7 @@ mod restraint;
 mod search;
 mod shortfall;
 
+pub(crate) use configuration::condition_of_cleanup;
 pub use configuration::{ConfigurationView, PrimitiveView, TicketNeed};
 pub use progress::Circumstances;
 pub use restraint::Restraint;

@@ -28,7 +28,8 @@ impl Verdict {
             restless.then(|| "in some scenarios the cluster keeps repeating actions without end".to_owned()),
         ];
         let problems: Vec<String> = problems.into_iter().flatten().collect();
-        let tried = format!("{}, {}", counted(report.services.len(), "service"), counted(report.scenarios.len(), "scenario"));
+        let tried =
+            format!("{} tested in {}", counted(report.services.len(), "service"), counted(report.scenarios.len(), "scenario"));
         let has_gaps = self.assumptions.iter().any(|assumption| matches!(assumption, Assumption::AcceptedLosses(_)));
         let every = if has_gaps { "except for the accepted losses, every" } else { "every" };
         let verdict = if self.sound && self.without_fencing {

@@ -44,7 +44,7 @@ impl Chain {
         let mut lines = Vec::new();
         if let Fact::Failure { resource, node, failure, forbids, is_over, .. } = &self.fact {
             let is_harmless = failure.is_degraded() || self.rules.iter().any(|rule| rule.effect == Effect::Ignore);
-            lines.extend((*is_over && !is_harmless).then(|| "the cluster has already recovered from this".to_owned()));
+            lines.extend((*is_over && !is_harmless).then(|| "the cluster has already reacted to this failure".to_owned()));
             lines.extend(forbids.map(|reach| match reach {
                 Reach::Node => format!("a retry can't fix this error, so {resource} is banned from {node}"),
                 Reach::Cluster => format!("this error would occur on every node, so {resource} is banned from all nodes"),
@@ -69,7 +69,8 @@ pub(in crate::report) fn chain_passages(chains: &[Chain]) -> Vec<Passage> {
     for (chain, text) in causes.into_iter().take(SHOWN_CAUSES) {
         let way = connection(&chain.path).filter(|way| !ways.contains(way));
         ways.extend(way.clone());
-        let items = chain.consequences().into_iter().chain(way).map(Item::from).collect();
+        let items =
+            chain.consequences().into_iter().map(Item::from).chain(way.map(|(text, below)| Item::Text { text, below })).collect();
         passages.push(Passage { kind: PassageKind::Sequel, text: sentence(&text), items });
     }
     let more = more.map(|more| format!("There are {more} more causes; --output-as=json lists all of them."));
@@ -116,7 +117,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         Fact::Failure { resource, node, failure, .. } => failure_clause(failure, Some((resource, node))),
         Fact::ActiveOnSeveral { resource, nodes, is_assumed: true } => {
             format!(
-                "the cluster has to assume that {resource} runs on {}, because a failure doesn't prove that it has stopped",
+                "the cluster has to assume that {resource} is active on {}, because it may still be running on a node after a failure there",
                 names_text(nodes)
             )
         }
@@ -126,8 +127,8 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
             format!("{resource} is active on {} at the same time", names_text(nodes))
         }
         Fact::ParametersChanged { resource, is_reloaded } => {
-            let result = if *is_reloaded { "its agent reloads them" } else { "they need a restart" };
-            format!("the parameters of {resource} have changed since it was started, and {result}")
+            let result = if *is_reloaded { "the cluster lets its agent reload them" } else { "the cluster has to restart it" };
+            format!("the parameters of the resource {resource} have changed since it was started, so {result}")
         }
         Fact::AgentChanged { resource } => format!("the agent of {resource} has changed since it was started"),
         Fact::Unfinished { resource, node, operation } => format!("the {operation} of {resource} on {node} has no result yet"),
@@ -172,7 +173,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         Fact::Colocation { resource, with, by, .. } => {
             let link = dependency_text(resource, by, with);
             match by {
-                Bond::Followed { .. } => format!("{link}, and {with} prefers not to run on {nodes}"),
+                Bond::Followed { .. } => format!("{link}. {with} prefers not to run on {nodes}"),
                 Bond::Apart { .. } => format!("{link}, which lowers the score of {resource} on {nodes}"),
                 Bond::Colocation { role: Some(_), .. } => format!("{link}, and {with} is not in that role on {nodes}"),
                 _ => format!("{link}, and {with} is not on {nodes}"),
@@ -290,8 +291,8 @@ fn rule_text(Rule { setting, effect }: &Rule, fact: &Fact) -> String {
     format!("{text}{}", setting_text(Some(setting)))
 }
 
-/// Why a fact matters for the explained resource, if it is about another one.
-fn connection(path: &[Dependency]) -> Option<String> {
+/// Why a fact matters for the explained resource, if it is about another one: a sentence, and the links of a longer way.
+fn connection(path: &[Dependency]) -> Option<(String, Vec<String>)> {
     let steps = path.chunk_by(|one, next| matches!(one.by, Bond::Group { .. }) && one.by == next.by);
     let steps = steps.filter_map(|steps| Some((steps.first()?, steps.last()?))).filter(|(first, last)| first.resource != last.on);
     let mut links: Vec<String> = steps.map(|(first, last)| dependency_text(&first.resource, &first.by, &last.on)).collect();
@@ -300,8 +301,8 @@ fn connection(path: &[Dependency]) -> Option<String> {
     }
     let resource = &path.first().filter(|_| !links.is_empty())?.resource;
     Some(match &links[..] {
-        [only] => format!("this affects {resource}, because {only}"),
-        _ => format!("this affects {resource} through a chain of dependencies: {}", links.join("; ")),
+        [only] => (format!("this affects {resource}, because {only}"), Vec::new()),
+        _ => (format!("this affects {resource} through the following dependencies:"), links),
     })
 }
 
@@ -314,19 +315,22 @@ fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
         Bond::Colocation { id, .. } | Bond::Set { id, .. } => format!("{resource} must run with {on} (colocation {id})"),
         Bond::Preferred { id } => format!("{resource} prefers to run with {on} (colocation {id})"),
         Bond::Apart { id } => format!("{resource} and {on} are configured to run apart (colocation {id})"),
-        Bond::Followed { id } => format!("{resource} is placed so as to suit {on}, which is colocated with it (colocation {id})"),
+        Bond::Followed { id } => {
+            format!("{on} is colocated with {resource} (colocation {id}), so the cluster looks for a node that suits both")
+        }
         Bond::Order => format!("{resource} depends on {on}"),
         Bond::Ordered { id } => format!("{resource} and {on} start and stop in a fixed order (constraint {id})"),
         Bond::Node { node } => format!("the state of {on} affects whether {resource} can run on the node {node} or move off it"),
-        Bond::Parts { id } => format!("{resource} and {on} belong to the same bundle or clone ({id})"),
+        Bond::Parts { id } => format!("{resource} and {on} both belong to the bundle or clone {id}"),
         Bond::Load => {
             format!("the placement of {resource} depends on the load of the nodes, and {on} changes that load")
         }
     }
 }
 
-/// Says what a resource waits for. A node waits for nothing, so only its obstacles are said.
-pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
+/// Says what a resource waits for. A node waits for nothing, so without a resource only the obstacles are said.
+pub(super) fn wait_passage(wait: &Wait, resource: Option<&str>) -> Option<Passage> {
+    let (is_for_node, it) = (resource.is_none(), resource.unwrap_or("the resource"));
     let sequel = |text: String| Passage::new(PassageKind::Sequel, text);
     Some(match wait {
         Wait::Fencing { node, obstacles: Some(obstacles) } => {
@@ -346,8 +350,11 @@ pub(super) fn wait_passage(wait: &Wait, is_for_node: bool) -> Option<Passage> {
             if *change == "demote" { "be demoted" } else { change }
         )),
         Wait::Probes { nodes } => sequel(format!(
-            "The start waits for the probes on {}, and is cancelled if they find the resource already running.",
+            "Before the cluster starts {it}, it probes {}. If {it} turns out to be running already, it is not started again.",
             names_text(nodes)
+        )),
+        Wait::RemoteMaintenance { node } => sequel(format!(
+            "The cluster doesn't connect to {node} while that node is in maintenance, so the start of {it} has to wait."
         )),
         Wait::UnorderedStop { constraint, first, then } => sequel(format!(
             "The order constraint {constraint} delays only the start of {then}, not its stop. So {then} may stop on its old node before \

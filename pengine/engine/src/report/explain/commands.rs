@@ -4,8 +4,11 @@ use crate::analysis::explain::{Change, Measure, NewConstraint, Spot, Tool, Value
 use crate::base::shell::shell_word;
 use crate::cib::{Escaped, KnownOption};
 
-/// What stands between two commands.
-const THEN: &str = ", then ";
+/// What stands between two commands in JSON.
+pub(super) const THEN: &str = ", then ";
+
+/// The same in a line that can be pasted into a shell.
+pub(super) const AND: &str = " && ";
 
 /// One of three commands, for `pengine`, `pcs` and `crm`. Each `{N}` stands for an argument.
 fn choose(tool: Tool, [pengine, pcs, crm]: [&str; 3], arguments: &[&str]) -> String {
@@ -50,12 +53,12 @@ pub(super) fn list_devices(tool: Tool) -> String {
     choose(tool, ["pengine agent list", "pcs stonith list", "crm ra list stonith"], &[])
 }
 
-/// The commands for a remedy, if each of its steps has one.
-pub(super) fn commands(tool: Tool, measure: &Measure, spots: &[Spot]) -> Option<String> {
+/// The commands for a remedy, if each of its steps has one. `then` stands between two commands.
+pub(super) fn commands(tool: Tool, measure: &Measure, spots: &[Spot], then: &str) -> Option<String> {
     let mut lines: Vec<String> = Vec::new();
     let mut follows_start = false;
     for (step, spot) in measure.steps().iter().zip(spots) {
-        let special = special_command(tool, step, spot);
+        let special = special_command(tool, step, spot, then);
         let started = match step {
             Measure::Change { change: Change::Start { resource } } if special.is_none() => Some(resource),
             _ => None,
@@ -63,15 +66,15 @@ pub(super) fn commands(tool: Tool, measure: &Measure, spots: &[Spot]) -> Option<
         match (started, lines.last_mut()) {
             // One command starts several resources.
             (Some(resource), Some(line)) if follows_start => *line = format!("{line} {}", shell_word(resource)),
-            _ => lines.push(special.or_else(|| command(tool, step, spot))?),
+            _ => lines.push(special.or_else(|| command(tool, step, spot, then))?),
         }
         follows_start = started.is_some();
     }
-    Some(lines.join(THEN))
+    Some(lines.join(then))
 }
 
 /// The command for a value that the usual command of `pcs` or `crm` would miss.
-fn special_command(tool: Tool, measure: &Measure, spot: &Spot) -> Option<String> {
+fn special_command(tool: Tool, measure: &Measure, spot: &Spot, then: &str) -> Option<String> {
     let line = |pattern: &str, arguments: &[&str]| choose(tool, [pattern; 3], arguments);
     let (owner, name, value) = match measure {
         Measure::Change { change: Change::Start { resource } } => (resource.as_str(), "target-role", "Started"),
@@ -90,19 +93,19 @@ fn special_command(tool: Tool, measure: &Measure, spot: &Spot) -> Option<String>
         (_, Spot::Pairs(ids)) if tool == Tool::Pcs || tool == Tool::Crm && matches!(measure, Measure::SetMeta { .. }) => {
             let set =
                 |id: &String| line("cibadmin --modify --xml-text {0}", &[&format!(r#"<nvpair id="{id}" value="{value}"/>"#)]);
-            Some(ids.iter().map(set).collect::<Vec<_>>().join(THEN))
+            Some(ids.iter().map(set).collect::<Vec<_>>().join(then))
         }
         (Tool::Pcs | Tool::Crm, Spot::Transient { is_permanent_too }) => {
             let transient = line("crm_attribute --node {0} --name {1} --delete --lifetime reboot", &[owner, name]);
-            let permanent = command(tool, measure, spot).filter(|_| *is_permanent_too);
-            Some([transient].into_iter().chain(permanent).collect::<Vec<_>>().join(THEN))
+            let permanent = command(tool, measure, spot, then).filter(|_| *is_permanent_too);
+            Some([transient].into_iter().chain(permanent).collect::<Vec<_>>().join(then))
         }
         _ => None,
     }
 }
 
 /// The usual command for a single change, if there is one.
-fn command(tool: Tool, measure: &Measure, spot: &Spot) -> Option<String> {
+fn command(tool: Tool, measure: &Measure, spot: &Spot, then: &str) -> Option<String> {
     let choose = |patterns: [&str; 3], arguments: &[&str]| Some(choose(tool, patterns, arguments));
     match measure {
         Measure::SetOption { name, value } => {
@@ -129,9 +132,9 @@ fn command(tool: Tool, measure: &Measure, spot: &Spot) -> Option<String> {
         }
         Measure::StopChecks { constraint, cleanup: Change::Cleanup { resource, node } } if tool == Tool::Pengine => {
             let first = choose(["pengine configure set {0}.resource-discovery never"; 3], &[constraint])?;
-            Some(format!("{first}{THEN}{}", cleanup(tool, resource, node)))
+            Some(format!("{first}{then}{}", cleanup(tool, resource, node)))
         }
-        Measure::SetValue { owner, list, name, value } => value_command(tool, (owner, *list, name), value.as_deref(), spot),
+        Measure::SetValue { owner, list, name, value } => value_command(tool, (owner, *list, name), value.as_deref(), spot, then),
         Measure::SetTransient { node, name, value: Some(value) } => {
             let pacemaker = "crm_attribute --node {0} --name {1} --update {2} --lifetime reboot";
             choose(["pengine node attribute set {0} {1} {2} --lifetime reboot", pacemaker, pacemaker], &[node, name, value])
@@ -182,7 +185,13 @@ fn command(tool: Tool, measure: &Measure, spot: &Spot) -> Option<String> {
 }
 
 /// The command that sets or removes a value. Pacemaker's own tools do that in the same way for users of `pcs` and `crm`.
-fn value_command(tool: Tool, (owner, list, name): (&str, ValueList, &str), value: Option<&str>, spot: &Spot) -> Option<String> {
+fn value_command(
+    tool: Tool,
+    (owner, list, name): (&str, ValueList, &str),
+    value: Option<&str>,
+    spot: &Spot,
+    then: &str,
+) -> Option<String> {
     let line = |pattern: &str, arguments: &[&str]| choose(tool, [pattern; 3], arguments);
     let Spot::Element { name: element, pairs } = spot else { return None };
     if tool == Tool::Pengine {
@@ -207,7 +216,7 @@ fn value_command(tool: Tool, (owner, list, name): (&str, ValueList, &str), value
     };
     let utilization = if list == ValueList::Utilization { " --utilization" } else { "" };
     Some(match (value, list) {
-        _ if !pairs.is_empty() => pairs.iter().map(of_pair).collect::<Vec<_>>().join(THEN),
+        _ if !pairs.is_empty() => pairs.iter().map(of_pair).collect::<Vec<_>>().join(then),
         (Some(value), ValueList::Own) if element == "meta_attributes" => {
             let pair = format!(r#"<nvpair id="{owner}-{name}" name="{name}" value="{}"/>"#, Escaped(value));
             line("cibadmin --modify --xml-text {0}", &[&format!(r#"<{element} id="{owner}">{pair}</{element}>"#)])

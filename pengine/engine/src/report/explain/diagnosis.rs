@@ -62,7 +62,7 @@ impl Diagnosis {
         let mut passages = Vec::from_iter(awaited_daemons_passage(&self.troubles.awaited));
         passages.push(Passage::new(PassageKind::Sentence, self.explanation.headline(!is_general, caveats)));
         passages.extend(chain_passages(&self.chains));
-        passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, false)));
+        passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, Some(&self.explanation.resource))));
         passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced));
         let is_explained = !self.chains.iter().all(Chain::is_remark);
         let is_said = |answer: &&Answer| {
@@ -133,7 +133,7 @@ impl Diagnosis {
         let of_facts = repairs.chain(advice(&self.chains, &waits, self.tool)).chain(unblocking).map(Item::from);
         let Some(answer) = &self.answer else { return of_facts.collect() };
         let advice = general_advice(answer, self.tool).into_iter().map(Item::from);
-        let remedies = answer.remedies.iter().map(|remedy| remedy_item(remedy, self.tool));
+        let remedies = answer.remedies.iter().map(|remedy| remedy_item(remedy, &self.explanation, self.tool));
         let is_failure = |at: &NodeObstacle| matches!(at.obstacle, Obstacle::Failed { .. });
         // Advice about failures is for the next time. Other advice is better than the remedies.
         match &answer.cause {

@@ -71,11 +71,10 @@ pub(super) fn obstacle_text(obstacle: &Obstacle) -> String {
             format!("it is locked to {locked_to}, which was shut down (shutdown-lock=true), and waits for that node")
         }
         Obstacle::Capacity { attribute, needed, free, users } => {
-            let named = users.iter().take(SHOWN_USERS).map(|(resource, amount)| format!("'{resource}' uses {amount}"));
+            let named = users.iter().take(SHOWN_USERS).map(|(resource, amount)| format!("'{resource}' ({amount})"));
             let others = users.len().saturating_sub(SHOWN_USERS);
-            let used: Vec<String> = named.chain((others > 0).then(|| format!("and {others} more use the rest"))).collect();
-            let used =
-                if used.is_empty() { String::new() } else { format!(". Of the resources placed there, {}", used.join(", ")) };
+            let used: Vec<String> = named.chain((others > 0).then(|| format!("and {others} more"))).collect();
+            let used = if used.is_empty() { String::new() } else { format!(". The rest is taken by {}", used.join(", ")) };
             format!("it needs {attribute}={needed}, but the node has only {free} left{used}")
         }
         Obstacle::Colocation { id, with, role: Some(role) } => {

@@ -39,7 +39,7 @@ impl NodeDiagnosis {
         // The first line has said that already.
         chains.retain(|chain| !chain.is_plain_state());
         passages.extend(chain_passages(&chains));
-        passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, true)));
+        passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, None)));
         passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced));
         passages.extend(unawaited_fencing_passage(&self.waits, &self.troubles.unfenced));
         passages.extend(quorum_passage(&self.troubles.last_voters));

@@ -33,13 +33,13 @@ pub(super) fn link_text(link: &PlacementLink) -> String {
             format!("{resource} has a score of {score} on {node}{mostly}")
         }
         PlacementReason::Outscored { node, score, own, by } => {
-            let scores = format!("{resource} has a score of {own} on {here} and of {score} on {node}");
+            let scores = format!("{resource} has a total score of {own} on node {here}, and of {score} on node {node}");
             by.as_ref().map_or(scores.clone(), |(on, by)| {
                 let is_all = i64::from(own.value()) - i64::from(score.value()) == i64::from(by.score.value()).abs();
                 let lead = if is_all {
-                    "The difference comes from".to_owned()
+                    "The difference comes from"
                 } else {
-                    format!("The strongest single reason for {here} is")
+                    "Each total is a sum of several scores, and the main difference is"
                 };
                 format!("{scores}. {lead} {} ({} on {on})", source_text(by), by.score)
             })

@@ -1,14 +1,14 @@
 //! The texts for what an administrator can do, with the commands.
 
 use crate::analysis::explain::{
-    Answer, Bond, Change, Condition, DRBD_CONSTRAINT, LocationNote, MainCause, Measure, NodeCondition, NodeObstacle, Obstacle,
-    Part, PromotionNote, Remedy, Tool,
+    Answer, Bond, Change, Condition, DRBD_CONSTRAINT, Explanation, LocationNote, MainCause, Measure, NodeCondition, NodeObstacle,
+    Obstacle, Part, PromotionNote, Remedy, ResourceKind, Tool,
 };
 use crate::cib::Score;
 use crate::model::Role;
 use crate::report::passage::Item;
 
-use super::commands::{commands, list_devices, refresh, set_attribute};
+use super::commands::{AND, commands, list_devices, refresh, set_attribute};
 use super::words::{change_text, place_text};
 
 /// Advice that can't be tried.
@@ -43,8 +43,8 @@ fn promotion_advice(nodes: &[PromotionNote]) -> Option<String> {
     let lacks_score =
         |note: &PromotionNote| note.condition == NodeCondition::Online && note.agent_score.is_none_or(Score::is_negative);
     nodes.iter().all(lacks_score).then(|| {
-        "find out from the agent's log why it allows the promotion on no node. It allows that only where the data are up to date, so \
-         if a former primary has failed, recover that instance instead of overriding the scores"
+        "check the agent's log to find out why the agent doesn't allow promotion on any node. The agent allows promotion only where \
+         the data is up to date. If a former primary has failed, recover that instance instead of overriding the scores"
             .to_owned()
     })
 }
@@ -61,8 +61,8 @@ fn obstacle_advice(at: &NodeObstacle, tool: Tool) -> Option<String> {
             let (node, id) = (&at.node, &by.id);
             Some(match missing.contains("ping") {
                 true => format!(
-                    "find out why nothing sets the node attribute {missing}: a resource such as ocf:pacemaker:ping \
-                     has to set it, or else the rule in {id} uses the wrong attribute name"
+                    "find out why the node attribute {missing} is not set. Either a resource such as ocf:pacemaker:ping has to set it, \
+                     or the rule in {id} uses the wrong attribute name"
                 ),
                 false => format!(
                     "set the node attribute on the nodes that should have it: \
@@ -79,9 +79,9 @@ fn obstacle_advice(at: &NodeObstacle, tool: Tool) -> Option<String> {
 const KEEPS_PLACE: &str = "the cluster manages the resource again";
 
 /// Describes a remedy: its condition, the command, and what it does.
-pub(super) fn remedy_item(remedy: &Remedy, tool: Tool) -> Item {
+pub(super) fn remedy_item(remedy: &Remedy, explained: &Explanation, tool: Tool) -> Item {
     let condition = remedy.condition.map_or("", condition_text);
-    let instruction = commands(tool, &remedy.measure, &remedy.spots).unwrap_or_else(|| measure_text(&remedy.measure));
+    let instruction = commands(tool, &remedy.measure, &remedy.spots, AND).unwrap_or_else(|| measure_text(&remedy.measure));
     let also = match &remedy.also[..] {
         [] => String::new(),
         [only] => format!("; also, {}", next_text(only)),
@@ -89,7 +89,9 @@ pub(super) fn remedy_item(remedy: &Remedy, tool: Tool) -> Item {
         [first, others @ ..] => format!("; also, {}, and {} other resources change", next_text(first), others.len()),
     };
     let effect = remedy.effect.as_ref().map_or_else(|| KEEPS_PLACE.to_owned(), next_text);
-    Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: format!("then {effect}{also}") }
+    // The effect names only the first member that changes, and the reader has asked about the whole group.
+    let member = if explained.kind == ResourceKind::Group && remedy.effect.is_some() { "the group member " } else { "" };
+    Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: format!("then {member}{effect}{also}") }
 }
 
 /// Describes what a primitive will be.
@@ -107,6 +109,9 @@ fn next_text(part: &Part) -> String {
 pub(super) fn condition_text(condition: Condition) -> &'static str {
     match condition {
         Condition::Mended => "after fixing the cause: ",
+        Condition::DataRepaired => {
+            "after fixing the cause and, if this instance was the primary, repairing its data (see \"A PostgreSQL cluster\" in the manual): "
+        }
         Condition::TestCluster => "only in a test cluster: ",
         Condition::GoodData => "only if the node to be promoted has up-to-date data: ",
         Condition::TicketIsFree => "if no other site has the ticket: ",

@@ -47,7 +47,8 @@ impl Explanation {
         let fenced =
             caveats.waits.iter().filter_map(|wait| if let Wait::Fencing { node, .. } = wait { Some(node) } else { None });
         let actions = match &fenced.collect::<Vec<_>>()[..] {
-            [] => "Actions".to_owned(),
+            [] => end_of_maintenance(caveats.waits)
+                .map_or_else(|| "Actions".to_owned(), |condition| format!("Actions, {condition}")),
             nodes => format!("Actions, provided that the fencing of {} succeeds", names_text(nodes)),
         };
         let lists = [
@@ -65,11 +66,10 @@ impl Explanation {
         // Behind a list of nodes, "failed" would seem to be about the last one.
         let marks_nodes = self.active_on.len() > 1
             && self.parts.iter().any(|part| !part.active_on.is_empty() && troubles.failed.contains(&part.resource));
-        let remarks = remarks_text(&[
-            (self.failed && !marks_nodes, "failed"),
-            (self.blocked && !marks_nodes, "blocked"),
-            (is_left_alone, "not managed"),
-        ]);
+        let states =
+            [(self.failed && !marks_nodes, "failed"), (self.blocked && !marks_nodes, "blocked"), (is_left_alone, "not managed")];
+        let remarks = remarks_text(&states);
+        let states: Vec<&str> = states.iter().filter(|(is_so, _)| *is_so).map(|(_, state)| *state).collect();
         let kind = match self.kind {
             ResourceKind::Primitive => "",
             ResourceKind::Group => ", a group,",
@@ -90,8 +90,14 @@ impl Explanation {
             }
             (_, nodes) if marks_nodes => {
                 let on = |node: &String| self.parts.iter().filter(|part| part.active_on.contains(node)).collect::<Vec<_>>();
-                let nodes: Vec<String> = nodes.iter().map(|node| node.clone() + &trouble_text(&on(node), troubles)).collect();
-                format!("active on {}", nodes.join(" and on "))
+                let (troubled, well): (Vec<&String>, Vec<&String>) =
+                    nodes.iter().partition(|node| !trouble_text(&on(node), troubles).is_empty());
+                let troubled: Vec<String> =
+                    troubled.into_iter().map(|node| node.clone() + &trouble_text(&on(node), troubles)).collect();
+                match &well[..] {
+                    [] => format!("active on {}", troubled.join(" and on ")),
+                    well => format!("running on {}, and is also active on {}", names_text(well), troubled.join(" and on ")),
+                }
             }
             (_, nodes) => format!("active on {}", nodes.join(", ")),
         };
@@ -119,11 +125,15 @@ impl Explanation {
             _ => None,
         });
         let condition = match &unfenced.collect::<Vec<_>>()[..] {
-            [] => String::new(),
+            [] if next.is_empty() => String::new(),
+            [] => end_of_maintenance(waits).map_or_else(String::new, |condition| format!(" {condition}")),
             nodes => format!(" once the cluster has fenced {}", names_text(nodes)),
         };
         match self.active_on.len() > 1 && self.kind == ResourceKind::Primitive {
-            true => format!("{}{remarks} is {now}{next}{condition}.", self.resource),
+            true if !states.is_empty() => {
+                format!("{0} is {now}{next}{condition}. {0} is marked as {1}.", self.resource, names_text(&states))
+            }
+            true => format!("{} is {now}{next}{condition}.", self.resource),
             false => format!("{}{kind} is {now}{remarks}{next}{condition}.", self.resource),
         }
     }
@@ -301,6 +311,13 @@ impl Explanation {
         };
         Topic::Details.list(title, [text])
     }
+}
+
+/// The condition for starts that need a remote node in maintenance.
+fn end_of_maintenance(waits: &[Wait]) -> Option<String> {
+    let nodes = waits.iter().filter_map(|wait| if let Wait::RemoteMaintenance { node } = wait { Some(node) } else { None });
+    let nodes: Vec<&String> = nodes.collect();
+    (!nodes.is_empty()).then(|| format!("once you end the maintenance of {}", names_text(&nodes)))
 }
 
 /// Writes an empty line and a titled list, unless the list is empty.

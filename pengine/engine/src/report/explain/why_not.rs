@@ -2,7 +2,7 @@
 
 use super::assumptions::assumed_fencing_passage;
 use super::chain::{chain_passages, wait_passage};
-use super::commands::commands;
+use super::commands::{THEN, commands};
 use super::remedy::{condition_text, measure_text};
 use super::text_of;
 use super::words::names_text;
@@ -93,7 +93,7 @@ impl WhyNot {
             instead: misses.iter().find(|miss| miss.index == index).map(|miss| miss.found.clone()),
         };
         let solutions = solutions.into_iter().map(|search::Solution { measure, spots, condition, also, danger }| Solution {
-            command: commands(tool, &measure, &spots),
+            command: commands(tool, &measure, &spots, THEN),
             measure,
             condition,
             also,
@@ -148,7 +148,7 @@ impl WhyNot {
         let mut obstacles = chain_passages(&self.obstacles);
         obstacles.first_mut().into_iter().for_each(|first| first.kind = PassageKind::Sentence);
         passages.extend(obstacles);
-        passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, true)));
+        passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, None)));
         passages.extend(assumed_fencing_passage(&self.assumes_fenced));
         passages.extend(self.solution_passages());
         let hints = self.hints.iter().map(Hint::to_text);

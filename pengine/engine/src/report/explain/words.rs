@@ -39,6 +39,7 @@ pub(super) fn contribution_text(note: &ContributionNote) -> String {
         CauseKind::Health => format!("the health of the node (node-health-strategy={id})"),
         CauseKind::Ticket => format!("the constraint {id} needs a ticket that is not granted, or is in standby"),
         CauseKind::Colocation => colocation_text(note, id),
+        CauseKind::BundleNode if !note.is_ban() => "this is the node inside its own container".to_owned(),
         other => plain_text(other).to_owned(),
     }
 }
@@ -75,11 +76,7 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
             format!("it must run with the group member {other}, which will not run there")
         }
         // The other resource may run there, but in another role than the colocation names.
-        (Some(Relation::With), true) => {
-            format!(
-                "it must run with {other} (colocation {id}), but {other} will not run there, or not in the role that the colocation names"
-            )
-        }
+        (Some(Relation::With), true) => format!("the mandatory colocation with {other} ({id}) can't be satisfied on this node"),
         (Some(Relation::Apart), true) => format!("it must not run with {other} (colocation {id}), which will run there"),
         (Some(Relation::For), true) if is_group => format!("the group member {other} can't run there"),
         (Some(Relation::For), true) => {
@@ -88,8 +85,11 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
             )
         }
         (Some(Relation::With | Relation::Apart), false) if is_group => format!("the placement of the group member {other}"),
+        (Some(Relation::With), false) if note.score.is_negative() => {
+            format!("the colocation with {other} ({id}) counts against this node")
+        }
         (Some(Relation::With), false) => {
-            format!("the colocation {id} with {other}; the amount depends on the placement and the scores of {other}")
+            format!("the colocation with {other} ({id}) attracts it to this node")
         }
         (Some(Relation::Apart), false) => format!("the colocation {id}, which keeps it away from {other}"),
         _ if is_group => format!("the stickiness and location scores of the group member {other}"),
@@ -101,7 +101,7 @@ fn plain_text(cause: CauseKind) -> &'static str {
     match cause {
         CauseKind::Node => "the node's own score",
         CauseKind::BundleNode => {
-            "a bundle's resource runs only inside the bundle's containers, and other resources run only outside them by default"
+            "this node is not allowed, because a bundle's resource runs inside its own container and all other resources run outside"
         }
         CauseKind::Unmanaged => "the scheduler gives this score to the current node of a resource that is unmanaged or blocked",
         CauseKind::MultiplyActive => "it is active on several nodes, so it is stopped on all of them (multiple-active)",

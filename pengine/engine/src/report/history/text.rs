@@ -87,9 +87,9 @@ impl Reason {
                     Bearing::Recent => text,
                     Bearing::Aside => format!("meanwhile, {text}"),
                     Bearing::Delayed { input: Some(input) } => {
-                        format!("{text}, which the cluster could not act on until now (first seen in input {input})")
+                        format!("earlier, at saved input {input}, {text}, and that takes effect now")
                     }
-                    Bearing::Delayed { input: None } => format!("{text}, which the cluster could not act on until now"),
+                    Bearing::Delayed { input: None } => format!("earlier, {text}, and that takes effect now"),
                 }
             }
             Self::Disconnected { node, .. } => format!("the connection to {node} was lost"),
@@ -105,7 +105,7 @@ impl Reason {
             }
             Self::Erased { resources, nodes, may_be_refresh } => {
                 let resources = resources.as_ref().map_or_else(|| "all resources".to_owned(), |some| listed(some, ", "));
-                erased_text(&resources, &listed(nodes, ", ")) + if *may_be_refresh { ", as by a refresh" } else { "" }
+                erased_text(&resources, &listed(nodes, ", ")) + if *may_be_refresh { " (a refresh has this effect)" } else { "" }
             }
             Self::FoundRunning(resources) => {
                 format!("the probes found {} running, so no start was needed", listed(resources, ", "))
@@ -342,7 +342,7 @@ fn change_text(change: &CommandChange) -> String {
             };
             let (gone, come) = (missing(&old, &new), missing(&new, &old));
             let what = match (gone.is_empty(), come.is_empty()) {
-                (false, false) => format!("now {} instead of {}", listed(&come, " "), listed(&gone, " ")),
+                (false, false) => format!("from {} to {}", listed(&gone, " "), listed(&come, " ")),
                 (true, false) => format!("now with {}", listed(&come, " ")),
                 (false, true) => format!("without {}", listed(&gone, " ")),
                 (true, true) if change.removed == change.added => "with another password".to_owned(),

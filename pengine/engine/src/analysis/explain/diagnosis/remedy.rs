@@ -10,6 +10,7 @@ use super::search::Found;
 use super::{MainCause, Obstacle, PromotionNote, Spot};
 use crate::analysis::careful::{Policy, decide};
 use crate::analysis::fencing::FenceSetup;
+use crate::analysis::wanted::condition_of_cleanup;
 use crate::cib::edit::{MoveKind, Sets};
 use crate::cib::{Cib, ElementId, ElementRef, Score};
 use crate::model::{Cluster, NodeId, Resource, ResourceId, Role, Settings, Task, amount};
@@ -70,6 +71,8 @@ pub enum Condition {
     RuleIsWrong,
     /// The value of the attribute is true of the node.
     TrueOfNode,
+    /// The cause of the failure has to be fixed, and the data has to be repaired if the instance was the primary.
+    DataRepaired,
 }
 
 /// A change of the cluster.
@@ -355,7 +358,7 @@ impl ExplainContext<'_, '_> {
 
     /// How far a primitive gets: its role, and whether it is really started.
     fn reached(&self, leaf: ResourceId) -> (Role, Option<String>) {
-        let is_up = self.run[leaf].assigned.is_some() && self.can_run(leaf);
+        let is_up = self.run[leaf].assigned.is_some() && self.can_run(leaf) && self.awaited_remote(leaf).is_none();
         let role = if is_up { self.run[leaf].next_role.max(Role::Started) } else { Role::Stopped };
         (role, self.run[leaf].assigned.filter(|_| is_up).map(|node| self.node_name(node)))
     }
@@ -375,7 +378,8 @@ impl ExplainContext<'_, '_> {
             MainCause::Blocked { .. } => {
                 let nodes = self.run[found.at].active_on.iter();
                 let clean = nodes.map(|&node| Change::Cleanup { resource: name.clone(), node: self.node_name(node) });
-                clean.map(|cleanup| (change(cleanup), Some(Condition::Mended))).collect()
+                let condition = condition_of_cleanup(&self.run.cluster, &primitive);
+                clean.map(|cleanup| (change(cleanup), Some(condition))).collect()
             }
             MainCause::ActiveOnSeveral { .. } | MainCause::Held { .. } => Vec::new(),
             MainCause::NodeMaintenance { node } => vec![(change(Change::LeaveMaintenance { node: node.clone() }), None)],
@@ -424,7 +428,10 @@ impl ExplainContext<'_, '_> {
                 return Vec::new();
             }
             Obstacle::Condition { condition } => return back_in_service(*condition, node).into_iter().collect(),
-            Obstacle::Failed { .. } => (Change::Cleanup { resource: resource.to_owned(), node }, Some(Condition::Mended)),
+            Obstacle::Failed { .. } => {
+                let condition = condition_of_cleanup(&self.run.cluster, resource);
+                (Change::Cleanup { resource: resource.to_owned(), node }, Some(condition))
+            }
             Obstacle::Location { by } => (Change::Remove { constraint: by.id.clone() }, Some(Condition::NotNeeded)),
             Obstacle::Health => (Change::Recover { node }, Some(Condition::Mended)),
             Obstacle::Ticket { ticket, standby: true } => {

@@ -135,7 +135,10 @@ impl ExplainContext<'_, '_> {
             return Some(MainCause::ActiveOnSeveral { resource: name, nodes });
         }
         if let Some(&node) = resource.active_on.iter().find(|&&node| self.run[node].maintenance).filter(|_| !resource.managed) {
-            return Some(MainCause::NodeMaintenance { node: self.node_name(node) });
+            // A remote node is also in maintenance while its connection is unmanaged, and only the connection's setting ends that.
+            let connection = self.run[node].connection.filter(|&connection| connection != at && !self.run[connection].managed);
+            let of_connection = connection.and_then(|connection| self.cause_in_settings(connection));
+            return of_connection.or_else(|| Some(MainCause::NodeMaintenance { node: self.node_name(node) }));
         }
         if resource.blocked {
             let failure = resource.active_on.iter().find_map(|&node| self.last_failure(at, node));

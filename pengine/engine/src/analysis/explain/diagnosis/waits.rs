@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use rustc_hash::FxHashSet;
 
 use crate::analysis::blocked::{BlockedChange, Blocker};
+use crate::analysis::careful::Policy;
 use crate::analysis::fencing::{FenceSetup, callers};
 use crate::cib::is_true;
 use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Task};
@@ -49,6 +50,12 @@ pub enum Wait {
         /// The resource that it names as the later one.
         then: String,
     },
+    /// The end of the maintenance of a remote node. `pengined` doesn't connect to it before that.
+    #[non_exhaustive]
+    RemoteMaintenance {
+        /// The node.
+        node: String,
+    },
 }
 
 /// Why a device can't fence a node.
@@ -83,7 +90,22 @@ impl ExplainContext<'_, '_> {
             waits.push(Wait::Probes { nodes: nodes.map(|&node| self.node_name(node)).collect() });
         }
         waits.extend(self.unordered_stops(resource, &steps));
+        let starting = leaves.iter().filter(|&&leaf| run[leaf].assigned.is_some() && self.can_run(leaf));
+        let remotes: BTreeSet<String> =
+            starting.filter_map(|&leaf| self.awaited_remote(leaf)).map(|node| self.node_name(node)).collect();
+        waits.extend(remotes.into_iter().map(|node| Wait::RemoteMaintenance { node }));
         waits
+    }
+
+    /// The remote node in maintenance that `pengined` would have to connect to before a primitive can start (REMOTE-43).
+    pub(super) fn awaited_remote(&self, leaf: ResourceId) -> Option<NodeId> {
+        let cluster = &self.run.cluster;
+        // The model has a node as online as soon as its connection is placed, so only the connection tells.
+        let is_unconnected = |node: NodeId| cluster[node].connection.is_some_and(|connection| !cluster.is_active(connection));
+        let is_held = |node: &NodeId| cluster[*node].maintenance && is_unconnected(*node) && !cluster.is_bundle_node(*node);
+        let is_needed = |node: &NodeId| cluster[*node].connection == Some(leaf) || cluster[leaf].assigned == Some(*node);
+        let node = cluster.node_order.iter().copied().filter(is_held).find(is_needed)?;
+        (!cluster.is_active(leaf) && Policy::of(self.run.cib) == Policy::Careful).then_some(node)
     }
 
     /// The blocked changes that keep the primitives of a resource as they are. A primary that the controller holds has its own cause.

@@ -11,6 +11,10 @@ use crate::model::{BanReason, Cause, Contribution, LocationId, NodeId, ResourceI
 impl ExplainContext<'_, '_> {
     pub(super) fn why_off(&self, contest: Contest, leads: &mut Leads) {
         let (cluster, Contest { resource, node, rather }) = (&self.run.cluster, contest);
+        // A container or virtual machine can't run inside itself, whatever the state of its node.
+        if cluster.launcher_of(node) == Some(resource) {
+            return;
+        }
         // The troubles of a remote node are no cause if the resource could not run there anyway.
         let is_absence = |ban: &Contribution| matches!(ban.cause, Cause::Location(id) if cluster[id].precaution == Some(BanReason::AbsentRemote));
         let is_lasting = |ban: &Contribution| {

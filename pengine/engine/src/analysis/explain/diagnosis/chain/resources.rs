@@ -88,7 +88,8 @@ impl ExplainContext<'_, '_> {
         let unclean = cluster.node_order.iter().filter(|&&node| cluster[node].unclean && cluster[leaf].needs_fencing());
         unclean.for_each(|&node| leads.ask(Question::Node(node)));
         if leads.facts.is_empty() && self.can_run(leaf) && (self.is_collective(top) || self.abandoned_nodes(leaf).is_empty()) {
-            let resource = cluster[if cluster.is_active(top) { leaf } else { top }].xml_id.clone();
+            let resource =
+                cluster[if cluster.is_active(top) || cluster.bundle_of(leaf).is_some() { leaf } else { top }].xml_id.clone();
             leads.fact(Fact::NotRunning { resource, node: self.is_collective(top).then(|| self.node_name(node)) });
         }
     }
