@@ -154,7 +154,7 @@ impl Event {
                 Some(primitive) => vec![format!("promotion score of {primitive}"), format!("{value} on {node}")],
                 None => vec![format!("{name} is {value}"), node.clone()],
             },
-            Self::Parameter { primitive } => vec![format!("parameters of the resource {primitive} have changed")],
+            Self::Parameter { primitive } => vec![format!("parameters of '{primitive}' have changed")],
             Self::Ticket { standby } => {
                 vec!["ticket site is".to_owned(), if *standby { "standby" } else { "not granted" }.to_owned()]
             }

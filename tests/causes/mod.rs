@@ -82,7 +82,8 @@ fn wrong_link(text: &str) -> Option<&str> {
     let clauses = text.lines().flat_map(|line| line.split(", because ")).flat_map(|part| part.split_inclusive(')'));
     clauses.into_iter().find(|clause| {
         let link = clause.strip_suffix(')').and_then(|clause| clause.rsplit_once('('));
-        let ends = link.and_then(|(words, id)| Some((words, id.trim_start_matches("colocation ").split_once("-with-")?)));
+        let ends = link
+            .and_then(|(words, id)| Some((words, id.trim_start_matches("colocation ").trim_matches('\'').split_once("-with-")?)));
         ends.is_some_and(|(words, (one, other))| !words.contains(one) || !words.contains(&format!("r{other}")))
     })
 }

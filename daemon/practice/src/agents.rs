@@ -23,7 +23,7 @@ pub(crate) fn act(agents: &mut Agents, damage: &Damage, job: &Job) -> Outcome {
     let fails = job.parameter(FAILS).is_some_and(|names| names.split(',').any(|name| name.trim() == job.action()));
     // A service that isn't there can't fail.
     if fails && (agents.is_active(job) || !matches!(job.work(), Work::Monitor { .. })) {
-        return Outcome::failed(job.parameter(REASON).unwrap_or("this agent was told to fail"));
+        return Outcome::failed(job.parameter(REASON).unwrap_or("this failure is simulated"));
     }
     agents.act(job)
 }

@@ -88,7 +88,7 @@ fn note_unmonitored(resources: &BTreeSet<String>, most: usize) {
     let names: Vec<String> = resources.iter().take(most).cloned().chain(more).collect();
     if !names.is_empty() {
         print_message(&format!(
-            "note: no recurring monitor checks {}, so the cluster would not notice a failure; add one, such as 'op monitor interval=30s'",
+            "note: there is no recurring monitor for {}, so the cluster would not notice a failure; add one, such as 'op monitor interval=30s'",
             names.join(", ")
         ));
     }
@@ -99,7 +99,7 @@ fn explanation(name: &str) -> Result<String, CommandError> {
         return Ok(Code::ALL.iter().map(|code| format!("{}\n", code.name())).collect());
     }
     let code = Code::parse(name).ok_or_else(|| {
-        let problem = format_args!("there is no code '{name}'; --explain all lists them");
+        let problem = format_args!("there is no code '{name}'; to list all codes, run 'pengine check --explain all'");
         CommandError::new(status::CANNOT_CREATE, problem)
     })?;
     Ok(format!("{}[{}]\n\n{}\n", severity_name(code.severity()), code.name(), code.explanation()))

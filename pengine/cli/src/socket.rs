@@ -10,7 +10,7 @@ use pengine_control::{DEFAULT_SOCKET, SOCKET_VARIABLE};
 pub(super) const REPLY_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub(super) const SOCKET_HELP: &str =
-    "Socket of the daemon [default: $PENGINE_SOCKET; else that of a pengined run by your user; else /run/pengine/socket]";
+    "Socket of the daemon [default: $PENGINE_SOCKET; else the socket of your own pengined; else /run/pengine/socket]";
 
 /// The option `--socket`, in any position.
 #[derive(Debug, Args)]

@@ -324,4 +324,6 @@ fn no_start_is_promised_for_the_connection_to_a_node_in_maintenance() {
     life.run(20);
     let text = life.cluster.explain("r2").unwrap().to_text();
     assert!(text.contains("once you end the maintenance of r2"), "{text}");
+    let text = life.cluster.explain("disk").unwrap().to_text();
+    assert!(text.contains("or else the node is fenced: pengine node maintenance r2 off"), "{text}");
 }

@@ -67,7 +67,7 @@ pub(super) fn line(palette: Palette, event: &Event) -> String {
 fn describe(what: &Happening) -> (Tone, String) {
     match what {
         Happening::Planned { number, actions, cause } => {
-            (Tone::Plain, format!("transition {number} is planned with {}: {cause}", counted(*actions, "action")))
+            (Tone::Plain, format!("transition {number} is planned with {} (reason: {cause})", counted(*actions, "action")))
         }
         Happening::Ended { number, complete: true } => (Tone::Good, format!("transition {number} is complete")),
         Happening::Ended { number, complete: false } => (Tone::Notable, format!("transition {number} was aborted")),

@@ -96,7 +96,7 @@ enum ResourceCommand {
     Manage(ResourcesArgs),
     /// Don't start, stop or move resources any more
     Unmanage(ResourcesArgs),
-    /// Turn maintenance mode of resources on or off, which also pauses their monitors: 'maintenance web on', 'maintenance web off'
+    /// Put resources into maintenance, where they are neither managed nor monitored: 'maintenance web on', 'maintenance web off'
     Maintenance(configure::MaintenanceArgs),
 }
 

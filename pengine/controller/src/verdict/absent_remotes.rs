@@ -2,7 +2,7 @@
 
 use pengine::Cib;
 use pengine::careful::Idleness;
-use pengine::report::document::ClusterStatus;
+use pengine::report::document::{ClusterStatus, NodeType};
 use pengine::wanted::{Hindrance, Restraint, Shortfall, Wanted};
 use pengine_control::Failure;
 
@@ -17,6 +17,23 @@ pub(super) fn name_maintenance(status: &ClusterStatus, shortfalls: &mut [Shortfa
         let destination = if let Wanted::Start(node) = &*wanted { Some(node) } else { None };
         if let Some(node) = [&*resource].into_iter().chain(destination).find(is_held) {
             *hindrance = Hindrance::Held(resource.clone(), Restraint::NodeMaintenance(node.clone()));
+        }
+    }
+}
+
+/// Ending the maintenance of a node that is not connected gets it fenced, unless its daemon runs again.
+pub(super) fn advise_starting(status: &ClusterStatus, issues: &mut [Issue]) {
+    let is_at_risk = |name: &str| {
+        status
+            .nodes
+            .iter()
+            .any(|node| node.name == name && !node.online && (node.kind == NodeType::Remote || node.resources_running > 0))
+    };
+    for issue in issues.iter_mut().filter(|issue| !matches!(issue.what, IssueKind::BundleNodeMaintenance { .. })) {
+        if let Some(Remedy::EndNodeMaintenance { node }) = &issue.remedy
+            && is_at_risk(node)
+        {
+            issue.remedy = Some(Remedy::StartBeforeManaging { node: node.clone() });
         }
     }
 }

@@ -50,6 +50,7 @@ impl Verdict {
         issues.extend(without_ticket.into_iter().map(ticket_note));
 
         bans::offer_clearing(cib, settings, &mut issues);
+        absent_remotes::advise_starting(&status, &mut issues);
         absent_remotes::name_unconnected(&unconnected, &mut issues);
         explain(cib, settings, &mut issues);
         absent_remotes::summarize(cib, &mut issues);

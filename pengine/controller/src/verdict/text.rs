@@ -61,7 +61,7 @@ impl fmt::Display for Issue {
             | IssueKind::FailedFencing { .. }
             | IssueKind::UncleanNode { is_being_fenced: false, .. }
             | IssueKind::NoFenceDevice { .. }
-            | IssueKind::Unusable { is_not_installed: true, .. } => write!(out, "{} (cause: {cause})", self.what),
+            | IssueKind::Unusable { is_not_installed: true, .. } => write!(out, "{}. The reported cause is: {cause}", self.what),
             what => write!(out, "{what}: {cause}"),
         }
     }
@@ -181,7 +181,7 @@ impl fmt::Display for IssueKind {
             }
             Self::NodeMaintenance { node } => format!("{node} is in maintenance, so the cluster doesn't manage its resources"),
             Self::BundleNodeMaintenance { node, bundle } => format!(
-                "the bundle node {node} is in maintenance, but that doesn't keep the cluster from stopping or starting its container. \
+                "the bundle node {node} is in maintenance, but that doesn't keep the cluster from stopping its container, or from starting the container and its resource. \
                  The state that is shown for the resource in that container may be out of date. End the maintenance of {node}, and \
                  put the bundle {bundle} into maintenance instead"
             ),

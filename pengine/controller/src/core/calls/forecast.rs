@@ -85,6 +85,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         .filter(|issue| is_blocked(issue) && (has_new_orders(issue, &views) || issue.shortfall().is_some() && is_new(issue)));
     let held_back: BTreeSet<&str> = held_back.map(|issue| base_name(issue.subject())).collect();
     forecast.held_back = held_back.into_iter().map(str::to_owned).collect();
+    forecast.assumptions.extend(reconnection_assumptions(&core.context, &old.status, &forecast.actions));
     forecast.killed = stops_with_guests(&core.context, &old.status, &forecast.actions);
     forecast.summary.extend(forecast.killed.clone());
     forecast.repairs = [repairs(&forecast.actions, &views[1]), doubtful_starts(&forecast.actions, &old.verdict)].concat();
@@ -135,6 +136,18 @@ fn stops_with_guests(context: &Context, before: &ClusterStatus, actions: &[Step]
         stops(context.remote(guest)?.launcher()?).then(|| Step::new(StepKind::Stop, Some(base_name(&instance.id)), guest))
     };
     before.resources.iter().filter(|instance| !instance.managed).filter_map(stop).collect()
+}
+
+/// The remote nodes that lost their connection during a maintenance, and still have resources. Nobody knows whether they can be reached.
+fn reconnection_assumptions(context: &Context, before: &ClusterStatus, actions: &[Step]) -> Vec<String> {
+    let is_connected =
+        |name: &str| actions.iter().any(|step| step.action == StepKind::Start && step.resource.as_deref() == Some(name));
+    let has_resources = |name: &str| before.resources.iter().any(|instance| instance.node.as_deref() == Some(name));
+    let unconnected = before.nodes.iter().filter(|node| node.maintenance && !node.online).map(|node| node.name.as_str());
+    let reconnected = unconnected.filter(|name| context.is_remote(name) && is_connected(name) && has_resources(name));
+    reconnected
+        .map(|node| format!("the daemon on {node} is running and can be reached. Otherwise the cluster fences {node}, which interrupts its resources"))
+        .collect()
 }
 
 /// The demotions of primaries that their agents will refuse to start again.

@@ -179,7 +179,10 @@ impl Display for Assumption {
                  hangs or is cut off, its services run on two nodes at once, which can destroy their data."
             ),
             Self::Quorum { needed: 1, nodes: 2 } => {
-                write!(f, "One of the two nodes keeps quorum, because corosync.conf sets two_node or there is a quorum device.")
+                write!(
+                    f,
+                    "If one node fails, the other keeps quorum, because corosync.conf sets two_node or there is a quorum device."
+                )
             }
             Self::Quorum { needed, nodes } => {
                 write!(f, "Quorum requires {needed} of the {nodes} nodes. Use --quorum to assume a different number.")

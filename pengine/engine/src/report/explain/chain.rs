@@ -117,7 +117,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         Fact::Failure { resource, node, failure, .. } => failure_clause(failure, Some((resource, node))),
         Fact::ActiveOnSeveral { resource, nodes, is_assumed: true } => {
             format!(
-                "the cluster has to assume that {resource} is active on {}, because it may still be running on a node after a failure there",
+                "the cluster has to assume that {resource} is active on {}, because a failed resource may still be running",
                 names_text(nodes)
             )
         }
@@ -128,7 +128,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         }
         Fact::ParametersChanged { resource, is_reloaded } => {
             let result = if *is_reloaded { "the cluster lets its agent reload them" } else { "the cluster has to restart it" };
-            format!("the parameters of the resource {resource} have changed since it was started, so {result}")
+            format!("the parameters of '{resource}' have changed since it was started, so {result}")
         }
         Fact::AgentChanged { resource } => format!("the agent of {resource} has changed since it was started"),
         Fact::Unfinished { resource, node, operation } => format!("the {operation} of {resource} on {node} has no result yet"),
@@ -310,18 +310,18 @@ fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
     match by {
         Bond::Group { id } => format!("{resource} and {on} are in the group {id}, where each member needs those before it"),
         Bond::Colocation { id, role: Some(role) } if *role > Role::Started => {
-            format!("{resource} must run on the node where {on} has the {} role (colocation {id})", role.as_str())
+            format!("{resource} must run on the node where {on} has the {} role (colocation '{id}')", role.as_str())
         }
-        Bond::Colocation { id, .. } | Bond::Set { id, .. } => format!("{resource} must run with {on} (colocation {id})"),
-        Bond::Preferred { id } => format!("{resource} prefers to run with {on} (colocation {id})"),
-        Bond::Apart { id } => format!("{resource} and {on} are configured to run apart (colocation {id})"),
+        Bond::Colocation { id, .. } | Bond::Set { id, .. } => format!("{resource} must run with {on} (colocation '{id}')"),
+        Bond::Preferred { id } => format!("{resource} prefers to run with {on} (colocation '{id}')"),
+        Bond::Apart { id } => format!("{resource} and {on} are configured to run apart (colocation '{id}')"),
         Bond::Followed { id } => {
-            format!("{on} is colocated with {resource} (colocation {id}), so the cluster looks for a node that suits both")
+            format!("{on} is colocated with {resource} (colocation '{id}'), so the cluster looks for a node that suits both")
         }
         Bond::Order => format!("{resource} depends on {on}"),
-        Bond::Ordered { id } => format!("{resource} and {on} start and stop in a fixed order (constraint {id})"),
+        Bond::Ordered { id } => format!("{resource} has to wait for {on} (order constraint '{id}')"),
         Bond::Node { node } => format!("the state of {on} affects whether {resource} can run on the node {node} or move off it"),
-        Bond::Parts { id } => format!("{resource} and {on} both belong to the bundle or clone {id}"),
+        Bond::Parts { id } => format!("{resource} and {on} both belong to the resource '{id}'"),
         Bond::Load => {
             format!("the placement of {resource} depends on the load of the nodes, and {on} changes that load")
         }
@@ -354,7 +354,8 @@ pub(super) fn wait_passage(wait: &Wait, resource: Option<&str>) -> Option<Passag
             names_text(nodes)
         )),
         Wait::RemoteMaintenance { node } => sequel(format!(
-            "The cluster doesn't connect to {node} while that node is in maintenance, so the start of {it} has to wait."
+            "The cluster doesn't connect to {node} while that node is in maintenance, so the start of {it} has to wait. \
+             Make sure that the daemon on {node} is running before you end the maintenance, or else the node may be fenced."
         )),
         Wait::UnorderedStop { constraint, first, then } => sequel(format!(
             "The order constraint {constraint} delays only the start of {then}, not its stop. So {then} may stop on its old node before \

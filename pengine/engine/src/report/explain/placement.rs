@@ -39,9 +39,9 @@ pub(super) fn link_text(link: &PlacementLink) -> String {
                 let lead = if is_all {
                     "The difference comes from"
                 } else {
-                    "Each total is a sum of several scores, and the main difference is"
+                    "Several scores, which may be negative, add up to each total. The most important one comes from"
                 };
-                format!("{scores}. {lead} {} ({} on {on})", source_text(by), by.score)
+                format!("{scores}. {lead} {} ({} on node {on})", source_text(by), by.score)
             })
         }
         PlacementReason::Stays { node, score } => {

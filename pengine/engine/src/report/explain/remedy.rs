@@ -90,8 +90,8 @@ pub(super) fn remedy_item(remedy: &Remedy, explained: &Explanation, tool: Tool) 
     };
     let effect = remedy.effect.as_ref().map_or_else(|| KEEPS_PLACE.to_owned(), next_text);
     // The effect names only the first member that changes, and the reader has asked about the whole group.
-    let member = if explained.kind == ResourceKind::Group && remedy.effect.is_some() { "the group member " } else { "" };
-    Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: format!("then {member}{effect}{also}") }
+    let member = if explained.kind == ResourceKind::Group && remedy.effect.is_some() { ", in this group," } else { "" };
+    Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: format!("then{member} {effect}{also}") }
 }
 
 /// Describes what a primitive will be.
@@ -112,6 +112,7 @@ pub(super) fn condition_text(condition: Condition) -> &'static str {
         Condition::DataRepaired => {
             "after fixing the cause and, if this instance was the primary, repairing its data (see \"A PostgreSQL cluster\" in the manual): "
         }
+        Condition::DaemonIsBack => "only once the daemon on that node is running again, or else the node is fenced: ",
         Condition::TestCluster => "only in a test cluster: ",
         Condition::GoodData => "only if the node to be promoted has up-to-date data: ",
         Condition::TicketIsFree => "if no other site has the ticket: ",

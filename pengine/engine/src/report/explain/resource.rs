@@ -90,14 +90,11 @@ impl Explanation {
             }
             (_, nodes) if marks_nodes => {
                 let on = |node: &String| self.parts.iter().filter(|part| part.active_on.contains(node)).collect::<Vec<_>>();
-                let (troubled, well): (Vec<&String>, Vec<&String>) =
-                    nodes.iter().partition(|node| !trouble_text(&on(node), troubles).is_empty());
-                let troubled: Vec<String> =
-                    troubled.into_iter().map(|node| node.clone() + &trouble_text(&on(node), troubles)).collect();
-                match &well[..] {
-                    [] => format!("active on {}", troubled.join(" and on ")),
-                    well => format!("running on {}, and is also active on {}", names_text(well), troubled.join(" and on ")),
-                }
+                let is_well = |node: &&String| trouble_text(&on(node), troubles).is_empty();
+                // The troubled nodes come first, so that their remarks can't seem to be about the whole list.
+                let troubled =
+                    nodes.iter().filter(|node| !is_well(node)).map(|node| node.clone() + &trouble_text(&on(node), troubles));
+                format!("active on {}", names_text(&Vec::from_iter(troubled.chain(nodes.iter().filter(is_well).cloned()))))
             }
             (_, nodes) => format!("active on {}", nodes.join(", ")),
         };
@@ -134,6 +131,9 @@ impl Explanation {
                 format!("{0} is {now}{next}{condition}. {0} is marked as {1}.", self.resource, names_text(&states))
             }
             true => format!("{} is {now}{next}{condition}.", self.resource),
+            false if self.kind == ResourceKind::Group && self.failed && !marks_nodes => {
+                format!("{}{kind} is {now}{next}{condition}. The group is marked as {}.", self.resource, names_text(&states))
+            }
             false => format!("{}{kind} is {now}{remarks}{next}{condition}.", self.resource),
         }
     }
@@ -274,7 +274,7 @@ impl Explanation {
         // A ban is no stronger for being there twice.
         below.dedup_by(|(note, text), (_, other)| note.is_ban() && text == other);
         let below = below.into_iter().map(|(_, text)| text).collect();
-        let stuck = if is_stuck { format!("; {} can't be moved off this node now", self.resource) } else { String::new() };
+        let stuck = if is_stuck { format!(", but {} can't be moved off this node now", self.resource) } else { String::new() };
         Item::Text { text: format!("{}: {}{stuck}", node.node, facts.join(", ")), below }
     }
 
@@ -375,7 +375,7 @@ fn present_text(role: Role, nodes: &[String], doubt: Option<&Doubt>) -> String {
             let others: Vec<String> = nodes.iter().filter(|node| !lost.contains(node)).cloned().collect();
             return format!("{}, and possibly still on {} (lost)", place_text(role, &others), lost.join(", "));
         }
-        Some(Doubt::NotProbed) => return "presumed stopped (not probed yet)".to_owned(),
+        Some(Doubt::NotProbed) => return "presumed stopped (not yet probed on all nodes)".to_owned(),
         Some(Doubt::Pending(Task::Start, node)) => ("starting", node),
         Some(Doubt::Pending(Task::Stop, node)) => ("stopping", node),
         Some(Doubt::Pending(Task::Promote, node)) => ("being promoted", node),

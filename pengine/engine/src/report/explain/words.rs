@@ -37,7 +37,7 @@ pub(super) fn contribution_text(note: &ContributionNote) -> String {
             BanReason::of_id(id).map_or_else(|| format!("the location constraint {id}"), |ban| precaution_text(ban).to_owned())
         }
         CauseKind::Health => format!("the health of the node (node-health-strategy={id})"),
-        CauseKind::Ticket => format!("the constraint {id} needs a ticket that is not granted, or is in standby"),
+        CauseKind::Ticket => format!("the constraint {id} needs a ticket, and that ticket is either not granted or in standby"),
         CauseKind::Colocation => colocation_text(note, id),
         CauseKind::BundleNode if !note.is_ban() => "this is the node inside its own container".to_owned(),
         other => plain_text(other).to_owned(),
@@ -47,9 +47,11 @@ pub(super) fn contribution_text(note: &ContributionNote) -> String {
 /// The same in a few words, as the source of a term in a sum.
 pub(super) fn source_text(note: &ContributionNote) -> String {
     match (note.cause, note.id.as_deref(), note.resource.as_deref()) {
-        (CauseKind::Colocation, Some(id), Some(other)) if id != GROUP_MEMBERS => format!("the colocation with {other} ({id})"),
+        (CauseKind::Colocation, Some(id), Some(other)) if id != GROUP_MEMBERS => {
+            format!("the colocation with {other} (constraint '{id}')")
+        }
         (CauseKind::Location, Some(id), _) if BanReason::of_id(id).is_none() => format!("the constraint {id}"),
-        (CauseKind::Colocation, _, Some(other)) if !note.is_ban() => format!("the score of the group member {other}"),
+        (CauseKind::Colocation, _, Some(other)) if !note.is_ban() => format!("the group member '{other}'"),
         (CauseKind::Stickiness, ..) => "stickiness".to_owned(),
         _ => contribution_text(note),
     }
@@ -76,20 +78,22 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
             format!("it must run with the group member {other}, which will not run there")
         }
         // The other resource may run there, but in another role than the colocation names.
-        (Some(Relation::With), true) => format!("the mandatory colocation with {other} ({id}) can't be satisfied on this node"),
-        (Some(Relation::Apart), true) => format!("it must not run with {other} (colocation {id}), which will run there"),
+        (Some(Relation::With), true) => {
+            format!("the mandatory colocation with {other} (constraint '{id}') can't be satisfied on this node")
+        }
+        (Some(Relation::Apart), true) => format!("it must not run with {other} (colocation '{id}'), which will run there"),
         (Some(Relation::For), true) if is_group => format!("the group member {other} can't run there"),
         (Some(Relation::For), true) => {
             format!(
-                "{other} must run with this resource (colocation {id}) but can't run on this node, so this resource avoids it too"
+                "{other} must run with this resource (colocation '{id}') but can't run on this node, so this resource avoids it too"
             )
         }
         (Some(Relation::With | Relation::Apart), false) if is_group => format!("the placement of the group member {other}"),
         (Some(Relation::With), false) if note.score.is_negative() => {
-            format!("the colocation with {other} ({id}) counts against this node")
+            format!("the colocation with {other} (constraint '{id}') counts against this node")
         }
         (Some(Relation::With), false) => {
-            format!("the colocation with {other} ({id}) attracts it to this node")
+            format!("the colocation with {other} (constraint '{id}') attracts it to this node")
         }
         (Some(Relation::Apart), false) => format!("the colocation {id}, which keeps it away from {other}"),
         _ if is_group => format!("the stickiness and location scores of the group member {other}"),
@@ -101,7 +105,7 @@ fn plain_text(cause: CauseKind) -> &'static str {
     match cause {
         CauseKind::Node => "the node's own score",
         CauseKind::BundleNode => {
-            "this node is not allowed, because a bundle's resource runs inside its own container and all other resources run outside"
+            "the resource of a bundle can run only inside the bundle's containers, which are reserved for it"
         }
         CauseKind::Unmanaged => "the scheduler gives this score to the current node of a resource that is unmanaged or blocked",
         CauseKind::MultiplyActive => "it is active on several nodes, so it is stopped on all of them (multiple-active)",

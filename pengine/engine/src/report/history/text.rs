@@ -87,9 +87,9 @@ impl Reason {
                     Bearing::Recent => text,
                     Bearing::Aside => format!("meanwhile, {text}"),
                     Bearing::Delayed { input: Some(input) } => {
-                        format!("earlier, at saved input {input}, {text}, and that takes effect now")
+                        format!("{text} [this dates from input {input}, and had to wait]")
                     }
-                    Bearing::Delayed { input: None } => format!("earlier, {text}, and that takes effect now"),
+                    Bearing::Delayed { input: None } => format!("{text} [this is older, and had to wait]"),
                 }
             }
             Self::Disconnected { node, .. } => format!("the connection to {node} was lost"),
@@ -212,7 +212,7 @@ fn outcome_text(FollowedChange { change, outcome }: &FollowedChange) -> &'static
 
 /// One change with the reason that the plan gives.
 pub(super) fn single_change_text(followed: &FollowedChange) -> String {
-    let reason = followed.change.reason().map_or_else(String::new, |reason| format!(", due to {}", reason.text));
+    let reason = followed.change.reason().map_or_else(String::new, |reason| format!(" (reason: {})", reason.text));
     format!("{}{reason}", changes_text(&[followed]))
 }
 

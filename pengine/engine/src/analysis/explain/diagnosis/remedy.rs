@@ -73,6 +73,8 @@ pub enum Condition {
     TrueOfNode,
     /// The cause of the failure has to be fixed, and the data has to be repaired if the instance was the primary.
     DataRepaired,
+    /// The daemon of the node has to run again, or else the node is fenced.
+    DaemonIsBack,
 }
 
 /// A change of the cluster.
@@ -382,7 +384,11 @@ impl ExplainContext<'_, '_> {
                 clean.map(|cleanup| (change(cleanup), Some(condition))).collect()
             }
             MainCause::ActiveOnSeveral { .. } | MainCause::Held { .. } => Vec::new(),
-            MainCause::NodeMaintenance { node } => vec![(change(Change::LeaveMaintenance { node: node.clone() }), None)],
+            MainCause::NodeMaintenance { node } => {
+                let id = self.run.cluster.node_named(node).filter(|&id| !self.run.cluster.is_bundle_node(id));
+                let is_away = id.is_some_and(|id| !self.run[id].online || self.is_unconnected(id));
+                vec![(change(Change::LeaveMaintenance { node: node.clone() }), is_away.then_some(Condition::DaemonIsBack))]
+            }
             MainCause::NotManaged { .. } | MainCause::TargetRole { .. } => {
                 self.turn_on(cib, settings, asked, found).map(|measure| (measure, None)).into_iter().collect()
             }

@@ -100,12 +100,15 @@ impl ExplainContext<'_, '_> {
     /// The remote node in maintenance that `pengined` would have to connect to before a primitive can start (REMOTE-43).
     pub(super) fn awaited_remote(&self, leaf: ResourceId) -> Option<NodeId> {
         let cluster = &self.run.cluster;
-        // The model has a node as online as soon as its connection is placed, so only the connection tells.
-        let is_unconnected = |node: NodeId| cluster[node].connection.is_some_and(|connection| !cluster.is_active(connection));
-        let is_held = |node: &NodeId| cluster[*node].maintenance && is_unconnected(*node) && !cluster.is_bundle_node(*node);
+        let is_held = |node: &NodeId| cluster[*node].maintenance && self.is_unconnected(*node) && !cluster.is_bundle_node(*node);
         let is_needed = |node: &NodeId| cluster[*node].connection == Some(leaf) || cluster[leaf].assigned == Some(*node);
         let node = cluster.node_order.iter().copied().filter(is_held).find(is_needed)?;
         (!cluster.is_active(leaf) && Policy::of(self.run.cib) == Policy::Careful).then_some(node)
+    }
+
+    /// Whether a node is a remote one without a connection. The model has it as online as soon as its connection is placed.
+    pub(super) fn is_unconnected(&self, node: NodeId) -> bool {
+        self.run[node].connection.is_some_and(|connection| !self.run.cluster.is_active(connection))
     }
 
     /// The blocked changes that keep the primitives of a resource as they are. A primary that the controller holds has its own cause.
