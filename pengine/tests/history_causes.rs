@@ -212,7 +212,7 @@ fn a_ban_or_an_attribute_from_the_time_of_maintenance_is_named_with_its_input() 
         let told = lines(&inputs).concat();
         assert!(
             told.starts_with(&format!("5 {MOVE}"))
-                && told.split("; ").any(|reason| reason.contains("[this dates from input 3,") && reason.contains(cause)),
+                && told.split("; ").any(|reason| reason.contains("first appears in input 3,") && reason.contains(cause)),
             "{told}"
         );
     }
@@ -228,7 +228,7 @@ fn a_standby_during_the_maintenance_of_its_node_is_named() {
     let inputs =
         [&Input::healthy(), &with(&["maintenance"], 21), &with(&["maintenance", "standby"], 22), &with(&["standby"], 23)];
     let told = lines(&inputs).pop().unwrap();
-    assert!(told.contains("[this dates from input 2,") && told.contains("standby=on"), "{told}");
+    assert!(told.contains("first appears in input 2,") && told.contains("standby=on"), "{told}");
 }
 
 #[test]

@@ -50,7 +50,7 @@ fn every_command_takes_the_file_by_position_and_as_an_option() {
     let folder = folder_with("a.xml", CIB);
     for (command, rest) in [("simulate -R", ""), ("audit", ""), ("report", ""), ("check", ""), ("explain web", " --node köln")] {
         let by_position = pengine(folder.path(), &format!("{command} a.xml{rest}"));
-        let has_no_error = by_position.2.lines().all(|line| line.contains("monitor checks web"));
+        let has_no_error = by_position.2.lines().all(|line| line.contains("no recurring monitor for web"));
         assert!(by_position.0 <= 1 && !by_position.1.is_empty() && has_no_error, "{command}: {by_position:?}");
         assert_eq!(by_position, pengine(folder.path(), &format!("{command} -x a.xml{rest}")));
         let (status, _, message) = pengine(folder.path(), &format!("{command} -x a.xml a.xml"));

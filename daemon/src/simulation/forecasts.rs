@@ -438,6 +438,9 @@ fn a_switchover_announces_the_repair_that_the_agent_needs() {
         let forecast = trial.forecast(1, &replacement(&configuration(2))).unwrap();
         assert_eq!(forecast.repairs, vec![Step::new(StepKind::Demote, Some("db"), &name(1)); repairs]);
 
+        let restart = trial.forecast(1, &resource_change("dbs", ResourceChange::Restart)).unwrap();
+        assert_eq!(restart.repairs, vec![Step::new(StepKind::Stop, Some("db"), &name(1)); repairs]);
+
         trial.world.fault(1, "db", "start", Fault::Exits(1));
         trial.world.change(1, resource_change("dbs", ResourceChange::Restart));
         trial.settle();

@@ -9,8 +9,7 @@ use pengine_control::{DEFAULT_SOCKET, SOCKET_VARIABLE};
 /// How long to wait for an answer to a simple request.
 pub(super) const REPLY_TIMEOUT: Duration = Duration::from_secs(10);
 
-pub(super) const SOCKET_HELP: &str =
-    "Socket of the daemon [default: $PENGINE_SOCKET; else the socket of your own pengined; else /run/pengine/socket]";
+pub(super) const SOCKET_HELP: &str = "Socket of the daemon [default: $PENGINE_SOCKET; else the socket of a pengined that runs as your user; else /run/pengine/socket]";
 
 /// The option `--socket`, in any position.
 #[derive(Debug, Args)]

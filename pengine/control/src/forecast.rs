@@ -20,7 +20,7 @@ pub struct Forecast {
     pub problems: Vec<Problem>,
     /// What must hold for all this to come true.
     pub assumptions: Vec<String>,
-    /// The demotions after which the agent doesn't start the instance again until somebody has repaired its data, and the starts of
+    /// The demotions and stops after which the agent doesn't start the instance again until somebody has repaired its data, and the starts of
     /// failed instances that may need this repair first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub repairs: Vec<Step>,

@@ -43,7 +43,7 @@ pub struct Entry {
 #[derive(Debug, thiserror::Error)]
 #[error("{} changed {} again", .number.map_or("somebody".to_owned(), |number| format!("change {number}")), .elements.join(", "))]
 pub struct LaterChange {
-    /// The newest of these changes, if the log has it.
+    /// The change that has to be undone next, if the log has it.
     number: Option<u32>,
     /// What both changes concern.
     elements: Vec<String>,
@@ -139,17 +139,19 @@ impl Entry {
         if both.is_empty() {
             return Ok(());
         }
+        // The first change that still holds comes next. The newest one may only be the undo of a change that was in the way before.
         let in_the_way = |entry: &Self| {
-            let elements: Vec<String> =
-                entry.changes.iter().map(|change| entry.name(&change.element)).filter(|name| both.contains(name)).collect();
-            (!elements.is_empty()).then(|| LaterChange {
+            let mut elements: Vec<&String> = entry.changes.iter().map(|change| &change.element).collect();
+            elements.retain(|element| both.contains(&entry.name(element)));
+            let holds = || difference(&entry.after, present).iter().all(|since| !elements.contains(&&since.element));
+            (!elements.is_empty() && holds()).then(|| LaterChange {
                 number: Some(entry.number),
-                elements,
+                elements: elements.iter().map(|element| entry.name(element)).collect(),
                 may_be_of_agent: entry.may_be_of_agent(),
             })
         };
-        let newest = log.iter().rev().take_while(|entry| entry.number > self.number).find_map(in_the_way);
-        Err(newest.unwrap_or(LaterChange { number: None, elements: both, may_be_of_agent: false }))
+        let next = log.iter().filter(|entry| entry.number > self.number).find_map(in_the_way);
+        Err(next.unwrap_or(LaterChange { number: None, elements: both, may_be_of_agent: false }))
     }
 
     /// The present configuration without this change.
@@ -240,14 +242,23 @@ mod tests {
             let xml = xml.replacen("<cib ", &format!("<cib update-client=\"{program}\" "), 1);
             SavedConfiguration::new(Version { epoch, ..Version::default() }, xml)
         });
-        let refusal = |count: usize| {
-            let log = entries(&saved[..count], |_| SecretNames::default()).unwrap();
-            assert_eq!([log[0].may_be_of_agent(), log[1].may_be_of_agent()], [false, true]);
-            let later = log[0].check_undo(&log, &EditableCib::parse(&saved[count - 1].xml).unwrap()).unwrap_err();
-            format!("{later}. {}", later.advice())
-        };
-        assert!(refusal(3).starts_with("change 3 changed node alice again. A resource agent may have made change 3"));
-        assert_eq!(refusal(4), "change 4 changed primitive web again. Undo change 4 first.");
+        let log = entries(&saved, |_| SecretNames::default()).unwrap();
+        assert_eq!([log[0].may_be_of_agent(), log[1].may_be_of_agent()], [false, true]);
+        let later = log[0].check_undo(&log, &EditableCib::parse(&saved[3].xml).unwrap()).unwrap_err();
+        assert_eq!(later.to_string(), "change 3 changed node alice again");
+        assert!(later.advice().starts_with("A resource agent may have made change 3"), "{}", later.advice());
+    }
+
+    #[test]
+    fn the_advice_of_a_refused_undo_does_not_lead_in_a_circle() {
+        // Change 5 is the undo of change 4.
+        let saved = [(1, 1), (2, 2), (3, 3), (4, 4), (5, 3)].map(|(epoch, size)| {
+            let (cib, _) = pengine::crm_language::parse(&format!("primitive web ocf:test:Web params size={size}")).unwrap();
+            SavedConfiguration::new(Version { epoch, ..Version::default() }, cib.to_xml())
+        });
+        let (log, present) = (entries(&saved, |_| SecretNames::default()).unwrap(), EditableCib::parse(&saved[4].xml).unwrap());
+        assert_eq!(log[0].check_undo(&log, &present).unwrap_err().advice(), "Undo change 3 first.");
+        assert!(log[1].check_undo(&log, &present).is_ok());
     }
 
     #[test]

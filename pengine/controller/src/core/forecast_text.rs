@@ -78,16 +78,20 @@ pub fn details_text(forecast: &Forecast) -> String {
 pub fn repair_warnings(forecast: &Forecast) -> impl Iterator<Item = String> {
     forecast.repairs.iter().filter_map(|Step { action, resource, node, .. }| {
         let resource = resource.as_ref()?;
-        Some(if *action == StepKind::Start {
-            format!(
+        Some(match action {
+            StepKind::Start => format!(
                 "If {resource} was the primary on {node}, its start there fails unless you have repaired its data. The repair is \
                  described in {REPAIR_GUIDE}"
-            )
-        } else {
-            format!(
+            ),
+            StepKind::Stop => format!(
+                "This stops the primary of {resource} on {node}, and its agent may refuse to start it there again, whatever the plan \
+                 shows. Then a replica takes over, but only if it is up to date. Otherwise {resource} has no primary until you follow \
+                 {REPAIR_GUIDE}"
+            ),
+            _ => format!(
                 "{resource} will stay down on {node} after the switchover, because its agent doesn't restart a former primary. \
                  Repair it on {node} as described in {REPAIR_GUIDE}"
-            )
+            ),
         })
     })
 }

@@ -209,7 +209,7 @@ impl<'j> Judge<'j> {
 
     /// For example `db is promoted on alice, and is running on bob, carol`.
     fn state_of(&self, primitive: &str) -> String {
-        format!("{}{}", self.tense("", "in the end "), self.present_state_of(primitive))
+        format!("{}{}", self.tense("", "once the cluster is stable, "), self.present_state_of(primitive))
     }
 
     fn present_state_of(&self, primitive: &str) -> String {

@@ -250,7 +250,7 @@ impl Expected<'_> {
         let is_placed = |name: &str, node: &str| course.places.get(name).is_some_and(|places| places.contains_key(node));
         let (name, node) =
             course.remnants.iter().find(|(name, node)| primitives.contains(name) && is_asked(node) && !is_placed(name, node))?;
-        let message = format!("in the end {name} may still be active on {node}");
+        let message = format!("once the cluster is stable, {name} may still be active on {node}");
         Some(Miss { message, question: judge::Question::Primitive(name.clone()) })
     }
 
@@ -259,7 +259,9 @@ impl Expected<'_> {
         let judge::Question::Primitive(name) = &miss.question else { return miss };
         let is_unplaced = course.places.get(name).is_none_or(|places| places.is_empty());
         match course.remnants.iter().find(|(remnant, _)| remnant == name && is_unplaced) {
-            Some((_, node)) => Miss { message: format!("in the end the state of {name} on {node} is unknown"), ..miss },
+            Some((_, node)) => {
+                Miss { message: format!("once the cluster is stable, the state of {name} on {node} is unknown"), ..miss }
+            }
             None => miss,
         }
     }

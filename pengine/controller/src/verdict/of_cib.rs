@@ -9,7 +9,7 @@ use pengine::report::document::{ClusterStatus, NodeStatus, NodeType, PrimitiveSt
 use pengine::wanted::{Assessment, Circumstances, Hindrance, Restraint, Shortfall, Wanted};
 use pengine::{Cib, Objection, Settings, Snapshot, base_name};
 
-use super::{Issue, IssueKind, Level, Remedy, Verdict, absent_remotes, bans, failures, replicas};
+use super::{Aftermath, Issue, IssueKind, Level, Remedy, Verdict, absent_remotes, bans, failures, replicas};
 
 /// For how many issues causes are searched. Each search may visit the whole cluster.
 const MOST_EXPLANATIONS: usize = 20;
@@ -38,6 +38,7 @@ impl Verdict {
         issues.extend(disabled_fence_devices(cib, settings, &status));
         issues.extend(of_nodes(&status));
         issues.extend(unmet(shortfalls, &failed));
+
         issues.extend(bans::without_failover(cib, settings, &status));
         issues.extend(passed_over.into_iter().map(|(resource, nodes)| {
             let remedy = Remedy::cleanup(&resource);
@@ -53,6 +54,7 @@ impl Verdict {
         absent_remotes::advise_starting(&status, &mut issues);
         absent_remotes::name_unconnected(&unconnected, &mut issues);
         explain(cib, settings, &mut issues);
+        name_missing_primaries(&mut issues);
         absent_remotes::summarize(cib, &mut issues);
         let mut verdict = Self::default();
         verdict.extend(issues);
@@ -87,6 +89,18 @@ fn unmet(shortfalls: Vec<Shortfall>, failed: &BTreeSet<String>) -> impl Iterator
         let remedy = Remedy::against(&shortfall);
         Issue { level, ..Issue::problem(IssueKind::Unmet(shortfall), remedy) }
     })
+}
+
+/// The failure of an instance implies that there is no primary only if it says so, and not if it says that other instances run.
+fn name_missing_primaries(issues: &mut [Issue]) {
+    let runs_elsewhere = |issue: &&Issue| matches!(issue.what, IssueKind::Failed { aftermath: Aftermath::RunsElsewhere, .. });
+    let running: BTreeSet<String> =
+        issues.iter().filter(runs_elsewhere).map(|issue| base_name(issue.subject()).to_owned()).collect();
+    for issue in issues.iter_mut().filter(|issue| running.contains(issue.subject())) {
+        if matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Primary, hindrance: Hindrance::NoNode, .. })) {
+            issue.level = Level::Problem;
+        }
+    }
 }
 
 /// Adds the causes that `explain` names. That takes one plan.

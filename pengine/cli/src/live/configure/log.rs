@@ -9,7 +9,7 @@ use pengine_control::{ExtendedRequest, RequestOptions, exit_status};
 use pengine_controller::configuration_log::{self, Entry};
 use pengine_host::agents::AgentCatalog;
 
-use super::super::super::output::print_stderr;
+use super::super::super::output::{print_stderr, print_warning};
 use super::super::super::{CommandError, status};
 use super::super::Daemon;
 use super::super::change::confirm;
@@ -96,6 +96,9 @@ impl UndoArgs {
                 entry.number
             );
             return Err(CommandError::new(exit_status::FAILED, reason));
+        }
+        if entry.may_be_of_agent() {
+            print_warning("if a resource agent made this change, undoing it can get outdated data promoted");
         }
         let document = Document::Cluster(daemon);
         let (present, version) = document.read()?;

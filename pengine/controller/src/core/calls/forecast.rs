@@ -150,14 +150,18 @@ fn reconnection_assumptions(context: &Context, before: &ClusterStatus, actions: 
         .collect()
 }
 
-/// The demotions of primaries that their agents will refuse to start again.
+/// The primaries that their agents will refuse to start again: the demotions of switchovers, and a stop for each other demotion.
+/// These agents stop the server to demote it.
 fn repairs(actions: &[Step], view: &ConfigurationView) -> Vec<Step> {
     let of_kind = |kind| actions.iter().filter(move |step| step.action == kind);
-    let needs_repair = |Step { resource, node, .. }: &&Step| {
-        resource.as_ref().is_some_and(|primitive| view.needs_repair_after_switchover(primitive))
-            && of_kind(StepKind::Promote).any(|step| step.resource == *resource && step.node != *node)
+    let needs_repair =
+        |step: &&Step| step.resource.as_ref().is_some_and(|primitive| view.needs_repair_after_switchover(primitive));
+    let repair = |demotion: &Step| {
+        let Step { resource, node, .. } = demotion;
+        let is_switchover = of_kind(StepKind::Promote).any(|step| step.resource == *resource && step.node != *node);
+        if is_switchover { demotion.clone() } else { Step::new(StepKind::Stop, resource.as_deref(), node) }
     };
-    of_kind(StepKind::Demote).filter(needs_repair).cloned().collect()
+    of_kind(StepKind::Demote).filter(needs_repair).map(repair).collect()
 }
 
 /// The starts of failed instances that their agents refuse if these were the primary, unless somebody has repaired them.

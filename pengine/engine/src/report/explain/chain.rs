@@ -176,7 +176,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
                 Bond::Followed { .. } => format!("{link}. {with} prefers not to run on {nodes}"),
                 Bond::Apart { .. } => format!("{link}, which lowers the score of {resource} on {nodes}"),
                 Bond::Colocation { role: Some(_), .. } => format!("{link}, and {with} is not in that role on {nodes}"),
-                _ => format!("{link}, and {with} is not on {nodes}"),
+                _ => format!("{link}. That counts against {nodes}, because {with} is not there"),
             }
         }
         Fact::NoNodeApart { resource, with, spared, by } => format!(
@@ -321,7 +321,7 @@ fn dependency_text(resource: &str, by: &Bond, on: &str) -> String {
         Bond::Order => format!("{resource} depends on {on}"),
         Bond::Ordered { id } => format!("{resource} has to wait for {on} (order constraint '{id}')"),
         Bond::Node { node } => format!("the state of {on} affects whether {resource} can run on the node {node} or move off it"),
-        Bond::Parts { id } => format!("{resource} and {on} both belong to the resource '{id}'"),
+        Bond::Parts { id } => format!("{resource} and {on} are both parts of the same clone or bundle, '{id}'"),
         Bond::Load => {
             format!("the placement of {resource} depends on the load of the nodes, and {on} changes that load")
         }

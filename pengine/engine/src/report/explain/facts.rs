@@ -68,13 +68,13 @@ pub(super) fn obstacle_text(obstacle: &Obstacle) -> String {
         Obstacle::Ticket { ticket, standby: false } => format!("this site doesn't have the ticket {ticket}"),
         Obstacle::Ticket { ticket, standby: true } => format!("the ticket {ticket} is in standby"),
         Obstacle::ShutdownLock { locked_to } => {
-            format!("it is locked to {locked_to}, which was shut down (shutdown-lock=true), and waits for that node")
+            format!("the resource is locked to {locked_to} until {locked_to} is back from its shutdown (shutdown-lock=true)")
         }
         Obstacle::Capacity { attribute, needed, free, users } => {
-            let named = users.iter().take(SHOWN_USERS).map(|(resource, amount)| format!("'{resource}' ({amount})"));
+            let named = users.iter().take(SHOWN_USERS).map(|(resource, amount)| format!("'{resource}' uses {amount}"));
             let others = users.len().saturating_sub(SHOWN_USERS);
-            let used: Vec<String> = named.chain((others > 0).then(|| format!("and {others} more"))).collect();
-            let used = if used.is_empty() { String::new() } else { format!(". The rest is taken by {}", used.join(", ")) };
+            let used: Vec<String> = named.chain((others > 0).then(|| format!("and {others} more use some"))).collect();
+            let used = if used.is_empty() { String::new() } else { format!(", because {}", used.join(", ")) };
             format!("it needs {attribute}={needed}, but the node has only {free} left{used}")
         }
         Obstacle::Colocation { id, with, role: Some(role) } => {

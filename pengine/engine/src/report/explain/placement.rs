@@ -39,7 +39,7 @@ pub(super) fn link_text(link: &PlacementLink) -> String {
                 let lead = if is_all {
                     "The difference comes from"
                 } else {
-                    "Several scores, which may be negative, add up to each total. The most important one comes from"
+                    "Among the scores that make up these totals, the one with the most influence comes from"
                 };
                 format!("{scores}. {lead} {} ({} on node {on})", source_text(by), by.score)
             })

@@ -37,7 +37,7 @@ fn promotion_advice(nodes: &[PromotionNote]) -> Option<String> {
     if let Some(away) = away.filter(|_| nodes.iter().any(|note| note.locations.iter().any(is_made_by_drbd))) {
         let node = &away.node;
         return Some(format!(
-            "bring {node} back: DRBD then resynchronizes, and removes the constraint once both nodes are in sync"
+            "don't delete the constraint: DRBD removes it by itself, once {node} is back and both nodes are in sync"
         ));
     }
     let lacks_score =
@@ -90,7 +90,7 @@ pub(super) fn remedy_item(remedy: &Remedy, explained: &Explanation, tool: Tool) 
     };
     let effect = remedy.effect.as_ref().map_or_else(|| KEEPS_PLACE.to_owned(), next_text);
     // The effect names only the first member that changes, and the reader has asked about the whole group.
-    let member = if explained.kind == ResourceKind::Group && remedy.effect.is_some() { ", in this group," } else { "" };
+    let member = if explained.kind == ResourceKind::Group && remedy.effect.is_some() { " the group's member" } else { "" };
     Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: format!("then{member} {effect}{also}") }
 }
 

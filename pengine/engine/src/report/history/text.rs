@@ -87,9 +87,13 @@ impl Reason {
                     Bearing::Recent => text,
                     Bearing::Aside => format!("meanwhile, {text}"),
                     Bearing::Delayed { input: Some(input) } => {
-                        format!("{text} [this dates from input {input}, and had to wait]")
+                        format!(
+                            "{text} [the change first appears in input {input}, but the cluster could not act on it until now]"
+                        )
                     }
-                    Bearing::Delayed { input: None } => format!("{text} [this is older, and had to wait]"),
+                    Bearing::Delayed { input: None } => {
+                        format!("{text} [the change is older, but the cluster could not act on it until now]")
+                    }
                 }
             }
             Self::Disconnected { node, .. } => format!("the connection to {node} was lost"),
@@ -105,10 +109,11 @@ impl Reason {
             }
             Self::Erased { resources, nodes, may_be_refresh } => {
                 let resources = resources.as_ref().map_or_else(|| "all resources".to_owned(), |some| listed(some, ", "));
-                erased_text(&resources, &listed(nodes, ", ")) + if *may_be_refresh { " (a refresh has this effect)" } else { "" }
+                erased_text(&resources, &listed(nodes, " and "))
+                    + if *may_be_refresh { " (a refresh has this effect)" } else { "" }
             }
             Self::FoundRunning(resources) => {
-                format!("the probes found {} running, so no start was needed", listed(resources, ", "))
+                format!("the probes found {} running, so no start was needed", listed(resources, " and "))
             }
         }
     }

@@ -489,8 +489,10 @@ impl ExplainContext<'_, '_> {
             let condition = if MoveKind::of_id(&by.id).is_some() { Condition::NotNeeded } else { Condition::GoodData };
             found.push((Measure::Change { change: Change::Remove { constraint: by.id.clone() } }, Some(condition)));
         }
+        // An agent that insists on repairs knows where the data is current, and has a way to bring that instance back.
         if note.agent_score.is_none_or(Score::is_negative)
             && let Some(leaf) = self.run.cluster.leaves(clone).first()
+            && condition_of_cleanup(&self.run.cluster, &self.run[*leaf].xml_id) != Condition::DataRepaired
         {
             let resource = self.run[*leaf].xml_id.clone();
             let score = Measure::SetPromotionScore { resource, node: note.node.clone(), score: Score::new(1) };
