@@ -75,7 +75,7 @@ mod tests {
     fn sentences_titles_and_nested_lists_stay_what_they_are() {
         let page = banned("web", "ash");
         assert!(
-            page.starts_with("<p>web is stopped, and stays stopped.</p><p>The constraint cli-ban-web-on-ash gives web"),
+            page.starts_with("<p>web is stopped, and stays stopped.</p><p>The constraint 'cli-ban-web-on-ash' gives web"),
             "{page}"
         );
         assert!(page.contains("<h3>Nodes, best first</h3><ul><li>ash: -INFINITY<ul><li>"), "{page}");

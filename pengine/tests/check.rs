@@ -265,6 +265,6 @@ fn the_stickiness_of_a_group_adds_up_against_a_colocation() {
     let with =
         |stickiness| messages_about(&format!("group g a b meta resource-stickiness={stickiness}\ncolocation apart -5000: g c"));
     let found = with(3000);
-    assert!(found.starts_with("warning: g never leaves the node of c") && found.ends_with("below 2500"), "{found}");
+    assert!(found.starts_with("warning: g stays on the same node as c") && found.ends_with("below 2500"), "{found}");
     assert_eq!([with(2499), with(5000)], ["", ""]);
 }

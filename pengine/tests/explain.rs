@@ -163,7 +163,10 @@ fn an_unmanaged_member_keeps_its_group_on_a_banned_node() {
     let text = about("shop", &input);
     assert!(text.contains("doesn't manage vip") && !text.contains("outweighs"), "{text}");
     let text = about("web", &input);
-    assert!(text.contains("resource manage vip -> then the group's member vip runs on elm; also, shop runs on elm"), "{text}");
+    assert!(
+        text.contains("resource manage vip -> then vip runs on elm (it is in the group web); also, shop runs on elm"),
+        "{text}"
+    );
 }
 
 #[test]

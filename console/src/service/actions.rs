@@ -27,7 +27,8 @@ pub(super) fn element(session: &Session, subject: &Subject<'_>, board: &Board) -
     let Subject { id, explanation: Explanation { active_on, managed, blocked, .. }, parts, has_moves } = subject;
     let runs = !active_on.is_empty();
     let switches = switches(parts, board);
-    let is_promoted = parts.iter().flat_map(|part| &part.places).any(|(_, place)| place.state == ServiceState::Promoted);
+    let has = |state| parts.iter().flat_map(|part| &part.places).any(|(_, place)| place.state == state);
+    let is_promoted = has(ServiceState::Promoted);
     let main = match () {
         () if parts.iter().any(|part| part.has_failed) => Action::Cleanup,
         () if !managed && !blocked => Action::Manage,
@@ -35,6 +36,7 @@ pub(super) fn element(session: &Session, subject: &Subject<'_>, board: &Board) -
         () if !switches.is_empty() => Action::SwitchPrimary,
         // The last primary has no replica to take over, so a move would only stop it.
         () if active_on.len() == 1 && is_promoted => Action::Cleanup,
+        () if has(ServiceState::Unpromoted) && !is_promoted => Action::Cleanup,
         () if active_on.len() == 1 && board.nodes.len() > 1 => Action::Move,
         () => Action::Restart,
     };

@@ -227,7 +227,7 @@ impl ChangeArgs {
             let error = || {
                 CommandError::new(
                     exit_status::FAILED,
-                    "nothing was changed (dry run); in a real run, the option --wait would report a failure",
+                    "nothing was changed (dry run); with --wait instead of --dry-run, this command would report a failure",
                 )
             };
             return if would_fail { Err(CommandError { has_result: true, ..error() }) } else { Ok(()) };

@@ -41,13 +41,10 @@ fn effects(forecast: &Forecast) -> (Tone, String) {
     match (listed(fenced.collect()), listed(interrupted.collect())) {
         _ if forecast.summary.is_empty() => (Tone::Plain, "Nothing starts, stops or moves.".to_owned()),
         (None, None) => (Tone::Good, "The cluster would interrupt no resource.".to_owned()),
-        (None, Some(resources)) => {
-            (Tone::Notable, format!("The cluster would stop, move, restart or demote these resources: {resources}."))
-        }
+        (None, Some(resources)) => (Tone::Notable, format!("The cluster would interrupt these resources: {resources}.")),
         (Some(nodes), others) => {
-            let others = others.map_or_else(String::new, |resources| {
-                format!(" It would also stop, move, restart or demote these resources: {resources}.")
-            });
+            let others =
+                others.map_or_else(String::new, |resources| format!(" It would also interrupt these resources: {resources}."));
             let loses_quorum = forecast.problems.iter().any(|problem| problem.kind == ProblemKind::NoQuorum);
             let quorum = if loses_quorum { " It would then have no quorum." } else { "" };
             (Tone::Notable, format!("The cluster would fence {nodes}, which kills whatever runs there.{quorum}{others}"))

@@ -159,8 +159,8 @@ impl fmt::Display for IssueKind {
                 format!("{resource} is banned from {node} because of earlier failures there. Once their cause is fixed, run '{cleanup}'")
             }
             Self::MayNeedRepair { resource, node } => format!(
-                "if {resource} was the primary on {node}, a cleanup is not enough. Don't just delete the agent's lock file, because \
-                 the data may have diverged. Follow {REPAIR_GUIDE}"
+                "if {resource} was the primary on {node}, a cleanup alone is not enough. The repair depends on whether another node is \
+                 the primary now. Follow {REPAIR_GUIDE}"
             ),
             Self::PassedOver { resource, nodes } => {
                 format!(

@@ -106,8 +106,9 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         };
         forecast.assumptions.push(assumption.to_owned());
     }
+    let refused_restart = refused_restart(&forecast, &old);
     let judgement = Expectation::new(command, old, Some(&forecast)).naming(&aim.named).judge(&new, after, &settings);
-    forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string());
+    forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string()).or(refused_restart);
     Ok(forecast)
 }
 
@@ -162,6 +163,26 @@ fn repairs(actions: &[Step], view: &ConfigurationView) -> Vec<Step> {
         if is_switchover { demotion.clone() } else { Step::new(StepKind::Stop, resource.as_deref(), node) }
     };
     of_kind(StepKind::Demote).filter(needs_repair).map(repair).collect()
+}
+
+/// Says why a planned restart of a primary fails. While another instance runs, the agent keeps the lock that forbids the start.
+fn refused_restart(forecast: &Forecast, before: &Observation) -> Option<String> {
+    forecast.repairs.iter().filter(|step| step.action == StepKind::Stop).find_map(|Step { resource, node, .. }| {
+        let resource = resource.as_deref()?;
+        let is_replica = |instance: &ResourceStatus| {
+            base_name(&instance.id) == resource && instance.node.as_ref().is_some_and(|at| at != node)
+        };
+        let is_outdated = |issue: &Issue| matches!(issue.what, IssueKind::OutdatedReplicas { .. }) && issue.subject() == resource;
+        let outcome = match before.verdict.issues().iter().any(is_outdated) {
+            true => "No replica is up to date, so there is no primary afterwards",
+            false => "A replica takes over instead",
+        };
+        let is_refused = forecast.actions.contains(&Step::new(StepKind::Start, Some(resource), node))
+            && before.status.resources.iter().any(is_replica);
+        is_refused.then(|| {
+            format!("{resource} does not start on {node} again, because its agent refuses to start a former primary. {outcome}")
+        })
+    })
 }
 
 /// The starts of failed instances that their agents refuse if these were the primary, unless somebody has repaired them.
@@ -244,7 +265,7 @@ fn score_assumptions(context: &Context, actions: &[Step]) -> Vec<String> {
     let text = |(primitive, scores): (String, Vec<String>)| {
         let doubt = match restarted_primaries(actions).any(|restarted| restarted == primitive) {
             true => {
-                "Many agents remove the score when they stop, so expect another instance to be promoted, and resources that are colocated with the primary to move"
+                "Many agents remove the score when they stop, so another instance may be promoted instead. The resources that are colocated with the primary would then move"
             }
             false => "If its agent changes them, the cluster may promote a different instance",
         };

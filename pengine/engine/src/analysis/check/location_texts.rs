@@ -66,7 +66,7 @@ fn check_rule<'d>(collector: &mut FindingCollector<'d>, location: Node<'d, 'd>, 
             Some("Promoted" | "Master") => format!("{period}, {resource} is promoted on no node"),
             _ => format!("{period}, {resource} is banned from all nodes"),
         },
-        _ => "it favours all nodes alike".to_owned(),
+        _ => "it applies to all nodes alike".to_owned(),
     };
     let message = format!(
         "this rule has no condition on the node, so {effect}; add a #uname \

@@ -71,9 +71,9 @@ fn check_stickiness(collector: &mut FindingCollector<'_>, view: &ConstraintView<
         let (members, other) = (group.children.len(), &view.cluster[colocation.primary].id);
         let each = weight.unsigned_abs().div_ceil(members as u64);
         let message = format!(
-            "{} never leaves the node of {other}, although this colocation should keep them apart. The stickiness of its \
-             {members} members adds up to {sum}, which outweighs the colocation's score of {}; lower resource-stickiness \
-             below {each}",
+            "{0} stays on the same node as {other}, although this colocation should keep them apart. The {members} members of \
+             {0} have a total stickiness of {sum}, which outweighs the colocation's score of {1}; lower each member's \
+             resource-stickiness below {each}",
             group.id, colocation.score
         );
         collector.warn(Code::ContradictingColocations, element, "score", message);

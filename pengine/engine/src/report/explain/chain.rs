@@ -165,7 +165,7 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
                 Some((other, there)) => format!("{} on {other}{}, and {here}", there.score, location_facts(there)),
                 None => here,
             };
-            format!("the constraint {} gives {what} a score of {scores}{}", by.id, location_origin(by))
+            format!("the constraint '{}' gives {what} a score of {scores}{}", by.id, location_origin(by))
         }
         Fact::NotAllowed { resource, .. } => {
             format!("no location constraint allows {resource} on {nodes}, and this cluster is opt-in (symmetric-cluster=false)")
@@ -176,7 +176,8 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
                 Bond::Followed { .. } => format!("{link}. {with} prefers not to run on {nodes}"),
                 Bond::Apart { .. } => format!("{link}, which lowers the score of {resource} on {nodes}"),
                 Bond::Colocation { role: Some(_), .. } => format!("{link}, and {with} is not in that role on {nodes}"),
-                _ => format!("{link}. That counts against {nodes}, because {with} is not there"),
+                Bond::Preferred { .. } => format!("{link}. That counts against {nodes}, because {with} doesn't run there"),
+                _ => format!("{link}. That rules out {nodes}, because {with} doesn't run there"),
             }
         }
         Fact::NoNodeApart { resource, with, spared, by } => format!(

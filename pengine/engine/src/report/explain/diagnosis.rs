@@ -178,7 +178,7 @@ impl Answer {
             || {
                 format!(
                     "If {} fails, no other instance can be promoted, because the agent has ruled that out with its promotion \
-                     scores. Don't override these scores. Check the replication and the agent's log on {}.",
+                     scores. Don't override these scores. Check the replication, and the logs of the service and its agent on {}.",
                     names(&primaries),
                     names(&others)
                 )

@@ -36,11 +36,7 @@ pub(super) fn link_text(link: &PlacementLink) -> String {
             let scores = format!("{resource} has a total score of {own} on node {here}, and of {score} on node {node}");
             by.as_ref().map_or(scores.clone(), |(on, by)| {
                 let is_all = i64::from(own.value()) - i64::from(score.value()) == i64::from(by.score.value()).abs();
-                let lead = if is_all {
-                    "The difference comes from"
-                } else {
-                    "Among the scores that make up these totals, the one with the most influence comes from"
-                };
+                let lead = if is_all { "The difference comes from" } else { "The biggest of several factors is" };
                 format!("{scores}. {lead} {} ({} on node {on})", source_text(by), by.score)
             })
         }

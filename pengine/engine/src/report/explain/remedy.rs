@@ -37,7 +37,7 @@ fn promotion_advice(nodes: &[PromotionNote]) -> Option<String> {
     if let Some(away) = away.filter(|_| nodes.iter().any(|note| note.locations.iter().any(is_made_by_drbd))) {
         let node = &away.node;
         return Some(format!(
-            "don't delete the constraint: DRBD removes it by itself, once {node} is back and both nodes are in sync"
+            "the safe way is to wait for {node}: once both nodes are in sync again, DRBD removes its constraint by itself"
         ));
     }
     let lacks_score =
@@ -90,8 +90,9 @@ pub(super) fn remedy_item(remedy: &Remedy, explained: &Explanation, tool: Tool) 
     };
     let effect = remedy.effect.as_ref().map_or_else(|| KEEPS_PLACE.to_owned(), next_text);
     // The effect names only the first member that changes, and the reader has asked about the whole group.
-    let member = if explained.kind == ResourceKind::Group && remedy.effect.is_some() { " the group's member" } else { "" };
-    Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: format!("then{member} {effect}{also}") }
+    let member = remedy.effect.as_ref().filter(|_| explained.kind == ResourceKind::Group);
+    let group = member.map_or_else(String::new, |_| format!(" (it is in the group {})", explained.resource));
+    Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: format!("then {effect}{group}{also}") }
 }
 
 /// Describes what a primitive will be.
@@ -138,7 +139,7 @@ pub(super) fn measure_text(measure: &Measure) -> String {
         Measure::StopChecks { constraint, .. } => format!("resource-discovery=never in the constraint {constraint}"),
         Measure::SetPriorities { priorities } => {
             let settings: Vec<String> =
-                priorities.iter().map(|(resource, priority)| format!("priority={priority} on {resource}")).collect();
+                priorities.iter().rev().map(|(resource, priority)| format!("priority={priority} on {resource}")).collect();
             format!("placing the largest resources first, by setting {}", settings.join(", "))
         }
         Measure::SetPromotionScore { resource, node, score } => {

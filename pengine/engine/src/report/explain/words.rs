@@ -84,9 +84,7 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
         (Some(Relation::Apart), true) => format!("it must not run with {other} (colocation '{id}'), which will run there"),
         (Some(Relation::For), true) if is_group => format!("the group member {other} can't run there"),
         (Some(Relation::For), true) => {
-            format!(
-                "{other} must run with this resource (colocation '{id}') but can't run on this node, so this resource avoids it too"
-            )
+            format!("this node is avoided for the sake of {other}, which can't run here and has to follow (colocation '{id}')")
         }
         (Some(Relation::With | Relation::Apart), false) if is_group => format!("the placement of the group member {other}"),
         (Some(Relation::With), false) if note.score.is_negative() => {
@@ -95,9 +93,9 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
         (Some(Relation::With), false) => {
             format!("the colocation with {other} (constraint '{id}') attracts it to this node")
         }
-        (Some(Relation::Apart), false) => format!("the colocation {id}, which keeps it away from {other}"),
+        (Some(Relation::Apart), false) => format!("the colocation '{id}', which discourages running on the same node as {other}"),
         _ if is_group => format!("the stickiness and location scores of the group member {other}"),
-        _ => format!("the stickiness and location scores of {other}, passed on by the colocation {id}"),
+        _ => format!("the stickiness and location scores of {other}, which count here too because of the colocation '{id}'"),
     }
 }
 
@@ -105,7 +103,7 @@ fn plain_text(cause: CauseKind) -> &'static str {
     match cause {
         CauseKind::Node => "the node's own score",
         CauseKind::BundleNode => {
-            "the resource of a bundle can run only inside the bundle's containers, which are reserved for it"
+            "the resource of a bundle can run only inside the bundle's containers, and other resources can't run in those"
         }
         CauseKind::Unmanaged => "the scheduler gives this score to the current node of a resource that is unmanaged or blocked",
         CauseKind::MultiplyActive => "it is active on several nodes, so it is stopped on all of them (multiple-active)",

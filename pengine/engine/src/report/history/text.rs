@@ -113,7 +113,7 @@ impl Reason {
                     + if *may_be_refresh { " (a refresh has this effect)" } else { "" }
             }
             Self::FoundRunning(resources) => {
-                format!("the probes found {} running, so no start was needed", listed(resources, " and "))
+                format!("the probes found {} running, so no start was needed", listed(resources, ", "))
             }
         }
     }
