@@ -31,7 +31,7 @@ fn a_switchover_is_one_step() {
         for (node, side) in [("carol", "before"), ("bob", "after")] {
             assert!(drawn(page, node, side).await.contains(&"postgres primary".to_owned()), "{node}");
         }
-        assert!(drawn(page, "carol", "after").await.contains(&"postgres needs repair".to_owned()));
+        assert!(drawn(page, "carol", "after").await.contains(&"postgres down, needs repair".to_owned()));
         confirm(page).await;
         page.has(&primary("bob")).await;
     });

@@ -108,7 +108,11 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     }
     let refused_restart = refused_restart(&forecast, &old);
     let judgement = Expectation::new(command, old, Some(&forecast)).naming(&aim.named).judge(&new, after, &settings);
-    forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string()).or(refused_restart);
+    forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string());
+    if let Some((start, reason)) = refused_restart {
+        forecast.miss.get_or_insert(reason);
+        drop_from(&start, &mut forecast);
+    }
     Ok(forecast)
 }
 
@@ -165,8 +169,16 @@ fn repairs(actions: &[Step], view: &ConfigurationView) -> Vec<Step> {
     of_kind(StepKind::Demote).filter(needs_repair).map(repair).collect()
 }
 
-/// Says why a planned restart of a primary fails. While another instance runs, the agent keeps the lock that forbids the start.
-fn refused_restart(forecast: &Forecast, before: &Observation) -> Option<String> {
+/// Takes a start that will fail out of a forecast, together with the promotion that depends on it.
+fn drop_from(start: &Step, forecast: &mut Forecast) {
+    let promotion = Step::new(StepKind::Promote, start.resource.as_deref(), &start.node);
+    forecast.actions.retain(|step| step != start && *step != promotion);
+    forecast.summary =
+        [Forecast::new(forecast.actions.clone(), Vec::new(), Vec::new()).summary, forecast.killed.clone()].concat();
+}
+
+/// The planned start of a former primary, and why it fails. While another instance runs, the agent keeps the lock that forbids the start.
+fn refused_restart(forecast: &Forecast, before: &Observation) -> Option<(Step, String)> {
     forecast.repairs.iter().filter(|step| step.action == StepKind::Stop).find_map(|Step { resource, node, .. }| {
         let resource = resource.as_deref()?;
         let is_replica = |instance: &ResourceStatus| {
@@ -177,11 +189,11 @@ fn refused_restart(forecast: &Forecast, before: &Observation) -> Option<String> 
             true => "No replica is up to date, so there is no primary afterwards",
             false => "A replica takes over instead",
         };
-        let is_refused = forecast.actions.contains(&Step::new(StepKind::Start, Some(resource), node))
-            && before.status.resources.iter().any(is_replica);
-        is_refused.then(|| {
-            format!("{resource} does not start on {node} again, because its agent refuses to start a former primary. {outcome}")
-        })
+        let start = Step::new(StepKind::Start, Some(resource), node);
+        let is_refused = forecast.actions.contains(&start) && before.status.resources.iter().any(is_replica);
+        let reason =
+            format!("{resource} does not start on {node} again, because its agent refuses to start a former primary. {outcome}");
+        is_refused.then_some((start, reason))
     })
 }
 
