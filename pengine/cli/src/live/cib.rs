@@ -130,7 +130,7 @@ fn base_version(daemon: &Daemon, source: &Source, xml: &str) -> Result<Option<Ve
     let configuration = |version: Version| (version.admin_epoch, version.epoch);
     if configuration(file_version) < configuration(current) {
         let reason = format_args!(
-            "{} is based on CIB version {file_version}, but the configuration has since changed to version {current}; \
+            "the CIB from {} is based on version {file_version}, but the configuration has since changed to version {current}; \
              query the CIB again and repeat the change, or use --force",
             source.name()
         );

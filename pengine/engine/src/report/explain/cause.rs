@@ -75,7 +75,7 @@ pub(super) fn cause_text(cause: &MainCause) -> String {
         }
         MainCause::KeptOff { resource, .. } => format!("{resource} can run on no node:"),
         MainCause::FailedWhereForbidden { resource, node, constraint, .. } => format!(
-            "The constraint {constraint} bans {resource} from {node}. A ban doesn't prevent probes, so its agent was called there, and \
+            "The constraint {constraint} bans {resource} from {node}. A ban doesn't prevent probes, so the cluster still probed the resource on that node, and the probe \
              failed:"
         ),
         MainCause::NotPromoted { resource, .. } => format!("No instance of {resource} is promoted:"),
