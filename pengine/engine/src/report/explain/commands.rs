@@ -4,10 +4,7 @@ use crate::analysis::explain::{Change, Measure, NewConstraint, Spot, Tool, Value
 use crate::base::shell::shell_word;
 use crate::cib::{Escaped, KnownOption};
 
-/// What stands between two commands in JSON.
-pub(super) const THEN: &str = ", then ";
-
-/// The same in a line that can be pasted into a shell.
+/// What stands between two commands in a line that can be pasted into a shell.
 pub(super) const AND: &str = " && ";
 
 /// One of three commands, for `pengine`, `pcs` and `crm`. Each `{N}` stands for an argument.

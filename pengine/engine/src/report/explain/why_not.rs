@@ -2,7 +2,7 @@
 
 use super::assumptions::assumed_fencing_passage;
 use super::chain::{chain_passages, wait_passage};
-use super::commands::{THEN, commands};
+use super::commands::commands;
 use super::remedy::{condition_text, measure_text};
 use super::text_of;
 use super::words::names_text;
@@ -13,6 +13,9 @@ use crate::analysis::simulate::SimulateError;
 use crate::cib::Cib;
 use crate::model::Settings;
 use crate::report::passage::{Item, Passage, PassageKind, page_of};
+
+/// What stands between two commands. Programs read it in JSON, so it is not the separator of a shell.
+const THEN: &str = ", then ";
 
 /// How many side effects the text names. JSON has all of them.
 const SHOWN_EFFECTS: usize = 4;
