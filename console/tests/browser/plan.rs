@@ -55,7 +55,8 @@ fn the_standby_of_a_primary_empties_its_node() {
 
 #[test]
 fn a_requested_restart_gives_no_reason_of_the_scheduler() {
-    in_browser(CONFIGURATION, async |page, cluster| {
+    // This agent starts a former primary again.
+    in_browser(&CONFIGURATION.replace(r#"type="pgsql""#, r#"type="Stateful""#), async |page, cluster| {
         cluster.enter(page).await;
         page.has(&running("web-server", "alice")).await;
         page.press("web").await;

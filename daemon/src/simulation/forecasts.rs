@@ -441,7 +441,8 @@ fn a_switchover_announces_the_repair_that_the_agent_needs() {
         let restart = trial.forecast(1, &resource_change("dbs", ResourceChange::Restart)).unwrap();
         assert_eq!(restart.repairs, vec![Step::new(StepKind::Stop, Some("db"), &name(1)); repairs]);
         assert_eq!(restart.miss.iter().filter(|miss| miss.contains("refuses to start a former primary")).count(), repairs);
-        assert_eq!(restart.summary.iter().any(|step| step.action == StepKind::Promote), repairs == 0, "{restart:#?}");
+        let promotions = restart.actions.iter().filter(|step| step.action == StepKind::Promote);
+        assert_eq!(promotions.map(|step| step.node.clone()).collect::<Vec<_>>(), [name(if repairs == 0 { 1 } else { 2 })]);
 
         trial.world.fault(1, "db", "start", Fault::Exits(1));
         trial.world.change(1, resource_change("dbs", ResourceChange::Restart));

@@ -109,9 +109,9 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let refused_restart = refused_restart(&forecast, &old);
     let judgement = Expectation::new(command, old, Some(&forecast)).naming(&aim.named).judge(&new, after, &settings);
     forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string());
-    if let Some((start, reason)) = refused_restart {
+    if let Some(RefusedRestart { start, reason, successor }) = refused_restart {
         forecast.miss.get_or_insert(reason);
-        drop_from(&start, &mut forecast);
+        drop_from(&start, successor, &mut forecast);
     }
     Ok(forecast)
 }
@@ -169,23 +169,33 @@ fn repairs(actions: &[Step], view: &ConfigurationView) -> Vec<Step> {
     of_kind(StepKind::Demote).filter(needs_repair).map(repair).collect()
 }
 
-/// Takes a start that will fail out of a forecast, together with the promotion that depends on it.
-fn drop_from(start: &Step, forecast: &mut Forecast) {
+/// The planned start of a former primary, which its agent will refuse.
+struct RefusedRestart {
+    start: Step,
+    reason: String,
+    /// The promotion that takes place instead, if only one replica can get it.
+    successor: Option<Step>,
+}
+
+/// Takes a start that will fail out of a forecast, and replaces the promotion that depends on it.
+fn drop_from(start: &Step, successor: Option<Step>, forecast: &mut Forecast) {
     let promotion = Step::new(StepKind::Promote, start.resource.as_deref(), &start.node);
     forecast.actions.retain(|step| step != start && *step != promotion);
+    forecast.actions.extend(successor);
     forecast.summary =
         [Forecast::new(forecast.actions.clone(), Vec::new(), Vec::new()).summary, forecast.killed.clone()].concat();
 }
 
-/// The planned start of a former primary, and why it fails. While another instance runs, the agent keeps the lock that forbids the start.
-fn refused_restart(forecast: &Forecast, before: &Observation) -> Option<(Step, String)> {
+/// Finds the restart of a primary that fails. While another instance runs, the agent keeps the lock that forbids the start.
+fn refused_restart(forecast: &Forecast, before: &Observation) -> Option<RefusedRestart> {
     forecast.repairs.iter().filter(|step| step.action == StepKind::Stop).find_map(|Step { resource, node, .. }| {
         let resource = resource.as_deref()?;
         let is_replica = |instance: &ResourceStatus| {
             base_name(&instance.id) == resource && instance.node.as_ref().is_some_and(|at| at != node)
         };
         let is_outdated = |issue: &Issue| matches!(issue.what, IssueKind::OutdatedReplicas { .. }) && issue.subject() == resource;
-        let outcome = match before.verdict.issues().iter().any(is_outdated) {
+        let lacks_successor = before.verdict.issues().iter().any(is_outdated);
+        let outcome = match lacks_successor {
             true => "No replica is up to date, so there is no primary afterwards",
             false => "A replica takes over instead",
         };
@@ -193,7 +203,17 @@ fn refused_restart(forecast: &Forecast, before: &Observation) -> Option<(Step, S
         let is_refused = forecast.actions.contains(&start) && before.status.resources.iter().any(is_replica);
         let reason =
             format!("{resource} does not start on {node} again, because its agent refuses to start a former primary. {outcome}");
-        is_refused.then_some((start, reason))
+        let replicas = before
+            .status
+            .resources
+            .iter()
+            .filter(|instance| is_replica(instance))
+            .filter_map(|instance| instance.node.as_deref());
+        let successor = match replicas.collect::<Vec<_>>()[..] {
+            [only] if !lacks_successor => Some(Step::new(StepKind::Promote, Some(resource), only)),
+            _ => None,
+        };
+        is_refused.then_some(RefusedRestart { start, reason, successor })
     })
 }
 
