@@ -441,6 +441,10 @@ fn a_switchover_announces_the_repair_that_the_agent_needs() {
         let restart = trial.forecast(1, &resource_change("dbs", ResourceChange::Restart)).unwrap();
         assert_eq!(restart.repairs, vec![Step::new(StepKind::Stop, Some("db"), &name(1)); repairs]);
         assert_eq!(restart.miss.iter().filter(|miss| miss.contains("refuses to start a former primary")).count(), repairs);
+        let with_address = format!("{}\nprimitive ip Dummy\ncolocation beside inf: ip dbs:Promoted", configuration(1));
+        let (cib, _) = pengine::crm_language::parse(&with_address).unwrap();
+        let follower = pengine_controller::core::follower_of_restarted_primary(&cib, &restart, &["dbs", "db"].into());
+        assert_eq!(follower, Some(("db", "ip")));
         let promotions = restart.actions.iter().filter(|step| step.action == StepKind::Promote);
         assert_eq!(promotions.map(|step| step.node.clone()).collect::<Vec<_>>(), [name(if repairs == 0 { 1 } else { 2 })]);
 
