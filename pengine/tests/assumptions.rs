@@ -159,3 +159,34 @@ fn the_restart_of_a_primary_may_interrupt_what_runs_with_it() {
     assert!(refusal.contains("would interrupt ip"), "{refusal}");
     assert!(cluster.run("resource restart db b --no-interruption").status.success());
 }
+
+#[test]
+fn the_containers_and_nodes_of_a_bundle_are_its_own_parts() {
+    let cluster = crate::practice::Cluster::of(
+        "node a\nnode b\nproperty fencing-enabled=false\nprimitive web ocf:heartbeat:Dummy
+         bundle box podman image=web replicas=2 network control-port=3123 primitive web\n",
+    );
+    for line in ["resource start box --wait", "node standby box-1 --wait", "node online box-1 --wait"] {
+        let output = cluster.run(line);
+        assert!(output.status.success(), "{line}: {output:?}");
+    }
+    let refusal = String::from_utf8(cluster.run("node standby a --no-interruption").stderr).unwrap();
+    assert!(refusal.contains("would stop box-"), "{refusal}");
+    let output = cluster.run("resource stop box --no-interruption --wait");
+    assert!(output.status.success(), "{output:?}");
+}
+
+#[test]
+fn a_plan_that_needs_an_unconnected_remote_node_says_so() {
+    let cluster = crate::practice::Cluster::of(
+        "node a\nproperty fencing-enabled=false\nprimitive dave ocf:pacemaker:remote meta target-role=Stopped
+         primitive web ocf:heartbeat:Dummy\nlocation there web 100: dave\n",
+    );
+    let told = |words: &str| String::from_utf8(cluster.run(words).stdout).unwrap();
+    told("resource start web --wait");
+    assert!(!told("resource stop web --dry-run").contains("dave"));
+    let plan = told("resource start dave --dry-run");
+    assert!(plan.contains("This plan holds only if the cluster can connect to dave."), "{plan}");
+    let effect = told("resource start dave");
+    assert!(effect.starts_with("If the cluster can connect to dave: web moves from a to dave"), "{effect}");
+}

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use pengine::wanted::Wanted;
+use pengine::wanted::{Shortfall, Wanted};
 use pengine_control::ClusterStatus;
 use pengine_controller::verdict::{Issue, Verdict};
 
@@ -37,6 +37,12 @@ pub(crate) enum Outage {
 pub(crate) type Down = BTreeMap<String, Outage>;
 
 impl View {
+    /// The resources that should have a primary, and have none.
+    pub(crate) fn without_primary(&self) -> BTreeSet<&str> {
+        let lacks_primary = |issue: &&Issue| matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Primary, .. }));
+        self.verdict.issues().iter().filter(lacks_primary).map(Issue::subject).collect()
+    }
+
     /// The resources that should run, and are recorded on no node.
     pub(crate) fn down(&self) -> Down {
         let placed: BTreeSet<&str> =

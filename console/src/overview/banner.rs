@@ -103,9 +103,7 @@ fn count(problems: usize) -> String {
 /// A sentence each for the resources that are down, that have no primary, and that may be down.
 fn outages(view: &View, board: &Board) -> Vec<String> {
     let down = Vec::from_iter(view.verdict.down());
-    let lacks_primary = |issue: &&Issue| matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Primary, .. }));
-    let headless = view.verdict.issues().iter().filter(lacks_primary).map(Issue::subject).filter(|name| !down.contains(name));
-    let headless = Vec::from_iter(headless.collect::<BTreeSet<_>>());
+    let headless = Vec::from_iter(view.without_primary().into_iter().filter(|name| !down.contains(name)));
     let missing = view.down();
     let unknown = board.services.iter().filter(|row| board.is_unknown(row) || missing.get(&row.id) == Some(&Outage::Possible));
     let unknown: Vec<&str> = unknown.map(|row| row.id.as_str()).collect();

@@ -21,7 +21,7 @@ use serde::Deserialize;
 use crate::access::Visitor;
 use crate::app::Shared;
 use crate::clock::now;
-use crate::cluster::{Down, in_background};
+use crate::cluster::{View, in_background};
 use crate::document::editable;
 use crate::forms;
 use crate::layout::page;
@@ -58,7 +58,7 @@ async fn show(
     let view = app.cluster.fresh_view(&session.user).await?;
     let board = Board::of(&view.status, &view.outline);
     let for_page = session.clone();
-    let content = in_background(move || content(&for_page, &document, &id, &board, &view.down())).await??;
+    let content = in_background(move || content(&for_page, &document, &id, &board, &view)).await??;
     let notice = html! {
         @if unchanged { p.verdict.notable role="alert" { "You have changed no parameter, so there is no plan." } }
     };
@@ -71,14 +71,14 @@ struct Content {
     markup: Markup,
 }
 
-fn content(session: &Session, document: &str, id: &str, board: &Board, down: &Down) -> Result<Content, Problem> {
+fn content(session: &Session, document: &str, id: &str, board: &Board, view: &View) -> Result<Content, Problem> {
     let cib = Cib::parse(document).map_err(|error| Problem::Internal(error.to_string()))?;
     let settings = Settings { now: now(), ..Settings::default() };
     let diagnosis = diagnose(&cib, &settings, id, None).map_err(|unknown| Problem::Missing(unknown.to_string()))?;
     let editable = editable(document)?;
     let definition = element(&editable, id);
     let why = Why::of(&diagnosis);
-    let standing = definition.map(|definition| Standing::of(definition, board).with_outages(down));
+    let standing = definition.map(|definition| Standing::of(definition, board).with_outages(view));
     let has_moves = moves(cib.root()).any(|found| found.resource == id);
     let markup = html! {
         div.heading {

@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 use pengine::cib::ElementRef;
 
-use crate::cluster::{Down, Outage};
+use crate::cluster::{Outage, View};
 use crate::overview::{Board, Service};
 
 /// So many nodes are named. More are counted.
@@ -18,6 +18,8 @@ pub(super) enum State {
     Stopped,
     /// It should run, and doesn't.
     Down,
+    /// Its instances run, but none of them is the primary.
+    NoPrimary,
     Unknown,
     Failed,
 }
@@ -39,6 +41,7 @@ impl State {
             Self::Changing => ("notable", "↻", "changing"),
             Self::Stopped => ("idle", "○", "stopped"),
             Self::Down => ("bad", "✖", "down"),
+            Self::NoPrimary => ("bad", "✖", "no primary"),
             Self::Unknown => ("bad", "?", "unknown"),
             Self::Failed => ("bad", "✖", "failed"),
         }
@@ -74,12 +77,15 @@ impl<'b> Standing<'b> {
         Self { state, parts, nodes: columns.into_iter().map(|column| board.nodes[column].name.as_str()).collect() }
     }
 
-    /// The same, but it is not just stopped if a part of it is among those that should run.
-    pub(super) fn with_outages(self, down: &Down) -> Self {
+    /// The same, but it is not just stopped if a part of it should run, and not just running if it lacks its primary.
+    pub(super) fn with_outages(self, view: &View) -> Self {
+        let (down, without_primary) = (view.down(), view.without_primary());
+        let lacks_primary = self.parts.iter().any(|part| without_primary.contains(part.id.as_str()));
         let has = |outage| self.parts.iter().any(|part| down.get(&part.id) == Some(&outage));
         let state = match self.state {
             State::Stopped | State::Partly if has(Outage::Certain) => State::Down,
             State::Stopped | State::Partly if has(Outage::Possible) => State::Unknown,
+            State::Running if lacks_primary => State::NoPrimary,
             state => state,
         };
         Self { state, ..self }

@@ -32,7 +32,10 @@ pub struct Forecast {
     pub changes_node_mode: bool,
     /// The primitives that get new parameters, a new target role or a ban, and are blocked or unmanaged.
     pub held_back: Vec<String>,
-    /// The primitives whose actions follow a fencing that is under way, with or without the change.
+    /// The remote nodes that are not connected now. The plan assumes that the cluster can connect to them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub awaited_remotes: Vec<String>,
+    /// The primitives whose actions follow a fencing or a connection attempt that is under way, with or without the change.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub unrelated: Vec<String>,
     /// The running primitives that stop before the change removes them. An older daemon doesn't tell.

@@ -109,6 +109,20 @@ impl Life {
         }
     }
 
+    /// Finishes all jobs up to the start of a resource, which stays open.
+    fn run_until_start_of(&mut self, wanted: &str) {
+        for _ in 0..1000 {
+            self.open.extend(std::iter::from_fn(|| self.cluster.poll_job()));
+            if self.open.iter().any(|job| matches!(job.work(), Work::Start { resource, .. } if resource == wanted)) {
+                return;
+            }
+            std::mem::take(&mut self.open).iter().for_each(|job| self.finish(job));
+            self.now += Duration::from_millis(250);
+            self.cluster.handle(self.now, Event::Tick).unwrap();
+        }
+        panic!("{wanted} is not started: {:#?}", self.log);
+    }
+
     fn finish(&mut self, job: &Job) {
         let outcome = self.agents.act(job);
         if !matches!(job.work(), Work::Monitor { .. }) {
@@ -326,4 +340,20 @@ fn no_start_is_promised_for_the_connection_to_a_node_in_maintenance() {
     assert!(text.contains("once you end the maintenance of r2"), "{text}");
     let text = life.cluster.explain("disk").unwrap().to_text();
     assert!(text.contains("or else the node is fenced: pengine node maintenance r2 off"), "{text}");
+}
+
+#[test]
+fn nothing_is_promised_for_a_remote_node_while_the_cluster_tries_to_connect() {
+    let mut life = Life::new(0);
+    life.faulty.insert("r2".to_owned());
+    life.switch_off("r2");
+    life.run(40);
+    let advice = life.cluster.explain("r2").unwrap().to_text();
+    assert!(!advice.contains("longer timeout"), "{advice}");
+    life.cluster.apply(life.now, Change::cleanup("r2")).unwrap();
+    life.run_until_start_of("r2");
+    let text = life.cluster.explain("r2").unwrap().to_text();
+    assert!(text.contains("and will start if the cluster can connect to r2."), "{text}");
+    let text = life.cluster.explain("disk").unwrap().to_text();
+    assert!(text.contains("will move to r2 if the cluster can connect to r2."), "{text}");
 }

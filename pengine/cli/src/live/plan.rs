@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine_control::{Forecast, ProblemKind, Step, StepKind};
-use pengine_controller::core::{details_text, miss_heading};
+use pengine_controller::core::{connection_condition, details_text, miss_heading};
 use pengine_controller::verdict::short_list;
 
 use super::palette::{Palette, Tone};
@@ -18,7 +18,8 @@ pub(super) fn text(palette: Palette, forecast: &Forecast) -> String {
     let rows: Vec<_> = forecast.summary.iter().map(row).collect();
     let steps =
         if rows.is_empty() { String::new() } else { format!("\n{}", table(palette, ["ACTION", "RESOURCE", "NODE"], &rows)) };
-    let (tone, answer) = answer(forecast);
+    let (tone, mut answer) = answer(forecast);
+    answer.extend(connection_condition(forecast).map(|condition| format!("\nThis plan holds only if {condition}.")));
     let refusal = forecast.refusal.as_ref().map_or_else(String::new, |refusal| {
         format!("{}\n\nWith --force:\n", palette.paint(Tone::Bad, &format!("The change would be rejected:\n  * {refusal}")))
     });

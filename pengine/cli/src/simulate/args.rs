@@ -116,7 +116,7 @@ struct ChangeArgs {
     #[arg(short = 'q', long, value_name = "QUORUM", allow_hyphen_values = true)]
     quorum: Option<String>,
     /// Set whether there is a watchdog: true or false
-    #[arg(short = 'w', long, value_name = "DEVICE", allow_hyphen_values = true)]
+    #[arg(short = 'w', long, value_name = "BOOL", allow_hyphen_values = true)]
     watchdog: Option<String>,
     /// Grant a ticket
     #[arg(short = 'g', long, value_name = "TICKET", allow_hyphen_values = true)]

@@ -137,11 +137,17 @@ pub fn kill_warnings(forecast: &Forecast) -> impl Iterator<Item = String> {
 #[must_use]
 pub fn effect_text(forecast: &Forecast) -> String {
     let line = line_of(forecast, forecast.summary.iter().collect(), Tense::Before);
-    if forecast.summary.iter().any(|step| step.action == StepKind::Fence) {
-        format!("If the fencing succeeds: {line}")
-    } else {
-        line
-    }
+    let fences = forecast.summary.iter().any(|step| step.action == StepKind::Fence);
+    let conditions: Vec<String> =
+        fences.then(|| "the fencing succeeds".to_owned()).into_iter().chain(connection_condition(forecast)).collect();
+    if conditions.is_empty() { line } else { format!("If {}: {line}", conditions.join(" and ")) }
+}
+
+/// The condition for a plan that needs remote nodes which are not connected now.
+#[must_use]
+pub fn connection_condition(forecast: &Forecast) -> Option<String> {
+    let nodes = forecast.awaited_remotes.iter().map(String::as_str);
+    (!forecast.awaited_remotes.is_empty()).then(|| format!("the cluster can connect to {}", short_list(nodes)))
 }
 
 /// The same for a cluster that has come to rest. Agents may have chosen another primary, or a fencing may have failed.
@@ -220,6 +226,15 @@ mod tests {
     use pengine_control::ResourceStatus;
 
     use super::*;
+
+    #[test]
+    fn a_move_to_an_unconnected_remote_node_has_its_condition() {
+        let steps = [Step::new(StepKind::Stop, Some("worker"), "n1"), Step::new(StepKind::Start, Some("worker"), "far")];
+        let mut forecast = Forecast::new(steps.into(), Vec::new(), Vec::new());
+        assert_eq!(effect_text(&forecast), "worker moves from n1 to far");
+        forecast.awaited_remotes.push("far".to_owned());
+        assert_eq!(effect_text(&forecast), "If the cluster can connect to far: worker moves from n1 to far");
+    }
 
     #[test]
     fn the_outcome_names_no_promotion_that_went_to_another_node() {

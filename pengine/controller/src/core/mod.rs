@@ -77,8 +77,8 @@ pub use event::*;
 pub(crate) use fencing::split_fencing_key;
 pub use fencing::{ASK_AUTOMATIC, Banishment, HISTORY_SECTION, IS_AUTOMATIC, WATCHDOG_AGENT, lists, watchdog_problem};
 pub use forecast_text::{
-    details_text, effect_text, forecast_text, kill_warnings, miss_heading, outcome_text, repair_warnings, stop_warning,
-    stopping_text,
+    connection_condition, details_text, effect_text, forecast_text, kill_warnings, miss_heading, outcome_text, repair_warnings,
+    stop_warning, stopping_text,
 };
 pub use journal::NO_TRANSITION;
 pub(crate) use known_nodes::configured_nodes;

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::write_xml;
+use pengine::record::ConfiguredRemote;
 use pengine::report::document::Role;
 use pengine::transition::Work;
 use pengine::wanted::{ConfigurationView, Hindrance, PrimitiveView, Shortfall, Wanted};
@@ -13,6 +14,7 @@ use pengine_control::{
 
 use super::agents::permanent_attribute;
 use super::cleanup::failed_primitives;
+use super::former_primaries::{refused_restart, repairs};
 use crate::completion::{Expectation, Observation, is_same};
 use crate::core::attributes::newest_attribute;
 use crate::core::change::short_list;
@@ -85,11 +87,13 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         .filter(|issue| is_blocked(issue) && (has_new_orders(issue, &views) || issue.shortfall().is_some() && is_new(issue)));
     let held_back: BTreeSet<&str> = held_back.map(|issue| base_name(issue.subject())).collect();
     forecast.held_back = held_back.into_iter().map(str::to_owned).collect();
-    forecast.assumptions.extend(reconnection_assumptions(&core.context, &old.status, &forecast.actions));
+    forecast.awaited_remotes = awaited_remotes(&core.context, &old.status, &forecast.actions);
+    // These can cost a node, so they come first.
+    forecast.assumptions.splice(..0, forecast.awaited_remotes.iter().map(|node| connection_assumption(node, &old.status)));
     forecast.killed = stops_with_guests(&core.context, &old.status, &forecast.actions);
     forecast.summary.extend(forecast.killed.clone());
-    forecast.repairs = [repairs(&forecast.actions, &views[1]), doubtful_starts(&forecast.actions, &old.verdict)].concat();
-    forecast.unrelated = unrelated(core, &forecast.actions, &views)?;
+    forecast.repairs = repairs(&forecast.actions, &views[1], &old.verdict);
+    forecast.unrelated = unrelated(core, &forecast, &views)?;
     let is_own = |id: &&String| core.configurator.leaving_primitives().all(|other| other != *id);
     forecast.stopped_first = Some(rehearsal.stopped_first.iter().filter(is_own).cloned().collect());
     forecast.same_configuration = before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
@@ -109,16 +113,17 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let refused_restart = refused_restart(&forecast, &old);
     let judgement = Expectation::new(command, old, Some(&forecast)).naming(&aim.named).judge(&new, after, &settings);
     forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string());
-    if let Some(RefusedRestart { start, reason, successor }) = refused_restart {
-        forecast.miss.get_or_insert(reason);
-        drop_from(&start, successor, &mut forecast);
+    if let Some(restart) = refused_restart {
+        restart.correct(&mut forecast);
     }
     Ok(forecast)
 }
 
-/// The primitives that have the same actions without the change. If the fencing fails, these are held up, but not by the change.
-fn unrelated(core: &Core, actions: &[Step], [before, after]: &[ConfigurationView; 2]) -> Result<Vec<String>, Refusal> {
-    if actions.iter().all(|step| step.action != StepKind::Fence) {
+/// The primitives that have the same actions without the change. If a fencing or a connection fails, these are held up, but not by
+/// the change.
+fn unrelated(core: &Core, forecast: &Forecast, [before, after]: &[ConfigurationView; 2]) -> Result<Vec<String>, Refusal> {
+    let Forecast { actions, awaited_remotes, .. } = forecast;
+    if awaited_remotes.is_empty() && actions.iter().all(|step| step.action != StepKind::Fence) {
         return Ok(Vec::new());
     }
     let mut baseline = Rehearsal::of(core).with_failing_fencing();
@@ -143,87 +148,33 @@ fn stops_with_guests(context: &Context, before: &ClusterStatus, actions: &[Step]
     before.resources.iter().filter(|instance| !instance.managed).filter_map(stop).collect()
 }
 
-/// The remote nodes that lost their connection during a maintenance, and still have resources. Nobody knows whether they can be reached.
-fn reconnection_assumptions(context: &Context, before: &ClusterStatus, actions: &[Step]) -> Vec<String> {
-    let is_connected =
-        |name: &str| actions.iter().any(|step| step.action == StepKind::Start && step.resource.as_deref() == Some(name));
-    let has_resources = |name: &str| before.resources.iter().any(|instance| instance.node.as_deref() == Some(name));
-    let unconnected = before.nodes.iter().filter(|node| node.maintenance && !node.online).map(|node| node.name.as_str());
-    let reconnected = unconnected.filter(|name| context.is_remote(name) && is_connected(name) && has_resources(name));
-    reconnected
-        .map(|node| format!("the daemon on {node} is running and can be reached. Otherwise the cluster fences {node}, which interrupts its resources"))
-        .collect()
-}
-
-/// The primaries that their agents will refuse to start again: the demotions of switchovers, and a stop for each other demotion.
-/// These agents stop the server to demote it.
-fn repairs(actions: &[Step], view: &ConfigurationView) -> Vec<Step> {
-    let of_kind = |kind| actions.iter().filter(move |step| step.action == kind);
-    let needs_repair =
-        |step: &&Step| step.resource.as_ref().is_some_and(|primitive| view.needs_repair_after_switchover(primitive));
-    let repair = |demotion: &Step| {
-        let Step { resource, node, .. } = demotion;
-        let is_switchover = of_kind(StepKind::Promote).any(|step| step.resource == *resource && step.node != *node);
-        if is_switchover { demotion.clone() } else { Step::new(StepKind::Stop, resource.as_deref(), node) }
+/// The remote nodes without a connection that some actions count on. Nobody knows whether their machines are up. A guest is among
+/// them only after a maintenance, because otherwise the cluster starts its machine itself.
+fn awaited_remotes(context: &Context, before: &ClusterStatus, actions: &[Step]) -> Vec<String> {
+    let is_needed = |name: &str| {
+        let connects = |step: &Step| step.action == StepKind::Start && step.resource.as_deref() == Some(name);
+        // An attempt that is under way is not among the actions, but what follows it is.
+        let uses = |step: &Step| !step.action.interrupts() && step.target.as_ref().unwrap_or(&step.node) == name;
+        actions.iter().any(|step| connects(step) || uses(step))
     };
-    of_kind(StepKind::Demote).filter(needs_repair).map(repair).collect()
+    let is_doubtful = |remote: &&ConfiguredRemote| !remote.is_guest || is_left_running(&remote.name, before);
+    let is_offline = |name: &str| before.nodes.iter().any(|node| node.name == name && !node.online);
+    let doubtful = context.document.remotes().iter().filter(is_doubtful).map(|remote| remote.name.as_str());
+    doubtful.filter(|name| is_offline(name) && is_needed(name)).map(str::to_owned).collect()
 }
 
-/// The planned start of a former primary, which its agent will refuse.
-struct RefusedRestart {
-    start: Step,
-    reason: String,
-    /// The promotion that takes place instead, if only one replica can get it.
-    successor: Option<Step>,
+/// Whether a node is in maintenance, and still has resources.
+fn is_left_running(node: &str, before: &ClusterStatus) -> bool {
+    before.nodes.iter().any(|found| found.name == node && found.maintenance)
+        && before.resources.iter().any(|instance| instance.node.as_deref() == Some(node))
 }
 
-/// Takes a start that will fail out of a forecast, and replaces the promotion that depends on it.
-fn drop_from(start: &Step, successor: Option<Step>, forecast: &mut Forecast) {
-    let promotion = Step::new(StepKind::Promote, start.resource.as_deref(), &start.node);
-    forecast.actions.retain(|step| step != start && *step != promotion);
-    forecast.actions.extend(successor);
-    forecast.summary =
-        [Forecast::new(forecast.actions.clone(), Vec::new(), Vec::new()).summary, forecast.killed.clone()].concat();
-}
-
-/// Finds the restart of a primary that fails. While another instance runs, the agent keeps the lock that forbids the start.
-fn refused_restart(forecast: &Forecast, before: &Observation) -> Option<RefusedRestart> {
-    forecast.repairs.iter().filter(|step| step.action == StepKind::Stop).find_map(|Step { resource, node, .. }| {
-        let resource = resource.as_deref()?;
-        let is_replica = |instance: &ResourceStatus| {
-            base_name(&instance.id) == resource && instance.node.as_ref().is_some_and(|at| at != node)
-        };
-        let is_outdated = |issue: &Issue| matches!(issue.what, IssueKind::OutdatedReplicas { .. }) && issue.subject() == resource;
-        let lacks_successor = before.verdict.issues().iter().any(is_outdated);
-        let outcome = match lacks_successor {
-            true => "No replica is up to date, so there is no primary afterwards",
-            false => "A replica takes over instead",
-        };
-        let start = Step::new(StepKind::Start, Some(resource), node);
-        let is_refused = forecast.actions.contains(&start) && before.status.resources.iter().any(is_replica);
-        let reason =
-            format!("{resource} does not start on {node} again, because its agent refuses to start a former primary. {outcome}");
-        let replicas = before
-            .status
-            .resources
-            .iter()
-            .filter(|instance| is_replica(instance))
-            .filter_map(|instance| instance.node.as_deref());
-        let successor = match replicas.collect::<Vec<_>>()[..] {
-            [only] if !lacks_successor => Some(Step::new(StepKind::Promote, Some(resource), only)),
-            _ => None,
-        };
-        is_refused.then_some(RefusedRestart { start, reason, successor })
-    })
-}
-
-/// The starts of failed instances that their agents refuse if these were the primary, unless somebody has repaired them.
-fn doubtful_starts(actions: &[Step], before: &Verdict) -> Vec<Step> {
-    let starts = before.issues().iter().filter_map(|issue| match &issue.what {
-        IssueKind::MayNeedRepair { resource, node } => Some(Step::new(StepKind::Start, Some(resource), node)),
-        _ => None,
-    });
-    starts.filter(|start| actions.contains(start)).collect()
+fn connection_assumption(node: &str, before: &ClusterStatus) -> String {
+    let outcome = match is_left_running(node, before) {
+        true => format!("the cluster fences {node}, which interrupts its resources"),
+        false => "nothing starts on that node or moves there".to_owned(),
+    };
+    format!("the daemon on {node} is running and can be reached. Otherwise {outcome}")
 }
 
 fn by_primitive(steps: &[Step]) -> BTreeMap<&str, Vec<&Step>> {

@@ -4,6 +4,7 @@ pub(super) mod agents;
 pub(super) mod changes;
 pub(super) mod cleanup;
 mod forecast;
+mod former_primaries;
 pub(super) mod local_copy;
 pub(super) mod offline;
 pub(super) mod outcome;

@@ -1,6 +1,6 @@
 //! Advice that follows from the facts, and can't be tried on a copy.
 
-use crate::analysis::explain::{Bond, Chain, Effect, Fact, Tool, Wait};
+use crate::analysis::explain::{Bond, Chain, Effect, Fact, Tool, Troubles, Wait};
 use crate::model::Role;
 
 use super::commands::{cleanup, confirm_off, refresh};
@@ -10,7 +10,7 @@ use super::words::names_text;
 const BAD_PARAMETERS: [i64; 2] = [2, 6];
 
 /// The advice for some chains and waits, each once.
-pub(super) fn advice(chains: &[Chain], waits: &[Wait], tool: Tool) -> Vec<String> {
+pub(super) fn advice(chains: &[Chain], waits: &[Wait], troubles: &Troubles, tool: Tool) -> Vec<String> {
     let of_waits = waits.iter().flat_map(|wait| match wait {
         Wait::Fencing { node, obstacles: Some(_) } => vec![
             format!("add, enable or correct a fence device, so that another node can fence {node}"),
@@ -32,8 +32,10 @@ pub(super) fn advice(chains: &[Chain], waits: &[Wait], tool: Tool) -> Vec<String
         _ => None,
     });
     let mut all: Vec<String> = Vec::new();
-    for text in
-        of_waits.chain(chains.iter().flat_map(|chain| for_fact(&chain.fact, tool))).chain(keep_together(chains)).chain(of_sets)
+    for text in of_waits
+        .chain(chains.iter().flat_map(|chain| for_fact(&chain.fact, troubles, tool)))
+        .chain(keep_together(chains))
+        .chain(of_sets)
     {
         if !all.contains(&text) {
             all.push(text);
@@ -49,10 +51,15 @@ pub(super) fn unblocking(chain: &Chain, tool: Tool) -> Option<String> {
     blocks.then(|| format!("when the cause is fixed, unblock {resource}: {}", cleanup(tool, resource, node)))
 }
 
-fn for_fact(fact: &Fact, tool: Tool) -> Vec<String> {
+fn for_fact(fact: &Fact, troubles: &Troubles, tool: Tool) -> Vec<String> {
     match fact {
         Fact::Failure { resource, node, is_over: true, .. } => {
             vec![format!("to clean up the old failure: {}", cleanup(tool, resource, node))]
+        }
+        Fact::Failure { resource, failure, .. } if failure.timeout_ms.is_some() && troubles.connections.contains(resource) => {
+            vec![format!(
+                "check that the machine {resource} is up, that its remote daemon is running, and that the cluster nodes can reach it"
+            )]
         }
         Fact::Failure { resource, failure, .. } if failure.timeout_ms.is_some() => {
             vec![format!("find out why the {} of {resource} takes so long, or give it a longer timeout", failure.operation)]

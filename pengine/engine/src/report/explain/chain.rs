@@ -358,6 +358,13 @@ pub(super) fn wait_passage(wait: &Wait, resource: Option<&str>) -> Option<Passag
             "The cluster doesn't connect to {node} while that node is in maintenance, so the start of {it} has to wait. \
              Make sure that the daemon on {node} is running before you end the maintenance, or else the node may be fenced."
         )),
+        Wait::Connection { node } if node == it => sequel(format!(
+            "{node} is the connection to the remote node of the same name, so it starts only if the daemon on that node can be \
+             reached. An attempt to connect may already be under way, possibly from another node than the one that is chosen below."
+        )),
+        Wait::Connection { node } => sequel(format!(
+            "The remote node {node} is not connected at the moment. Nothing starts there unless its daemon can be reached."
+        )),
         Wait::UnorderedStop { constraint, first, then } => sequel(format!(
             "The order constraint {constraint} delays only the start of {then}, not its stop. So {then} may stop on its old node before \
              {first} has started. To prevent that, add an order constraint that puts {first}:start before {then}:stop."

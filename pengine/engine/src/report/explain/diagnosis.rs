@@ -61,6 +61,13 @@ impl Diagnosis {
         let caveats = Caveats { doubts: &self.doubts, troubles: &self.troubles, waits: &self.waits };
         let mut passages = Vec::from_iter(awaited_daemons_passage(&self.troubles.awaited));
         passages.push(Passage::new(PassageKind::Sentence, self.explanation.headline(!is_general, caveats)));
+        passages.extend(self.implied_by.iter().map(|bundle| {
+            let clone = &self.explanation.resource;
+            Passage::new(
+                PassageKind::Sequel,
+                format!("{clone} is the clone that the cluster creates for the resource in the bundle {bundle}."),
+            )
+        }));
         passages.extend(chain_passages(&self.chains));
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, Some(&self.explanation.resource))));
         passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced));
@@ -130,7 +137,7 @@ impl Diagnosis {
             }
             _ => None,
         });
-        let of_facts = repairs.chain(advice(&self.chains, &waits, self.tool)).chain(unblocking).map(Item::from);
+        let of_facts = repairs.chain(advice(&self.chains, &waits, &self.troubles, self.tool)).chain(unblocking).map(Item::from);
         let Some(answer) = &self.answer else { return of_facts.collect() };
         let advice = general_advice(answer, self.tool).into_iter().map(Item::from);
         let remedies = answer.remedies.iter().map(|remedy| remedy_item(remedy, &self.explanation, self.tool));

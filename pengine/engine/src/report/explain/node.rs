@@ -44,7 +44,7 @@ impl NodeDiagnosis {
         passages.extend(unawaited_fencing_passage(&self.waits, &self.troubles.unfenced));
         passages.extend(quorum_passage(&self.troubles.last_voters));
         passages.extend(unconnected_passage(&self.troubles.unconnected));
-        passages.extend(Passage::list("What helps", advice(&self.chains, &self.waits, self.tool)));
+        passages.extend(Passage::list("What helps", advice(&self.chains, &self.waits, &self.troubles, self.tool)));
         let is_lost = self.condition == NodeCondition::Unclean && !self.is_member;
         passages.extend(Passage::list(
             if is_lost { "Its resources, as last recorded" } else { "Its resources" },

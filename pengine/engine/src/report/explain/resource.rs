@@ -47,8 +47,9 @@ impl Explanation {
         let fenced =
             caveats.waits.iter().filter_map(|wait| if let Wait::Fencing { node, .. } = wait { Some(node) } else { None });
         let actions = match &fenced.collect::<Vec<_>>()[..] {
-            [] => end_of_maintenance(caveats.waits)
-                .map_or_else(|| "Actions".to_owned(), |condition| format!("Actions, {condition}")),
+            [] => {
+                remote_condition(caveats.waits).map_or_else(|| "Actions".to_owned(), |condition| format!("Actions, {condition}"))
+            }
             nodes => format!("Actions, provided that the fencing of {} succeeds", names_text(nodes)),
         };
         let lists = [
@@ -102,7 +103,10 @@ impl Explanation {
         // What keeps it from stopping on a lost node no longer matters after the fencing.
         let is_lost = waits.iter().any(|wait| matches!(wait, Wait::Fencing { node, .. } if self.active_on.contains(node)));
         let is_unknown = doubts.get(&self.resource) == Some(&Doubt::NotProbed);
+        // The CIB doesn't show an attempt that is under way, so the node that makes it is not known.
+        let is_connecting = waits.iter().any(|wait| matches!(wait, Wait::Connection { node } if *node == self.resource));
         let next = match self.kind {
+            ResourceKind::Primitive if is_connecting => ", and will start".to_owned(),
             ResourceKind::Primitive if is_held => ", and stays there for now".to_owned(),
             ResourceKind::Primitive if is_lost && self.assigned_to.is_some() && !self.can_start() => {
                 ", and the cluster decides about its start after the fencing".to_owned()
@@ -117,13 +121,14 @@ impl Explanation {
             _ if is_held => String::new(),
             _ => self.future_nodes(troubles),
         };
+        let now = if troubles.lacks_primary && self.kind != ResourceKind::Primitive { now + " without a primary" } else { now };
         let unfenced = waits.iter().filter_map(|wait| match wait {
             Wait::Fencing { node, obstacles: Some(_) } if !next.is_empty() && self.can_start() => Some(node),
             _ => None,
         });
         let condition = match &unfenced.collect::<Vec<_>>()[..] {
             [] if next.is_empty() => String::new(),
-            [] => end_of_maintenance(waits).map_or_else(String::new, |condition| format!(" {condition}")),
+            [] => remote_condition(waits).map_or_else(String::new, |condition| format!(" {condition}")),
             nodes => format!(" once the cluster has fenced {}", names_text(nodes)),
         };
         match self.active_on.len() > 1 && self.kind == ResourceKind::Primitive {
@@ -313,11 +318,21 @@ impl Explanation {
     }
 }
 
-/// The condition for starts that need a remote node in maintenance.
-fn end_of_maintenance(waits: &[Wait]) -> Option<String> {
-    let nodes = waits.iter().filter_map(|wait| if let Wait::RemoteMaintenance { node } = wait { Some(node) } else { None });
-    let nodes: Vec<&String> = nodes.collect();
-    (!nodes.is_empty()).then(|| format!("once you end the maintenance of {}", names_text(&nodes)))
+/// The condition for starts that need a remote node which is not connected.
+fn remote_condition(waits: &[Wait]) -> Option<String> {
+    let (mut in_maintenance, mut awaited) = (Vec::new(), Vec::new());
+    for wait in waits {
+        match wait {
+            Wait::RemoteMaintenance { node } => in_maintenance.push(node),
+            Wait::Connection { node } => awaited.push(node),
+            _ => {}
+        }
+    }
+    if in_maintenance.is_empty() {
+        (!awaited.is_empty()).then(|| format!("if the cluster can connect to {}", names_text(&awaited)))
+    } else {
+        Some(format!("once you end the maintenance of {}", names_text(&in_maintenance)))
+    }
 }
 
 /// Writes an empty line and a titled list, unless the list is empty.

@@ -88,7 +88,26 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
         let end = self.later.clone().find(|moment| !moment.plans_for_node(name, verb));
         let is_down = end.and_then(|end| end.node(name)).is_some_and(|node| !node.online && !node.unclean);
         let is_back = verb == NodeVerb::Fence && end.is_some_and(|end| was_fenced_and_is_back(self.now, end, name));
-        if is_down || is_back { Outcome::Done } else { Outcome::Unknown }
+        let is_reset = verb == NodeVerb::Fence && self.has_stopped_launcher(name);
+        if is_down || is_back || is_reset { Outcome::Done } else { Outcome::Unknown }
+    }
+
+    /// Whether the virtual machine or container of a guest was stopped, which is how a guest is fenced.
+    fn has_stopped_launcher(&self, guest: &str) -> bool {
+        let launcher_of = |name: &str| {
+            self.now.changes.iter().find_map(|change| match &change.action {
+                PlannedAction::Node(planned) if planned.node == name => planned.launcher.as_ref(),
+                _ => None,
+            })
+        };
+        let Some(launcher) = launcher_of(guest) else { return false };
+        self.now.changes.iter().any(|change| {
+            let PlannedAction::Resource(planned) = &change.action else { return false };
+            // A launcher can't run in a guest. A history that says so would lead back here.
+            let is_stop = |(operation, host): &Step<'_>| *operation == Operation::Stop && launcher_of(host).is_none();
+            let is_done = |step| self.of_step(self.now.record_name(launcher), step) == Outcome::Done;
+            planned.resource == *launcher && steps_of(planned).into_iter().filter(is_stop).any(is_done)
+        })
     }
 
     /// Whether a person had to confirm that a node is off, because no device has fenced it.

@@ -70,6 +70,9 @@ pub struct Diagnosis {
     pub(crate) doubts: Doubts,
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) troubles: Troubles,
+    /// The bundle, if the resource is the clone that the scheduler makes of a bundle's primitive.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) implied_by: Option<String>,
 }
 
 /// A main cause, and what helps.
@@ -116,6 +119,7 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
     let hints = Vec::new();
     let (chains, mut waits) = (context.chains_of_resource(asked), context.waits(asked));
     waits.extend(context.obstacles(asked, schedule.blocked_changes()));
+    let bundle = context.run.cluster.bundle_of(asked).filter(|_| context.run[asked].clone_config().is_some());
     Ok(Diagnosis {
         explanation,
         chains,
@@ -126,6 +130,7 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
         later,
         hints,
         doubts: context.doubts(asked),
+        implied_by: bundle.map(|bundle| context.resource_name(bundle)),
         troubles: context.troubles(&context.run.cluster.leaves(asked)),
     })
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::record::{AWAITED_DAEMON, FAILED_FENCING, nodes_with_attribute};
-use crate::model::ResourceId;
+use crate::model::{ResourceId, Role};
 
 use super::super::context::ExplainContext;
 
@@ -25,6 +25,12 @@ pub(crate) struct Troubles {
     /// The online nodes whose fencing normally costs the quorum.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub last_voters: Vec<String>,
+    /// The connections to remote nodes that have machines of their own.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub connections: BTreeSet<String>,
+    /// Whether instances of a promotable clone run, and none is promoted, now or after the plan.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub lacks_primary: bool,
 }
 
 impl ExplainContext<'_, '_> {
@@ -32,7 +38,13 @@ impl ExplainContext<'_, '_> {
         let names = |is_meant: &dyn Fn(ResourceId) -> bool| {
             leaves.iter().copied().filter(|&leaf| is_meant(leaf)).map(|leaf| self.resource_name(leaf)).collect()
         };
+        let cluster = &self.run.cluster;
+        let remotes = cluster.node_order.iter().filter(|&&node| cluster.is_remote(node));
+        let clone = leaves.iter().find(|&&leaf| cluster[leaf].role == Role::Unpromoted).map(|&leaf| cluster.top_of(leaf));
+        let has_primary = |clone| cluster.leaves(clone).into_iter().any(|leaf| cluster[leaf].role == Role::Promoted);
         Troubles {
+            connections: remotes.filter_map(|&node| cluster[node].connection).map(|leaf| self.resource_name(leaf)).collect(),
+            lacks_primary: clone.is_some_and(|clone| self.lacks_promotion(clone) && !has_primary(clone)),
             failed: names(&|leaf| self.run[leaf].failed),
             blocked: names(&|leaf| self.run[leaf].blocked),
             unfenced: nodes_with_attribute(self.run.cib, FAILED_FENCING),

@@ -56,6 +56,12 @@ pub enum Wait {
         /// The node.
         node: String,
     },
+    /// The connection to a remote node. Nobody knows whether its machine is up.
+    #[non_exhaustive]
+    Connection {
+        /// The node.
+        node: String,
+    },
 }
 
 /// Why a device can't fence a node.
@@ -90,11 +96,23 @@ impl ExplainContext<'_, '_> {
             waits.push(Wait::Probes { nodes: nodes.map(|&node| self.node_name(node)).collect() });
         }
         waits.extend(self.unordered_stops(resource, &steps));
-        let starting = leaves.iter().filter(|&&leaf| run[leaf].assigned.is_some() && self.can_run(leaf));
+        let starting = || leaves.iter().copied().filter(|&leaf| run[leaf].assigned.is_some() && self.can_run(leaf));
         let remotes: BTreeSet<String> =
-            starting.filter_map(|&leaf| self.awaited_remote(leaf)).map(|node| self.node_name(node)).collect();
+            starting().filter_map(|leaf| self.awaited_remote(leaf)).map(|node| self.node_name(node)).collect();
         waits.extend(remotes.into_iter().map(|node| Wait::RemoteMaintenance { node }));
+        let remotes: BTreeSet<String> =
+            starting().filter_map(|leaf| self.awaited_connection(leaf)).map(|node| self.node_name(node)).collect();
+        waits.extend(remotes.into_iter().map(|node| Wait::Connection { node }));
         waits
+    }
+
+    /// The remote node that `pengined` is about to connect to, if a primitive is that connection or is placed on the node.
+    fn awaited_connection(&self, leaf: ResourceId) -> Option<NodeId> {
+        let cluster = &self.run.cluster;
+        let is_awaited = |node: &NodeId| cluster.is_remote(*node) && self.is_unconnected(*node) && !cluster[*node].maintenance;
+        let own = cluster.node_order.iter().copied().filter(|&node| cluster[node].connection == Some(leaf));
+        let node = own.chain(cluster[leaf].assigned).find(is_awaited)?;
+        (cluster[leaf].managed && self.has_state() && Policy::of(self.run.cib) == Policy::Careful).then_some(node)
     }
 
     /// The remote node in maintenance that `pengined` would have to connect to before a primitive can start (REMOTE-43).
