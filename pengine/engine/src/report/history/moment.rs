@@ -334,6 +334,13 @@ impl Moment {
         self.leaving.get(node) == Some(&verb)
     }
 
+    /// The request of a user that led to this input, such as a restart or a cleanup.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn request(&self) -> Option<&Requested> {
+        self.request.as_ref()
+    }
+
     /// Whether a node is a remote, guest or bundle node. The cluster knows of such a node only through its connection.
     #[must_use]
     pub fn is_remote(&self, name: &str) -> bool {

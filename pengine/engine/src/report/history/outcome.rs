@@ -4,7 +4,7 @@ use std::iter::once;
 
 use super::cause::was_fenced_and_is_back;
 use super::moment::{Moment, PlannedChange};
-use super::records::State;
+use super::records::{Record, State};
 use super::steps::{Operation, Step, steps_of};
 use crate::report::document::{NodeVerb, PlannedAction, ResourceAction, Role, Verb};
 
@@ -166,7 +166,9 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
             }
             match progress(planner, next, name, step) {
                 Progress::Ended(outcome) => return outcome,
-                Progress::Untouched if !next.plans(name, step) => return Outcome::NotDone,
+                Progress::Untouched if !next.plans(name, step) => {
+                    return self.of_connection_attempt(name, step, next).unwrap_or(Outcome::NotDone);
+                }
                 Progress::Untouched if next.confirmed_off.is_some() => return Outcome::Blocked,
                 // The line of that change shows it, and it happens only once.
                 Progress::Untouched if next.plans_anew(name, step, planner) => return Outcome::NotDone,
@@ -175,6 +177,24 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
             }
         }
         Outcome::Unknown
+    }
+
+    /// An attempt to connect to a remote node has no pending record, so it can end after the plans have chosen another host.
+    /// `dropped` is the first input whose plan lacks the step.
+    fn of_connection_attempt(&self, name: &str, (operation, host): Step<'_>, dropped: &Moment) -> Option<Outcome> {
+        if operation != Operation::Start || !self.now.is_remote(name) {
+            return None;
+        }
+        let is_new = |(node, record): &(&String, &Record)| {
+            record.operation == Some(Operation::Start) && !self.now.records.get(name, node).is_some_and(|old| old.is_same(record))
+        };
+        // Only one attempt runs at a time, so the first one that is recorded afterwards tells.
+        let Some((node, record)) = self.later.clone().find_map(|moment| moment.records.on_nodes(name).find(is_new)) else {
+            return Some(Outcome::Unknown);
+        };
+        // Both times are rounded down.
+        let has_begun = record.time.is_some_and(|end| end.saturating_sub(record.seconds) <= dropped.time.saturating_add(1));
+        (node == host && has_begun).then_some(if record.state == State::Succeeded { Outcome::Done } else { Outcome::Failed })
     }
 
     /// Whether a later input shows that a resource without a record has been running all the time.

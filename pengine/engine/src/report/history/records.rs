@@ -16,6 +16,8 @@ pub(super) struct Record {
     pub operation: Option<Operation>,
     pub state: State,
     pub time: Option<i64>,
+    /// How long the operation took, in whole seconds.
+    pub seconds: i64,
     transition_key: Option<String>,
     call: Option<i64>,
     /// Somebody has asked for a restart since.
@@ -78,6 +80,7 @@ impl Record {
             operation,
             state,
             time: number("last-rc-change"),
+            seconds: number("exec-time").unwrap_or(0) / 1000,
             transition_key: entry.attr("transition-key").map(str::to_owned),
             call: number("call-id"),
             is_outdated: entry.attr("op-digest") == Some(OUTDATED),

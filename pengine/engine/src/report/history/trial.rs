@@ -232,7 +232,21 @@ pub(super) fn with_parts(old: &EditableCib, new: &EditableCib, wanted: &[Part]) 
 
 /// What these parts have changed, as commands.
 pub(super) fn commands(old: &EditableCib, new: &EditableCib, parts: &[Part], secrets: &SecretNames) -> Vec<CommandChange> {
-    if parts.is_empty() { Vec::new() } else { difference_hiding(old, &with_parts(old, new, parts), secrets) }
+    if parts.is_empty() { Vec::new() } else { changed_commands(old, &with_parts(old, new, parts), secrets) }
+}
+
+/// The difference of two configurations. It calls a node by its name, because people don't know the ids.
+pub(super) fn changed_commands(old: &EditableCib, new: &EditableCib, secrets: &SecretNames) -> Vec<CommandChange> {
+    let mut changes = difference_hiding(old, new, secrets);
+    let nodes = [new, old].into_iter().filter_map(|cib| cib.section("nodes")).flat_map(|nodes| nodes.children());
+    let names: Vec<(String, &str)> =
+        nodes.filter_map(|node| Some((format!("node {}", node.id()?), node.attr("uname")?))).collect();
+    for change in &mut changes {
+        if let Some((_, name)) = names.iter().find(|(element, _)| *element == change.element) {
+            change.element = format!("node {name}");
+        }
+    }
+    changes
 }
 
 /// Whether a configuration has the change from `old` to `changed` already.
