@@ -171,7 +171,7 @@ fn the_containers_and_nodes_of_a_bundle_are_its_own_parts() {
         assert!(output.status.success(), "{line}: {output:?}");
     }
     let refusal = String::from_utf8(cluster.run("node standby a --no-interruption").stderr).unwrap();
-    assert!(refusal.contains("would stop box-"), "{refusal}");
+    assert!(refusal.contains("stop box-podman-"), "{refusal}");
     let output = cluster.run("resource stop box --no-interruption --wait");
     assert!(output.status.success(), "{output:?}");
 }
@@ -186,7 +186,10 @@ fn a_plan_that_needs_an_unconnected_remote_node_says_so() {
     told("resource start web --wait");
     assert!(!told("resource stop web --dry-run").contains("dave"));
     let plan = told("resource start dave --dry-run");
-    assert!(plan.contains("This plan holds only if the cluster can connect to dave."), "{plan}");
+    assert!(plan.contains("only if the cluster can connect to dave."), "{plan}");
     let effect = told("resource start dave");
-    assert!(effect.starts_with("If the cluster can connect to dave: web moves from a to dave"), "{effect}");
+    assert!(
+        effect.starts_with("web moves from a to dave") && effect.contains("only if the cluster can connect to dave"),
+        "{effect}"
+    );
 }

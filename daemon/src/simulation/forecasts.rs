@@ -429,7 +429,8 @@ fn a_switchover_announces_the_repair_that_the_agent_needs() {
         let configuration = |home| {
             format!(
                 "property stonith-enabled=false\nprimitive db {agent}\nclone dbs db meta promotable=true\n\
-                 location home dbs role=Promoted 500: {}",
+                 primitive ip Dummy\ncolocation beside inf: ip dbs:Promoted\n\
+                 location any dbs rule role=Promoted 100: defined #uname\nlocation home dbs role=Promoted 500: {}",
                 name(home)
             )
         };
@@ -439,12 +440,12 @@ fn a_switchover_announces_the_repair_that_the_agent_needs() {
         assert_eq!(forecast.repairs, vec![Step::new(StepKind::Demote, Some("db"), &name(1)); repairs]);
 
         let restart = trial.forecast(1, &resource_change("dbs", ResourceChange::Restart)).unwrap();
-        assert_eq!(restart.repairs, vec![Step::new(StepKind::Stop, Some("db"), &name(1)); repairs]);
+        assert_eq!(restart.repairs, vec![Step::new(StepKind::Demote, Some("db"), &name(1)); repairs]);
         assert_eq!(restart.miss.iter().filter(|miss| miss.contains("refuses to start a former primary")).count(), repairs);
-        let with_address = format!("{}\nprimitive ip Dummy\ncolocation beside inf: ip dbs:Promoted", configuration(1));
-        let (cib, _) = pengine::crm_language::parse(&with_address).unwrap();
+        let (cib, _) = pengine::crm_language::parse(&configuration(1)).unwrap();
         let follower = pengine_controller::core::follower_of_restarted_primary(&cib, &restart, &["dbs", "db"].into());
-        assert_eq!(follower, Some(("db", "ip")));
+        let moves = restart.summary.contains(&Step::new(StepKind::Move, Some("ip"), &name(1)).to(&name(2)));
+        assert_eq!((follower, moves), if repairs == 0 { (Some(("db", "ip")), false) } else { (None, true) }, "{restart:#?}");
         let promotions = restart.actions.iter().filter(|step| step.action == StepKind::Promote);
         assert_eq!(promotions.map(|step| step.node.clone()).collect::<Vec<_>>(), [name(if repairs == 0 { 1 } else { 2 })]);
 

@@ -139,6 +139,11 @@ impl fmt::Display for Step {
 }
 
 impl Forecast {
+    /// The part of the summary that the change itself causes.
+    pub fn own_steps(&self) -> impl Iterator<Item = &Step> {
+        self.summary.iter().filter(|step| step.resource.as_ref().is_none_or(|id| !self.unrelated.contains(id)))
+    }
+
     /// The forecast of these actions.
     #[must_use]
     pub fn new(actions: Vec<Step>, problems: Vec<Problem>, assumptions: Vec<String>) -> Self {

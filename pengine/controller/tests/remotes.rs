@@ -355,5 +355,5 @@ fn nothing_is_promised_for_a_remote_node_while_the_cluster_tries_to_connect() {
     let text = life.cluster.explain("r2").unwrap().to_text();
     assert!(text.contains("and will start if the cluster can connect to r2."), "{text}");
     let text = life.cluster.explain("disk").unwrap().to_text();
-    assert!(text.contains("will move to r2 if the cluster can connect to r2."), "{text}");
+    assert!(text.contains("If it succeeds, disk may move there."), "{text}");
 }

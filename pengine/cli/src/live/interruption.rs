@@ -28,7 +28,7 @@ pub(super) fn refuse_interruptions(daemon: &Daemon, forecast: Option<&Forecast>,
     let implicit = affected.filter(|id| parts.iter().any(|part| is_made_for(id, *part)));
     let named: BTreeSet<&str> = parts.iter().copied().filter_map(ElementRef::id).chain(implicit).collect();
     let is_unwanted = |step: &&Step| step.action.interrupts() && step.resource.as_deref().is_none_or(|id| !named.contains(id));
-    let unwanted: Vec<String> = forecast.summary.iter().filter(is_unwanted).map(Step::to_string).collect();
+    let unwanted: Vec<String> = forecast.own_steps().filter(is_unwanted).map(Step::to_string).collect();
     if unwanted.is_empty() {
         if let Some((primary, dependent)) = follower_of_restarted_primary(&cib, forecast, &named) {
             return refusal(format!(

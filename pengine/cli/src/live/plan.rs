@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine_control::{Forecast, ProblemKind, Step, StepKind};
-use pengine_controller::core::{connection_condition, details_text, miss_heading};
+use pengine_controller::core::{connection_text, details_text, miss_heading};
 use pengine_controller::verdict::short_list;
 
 use super::palette::{Palette, Tone};
@@ -19,7 +19,7 @@ pub(super) fn text(palette: Palette, forecast: &Forecast) -> String {
     let steps =
         if rows.is_empty() { String::new() } else { format!("\n{}", table(palette, ["ACTION", "RESOURCE", "NODE"], &rows)) };
     let (tone, mut answer) = answer(forecast);
-    answer.extend(connection_condition(forecast).map(|condition| format!("\nThis plan holds only if {condition}.")));
+    answer.extend(connection_text(forecast).map(|text| format!("\n{text}.")));
     let refusal = forecast.refusal.as_ref().map_or_else(String::new, |refusal| {
         format!("{}\n\nWith --force:\n", palette.paint(Tone::Bad, &format!("The change would be rejected:\n  * {refusal}")))
     });
@@ -37,10 +37,18 @@ fn answer(forecast: &Forecast) -> (Tone, String) {
 
 fn effects(forecast: &Forecast) -> (Tone, String) {
     let fenced = forecast.summary.iter().filter(|step| step.action == StepKind::Fence).map(|step| step.node.as_str());
-    let interrupted = forecast.summary.iter().filter(|step| step.action.interrupts()).filter_map(|step| step.resource.as_deref());
+    // A fencing that is under way is a part of the answer, and so is what follows from it.
+    let is_told = |step: &&Step| forecast.awaited_remotes.is_empty() || forecast.own_steps().any(|own| own == *step);
+    let interrupted = forecast
+        .summary
+        .iter()
+        .filter(is_told)
+        .filter(|step| step.action.interrupts())
+        .filter_map(|step| step.resource.as_deref());
     let listed = |names: BTreeSet<&str>| (!names.is_empty()).then(|| short_list(names.into_iter()));
     match (listed(fenced.collect()), listed(interrupted.collect())) {
         _ if forecast.summary.is_empty() => (Tone::Plain, "Nothing starts, stops or moves.".to_owned()),
+        (None, None) if !forecast.unrelated.is_empty() => (Tone::Plain, "This change would interrupt no resource.".to_owned()),
         (None, None) => (Tone::Good, "The cluster would interrupt no resource.".to_owned()),
         (None, Some(resources)) => (Tone::Notable, format!("The cluster would interrupt these resources: {resources}.")),
         (Some(nodes), others) => {

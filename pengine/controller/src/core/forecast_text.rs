@@ -76,17 +76,20 @@ pub fn details_text(forecast: &Forecast) -> String {
 
 /// Names the former primaries that stay down until somebody repairs them.
 pub fn repair_warnings(forecast: &Forecast) -> impl Iterator<Item = String> {
-    forecast.repairs.iter().filter_map(|Step { action, resource, node, .. }| {
+    let is_started = |resource: &str, node: &str| forecast.actions.contains(&Step::new(StepKind::Start, Some(resource), node));
+    forecast.repairs.iter().filter_map(move |Step { action, resource, node, .. }| {
         let resource = resource.as_ref()?;
         Some(match action {
             StepKind::Start => format!(
-                "If {resource} was the primary on {node}, its start there fails unless you have repaired its data. The repair is \
-                 described in {REPAIR_GUIDE}"
+                "If {resource} was the primary on {node}, its start there fails unless you have first followed \
+                 {REPAIR_GUIDE}"
+            ),
+            StepKind::Stop if is_started(resource, node) => format!(
+                "The agent promotes {resource} on {node} again only after a delay. Although the plan may not show it, the resources \
+                 that run with the primary are stopped until then"
             ),
             StepKind::Stop => format!(
-                "This stops the primary of {resource} on {node}, and its agent may refuse to start it there again, whatever the plan \
-                 shows. Then a replica takes over, but only if it is up to date. Otherwise {resource} has no primary until you follow \
-                 {REPAIR_GUIDE}"
+                "This stops the primary of {resource} on {node}. If its agent refuses to start it there again, follow {REPAIR_GUIDE}"
             ),
             _ => format!(
                 "{resource} will stay down on {node} after the switchover, because its agent doesn't restart a former primary. \
@@ -101,7 +104,8 @@ pub fn repair_warnings(forecast: &Forecast) -> impl Iterator<Item = String> {
 pub fn stopping_text(forecast: &Forecast) -> Option<String> {
     let removed = forecast.stopped_first.as_ref().filter(|removed| !removed.is_empty())?;
     let stops = forecast.actions.iter().filter(|step| step.action == StepKind::Stop).filter_map(|step| step.resource.as_ref());
-    let others: BTreeSet<&str> = stops.filter(|id| !removed.contains(id)).map(String::as_str).collect();
+    let others: BTreeSet<&str> =
+        stops.filter(|id| !removed.contains(id) && !forecast.unrelated.contains(id)).map(String::as_str).collect();
     let text = format!("stopping {} first", removed.join(", "));
     let comes_back =
         |step: &Step| step.action == StepKind::Start && step.resource.as_deref().is_some_and(|id| others.contains(id));
@@ -136,18 +140,25 @@ pub fn kill_warnings(forecast: &Forecast) -> impl Iterator<Item = String> {
 /// What a change sets off, in one line.
 #[must_use]
 pub fn effect_text(forecast: &Forecast) -> String {
-    let line = line_of(forecast, forecast.summary.iter().collect(), Tense::Before);
-    let fences = forecast.summary.iter().any(|step| step.action == StepKind::Fence);
-    let conditions: Vec<String> =
-        fences.then(|| "the fencing succeeds".to_owned()).into_iter().chain(connection_condition(forecast)).collect();
-    if conditions.is_empty() { line } else { format!("If {}: {line}", conditions.join(" and ")) }
+    let connections = connection_text(forecast).map_or_else(String::new, |text| format!(". {text}"));
+    if forecast.summary.iter().any(|step| step.action == StepKind::Fence) {
+        format!("If the fencing succeeds: {}{connections}", line_of(forecast, forecast.summary.iter().collect(), Tense::Before))
+    } else if forecast.own_steps().next().is_none() && !forecast.summary.is_empty() {
+        format!("This change starts, stops and moves nothing{connections}")
+    } else {
+        line_of(forecast, forecast.own_steps().collect(), Tense::Before) + &connections
+    }
 }
 
-/// The condition for a plan that needs remote nodes which are not connected now.
+/// Says which remote nodes a plan counts on although they are not connected, and what they affect even without the change.
 #[must_use]
-pub fn connection_condition(forecast: &Forecast) -> Option<String> {
-    let nodes = forecast.awaited_remotes.iter().map(String::as_str);
-    (!forecast.awaited_remotes.is_empty()).then(|| format!("the cluster can connect to {}", short_list(nodes)))
+pub fn connection_text(forecast: &Forecast) -> Option<String> {
+    let list = |names: &[String]| (!names.is_empty()).then(|| short_list(names.iter().map(String::as_str)));
+    let nodes = list(&forecast.awaited_remotes)?;
+    let others: Vec<String> = forecast.unrelated.iter().filter(|id| !forecast.awaited_remotes.contains(id)).cloned().collect();
+    let others =
+        list(&others).map_or_else(String::new, |others| format!(". That connection affects {others} even without this change"));
+    Some(format!("The actions that need {nodes} take place only if the cluster can connect to {nodes}{others}"))
 }
 
 /// The same for a cluster that has come to rest. Agents may have chosen another primary, or a fencing may have failed.
@@ -233,7 +244,12 @@ mod tests {
         let mut forecast = Forecast::new(steps.into(), Vec::new(), Vec::new());
         assert_eq!(effect_text(&forecast), "worker moves from n1 to far");
         forecast.awaited_remotes.push("far".to_owned());
-        assert_eq!(effect_text(&forecast), "If the cluster can connect to far: worker moves from n1 to far");
+        assert_eq!(
+            effect_text(&forecast),
+            "worker moves from n1 to far. The actions that need far take place only if the cluster can connect to far"
+        );
+        forecast.unrelated.push("worker".to_owned());
+        assert!(effect_text(&forecast).starts_with("This change starts, stops and moves nothing. The actions that need far"));
     }
 
     #[test]

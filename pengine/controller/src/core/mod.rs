@@ -77,7 +77,7 @@ pub use event::*;
 pub(crate) use fencing::split_fencing_key;
 pub use fencing::{ASK_AUTOMATIC, Banishment, HISTORY_SECTION, IS_AUTOMATIC, WATCHDOG_AGENT, lists, watchdog_problem};
 pub use forecast_text::{
-    connection_condition, details_text, effect_text, forecast_text, kill_warnings, miss_heading, outcome_text, repair_warnings,
+    connection_text, details_text, effect_text, forecast_text, kill_warnings, miss_heading, outcome_text, repair_warnings,
     stop_warning, stopping_text,
 };
 pub use journal::NO_TRANSITION;

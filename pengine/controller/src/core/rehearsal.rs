@@ -1,4 +1,4 @@
-//! Runs a copy of the core until it has settled, with agents that always succeed.
+//! Runs a copy of the core until it has settled, with agents that succeed unless they are known to fail.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -20,6 +20,9 @@ use crate::verdict::{hindrance_text, short_list};
 
 /// How often time passes at most. Each time, the core has waited for a decision, a delay or a pause.
 const MAX_WAITS: usize = 200;
+/// How long an attempt to connect to a remote node that is under way goes on. It is slow if the machine is down, so all else is done
+/// before it ends.
+const CONNECTING_MS: u64 = 5_000;
 /// No real request has this number.
 const OWN: Address = Address { request: RequestId(u64::MAX), takes_details: false };
 
@@ -40,6 +43,8 @@ pub(crate) struct Rehearsal {
     active: BTreeMap<Place, bool>,
     /// The commands without a result, and whether they count as work.
     commands: VecDeque<(Command, bool)>,
+    /// The attempts to connect that were under way at the beginning, and when they end.
+    connecting: (Vec<Command>, u64),
     refusal: Option<Refusal>,
     /// A change was refused, because what it removes would not stop.
     pub(super) has_stuck_removal: bool,
@@ -53,6 +58,10 @@ pub(crate) struct Rehearsal {
     failing_devices: Option<Cib>,
     /// The nodes that it has fenced.
     fenced: Vec<String>,
+    /// The remote nodes whose connections fail to start.
+    unreachable: Vec<String>,
+    /// The former primaries that their agents refuse to start.
+    refused: Vec<Place>,
 }
 
 impl Rehearsal {
@@ -68,6 +77,8 @@ impl Rehearsal {
             let names = history.children().find_map(|entry| entry.attr("op-force-restart"))?;
             Some((base_name(history.id()?).to_owned(), names.split_whitespace().map(str::to_owned).collect()))
         });
+        let (connecting, others): (Vec<Command>, Vec<Command>) =
+            core.context.commands.iter().cloned().partition(|command| attempt_to_connect(command).is_some());
         let mut rehearsal = Self {
             fixed_parameters: fixed_parameters.collect(),
             core: core.clone().without_inputs(),
@@ -75,13 +86,16 @@ impl Rehearsal {
             probed: BTreeMap::new(),
             monitored: BTreeSet::new(),
             active: active.collect(),
-            commands: core.context.commands.iter().map(|command| (command.clone(), false)).collect(),
+            commands: others.into_iter().map(|command| (command, false)).collect(),
+            connecting: (connecting, core.context.now.monotonic_ms.saturating_add(CONNECTING_MS)),
             refusal: None,
             has_stuck_removal: false,
             stopped_first: BTreeSet::new(),
             nodes: None,
             failing_devices: None,
             fenced: Vec::new(),
+            unreachable: Vec::new(),
+            refused: Vec::new(),
         };
         // The real core still has to hand these out.
         rehearsal.core.context.take_outputs();
@@ -93,6 +107,16 @@ impl Rehearsal {
     pub(super) fn with_failing_fencing(self) -> Self {
         let failing_devices = self.core.fencer.has_failures().then(|| self.core.document().cib().clone());
         Self { failing_devices, ..self }
+    }
+
+    /// Lets each attempt to connect to these remote nodes fail.
+    pub(super) fn with_unreachable(self, remotes: &[String]) -> Self {
+        Self { unreachable: remotes.to_vec(), ..self }
+    }
+
+    /// Lets the agents refuse to start these former primaries.
+    pub(super) fn with_refused(self, refused: Vec<Place>) -> Self {
+        Self { refused, ..self }
     }
 
     /// Lets the daemons that the cluster waits for come back, with all services as they were. Returns their nodes.
@@ -177,6 +201,11 @@ impl Rehearsal {
             self.refusal.take().map_or(Ok(()), Err)?;
             while let Some((command, is_new)) = self.commands.pop_front() {
                 self.carry_out(command, is_new);
+            }
+            let (connecting, end_ms) = &mut self.connecting;
+            if !connecting.is_empty() && self.core.deadline().is_none_or(|next_ms| next_ms > *end_ms) {
+                self.commands.extend(connecting.drain(..).map(|command| (command, false)));
+                continue;
             }
             // The coordinator is blocked meanwhile, so actions without lasting effect are not followed any further.
             let is_over = self.has_come_to_rest() || (self.is_pausing() && !self.core.executor.repeated().is_empty());
@@ -274,6 +303,12 @@ impl Rehearsal {
                     found.map_or_else(|| if is_wanted { expected() } else { 7 }, |promoted| if promoted { 8 } else { 0 });
                 return (None, exited(status));
             }
+            // Neither the refused start nor the stop that cleans up after it changes what runs.
+            Work::Start { .. } if self.refused.contains(&place) => {
+                return (None, CallResult { reason: "the agent refuses to start a former primary".to_owned(), ..exited(1) });
+            }
+            Work::Stop { .. } if self.refused.contains(&place) && !self.active.contains_key(&place) => return (None, exited(0)),
+            Work::Start { .. } if self.unreachable.contains(resource) => return (Some(work), exited(1)),
             Work::Start { .. } | Work::MigrateFrom { .. } | Work::Demote { .. } => drop(self.active.insert(place, false)),
             Work::Promote { .. } => drop(self.active.insert(place, true)),
             Work::Stop { .. } | Work::MigrateTo { .. } => drop(self.active.remove(&place)),
@@ -307,6 +342,12 @@ impl Rehearsal {
     pub(super) fn running(&self) -> BTreeSet<&str> {
         self.active.keys().map(|(primitive, _)| primitive.as_str()).collect()
     }
+}
+
+/// The remote node that a command connects to, unless that is a guest.
+pub(super) fn attempt_to_connect(command: &Command) -> Option<&str> {
+    let command::Work::Operation(operation) = &command.work else { return None };
+    (operation.is_connection() && operation.action == "start" && operation.launcher().is_none()).then_some(&operation.resource)
 }
 
 fn is_promoted(role: &str) -> bool {

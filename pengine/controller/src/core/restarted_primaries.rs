@@ -21,9 +21,7 @@ pub fn follower_of_restarted_primary<'c>(
     named: &BTreeSet<&str>,
 ) -> Option<(&'c str, &'c str)> {
     let colocations = || cib.section("constraints").into_iter().flat_map(|all| all.children_named("rsc_colocation"));
-    // If the agent will refuse the restart, the forecast has a miss and a repair in place of the promotion.
-    let refused = forecast.repairs.iter().filter(|step| step.action == StepKind::Stop && forecast.miss.is_some());
-    restarted_primaries(&forecast.actions).chain(refused.filter_map(|step| step.resource.as_deref())).find_map(|primitive| {
+    restarted_primaries(&forecast.actions).find_map(|primitive| {
         let mut wholes = cib.section("resources")?.children();
         let whole = wholes.find(|whole| whole.descendants().any(|part| part.id() == Some(primitive)))?;
         let is_part = |id: &str| whole.id() == Some(id) || whole.descendants().any(|part| part.id() == Some(id));

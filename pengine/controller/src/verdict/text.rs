@@ -132,8 +132,8 @@ impl fmt::Display for IssueKind {
             Self::Unsupported { resource, reason } => format!("{resource} is left alone: {reason}"),
             Self::MissingNode { node, absence } => format!("{node} {}", absence_text(*absence)),
             Self::LeftRunning { node, is_remote: true } => format!(
-                "{node} is disconnected with unmanaged resources running. Unless the cluster is stopping {node}, it reconnects when they \
-                 are managed again, and fences {node} if that fails"
+                "{node} is disconnected with unmanaged resources running. When they are managed again, the cluster tries to reconnect, \
+                 and fences {node} if that fails. It does not reconnect if {node} is meant to be stopped"
             ),
             Self::AbsentRemote { node, was_fenced: true, .. } => {
                 format!("the remote node {node} was fenced, and the cluster has not been able to reconnect")
@@ -335,7 +335,9 @@ impl fmt::Display for Remedy {
             Self::ShowTickets => pengine_command(&["ticket", "list"]),
             Self::RestoreQuorum => "start the other nodes, or fix the network between them".to_owned(),
             Self::StartOrUnlist { node } => format!("start pengined on {node}, or remove the node from corosync's node list"),
-            Self::StartBeforeManaging { node } => format!("start the daemon on {node} before you end the maintenance"),
+            Self::StartBeforeManaging { node } => {
+                format!("make sure that the daemon on {node} is running before you end the maintenance")
+            }
             Self::ReachBeforeManaging { node } => format!(
                 "make sure that the daemon on {node} runs and can be reached, and only then end the maintenance. If the \
                  maintenance was left by a failed 'pengine cluster adopt', don't end it yourself, but repeat that command \

@@ -14,7 +14,7 @@ use pengine_control::{
 
 use super::agents::permanent_attribute;
 use super::cleanup::failed_primitives;
-use super::former_primaries::{refused_restart, repairs};
+use super::former_primaries::{LATE_SCORE, awaits_promotion_score, refusal_text, refused_restarts, repairs};
 use crate::completion::{Expectation, Observation, is_same};
 use crate::core::attributes::newest_attribute;
 use crate::core::change::short_list;
@@ -23,7 +23,7 @@ use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::fencing::failures::fences_differently;
 use crate::core::fencing::fence_setup;
-use crate::core::rehearsal::Rehearsal;
+use crate::core::rehearsal::{Rehearsal, attempt_to_connect};
 use crate::core::restarted_primaries::restarted_primaries;
 use crate::core::{Ask, Call, Checks, Core, Mode};
 use crate::verdict::{Issue, IssueKind, Level, Verdict, last_attempts};
@@ -35,15 +35,23 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let confirmed: Vec<String> = changes.iter().filter_map(confirmed_node).collect();
     let asks_for_saving = changes.iter().any(|change| !change.is_of_state());
     let command = aim.command.clone().unwrap_or(Change::Several { changes, base: None });
-    let mut rehearsal = Rehearsal::of(core).with_failing_fencing();
-    if !asks.iter().any(may_end_wait_for_daemons) {
-        let awaited = rehearsal.let_daemons_return();
-        assumptions.extend(awaited.iter().map(|node| format!("the daemon of {node} restarts in time")));
+    let expects_daemons = !asks.iter().any(may_end_wait_for_daemons);
+    let call_of = |what| Call { what, mode: Mode::Do, terms: call.terms.clone(), by: call.by.clone() };
+    let calls: Vec<Call> = asks.into_iter().map(call_of).collect();
+    let rehearse = |refused| {
+        let mut rehearsal = Rehearsal::of(core).with_failing_fencing().with_refused(refused);
+        let awaited = if expects_daemons { rehearsal.let_daemons_return() } else { Vec::new() };
+        calls.iter().try_for_each(|call| rehearsal.call(call.clone()))?;
+        let actions: Vec<Step> = rehearsal.work.iter().filter_map(step).collect();
+        Ok::<_, Refusal>((rehearsal, awaited, actions))
+    };
+    // Only a first rehearsal shows which primaries are restarted.
+    let (mut rehearsal, awaited, mut actions) = rehearse(Vec::new())?;
+    let refused = refused_restarts(&actions, &rehearsal.core.context, &core.context);
+    if !refused.is_empty() {
+        (rehearsal, _, actions) = rehearse(refused.clone())?;
     }
-    for what in asks {
-        rehearsal.call(Call { what, mode: Mode::Do, terms: call.terms.clone(), by: call.by.clone() })?;
-    }
-    let mut actions: Vec<Step> = rehearsal.work.iter().filter_map(step).collect();
+    assumptions.extend(awaited.iter().map(|node| format!("the daemon of {node} restarts in time")));
     // The confirmation takes the place of a fencing that has begun.
     actions.retain(|step| step.action != StepKind::Fence || !confirmed.iter().any(|node| node.eq_ignore_ascii_case(&step.node)));
     // Several devices may fence one node.
@@ -93,7 +101,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     forecast.killed = stops_with_guests(&core.context, &old.status, &forecast.actions);
     forecast.summary.extend(forecast.killed.clone());
     forecast.repairs = repairs(&forecast.actions, &views[1], &old.verdict);
-    forecast.unrelated = unrelated(core, &forecast, &views)?;
+    forecast.unrelated = unrelated(core, &calls, &forecast, &views)?;
     let is_own = |id: &&String| core.configurator.leaving_primitives().all(|other| other != *id);
     forecast.stopped_first = Some(rehearsal.stopped_first.iter().filter(is_own).cloned().collect());
     forecast.same_configuration = before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
@@ -110,18 +118,21 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
         };
         forecast.assumptions.push(assumption.to_owned());
     }
-    let refused_restart = refused_restart(&forecast, &old);
     let judgement = Expectation::new(command, old, Some(&forecast)).naming(&aim.named).judge(&new, after, &settings);
-    forecast.miss = judgement.miss.filter(|_| is_predictable).map(|miss| miss.to_string());
-    if let Some(restart) = refused_restart {
-        restart.correct(&mut forecast);
-    }
+    let hope = if awaits_promotion_score(&new.verdict, &forecast.actions, &views[1]) { LATE_SCORE } else { "" };
+    let miss = judgement.miss.filter(|_| is_predictable).map(|miss| format!("{miss}{hope}"));
+    forecast.miss = refused.first().map(|place| refusal_text(place, &forecast.actions)).or(miss);
     Ok(forecast)
 }
 
 /// The primitives that have the same actions without the change. If a fencing or a connection fails, these are held up, but not by
 /// the change.
-fn unrelated(core: &Core, forecast: &Forecast, [before, after]: &[ConfigurationView; 2]) -> Result<Vec<String>, Refusal> {
+fn unrelated(
+    core: &Core,
+    calls: &[Call],
+    forecast: &Forecast,
+    [before, after]: &[ConfigurationView; 2],
+) -> Result<Vec<String>, Refusal> {
     let Forecast { actions, awaited_remotes, .. } = forecast;
     if awaited_remotes.is_empty() && actions.iter().all(|step| step.action != StepKind::Fence) {
         return Ok(Vec::new());
@@ -133,7 +144,15 @@ fn unrelated(core: &Core, forecast: &Forecast, [before, after]: &[ConfigurationV
     let parameters = |view: &'_ ConfigurationView, id: &str| view.primitives().get(id).map(|found| found.parameters.clone());
     let same =
         planned.iter().filter(|&(id, steps)| due.get(id) == Some(steps) && parameters(before, id) == parameters(after, id));
-    Ok(same.map(|(&id, _)| id.to_owned()).collect())
+    let mut same: Vec<String> = same.map(|(&id, _)| id.to_owned()).collect();
+    // What would move to a remote node anyway may have to move elsewhere if that node stays away.
+    if !awaited_remotes.is_empty() && !same.is_empty() {
+        let mut without = Rehearsal::of(core).with_failing_fencing().with_unreachable(awaited_remotes);
+        calls.iter().try_for_each(|call| without.call(call.clone()))?;
+        let is_spared = |id: &String| without.work.iter().all(|work| work.resource().map(base_name) != Some(id));
+        same.retain(|id| awaited_remotes.contains(id) || is_spared(id));
+    }
+    Ok(same)
 }
 
 /// The unmanaged instances that end because their virtual machine or container is stopped. No agent is called for them.
@@ -152,7 +171,10 @@ fn stops_with_guests(context: &Context, before: &ClusterStatus, actions: &[Step]
 /// them only after a maintenance, because otherwise the cluster starts its machine itself.
 fn awaited_remotes(context: &Context, before: &ClusterStatus, actions: &[Step]) -> Vec<String> {
     let is_needed = |name: &str| {
-        let connects = |step: &Step| step.action == StepKind::Start && step.resource.as_deref() == Some(name);
+        // The stop of a connection that is still being made has to wait for the end of the attempt.
+        let connects = |step: &Step| {
+            step.resource.as_deref() == Some(name) && (step.action == StepKind::Start || is_connecting(context, name))
+        };
         // An attempt that is under way is not among the actions, but what follows it is.
         let uses = |step: &Step| !step.action.interrupts() && step.target.as_ref().unwrap_or(&step.node) == name;
         actions.iter().any(|step| connects(step) || uses(step))
@@ -161,6 +183,10 @@ fn awaited_remotes(context: &Context, before: &ClusterStatus, actions: &[Step]) 
     let is_offline = |name: &str| before.nodes.iter().any(|node| node.name == name && !node.online);
     let doubtful = context.document.remotes().iter().filter(is_doubtful).map(|remote| remote.name.as_str());
     doubtful.filter(|name| is_offline(name) && is_needed(name)).map(str::to_owned).collect()
+}
+
+fn is_connecting(context: &Context, remote: &str) -> bool {
+    context.commands.iter().filter_map(attempt_to_connect).any(|name| name == remote)
 }
 
 /// Whether a node is in maintenance, and still has resources.
@@ -172,7 +198,7 @@ fn is_left_running(node: &str, before: &ClusterStatus) -> bool {
 fn connection_assumption(node: &str, before: &ClusterStatus) -> String {
     let outcome = match is_left_running(node, before) {
         true => format!("the cluster fences {node}, which interrupts its resources"),
-        false => "nothing starts on that node or moves there".to_owned(),
+        false => format!("the actions that need {node} don't take place"),
     };
     format!("the daemon on {node} is running and can be reached. Otherwise {outcome}")
 }

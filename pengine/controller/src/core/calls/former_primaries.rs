@@ -1,11 +1,26 @@
-//! Corrects a forecast for agents that refuse to start a former primary, which the agents of a rehearsal never do.
+//! What a forecast has to know about agents that refuse to start a former primary.
 
-use pengine::wanted::ConfigurationView;
-use pengine_control::{Forecast, ResourceStatus, Step, StepKind};
+use pengine::wanted::{ConfigurationView, Wanted};
+use pengine_control::{Step, StepKind};
 
-use crate::completion::Observation;
+use crate::core::context::Context;
 use crate::core::document::base_name;
+use crate::core::rehearsal::Place;
 use crate::verdict::{Issue, IssueKind, Verdict};
+
+/// Follows the statement that a database will have no primary, if [`awaits_promotion_score`].
+pub(super) const LATE_SCORE: &str = ". After the start, however, the agent raises the promotion score of an instance that has the current data. That can take half a minute";
+
+/// Whether a database lacks its primary only as long as its agent keeps the scores that it set at the last stop.
+pub(super) fn awaits_promotion_score(after: &Verdict, actions: &[Step], view: &ConfigurationView) -> bool {
+    let started = actions.iter().filter(|step| step.action == StepKind::Start).filter_map(|step| step.resource.as_deref());
+    let lacks_primary = |primitive: &str| {
+        let mut shortfalls = after.issues().iter().filter_map(Issue::shortfall);
+        shortfalls
+            .any(|found| found.resource == primitive && found.wanted == Wanted::Primary && found.hindrance.is_of_placement())
+    };
+    started.filter(|primitive| view.needs_repair_after_switchover(primitive)).any(lacks_primary)
+}
 
 /// The steps that call for a repair by hand, or that fail without one.
 pub(super) fn repairs(actions: &[Step], after: &ConfigurationView, before: &Verdict) -> Vec<Step> {
@@ -26,56 +41,32 @@ fn former_primaries(actions: &[Step], view: &ConfigurationView) -> Vec<Step> {
     of_kind(StepKind::Demote).filter(needs_repair).map(repair).collect()
 }
 
-/// The planned start of a former primary, which its agent will refuse.
-pub(super) struct RefusedRestart {
-    start: Step,
-    reason: String,
-    /// The promotion that takes place instead, if only one replica can get it.
-    successor: Option<Step>,
-}
-
-impl RefusedRestart {
-    /// Takes the start out of a forecast, and replaces the promotion that depends on it.
-    pub(super) fn correct(self, forecast: &mut Forecast) {
-        let Self { start, reason, successor } = self;
-        let promotion = Step::new(StepKind::Promote, start.resource.as_deref(), &start.node);
-        forecast.miss.get_or_insert(reason);
-        forecast.actions.retain(|step| *step != start && *step != promotion);
-        forecast.actions.extend(successor);
-        forecast.summary =
-            [Forecast::new(forecast.actions.clone(), Vec::new(), Vec::new()).summary, forecast.killed.clone()].concat();
+/// The primaries that some actions stop and start again, in vain. While another instance runs, the agent keeps the lock that forbids
+/// the start.
+pub(super) fn refused_restarts(actions: &[Step], rehearsed: &Context, before: &Context) -> Vec<Place> {
+    let has = |kind, demotion: &Step| actions.contains(&Step::new(kind, demotion.resource.as_deref(), &demotion.node));
+    let restarts = actions.iter().filter(|step| step.action == StepKind::Demote && has(StepKind::Start, step));
+    let mut places: Vec<Place> = restarts.filter_map(|step| Some((step.resource.clone()?, step.node.clone()))).collect();
+    if !places.is_empty() {
+        let view = ConfigurationView::of(rehearsed.document.cib(), &rehearsed.engine_settings());
+        let active = before.active_in(before.document.cib());
+        places.retain(|(primitive, node)| {
+            let mut instances = active.iter().filter(|instance| base_name(&instance.name) == primitive);
+            view.needs_repair_after_switchover(primitive)
+                && instances.any(|instance| instance.nodes.iter().any(|at| at.name != *node))
+        });
     }
+    places
 }
 
-/// Finds the restart of a primary that fails. While another instance runs, the agent keeps the lock that forbids the start.
-pub(super) fn refused_restart(forecast: &Forecast, before: &Observation) -> Option<RefusedRestart> {
-    forecast.repairs.iter().filter(|step| step.action == StepKind::Stop).find_map(|Step { resource, node, .. }| {
-        let resource = resource.as_deref()?;
-        let is_replica = |instance: &ResourceStatus| {
-            base_name(&instance.id) == resource && instance.node.as_ref().is_some_and(|at| at != node)
-        };
-        let is_outdated = |issue: &Issue| matches!(issue.what, IssueKind::OutdatedReplicas { .. }) && issue.subject() == resource;
-        let lacks_successor = before.verdict.issues().iter().any(is_outdated);
-        let outcome = match lacks_successor {
-            true => "No replica is up to date, so there is no primary afterwards",
-            false => "A replica takes over instead",
-        };
-        let start = Step::new(StepKind::Start, Some(resource), node);
-        let is_refused = forecast.actions.contains(&start) && before.status.resources.iter().any(is_replica);
-        let reason =
-            format!("{resource} does not start on {node} again, because its agent refuses to start a former primary. {outcome}");
-        let replicas = before
-            .status
-            .resources
-            .iter()
-            .filter(|instance| is_replica(instance))
-            .filter_map(|instance| instance.node.as_deref());
-        let successor = match replicas.collect::<Vec<_>>()[..] {
-            [only] if !lacks_successor => Some(Step::new(StepKind::Promote, Some(resource), only)),
-            _ => None,
-        };
-        is_refused.then_some(RefusedRestart { start, reason, successor })
-    })
+/// Says what becomes of a database whose primary is refused a restart.
+pub(super) fn refusal_text((primitive, node): &Place, actions: &[Step]) -> String {
+    let successor = actions.iter().find(|step| step.action == StepKind::Promote && step.resource.as_ref() == Some(primitive));
+    let outcome = successor.map_or_else(
+        || "No replica can be promoted, so there is no primary afterwards".to_owned(),
+        |step| format!("The replica on {} takes over instead, once its agent has given it a promotion score", step.node),
+    );
+    format!("{primitive} does not start on {node} again, because its agent refuses to start a former primary. {outcome}")
 }
 
 /// The starts of failed instances that their agents refuse if these were the primary, unless somebody has repaired them.

@@ -480,6 +480,8 @@ fn what_changed(change: &ConfigurationChange) -> String {
     match change {
         ConfigurationChange::Command(change) => change::describe(change),
         ConfigurationChange::Move(wish, _) => change::describe(&wish.command()),
+        ConfigurationChange::Agent(AgentRequest::SetOption { name, .. }) => format!("a change of the cluster option {name}"),
+        ConfigurationChange::Agent(AgentRequest::SetUtilization { .. }) => "a change of a utilization attribute".to_owned(),
         ConfigurationChange::Agent(_) | ConfigurationChange::AgentCommand(_) => "a change of a node attribute".to_owned(),
         ConfigurationChange::ReconcileNodes => "members".to_owned(),
         ConfigurationChange::StartState { node, .. } => format!("the start state of {node}"),
