@@ -79,8 +79,8 @@ mod tests {
         let cib = Cib::parse(include_str!("../../../fixtures/utilization-utilization/cib.xml")).unwrap();
         let found = state(&cib).1.problems;
         let told: Vec<(&str, &str)> = found.iter().map(|problem| (problem.subject.as_str(), problem.cause.as_str())).collect();
-        let cause = "vm4 can't be on n1: it needs memory=9, but the node has only 0 left, because 'vm1' uses 2, 'vm3' uses 2; \
-                     vm4 can't be on n2: it needs memory=9, but the node has only 8 left, because 'vm2' uses 2";
+        let cause = "vm4 can't be on n1: it needs memory=9, but the node has only 0 left ('vm1' uses 2, 'vm3' uses 2); \
+                     vm4 can't be on n2: it needs memory=9, but the node has only 8 left ('vm2' uses 2)";
         assert_eq!(told, [("vm4", cause)]);
     }
 }

@@ -105,6 +105,7 @@ fn item(session: &Session, entry: &Entry) -> Markup {
                     @if let Some(seconds) = seconds { ", " (time_text(*seconds)) }
                     @if let Some(program) = program { ", with " (program) }
                 }
+                @if entry.may_be_of_agent() { p { small { (OF_AGENT) } } }
                 @if !changes.is_empty() {
                     // The summary names only the element, so a change of one line would stay a riddle.
                     @let is_short = matches!(&changes[..], [one] if one.kind == ChangeKind::Changed && one.added.len().max(one.removed.len()) <= 2);
@@ -114,9 +115,7 @@ fn item(session: &Session, entry: &Entry) -> Markup {
                     }
                 }
             }
-            @if entry.may_be_of_agent() {
-                small { (OF_AGENT) }
-            } @else if session.user.rights != Rights::Look {
+            @if !entry.may_be_of_agent() && session.user.rights != Rights::Look {
                 form method="post" action=(PATH) {
                     (token_field(session))
                     button name="number" value=(number) aria-label={ "Undo change " (number) } { "Undo" }

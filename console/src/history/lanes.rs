@@ -15,7 +15,7 @@ const NAMED: usize = 3;
 #[derive(Debug)]
 pub(super) struct Lane<'p> {
     pub(super) service: &'p str,
-    /// There are none while the service doesn't exist.
+    /// There are none while the service doesn't exist, or its state is unknown.
     pub(super) stretches: Vec<Stretch<'p>>,
     /// The positions of the entries that tell of its failures.
     pub(super) failures: Vec<usize>,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::crm_language::{ChangeKind, CommandChange};
-use pengine::history::{Cause, Moment, NodeChange};
+use pengine::history::{Cause, Moment, NodeChange, Requested};
 
 use super::places::failed_service;
 use crate::words::{listed, with_verb};
@@ -20,7 +20,7 @@ const CHANGES: [(NodeChange, &str, &str); 7] = [
 ];
 
 /// The gravest of some causes. `None` if none of them is worth a headline.
-pub(super) fn headline(causes: &[Cause], now: &Moment) -> Option<String> {
+pub(super) fn headline(causes: &[Cause], request: Option<&Requested>, now: &Moment) -> Option<String> {
     let changed = |wanted: NodeChange| {
         causes.iter().filter_map(move |cause| match cause {
             Cause::Node { node, change } if *change == wanted => Some(node.as_str()),
@@ -34,6 +34,9 @@ pub(super) fn headline(causes: &[Cause], now: &Moment) -> Option<String> {
         .or_else(|| of_nodes(disconnected, "lost its connection", "lost their connections"))
         .or_else(|| loses_quorum.then(|| "The cluster lost quorum".to_owned()))
         .or_else(|| failures(causes))
+        .or_else(|| {
+            request.map(|asked| format!("{} requested {}", asked.author.user.as_deref().unwrap_or("Somebody"), asked.what))
+        })
         .or_else(|| {
             CHANGES.into_iter().find_map(|(change, singular, plural)| of_nodes(changed(change).collect(), singular, plural))
         })

@@ -53,7 +53,7 @@ pub(crate) enum Kind {
     Fencing,
     /// A service has failed, or a node or the quorum was lost.
     Failure,
-    /// The configuration has changed.
+    /// The configuration has changed, or a user has asked for something.
     Change,
     Other,
 }
@@ -115,6 +115,13 @@ impl Past {
             }
         }
         recorded.sort_by_key(|at| (at.moment.time, at.moment.version));
+        let mut earlier = None;
+        for Recorded { seen, .. } in &mut recorded {
+            if let Some(earlier) = earlier {
+                seen.follow(earlier);
+            }
+            earlier = Some(&*seen);
+        }
         let timeline = Timeline::of(recorded.iter().map(|at| (at.input.short_name(), at.moment.clone())));
         // The first one only shows what has changed afterwards.
         let entries = recorded.iter().zip(recorded.iter().enumerate().skip(1)).filter_map(|(earlier, (at, now))| {
@@ -139,18 +146,20 @@ impl Entry {
         let is_fencing = |action: &PlannedAction| matches!(action, PlannedAction::Node(node) if node.action == NodeVerb::Fence);
         let is_of_agents = causes.iter().any(headline::is_of_node_attributes)
             && causes.iter().all(|cause| headline::is_of_node_attributes(cause) || matches!(cause, Cause::Attribute { .. }));
+        // A request that has changed the configuration is better described by that change.
+        let request = now.moment.request().filter(|_| now.moment.has_configuration_of(&earlier.moment));
         let kind = if decision.changes().any(|change| is_fencing(&change.action)) {
             Kind::Fencing
         } else if !failed.is_empty() || causes.iter().any(is_loss) {
             Kind::Failure
-        } else if causes.iter().any(|cause| matches!(cause, Cause::Forgotten { .. })) {
+        } else if request.is_some() || causes.iter().any(|cause| matches!(cause, Cause::Forgotten { .. })) {
             Kind::Change
         } else if now.moment.has_configuration_of(&earlier.moment) || is_of_agents {
             Kind::Other
         } else {
             Kind::Change
         };
-        let headline = headline::headline(&causes, &now.moment).unwrap_or_else(|| {
+        let headline = headline::headline(&causes, request, &now.moment).unwrap_or_else(|| {
             match kind {
                 Kind::Fencing => "A node had to be fenced",
                 Kind::Change => "The configuration was changed",

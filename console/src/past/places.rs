@@ -37,6 +37,9 @@ pub(super) fn failed_service(failure: &FailedAction) -> &str {
 pub(super) struct Seen {
     places: Places,
     online: BTreeSet<String>,
+    unmanaged: BTreeSet<String>,
+    /// The unmanaged services that were left running on a node which has not reported since, each with that node.
+    unseen: BTreeSet<(String, String)>,
 }
 
 impl Seen {
@@ -53,7 +56,26 @@ impl Seen {
             let nodes = nodes.map(|node| (node.name.clone(), primitive.role == Role::Promoted));
             places.entry(service.to_owned()).or_default().extend(nodes);
         }
-        Self { places, online: status.nodes.iter().filter(|node| node.online).map(|node| node.name.clone()).collect() }
+        let unmanaged = status.primitives().into_iter().filter(|primitive| !primitive.managed);
+        Self {
+            places,
+            online: status.nodes.iter().filter(|node| node.online).map(|node| node.name.clone()).collect(),
+            unmanaged: unmanaged.map(|primitive| service_id(&primitive.name).to_owned()).collect(),
+            unseen: BTreeSet::new(),
+        }
+    }
+
+    /// Notes which services are out of sight. One stays so until a probe finds it, or until it is managed again.
+    pub(super) fn follow(&mut self, earlier: &Self) {
+        let known = earlier.places.iter().flat_map(|(service, nodes)| nodes.keys().map(move |node| (service, node)));
+        let left = known.filter(|(_, node)| !self.online.contains(*node));
+        let is_unseen = |(service, node): &(&String, &String)| {
+            let is_found =
+                self.online.contains(*node) && self.places.get(*service).is_some_and(|nodes| nodes.contains_key(*node));
+            self.unmanaged.contains(*service) && !is_found
+        };
+        let unseen = left.chain(earlier.unseen.iter().map(|(service, node)| (service, node))).filter(is_unseen);
+        self.unseen = unseen.map(|(service, node)| (service.clone(), node.clone())).collect();
     }
 
     /// Where services ran between an earlier input, which had this plan, and this one.
@@ -77,6 +99,10 @@ impl Seen {
                     nodes.entry(node).or_insert(is_promoted);
                 }
             }
+        }
+        // Nobody knows whether these were running.
+        for (service, _) in earlier.unseen.intersection(&self.unseen) {
+            places.remove(service);
         }
         // A new service did not exist yet.
         places.retain(|service, nodes| !nodes.is_empty() || earlier.places.contains_key(service));
@@ -105,5 +131,31 @@ impl Seen {
             }
         }
         places
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_unmanaged_service_on_an_absent_node_is_not_shown_as_stopped() {
+        // The records of the node may outlast it.
+        for (is_managed, keeps_records) in [(false, false), (false, true), (true, false)] {
+            let seen = |is_online: bool| Seen {
+                places: [(
+                    "web".to_owned(),
+                    (is_online || keeps_records).then(|| ("bob".to_owned(), false)).into_iter().collect(),
+                )]
+                .into(),
+                online: is_online.then(|| "bob".to_owned()).into_iter().collect(),
+                unmanaged: (!is_managed).then(|| "web".to_owned()).into_iter().collect(),
+                unseen: BTreeSet::new(),
+            };
+            let (mut gone, mut later) = (seen(false), seen(false));
+            gone.follow(&seen(true));
+            later.follow(&gone);
+            assert_eq!(later.since(&gone, &[], &[]).get("web"), is_managed.then(Nodes::new).as_ref());
+        }
     }
 }

@@ -50,7 +50,8 @@ fn forecast_element(plan: &Plan, forecast: &Forecast) -> Markup {
     let Forecast { actions, problems, assumptions, miss, .. } = forecast;
     let details = html! {
         ol { @for step in actions { li { (step) } } }
-        @if plan.stopping.is_none() { (PreEscaped(web::transition_section(plan.transition.as_ref()))) }
+        // The graph counts on a start that a former primary's agent refuses.
+        @if plan.stopping.is_none() && (miss.is_none() || forecast.repairs.is_empty()) { (PreEscaped(web::transition_section(plan.transition.as_ref()))) }
     };
     html! {
         @if let Some(first) = &plan.stopping { (warnings::element(first)) }

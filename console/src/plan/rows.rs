@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::report::document::{ClusterStatus, NodeAction, NodeVerb, PlannedAction, ResourceAction, Role, Verb};
-use pengine_control::{Step, StepKind};
+use pengine_control::{Forecast, Step, StepKind};
 
 use super::Plan;
 use super::downtime::Downtime;
@@ -174,6 +174,9 @@ impl Row {
                 };
             }
         }
+        if plan.forecast.as_ref().is_some_and(|forecast| restarts_guarded_primary(forecast, row.subject())) {
+            row.downtime = Downtime::Unknown;
+        }
         row
     }
 
@@ -186,6 +189,13 @@ impl Row {
     pub(super) fn destination(&self) -> &str {
         self.target.as_deref().unwrap_or(&self.node)
     }
+}
+
+/// Whether a database is restarted whose agent decides by itself if and when there is a primary again.
+fn restarts_guarded_primary(forecast: &Forecast, resource: &str) -> bool {
+    let concerns = |step: &&Step| step.resource.as_deref() == Some(resource);
+    forecast.repairs.iter().filter(concerns).any(|step| step.action != StepKind::Start)
+        && forecast.actions.iter().filter(concerns).any(|step| step.action == StepKind::Start)
 }
 
 fn downtime(plan: &Plan, kind: Kind, action: &ResourceAction) -> Downtime {

@@ -95,7 +95,7 @@ fn content(session: &Session, document: &str, id: &str, board: &Board, view: &Vi
             @if let Some(scores) = why.scores(board) { section.panel { h2 { "Scores" } (scores) } }
         }
         @if let Some(definition) = definition {
-            section.panel #dependencies { h2 { "Dependencies" } (dependencies::element(&cib, &diagnosis, board)) (members(definition)) }
+            section.panel #dependencies { h2 { "Dependencies" } (dependencies::element(&cib, &diagnosis, board, view)) (members(definition)) }
         }
         @if definition.is_none_or(|definition| definition.name() == "primitive") {
             section.panel { h2 { "Recent operations" } (operations::history(&cib, id)) }

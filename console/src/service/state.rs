@@ -95,6 +95,7 @@ impl<'b> Standing<'b> {
     pub(super) fn text(&self) -> String {
         let (_, _, word) = self.state.look();
         match self.nodes.len() {
+            _ if self.state == State::NoPrimary => word.to_owned(),
             0 => word.to_owned(),
             1..=NAMED => format!("{word} on {}", self.nodes.join(", ")),
             many => format!("{word} on {many} nodes"),

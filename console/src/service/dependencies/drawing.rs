@@ -5,6 +5,7 @@ use pengine::cib::ElementRef;
 
 use super::bonds::Side;
 use super::neighbourhood::{Blame, Branch, Fork, Neighbourhood};
+use crate::cluster::View;
 use crate::links::service_path;
 use crate::overview::Board;
 use crate::service::state::Standing;
@@ -27,10 +28,10 @@ const HEAD: i32 = 7;
 const NEEDED: &str = "It depends on";
 const DEPENDENT: &str = "Depends on it";
 
-pub(super) fn element(around: &Neighbourhood<'_>, board: &Board) -> Markup {
+pub(super) fn element(around: &Neighbourhood<'_>, board: &Board, view: &View) -> Markup {
     html! {
-        (wide(around, board))
-        (narrow(around, board))
+        (wide(around, board, view))
+        (narrow(around, board, view))
         p.soft.legend {
             @if !around.needed.shown.is_empty() || !around.dependent.shown.is_empty() {
                 "An arrow points to what a resource depends on. A dashed line is only a preference."
@@ -61,14 +62,15 @@ impl Frame {
 /// A drawing that grows.
 struct Sheet<'b> {
     board: &'b Board,
+    view: &'b View,
     lines: Vec<Markup>,
     boxes: Vec<Markup>,
     /// The edges of all that is drawn: left, top, right and bottom.
     edges: [i32; 4],
 }
 
-fn wide(around: &Neighbourhood<'_>, board: &Board) -> Markup {
-    let mut sheet = Sheet::new(board);
+fn wide(around: &Neighbourhood<'_>, board: &Board, view: &View) -> Markup {
+    let mut sheet = Sheet::new(board, view);
     let middle = Frame { x: 0, y: 0, width: WIDE_BOX };
     sheet.service(&around.middle, middle, true);
     for (fork, side, title) in [(&around.needed, Side::Needed, NEEDED), (&around.dependent, Side::Dependent, DEPENDENT)] {
@@ -81,8 +83,8 @@ fn wide(around: &Neighbourhood<'_>, board: &Board) -> Markup {
     sheet.finish("across")
 }
 
-fn narrow(around: &Neighbourhood<'_>, board: &Board) -> Markup {
-    let mut sheet = Sheet::new(board);
+fn narrow(around: &Neighbourhood<'_>, board: &Board, view: &View) -> Markup {
+    let mut sheet = Sheet::new(board, view);
     let middle = Frame { x: 0, y: 0, width: NARROW_WIDTH };
     sheet.service(&around.middle, middle, true);
     let mut y = sheet.below(&around.family, None, middle, ROW);
@@ -102,8 +104,8 @@ fn beside(frame: Frame, side: Side) -> i32 {
 }
 
 impl<'b> Sheet<'b> {
-    fn new(board: &'b Board) -> Self {
-        Self { board, lines: Vec::new(), boxes: Vec::new(), edges: [0; 4] }
+    fn new(board: &'b Board, view: &'b View) -> Self {
+        Self { board, view, lines: Vec::new(), boxes: Vec::new(), edges: [0; 4] }
     }
 
     /// Draws neighbours in the next column, from the height of their service down. Returns where the free room begins.
@@ -178,7 +180,7 @@ impl<'b> Sheet<'b> {
         let Frame { x, y, width } = frame;
         self.cover([x, y, frame.right(), y + BOX_HEIGHT]);
         let id = ElementRef::id(branch.definition).unwrap_or_default();
-        let standing = Standing::of(branch.definition, self.board);
+        let standing = Standing::of(branch.definition, self.board).with_outages(self.view);
         let ((class, sign, _), state) = (standing.state.look(), standing.text());
         let blame = match branch.blame {
             Blame::Cause => ", the cause",
