@@ -1,7 +1,7 @@
 //! Shows the short answer: the main cause in one sentence, and what helps.
 
 use crate::analysis::explain::{
-    ActionNote, Answer, Chain, Diagnosis, Fact, Hint, MainCause, NodeObstacle, Obstacle, PromotionNote, Wait,
+    ActionNote, Answer, Chain, Diagnosis, Fact, Hint, MainCause, NodeObstacle, NodeVerdict, Obstacle, PromotionNote, Wait,
 };
 use crate::cib::Score;
 use crate::model::{PrintedKey, Role};
@@ -70,6 +70,7 @@ impl Diagnosis {
         }));
         passages.extend(chain_passages(&self.chains));
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, Some(&self.explanation.resource))));
+        passages.extend(self.preferred_remotes());
         passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced));
         let is_explained = !self.chains.iter().all(Chain::is_remark);
         let is_said = |answer: &&Answer| {
@@ -118,6 +119,22 @@ impl Diagnosis {
         });
         passages.extend(Topic::Details.list("What waits for it", later));
         passages
+    }
+
+    /// The plan ends with the connection to a remote node that was lost. Only the next plan can move a resource back there.
+    fn preferred_remotes(&self) -> impl Iterator<Item = Passage> {
+        let is_preferred = |at: &&NodeVerdict| {
+            let bans = at.contributions.iter().filter(|note| note.is_ban()).count();
+            !at.chosen && bans == 1 && at.contributions.iter().any(|note| note.score > Score::ZERO)
+        };
+        let connecting = self.explanation.nodes.iter().filter(|at| self.troubles.connecting.contains(&at.node));
+        connecting.filter(is_preferred).map(|NodeVerdict { node, .. }| {
+            let resource = &self.explanation.resource;
+            let text = format!(
+                "The cluster is trying to connect to {node}, which {resource} prefers. If it succeeds, {resource} may move there."
+            );
+            Passage::new(PassageKind::Sequel, text)
+        })
     }
 
     /// The remedies that were tried, and advice.

@@ -74,7 +74,7 @@ pub(super) fn obstacle_text(obstacle: &Obstacle) -> String {
             let named = users.iter().take(SHOWN_USERS).map(|(resource, amount)| format!("'{resource}' uses {amount}"));
             let others = users.len().saturating_sub(SHOWN_USERS);
             let used: Vec<String> = named.chain((others > 0).then(|| format!("and {others} more use some"))).collect();
-            let used = if used.is_empty() { String::new() } else { format!(", because {}", used.join(", ")) };
+            let used = if used.is_empty() { String::new() } else { format!(" ({})", used.join(", ")) };
             format!("it needs {attribute}={needed}, but the node has only {free} left{used}")
         }
         Obstacle::Colocation { id, with, role: Some(role) } => {

@@ -44,7 +44,8 @@ fn promotion_advice(nodes: &[PromotionNote]) -> Option<String> {
         |note: &PromotionNote| note.condition == NodeCondition::Online && note.agent_score.is_none_or(Score::is_negative);
     nodes.iter().all(lacks_score).then(|| {
         "check the agent's log to find out why the agent doesn't allow promotion on any node. The agent allows promotion only where \
-         the data is up to date. If a former primary has failed, recover that instance instead of overriding the scores"
+         the data is up to date. If a former primary has failed, recover that instance instead of overriding the scores. \
+         For PostgreSQL, see \"If no node is the primary\" in the manual"
             .to_owned()
     })
 }
@@ -99,7 +100,7 @@ pub(super) fn remedy_item(remedy: &Remedy, explained: &Explanation, tool: Tool) 
 fn next_text(part: &Part) -> String {
     match &part.assigned_to {
         Some(node) if part.role == part.next_role && part.active_on.contains(node) => {
-            format!("{} stays on {node}", part.resource)
+            format!("{} can stay on {node}", part.resource)
         }
         Some(node) if part.next_role <= Role::Started => format!("{} runs on {node}", part.resource),
         Some(node) if part.next_role == Role::Unpromoted => format!("{} runs on {node} in the Unpromoted role", part.resource),

@@ -121,7 +121,6 @@ impl Explanation {
             _ if is_held => String::new(),
             _ => self.future_nodes(troubles),
         };
-        let now = if troubles.lacks_primary && self.kind != ResourceKind::Primitive { now + " without a primary" } else { now };
         let unfenced = waits.iter().filter_map(|wait| match wait {
             Wait::Fencing { node, obstacles: Some(_) } if !next.is_empty() && self.can_start() => Some(node),
             _ => None,
@@ -131,6 +130,8 @@ impl Explanation {
             [] => remote_condition(waits).map_or_else(String::new, |condition| format!(" {condition}")),
             nodes => format!(" once the cluster has fenced {}", names_text(nodes)),
         };
+        let lacks_primary = troubles.lacks_primary && self.kind != ResourceKind::Primitive;
+        let condition = if lacks_primary { condition + ", but has no primary" } else { condition };
         match self.active_on.len() > 1 && self.kind == ResourceKind::Primitive {
             true if !states.is_empty() => {
                 format!("{0} is {now}{next}{condition}. {0} is marked as {1}.", self.resource, names_text(&states))

@@ -84,7 +84,7 @@ fn colocation_text(note: &ContributionNote, id: &str) -> String {
         (Some(Relation::Apart), true) => format!("it must not run with {other} (colocation '{id}'), which will run there"),
         (Some(Relation::For), true) if is_group => format!("the group member {other} can't run there"),
         (Some(Relation::For), true) => {
-            format!("this node is avoided for the sake of {other}, which can't run here and has to follow (colocation '{id}')")
+            format!("{other} must run with it (colocation '{id}'), and {other} can't run on this node")
         }
         (Some(Relation::With | Relation::Apart), false) if is_group => format!("the placement of the group member {other}"),
         (Some(Relation::With), false) if note.score.is_negative() => {

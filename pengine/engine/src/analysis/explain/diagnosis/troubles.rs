@@ -28,6 +28,9 @@ pub(crate) struct Troubles {
     /// The connections to remote nodes that have machines of their own.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub connections: BTreeSet<String>,
+    /// Those of them that the plan starts.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub connecting: BTreeSet<String>,
     /// Whether instances of a promotable clone run, and none is promoted, now or after the plan.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub lacks_primary: bool,
@@ -40,10 +43,13 @@ impl ExplainContext<'_, '_> {
         };
         let cluster = &self.run.cluster;
         let remotes = cluster.node_order.iter().filter(|&&node| cluster.is_remote(node));
+        let connections = remotes.filter_map(|&node| cluster[node].connection);
+        let is_starting = |&leaf: &ResourceId| !cluster.is_active(leaf) && cluster[leaf].assigned.is_some() && self.can_run(leaf);
         let clone = leaves.iter().find(|&&leaf| cluster[leaf].role == Role::Unpromoted).map(|&leaf| cluster.top_of(leaf));
         let has_primary = |clone| cluster.leaves(clone).into_iter().any(|leaf| cluster[leaf].role == Role::Promoted);
         Troubles {
-            connections: remotes.filter_map(|&node| cluster[node].connection).map(|leaf| self.resource_name(leaf)).collect(),
+            connecting: connections.clone().filter(is_starting).map(|leaf| self.resource_name(leaf)).collect(),
+            connections: connections.map(|leaf| self.resource_name(leaf)).collect(),
             lacks_primary: clone.is_some_and(|clone| self.lacks_promotion(clone) && !has_primary(clone)),
             failed: names(&|leaf| self.run[leaf].failed),
             blocked: names(&|leaf| self.run[leaf].blocked),
