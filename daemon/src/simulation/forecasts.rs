@@ -445,7 +445,7 @@ fn a_switchover_announces_the_repair_that_the_agent_needs() {
         let (cib, _) = pengine::crm_language::parse(&configuration(1)).unwrap();
         let follower = pengine_controller::core::follower_of_restarted_primary(&cib, &restart, &["dbs", "db"].into());
         let moves = restart.summary.contains(&Step::new(StepKind::Move, Some("ip"), &name(1)).to(&name(2)));
-        assert_eq!((follower, moves), if repairs == 0 { (Some(("db", "ip")), false) } else { (None, true) }, "{restart:#?}");
+        assert_eq!((follower, moves), (Some(("db", "ip")), repairs == 1), "{restart:#?}");
         let promotions = restart.actions.iter().filter(|step| step.action == StepKind::Promote);
         assert_eq!(promotions.map(|step| step.node.clone()).collect::<Vec<_>>(), [name(if repairs == 0 { 1 } else { 2 })]);
 

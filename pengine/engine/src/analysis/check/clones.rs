@@ -43,7 +43,7 @@ pub(super) fn check_names(collector: &mut FindingCollector<'_>) {
     for (element, attribute, name) in found {
         if let Some(clone) = clone_around(collector, name) {
             let message = format!(
-                "this constraint refers to the resource '{name}' instead of the clone '{clone}', so it has no effect until the clone has been probed; use '{clone}'"
+                "this constraint names '{name}', which is inside the clone '{clone}'. The cluster ignores such a constraint until it has probed the clone. To make it always apply, name '{clone}' instead"
             );
             collector.note(Code::NamesCloneContent, element, attribute, message);
         }
