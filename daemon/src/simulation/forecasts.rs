@@ -457,7 +457,9 @@ fn a_switchover_announces_the_repair_that_the_agent_needs() {
         assert_eq!(notes.count(), repairs, "{verdict:#?}");
 
         let cleanup = trial.forecast(1, &resource_change("db", ResourceChange::Cleanup { node: None })).unwrap();
-        assert_eq!(cleanup.repairs, vec![Step::new(StepKind::Start, Some("db"), &name(1)); repairs]);
+        // The primary then returns to its home.
+        let expected = [Step::new(StepKind::Demote, Some("db"), &name(2)), Step::new(StepKind::Start, Some("db"), &name(1))];
+        assert_eq!(cleanup.repairs, expected[..2 * repairs]);
     }
 }
 
