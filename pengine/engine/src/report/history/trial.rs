@@ -10,7 +10,7 @@ use super::cause::{changed_attributes, counted_resource};
 use super::moment::{Moment, PlannedChange};
 use crate::agent::SecretNames;
 use crate::cib::{Cib, EditableCib, ElementId, ElementRef, date_passes, is_instance, write_xml};
-use crate::crm_language::{CommandChange, difference, difference_hiding};
+use crate::crm_language::{CommandChange, difference, difference_hiding, element_name};
 use crate::model::BanReason;
 
 /// How many differences are tried one by one. Each needs a plan of its own.
@@ -235,16 +235,11 @@ pub(super) fn commands(old: &EditableCib, new: &EditableCib, parts: &[Part], sec
     if parts.is_empty() { Vec::new() } else { changed_commands(old, &with_parts(old, new, parts), secrets) }
 }
 
-/// The difference of two configurations. It calls a node by its name, because people don't know the ids.
+/// The difference of two configurations. It calls a node by its name.
 pub(super) fn changed_commands(old: &EditableCib, new: &EditableCib, secrets: &SecretNames) -> Vec<CommandChange> {
     let mut changes = difference_hiding(old, new, secrets);
-    let nodes = [new, old].into_iter().filter_map(|cib| cib.section("nodes")).flat_map(|nodes| nodes.children());
-    let names: Vec<(String, &str)> =
-        nodes.filter_map(|node| Some((format!("node {}", node.id()?), node.attr("uname")?))).collect();
     for change in &mut changes {
-        if let Some((_, name)) = names.iter().find(|(element, _)| *element == change.element) {
-            change.element = format!("node {name}");
-        }
+        change.element = element_name(&change.element, old, new);
     }
     changes
 }
