@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::CibError;
 use pengine::agent::SecretNames;
 use pengine::cib::{EditableCib, ElementRef, TimeZone, format_utc};
-use pengine::crm_language::{ChangeKind, CommandChange, difference, difference_hiding, element_name};
+use pengine::crm_language::{ChangeKind, CommandChange, difference, difference_hiding};
 use pengine_control::SavedConfiguration;
 use serde::Serialize;
 
@@ -114,7 +114,10 @@ impl Entry {
 
     /// An element as people know it. A difference calls a node by its id.
     fn name(&self, element: &str) -> String {
-        element_name(element, &self.before, &self.after)
+        let mut nodes =
+            [&self.after, &self.before].into_iter().filter_map(|cib| cib.section("nodes")).flat_map(ElementRef::children);
+        let name = element.strip_prefix("node ").and_then(|id| nodes.find(|node| node.id() == Some(id))?.attr("uname"));
+        name.map_or_else(|| element.to_owned(), |name| format!("node {name}"))
     }
 
     /// Whether the change can be taken back without touching a later one.

@@ -65,14 +65,6 @@ pub fn difference_hiding(first: &EditableCib, second: &EditableCib, secrets: &Se
     changes
 }
 
-/// The element of a change between two configurations, as people know it. A change calls a node by its id, and they use its name.
-#[must_use]
-pub fn element_name(element: &str, first: &EditableCib, second: &EditableCib) -> String {
-    let mut nodes = [second, first].into_iter().filter_map(|cib| cib.section("nodes")).flat_map(|nodes| nodes.children());
-    let name = element.strip_prefix("node ").and_then(|id| nodes.find(|node| node.id() == Some(id))?.attr("uname"));
-    name.map_or_else(|| element.to_owned(), |name| format!("node {name}"))
-}
-
 impl CommandChange {
     fn of(element: &str, kind: ChangeKind, old: &[&str], new: &[&str]) -> Self {
         let missing = |these: &[&str], those: &[&str]| -> Vec<String> {

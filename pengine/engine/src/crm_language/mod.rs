@@ -36,9 +36,9 @@ mod words;
 mod write;
 
 pub use dialect::Dialect;
-pub use difference::{ChangeKind, CommandChange, difference};
 #[doc(hidden)]
-pub use difference::{difference_hiding, element_name};
+pub use difference::difference_hiding;
+pub use difference::{ChangeKind, CommandChange, difference};
 pub use document::{is_language, parse, put_nodes_online};
 pub use edit::{EditError, element, remove, rename, set_value, value};
 pub use error::{Choice, ErrorKind, Expected, LanguageError, Problem};

@@ -8,10 +8,11 @@ use super::facts::Facts;
 use super::inquiry::{Inquiry, is_event};
 use super::moment::{Moment, PlannedChange};
 use super::outcome::{Course, Outcome};
-use super::trial::{Document, changed_commands};
+use super::trial::Document;
 use crate::agent::SecretNames;
 use crate::analysis::careful::Policy;
 use crate::cib::Cib;
+use crate::crm_language::difference_hiding;
 use crate::model::Settings;
 
 /// Moments, each with the one that came before it and after it in the same partition of the cluster.
@@ -103,7 +104,7 @@ impl Timeline {
         let (new, old) = (Document::at(at, read), earlier.map(|(at, _)| Document::at(at, read)));
         let changed = old.as_ref().filter(|_| before.is_some_and(|before| !before.has_configuration_of(now)));
         let configuration =
-            changed.and_then(|old| Some(changed_commands(old.configuration()?, new.configuration()?, &self.secrets)));
+            changed.and_then(|old| Some(difference_hiding(old.configuration()?, new.configuration()?, &self.secrets)));
         let causes = causes(before, now, configuration.unwrap_or_default());
         let facts = new.for_planning(now).map(|cib| Facts::of(&cib, now, planned, &causes)).unwrap_or_default();
         let inquiry = Inquiry {

@@ -10,7 +10,7 @@ use super::cause::{changed_attributes, counted_resource};
 use super::moment::{Moment, PlannedChange};
 use crate::agent::SecretNames;
 use crate::cib::{Cib, EditableCib, ElementId, ElementRef, date_passes, is_instance, write_xml};
-use crate::crm_language::{CommandChange, difference, difference_hiding, element_name};
+use crate::crm_language::{CommandChange, difference, difference_hiding};
 use crate::model::BanReason;
 
 /// How many differences are tried one by one. Each needs a plan of its own.
@@ -232,16 +232,7 @@ pub(super) fn with_parts(old: &EditableCib, new: &EditableCib, wanted: &[Part]) 
 
 /// What these parts have changed, as commands.
 pub(super) fn commands(old: &EditableCib, new: &EditableCib, parts: &[Part], secrets: &SecretNames) -> Vec<CommandChange> {
-    if parts.is_empty() { Vec::new() } else { changed_commands(old, &with_parts(old, new, parts), secrets) }
-}
-
-/// The difference of two configurations. It calls a node by its name.
-pub(super) fn changed_commands(old: &EditableCib, new: &EditableCib, secrets: &SecretNames) -> Vec<CommandChange> {
-    let mut changes = difference_hiding(old, new, secrets);
-    for change in &mut changes {
-        change.element = element_name(&change.element, old, new);
-    }
-    changes
+    if parts.is_empty() { Vec::new() } else { difference_hiding(old, &with_parts(old, new, parts), secrets) }
 }
 
 /// Whether a configuration has the change from `old` to `changed` already.
