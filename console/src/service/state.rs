@@ -77,7 +77,7 @@ impl<'b> Standing<'b> {
         Self { state, parts, nodes: columns.into_iter().map(|column| board.nodes[column].name.as_str()).collect() }
     }
 
-    /// The same, but it is not just stopped if a part of it should run, and not just running if it lacks its primary.
+    /// Corrects the state by the verdict: a resource that should run is down, and a clone may lack its primary.
     pub(super) fn with_outages(self, view: &View) -> Self {
         let (down, without_primary) = (view.down(), view.without_primary());
         let lacks_primary = self.parts.iter().any(|part| without_primary.contains(part.id.as_str()));

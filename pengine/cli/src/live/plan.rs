@@ -37,7 +37,7 @@ fn answer(forecast: &Forecast) -> (Tone, String) {
 
 fn effects(forecast: &Forecast) -> (Tone, String) {
     let fenced = forecast.summary.iter().filter(|step| step.action == StepKind::Fence).map(|step| step.node.as_str());
-    // A fencing that is under way is a part of the answer, and so is what follows from it.
+    // What an awaited connection interrupts has a sentence of its own. What a fencing interrupts is listed here.
     let is_told = |step: &&Step| forecast.awaited_remotes.is_empty() || forecast.own_steps().any(|own| own == *step);
     let interrupted = forecast
         .summary
