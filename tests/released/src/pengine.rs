@@ -2905,3 +2905,288 @@ const _: fn(&pengine::transition::GraphAction) -> pengine::transition::Action = 
 
 const _: fn(&pengine::transition::Transition) -> pengine::petgraph::graph::DiGraph<pengine::transition::Action, ()> = <pengine::transition::Transition>::to_graph;
 use pengine::transition::Work as _;
+
+const _: fn(&pengine::Cib) -> Option<pengine::cib::TimeZone> = <pengine::Cib>::time_zone;
+const _: fn(&mut pengine::Cib, &pengine::cib::TimeZone) = <pengine::Cib>::set_time_zone;
+
+const _: () = { fn pin(value: pengine::Planner) -> impl Clone + Default + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin() { let _: Is<&str> = type_of(&pengine::agent::HIDDEN_VALUE); } };
+
+const _: () = { fn pin() { let _: Is<&str> = type_of(&pengine::agent::STORED_SECRET); } };
+
+const _: () = { fn pin(value: &pengine::agent::SecretNames) { match value {
+    pengine::agent::SecretNames { .. } => { }
+} } };
+const _: () = { fn pin<'n>(a0: pengine::agent::SecretNames, a1: impl std::iter::IntoIterator<Item = &'n str>) -> pengine::agent::SecretNames { <pengine::agent::SecretNames>::with_marked(a0, a1) } };
+const _: fn(pengine::agent::SecretNames, Option<&pengine::agent::AgentMetadata>) -> pengine::agent::SecretNames = <pengine::agent::SecretNames>::with_agent;
+const _: fn(pengine::agent::SecretNames, pengine::cib::ElementRef<'_>) -> pengine::agent::SecretNames = <pengine::agent::SecretNames>::with_history;
+const _: fn(&pengine::agent::SecretNames, &str) -> bool = <pengine::agent::SecretNames>::hides;
+const _: () = { fn pin<'v>(a0: &pengine::agent::SecretNames, a1: &str, a2: &'v str) -> &'v str { <pengine::agent::SecretNames>::shown(a0, a1, a2) } };
+const _: () = { fn pin(value: pengine::agent::SecretNames) -> impl Clone + Default + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::agent::SecretValues) { match value {
+    pengine::agent::SecretValues { .. } => { }
+} } };
+const _: () = { fn pin<'p>(a0: impl std::iter::IntoIterator<Item = (&'p String, &'p String)>, a1: &pengine::agent::SecretNames) -> pengine::agent::SecretValues { <pengine::agent::SecretValues>::of(a0, a1) } };
+const _: fn(&pengine::agent::SecretValues) -> bool = <pengine::agent::SecretValues>::is_empty;
+const _: fn(&pengine::agent::SecretValues, &str) -> String = <pengine::agent::SecretValues>::hide;
+const _: () = { fn pin(value: pengine::agent::SecretValues) -> impl Default + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin<'t>(value: &pengine::agent::SourceText<'t>) { match value {
+    pengine::agent::SourceText { .. } => { }
+} } };
+const _: () = { fn pin<'t>() { let _: fn(&'t str) -> pengine::agent::SourceText<'t> = <pengine::agent::SourceText<'t>>::new; } };
+const _: () = { fn pin<'t>() { let _: fn(&pengine::agent::SourceText<'t>) -> &'t str = <pengine::agent::SourceText<'t>>::original; } };
+const _: () = { fn pin<'t>() { let _: fn(&pengine::agent::SourceText<'t>, std::ops::Range<usize>) -> String = <pengine::agent::SourceText<'t>>::quote; } };
+const _: () = { fn pin<'t>(value: pengine::agent::SourceText<'t>) -> impl Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::audit::Assumption) { match value {
+    pengine::audit::Assumption::NoLiveState => { }
+    pengine::audit::Assumption::PromotionScores(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::AgentAttributes(f0) => { let _: Is<Vec<(String, String)>> = type_of(f0); }
+    pengine::audit::Assumption::UnsetAttributes(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::Tickets(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::FencingWorks => { }
+    pengine::audit::Assumption::LostNodesAreOff => { }
+    pengine::audit::Assumption::Quorum { needed, nodes } => { let _: Is<usize> = type_of(needed); let _: Is<usize> = type_of(nodes); }
+    pengine::audit::Assumption::QuorumDevice => { }
+    pengine::audit::Assumption::AcceptedLosses(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::NeedNoMonitor(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    _ => {}
+} } };
+
+const _: fn(pengine::audit::Premises, &str) -> pengine::audit::Premises = <pengine::audit::Premises>::accepting_loss_of;
+
+const _: () = { fn pin(value: &pengine::cib::TimeZone) { match value {
+    pengine::cib::TimeZone { .. } => { }
+} } };
+const _: fn(&[u8], i64) -> std::result::Result<pengine::cib::TimeZone, pengine::cib::TimeZoneError> = <pengine::cib::TimeZone>::from_tzif;
+const _: fn(&pengine::cib::TimeZone, i64) -> i32 = <pengine::cib::TimeZone>::offset_at;
+const _: () = { fn pin(value: pengine::cib::TimeZone) -> impl Clone + Default + Eq + PartialEq + Send + Sync + std::fmt::Debug + std::fmt::Display + std::str::FromStr<Err = pengine::cib::TimeZoneError> { value } };
+
+const _: () = { fn pin(value: &pengine::cib::TimeZoneError) { match value {
+    pengine::cib::TimeZoneError { .. } => { }
+} } };
+const _: () = { fn pin(value: pengine::cib::TimeZoneError) -> impl Clone + Eq + PartialEq + Send + Sync + std::error::Error + std::fmt::Debug + std::fmt::Display { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Event) { match value {
+    pengine::controller::Event::Members { online, quorum } => { let _: Is<Vec<String>> = type_of(online); let _: Is<bool> = type_of(quorum); }
+    pengine::controller::Event::Tick => { }
+    pengine::controller::Event::PromotionScore { resource, node, score } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<Option<u32>> = type_of(score); }
+    pengine::controller::Event::Attribute { node, name, value } => { let _: Is<String> = type_of(node); let _: Is<String> = type_of(name); let _: Is<Option<String>> = type_of(value); }
+    pengine::controller::Event::Failed { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::controller::Event::Leaving { node } => { let _: Is<String> = type_of(node); }
+    pengine::controller::Event::TimeZone(f0) => { let _: Is<pengine::cib::TimeZone> = type_of(f0); }
+    _ => {}
+} } };
+
+const _: () = { fn pin(value: &pengine::controller::Instance) { match value {
+    pengine::controller::Instance { node, promoted, failed, unknown, .. } => { let _: Is<String> = type_of(node); let _: Is<bool> = type_of(promoted); let _: Is<bool> = type_of(failed); let _: Is<bool> = type_of(unknown); }
+} } };
+
+const _: () = { fn pin(value: &pengine::crm_language::Problem) { match value {
+    pengine::crm_language::Problem::OpenQuote { mark } => { let _: Is<char> = type_of(mark); }
+    pengine::crm_language::Problem::UnknownCommand { word, nearest } => { let _: Is<String> = type_of(word); let _: Is<Option<String>> = type_of(nearest); }
+    pengine::crm_language::Problem::ShellCommand { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::Missing(f0) => { let _: Is<pengine::crm_language::Expected> = type_of(f0); }
+    pengine::crm_language::Problem::UnexpectedWord { word, nearest } => { let _: Is<String> = type_of(word); let _: Is<Option<String>> = type_of(nearest); }
+    pengine::crm_language::Problem::NoSuchChoice { choice, word, known } => { let _: Is<pengine::crm_language::Choice> = type_of(choice); let _: Is<String> = type_of(word); let _: Is<Vec<&'static str>> = type_of(known); }
+    pengine::crm_language::Problem::BlankBesideEquals { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::InvalidType { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::BlankInValue { value } => { let _: Is<String> = type_of(value); }
+    pengine::crm_language::Problem::MissingColon { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::IdWithoutColon { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::MissingBackslash { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::ShellSyntax { letter } => { let _: Is<char> = type_of(letter); }
+    pengine::crm_language::Problem::NoOptionValue { name } => { let _: Is<String> = type_of(name); }
+    pengine::crm_language::Problem::UnknownOperation { name, nearest } => { let _: Is<String> = type_of(name); let _: Is<Option<String>> = type_of(nearest); }
+    pengine::crm_language::Problem::CommentBehindCommand => { }
+    pengine::crm_language::Problem::MixedRule => { }
+    pengine::crm_language::Problem::IncompleteDateRange => { }
+    pengine::crm_language::Problem::NotLast { word } => { let _: Is<String> = type_of(word); }
+    pengine::crm_language::Problem::LateOperationAttribute { name } => { let _: Is<String> = type_of(name); }
+    pengine::crm_language::Problem::NoInterval { operation } => { let _: Is<String> = type_of(operation); }
+    pengine::crm_language::Problem::NestedSet => { }
+    pengine::crm_language::Problem::EmptySet => { }
+    pengine::crm_language::Problem::OpenBracket(f0) => { let _: Is<char> = type_of(f0); }
+    pengine::crm_language::Problem::WrongBracket { open, close } => { let _: Is<char> = type_of(open); let _: Is<char> = type_of(close); }
+    pengine::crm_language::Problem::StrayBracket { close } => { let _: Is<char> = type_of(close); }
+    pengine::crm_language::Problem::AttributeWithoutType => { }
+    pengine::crm_language::Problem::DashesInComment => { }
+    pengine::crm_language::Problem::NotXml { message } => { let _: Is<String> = type_of(message); }
+    pengine::crm_language::Problem::Unstorable { reason } => { let _: Is<String> = type_of(reason); }
+    pengine::crm_language::Problem::UnknownElement { name } => { let _: Is<String> = type_of(name); }
+    pengine::crm_language::Problem::InvalidId { id } => { let _: Is<String> = type_of(id); }
+    pengine::crm_language::Problem::Duplicate { id, first_line } => { let _: Is<String> = type_of(id); let _: Is<u32> = type_of(first_line); }
+    pengine::crm_language::Problem::Exists { id } => { let _: Is<String> = type_of(id); }
+    pengine::crm_language::Problem::DuplicateMember { id } => { let _: Is<String> = type_of(id); }
+    pengine::crm_language::Problem::UnknownResource { id, nearest } => { let _: Is<String> = type_of(id); let _: Is<Option<String>> = type_of(nearest); }
+    pengine::crm_language::Problem::UnknownTemplate { id, nearest } => { let _: Is<String> = type_of(id); let _: Is<Option<String>> = type_of(nearest); }
+    pengine::crm_language::Problem::UnknownReference { id } => { let _: Is<String> = type_of(id); }
+    pengine::crm_language::Problem::InOtherContainer { id, container } => { let _: Is<String> = type_of(id); let _: Is<String> = type_of(container); }
+    pengine::crm_language::Problem::NotContainable { id, container } => { let _: Is<String> = type_of(id); let _: Is<&'static str> = type_of(container); }
+    pengine::crm_language::Problem::DuplicateOperation { resource, operation } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(operation); }
+    pengine::crm_language::Problem::IdInUse { id } => { let _: Is<String> = type_of(id); }
+    pengine::crm_language::Problem::UnusableName { name, id } => { let _: Is<String> = type_of(name); let _: Is<String> = type_of(id); }
+    pengine::crm_language::Problem::UnknownAttribute { element, attribute } => { let _: Is<String> = type_of(element); let _: Is<String> = type_of(attribute); }
+    pengine::crm_language::Problem::InvalidValue { attribute, value, known } => { let _: Is<String> = type_of(attribute); let _: Is<String> = type_of(value); let _: Is<Vec<&'static str>> = type_of(known); }
+    pengine::crm_language::Problem::InvalidScore { score } => { let _: Is<String> = type_of(score); }
+    pengine::crm_language::Problem::HiddenPassword => { }
+    pengine::crm_language::Problem::ScatteredOperations => { }
+    pengine::crm_language::Problem::EmptyContainer => { }
+    pengine::crm_language::Problem::OldUser => { }
+    pengine::crm_language::Problem::SuspiciousName { word, keyword } => { let _: Is<String> = type_of(word); let _: Is<String> = type_of(keyword); }
+    pengine::crm_language::Problem::LateDescription => { }
+    pengine::crm_language::Problem::UnknownNode { name, nearest } => { let _: Is<String> = type_of(name); let _: Is<Option<String>> = type_of(nearest); }
+    pengine::crm_language::Problem::TypographicQuotes => { }
+    pengine::crm_language::Problem::MonitorOnce => { }
+    pengine::crm_language::Problem::MetaAmongParameters { name } => { let _: Is<String> = type_of(name); }
+    _ => {}
+} } };
+
+const _: () = { fn pin(value: &pengine::explain::Condition) { match value {
+    pengine::explain::Condition::Mended => { }
+    pengine::explain::Condition::TestCluster => { }
+    pengine::explain::Condition::GoodData => { }
+    pengine::explain::Condition::TicketIsFree => { }
+    pengine::explain::Condition::NotNeeded => { }
+    pengine::explain::Condition::NodeStaysAway => { }
+    pengine::explain::Condition::AgentMigrates => { }
+    pengine::explain::Condition::NodeHasRoom => { }
+    pengine::explain::Condition::WatchdogIsFaster => { }
+    pengine::explain::Condition::Independent => { }
+    pengine::explain::Condition::MayOverload => { }
+    pengine::explain::Condition::RuleIsWrong => { }
+    pengine::explain::Condition::TrueOfNode => { }
+    pengine::explain::Condition::DataRepaired => { }
+    pengine::explain::Condition::DaemonIsBack => { }
+    _ => {}
+} } };
+
+const _: () = { fn pin(value: &pengine::explain::Fact) { match value {
+    pengine::explain::Fact::Failure { resource, node, failure, count, forbids, is_over, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<pengine::explain::FailureNote> = type_of(failure); let _: Is<pengine::cib::Score> = type_of(count); let _: Is<Option<pengine::explain::Reach>> = type_of(forbids); let _: Is<bool> = type_of(is_over); }
+    pengine::explain::Fact::ActiveOnSeveral { resource, nodes, is_assumed } => { let _: Is<String> = type_of(resource); let _: Is<Vec<String>> = type_of(nodes); let _: Is<bool> = type_of(is_assumed); }
+    pengine::explain::Fact::ParametersUnknown { resource } => { let _: Is<String> = type_of(resource); }
+    pengine::explain::Fact::RestartRequested { resource } => { let _: Is<String> = type_of(resource); }
+    pengine::explain::Fact::ParametersChanged { resource, is_reloaded } => { let _: Is<String> = type_of(resource); let _: Is<bool> = type_of(is_reloaded); }
+    pengine::explain::Fact::AgentChanged { resource } => { let _: Is<String> = type_of(resource); }
+    pengine::explain::Fact::Unfinished { resource, node, operation } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<String> = type_of(operation); }
+    pengine::explain::Fact::NoRecord { resource, nodes } => { let _: Is<String> = type_of(resource); let _: Is<Vec<String>> = type_of(nodes); }
+    pengine::explain::Fact::NotRunning { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<Option<String>> = type_of(node); }
+    pengine::explain::Fact::TooManyInstances { resource, most } => { let _: Is<String> = type_of(resource); let _: Is<u32> = type_of(most); }
+    pengine::explain::Fact::Unmonitored { resource, role } => { let _: Is<String> = type_of(resource); let _: Is<Option<pengine::report::document::Role>> = type_of(role); }
+    pengine::explain::Fact::Node { node, event } => { let _: Is<String> = type_of(node); let _: Is<pengine::explain::NodeEvent> = type_of(event); }
+    pengine::explain::Fact::Health { node, attributes, watchers, .. } => { let _: Is<String> = type_of(node); let _: Is<Vec<(String, String)>> = type_of(attributes); let _: Is<Vec<String>> = type_of(watchers); }
+    pengine::explain::Fact::Ticket { ticket, standby } => { let _: Is<String> = type_of(ticket); let _: Is<bool> = type_of(standby); }
+    pengine::explain::Fact::Location { resource, node, by, for_promotion, rather, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<pengine::explain::LocationNote> = type_of(by); let _: Is<bool> = type_of(for_promotion); let _: Is<Option<(String, pengine::explain::LocationNote)>> = type_of(rather); }
+    pengine::explain::Fact::NotAllowed { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::explain::Fact::Colocation { resource, node, with, by } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<String> = type_of(with); let _: Is<pengine::explain::Bond> = type_of(by); }
+    pengine::explain::Fact::NoNodeApart { resource, with, spared, by } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(with); let _: Is<String> = type_of(spared); let _: Is<pengine::explain::Bond> = type_of(by); }
+    pengine::explain::Fact::PromotionScore { resource, node, score, rival } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<Option<pengine::cib::Score>> = type_of(score); let _: Is<Option<(String, pengine::cib::Score)>> = type_of(rival); }
+    pengine::explain::Fact::SeveralPrimaries { resource, nodes, found, .. } => { let _: Is<String> = type_of(resource); let _: Is<Vec<String>> = type_of(nodes); let _: Is<Vec<String>> = type_of(found); }
+    pengine::explain::Fact::Unfencing { node, devices, has_changed, .. } => { let _: Is<String> = type_of(node); let _: Is<Vec<String>> = type_of(devices); let _: Is<bool> = type_of(has_changed); }
+    pengine::explain::Fact::NoPrimary { resource } => { let _: Is<String> = type_of(resource); }
+    pengine::explain::Fact::Stickiness { resource, node, members, sum, against, limit, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<usize> = type_of(members); let _: Is<pengine::cib::Score> = type_of(sum); let _: Is<pengine::explain::ContributionNote> = type_of(against); let _: Is<i64> = type_of(limit); }
+    pengine::explain::Fact::Obstacle { resource, at } => { let _: Is<String> = type_of(resource); let _: Is<pengine::explain::NodeObstacle> = type_of(at); }
+    pengine::explain::Fact::Decision { cause } => { let _: Is<pengine::explain::MainCause> = type_of(cause); }
+    pengine::explain::Fact::Planned { action, reason } => { let _: Is<String> = type_of(action); let _: Is<pengine::report::document::ReasonNote> = type_of(reason); }
+    _ => {}
+} } };
+
+const _: () = { fn pin(value: &pengine::explain::Measure) { match value {
+    pengine::explain::Measure::Change { change } => { let _: Is<pengine::explain::Change> = type_of(change); }
+    pengine::explain::Measure::SetOption { name, value } => { let _: Is<String> = type_of(name); let _: Is<String> = type_of(value); }
+    pengine::explain::Measure::SetDefault { name, value } => { let _: Is<String> = type_of(name); let _: Is<String> = type_of(value); }
+    pengine::explain::Measure::SetMeta { resource, name, value } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(name); let _: Is<String> = type_of(value); }
+    pengine::explain::Measure::ActivateTicket { ticket } => { let _: Is<String> = type_of(ticket); }
+    pengine::explain::Measure::SetPriorities { priorities } => { let _: Is<Vec<(String, i32)>> = type_of(priorities); }
+    pengine::explain::Measure::StopChecks { constraint, cleanup } => { let _: Is<String> = type_of(constraint); let _: Is<pengine::explain::Change> = type_of(cleanup); }
+    pengine::explain::Measure::SetPromotionScore { resource, node, score } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<pengine::cib::Score> = type_of(score); }
+    pengine::explain::Measure::SetValue { owner, list, name, value, .. } => { let _: Is<String> = type_of(owner); let _: Is<pengine::explain::ValueList> = type_of(list); let _: Is<String> = type_of(name); let _: Is<Option<String>> = type_of(value); }
+    pengine::explain::Measure::SetTransient { node, name, value, .. } => { let _: Is<String> = type_of(node); let _: Is<String> = type_of(name); let _: Is<Option<String>> = type_of(value); }
+    pengine::explain::Measure::Add { id, constraint, .. } => { let _: Is<String> = type_of(id); let _: Is<pengine::explain::NewConstraint> = type_of(constraint); }
+    pengine::explain::Measure::Several { measures } => { let _: Is<Vec<pengine::explain::Measure>> = type_of(measures); }
+    _ => {}
+} } };
+
+const _: () = { fn pin(value: &pengine::explain::NewConstraint) { match value {
+    pengine::explain::NewConstraint::Location { resource, is_promoted, node, score, .. } => { let _: Is<String> = type_of(resource); let _: Is<bool> = type_of(is_promoted); let _: Is<String> = type_of(node); let _: Is<pengine::cib::Score> = type_of(score); }
+    pengine::explain::NewConstraint::Colocation { resource, with, with_promoted, score, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(with); let _: Is<bool> = type_of(with_promoted); let _: Is<pengine::cib::Score> = type_of(score); }
+    pengine::explain::NewConstraint::Order { first, first_action, then, then_action, is_symmetrical, .. } => { let _: Is<String> = type_of(first); let _: Is<&'static str> = type_of(first_action); let _: Is<String> = type_of(then); let _: Is<&'static str> = type_of(then_action); let _: Is<bool> = type_of(is_symmetrical); }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::explain::NewConstraint) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin<'de>(value: pengine::explain::SettingPlace) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::explain::ValueList) { match value {
+    pengine::explain::ValueList::Own => { }
+    pengine::explain::ValueList::Meta => { }
+    pengine::explain::ValueList::Parameters => { }
+    pengine::explain::ValueList::Utilization => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::explain::ValueList) -> impl Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::explain::Wait) { match value {
+    pengine::explain::Wait::Fencing { node, obstacles, .. } => { let _: Is<String> = type_of(node); let _: Is<Option<Vec<pengine::explain::DeviceObstacle>>> = type_of(obstacles); }
+    pengine::explain::Wait::Probes { nodes } => { let _: Is<Vec<String>> = type_of(nodes); }
+    pengine::explain::Wait::InTheWay { resource, change, by, .. } => { let _: Is<String> = type_of(resource); let _: Is<&'static str> = type_of(change); let _: Is<String> = type_of(by); }
+    pengine::explain::Wait::UnorderedStop { constraint, first, then } => { let _: Is<String> = type_of(constraint); let _: Is<String> = type_of(first); let _: Is<String> = type_of(then); }
+    pengine::explain::Wait::RemoteMaintenance { node, .. } => { let _: Is<String> = type_of(node); }
+    pengine::explain::Wait::Connection { node, .. } => { let _: Is<String> = type_of(node); }
+    _ => {}
+} } };
+
+const _: fn(&pengine::history::Moment, &str) -> bool = <pengine::history::Moment>::is_remote;
+use pengine::why_not as _;
+
+const _: () = { fn pin(value: &pengine::why_not::Danger) { match value {
+    pengine::why_not::Danger::NoFencing => { }
+    pengine::why_not::Danger::NoQuorum => { }
+    pengine::why_not::Danger::SecondPrimary => { }
+    pengine::why_not::Danger::SecondInstance => { }
+    pengine::why_not::Danger::NoStorage => { }
+    pengine::why_not::Danger::NoPrimary => { }
+    pengine::why_not::Danger::OutdatedData => { }
+    pengine::why_not::Danger::Neglect => { }
+    pengine::why_not::Danger::Fencing => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::why_not::Danger) -> impl Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::why_not::Effort) { match value {
+    pengine::why_not::Effort { tried, singles_left_out, pairs_left_out, .. } => { let _: Is<usize> = type_of(tried); let _: Is<usize> = type_of(singles_left_out); let _: Is<usize> = type_of(pairs_left_out); }
+} } };
+const _: () = { fn pin(value: pengine::why_not::Effort) -> impl Clone + Copy + Default + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::why_not::Judged) { match value {
+    pengine::why_not::Judged { text, instead, .. } => { let _: Is<String> = type_of(text); let _: Is<Option<String>> = type_of(instead); }
+} } };
+const _: () = { fn pin(value: pengine::why_not::Judged) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+use pengine::why_not::Question as _;
+use pengine::why_not::QuestionError as _;
+
+const _: () = { fn pin(value: &pengine::why_not::SideEffect) { match value {
+    pengine::why_not::SideEffect::Stop { resource, nodes } => { let _: Is<String> = type_of(resource); let _: Is<Vec<String>> = type_of(nodes); }
+    pengine::why_not::SideEffect::Start { resource, nodes } => { let _: Is<String> = type_of(resource); let _: Is<Vec<String>> = type_of(nodes); }
+    pengine::why_not::SideEffect::Move { resource, nodes } => { let _: Is<String> = type_of(resource); let _: Is<Vec<String>> = type_of(nodes); }
+    pengine::why_not::SideEffect::Restart { resource, nodes } => { let _: Is<String> = type_of(resource); let _: Is<Vec<String>> = type_of(nodes); }
+    pengine::why_not::SideEffect::Promote { resource, nodes } => { let _: Is<String> = type_of(resource); let _: Is<Vec<String>> = type_of(nodes); }
+    pengine::why_not::SideEffect::Demote { resource, nodes } => { let _: Is<String> = type_of(resource); let _: Is<Vec<String>> = type_of(nodes); }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::why_not::SideEffect) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::why_not::Solution) { match value {
+    pengine::why_not::Solution { measure, command, condition, also, danger, .. } => { let _: Is<pengine::explain::Measure> = type_of(measure); let _: Is<Option<String>> = type_of(command); let _: Is<Option<pengine::explain::Condition>> = type_of(condition); let _: Is<Vec<pengine::why_not::SideEffect>> = type_of(also); let _: Is<Option<pengine::why_not::Danger>> = type_of(danger); }
+} } };
+const _: () = { fn pin(value: pengine::why_not::Solution) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::why_not::WhyNot) { match value {
+    pengine::why_not::WhyNot { format, holds, expectations, obstacles, waits, assumes_fenced, lacks_quorum, hints, solutions, dangerous, effort, .. } => { let _: Is<u32> = type_of(format); let _: Is<bool> = type_of(holds); let _: Is<Vec<pengine::why_not::Judged>> = type_of(expectations); let _: Is<Vec<pengine::explain::Chain>> = type_of(obstacles); let _: Is<Vec<pengine::explain::Wait>> = type_of(waits); let _: Is<Vec<String>> = type_of(assumes_fenced); let _: Is<bool> = type_of(lacks_quorum); let _: Is<Vec<pengine::explain::Hint>> = type_of(hints); let _: Is<Vec<pengine::why_not::Solution>> = type_of(solutions); let _: Is<Vec<pengine::why_not::Solution>> = type_of(dangerous); let _: Is<pengine::why_not::Effort> = type_of(effort); }
+} } };
+const _: fn(&pengine::why_not::WhyNot) -> String = <pengine::why_not::WhyNot>::to_text;
+const _: fn(&pengine::why_not::WhyNot) -> serde_json::Result<String> = <pengine::why_not::WhyNot>::to_json;
+const _: () = { fn pin(value: pengine::why_not::WhyNot) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };

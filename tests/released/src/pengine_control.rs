@@ -392,3 +392,47 @@ const _: () = { fn pin(value: pengine_control::StepKind) -> impl Clone + Copy + 
 const _: () = { fn pin<'de>(value: pengine_control::StepKind) -> impl serde::Deserialize<'de> { value } };
 
 const _: fn() -> Option<&'static str> = pengine_control::copy_variable;
+
+const _: fn(&pengine_control::ClusterStatus, &pengine_control::ResourceStatus) -> bool = <pengine_control::ClusterStatus>::is_unknown;
+
+const _: () = { fn pin(value: &pengine_control::ExtendedRequest) { match value {
+    pengine_control::ExtendedRequest::Refresh { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<Option<String>> = type_of(node); }
+    pengine_control::ExtendedRequest::TryRefresh { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<Option<String>> = type_of(node); }
+    pengine_control::ExtendedRequest::RestartOn { resource, node, dry_run } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<bool> = type_of(dry_run); }
+    pengine_control::ExtendedRequest::Configurations => { }
+    pengine_control::ExtendedRequest::InputsOfOthers { since, until } => { let _: Is<Option<i64>> = type_of(since); let _: Is<Option<i64>> = type_of(until); }
+    pengine_control::ExtendedRequest::FailResource { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<Option<String>> = type_of(node); }
+    pengine_control::ExtendedRequest::SetMatchingAttributes { pattern, value, node, lifetime } => { let _: Is<String> = type_of(pattern); let _: Is<Option<String>> = type_of(value); let _: Is<Option<String>> = type_of(node); let _: Is<pengine_control::Lifetime> = type_of(lifetime); }
+    pengine_control::ExtendedRequest::ReleaseAttributes => { }
+    pengine_control::ExtendedRequest::AwaitCluster => { }
+    pengine_control::ExtendedRequest::Fence { node, action, enough_since, timeout_s, delay_s, client } => { let _: Is<String> = type_of(node); let _: Is<pengine_control::FenceAction> = type_of(action); let _: Is<Option<i64>> = type_of(enough_since); let _: Is<Option<u32>> = type_of(timeout_s); let _: Is<i32> = type_of(delay_s); let _: Is<String> = type_of(client); }
+    pengine_control::ExtendedRequest::ClearFencingHistory { node } => { let _: Is<Option<String>> = type_of(node); }
+    _ => {}
+} } };
+
+const _: () = { fn pin(value: &pengine_control::Forecast) { match value {
+    pengine_control::Forecast { actions, summary, problems, assumptions, repairs, killed, changes_node_mode, held_back, awaited_remotes, unrelated, stopped_first, same_configuration, miss, refusal, .. } => { let _: Is<Vec<pengine_control::Step>> = type_of(actions); let _: Is<Vec<pengine_control::Step>> = type_of(summary); let _: Is<Vec<pengine_control::Problem>> = type_of(problems); let _: Is<Vec<String>> = type_of(assumptions); let _: Is<Vec<pengine_control::Step>> = type_of(repairs); let _: Is<Vec<pengine_control::Step>> = type_of(killed); let _: Is<bool> = type_of(changes_node_mode); let _: Is<Vec<String>> = type_of(held_back); let _: Is<Vec<String>> = type_of(awaited_remotes); let _: Is<Vec<String>> = type_of(unrelated); let _: Is<Option<Vec<String>>> = type_of(stopped_first); let _: Is<bool> = type_of(same_configuration); let _: Is<Option<String>> = type_of(miss); let _: Is<Option<String>> = type_of(refusal); }
+} } };
+const _: () = { fn pin<'this>(a0: &'this pengine_control::Forecast) -> impl Iterator<Item = &'this pengine_control::Step> { <pengine_control::Forecast>::own_steps(a0) } };
+
+const _: () = { fn pin(value: &pengine_control::InputFile) { match value {
+    pengine_control::InputFile { name, modified, content, .. } => { let _: Is<String> = type_of(name); let _: Is<i64> = type_of(modified); let _: Is<String> = type_of(content); }
+} } };
+const _: () = { fn pin(value: pengine_control::InputFile) -> impl Clone + Default + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine_control::InputFile) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine_control::NodeInputs) { match value {
+    pengine_control::NodeInputs { node, files, has_more, .. } => { let _: Is<String> = type_of(node); let _: Is<Vec<pengine_control::InputFile>> = type_of(files); let _: Is<bool> = type_of(has_more); }
+} } };
+const _: () = { fn pin(value: pengine_control::NodeInputs) -> impl Clone + Default + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine_control::NodeInputs) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine_control::ReplyDetails) { match value {
+    pengine_control::ReplyDetails { forecast, notes, configurations, inputs, .. } => { let _: Is<Option<pengine_control::Forecast>> = type_of(forecast); let _: Is<Vec<pengine_control::Problem>> = type_of(notes); let _: Is<Vec<pengine_control::SavedConfiguration>> = type_of(configurations); let _: Is<Vec<pengine_control::NodeInputs>> = type_of(inputs); }
+} } };
+
+const _: () = { fn pin(value: &pengine_control::RequestOptions) { match value {
+    pengine_control::RequestOptions { force, without_quorum, lenient, forecast, restore, restore_after_ms, program, .. } => { let _: Is<bool> = type_of(force); let _: Is<bool> = type_of(without_quorum); let _: Is<bool> = type_of(lenient); let _: Is<bool> = type_of(forecast); let _: Is<bool> = type_of(restore); let _: Is<Option<u64>> = type_of(restore_after_ms); let _: Is<Option<String>> = type_of(program); }
+} } };
+
+const _: () = { fn pin() { let _: Is<&str> = type_of(&<pengine_control::ResourceStatus>::PROBING); } };

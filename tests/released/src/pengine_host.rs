@@ -191,3 +191,15 @@ const _: fn(Option<&str>, u32) -> Vec<u32> = pengine_host::users::groups_of;
 const _: () = { fn pin(a0: &(impl std::os::fd::AsFd)) -> Option<i32> { pengine_host::users::peer_process(a0) } };
 
 const _: () = { fn pin(a0: &(impl std::os::fd::AsFd), a1: &mut [u8]) -> std::io::Result<pengine_host::users::Datagram> { pengine_host::users::receive_datagram(a0, a1) } };
+
+const _: () = { fn pin(value: &pengine_host::agents::RemarkKind) { match value {
+    pengine_host::agents::RemarkKind::Absent => { }
+    pengine_host::agents::RemarkKind::Doubtful => { }
+    pengine_host::agents::RemarkKind::Harmful => { }
+    pengine_host::agents::RemarkKind::Mistaken => { }
+    _ => {}
+} } };
+
+const _: fn(&mut pengine_host::pacemaker::Report, &std::path::Path, Option<std::time::SystemTime>, Vec<u8>) = <pengine_host::pacemaker::Report>::add_copy;
+const _: fn(&std::path::Path) -> bool = <pengine_host::pacemaker::Report>::is_archive;
+const _: fn(&std::path::Path) -> std::result::Result<Option<String>, pengine_files::ReadError> = <pengine_host::pacemaker::Report>::cib_in;
