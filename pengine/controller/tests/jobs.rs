@@ -171,8 +171,6 @@ fn a_restored_controller_keeps_its_timers_by_another_clock() {
 fn the_bytes_of_a_release_give_their_configuration() {
     let saved = include_bytes!("saved-by-684e2a44.bin");
     let mut world = World::running(three().resource(vm("vm")));
-    assert_eq!(Controller::restore(saved, world.now).unwrap_err(), Error::OtherVersion);
-
     world.cluster = Controller::new(&Controller::saved_config(saved).unwrap(), world.now).unwrap();
     assert_eq!(world.after(Event::members(NODES, true)), NOTHING);
     assert!(world.cluster.status().nodes[2].standby);

@@ -8,6 +8,7 @@ mod lives;
 mod members;
 mod remotes;
 mod same_as_xml;
+mod saved;
 mod situations;
 mod texts;
 mod time_zones;

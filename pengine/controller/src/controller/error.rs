@@ -39,8 +39,11 @@ pub enum Error {
     /// The bytes are no saved controller, or they are damaged.
     #[error("this data is not a saved controller, or is damaged; create a new controller from the configuration")]
     Damaged,
-    /// Another version of this crate has saved the controller.
-    #[error("another version has saved this controller; make a new one from Controller::saved_config")]
+    /// A newer version of this crate has saved the controller, in a format that this one doesn't know.
+    #[error(
+        "a newer version of pengine has saved this controller, in a format that this version can't read. Restore it with that \
+         version, or make a new controller from Controller::saved_config"
+    )]
     OtherVersion,
 }
 

@@ -1,8 +1,14 @@
 //! Saves a controller as bytes, and restores it.
 //!
-//! The bytes are a mark, a checksum, and two values in CBOR. The first one is the same in all versions: the version, and the
-//! configuration as text. The second one is the state, which only the same version reads.
+//! The bytes are a mark, a checksum, and two values in CBOR. The first one is the same in all releases: a stamp that ends with the number
+//! of the format, and the configuration as text. The second one is the state, in that format.
 
+mod fields;
+mod format_2;
+
+use std::borrow::Cow;
+
+use ciborium::Value;
 use pengine::Cib;
 use pengine::config::Config;
 
@@ -10,8 +16,8 @@ use super::{Controller, Error, State, Time};
 
 const MARK: &[u8] = b"pengine controller\n";
 const CHECKSUM_BYTES: usize = 16;
-/// The number after the version grows with each change of a saved type.
-const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), "/6");
+/// It grows with each release that changes a saved type, so that earlier releases refuse what they would only read in part.
+const FORMAT: u32 = 7;
 
 impl Controller {
     /// All that the controller knows, with its open jobs and timers. This includes the parameters of resources, so it may have passwords.
@@ -19,24 +25,20 @@ impl Controller {
     pub fn save(&self) -> Vec<u8> {
         let mut body = Vec::new();
         // Writing into memory can't fail.
-        let _ = ciborium::into_writer(&(VERSION, self.state.core.document().configuration()), &mut body);
+        let _ = ciborium::into_writer(&(format!("format/{FORMAT}"), self.state.core.document().configuration()), &mut body);
         let _ = ciborium::into_writer(&self.state, &mut body);
         [MARK, &md5::compute(&body).0, &body].concat()
     }
 
-    /// Continues where a controller was saved, on any machine. Its timers have stood still since.
+    /// Continues where a controller was saved, on any machine, by this or an earlier release. Its timers have stood still since.
     ///
     /// The saved controller must not have given out a job after that. If you can't be sure, make a new one from [`Self::saved_config`].
     ///
     /// # Errors
     ///
-    /// The bytes are damaged, or another version has saved them.
+    /// The bytes are damaged, or a newer release has saved them in a format that this one doesn't know.
     pub fn restore(saved: &[u8], now: Time) -> Result<Self, Error> {
-        let (version, _, rest) = open(saved)?;
-        if version != VERSION {
-            return Err(Error::OtherVersion);
-        }
-        let state: State = ciborium::from_reader(rest).map_err(|_| Error::OtherVersion)?;
+        let state: State = ciborium::from_reader(&*present_state(saved)?).map_err(|_| Error::Damaged)?;
         Ok(Self { state: State { clock: state.clock.continued_at(now), ..state } })
     }
 
@@ -53,13 +55,87 @@ impl Controller {
     }
 }
 
-/// The version, the configuration, and the bytes of the state.
+/// The stamp, the configuration, and the bytes of the state.
 fn open(saved: &[u8]) -> Result<(String, String, &[u8]), Error> {
     let (checksum, mut body) =
         saved.strip_prefix(MARK).and_then(|rest| rest.split_at_checked(CHECKSUM_BYTES)).ok_or(Error::Damaged)?;
     if md5::compute(body).0 != checksum {
         return Err(Error::Damaged);
     }
-    let (version, configuration) = ciborium::from_reader(&mut body).map_err(|_| Error::Damaged)?;
-    Ok((version, configuration, body))
+    let (stamp, configuration) = ciborium::from_reader(&mut body).map_err(|_| Error::Damaged)?;
+    Ok((stamp, configuration, body))
+}
+
+/// The bytes of the state, migrated as far as today's types need it.
+fn present_state(saved: &[u8]) -> Result<Cow<'_, [u8]>, Error> {
+    let (stamp, _, state) = open(saved)?;
+    match stamp.rsplit_once('/').and_then(|(_, format)| format.parse().ok()) {
+        // Version 0.1.0. No release has the formats between 2 and 6.
+        Some(2) => migrated(state, format_2::to_format_6).map(Cow::Owned).ok_or(Error::Damaged),
+        // Since version 0.1.1, the types have only got new variants, and fields with defaults.
+        Some(6..=FORMAT) => Ok(Cow::Borrowed(state)),
+        _ => Err(Error::OtherVersion),
+    }
+}
+
+fn migrated(state: &[u8], migration: fn(Value) -> Option<Value>) -> Option<Vec<u8>> {
+    let mut bytes = Vec::new();
+    ciborium::into_writer(&migration(ciborium::from_reader(state).ok()?)?, &mut bytes).ok()?;
+    Some(bytes)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::fs;
+    use std::path::Path;
+
+    use super::*;
+
+    /// The path of something in the first value that the second one lacks.
+    fn first_loss(saved: &Value, kept: &Value) -> Option<String> {
+        match (saved, kept) {
+            (Value::Map(saved), Value::Map(kept)) => saved.iter().enumerate().find_map(|(index, (key, value))| {
+                // A key that is no text may have new fields itself.
+                let kept = if key.is_text() { kept.iter().find(|(other, _)| other == key) } else { kept.get(index) };
+                let loss = kept.map_or(Some(String::new()), |kept| first_loss(key, &kept.0).or(first_loss(value, &kept.1)));
+                loss.map(|path| format!("/{}{path}", key.as_text().unwrap_or("*")))
+            }),
+            (Value::Array(saved), Value::Array(kept)) if saved.len() == kept.len() => {
+                saved.iter().zip(kept).find_map(|(saved, kept)| first_loss(saved, kept))
+            }
+            _ => (saved != kept).then(String::new),
+        }
+    }
+
+    /// Serde silently skips a field that was renamed or removed.
+    #[test]
+    fn the_types_keep_all_that_a_release_has_saved() {
+        let entries = |directory: &Path| fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path());
+        let releases = entries(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/saved")).filter(|path| path.is_dir());
+        let files: Vec<_> = releases.flat_map(|path| entries(&path)).filter(|file| file.extension().unwrap() == "bin").collect();
+        assert!(!files.is_empty());
+        for file in files {
+            let saved = fs::read(&file).unwrap();
+            let bytes = present_state(&saved).unwrap();
+            let state = ciborium::from_reader::<State, _>(&*bytes);
+            assert!(state.is_ok(), "{} needs a migration: {state:?}", file.display());
+            let loss = first_loss(&ciborium::from_reader(&*bytes).unwrap(), &Value::serialized(&state.unwrap()).unwrap());
+            assert_eq!(loss, None, "{} needs a migration", file.display());
+        }
+    }
+
+    #[test]
+    fn a_newer_format_gives_only_its_configuration() {
+        let now = Time::from_secs(0);
+        let config = Config::builder().nodes(["a"]).fencing(pengine::config::Fencing::ByCaller).build().unwrap();
+        let saved = Controller::new(&config, now).unwrap().save();
+        let (_, configuration, state) = open(&saved).unwrap();
+        let mut body = Vec::new();
+        ciborium::into_writer(&(format!("format/{}", FORMAT + 1), configuration), &mut body).unwrap();
+        body.extend(state);
+        let newer = [MARK, &md5::compute(&body).0, &body].concat();
+        assert_eq!(Controller::restore(&newer, now).unwrap_err(), Error::OtherVersion);
+        assert!(Controller::saved_config(&newer).is_ok());
+    }
 }
