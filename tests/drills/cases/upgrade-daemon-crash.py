@@ -1,8 +1,9 @@
-"""A cluster with a released node doesn't wait for a crashed daemon (NODE-53).
+"""A cluster with a released node waits for a crashed daemon only if all nodes can (NODE-53).
 
 Situation: n1 runs the released daemon, and the others the new one. The daemon of n3 is killed. The cluster would wait
 for it for ten minutes, if all nodes could.
-Right result: n3 is fenced at once, and its service starts elsewhere.
+Right result: with version 0.1.0, n3 is fenced at once, and its service starts elsewhere. With a later release, the
+daemon of n3 returns and its service goes on. So does that of n1, which crashes next and returns as the new daemon.
 """
 
 NOT_UNDER_PACEMAKER = "it is about two versions of pengined"
@@ -14,6 +15,8 @@ node 3: n3
 primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3"
 primitive web ocf:drill:Trace op monitor interval=10s
 location web-home web 100: n3
+primitive mail ocf:drill:Trace op monitor interval=10s
+location mail-home mail 100: n1
 property daemon-restart-timeout=10min
 """
 
@@ -25,8 +28,20 @@ def steps(c):
     c.start_daemon("n1", released=True)
     c.wait_online(*c.nodes)
     c.wait_running("web", "n3")
+    c.wait_running("mail", "n1")
     c.settle()
     c.mark()
-    c.may_fence("n3")
-    c.signal("n3", "KILL")
-    c.wait("n[12] web start done", "web does not start elsewhere")
+    if c.released_version() == "0.1.0":
+        c.may_fence("n3")
+        c.signal("n3", "KILL")
+        c.wait("n[12] web start done", "web does not start elsewhere")
+        return
+
+    c.forbid("n. (web|mail) (start|stop) begins", "the crash of a daemon disturbs a service")
+    for node, service in (("n3", "web"), ("n1", "mail")):
+        c.signal(node, "KILL")
+        c.watch(2)
+        c.start_daemon(node)
+        c.wait(f"{node} {service} probe done", f"the new daemon of {node} does not look for {service}")
+        c.wait_online(*c.nodes)
+        c.settle()

@@ -1,7 +1,8 @@
-"""Nodes that an earlier release has named after their hosts keep these names through a rolling upgrade.
+"""Nodes keep the names that an earlier release has given them through a rolling upgrade.
 
 Situation: version 0.1.0 can't read the long names in corosync's list, so it founds the cluster with the host
-names, and the configuration uses those. Each node in turn shuts down gracefully, and boots with the new daemon.
+names, and the configuration uses those. Later releases use the listed names.
+Each node in turn shuts down gracefully, and boots with the new daemon.
 Then the whole cluster restarts. In the end the node with web loses power.
 Right result: the cluster always has the same three nodes. A service only moves when its node leaves or returns.
 Nobody is fenced before the power loss, and then the device still knows the node.
@@ -37,7 +38,7 @@ def shut_down(c, node):
 
 
 def steps(c):
-    names = [c.dress.host_name(node) for node in c.nodes]
+    names = [c.dress.host_name(node) if c.released_version() == "0.1.0" else node for node in c.nodes]
     c.write("config.crm", CONFIG.format(*names))
     c.boot(*c.nodes)
     c.start_daemon(*c.nodes, released=True)

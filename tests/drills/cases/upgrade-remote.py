@@ -1,8 +1,9 @@
-"""A remote node is connected only when all nodes know remote nodes.
+"""A remote node is connected when all nodes know remote nodes, whichever versions they run.
 
 Situation: n2 runs the last release, and n1 the new version. The configuration has r1. Then n2 is upgraded.
-Right result: before the upgrade nobody connects to r1 or fences it, and web runs on a cluster node. After it, web moves
-to r1.
+Right result: with version 0.1.0, nobody connects to r1 or fences it before the upgrade, and web runs on a cluster node.
+After it, web moves to r1. With a later release, r1 runs the released daemon, too. Its connection moves between the two
+kinds of nodes, n2 is upgraded, and then r1 in maintenance. Meanwhile web stays on r1.
 """
 
 RELEASED = True
@@ -19,7 +20,7 @@ location web-home web 100: r1
 """
 
 
-def steps(c):
+def from_before_remote_nodes(c):
     c.boot_remote("r1")
     c.boot(*c.nodes)
     c.start_daemon("n2", released=True)
@@ -38,3 +39,49 @@ def steps(c):
     c.start_daemon("n2")
     c.wait_online("n1", "n2", "r1")
     c.wait_running("web", "r1")
+
+
+def connect_from(c, node):
+    c.admin("n1", f"resource move r1 {node}")
+    c.wait(lambda: c.host_of("r1") == node, f"the connection does not move to {node}")
+    c.settle()
+    c.run("r1", f"attrd_updater --name host --update by-{node[1]}")
+    c.wait(lambda: c.attribute("r1", "host", asked_on="n1") == f"by-{node[1]}", f"{node} drops an attribute of r1")
+
+
+def with_remote_nodes(c):
+    c.boot_remote("r1", released=True)
+    c.boot(*c.nodes)
+    c.start_daemon("n2", released=True)
+    c.wait(lambda: c.attempt("n2", "crm_node --name").status == 0, "the old daemon does not start")
+    c.start_daemon("n1")
+    c.wait_online("n1", "n2", "r1")
+    c.wait_running("web", "r1")
+    c.settle()
+
+    c.mark()
+    c.forbid(".. web (start|stop) begins", "the upgrade disturbs web")
+    for node in ("n1", "n2"):
+        connect_from(c, node)
+    c.stop_daemon("n2")
+    c.start_daemon("n2")
+    c.wait_online("n1", "n2", "r1")
+    connect_from(c, "n1")
+
+    c.run("n1", "crm_attribute --node r1 --name maintenance --update true && crm_resource --wait")
+    c.stop_daemon("r1")
+    c.start_daemon("r1")
+    c.run("n1", "crm_attribute --node r1 --name maintenance --delete")
+    c.wait_online("r1")
+    c.settle()
+
+    c.mark()
+    c.crash("r1", "web")
+    c.wait("r1 web start done", "web is not recovered after the upgrade")
+
+
+def steps(c):
+    if c.released_version() == "0.1.0":
+        from_before_remote_nodes(c)
+    else:
+        with_remote_nodes(c)
