@@ -4,6 +4,37 @@
 %global _build_id_links none
 # With this epoch, dnf and zypper take a placeholder for newer than any Pacemaker.
 %global placeholder_epoch 9
+# The placeholders replace the packages that own Pacemaker's settings, agents and sample alerts, which a cluster goes on using. rpm leaves
+# a file alone that another package claims as a ghost, so these are never missing, not even during the transaction. As configuration
+# files, they also outlast our packages, until Pacemaker is installed again.
+%global kept_files %{expand:
+%%ghost %%config(noreplace) %%attr(644, root, root) /etc/sysconfig/pacemaker
+%(for agent in attribute ClusterMon controld Dummy HealthCPU HealthIOWait HealthSMART ifspeed o2cb ping pingd Stateful SysInfo SystemHealth; do
+  echo "%%ghost %%config %%attr(755, root, root) /usr/lib/ocf/resource.d/pacemaker/$agent"
+done; for alert in file smtp snmp; do
+  echo "%%ghost %%config %%attr(755, root, root) /usr/share/pacemaker/alerts/alert_$alert.sh.sample"
+done)
+}
+
+# Fails while Pacemaker's own program (1) runs in its unit (2). Each package that would replace a part of it has to refuse by itself,
+# because rpm goes on with the others.
+%define refuse_while_running() \
+if [ -d /run/systemd/system ] && [ -f /usr/sbin/%1 ] && [ ! -L /usr/sbin/%1 ] && systemctl --quiet is-active %2.service; then \
+  echo "Pacemaker is running on this machine (%2.service). Take its cluster over with 'pengine cluster adopt', or stop it, and then install this package." >&2 \
+  exit 1 \
+fi \
+%{nil}
+
+# Gives the stand-in for Pacemaker's unit (1) the state of our daemon (2). The package that a placeholder replaces restarts that unit, or
+# marks it for a restart, and stopping an active stand-in stops the daemon. So this runs at the end of the transaction, and removes the mark.
+%define follow_daemon() \
+if [ -d /run/systemd/system ] && [ "$(readlink /etc/systemd/system/%1.service)" != /dev/null ]; then \
+  systemctl daemon-reload \
+  systemctl set-property --runtime %1.service Markers=-needs-restart 2>/dev/null || : \
+  ! systemctl --quiet is-enabled %2.service || systemctl enable %1.service \
+  ! systemctl --quiet is-active %2.service || systemctl start %1.service \
+fi \
+%{nil}
 
 Name: pengine
 Version: %{pengine_version}
@@ -21,6 +52,7 @@ cluster in memory. pengine-schedulerd decides for a running Pacemaker.
 Summary: Node daemon for high-availability clusters
 Recommends: pengine
 Suggests: corosync
+Conflicts: corosync < 3.1.0, corosynclib < 3.1.0
 Suggests: resource-agents
 
 %description -n pengined
@@ -41,7 +73,9 @@ Summary: Pacemaker's tools for clusters of pengined
 Requires: pengined >= %{version}
 Requires: pengine >= %{version}
 Requires: pacemaker-schemas
-Provides: pacemaker = 3.0.2, pacemaker-cli = 3.0.2
+Provides: pacemaker = 3.0.2, pacemaker-cli = 3.0.2, pcmk-cluster-manager = 3.0.2
+# The pcs of RHEL 9 asks for versions below 3.0.0.
+Provides: pacemaker = 2.1.9, pacemaker-cli = 2.1.9, pcmk-cluster-manager = 2.1.9
 Conflicts: pacemaker < %{placeholder_epoch}:0, pacemaker-cli < %{placeholder_epoch}:0
 
 %description pacemaker-compat
@@ -53,6 +87,8 @@ Epoch: %{placeholder_epoch}
 Version: 3.0.2+pengine%{pengine_version}
 Summary: Placeholder for Pacemaker on a cluster of pengined
 Requires: pengine-pacemaker-compat >= %{pengine_version}
+# If they came with Pacemaker, dnf would remove them as unused.
+Recommends: corosync, resource-agents
 
 %description -n pacemaker
 This package keeps a role that asks for pacemaker from replacing
@@ -73,6 +109,8 @@ Epoch: %{placeholder_epoch}
 Version: 3.0.2+pengine%{pengine_version}
 Summary: Placeholder for Pacemaker Remote on a cluster of pengined
 Requires: pengine-remoted >= %{pengine_version}
+Recommends: resource-agents
+Provides: pcmk-cluster-manager = 3.0.2, pcmk-cluster-manager = 2.1.9
 
 %description -n pacemaker-remote
 This package keeps a role that asks for pacemaker-remote from replacing
@@ -128,14 +166,15 @@ if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
   systemctl disable --now pengine-remoted.service
 fi
 
+%pre pacemaker-compat
+%refuse_while_running pacemakerd pacemaker
+
 %post pacemaker-compat
 # A mask from Pacemaker's time would keep the daemon from starting.
 [ "$1" != 1 ] || [ "$(readlink /etc/systemd/system/pacemaker.service)" != /dev/null ] || rm /etc/systemd/system/pacemaker.service
-if [ -d /run/systemd/system ]; then
-  systemctl daemon-reload
-  ! systemctl --quiet is-enabled pengined.service || systemctl enable pacemaker.service
-  ! systemctl --quiet is-active pengined.service || systemctl start pacemaker.service
-fi
+
+%posttrans pacemaker-compat
+%follow_daemon pacemaker pengined
 
 %postun pacemaker-compat
 if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
@@ -145,30 +184,19 @@ if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
 fi
 
 %pre -n pacemaker
-if [ -d /run/systemd/system ] && [ -f /usr/sbin/pacemakerd ] && [ ! -L /usr/sbin/pacemakerd ] && systemctl --quiet is-active pacemaker.service; then
-  echo "Pacemaker is running on this machine. Take its cluster over with 'pengine cluster adopt', or stop it, and then install this package." >&2
-  exit 1
-fi
+%refuse_while_running pacemakerd pacemaker
 
 %pre -n pacemaker-cli
-if [ -d /run/systemd/system ] && [ -f /usr/sbin/pacemakerd ] && [ ! -L /usr/sbin/pacemakerd ] && systemctl --quiet is-active pacemaker.service; then
-  echo "Pacemaker is running on this machine. Take its cluster over with 'pengine cluster adopt', or stop it, and then install this package." >&2
-  exit 1
-fi
+%refuse_while_running pacemakerd pacemaker
 
 %pre -n pacemaker-remote
-if [ -d /run/systemd/system ] && [ -f /usr/sbin/pacemaker-remoted ] && [ ! -L /usr/sbin/pacemaker-remoted ] && systemctl --quiet is-active pacemaker_remote.service; then
-  echo "Pacemaker Remote is running on this machine. Stop it, and then install this package." >&2
-  exit 1
-fi
+%refuse_while_running pacemaker-remoted pacemaker_remote
 
 %post -n pacemaker-remote
 [ "$1" != 1 ] || [ "$(readlink /etc/systemd/system/pacemaker_remote.service)" != /dev/null ] || rm /etc/systemd/system/pacemaker_remote.service
-if [ -d /run/systemd/system ]; then
-  systemctl daemon-reload
-  ! systemctl --quiet is-enabled pengine-remoted.service || systemctl enable pacemaker_remote.service
-  ! systemctl --quiet is-active pengine-remoted.service || systemctl start pacemaker_remote.service
-fi
+
+%posttrans -n pacemaker-remote
+%follow_daemon pacemaker_remote pengine-remoted
 
 %postun -n pacemaker-remote
 if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then
@@ -198,18 +226,23 @@ fi
 %files -n pengined
 %license /usr/share/licenses/pengined
 %config(noreplace) /etc/default/pengined
+%config(noreplace) /etc/needrestart/conf.d/pengined.conf
 /usr/sbin/pengined
 /usr/sbin/pengine_dlm_fence
 /usr/lib/systemd/system/pengined.service
 /usr/lib/systemd/system/pengined-units.target
 /usr/lib/systemd/system/libpod-.scope.d
 /usr/lib/systemd/system/pacemaker.service.d
+/usr/lib/systemd/system/pengine-audit.service.d
+/usr/lib/systemd/system/pengine-console.service.d
+/usr/lib/systemd/system/sbd.service.d
 /usr/share/man/man8/pengined.8.gz
 /usr/share/man/man8/pengine_dlm_fence.8.gz
 
 %files remoted
 %license /usr/share/licenses/pengine-remoted
 %config(noreplace) /etc/default/pengine-remoted
+%config(noreplace) /etc/needrestart/conf.d/pengine-remoted.conf
 /usr/sbin/pengine-remoted
 /usr/lib/systemd/system/pengine-remoted.service
 /usr/lib/systemd/system/pengined-units.target
@@ -217,6 +250,7 @@ fi
 
 %files pacemaker-compat
 %license /usr/share/licenses/pengine-pacemaker-compat
+%{kept_files}
 /usr/lib/pacemaker
 /usr/lib/systemd/system/pacemaker.service
 /usr/lib/systemd/system/pengined.service.d
@@ -240,6 +274,7 @@ fi
 
 %files -n pacemaker-remote
 %license /usr/share/licenses/pacemaker-remote
+%{kept_files}
 /usr/sbin/pacemaker-remoted
 /usr/lib/systemd/system/pacemaker_remote.service
 /usr/lib/systemd/system/pengine-remoted.service.d
