@@ -10,17 +10,17 @@ use std::net::{SocketAddr, TcpListener};
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::Router;
 use axum::extract::DefaultBodyLimit;
 use axum::http::{Method, StatusCode};
 use axum::middleware::{from_fn_with_state, map_response};
 use axum::response::{IntoResponse as _, Redirect, Response};
+use axum::{Extension, Router};
 use axum_server::Handle;
 use axum_server::tls_rustls::{RustlsAcceptor, RustlsConfig};
 use maud::{Markup, html};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-use crate::access::{self, Accounts};
+use crate::access::{self, Accounts, PlainHttp};
 use crate::app::Shared;
 use crate::layout::bare_page;
 use crate::{assets, change, create, edit, forms, history, node, overview, practice, service, trial};
@@ -97,7 +97,7 @@ pub(crate) fn run(listening: Listening, accounts: Accounts, app: Shared) -> Resu
                 let routes = routes.layer(map_response(headers::add_for_tls));
                 server.serve(routes.into_make_service_with_connect_info::<SocketAddr>()).await
             }
-            None => server.serve(routes.into_make_service_with_connect_info::<SocketAddr>()).await,
+            None => server.serve(routes.layer(Extension(PlainHttp)).into_make_service_with_connect_info::<SocketAddr>()).await,
         }
     });
     // A question to a daemon that doesn't answer must not keep the console running.

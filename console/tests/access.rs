@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use pengine_testing::PATIENCE;
 
-use crate::client::{Console, file, program, run};
+use crate::client::{Answer, Console, file, program, run};
 
 fn folder() -> tempfile::TempDir {
     tempfile::tempdir().unwrap()
@@ -37,7 +37,7 @@ fn the_link_works_once_and_begins_a_session() {
     assert_eq!(entered.status(), 200);
     let cookie = entered.header("set-cookie")[0];
     assert!(cookie.starts_with(&format!("pengine-console-{}=", console.address.port())), "{cookie}");
-    for part in ["; Path=/", "; HttpOnly", "; SameSite=Strict", "; Secure"] {
+    for part in ["; Path=/", "; HttpOnly", "; SameSite=Strict"] {
         assert!(cookie.contains(part), "{cookie}");
     }
     // There is no daemon, and only somebody with a session learns that.
@@ -149,7 +149,35 @@ fn tls_works_and_has_its_header() {
     assert_eq!(page.status(), 200, "{page:?}");
     assert_eq!(page.header("strict-transport-security"), ["max-age=31536000"]);
     assert_eq!(page.header("x-frame-options"), ["DENY"]);
-    assert_eq!(console.get(&console.link, &[]).status(), 200);
+    let entered = console.get(&console.link, &[]);
+    assert_eq!(entered.status(), 200);
+    assert!(is_secure(&page) && is_secure(&entered));
+}
+
+fn is_secure(answer: &Answer) -> bool {
+    answer.header("set-cookie")[0].contains("; Secure")
+}
+
+/// Safari drops a `Secure` cookie that comes by plain HTTP, even from a loopback address.
+#[test]
+fn only_a_browser_at_a_plain_loopback_address_gets_cookies_that_are_not_secure() {
+    let folder = folder();
+    add(folder.path(), &["alice"], "correct horse");
+    let console = Console::start(folder.path(), &[]);
+    for answer in [console.get(&console.link, &[]), console.get("/login", &[]), console.log_in("alice", "correct horse", "/")] {
+        assert!(!is_secure(&answer), "{answer:?}");
+    }
+    for (head, is_direct) in [
+        ("HTTP/1.1\r\nHost: localhost:8000", true),
+        ("HTTP/1.1\r\nHost: [::1]:8000", true),
+        ("HTTP/1.1\r\nHost: cluster.example.org", false),
+        ("HTTP/1.1\r\nHost: 127.0.0.1\r\nX-Forwarded-Proto: https", false),
+        ("HTTP/1.1\r\nHost: 127.0.0.1\r\nForwarded: proto=https", false),
+        ("HTTP/1.0\r\nHost: 127.0.0.1", false),
+    ] {
+        let answer = console.send(&format!("GET /login {head}\r\nConnection: close\r\n\r\n"));
+        assert_eq!(is_secure(&answer), !is_direct, "{head}");
+    }
 }
 
 #[test]

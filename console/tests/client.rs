@@ -75,10 +75,14 @@ impl Console {
             request += &format!("Content-Type: application/x-www-form-urlencoded\r\nContent-Length: {}\r\n", body.len());
         }
         request += "\r\n";
-        request += body;
+        self.send(&(request + body))
+    }
+
+    /// Sends the whole text of a request.
+    pub fn send(&self, request: &str) -> Answer {
         let stream = TcpStream::connect(self.address).unwrap();
         stream.set_read_timeout(Some(PATIENCE)).unwrap();
-        if self.is_tls { exchange(encrypted(stream), &request) } else { exchange(stream, &request) }
+        if self.is_tls { exchange(encrypted(stream), request) } else { exchange(stream, request) }
     }
 
     pub fn get(&self, path: &str, headers: &[&str]) -> Answer {

@@ -24,7 +24,7 @@ pub(crate) use accounts::Accounts;
 use accounts::LoggedIn;
 use attempts::Attempts;
 pub(crate) use attempts::origin;
-pub(crate) use cookie::cookie_name;
+pub(crate) use cookie::{PlainHttp, cookie_name};
 pub(crate) use pages::routes;
 use sessions::{Sessions, Use};
 #[cfg(feature = "pam")]

@@ -12,6 +12,7 @@ use axum::routing::{get, post};
 use maud::{Markup, html};
 use serde::Deserialize;
 
+use super::cookie::Transport;
 use super::target::Target;
 use super::{Access, Denial, Posted, WithToken, cookie};
 use crate::layout::bare_page;
@@ -33,7 +34,12 @@ struct Wanted {
     to: String,
 }
 
-async fn ask(State(access): State<Arc<Access>>, headers: HeaderMap, Query(Wanted { to }): Query<Wanted>) -> Response {
+async fn ask(
+    State(access): State<Arc<Access>>,
+    transport: Transport,
+    headers: HeaderMap,
+    Query(Wanted { to }): Query<Wanted>,
+) -> Response {
     let target = Target::of(&to);
     if headers.get("sec-fetch-site").is_some_and(|site| site == "cross-site") {
         // After a link on another website the browser sends no cookies, although there may be a session. It sends them after this page.
@@ -45,7 +51,7 @@ async fn ask(State(access): State<Arc<Access>>, headers: HeaderMap, Query(Wanted
     let name = form_cookie_name(&access);
     // Another tab may have the form too, so both use the same token.
     let token = cookie::secret(&headers, &name).filter(|token| !token.text().is_empty()).unwrap_or_else(Secret::random);
-    ([(SET_COOKIE, cookie::set(&name, &token))], form(&token, &target, None)).into_response()
+    ([(SET_COOKIE, cookie::set(transport, &name, &token))], form(&token, &target, None)).into_response()
 }
 
 fn form(token: &Secret, target: &Target, problem: Option<&Denial>) -> Markup {
@@ -77,6 +83,7 @@ struct LogIn {
 
 async fn log_in(
     State(access): State<Arc<Access>>,
+    transport: Transport,
     ConnectInfo(client): ConnectInfo<SocketAddr>,
     headers: HeaderMap,
     Form(LogIn { name, password, token, to }): Form<LogIn>,
@@ -89,7 +96,7 @@ async fn log_in(
     match access.log_in(&name, password, address).await {
         Ok(secret) => {
             tracing::info!("{name} has logged in from {address}");
-            let cookies = [cookie::set(&access.cookie_name(), &secret), cookie::remove(&form_cookie)];
+            let cookies = [cookie::set(transport, &access.cookie_name(), &secret), cookie::remove(transport, &form_cookie)];
             (AppendHeaders(cookies.map(|cookie| (SET_COOKIE, cookie))), Redirect::to(target.path())).into_response()
         }
         Err(denial) => {
@@ -118,11 +125,16 @@ impl WithToken for LogOut {
     }
 }
 
-async fn log_out(State(access): State<Arc<Access>>, headers: HeaderMap, Posted(session, _): Posted<LogOut>) -> Response {
+async fn log_out(
+    State(access): State<Arc<Access>>,
+    transport: Transport,
+    headers: HeaderMap,
+    Posted(session, _): Posted<LogOut>,
+) -> Response {
     let User { name, .. } = &session.user;
     access.log_out(&headers);
     tracing::info!("{name} has logged out");
-    ([(SET_COOKIE, cookie::remove(&access.cookie_name()))], Redirect::to("/login")).into_response()
+    ([(SET_COOKIE, cookie::remove(transport, &access.cookie_name()))], Redirect::to("/login")).into_response()
 }
 
 #[derive(Debug, Deserialize)]
@@ -132,6 +144,7 @@ struct Entrance {
 
 async fn enter(
     State(access): State<Arc<Access>>,
+    transport: Transport,
     ConnectInfo(client): ConnectInfo<SocketAddr>,
     headers: HeaderMap,
     Query(Entrance { key }): Query<Entrance>,
@@ -149,7 +162,7 @@ async fn enter(
         return (StatusCode::FORBIDDEN, page).into_response();
     };
     tracing::info!("The user of the one-time link has entered from {address}");
-    let cookie = cookie::set(&access.cookie_name(), &secret);
+    let cookie = cookie::set(transport, &access.cookie_name(), &secret);
     // The browser sends the new cookie only with a request that a page of the console causes. So this is a page, and no redirection.
     ([(SET_COOKIE, cookie)], forward("Welcome", "/", "To the overview")).into_response()
 }
