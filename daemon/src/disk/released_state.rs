@@ -1,32 +1,74 @@
-//! The state directory of a released cluster node still opens whole.
+//! The state directories of released cluster nodes still open whole. That of 160d11f is a standalone daemon's, which a test of the daemon
+//! opens.
 #![allow(clippy::unwrap_used)]
 
+use std::path::Path;
 use std::process::Command;
 
+use pengine::Cib;
+use serde_json::json;
+use tempfile::TempDir;
+
 use super::{Archive, InstanceStore, PreviousMode, Store};
+use crate::cluster::Lineage;
 
-/// A copy from a running node, without its programs, its lock and its note of the boot.
-const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/service/state-of-684e2a44/.");
+/// What a running node of a release had saved, without its programs, its lock and its note of the boot.
+fn state_of(release: &str) -> TempDir {
+    let (released, copy) =
+        (format!("{}/tests/service/state-of-{release}/.", env!("CARGO_MANIFEST_DIR")), TempDir::new().unwrap());
+    assert!(Command::new("cp").args(["-R", &released]).arg(copy.path()).status().unwrap().success());
+    assert_eq!(PreviousMode::of(copy.path()), PreviousMode::Cluster);
+    copy
+}
 
-#[test]
-fn a_released_node_keeps_its_configuration_term_tickets_instances_and_inputs() {
-    let copy = tempfile::tempdir().unwrap();
-    let state = copy.path();
-    assert!(Command::new("cp").args(["-R", RELEASED]).arg(state).status().unwrap().success());
-    assert_eq!(PreviousMode::of(state), PreviousMode::Cluster);
-
+/// The store and its newest configuration, which has a node in standby.
+fn open_with_term(state: &Path, term: u64) -> (Store, String) {
     let (store, loaded) = Store::open(state, 10).unwrap();
     assert_eq!(loaded.skipped, []);
     let document = loaded.document.unwrap();
-    assert!(document.contains(r#"name="standby""#) && pengine::Cib::parse(document.as_str()).is_ok(), "{document}");
-    assert_eq!(store.term().map(|last| (last.term.number, last.quorate)), Some((2, Some(2))));
-    let tickets = store.tickets();
-    assert_eq!((tickets.changed, tickets.states["site-a"]["granted"].as_str()), ((2, 11), "true"));
-    assert_eq!(InstanceStore::open(&state.join("agents")).unwrap().1[0].resource, "web");
+    assert!(document.contains(r#"name="standby""#) && Cib::parse(document.as_str()).is_ok(), "{document}");
+    assert_eq!(store.term().map(|last| (last.term.number, last.quorate)), Some((term, Some(term))));
+    (store, document)
+}
 
+fn assert_ticket_and_instance(state: &Path, store: &Store, changed: (u64, u64)) {
+    let tickets = store.tickets();
+    assert_eq!((tickets.changed, tickets.states["site-a"]["granted"].as_str()), (changed, "true"));
+    assert_eq!(InstanceStore::open(&state.join("agents")).unwrap().1[0].resource, "web");
+}
+
+fn assert_inputs(state: &Path, count: u32) {
     for input in std::fs::read_dir(state.join("inputs")).unwrap() {
-        pengine::Cib::parse(pengine_host::files::read(&input.unwrap().path()).unwrap()).unwrap();
+        Cib::parse(pengine_host::files::read(&input.unwrap().path()).unwrap()).unwrap();
     }
-    let next = Archive::open(state, 10).unwrap().keep(1, "<cib/>").unwrap().unwrap();
-    assert!(next.ends_with("pe-input-000004-transition-1.xml.gz"));
+    let next = Archive::open(state, 20).unwrap().keep(1, "<cib/>").unwrap().unwrap();
+    assert!(next.ends_with(format!("pe-input-{:06}-transition-1.xml.gz", count + 1)), "{}", next.display());
+}
+
+#[test]
+fn a_node_of_0dc477e_keeps_its_configuration_term_and_inputs() {
+    let state = state_of("0dc477e");
+    open_with_term(state.path(), 4);
+    assert_inputs(state.path(), 3);
+}
+
+#[test]
+fn a_node_of_684e2a44_also_keeps_its_tickets_and_instances() {
+    let state = state_of("684e2a44");
+    let (store, _) = open_with_term(state.path(), 2);
+    assert_ticket_and_instance(state.path(), &store, (2, 11));
+    assert_inputs(state.path(), 3);
+}
+
+/// The last confirmed change was made in term 5. After the other two nodes had left, another one was forced.
+#[test]
+fn a_node_of_73a44d80_also_keeps_the_terms_of_its_configuration() {
+    let state = state_of("73a44d80");
+    let (store, document) = open_with_term(state.path(), 7);
+    let lineage = json!(Lineage::of_saved(&document));
+    assert_eq!(lineage["term"], 5);
+    assert_eq!(lineage["provisional"]["base"], json!([4, "28bcbb8eada3b3d994c8de6a1c4de44fe6f300f516edceec7e462d1170b4fcda"]));
+    assert_eq!(lineage["provisional"]["is_contested"], true);
+    assert_ticket_and_instance(state.path(), &store, (5, 5));
+    assert_inputs(state.path(), 12);
 }
