@@ -325,3 +325,34 @@ fn the_doctor_names_a_node_in_another_time_zone() {
     let (status, text) = machines.run(&["doctor"]);
     assert!(status == Some(1) && text.starts_with("bob: the time zone differs"), "{text}");
 }
+
+#[test]
+fn a_support_bundle_has_the_newest_lines_and_no_passwords() {
+    needs::programs(&["tar", "bzip2"]);
+    let machines = Machines::new();
+    machines.configure("alice", b"totem {\n}\nnodelist {\n node {\n  name: alice\n  nodeid: 1\n  ring0_addr: alice\n }\n}\n");
+    let bundle = r#"<bundle id="box"><podman image="i" options="-e ROOT_PASSWORD=HEAD,TAIL" run-command="app --password OTHER"/></bundle>"#;
+    let cib = format!(r#"<cib validate-with="none"><configuration><resources>{bundle}</resources></configuration></cib>"#);
+    machines.program("cibadmin", &format!("#!/bin/sh\necho '{cib}'\n"));
+    // Like systemd 252, it gives the newest lines first only if it is asked to.
+    let journal = r#"case "$*" in
+        *--reverse*kernel) seq 20005 -1 1;;
+        *--reverse*) printf 'login with OTHER failed\n  second line\nDB_PASSWORD=HEAD;TAIL\n';;
+        esac"#;
+    machines.program("journalctl", &format!("#!/bin/sh\n{journal}\n"));
+    for program in
+        ["pengine", "crm_mon", "stonith_admin", "corosync-quorumtool", "corosync-cfgtool", "systemctl", "dpkg-query", "rpm"]
+    {
+        machines.program(program, "#!/bin/sh\nexit 1\n");
+    }
+    let (status, said) = machines.run(&["report", "--local", machines.folder("case").to_str().unwrap()]);
+    assert_eq!(status, Some(0), "{said}");
+    let file = |name: &str| {
+        let output = Command::new("tar").arg("-xOf").arg(machines.folder("case.tar.bz2")).arg(format!("case/{name}")).output();
+        String::from_utf8(output.unwrap().stdout).unwrap()
+    };
+    assert!(file("alice/cib.xml").contains(r#"options="-e ROOT_PASSWORD=[masked 1]" run-command="app --password [masked 3]""#));
+    assert_eq!(file("alice/journal.txt"), "DB_PASSWORD=******\nlogin with [masked 3] failed\n  second line\n");
+    assert!(file("alice/kernel.txt").starts_with("6\n7\n") && file("alice/kernel.txt").ends_with("\n20005\n"));
+    assert!(file("README.txt").contains("On alice, kernel.txt has only the newest 20000 lines"), "{}", file("README.txt"));
+}

@@ -235,6 +235,8 @@ impl Context {
 
 /// Why a call ended: the executor's reason, and what the agent said.
 fn reason(call: &AgentCall, end: CallEnd, said: String) -> String {
+    // Not each reason is an agent's output: systemd and the system have their own.
+    let said = SecretValues::default().hide(&said);
     let ours = match end {
         CallEnd::TimedOut => {
             format!("{} timed out after {:?} and was ended", call.action, Duration::from_millis(call.timeout_ms.into()))

@@ -54,12 +54,37 @@ pub(super) fn values(call: &AgentCall, metadata: Option<&AgentMetadata>, stored:
     SecretValues::of(&call.parameters, &SecretNames::default().with_marked(marked))
 }
 
-/// Leaves only the program of a command line if there are secrets. Its arguments may have them in any encoding.
+/// Masks a command line. If the call has secrets, only the program is left, because its arguments may have them in any encoding.
 pub(super) fn hide_in_process(secrets: &SecretValues, unfinished: Unfinished) -> Unfinished {
     if secrets.is_empty() {
-        return unfinished;
+        // A word may be a whole script. The quotation marks show where a password with spaces ends.
+        let words: Vec<String> = unfinished.words.iter().map(|word| quoted(word, secrets)).collect();
+        return Unfinished { words: vec![secrets.hide(&words.join(" "))], ..unfinished };
     }
     let first = secrets.hide(unfinished.words.first().map_or("", String::as_str));
     // A process can put its whole command line into the first word.
     Unfinished { words: first.split_whitespace().take(1).map(str::to_owned).collect(), ..unfinished }
+}
+
+fn quoted(word: &str, secrets: &SecretValues) -> String {
+    let hidden = secrets.hide(word);
+    if word.contains(char::is_whitespace) { pengine::shell_word(&hidden).into_owned() } else { hidden }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_command_that_timed_out_shows_no_password() {
+        for (words, expected) in [
+            ("app|--password|two words|check", "app --password '******' check"),
+            ("app|--password=two words|check", "app '--password=******' check"),
+            ("mysql|-uroot|-pa,b|shop", "mysql -uroot -p****** shop"),
+            ("sh|-c|PGPASSWORD=abc psql db://ann:abc@oak", "sh -c 'PGPASSWORD=******'"),
+        ] {
+            let process = Unfinished { process: 7, words: words.split('|').map(str::to_owned).collect() };
+            assert_eq!(hide_in_process(&SecretValues::default(), process).to_string(), format!("{expected} (process 7)"));
+        }
+    }
 }

@@ -3,6 +3,7 @@
 use std::fmt::Debug;
 use std::io::Write;
 
+use pengine::agent::SecretNames;
 use tracing::field::{Field, Visit};
 use tracing::{Event, Level, Subscriber};
 use tracing_subscriber::Layer;
@@ -54,6 +55,7 @@ impl Entry {
 
 impl Visit for Entry {
     fn record_str(&mut self, field: &Field, value: &str) {
+        let value = &SecretNames::default().without_embedded(value);
         match field.name() {
             "message" => self.add("MESSAGE", value),
             name => self.add(&format!("PENGINE_{}", name.to_ascii_uppercase().replace('.', "_")), value),

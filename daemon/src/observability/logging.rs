@@ -13,6 +13,7 @@ use tracing_subscriber::{Layer, Registry, fmt};
 
 use super::journal::Journal;
 use super::log_queue::{LogQueue, Sink};
+use super::masked_log::MaskedLog;
 
 /// How long the last entries may take at the end.
 const END_TIME: Duration = Duration::from_secs(2);
@@ -75,7 +76,12 @@ impl Logging {
             (_, Some(path)) => Sink::file(path)?,
             (_, None) => Sink::StandardError,
         })?;
-        let plain = || fmt::layer().with_target(false).with_ansi(false).with_writer(queue.clone());
+        let plain = || {
+            fmt::layer()
+                .with_target(false)
+                .with_ansi(false)
+                .with_writer(MaskedLog { log: queue.clone(), is_json: target.format == LogFormat::Json })
+        };
         let layer: Box<dyn Layer<Registry> + Send + Sync> = match target.format {
             LogFormat::Plain => plain().boxed(),
             LogFormat::Json => plain().json().flatten_event(true).boxed(),

@@ -4,6 +4,7 @@ pub mod event_log;
 mod journal;
 mod log_queue;
 mod logging;
+mod masked_log;
 mod metrics;
 mod notify;
 mod reload;

@@ -81,7 +81,9 @@ fn prompt(session: &Session) -> String {
 
 /// Whether a command sets a password, so that it must not be stored.
 fn has_password(command: &str) -> bool {
-    command.split(|letter: char| letter.is_whitespace() || "=\"'".contains(letter)).any(|word| SecretNames::default().hides(word))
+    let names = SecretNames::default();
+    command.split(|letter: char| letter.is_whitespace() || "=\"'".contains(letter)).any(|word| names.hides(word))
+        || names.without_embedded(command) != command
 }
 
 /// The file of the history in the user's state folder. Only the user can read it.

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::digests::histories;
 use crate::agent::{HIDDEN_VALUE, NUMBERED_MASK, STORED_SECRET, SecretNames};
-use crate::cib::{Cib, ElementId, ElementRef};
+use crate::cib::{Cib, ElementId, ElementRef, attributes_of};
 use crate::model::Settings;
 use crate::read::history::matching::base_name;
 use crate::schedule::Snapshot;
@@ -15,8 +15,11 @@ use crate::schedule::Snapshot;
 /// A shorter secret is masked only where its name gives it away, because it would match all over a text.
 const SHORTEST_SEARCHED: usize = 4;
 const DIGESTS: [&str; 3] = ["op-digest", "op-restart-digest", "op-secure-digest"];
-/// The attributes with free text, in which people and agents may repeat a secret.
-const TEXTS: [&str; 2] = ["description", "exit-reason"];
+/// The attributes that the scheduler passes on without reading them. In its other ones, a word that equals a secret is a chance match.
+const TEXTS: [&str; 9] =
+    ["description", "exit-reason", "options", "run-command", "image", "path", "source-dir", "source-dir-root", "target-dir"];
+/// How the node attributes begin that have the id of a resource in their name, which may look like that of a secret.
+const OF_RESOURCES: [&str; 3] = ["fail-count-", "last-failure-", "master-"];
 
 /// What to put in the place of secrets.
 #[derive(Debug, Default)]
@@ -24,6 +27,8 @@ pub struct Masks {
     names: SecretNames,
     /// Each with its mask, the longest first, because one may be part of another.
     secrets: Vec<(String, String)>,
+    /// The ids and the names of nodes.
+    ids: BTreeSet<String>,
     /// The primitives whose parameters have a secret.
     primitives: BTreeSet<String>,
     /// The new digest for each old one of these.
@@ -45,16 +50,53 @@ impl Masks {
     }
 
     fn find_secrets(&mut self, cib: ElementRef<'_>) {
-        let recipients = cib.descendants().filter_map(recipient).map(|value| ("recipient", value));
-        for (name, value) in cib.descendants().filter_map(pair).chain(recipients).filter(|(_, value)| *value != STORED_SECRET) {
-            let embedded = self.names.embedded_in(value).into_iter().map(|place| &value[place]);
-            // A script may have the secret in its command line, so such a parameter is masked as a whole.
-            for secret in self.names.hides(name).then_some(value).into_iter().chain(embedded) {
-                if !secret.is_empty() && self.mask_of(secret).is_none() {
-                    self.secrets.push((secret.to_owned(), format!("{NUMBERED_MASK}{}]", self.secrets.len() + 1)));
+        for element in cib.descendants() {
+            for (attribute, value) in element.attributes() {
+                if matches!(attribute, "id" | "uname") && !self.ids.contains(value) {
+                    self.ids.insert(value.to_owned());
+                }
+                // A script may have the secret in its command line, so such a parameter is masked as a whole.
+                let whole = self.is_secret(element, attribute, value).then_some(value);
+                for secret in whole.into_iter().chain(self.names.secrets_in(value)) {
+                    if !secret.is_empty() && self.mask_of(secret).is_none() {
+                        self.secrets.push((secret.to_owned(), format!("{NUMBERED_MASK}{}]", self.secrets.len() + 1)));
+                    }
                 }
             }
         }
+    }
+
+    /// Whether a name says that the whole value of an attribute is a secret.
+    fn is_secret(&self, element: ElementRef<'_>, attribute: &str, value: &str) -> bool {
+        let name = match (element.name(), attribute) {
+            _ if value == STORED_SECRET => None,
+            ("nvpair", "value") => element.attr("name"),
+            // The rule must get the same mask as the node attribute that it is about.
+            ("expression", "value") => element.attr("attribute"),
+            // An agent may mark `id` or `type` as private, so marks don't count here.
+            _ => return SecretNames::default().is_secret(attribute),
+        };
+        let is_read = |name: &str| {
+            let is_amount = element.parent().is_some_and(|set| set.name() == "utilization") && value.parse::<i64>().is_ok();
+            let is_score = value.parse::<i64>().is_ok() || value.trim_start_matches(['+', '-']).eq_ignore_ascii_case("INFINITY");
+            is_amount || is_score && !is_parameter(element) && OF_RESOURCES.iter().any(|prefix| name.starts_with(prefix))
+        };
+        name.is_some_and(|name| self.names.hides(name) && !is_read(name))
+    }
+
+    /// Whether the scheduler may read a value as a name, a keyword or a number, so that a chance match must not change it.
+    fn may_be_read(&self, element: ElementRef<'_>, attribute: &str, value: &str) -> bool {
+        if attribute != "value" {
+            let is_unknown = attributes_of(element.name()).is_some_and(|mut known| known.all(|name| name != attribute));
+            return !TEXTS.contains(&attribute) && !is_unknown;
+        }
+        let name = element.attr("name").unwrap_or_default();
+        if is_parameter(element) {
+            return name.starts_with("pcmk_") || name == "reconnect_interval";
+        }
+        let is_keyword = value.chars().all(|letter| letter.is_ascii_alphabetic() || "-+_".contains(letter));
+        let is_amount = value.trim_start_matches(['+', '-']).trim_end_matches(char::is_alphabetic).parse::<f64>().is_ok();
+        element.name() != "recipient" && (is_keyword || is_amount || name.starts_with('#') || self.ids.contains(value))
     }
 
     fn find_digests(&mut self, cib: &Cib) {
@@ -73,8 +115,13 @@ impl Masks {
     /// A text without the secrets of the documents, and without whatever else looks like one.
     #[must_use]
     pub fn hide(&self, text: &str) -> String {
+        self.hide_with(&self.secrets, text)
+    }
+
+    /// Masks what has the form of a secret, and these secrets in any place.
+    fn hide_with(&self, searched: &[(String, String)], text: &str) -> String {
         let mut places: Vec<_> = self.names.embedded_in(text).into_iter().map(|place| (place, None)).collect();
-        for (secret, mask) in &self.secrets {
+        for (secret, mask) in searched {
             // Logs have a secret of several lines line by line.
             for line in secret.lines().map(str::trim).filter(|line| line.len() >= SHORTEST_SEARCHED) {
                 places.extend(text.match_indices(line).map(|(at, _)| (at..at + line.len(), Some(mask.as_str()))));
@@ -92,8 +139,18 @@ impl Masks {
         hidden + &text[done..]
     }
 
-    /// Masks one of the documents.
-    pub fn apply(&mut self, cib: &mut Cib) {
+    /// The text of one of the documents, with masks.
+    pub fn masked_xml(&mut self, mut cib: Cib) -> String {
+        self.apply(&mut cib);
+        // In a document, only a comment can have these marks unescaped.
+        let without_secrets = |part: &str| match part.split_once("-->") {
+            Some((comment, rest)) => format!("{}-->{rest}", self.hide(comment)),
+            None => part.to_owned(),
+        };
+        cib.to_xml().split_inclusive("<!--").map(without_secrets).collect()
+    }
+
+    fn apply(&mut self, cib: &mut Cib) {
         self.mask_values(cib);
         let mut changes = Vec::new();
         for (_, history) in histories(cib.root()) {
@@ -125,18 +182,16 @@ impl Masks {
     fn mask_values(&self, cib: &mut Cib) {
         let mut changes = Vec::new();
         for element in cib.root().descendants() {
-            changes
-                .extend(TEXTS.into_iter().filter_map(|name| Some((element.element_id(), name, self.hide(element.attr(name)?)))));
-            changes.extend(recipient(element).map(|value| (element.element_id(), "value", self.hide(value))));
-            let Some((name, value)) = pair(element) else { continue };
-            let is_parameter = element.parent().is_some_and(|set| set.name() == "instance_attributes" && is_for_agent(set));
-            let masked = match self.mask_of(value).filter(|_| self.names.hides(name)) {
-                Some(mask) => mask.to_owned(),
-                // The scheduler compares other values with names and rules, so a chance match must not change them.
-                None if is_parameter || !self.names.embedded_in(value).is_empty() => self.hide(value),
-                None => continue,
-            };
-            changes.push((element.element_id(), "value", masked));
+            for (attribute, value) in element.attributes() {
+                let masked = match self.mask_of(value) {
+                    Some(mask) if self.is_secret(element, attribute, value) => mask.to_owned(),
+                    _ if self.may_be_read(element, attribute, value) => self.hide_with(&[], value),
+                    _ => self.hide(value),
+                };
+                if masked != value {
+                    changes.push((element.element_id(), attribute.to_owned(), masked));
+                }
+            }
         }
         set_all(cib, changes);
     }
@@ -146,17 +201,15 @@ fn pair(element: ElementRef<'_>) -> Option<(&str, &str)> {
     element.attr("name").zip(element.attr("value")).filter(|_| element.name() == "nvpair")
 }
 
-fn recipient(element: ElementRef<'_>) -> Option<&str> {
-    element.attr("value").filter(|_| element.name() == "recipient")
+/// Whether an element is a pair that an agent gets.
+fn is_parameter(pair: ElementRef<'_>) -> bool {
+    let owner = pair.parent().filter(|set| set.name() == "instance_attributes").and_then(ElementRef::parent);
+    owner.is_some_and(|owner| !matches!(owner.name(), "node" | "transient_attributes"))
 }
 
-fn is_for_agent(set: ElementRef<'_>) -> bool {
-    set.parent().is_some_and(|owner| !matches!(owner.name(), "node" | "transient_attributes"))
-}
-
-fn set_all(cib: &mut Cib, changes: Vec<(ElementId, &str, String)>) {
+fn set_all(cib: &mut Cib, changes: Vec<(ElementId, impl AsRef<str>, String)>) {
     for (element, name, value) in changes {
-        cib.tree_mut().set(element, name, &value);
+        cib.tree_mut().set(element, name.as_ref(), &value);
     }
 }
 
@@ -187,6 +240,101 @@ mod tests {
         .unwrap()
     }
 
+    /// Elements of all kinds. The weak password `postgres` is also an id, and `secret-db` is no secret.
+    const ALL_KINDS: &str = r##"<!-- c --><cib validate-with="none" have-quorum="1"><configuration>
+      <crm_config><cluster_property_set id="o"><nvpair id="o1" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+      <nodes><node id="1" uname="a"/><node id="2" uname="b">
+        <instance_attributes id="n"><nvpair id="n1" name="site_token" value="north-1"/></instance_attributes>
+        <utilization id="u"><nvpair id="u1" name="token" value="4"/></utilization></node></nodes>
+      <resources><template id="t" class="lsb" type="postgres"/>
+        <group id="g"><primitive id="postgres" template="t">
+          <instance_attributes id="p"><nvpair id="p1" name="password" value="postgres"/><nvpair id="p2" name="erlang_cookie" value="Started"/></instance_attributes>
+          <meta_attributes id="m"><nvpair id="m1" name="target-role" value="Started"/></meta_attributes>
+          <operations><op id="op" name="monitor" interval="10s"/></operations></primitive></group>
+        <clone id="c"><meta_attributes id="cm"><nvpair id="cm1" name="promotable" value="true"/></meta_attributes>
+          <primitive id="secret-db" class="ocf" provider="x" type="y"/></clone>
+        <bundle id="box"><podman image="i" replicas="1" options="-e ROOT_PASSWORD=one,two" run-command="app --password three"/>
+          <network control-port="3124"><port-mapping id="pm" port="80"/></network>
+          <storage><storage-mapping id="sm" source-dir="/a" target-dir="/b"/></storage></bundle></resources>
+      <constraints><rsc_location id="l" rsc="postgres"><rule id="r" score="100">
+          <expression id="e" attribute="site_token" operation="eq" value="north-1"/>
+          <date_expression id="d" operation="date_spec"><date_spec id="ds" years="1970-9999"/></date_expression>
+          <date_expression id="d2" operation="in_range" start="1970-01-01"><duration id="du" years="999"/></date_expression></rule></rsc_location>
+        <rsc_colocation id="co" rsc="box" with-rsc="g" score="5"/><rsc_ticket id="ti" rsc="box" ticket="k"/>
+        <rsc_order id="or"><resource_set id="s"><resource_ref id="c"/><resource_ref id="g"/></resource_set></rsc_order></constraints>
+      <rsc_defaults/><op_defaults><meta_attributes id="od"><rule id="odr" score="1"><rsc_expression id="re" class="lsb"/>
+        <op_expression id="oe" name="stop"/></rule></meta_attributes></op_defaults>
+      <fencing-topology><fencing-level id="f" target="a" index="1" devices="postgres"/></fencing-topology>
+      <tags><tag id="tag"><obj_ref id="g"/></tag></tags>
+      <alerts><alert id="al" path="/bin/true"><select><select_nodes/><select_fencing/><select_resources/>
+        <select_attributes><attribute id="sa" name="x"/></select_attributes></select><recipient id="rc" value="x"/></alert></alerts>
+      <acls><acl_role id="ro"><acl_permission id="pe" kind="read" xpath="/"/></acl_role><acl_target id="ta"><role id="ro"/></acl_target>
+        <acl_group id="gr"/></acls></configuration>
+      <status><tickets><ticket_state id="k" granted="true"/></tickets>
+        <node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member"/>
+        <node_state id="2" uname="b" in_ccm="true" crmd="online" join="member" expected="member">
+          <transient_attributes id="2"><instance_attributes id="st"><nvpair id="st1" name="master-secret-db" value="10"/></instance_attributes></transient_attributes>
+          <lrm id="2"><lrm_resources><lrm_resource id="secret-db:0" class="ocf" provider="x" type="y"><lrm_rsc_op id="secret-db:0_last_0"
+            operation_key="secret-db:0_monitor_0" operation="monitor" interval="0" call-id="2" rc-code="7" op-status="0" exit-reason=""
+            transition-key="1:1:7:x" transition-magic="0:7;1:1:7:x"/></lrm_resource>
+            <lrm_resource id="box-podman-0" class="ocf" provider="heartbeat" type="podman"><lrm_rsc_op id="box-podman-0_last_0"
+              operation_key="box-podman-0_start_0" operation="start" interval="0" call-id="3" rc-code="0" op-status="0" op-digest="DIGEST"
+              transition-key="2:1:0:x" transition-magic="0:0;2:1:0:x"/></lrm_resource></lrm_resources></lrm></node_state></status></cib>"##;
+
+    fn masked(cib: &Cib) -> String {
+        Masks::of(SecretNames::default(), || std::iter::once(cib.clone())).masked_xml(cib.clone())
+    }
+
+    #[test]
+    fn no_attribute_of_any_element_keeps_a_password() {
+        for form in [
+            "-e DB_PASSWORD=HEAD,TAIL;TAIL&TAIL",
+            "-e 'DB_PASSWORD=HEAD TAIL'",
+            "app --password HEAD,TAIL",
+            r#"app --password="HEAD TAIL""#,
+            "db://ann:HEAD;TAIL@oak/shop",
+            "mysql -pHEAD&TAIL",
+            r#"{"secret": "HEAD TAIL"}"#,
+        ] {
+            let comment = format!("<!-- {} -->", form.replace("--", "-"));
+            let text =
+                ALL_KINDS.replace("<!-- c -->", &comment).replace("<nodes>", &format!("<nodes>{comment}<![CDATA[{form}]]>"));
+            let (mut cib, mut changes) = (Cib::parse(text).unwrap(), Vec::new());
+            for (number, element) in cib.root().descendants().enumerate() {
+                let present = element.attributes().map(|(name, _)| name);
+                let names =
+                    attributes_of(element.name()).into_iter().flatten().map(str::to_owned).chain(present.map(str::to_owned));
+                // Each place has a secret of its own, so that no other place gives it away.
+                for (place, name) in names.chain(["custom".to_owned()]).enumerate() {
+                    changes.push((element.element_id(), name, form.replace("HEAD", &format!("HEAD{number}x{place}"))));
+                }
+            }
+            set_all(&mut cib, changes);
+            let text = masked(&cib);
+            assert_eq!(text.lines().find(|line| line.contains("HEAD") || line.contains("TAIL")), None, "{form}");
+        }
+    }
+
+    #[test]
+    fn masks_leave_ids_and_plans_as_they_are() {
+        let settings = Settings::default();
+        let outdated = Cib::parse(ALL_KINDS).unwrap();
+        let (_, digest) =
+            Snapshot::read(&outdated, &settings).expected_digests().into_iter().find(|(id, _)| id == "box-podman-0").unwrap();
+        let current = Cib::parse(ALL_KINDS.replace("DIGEST", &digest)).unwrap();
+        let plan = |cib: &Cib| format!("{:?}", schedule(cib, &settings).summary());
+        assert_ne!(plan(&outdated), plan(&current));
+        for cib in [outdated, current] {
+            let text = masked(&cib);
+            assert!(["one,two", "three", "north-1"].iter().all(|secret| !text.contains(secret)), "{text}");
+            assert_eq!(text.matches(r#"value="Started""#).count(), 1, "{text}");
+            let masked = Cib::parse(text).unwrap();
+            let ids = |cib: &Cib| cib.root().descendants().filter_map(ElementRef::id).map(str::to_owned).collect::<Vec<_>>();
+            assert_eq!(ids(&masked), ids(&cib));
+            assert_eq!(plan(&masked), plan(&cib));
+        }
+    }
+
     #[test]
     fn masked_documents_have_no_secret_and_get_the_same_plans() {
         let documents = [cluster("first-one", "first-one"), cluster("second-one", "first-one"), cluster("second-one", "unknown")];
@@ -203,7 +351,7 @@ mod tests {
         assert_eq!(masks.hide(forms), r#"{"password": "******"} --password ****** secret: ****** token: 3000 password d"#);
         assert_eq!(
             masks.hide("mysql -u root -pabc; curl -u me:def\nssh -p22"),
-            "mysql -u root -p******; curl -u me:******\nssh -p22"
+            "mysql -u root -p****** curl -u me:******\nssh -p22"
         );
         let log = "login with first-one failed\nDB_PASSWORD='a b' http://x:y@z é=";
         assert_eq!(masks.hide(log), "login with [masked 1] failed\nDB_PASSWORD='******' http://x:******@z é=");

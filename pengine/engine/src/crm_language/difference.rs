@@ -59,7 +59,7 @@ pub fn difference_hiding(first: &EditableCib, second: &EditableCib, secrets: &Se
     changes.extend(old.iter().map(|(element, lines)| CommandChange::of(element, ChangeKind::Removed, lines, &[])));
     // A password may also be a part of a value, such as a URL.
     for line in changes.iter_mut().flat_map(|change| change.removed.iter_mut().chain(&mut change.added)) {
-        *line = secrets.without_embedded(line);
+        *line = secrets.without_embedded(line).into_owned();
     }
     changes.sort_by(|one, other| one.element.cmp(&other.element));
     changes

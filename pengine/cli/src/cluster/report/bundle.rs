@@ -64,9 +64,16 @@ impl Bundle {
         Ok(())
     }
 
-    /// Writes a packed tar archive with one directory of this name. Returns the files that are left out, each with the reason: a CIB that
-    /// can't be read can't be masked either.
-    pub(super) fn write(&self, output: impl Write, root: &Path, names: SecretNames, now: u64) -> io::Result<Vec<String>> {
+    /// Writes a packed tar archive with one directory of this name. Returns a sentence for each file that is left out, and adds these to
+    /// the README: a CIB that can't be read can't be masked either.
+    pub(super) fn write(
+        &self,
+        output: impl Write,
+        root: &Path,
+        readme: &str,
+        names: SecretNames,
+        now: u64,
+    ) -> io::Result<Vec<String>> {
         let present = || self.texts.iter().filter(|(path, _)| path.ends_with(CIB)).map(|(_, text)| Ok(text.clone()));
         let documents = || present().chain(self.inputs.inputs.iter().map(FoundInput::text)).filter_map(|text| parse(text).ok());
         let mut masks = Masks::of(names, documents);
@@ -83,7 +90,7 @@ impl Bundle {
         for (path, text) in &self.texts {
             match if path.ends_with(CIB) { masked(&mut masks, Ok(text.clone())) } else { Ok(masks.hide(text)) } {
                 Ok(text) => append(path, now, text.as_bytes())?,
-                Err(reason) => left_out.push(format!("{}: {reason}", path.display())),
+                Err(reason) => left_out.push(omission(path, &reason)),
             }
         }
         let mut packer = GzipPacker::default();
@@ -92,12 +99,18 @@ impl Bundle {
                 found.modified.and_then(|time| time.duration_since(UNIX_EPOCH).ok()).map_or(now, |time| time.as_secs());
             match masked(&mut masks, found.text()) {
                 Ok(text) => append(&found.input.path.with_extension("gz"), modified, &packer.pack(&text)?)?,
-                Err(reason) => left_out.push(format!("{}: {reason}", found.input.path.display())),
+                Err(reason) => left_out.push(omission(&found.input.path, &reason)),
             }
         }
+        let readme = left_out.iter().fold(readme.to_owned(), |text, sentence| text + sentence + "\n");
+        append(Path::new("README.txt"), now, masks.hide(&readme).as_bytes())?;
         archive.into_inner()?.finish()?.flush()?;
         Ok(left_out)
     }
+}
+
+fn omission(path: &Path, reason: &str) -> String {
+    format!("{} is left out, because it can't be parsed to mask its secrets: {reason}", path.display())
 }
 
 fn parse(text: Result<String, ReadError>) -> Result<Cib, String> {
@@ -105,12 +118,5 @@ fn parse(text: Result<String, ReadError>) -> Result<Cib, String> {
 }
 
 fn masked(masks: &mut Masks, text: Result<String, ReadError>) -> Result<String, String> {
-    let mut cib = parse(text)?;
-    masks.apply(&mut cib);
-    // In a document, only a comment can have these marks unescaped.
-    let without_secrets = |part: &str| match part.split_once("-->") {
-        Some((comment, rest)) => format!("{}-->{rest}", masks.hide(comment)),
-        None => part.to_owned(),
-    };
-    Ok(cib.to_xml().split_inclusive("<!--").map(without_secrets).collect())
+    Ok(masks.masked_xml(parse(text)?))
 }

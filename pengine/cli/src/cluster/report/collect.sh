@@ -16,9 +16,29 @@ note() {
   shift
   command -v "$1" >/dev/null || return 0
   { echo "\$ $*" && timeout 30 "$@" </dev/null; } >>"$file" 2>&1
+  [ $? != 124 ] || echo "$file is incomplete, because $1 was ended after 30 seconds." >>gaps.txt
 }
 
-timeout 30 cibadmin --query </dev/null >cib.xml 2>/dev/null || rm cib.xml
+# Writes the newest lines of the journal to a file. It is read backwards, so that both limits cut the oldest lines: before
+# systemd 254, --lines with --since gives the first ones. The further lines of an entry begin with a space.
+journal() {
+  file=$1 most=$2
+  shift 2
+  command -v journalctl >/dev/null || return 0
+  {
+    timeout 30 journalctl --no-pager --output=short-iso-precise --reverse --since="@$since" --until="@$((until + 1))" "$@" </dev/null 2>&1
+    [ $? != 124 ] || echo "$file lacks its oldest lines, because journalctl was ended after 30 seconds." >>gaps.txt
+  } | awk -v most="$most" -v file="$file" '
+    NR > most { print file " has only the newest " most " lines. Use --since and --until to collect earlier ones." >>"gaps.txt"; exit }
+    /^ / && count { entries[count] = entries[count] "\n" $0; next }
+    { entries[++count] = $0 }
+    END { while (count) print entries[count--] }' >"$file"
+}
+
+if ! timeout 30 cibadmin --query </dev/null >cib.xml 2>/dev/null; then
+  rm cib.xml
+  echo "cib.xml is missing, because cibadmin has failed or did not answer." >>gaps.txt
+fi
 note status.txt pengine status
 note status.txt crm_mon --one-shot --inactive --failcounts --show-node-attributes
 note fencing.txt stonith_admin --history '*' --verbose
@@ -36,10 +56,8 @@ for program in pengine pengined pengine-remoted; do
 done
 note versions.txt dpkg-query --show 'pengine*' 'pacemaker*' 'corosync*' 'resource-agents*' 'fence-agents*' 'sbd*' 'pcs*' 'crmsh*'
 note versions.txt rpm --query --all 'pengine*' 'pacemaker*' 'corosync*' 'resource-agents*' 'fence-agents*' 'sbd*' 'pcs*' 'crmsh*'
-note journal.txt journalctl --no-pager --output=short-iso-precise --since="@$since" --until="@$((until + 1))" --lines=200000 \
-  --unit='pengine*' --unit='pacemaker*' --unit='corosync*' --unit=sbd --unit='booth*'
-note kernel.txt journalctl --no-pager --output=short-iso-precise --since="@$since" --until="@$((until + 1))" --lines=20000 \
-  --priority=warning _TRANSPORT=kernel
+journal journal.txt 200000 --unit='pengine*' --unit='pacemaker*' --unit='corosync*' --unit=sbd --unit='booth*'
+journal kernel.txt 20000 --priority=warning _TRANSPORT=kernel
 
 for file in /etc/corosync/corosync.conf /etc/default/pengined /etc/default/pengine-remoted /etc/default/pacemaker /etc/default/sbd \
   /etc/sysconfig/pacemaker /etc/sysconfig/sbd; do

@@ -22,6 +22,13 @@ use super::{doctor, print_line};
 
 const SCRIPT: &str = include_str!("collect.sh");
 const ENDING: &str = ".tar.bz2";
+/// The file in which the script says what it could not collect.
+const GAPS: &str = "gaps.txt";
+const LIMITS: &str = "\
+Each node's journal.txt has at most the newest 200,000 lines of that time, and its kernel.txt the newest 20,000.
+A command that collects something is ended after 30 seconds. Whatever these limits have cut is listed below.
+The values of secret parameters, and text that has the form of a password, are masked. A secret in another form may remain.
+";
 
 #[derive(Debug, Args)]
 pub(super) struct ReportArgs {
@@ -66,14 +73,12 @@ impl ReportArgs {
 
         let mut collection = Collection { since, until, bundle: Bundle::default(), reached: Vec::new(), gaps: Vec::new() };
         self.collect(&mut collection, members, socket)?;
-        let Collection { mut bundle, reached, gaps, .. } = collection;
-        let about = format!("This report covers the time {span}.\nIt contains files from {}.\n", reached.join(", "));
-        bundle.add_text("README.txt", gaps.iter().fold(about, |text, gap| text + gap + "\n"));
+        let Collection { bundle, reached, gaps, .. } = collection;
+        let about = format!("This report covers the time {span}.\nIt contains files from {}.\n{LIMITS}", reached.join(", "));
+        let readme = gaps.iter().fold(about, |text, gap| text + gap + "\n");
         let (names, mut bytes) = (SecretNames::default().with_marked(self.mask.iter().map(String::as_str)), Vec::new());
-        for problem in bundle.write(&mut bytes, &root, names, now.unsigned_abs()).map_err(failed)? {
-            print_message(&format!(
-                "a file was left out of the report, because it can't be parsed to mask its secrets: {problem}"
-            ));
+        for problem in bundle.write(&mut bytes, &root, &readme, names, now.unsigned_abs()).map_err(failed)? {
+            print_message(&problem);
         }
         file.write_parts(&[&bytes], Durability::Visible).map_err(failed)?;
         print_line(&format!(
@@ -143,6 +148,8 @@ impl Collection {
             Ok(()) => self.reached.push(name.to_owned()),
             Err(reason) => self.note_gap(format!("{name} is skipped: {reason}")),
         }
+        let gaps = self.bundle.text(&Path::new(name).join(GAPS)).unwrap_or_default().to_owned();
+        gaps.lines().for_each(|gap| self.note_gap(format!("On {name}, {gap}")));
         added.is_ok()
     }
 

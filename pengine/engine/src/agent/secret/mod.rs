@@ -24,7 +24,21 @@ pub const STORED_SECRET: &str = "lrm://";
 /// Many agents don't mark their passwords, so these parts of a name count, too.
 const SECRET_WORDS: [&str; 3] = ["passw", "passphrase", "secret"];
 /// These apply only at the end of a name, because `token_timeout` is not a secret.
-const SECRET_ENDINGS: [&str; 6] = ["token", "apikey", "api_key", "access_key", "community", "_pass"];
+const SECRET_ENDINGS: [&str; 13] = [
+    "token",
+    "apikey",
+    "api_key",
+    "access_key",
+    "community",
+    "cookie",
+    "pass",
+    "pwd",
+    "_pw",
+    "rootpw",
+    "bindpw",
+    "masterauth",
+    "cli_auth",
+];
 /// The ends of names such as `passwd_script` and `password_file`.
 const SOURCE_ENDINGS: [&str; 3] = ["script", "file", "path"];
 /// The attribute in which the history lists the parameters that an agent marks as private.
@@ -104,7 +118,7 @@ impl SecretNames {
         };
         let is_usual =
             SECRET_WORDS.iter().any(|word| stem.contains(word)) || SECRET_ENDINGS.iter().any(|end| stem.ends_with(end));
-        if is_usual { secrecy } else { Secrecy::Open }
+        if is_usual && !stem.ends_with("bypass") { secrecy } else { Secrecy::Open }
     }
 }
 
@@ -117,7 +131,10 @@ mod tests {
         let names = SecretNames::default().with_recorded(" user pin ");
         for (secrecy, examples) in [
             (Secrecy::Secret, "password passwd monitor_password secret_key ssh_passphrase PASSWORD2 pin"),
-            (Secrecy::Secret, "token api_token apikey api-key access_key community test_pass"),
+            (
+                Secrecy::Secret,
+                "token api_token apikey api-key access_key community test_pass erlang_cookie MYSQL_PWD requirepass",
+            ),
             (Secrecy::Source, "passwd_script snmp_priv_passwd_script password_file token_file"),
             (Secrecy::Open, "user username bypass pidfile token_timeout key"),
         ] {

@@ -34,8 +34,14 @@ impl<'t> SourceText<'t> {
         let mut secrets = Vec::new();
         for tag in pairs.chunk_by(|one, next| one.tag.is_some() && one.tag == next.tag) {
             let names_secret = tag.iter().any(|pair| pair.name == "name" && names.hides(value(pair)));
-            let hidden = tag.iter().filter(|pair| names.hides(pair.name) || names_secret && pair.name == "value");
-            secrets.extend(hidden.map(|pair| pair.value.clone()));
+            for pair in tag {
+                if names.hides(pair.name) || names_secret && pair.name == "value" {
+                    secrets.push(pair.value.clone());
+                } else {
+                    let (start, places) = (pair.value.start, names.embedded_in(value(pair)));
+                    secrets.extend(places.into_iter().map(|place| start + place.start..start + place.end));
+                }
+            }
         }
         Self { text, secrets }
     }

@@ -17,8 +17,8 @@ impl SecretValues {
     pub fn of<'p>(parameters: impl IntoIterator<Item = (&'p String, &'p String)>, names: &SecretNames) -> Self {
         let secrets = parameters.into_iter().flat_map(|(name, value)| {
             // A few letters of a URL would also match ordinary words.
-            let places = names.embedded_in(value).into_iter().filter(|place| place.len() >= SHORTEST_EMBEDDED);
-            places.map(|place| &value[place]).chain((names.secrecy(name) == Secrecy::Secret).then_some(value.as_str()))
+            let embedded = names.secrets_in(value).into_iter().filter(|secret| secret.len() >= SHORTEST_EMBEDDED);
+            embedded.chain((names.secrecy(name) == Secrecy::Secret).then_some(value.as_str()))
         });
         // Logs are handled line by line.
         let lines = secrets.flat_map(str::lines).map(str::trim).filter(|line| !line.is_empty());
@@ -34,10 +34,11 @@ impl SecretValues {
         self.0.is_empty()
     }
 
-    /// Replaces the secrets in a text. Do this before the text is shortened or filtered, or a part of a secret may remain.
+    /// Replaces these secrets in a text, and whatever else has the form of one. Do this before the text is shortened or filtered, or a part of a secret may remain.
     #[must_use]
     pub fn hide(&self, text: &str) -> String {
-        self.0.iter().fold(text.to_owned(), |text, secret| text.replace(secret, HIDDEN_VALUE))
+        let text = self.0.iter().fold(text.to_owned(), |text, secret| text.replace(secret, HIDDEN_VALUE));
+        SecretNames::default().without_embedded(&text).into_owned()
     }
 }
 
@@ -50,5 +51,6 @@ mod tests {
         let (name, url) = ("url".to_owned(), "db://app:hunter2@oak".to_owned());
         let secrets = SecretValues::of([(&name, &url)], &SecretNames::default());
         assert_eq!(secrets.hide(&format!("can't reach {url}")), "can't reach db://app:******@oak");
+        assert_eq!(secrets.hide("hunter2 or --password other"), "****** or --password ******");
     }
 }
