@@ -7,6 +7,7 @@ extern crate pengine_testing;
 mod agent;
 mod assumptions;
 mod audit;
+mod bundles;
 mod check;
 mod cli;
 mod cluster;
@@ -41,6 +42,7 @@ mod scripted;
 mod shell;
 mod typos;
 mod verdicts;
+mod words;
 
 use std::process::ExitCode;
 

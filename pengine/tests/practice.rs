@@ -1,6 +1,7 @@
 //! A practice cluster, and the program that talks to it.
 
 use std::os::unix::net::UnixStream;
+use std::os::unix::process::CommandExt as _;
 use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
 
@@ -40,6 +41,24 @@ impl Cluster {
             .args(line.split(' '))
             .output()
             .unwrap()
+    }
+
+    /// Runs one of Pacemaker's tools, as `pengined` provides them.
+    pub fn tool(&self, line: &str) -> Output {
+        let program = Path::new(PENGINE).with_file_name("pengined");
+        if !program.exists() {
+            needs::not_installed("pengined: cargo build --package pengined");
+        }
+        let (name, words) = line.split_once(' ').unwrap();
+        let socket = self.directory.path().join("socket");
+        Command::new(program).arg0(name).env("PENGINE_SOCKET", socket).args(words.split(' ')).output().unwrap()
+    }
+
+    /// The output of a command that has to succeed.
+    pub fn text(&self, line: &str) -> String {
+        let output = self.run(line);
+        assert!(output.status.success(), "{line}: {output:?}");
+        String::from_utf8(output.stdout).unwrap()
     }
 }
 

@@ -1,8 +1,11 @@
 //! Services that stay where they are, though a change wants them to stop or to leave.
 
+use std::collections::BTreeSet;
+
 use maud::{Markup, html};
 use pengine::Cib;
 use pengine::cib::ElementRef;
+use pengine::record::Parts;
 use pengine::report::document::PrimitiveStatus;
 use pengine_control::{Change, NodeChange, ResourceChange};
 
@@ -52,11 +55,12 @@ fn sends_away(change: &Change, service: &PrimitiveStatus, cib: &Cib) -> bool {
     }
 }
 
-/// The primitives of a group, clone or bundle. A primitive has only itself.
+/// The primitives of a group, clone or bundle, with the parts of a bundle that have a history. A primitive has only itself.
 pub(super) fn primitives_of<'c>(cib: &'c Cib, id: &str) -> Vec<&'c str> {
-    let mut all = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-    let parts = all.find(|element| element.id() == Some(id)).into_iter().flat_map(ElementRef::descendants);
-    parts.filter(|part| part.name() == "primitive").filter_map(ElementRef::id).collect()
+    let Some(parts) = Parts::of(cib.root(), id) else { return Vec::new() };
+    let elements = cib.root().descendants().filter(|element| matches!(element.name(), "primitive" | "lrm_resource"));
+    let ids: BTreeSet<&str> = elements.filter_map(ElementRef::id).filter(|id| parts.have(id)).map(service_id).collect();
+    ids.into_iter().collect()
 }
 
 /// Whether the last thing that happened to a service somewhere was a failed stop.

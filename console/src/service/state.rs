@@ -2,6 +2,7 @@
 
 use maud::{Markup, html};
 use pengine::cib::ElementRef;
+use pengine::record::Parts;
 
 use crate::cluster::{Outage, View};
 use crate::overview::{Board, Service};
@@ -55,14 +56,8 @@ impl State {
 
 impl<'b> Standing<'b> {
     pub(super) fn of(definition: ElementRef<'_>, board: &'b Board) -> Self {
-        let id = definition.id().unwrap_or_default();
-        let mut own: Vec<&str> =
-            definition.descendants().filter(|at| at.name() == "primitive").filter_map(ElementRef::id).collect();
-        own.sort_unstable();
-        // A bundle without a service has only its containers, whose names begin with its own.
-        let is_container = |name: &str| own.is_empty() && name.strip_prefix(id).is_some_and(|rest| rest.starts_with('-'));
-        let is_part = |service: &&Service| own.binary_search(&service.id.as_str()).is_ok() || is_container(&service.id);
-        let parts: Vec<&Service> = board.services.iter().filter(is_part).collect();
+        let own = Parts::below(definition);
+        let parts: Vec<&Service> = board.services.iter().filter(|service| own.have(&service.id)).collect();
         let state = match parts.iter().filter(|part| !part.places.is_empty()).count() {
             _ if parts.iter().any(|part| part.has_failed) => State::Failed,
             _ if parts.iter().any(|part| board.is_unknown(part)) => State::Unknown,
@@ -71,7 +66,12 @@ impl<'b> Standing<'b> {
             active if active < parts.len() => State::Partly,
             _ => State::Running,
         };
-        let mut columns: Vec<usize> = parts.iter().flat_map(|part| &part.places).map(|(column, _)| *column).collect();
+        let mut columns: Vec<usize> = parts
+            .iter()
+            .filter(|part| own.is_located_by(&part.id))
+            .flat_map(|part| &part.places)
+            .map(|(column, _)| *column)
+            .collect();
         columns.sort_unstable();
         columns.dedup();
         Self { state, parts, nodes: columns.into_iter().map(|column| board.nodes[column].name.as_str()).collect() }

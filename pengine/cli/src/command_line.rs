@@ -2,7 +2,7 @@
 
 use std::ffi::OsString;
 
-use clap::{Arg, ArgAction, Command};
+use clap::{Arg, Command};
 
 use super::output::print_stderr;
 
@@ -17,47 +17,6 @@ pub(super) fn warn_about_joined_values(command: &Command, arguments: &[OsString]
         let advice = "Support will be removed in a future release.";
         print_stderr(&format!("Please use '{option} {value}' instead.  {advice}"));
     }
-}
-
-/// Moves long options before the words of a command that takes any words, such as `configure location`. Clap would take the options for
-/// words, because scores such as `-inf:` begin with a dash too.
-pub(super) fn options_first(mut command: &Command, arguments: &[OsString]) -> Vec<OsString> {
-    let takes_value_of = |command: &Command, text: &str| {
-        let name = text.strip_prefix("--").filter(|name| !name.contains('='));
-        let letter = text.strip_prefix('-').and_then(|rest| rest.chars().next()).filter(|_| text.len() == 2);
-        takes_value(command, |arg| name.is_some() && arg.get_long() == name || letter.is_some() && arg.get_short() == letter)
-    };
-    let mut at = 1;
-    while let Some(text) = arguments.get(at).and_then(|argument| argument.to_str()) {
-        match command.find_subcommand(text) {
-            Some(found) => command = found,
-            None if text.starts_with('-') => at += usize::from(takes_value_of(command, text)),
-            None => break,
-        }
-        at += 1;
-    }
-    let takes_any_words =
-        |arg: &Arg| arg.is_positional() && arg.is_allow_hyphen_values_set() && matches!(arg.get_action(), ArgAction::Append);
-    if !command.get_arguments().any(takes_any_words) {
-        return arguments.to_vec();
-    }
-    let (mut options, mut words) = (arguments.get(..at).unwrap_or_default().to_vec(), Vec::new());
-    let mut rest = arguments.get(at..).unwrap_or_default().iter();
-    while let Some(argument) = rest.next() {
-        let text = argument.to_str().unwrap_or_default();
-        let name = text.strip_prefix("--").and_then(|name| name.split('=').next()).filter(|name| !name.is_empty());
-        let is_known = name.is_some_and(|name| name == "help" || command.get_arguments().any(|arg| arg.get_long() == Some(name)));
-        if !is_known {
-            words.push(argument.clone());
-            continue;
-        }
-        options.push(argument.clone());
-        if takes_value_of(command, text) {
-            options.extend(rest.next().cloned());
-        }
-    }
-    options.extend(words);
-    options
 }
 
 /// Whether the arguments have `--output-as json`.
@@ -109,27 +68,13 @@ fn takes_value(command: &Command, is_wanted: impl Fn(&Arg) -> bool) -> bool {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+    use clap::ArgAction;
     use std::ffi::OsStr;
 
     #[test]
     fn quotes_what_a_shell_would_change() {
         let words = ["pengine", "-x", "my file", "it's", ""].map(OsString::from);
         assert_eq!(quote(&words), r"pengine -x 'my file' 'it'\''s' ''");
-    }
-
-    #[test]
-    fn options_may_stand_behind_any_words() {
-        let words = Arg::new("words").action(ArgAction::Append).allow_hyphen_values(true);
-        let flag = Arg::new("dry-run").long("dry-run").action(ArgAction::SetTrue);
-        let add = Command::new("add").arg(words).arg(flag).arg(Arg::new("timeout").long("timeout"));
-        let command = Command::new("c").arg(Arg::new("file").short('f')).subcommand(add).subcommand(Command::new("show"));
-        let ordered = |line: &str| {
-            let arguments: Vec<OsString> = line.split(' ').map(OsString::from).collect();
-            options_first(&command, &arguments).join(OsStr::new(" ")).into_string().unwrap()
-        };
-        assert_eq!(ordered("c -f x add a -inf: b --timeout 9s --dry-run"), "c -f x add --timeout 9s --dry-run a -inf: b");
-        assert_eq!(ordered("c add a --x=1"), "c add a --x=1");
-        assert_eq!(ordered("c show a --x"), "c show a --x");
     }
 
     #[test]

@@ -8,7 +8,7 @@ use std::path::Path;
 use clap::CommandFactory;
 
 use super::Cli;
-use super::command_line::options_first;
+use super::word_order::for_clap;
 
 /// Returns the texts of the README and the pages in `docs/`.
 fn documentation() -> Vec<String> {
@@ -37,9 +37,8 @@ fn commands_in_code_blocks_are_valid() {
         let join = |(index, part): (usize, &str)| if index % 2 == 1 { part.replace(' ', "_") } else { part.to_owned() };
         let joined: String = command.split('\'').enumerate().map(join).collect();
         let words: Vec<OsString> = std::iter::once("pengine").chain(words(&joined)).map(OsString::from).collect();
-        let mut definition = Cli::command();
-        definition.build();
-        if let Err(error) = definition.clone().try_get_matches_from(options_first(&definition, &words)) {
+        let definition = Cli::command();
+        if let Err(error) = definition.clone().try_get_matches_from(for_clap(&definition, &words)) {
             panic!("pengine {command}: {error}");
         }
     }

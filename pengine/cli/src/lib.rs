@@ -27,6 +27,7 @@ mod simulate;
 mod socket;
 mod test;
 mod time;
+mod word_order;
 
 use std::ffi::OsString;
 use std::fmt::Display;
@@ -138,17 +139,10 @@ enum Then {
 
 /// Carries out one command. Returns the exit status.
 fn execute(arguments: &[OsString], then: Then) -> u8 {
-    let mut command = command_for(arguments);
+    let command = command_for(arguments);
     command_line::warn_about_joined_values(&command, arguments);
     let request = command_line::quote(arguments);
-    let takes_any_words = |argument: &OsString| ["configure", "property", "create"].iter().any(|name| argument == name);
-    let ordered = if arguments.iter().any(takes_any_words) {
-        // This gives subcommands the options that hold for all of them. It takes some time.
-        command.build();
-        command_line::options_first(&command, arguments)
-    } else {
-        arguments.to_vec()
-    };
+    let ordered = word_order::for_clap(&command, arguments);
     let matches = command.try_get_matches_from(ordered);
     let cli = match matches.and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => cli,

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use pengine::Cib;
 use pengine::cib::ElementRef;
 use pengine::cib::edit::{Move, MoveKind, moves};
 use pengine::record::remembers_failures;
+use pengine::{Cib, Settings, Snapshot};
 use pengine_control::{Change, ExtendedRequest, ResourceChange};
-use pengine_controller::core::change::{Move as LimitedMove, present_nodes, primitives_below};
+use pengine_controller::core::base_name;
+use pengine_controller::core::change::{Move as LimitedMove, present_nodes};
 use pengine_host::time_zone::with_assumed_zone;
 
 use super::CrmResource;
-use super::parameters::element;
+use super::parameters::{element, parts};
 use super::queries::{active_primitives, top_resources};
 use crate::crm_rule::has_expired;
 use crate::session::{Session, ToolError, real_now};
@@ -39,7 +40,9 @@ impl CrmResource {
                     return Err(ToolError::exists(format_args!("{resource} is on {node} already; --force ties it to that node")));
                 }
                 // Without a node, a promotable clone leaves the node of its primary.
-                (None, [_, _, ..], [primary]) => LimitedMove { node: Some(primary.clone()), is_ban: true, ..wish.clone() },
+                (None, [_, _, ..], [primary]) if nodes.contains(primary) => {
+                    LimitedMove { node: Some(primary.clone()), is_ban: true, ..wish.clone() }
+                }
                 _ => wish.clone(),
             };
             Ok(wish.make(cib, is_guarded, real_now())?)
@@ -56,7 +59,10 @@ impl CrmResource {
             let named = resource.as_ref().map(|resource| element(cib, resource)).transpose()?.map(|named| cib.element(named));
             // The constraints of an instance name its clone. Those of the members of a group stay.
             let family = named.map(|named| {
-                std::iter::successors(named.parent(), |at| at.parent()).filter(|at| at.name() != "group").chain([named])
+                std::iter::successors(named.parent(), |at| at.parent())
+                    .filter(|at| at.name() != "group")
+                    .chain([named])
+                    .chain(named.child("primitive").filter(|_| named.name() == "bundle"))
             });
             let ids: Option<BTreeSet<&str>> = family.map(|family| family.filter_map(ElementRef::id).collect());
             let is_meant = |found: &Move<'_>, node: &String| found.is_on(node) || self.force && found.kind == MoveKind::Prefer;
@@ -75,10 +81,9 @@ impl CrmResource {
 
     /// Restarts a resource, and waits until it runs again.
     pub(super) fn restart(&self, session: &mut Session<'_>, resource: String) -> Result<(), ToolError> {
-        let mut cib = session.cib()?;
-        let primitives = element(&mut cib, &resource).map(|element| primitives_below(cib.element(element)))?;
-        let before = active_primitives(&cib, self.node.as_deref());
-        let running: Vec<String> = primitives.into_iter().filter(|primitive| before.contains(primitive)).collect();
+        let cib = session.cib()?;
+        let (parts, before) = (parts(&cib, &resource)?, active_primitives(&cib, self.node.as_deref()));
+        let running: Vec<String> = before.into_iter().filter(|primitive| parts.have(primitive)).collect();
         if running.is_empty() {
             return Err(ToolError::no_such(format_args!("{resource} is not running, so it can't be restarted")));
         }
@@ -88,7 +93,10 @@ impl CrmResource {
         }
         session.wait_until_idle(self.timeout)?;
         let after = active_primitives(&session.cib()?, self.node.as_deref());
-        match running.iter().find(|primitive| !after.contains(*primitive)) {
+        // The replicas of a bundle may have changed places.
+        let has_container = after.iter().any(|primitive| parts.is_container(primitive));
+        let is_replaced = |primitive: &str| self.node.is_some() && has_container && parts.have(primitive);
+        match running.iter().find(|primitive| !after.contains(*primitive) && !is_replaced(primitive)) {
             Some(lost) => Err(ToolError::failed(format_args!(
                 "{lost} does not run after the restart; 'crm_resource --why -r {lost}' says why"
             ))),
@@ -117,9 +125,11 @@ impl CrmResource {
 
     /// Cleans up where only this operation has failed. Elsewhere it removes only the operation's count, so that the others stay.
     fn forget_operation(&self, session: &mut Session<'_>, operation: &str) -> Result<(), ToolError> {
-        let (mut cib, end) = (session.cib()?, format!("#{operation}_{}", self.interval.unwrap_or(0)));
-        let named = self.resource.as_ref().map(|resource| element(&mut cib, resource)).transpose()?;
-        let primitives = primitives_below(named.map_or(cib.root(), |named| cib.element(named)));
+        let (cib, end) = (session.cib()?, format!("#{operation}_{}", self.interval.unwrap_or(0)));
+        let named = self.resource.as_ref().map(|resource| parts(&cib, resource)).transpose()?;
+        let status = Snapshot::read(&cib, &Settings { now: real_now(), ..Settings::default() }).status();
+        let all = status.primitives().into_iter().map(|primitive| base_name(&primitive.id).to_owned());
+        let primitives: BTreeSet<String> = all.filter(|id| named.as_ref().is_none_or(|named| named.have(id))).collect();
         let states = cib
             .section("status")
             .into_iter()

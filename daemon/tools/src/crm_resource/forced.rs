@@ -7,6 +7,7 @@ use std::time::Duration;
 use clap::Args;
 use pengine::agent::{AgentName, STORED_SECRET, SecretNames};
 use pengine::cib::parse_interval_ms;
+use pengine::record::is_made_for;
 use pengine::report::exit_text;
 use pengine::{Cib, Settings, Snapshot};
 use pengine_host::agents::{SECRETS_FOLDER, SecretFiles};
@@ -18,6 +19,8 @@ use crate::cibadmin::UNSAFE;
 use crate::session::{Session, ToolError, host_name, real_now};
 use crate::xml;
 
+/// The exit status of Pacemaker's tool for a call of an agent in a bundle.
+const UNIMPLEMENTED: u8 = 3;
 /// How long an agent may take if nothing says otherwise.
 const TIMEOUT: Duration = Duration::from_secs(20);
 
@@ -116,9 +119,18 @@ impl CrmResource {
     }
 
     fn configured_call(&self, session: &mut Session<'_>, action: &str) -> Result<AgentCall, ToolError> {
-        let (name, mut cib) = (session.resource(self.resource.clone())?, session.cib()?);
+        let (name, cib) = (session.resource(self.resource.clone())?, session.cib()?);
         let node = session.local_node().map_or_else(|_| host_name(), |node| node.name);
-        parameters::element(&mut cib, &name)?;
+        if let Some(bundle) = parameters::parts(&cib, &name)?.bundle()
+            && action != "validate-all"
+            && !is_made_for(&node, bundle)
+        {
+            let bundle = bundle.id().unwrap_or_default();
+            let problem = format_args!(
+                "the agent of {name} can't be called directly on this node, because the cluster runs {bundle} in containers"
+            );
+            return Err(ToolError::new(UNIMPLEMENTED, problem));
+        }
         let found = Snapshot::read(&cib, &Settings { now: real_now(), ..Settings::default() }).resource_settings(&name, &node);
         let settings =
             found.ok_or_else(|| ToolError::usage(format_args!("{name} has no agent of its own; name one of its members")))?;

@@ -224,7 +224,7 @@ impl CrmResource {
         match () {
             () if self.list => Ok(queries::list(&cib, None)),
             () if self.list_raw => Ok(queries::instances(&cib)),
-            () if self.why => queries::why(cib, named, node),
+            () if self.why => queries::why(&cib, named, node),
             () if self.query_xml_raw => queries::definition(cib, &resource?),
             () if self.query_xml => {
                 let resource = resource?;

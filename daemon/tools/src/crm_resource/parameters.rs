@@ -3,6 +3,7 @@
 use pengine::Cib;
 use pengine::cib::edit::pairs_named;
 use pengine::cib::{ElementId, ElementRef};
+use pengine::record::Parts;
 use pengine_control::{AgentRequest, UtilizationOwner};
 use pengine_controller::core::base_name;
 use pengine_controller::core::change::Editor;
@@ -14,6 +15,12 @@ use crate::xml;
 /// The element of a resource, or of the resource of an instance.
 pub(super) fn element(cib: &mut Cib, resource: &str) -> Result<ElementId, ToolError> {
     Editor::new(cib).resource(base_name(resource)).map_err(ToolError::no_such)
+}
+
+/// The primitives of a resource, which may be one that a bundle creates.
+pub(super) fn parts<'c>(cib: &'c Cib, resource: &'c str) -> Result<Parts<'c>, ToolError> {
+    let id = base_name(resource);
+    Parts::of(cib.root(), id).ok_or_else(|| ToolError::no_such(Editor::new(&mut cib.clone()).unknown_resource(id)))
 }
 
 impl CrmResource {

@@ -8,9 +8,8 @@ use pengine::report::monitor::{Section, Selection, View};
 use pengine::{Cib, Settings, Snapshot};
 use pengine_control::{AgentAnswer, AgentRequest, Reply, Request};
 use pengine_controller::core::base_name;
-use pengine_controller::core::change::primitives_below;
 
-use super::parameters::element;
+use super::parameters::{element, parts};
 use crate::session::{Session, ToolError, real_now, unexpected_reply};
 use crate::xml;
 
@@ -76,17 +75,20 @@ pub(super) fn active_primitives(cib: &Cib, node: Option<&str>) -> BTreeSet<Strin
 }
 
 /// Says whether resources run, and explains one that is named, or those that don't.
-pub(super) fn why(mut cib: Cib, resource: Option<&str>, node: Option<&str>) -> Result<String, ToolError> {
-    let named = resource.map(|resource| element(&mut cib, resource)).transpose()?;
-    let active = active_primitives(&cib, node);
-    let (mut out, mut explained) = (String::new(), 0);
-    for element in named.map_or_else(|| top_resources(&cib).collect(), |named| vec![cib.element(named)]) {
-        let (id, runs) = (element.id().unwrap_or_default(), primitives_below(element).iter().all(|id| active.contains(id)));
+pub(super) fn why(cib: &Cib, resource: Option<&str>, node: Option<&str>) -> Result<String, ToolError> {
+    let (active, status) = (active_primitives(cib, node), Snapshot::read(cib, &settings()).status());
+    let (mut out, mut explained, primitives) = (String::new(), 0, status.primitives());
+    for id in resource.map_or_else(|| top_resources(cib).filter_map(ElementRef::id).collect(), |id| vec![base_name(id)]) {
+        let parts = parts(cib, id)?;
+        let own = primitives.iter().filter(|primitive| parts.is_located_by(&primitive.id));
+        let own: Vec<bool> = own.map(|primitive| active.contains(base_name(&primitive.id))).collect();
+        // One replica of a bundle is enough, like one instance of a clone.
+        let runs = own.contains(&true) && (parts.bundle().is_some() || !own.contains(&false));
         let place = node.map(|node| format!(" on host {node}")).unwrap_or_default();
         out += &format!("Resource {id} is {}running{place}\n", if runs { "" } else { "not " });
-        if named.is_some() || !runs && explained < MOST_REASONS {
+        if resource.is_some() || !runs && explained < MOST_REASONS {
             explained += 1;
-            out += &xml::indented(&diagnose(&cib, &settings(), id, node).map_err(ToolError::no_such)?.to_text());
+            out += &xml::indented(&diagnose(cib, &settings(), id, node).map_err(ToolError::no_such)?.to_text());
         }
     }
     Ok(out)

@@ -5,11 +5,13 @@ use pengine::cib::{EditableCib, ElementRef, KnownOption};
 use pengine::crm_language::{element, value};
 use pengine_control::{AgentAnswer, AgentRequest, Reply, Request};
 
+use super::super::live::pair::pairs;
 use super::super::output::print_stdout;
+use super::super::word_order::END_OF_OPTIONS;
 use super::super::{CommandError, status};
 use super::cluster;
 use super::level::Level;
-use super::own::words;
+use super::own::{refuse_options, words};
 use super::session::Session;
 
 /// The words of `crm status`, with the options of `crm_mon` for them.
@@ -86,9 +88,10 @@ impl Session {
         if ids.is_empty() { Ok(0) } else { self.run(&[words(["configure", "show"]), ids].concat()) }
     }
 
-    pub(super) fn fail_count(&mut self, arguments: &[String]) -> Result<u8, CommandError> {
+    pub(super) fn fail_count(&mut self, arguments: &[String], options: &[String]) -> Result<u8, CommandError> {
         match texts(arguments)[..] {
             [resource, "show", node] => {
+                refuse_options(options)?;
                 let question = AgentRequest::GetFailCount { resource: resource.to_owned(), node: Some(node.to_owned()) };
                 // The daemon counts no failures for names that it doesn't know.
                 let cib = self.configuration()?;
@@ -104,34 +107,40 @@ impl Session {
                 print_stdout(format!("scope=status  name=fail-count-{resource} value={count}\n")).map(|_| 0)
             }
             [resource, "delete", node] | [resource, "set", node, "0"] => {
-                self.run(&words(["resource", "cleanup", resource, node]))
+                self.run(&[&words(["resource", "cleanup", resource, node]), options].concat())
             }
             [_, "set", ..] => Err(usage("failcount RESOURCE set NODE 0")),
-            _ => self.run(&[&words(["resource", "failcount"]), arguments].concat()),
+            _ => self.run(&[&words(["resource", "failcount"]), arguments, options].concat()),
         }
     }
 
-    pub(super) fn reprobe(&mut self, arguments: &[String]) -> Result<u8, CommandError> {
+    pub(super) fn reprobe(&mut self, arguments: &[String], options: &[String]) -> Result<u8, CommandError> {
         let is_node = |cib: &EditableCib, name: &String| element(cib, name).is_some_and(|found| found.name() == "node");
         let cib = (arguments.len() < 2).then(|| self.configuration()).transpose()?;
         let Some(cib) = cib.filter(|cib| arguments.iter().all(|name| is_node(cib, name))) else {
-            return self.run(&[&words(["resource", "refresh"]), arguments].concat());
+            return self.run(&[&words(["resource", "refresh"]), arguments, options].concat());
         };
         let resources = cib.section("resources").into_iter().flat_map(ElementRef::children).filter(|at| at.name() != "template");
-        let commands = resources.filter_map(ElementRef::id).map(|id| [&words(["resource", "refresh", id]), arguments].concat());
+        let commands =
+            resources.filter_map(ElementRef::id).map(|id| [&words(["resource", "refresh", id]), arguments, options].concat());
         self.run_all(&commands.collect::<Vec<_>>())
     }
 
-    pub(super) fn utilization(&mut self, arguments: &[String]) -> Result<u8, CommandError> {
+    pub(super) fn utilization(&mut self, arguments: &[String], options: &[String]) -> Result<u8, CommandError> {
         let path = |id: &str, name: &str| format!("{id}.utilization.{name}");
         match texts(arguments)[..] {
-            [id, "set", name, amount] => self.run(&words(["configure", "set", &path(id, name), amount])),
+            [id, "set", _, ..] => {
+                let values = pairs(&arguments[2..])?.into_iter().map(|(name, amount)| format!("{}={amount}", path(id, name)));
+                self.run(&[words(["configure", "set"]), options.to_vec(), words([END_OF_OPTIONS]), values.collect()].concat())
+            }
             [id, "show", name] => {
+                refuse_options(options)?;
                 let found = value(&self.configuration()?, &path(id, name))
                     .map_err(|error| CommandError::new(status::CANNOT_CREATE, error))?;
                 print_stdout(found.ok_or_else(|| unknown(format_args!("'{name}' in the utilization of {id}")))? + "\n").map(|_| 0)
             }
             [id, "delete", name] => {
+                refuse_options(options)?;
                 let mut cib = self.configuration()?;
                 let owner = element(&cib, id).ok_or_else(|| unknown(format_args!("'{id}'")))?.element_id();
                 Sets::of(cib.tree_mut(), owner, "utilization").set(name, None);
@@ -142,12 +151,14 @@ impl Session {
         }
     }
 
-    pub(super) fn maintenance(&mut self, arguments: &[String]) -> Result<u8, CommandError> {
+    pub(super) fn maintenance(&mut self, arguments: &[String], options: &[String]) -> Result<u8, CommandError> {
         match texts(arguments)[..] {
             [switch @ ("on" | "off")] => {
-                self.run(&words(["configure", "property", &format!("maintenance-mode={}", switch == "on")]))
+                self.run(&[&words(["configure", "property", &format!("maintenance-mode={}", switch == "on")]), options].concat())
             }
-            [switch @ ("on" | "off"), resource] => self.run(&words(["resource", "maintenance", resource, switch])),
+            [switch @ ("on" | "off"), resource] => {
+                self.run(&[&words(["resource", "maintenance", resource, switch]), options].concat())
+            }
             _ => Err(usage("maintenance on|off [RESOURCE]")),
         }
     }

@@ -3,30 +3,38 @@
 use pengine::Severity;
 use pengine::agent::{AgentClass, AgentName};
 use pengine::check::check;
-use pengine::cib::{EditableCib, ElementRef};
-use pengine::record::is_instance;
+use pengine::cib::EditableCib;
+use pengine::record::Parts;
 use pengine_host::agents::AgentCatalog;
 
 use super::super::check::severity_name;
 use super::super::input::Source;
 use super::super::output::{print_message, print_stderr, print_stdout};
 use super::super::question::ask;
+use super::super::word_order::Sorted;
 use super::super::{CommandError, real_now, status};
 use super::cluster;
 use super::level::Level;
 use super::session::Session;
+use super::shadow::SHADOW_COMMANDS;
+use super::step::sorted;
 use super::vocabulary::Own;
 
 impl Session {
     /// Carries out a command of the shell itself. Returns the exit status.
     pub(super) fn run_own(&mut self, own: Own, arguments: &[String]) -> Result<u8, CommandError> {
+        let Sorted { words: names, options, literal } = sorted(&self.program, arguments);
+        let names = [&names[..], literal.get(1..).unwrap_or_default()].concat();
+        if !own.has_options() {
+            refuse_options(&options)?;
+        }
         let result = match own {
             Own::ResourceStatus if arguments.is_empty() || self.settings.file.is_some() => self.run(&words(["resource", "list"])),
             Own::ResourceStatus => self.show_resources(arguments),
             Own::Ready => {
                 let local = || cluster::status(&self.settings.socket).map(|status| status.local_node);
-                let node = arguments.first().cloned().map_or_else(local, Ok)?;
-                self.run(&words(["node", "maintenance", &node, "off"]))
+                let node = names.first().cloned().map_or_else(local, Ok)?;
+                self.run(&[words(["node", "maintenance", &node, "off"]), options].concat())
             }
             Own::Classes => show_classes(),
             Own::Providers => show_providers(arguments),
@@ -45,11 +53,15 @@ impl Session {
             Own::Nodes => self.run(&[&words(["configure", "show"]), arguments].concat()),
             Own::Scores => self.show_scores(),
             Own::Constraints => self.show_constraints(arguments),
-            Own::FailCount => self.fail_count(arguments),
-            Own::Reprobe => self.reprobe(arguments),
-            Own::Utilization => self.utilization(arguments),
-            Own::Maintenance => self.maintenance(arguments),
-            Own::Shadow => self.shadow(arguments),
+            Own::FailCount => self.fail_count(&names, &options),
+            Own::Reprobe => self.reprobe(&names, &options),
+            Own::Utilization => self.utilization(&names, &options),
+            Own::Maintenance => self.maintenance(&names, &options),
+            Own::Shadow if options.is_empty() => self.shadow(arguments),
+            Own::Shadow if names.first().is_some_and(|verb| SHADOW_COMMANDS.contains(&verb.as_str())) => {
+                refuse_options(&options).map(|()| 0)
+            }
+            Own::Shadow => self.run(&[&words(["cib"]), arguments].concat()),
             Own::Commit => self.commit(arguments),
             Own::Refresh => {
                 self.copy = None;
@@ -70,13 +82,10 @@ impl Session {
         let cib = EditableCib::parse(&text).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
         let mut lines = String::new();
         for id in ids {
-            let all = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-            let Some(named) = all.into_iter().find(|element| element.id() == Some(id)) else {
-                return Err(CommandError::new(status::CANNOT_CREATE, format_args!("there is no resource '{id}'")));
-            };
-            let inside = std::iter::once(named).chain(named.descendants()).filter(|element| element.name() == "primitive");
-            let members: Vec<&str> = inside.filter_map(ElementRef::id).collect();
-            for resource in resources.iter().filter(|resource| members.iter().any(|member| is_instance(&resource.id, member))) {
+            let parts = Parts::of(cib.root(), id);
+            let parts =
+                parts.ok_or_else(|| CommandError::new(status::CANNOT_CREATE, format_args!("there is no resource '{id}'")))?;
+            for resource in resources.iter().filter(|resource| parts.have(&resource.id)) {
                 let place = resource.node.as_ref().map(|node| format!(" on {node}")).unwrap_or_default();
                 let line = format!("{}: {}{place}\n", resource.id, resource.role);
                 // A group or clone repeats its primitive if it begins with it.
@@ -95,16 +104,18 @@ impl Session {
             return Ok(0);
         }
         let is_forced = arguments.iter().any(|word| matches!(word.as_str(), "force" | "--force"));
-        let options = arguments.iter().filter(|word| *word != "force").cloned();
+        let options: Vec<String> =
+            arguments.iter().filter(|word| !matches!(word.as_str(), "force" | "--force")).cloned().collect();
         let file = self.settings.file.clone();
         let copy = self.working_copy()?;
         let status = if let Some(file) = file {
+            refuse_options(&options)?;
             copy.save_to(&file, &Source::of(&file).read_text()?, is_forced)?;
             0
         } else {
             let mut command = words(["cib", "replace", &copy.path().display().to_string()]);
             command.push(if is_forced { "--force" } else { "--stop-first" }.to_owned());
-            command.extend(options.filter(|word| word != "--force"));
+            command.extend(options);
             self.run(&command)?
         };
         if status == 0 && !arguments.iter().any(|word| word == "--dry-run") {
@@ -128,6 +139,13 @@ impl Session {
         }
         Ok(status)
     }
+}
+
+/// Fails if a command that has no options was given one.
+pub(super) fn refuse_options(options: &[String]) -> Result<(), CommandError> {
+    options.first().map_or(Ok(()), |option| {
+        Err(CommandError::new(status::USAGE, format_args!("nothing was done, because this command has no option '{option}'")))
+    })
 }
 
 pub(super) fn words<const N: usize>(words: [&str; N]) -> Vec<String> {

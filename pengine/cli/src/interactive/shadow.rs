@@ -14,6 +14,9 @@ use super::own::words;
 use super::session::Session;
 use super::working_copy::WorkingCopy;
 
+/// The commands for copies. They have no options.
+pub(super) const SHADOW_COMMANDS: [&str; 7] = ["new", "reset", "use", "list", "delete", "diff", "commit"];
+
 /// The file of a copy.
 fn file_of(name: &str) -> Result<PathBuf, CommandError> {
     shadow_file(name).ok_or_else(|| CommandError::new(status::USAGE, format_args!("'{name}' can't be the name of a file")))

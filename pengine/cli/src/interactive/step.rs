@@ -3,6 +3,7 @@
 use clap::Command;
 use pengine::agent::{nearest, suggestion};
 
+use super::super::word_order::Sorted;
 use super::level::Level;
 use super::vocabulary::{Meaning, Own, meaning, words};
 
@@ -108,7 +109,10 @@ fn translate_in(program: &Command, level: Level, command: &[String]) -> Result<S
     }
     match meaning(level, &word) {
         Some(Meaning::Words(words)) => Ok(Step::Run(vec![run(words, rest)])),
-        Some(Meaning::Arranged(arrange)) => Ok(Step::Run(vec![run(&[], &arrange(rest))])),
+        Some(Meaning::Arranged(arrange)) => {
+            let Sorted { words, options, literal } = sorted(program, rest);
+            Ok(Step::Run(vec![run(&[], &[arrange(&[words, options].concat()), literal].concat())]))
+        }
         Some(Meaning::Own(own)) => Ok(Step::Own(own, rest.to_vec())),
         Some(Meaning::Instead(advice)) => Err(format!("there is no '{word}' here; {advice}")),
         None if subcommand(program, level, &word).is_none() && !word.starts_with('-') => Err(unknown(program, level, &word)),
@@ -121,6 +125,13 @@ fn translate_in(program: &Command, level: Level, command: &[String]) -> Result<S
         }
         None => Ok(Step::Run(vec![run(&[&word], rest)])),
     }
+}
+
+/// Sorts the arguments of a command of crmsh, which may have the options of any command for nodes or resources.
+pub(super) fn sorted(program: &Command, arguments: &[String]) -> Sorted<String> {
+    let mut commands: Vec<&Command> = ["node", "resource"].into_iter().filter_map(|name| program.find_subcommand(name)).collect();
+    commands.extend(commands.clone().into_iter().flat_map(Command::get_subcommands));
+    Sorted::of(&commands, arguments)
 }
 
 fn unknown(program: &Command, level: Level, word: &str) -> String {
@@ -180,6 +191,9 @@ mod tests {
             ("resource move web P1", "resource move web P1"),
             ("confi prim web nginx", "configure primitive web nginx"),
             ("node standby alice reboot", "node attribute set alice standby on --lifetime=reboot"),
+            ("node standby --dry-run alice reboot", "node attribute set alice standby on --lifetime=reboot --dry-run"),
+            ("resource param --timeout 5s web set a -- -b", "resource param web a --timeout 5s -- -b"),
+            ("node status-attr alice set a -- -b", "node attribute set alice a --lifetime=reboot -- -b"),
             ("resource demote db", "resource meta db target-role Unpromoted"),
         ] {
             assert_eq!(runs(Level::Top, line), [expected]);

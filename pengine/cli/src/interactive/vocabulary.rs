@@ -9,7 +9,7 @@ use super::level::Level;
 pub(super) enum Meaning {
     /// These words of `pengine`, in the same level. The rest of the command follows.
     Words(&'static [&'static str]),
-    /// `pengine` has the rest of the command in another order. The function returns all its words in this level.
+    /// `pengine` has the rest of the command in another order. The function gets the options last, and returns all words in this level.
     Arranged(fn(&[String]) -> Vec<String>),
     /// The shell does it.
     Own(Own),
@@ -60,6 +60,14 @@ pub(super) enum Own {
     Maintenance,
     /// Makes, uses or commits a shadow copy.
     Shadow,
+}
+
+impl Own {
+    /// Whether it passes options on to a command of `pengine`, which judges them. The others have none.
+    pub(super) fn has_options(self) -> bool {
+        use Own::{Commit, FailCount, Maintenance, Nodes, Ready, Reprobe, Shadow, Status, Utilization};
+        matches!(self, Commit | FailCount | Maintenance | Nodes | Ready | Reprobe | Shadow | Status | Utilization)
+    }
 }
 
 use Meaning::{Arranged, Instead, Words};
@@ -214,7 +222,10 @@ fn target_role(words: &[String], role: &str) -> Vec<String> {
 fn standby(words: &[String]) -> Vec<String> {
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     let arranged = match words[..] {
-        [node, "reboot"] => vec!["attribute", "set", node, "standby", "on", "--lifetime=reboot"],
+        [node, "reboot", ref options @ ..] => {
+            [&["attribute", "set", node, "standby", "on", "--lifetime=reboot"], options].concat()
+        }
+        [node, "forever", ref options @ ..] => [&["standby", node], options].concat(),
         [ref nodes @ .., "forever"] => [&["standby"], nodes].concat(),
         _ => [&["standby"], &words[..]].concat(),
     };

@@ -2,14 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use pengine::record::Parts;
 use pengine::{Cib, Settings, Snapshot};
 use pengine_control::exit_status;
-use pengine_controller::core::base_name;
 use serde::Serialize;
 
 use super::super::{CommandError, real_now, status};
 use super::Daemon;
-use super::selection::with_members;
 use super::table::{plain, table};
 
 /// The failures of a primitive on a node since the last cleanup.
@@ -26,8 +25,7 @@ pub(super) fn show(daemon: &Daemon, resource: Option<&String>, node: Option<&Str
     let cib = Cib::parse(daemon.cib_text(None)?.0).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
     let status = Snapshot::read(&cib, &Settings { now: real_now(), ..Settings::default() }).status();
     let unknown = |what, name| Err(CommandError::new(exit_status::NO_SUCH, format_args!("there is no {what} '{name}'")));
-    let is_configured =
-        |id: &str| cib.section("resources").is_some_and(|all| all.descendants().any(|element| element.id() == Some(id)));
+    let is_configured = |id: &str| Parts::of(cib.root(), id).is_some();
     // In pcs the command is 'failcount show RESOURCE'.
     let (resource, node) =
         if resource.is_some_and(|word| word == "show" && !is_configured(word)) { (node, None) } else { (resource, node) };
@@ -37,11 +35,11 @@ pub(super) fn show(daemon: &Daemon, resource: Option<&String>, node: Option<&Str
     if let Some(name) = node.filter(|name| status.nodes.iter().all(|known| known.name != **name)) {
         return unknown("node", name);
     }
-    let meant = resource.map(|id| with_members(cib.section("resources"), std::slice::from_ref(id)));
+    let meant = resource.and_then(|id| Parts::of(cib.root(), id));
     let nodes = status.fail_counts.iter().flatten().filter(|at| node.is_none_or(|node| at.node == *node));
     let entries = nodes.flat_map(|at| at.failures.iter().map(move |entry| (&at.node, entry)));
     let counts: Vec<FailCount> = entries
-        .filter(|(_, entry)| meant.as_ref().is_none_or(|meant| meant.iter().any(|id| id == base_name(&entry.resource))))
+        .filter(|(_, entry)| meant.as_ref().is_none_or(|meant| meant.have(&entry.resource)))
         .map(|(node, entry)| FailCount {
             resource: entry.resource.clone(),
             node: node.clone(),

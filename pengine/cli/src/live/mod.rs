@@ -15,7 +15,7 @@ mod node;
 pub(super) mod node_removal;
 pub(super) mod other_inputs;
 mod overview;
-mod pair;
+pub(super) mod pair;
 mod palette;
 mod plan;
 mod preview;

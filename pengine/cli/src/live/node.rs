@@ -8,8 +8,8 @@ use serde_json::json;
 
 use super::super::CommandError;
 use super::change::{ChangeArgs, unused_force};
-use super::pair::required_pair;
-use super::{CommonArgs, Daemon, fence, status_over, unexpected_reply};
+use super::pair::pairs;
+use super::{CommonArgs, Daemon, fence, selection, status_over, unexpected_reply};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -120,13 +120,13 @@ enum AttributeCommand {
         #[arg(long)]
         lifetime: Option<LifetimeArg>,
     },
-    /// Set an attribute: 'set alice site north', or 'set alice site=north'
+    /// Set attributes: 'set alice site north', or 'set alice site=north rack=2'
     Set {
-        #[command(flatten)]
-        attribute: AttributeArgs,
-        /// Its value
-        #[arg(allow_hyphen_values = true)]
-        value: Option<String>,
+        /// The node's name
+        node: String,
+        /// The attributes with their values; one may also be given as NAME VALUE
+        #[arg(value_name = "NAME=VALUE", required = true, allow_negative_numbers = true)]
+        words: Vec<String>,
         /// How long it lasts
         #[arg(long, default_value = "forever")]
         lifetime: LifetimeArg,
@@ -218,16 +218,20 @@ impl NodeArgs {
 
 impl AttributeCommand {
     fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
-        let (attribute, name, value, lifetime, change) = match self {
+        let (node, values, lifetime, change) = match self {
             Self::Get { attribute, lifetime } => return attribute.show(daemon, lifetime.map(Lifetime::from)),
-            Self::Set { attribute, value, lifetime, change } => {
-                let (name, value) = required_pair(&attribute.name, value.as_deref())?;
-                (attribute, name, Some(value.to_owned()), lifetime, change)
+            Self::Set { node, words, lifetime, change } => {
+                (node, pairs(words)?.into_iter().map(|(name, value)| (name, Some(value))).collect(), lifetime, change)
             }
-            Self::Delete { attribute, lifetime, change } => (attribute, attribute.name.as_str(), None, lifetime, change),
+            Self::Delete { attribute, lifetime, change } => {
+                (&attribute.node, vec![(attribute.name.as_str(), None)], lifetime, change)
+            }
         };
-        let (node, name, lifetime) = (attribute.node.clone(), name.to_owned(), (*lifetime).into());
-        change.make_with_warning(daemon, Change::Node { node, change: NodeChange::Attribute { name, value, lifetime } }, false)
+        let changes = values.into_iter().map(|(name, value)| {
+            let (name, value, lifetime) = (name.to_owned(), value.map(str::to_owned), (*lifetime).into());
+            Change::Node { node: node.clone(), change: NodeChange::Attribute { name, value, lifetime } }
+        });
+        change.make_with_warning(daemon, selection::as_one(changes.collect()), false)
     }
 }
 

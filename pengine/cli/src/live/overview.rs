@@ -30,7 +30,7 @@ impl Outline {
     pub(super) fn of(cib: &Cib) -> Self {
         let view = ConfigurationView::of(cib, &Settings { now: real_now(), ..Settings::default() });
         let tops = cib.section("resources").into_iter().flat_map(ElementRef::children).filter_map(ElementRef::id);
-        let members = tops.flat_map(|top| view.primitives_of(top).iter().map(move |member| (member.clone(), top.to_owned())));
+        let members = tops.flat_map(|top| view.all_primitives_of(top).map(move |member| (member.clone(), top.to_owned())));
         Self {
             remotes: configured_remotes(cib.root()),
             parents: members.filter(|(member, top)| member != top).collect(),

@@ -1,17 +1,22 @@
-//! All commands take a setting as `NAME VALUE` or as `NAME=VALUE`.
+//! All commands take a setting as `NAME VALUE`, and one or several as `NAME=VALUE`.
 
 use pengine_control::exit_status;
 
 use super::super::CommandError;
 
-/// The name, and the value if there is one.
-pub(super) fn pair<'a>(first: &'a str, second: Option<&'a str>) -> (&'a str, Option<&'a str>) {
-    first.split_once('=').filter(|_| second.is_none()).map_or((first, second), |(name, value)| (name, Some(value)))
+/// The names with their values. No name contains `=`.
+pub(crate) fn pairs(words: &[String]) -> Result<Vec<(&str, &str)>, CommandError> {
+    match words {
+        [name, value] if !name.contains('=') => Ok(vec![(name, value)]),
+        _ => words.iter().map(|word| pair(word)).collect(),
+    }
 }
 
-/// The same for a command that needs the value.
-pub(super) fn required_pair<'a>(first: &'a str, second: Option<&'a str>) -> Result<(&'a str, &'a str), CommandError> {
-    let (name, value) = pair(first, second);
-    let missing = || CommandError::new(exit_status::USAGE, format_args!("the value is missing. Write {name}=VALUE"));
-    Ok((name, value.ok_or_else(missing)?))
+fn pair(word: &str) -> Result<(&str, &str), CommandError> {
+    let problem = match word.split_once('=') {
+        Some(("", _)) => "a name is missing before '='. Write NAME=VALUE without spaces".to_owned(),
+        Some(pair) => return Ok(pair),
+        None => format!("the value is missing. Write {word}=VALUE"),
+    };
+    Err(CommandError::new(exit_status::USAGE, problem))
 }

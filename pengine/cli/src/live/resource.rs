@@ -1,11 +1,9 @@
 //! `pengine resource`: shows and changes resources.
 
 use std::collections::BTreeMap;
-use std::slice;
 
 use clap::{Args, Subcommand};
-use pengine::base_name;
-use pengine::record::configured_remotes;
+use pengine::record::{Parts, configured_remotes};
 use pengine_control::{Change, ExtendedRequest, ResourceChange, exit_status};
 
 use super::super::CommandError;
@@ -52,9 +50,9 @@ enum ResourceCommand {
     /// Stop resources in order, and remove them with their members and constraints
     #[command(alias = "remove")]
     Delete(configure::DeleteArgs),
-    /// Show or set a parameter of a resource
+    /// Show or set parameters: 'param web port', 'param web port=80 host=www'
     Param(configure::ValueArgs),
-    /// Show or set a meta-attribute, such as target-role
+    /// Show or set meta-attributes, such as target-role
     Meta(configure::ValueArgs),
     /// Start resources
     #[command(visible_alias = "enable")]
@@ -84,7 +82,7 @@ enum ResourceCommand {
     Refresh(RefreshArgs),
     /// Show how often resources have failed since the last cleanup
     Failcount {
-        /// The id of a primitive, group or clone [default: all]
+        /// The id of a primitive, group, clone or bundle [default: all]
         resource: Option<String>,
         /// The node's name [default: all]
         node: Option<String>,
@@ -188,7 +186,7 @@ impl OnNodeArgs {
             if is_remote(last) {
                 return names.iter().all(is_remote);
             }
-            (has("resources", "id") || has("tags", "id")) && !has("nodes", "uname")
+            (Parts::of(cib.root(), last).is_some() || has("tags", "id")) && !has("nodes", "uname")
         });
         if is_resource { (&self.common.resources, None) } else { (names, Some(last.clone())) }
     }
@@ -243,8 +241,9 @@ fn list(daemon: &Daemon, only: Option<&String>) -> Result<(), CommandError> {
     let mut client = daemon.connect_with_timeout()?;
     let (mut status, outline) = (status_over(&mut client)?, daemon.outline(&mut client)?);
     if let Some(id) = only {
-        let members = selection::with_members(super::configuration_over(&mut client)?.section("resources"), slice::from_ref(id));
-        status.resources.retain(|resource| resource.id == *id || members.iter().any(|member| member == base_name(&resource.id)));
+        let cib = super::configuration_over(&mut client)?;
+        let parts = Parts::of(cib.root(), id);
+        status.resources.retain(|resource| resource.id == *id || parts.as_ref().is_some_and(|parts| parts.have(&resource.id)));
         if status.resources.is_empty() {
             return Err(CommandError::new(exit_status::NO_SUCH, format_args!("there is no resource '{id}'")));
         }

@@ -44,7 +44,7 @@ impl<'a> Blame<'a> {
         let stopped: BTreeSet<&str> = stops.filter_map(|step| step.resource.as_deref()).collect();
         let mut cleaned = BTreeMap::new();
         for (resource, command) in expectation.commands() {
-            let primitives = view.primitives_of(resource).iter().map(String::as_str);
+            let primitives = view.all_primitives_of(resource).map(String::as_str);
             match command {
                 // One instance may restart beside another one that is blocked.
                 ResourceChange::Restart => asked.extend(primitives.filter(|primitive| !stopped.contains(primitive))),
@@ -139,7 +139,7 @@ impl<'a> Blame<'a> {
         };
         let starts_another = |change: &Change| match change {
             Change::Resource { resource: started, change: ResourceChange::Start } => {
-                !self.view.primitives_of(started).contains(resource)
+                self.view.all_primitives_of(started).all(|own| own != resource)
             }
             _ => false,
         };

@@ -5,7 +5,7 @@ use std::slice;
 
 use pengine::cib::edit::{MoveKind, moves};
 use pengine::cib::is_true;
-use pengine::record::{is_bundle_node, is_instance};
+use pengine::record::{Parts, is_bundle_node, is_instance};
 use pengine::report::document::Role;
 use pengine::wanted::{ConfigurationView, Hindrance, Shortfall, Wanted};
 use pengine::{Cib, base_name};
@@ -128,7 +128,8 @@ impl Goals<'_> {
             Goal::AwayFrom(Some(node)) if self.bans_only_primary(resource, node) => Goal::NotPromotedOn(Some(node)),
             goal => goal,
         };
-        let primitives = Some(self.view.primitives_of(resource)).filter(|primitives| !primitives.is_empty())?;
+        let configured = self.view.primitives_of(resource);
+        let primitives = &Some(self.judged(resource, &goal)).filter(|primitives| !primitives.is_empty())?;
         if matches!(goal, Goal::Managed) {
             // A stopped instance is managed or not, too.
             let all = self.after.status.resources.iter();
@@ -142,23 +143,46 @@ impl Goals<'_> {
         if let Some(deviation) = self.on_lost_node(&runs) {
             return Some(self.miss(resource, deviation));
         }
-        let broken_member = || self.broken_member(primitives).filter(|_| matches!(goal, Goal::On(_)));
+        let broken_member = || self.broken_member(configured).filter(|_| matches!(goal, Goal::On(_)));
         // A resource that was told to stop stays stopped after a move.
         if matches!(goal, Goal::On(_)) && ran.is_empty() && self.view.is_told_to_stop(resource) {
             return broken_member();
         }
         let of_member = |id: &String| Some(self.miss(id, goal.missed(&[], &active(&self.after.status, slice::from_ref(id)))?));
         // A start is for all members of a group.
-        let mut members = primitives.iter().filter(|_| *change == ResourceChange::Start);
+        let mut members = configured.iter().filter(|_| *change == ResourceChange::Start);
         let miss = goal.missed(&ran, &runs).map(|deviation| self.miss(resource, deviation));
         let no_primary =
             || (*change == ResourceChange::Start && self.lacks_primary(primitives, &runs)).then_some(Deviation::NoPrimary);
         miss.or_else(|| members.find_map(of_member)).or_else(broken_member).or_else(|| Some(self.miss(resource, no_primary()?)))
     }
 
+    /// The primitives that show whether a resource has reached a goal. A bundle has some that are not configured.
+    fn judged(&self, resource: &str, goal: &Goal<'_>) -> Vec<String> {
+        let configured = self.view.primitives_of(resource);
+        let Some(parts) = Parts::of(self.cib.root(), resource).filter(|parts| parts.bundle().is_some()) else {
+            return configured.to_vec();
+        };
+        let moves_container = match *goal {
+            Goal::Stopped | Goal::Managed => return self.view.all_primitives_of(resource).cloned().collect(),
+            Goal::Runs => configured.is_empty(),
+            Goal::NotPromotedOn(_) => false,
+            Goal::On(node) | Goal::AwayFrom(Some(node)) => !is_bundle_node(self.cib, node),
+            Goal::Elsewhere | Goal::AwayFrom(None) => {
+                let mut nodes = active(self.before, configured).into_iter().filter_map(|instance| instance.node.as_deref());
+                !nodes.any(|node| self.bans_only_primary(resource, node))
+            }
+        };
+        if moves_container {
+            self.view.primitives().keys().filter(|id| parts.is_container(id)).cloned().collect()
+        } else {
+            configured.to_vec()
+        }
+    }
+
     /// A cleanup can't find out the state of a resource that is active only on lost nodes.
     fn unprobed(&self, resource: &str, node: Option<&str>) -> Option<Miss> {
-        let mut instances = active(&self.after.status, self.view.primitives_of(resource));
+        let mut instances = active(&self.after.status, &self.judged(resource, &Goal::Runs));
         instances.retain(|instance| node.is_none_or(|node| is_on(instance, node)));
         Some(self.miss(resource, self.on_lost_node(&instances)?))
     }
@@ -197,9 +221,9 @@ impl Goals<'_> {
             }
             deviation => (None, deviation),
         };
-        let primitives = self.view.primitives_of(resource);
+        let is_own = |primitive: &str| self.view.all_primitives_of(resource).any(|own| own == primitive);
         let mut issues = self.after.verdict.issues().iter().filter(|issue| !issue.cause().is_empty());
-        let issue = issues.find(|issue| issue.shortfall().is_some_and(|shortfall| primitives.contains(&shortfall.resource)));
+        let issue = issues.find(|issue| issue.shortfall().is_some_and(|shortfall| is_own(&shortfall.resource)));
         let issue =
             issue.filter(|_| !matches!(deviation, Deviation::Unmanaged | Deviation::OnLostNode(_))).cloned().map(Box::new);
         Miss::Goal { resource: resource.to_owned(), deviation, target, issue }

@@ -32,7 +32,7 @@ pub(super) fn without_failover(cib: &Cib, settings: &Settings, status: &ClusterS
     let active = status.primitives().into_iter().filter(|primitive| !primitive.nodes.is_empty());
     let running: BTreeSet<&str> = active.map(|primitive| base_name(&primitive.name)).collect();
     let view = ConfigurationView::of(cib, settings);
-    banned.retain(|resource, _| view.primitives_of(resource).iter().any(|primitive| running.contains(primitive.as_str())));
+    banned.retain(|resource, _| view.all_primitives_of(resource).any(|primitive| running.contains(primitive.as_str())));
     let issue = |(resource, nodes): (&str, BTreeSet<&str>)| {
         let what =
             IssueKind::NoFailover { resource: resource.to_owned(), banned_from: nodes.into_iter().map(str::to_owned).collect() };
@@ -53,7 +53,7 @@ pub(super) fn offer_clearing(cib: &Cib, settings: &Settings, issues: &mut [Issue
         return;
     }
     let view = ConfigurationView::of(cib, settings);
-    banned.retain(|resource| view.primitives_of(resource).iter().any(|primitive| down.contains(primitive)));
+    banned.retain(|resource| view.all_primitives_of(resource).any(|primitive| down.contains(primitive)));
     for resource in banned.into_iter().take(MOST_TRIALS) {
         let mut cleared = cib.clone();
         remove_moves(cleared.tree_mut(), cib.root().element_id(), |found| found.resource == resource);

@@ -139,9 +139,9 @@ fn with_candidates(group: &str, arg: Arg, typed: &Arc<Typed>) -> Arg {
         ("node" | "resource" | "explain" | "history", "node" | "named_node") => |typed| typed.place.nodes(),
         ("resource" | "history", "resource" | "resources" | "ids") => |typed| typed.place.resources(),
         ("explain", "resource") => |typed| [typed.place.resources(), typed.place.nodes()].concat(),
-        ("resource", "name") => |typed| match typed.done.as_slice() {
-            [.., list, resource] if list == "param" => language::parameter_names(resource, &typed.place),
-            _ => language::meta_names(),
+        ("resource", "settings") => |typed| match typed.done.iter().skip_while(|word| *word != "param").nth(1) {
+            Some(resource) => language::parameter_names(resource, &typed.place),
+            None => language::meta_names(),
         },
         ("resource", "words") => |typed| match typed.done.iter().position(|word| word == "create") {
             Some(at) => {
@@ -152,7 +152,7 @@ fn with_candidates(group: &str, arg: Arg, typed: &Arc<Typed>) -> Arg {
         },
         ("property", "words") => |typed| language::next_words(&["property".to_owned()], &typed.current, &typed.place),
         ("ticket", "ticket") => |typed| typed.place.tickets(),
-        ("configure", "ids" | "old" | "path") => |typed| typed.place.ids(),
+        ("configure", "ids" | "old" | "path" | "settings") => |typed| typed.place.ids(),
         ("configure", "words") => |typed| {
             let start = typed.done.iter().position(|word| word == "configure").map_or(0, |at| at + 1);
             let start = typed.done.iter().skip(start).position(|word| is_command(word)).map_or(start, |at| start + at);

@@ -18,7 +18,7 @@ use pengine_host::agents::AgentCatalog;
 
 use super::super::CommandError;
 use super::change::ChangeArgs;
-use super::pair::required_pair;
+use super::pair::pairs;
 use super::preview::Refuses;
 use super::{CommonArgs, Daemon};
 use changes::{change, load_text, save};
@@ -93,13 +93,11 @@ enum ConfigureCommand {
         #[command(flatten)]
         edit: EditArgs,
     },
-    /// Set a value: 'set web.port 8080', 'set web.meta.target-role Stopped'
+    /// Set values: 'set web.port 8080', 'set web.port=8080 web.meta.target-role=Stopped'
     Set {
-        /// The id and the name of the attribute, with a dot between them
-        path: String,
-        /// The new value
-        #[arg(allow_hyphen_values = true)]
-        value: Option<String>,
+        /// The id and the name of each attribute, with a dot between them, and its value; one may also be given as PATH VALUE
+        #[arg(value_name = "PATH=VALUE", required = true, allow_negative_numbers = true)]
+        settings: Vec<String>,
         #[command(flatten)]
         edit: EditArgs,
     },
@@ -226,7 +224,7 @@ pub(super) struct ResourceArgs {
 #[derive(Debug, Args)]
 struct WordArgs {
     /// The rest of the command, as in the language
-    #[arg(value_name = "WORD", allow_hyphen_values = true)]
+    #[arg(value_name = "WORD", allow_negative_numbers = true)]
     words: Vec<String>,
     #[command(flatten)]
     edit: EditArgs,
@@ -280,9 +278,12 @@ impl ConfigureArgs {
             }
             // `LiveCommand::as_check` has passed it on.
             ConfigureCommand::Verify => return Ok(()),
-            ConfigureCommand::Set { path, value, edit } => {
-                let (path, value) = required_pair(path, value.as_deref())?;
-                return change(&document, edit, &ids_in(path), |cib| set_value(cib, path, Some(value)));
+            ConfigureCommand::Set { settings, edit } => {
+                let values = pairs(settings)?;
+                let named: Vec<String> = values.iter().flat_map(|(path, _)| ids_in(path)).collect();
+                return change(&document, edit, &named, |cib| {
+                    values.iter().try_for_each(|(path, value)| set_value(cib, path, Some(value)))
+                });
             }
             ConfigureCommand::Unset { path, edit } => {
                 return change(&document, edit, &ids_in(path), |cib| set_value(cib, path, None));

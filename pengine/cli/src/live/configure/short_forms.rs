@@ -6,7 +6,7 @@ use pengine::crm_language::{LoadMode, WriteOptions, quote_word, set_value, value
 use serde_json::json;
 
 use super::super::super::{CommandError, status};
-use super::super::pair::pair;
+use super::super::pair::pairs;
 use super::super::{CommonArgs, Daemon, selection};
 use super::document::Document;
 use super::{COMMAND, EditArgs, WordArgs, change, load_text};
@@ -27,18 +27,16 @@ pub(crate) struct PropertyArgs {
     command: WordArgs,
 }
 
-/// A value of a resource, to show or to change.
+/// Values of a resource, to show or to change.
 #[derive(Debug, Args)]
 pub(in super::super) struct ValueArgs {
     /// The id of the resource
     resource: String,
-    /// The name of the attribute
-    name: String,
-    /// The new value; without it, the present one is shown
-    #[arg(allow_hyphen_values = true)]
-    value: Option<String>,
+    /// The attributes with their new values; one may also be given as NAME VALUE. NAME alone shows the present value
+    #[arg(value_name = "NAME=VALUE", required = true, allow_negative_numbers = true)]
+    settings: Vec<String>,
     /// Remove the attribute, so that its default applies again
-    #[arg(long, conflicts_with = "value")]
+    #[arg(long)]
     delete: bool,
     #[command(flatten)]
     edit: EditArgs,
@@ -73,10 +71,6 @@ impl MaintenanceArgs {
 impl PropertyArgs {
     pub(in super::super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         let document = Document::Cluster(daemon);
-        if let Some(flag) = self.command.words.iter().find(|word| word.starts_with("--")) {
-            let problem = format_args!("unknown option '{flag}'; 'pengine property --help' lists the valid options");
-            return Err(CommandError::new(status::USAGE, problem));
-        }
         match self.command.words.as_slice() {
             [word, _, ..] if word == "set" => {
                 Err(CommandError::new(status::USAGE, "leave out 'set', and write 'pengine property NAME=VALUE'"))
@@ -98,15 +92,24 @@ impl PropertyArgs {
 }
 
 impl ValueArgs {
-    /// Shows or changes a value. `list` is `params` or `meta`.
+    /// Shows a value, or changes some. `list` is `params` or `meta`.
     pub(in super::super) fn run(&self, daemon: &Daemon, list: &str) -> Result<(), CommandError> {
         let document = Document::Cluster(daemon);
-        let (name, value) = pair(&self.name, self.value.as_deref());
-        let path = format!("{}.{list}.{name}", self.resource);
-        if value.is_none() && !self.delete {
-            return show(daemon, &document, &path, name);
-        }
-        change(&document, &self.edit, std::slice::from_ref(&self.resource), |cib| set_value(cib, &path, value))
+        let path = |name: &str| format!("{}.{list}.{name}", self.resource);
+        let values = match (&self.settings[..], self.delete) {
+            ([name], false) if !name.contains('=') => return show(daemon, &document, &path(name), name),
+            (words, false) => pairs(words)?.into_iter().map(|(name, value)| (path(name), Some(value))).collect(),
+            // An earlier version may have stored a name with `=`.
+            ([name], true)
+                if !name.contains('=') || value(&document.read()?.0, &path(name)).is_ok_and(|found| found.is_some()) =>
+            {
+                vec![(path(name), None)]
+            }
+            (_, true) => return Err(CommandError::new(status::USAGE, "--delete takes one name, without a value")),
+        };
+        change(&document, &self.edit, std::slice::from_ref(&self.resource), |cib| {
+            values.iter().try_for_each(|(path, value)| set_value(cib, path, *value))
+        })
     }
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::cib::ElementRef;
+use pengine::record::Parts;
 use pengine::report::document::Role;
 use pengine::{Cib, Snapshot};
 use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, NodeName, NodeValue, Refusal, UtilizationOwner};
@@ -10,7 +11,7 @@ use regex_lite::Regex;
 
 use super::Next;
 use crate::core::attributes::{INFINITY, attribute_names, new_value, newest_attribute, update_attribute};
-use crate::core::change::{Editor, primitives_below, set_option, set_permanent_attribute};
+use crate::core::change::{Editor, set_option, set_permanent_attribute};
 use crate::core::configurator::ConfigurationChange;
 use crate::core::context::Context;
 use crate::core::document::base_name;
@@ -41,7 +42,9 @@ pub(super) fn answer_agent(context: &mut Context, checks: Checks, what: &AgentRe
         AgentRequest::GetFailCount { resource, node } => Ok(fail_count_answer(context, &resource, node)),
         AgentRequest::ClearFailCount { resource, node } => {
             let node = node.unwrap_or_else(|| context.settings.node.clone());
-            clear_fail_counts(context, &resource, Some(&node));
+            for primitive in counted_primitives(context, &resource) {
+                clear_fail_counts(context, &primitive, Some(&node));
+            }
             context.request_decision("failures were cleared");
             Ok(AgentAnswer::Done)
         }
@@ -193,15 +196,14 @@ fn node_names(context: &Context) -> AgentAnswer {
 }
 
 fn active_nodes(context: &Context, resource: &str) -> Result<AgentAnswer, Refusal> {
-    let mut scratch = context.document.without_histories();
-    let mut editor = Editor::new(&mut scratch);
-    let element = editor.resource(base_name(resource))?;
-    let primitives = primitives_below(editor.tree().get(element));
+    let Some(parts) = Parts::of(context.document.cib().root(), base_name(resource)) else {
+        return Err(Editor::new(&mut context.document.without_histories()).unknown_resource(base_name(resource)));
+    };
     let settings = context.engine_settings();
     let status = Snapshot::read(context.document.cib(), &settings).status();
     let mut nodes: Vec<(String, bool)> = Vec::new();
     for primitive in status.primitives() {
-        let is_meant = primitives.iter().any(|id| base_name(&primitive.id) == id);
+        let is_meant = parts.is_located_by(&primitive.id);
         for node in primitive.nodes.iter().filter(|_| is_meant) {
             let found = (node.name.clone(), primitive.role == Role::Promoted);
             if !nodes.contains(&found) {
@@ -210,6 +212,14 @@ fn active_nodes(context: &Context, resource: &str) -> Result<AgentAnswer, Refusa
         }
     }
     Ok(AgentAnswer::Active { nodes })
+}
+
+/// A name, and the primitives with a history that it stands for. A group, clone or bundle has no fail count of its own.
+fn counted_primitives(context: &Context, resource: &str) -> BTreeSet<String> {
+    let parts = Parts::of(context.document.cib().root(), resource);
+    let names = context.document.histories().filter_map(|(_, history)| history.id());
+    let own = names.filter(|name| parts.as_ref().is_some_and(|parts| parts.have(name))).map(base_name);
+    own.chain([resource]).map(str::to_owned).collect()
 }
 
 fn fail_count_answer(context: &Context, resource: &str, node: Option<String>) -> AgentAnswer {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use pengine::Snapshot;
 use pengine::cib::ElementRef;
-use pengine::record::{guest_of, is_made_for};
+use pengine::record::{Parts, guest_of, is_made_for};
 use pengine_control::{Change, Lifetime, NodeChange, Refusal, ResourceChange};
 
 use super::Next;
@@ -58,8 +58,11 @@ pub(super) fn change(core: &mut Core, call: &Call, change: &Change) -> Result<Ne
 /// The changes of the state that a request means. There are none if it is about the configuration.
 pub(in crate::core) fn state_changes_for(context: &Context, change: &Change) -> Result<Vec<StateChange>, Refusal> {
     let is_of_history = |change: &Change| matches!(change, Change::Resource { .. }) && change.is_of_state();
+    let is_transient =
+        |change: &Change| matches!(change, Change::Node { change: NodeChange::Attribute { .. }, .. }) && change.is_of_state();
+    let are_alike = |changes: &[Change]| changes.iter().all(is_of_history) || changes.iter().all(is_transient);
     let changes = match change {
-        Change::Several { changes, .. } if changes.len() <= Change::MAX_SEVERAL && changes.iter().all(is_of_history) => changes,
+        Change::Several { changes, .. } if changes.len() <= Change::MAX_SEVERAL && are_alike(changes) => changes,
         change => std::slice::from_ref(change),
     };
     changes.iter().filter_map(|change| state_change_for(context, change).transpose()).collect()
@@ -102,7 +105,7 @@ pub(super) fn state_change_for(context: &Context, change: &Change) -> Result<Opt
         }
         Change::Resource { resource, change: ResourceChange::Restart } => {
             let element = editor.resource(resource)?;
-            let primitives = primitives_below(editor.tree().get(element));
+            let primitives = with_containers(context, editor.get(element));
             are_managed(context, resource, &primitives)?;
             if !context.acts_as_with_quorum() {
                 let reason = format!("without quorum '{resource}' would stop, and could not start again");
@@ -145,6 +148,14 @@ fn with_implicit_primitives(context: &Context, resource: ElementRef<'_>) -> Vec<
         primitives.extend(made.into_iter().map(str::to_owned));
     }
     primitives
+}
+
+/// The primitives that a restart of a resource restarts. A bundle's connections follow their containers.
+fn with_containers(context: &Context, resource: ElementRef<'_>) -> Vec<String> {
+    let parts = Parts::below(resource);
+    let names = context.document.histories().filter_map(|(_, history)| history.id());
+    let containers: BTreeSet<&str> = names.filter(|name| parts.is_container(name) && parts.have(name)).collect();
+    primitives_below(resource).into_iter().chain(containers.into_iter().map(str::to_owned)).collect()
 }
 
 /// Fails if none of a resource's primitives is managed, because then nothing restarts them.

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use pengine::record::is_bundle_node;
 use pengine::wanted::Assessment;
 use pengine_control::{Change, ProblemKind, Refusal, ResourceChange};
 
 use super::changes::state_change_for;
 use super::cleanup::failed_primitives;
-use crate::core::change::{Editor, describe};
+use crate::core::change::{ActiveResources, Editor, describe};
 use crate::core::document::base_name;
 use crate::core::executor::ExecutorInput;
 use crate::core::executor::demotions::prepare_restart;
@@ -23,8 +24,13 @@ pub(super) fn restart_on(core: &mut Core, by: &Caller, resource: &str, node: &st
     let Some(StateChange::Forgotten { primitives, what, .. }) = state_change_for(&core.context, &restart)? else {
         return Ok(core.context.changed());
     };
-    if !core.context.active_resources().nodes_of(&primitives).contains(&node) {
-        let places = core.context.active_resources().nodes_of(&primitives);
+    let active = core.context.active_resources();
+    let places = active.nodes_of(&primitives);
+    let mut targets = other_halves(core, &active, &primitives, &node);
+    if places.contains(&node) {
+        targets.push((primitives, node.clone()));
+    }
+    if targets.is_empty() {
         let reason = if places.iter().any(|place| guests_on(&core.context, &node).contains(place)) {
             format!(
                 "{resource} runs in a container or virtual machine on {node}. Name that guest node instead; 'pengine status' shows it"
@@ -34,15 +40,34 @@ pub(super) fn restart_on(core: &mut Core, by: &Caller, resource: &str, node: &st
         };
         return Err(Refusal::Invalid { reason });
     }
-    let change = StateChange::Forgotten { primitives: primitives.clone(), node: Some(node.clone()), what };
-    check_restarts(core, std::slice::from_ref(&change))?;
+    let change = |(primitives, node)| StateChange::Forgotten { primitives, node: Some(node), what };
+    let changes: Vec<StateChange> = targets.iter().cloned().map(change).collect();
+    check_restarts(core, &changes)?;
     core.context.tell(ExecutorInput::ForgetRepetitions);
     record_state_before(&mut core.context, by);
-    prepare_restart(&mut core.context, &primitives, Some(&node));
+    targets.iter().for_each(|(primitives, node)| prepare_restart(&mut core.context, primitives, Some(node)));
     record_request(&mut core.context, by, format!("{} on {node}", describe(&restart)));
-    core.context.change_state(change);
+    changes.into_iter().for_each(|change| core.context.change_state(change));
     core.context.request_decision("somebody changed the state");
     Ok(core.context.changed())
+}
+
+/// A replica of a bundle is a container on one node, and a primitive on the node inside it. For the name of either node, this returns
+/// the primitives to restart on the other one.
+fn other_halves(core: &Core, active: &ActiveResources, primitives: &[String], node: &str) -> Vec<(Vec<String>, String)> {
+    let (cib, mut halves) = (core.context.document.cib(), Vec::new());
+    let names = core.context.document.remotes().iter().map(|remote| &remote.name).filter(|name| is_bundle_node(cib, name));
+    for inside in names.filter_map(|name| core.context.remote(name)) {
+        let Some(container) = primitives.iter().find(|id| inside.launcher() == Some(id)) else { continue };
+        for host in active.nodes_of(std::slice::from_ref(container)) {
+            if inside.name() == node {
+                halves.push((vec![container.clone()], host));
+            } else if host == node {
+                halves.push((primitives.to_vec(), inside.name().to_owned()));
+            }
+        }
+    }
+    halves
 }
 
 /// Fails if a restart can't be made as it is asked for.

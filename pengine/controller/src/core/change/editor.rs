@@ -63,20 +63,26 @@ impl<'c> Editor<'c> {
     /// [`Refusal::Unknown`].
     pub fn resource(&self, id: &str) -> Result<ElementId, Refusal> {
         let found = self.resources().find(|element| element.id() == Some(id));
-        found.map(ElementRef::element_id).ok_or_else(|| {
-            let launches = |resource: &ElementRef<'_>| guest_of(*resource).is_some_and(|guest| guest == id);
-            let (what, known) = match (self.bundle_that_creates(id), self.resources().find(launches).and_then(ElementRef::id)) {
-                (Some(bundle), _) => (
-                    "separately configured resource",
-                    format!("the bundle {bundle}, which creates {id}. Name the bundle instead, or ban it from a node to stop one replica"),
+        found.map(ElementRef::element_id).ok_or_else(|| self.unknown_resource(id))
+    }
+
+    /// Says that no resource has this id, and what to name instead.
+    #[must_use]
+    pub fn unknown_resource(&self, id: &str) -> Refusal {
+        let launches = |resource: &ElementRef<'_>| guest_of(*resource).is_some_and(|guest| guest == id);
+        let (what, known) = match (self.bundle_that_creates(id), self.resources().find(launches).and_then(ElementRef::id)) {
+            (Some(bundle), _) => (
+                "separately configured resource",
+                format!(
+                    "the bundle {bundle}, which creates {id}. Name the bundle instead, or ban it from a node to stop one replica"
                 ),
-                (None, Some(launcher)) => {
-                    ("separately configured resource", format!("{launcher}, which runs the guest node {id}. Name {launcher} instead"))
-                }
-                (None, None) => ("resource", short_list(self.resources().filter_map(ElementRef::id))),
-            };
-            Refusal::Unknown { what: what.to_owned(), id: id.to_owned(), known }
-        })
+            ),
+            (None, Some(launcher)) => {
+                ("separately configured resource", format!("{launcher}, which runs the guest node {id}. Name {launcher} instead"))
+            }
+            (None, None) => ("resource", short_list(self.resources().filter_map(ElementRef::id))),
+        };
+        Refusal::Unknown { what: what.to_owned(), id: id.to_owned(), known }
     }
 
     /// The bundle that has a container, a connection or a node of this name.

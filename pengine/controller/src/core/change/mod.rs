@@ -11,8 +11,9 @@ mod promotion;
 mod resource;
 mod sections;
 
+use pengine::cib::ElementRef;
 use pengine::cib::edit::MoveLimits;
-use pengine::record::is_instance;
+use pengine::record::{Parts, is_instance};
 use pengine::report::document::Role;
 use pengine::{Cib, Settings, Snapshot};
 use pengine_control::{Change, CibChange, Refusal, ResourceChange, Version};
@@ -49,8 +50,19 @@ impl ActiveResources {
     /// The names of the nodes where any of these primitives is active, each once.
     #[must_use]
     pub fn nodes_of(&self, primitives: &[String]) -> Vec<String> {
+        self.nodes_with(|name| primitives.iter().any(|primitive| is_instance(name, primitive)))
+    }
+
+    /// The nodes that a move takes a resource from. What is in a bundle moves with its container, unless only its role moves.
+    fn origins(&self, resource: ElementRef<'_>, is_of_primary: bool) -> Vec<String> {
+        let parts = Parts::below(resource);
+        self.nodes_with(
+            |name| if parts.bundle().is_some() && !is_of_primary { parts.is_container(name) } else { parts.have(name) },
+        )
+    }
+
+    fn nodes_with(&self, is_meant: impl Fn(&str) -> bool) -> Vec<String> {
         let mut nodes: Vec<String> = Vec::new();
-        let is_meant = |name: &str| primitives.iter().any(|primitive| is_instance(name, primitive));
         for (_, node) in self.active.iter().filter(|(name, _)| is_meant(name)) {
             if !nodes.contains(node) {
                 nodes.push(node.clone());
@@ -102,14 +114,14 @@ pub(super) fn reads_places(change: &Change) -> bool {
     }
 }
 
-/// The nodes where a resource is active, or only those where it is promoted.
+/// The nodes where a resource or its containers are active, or only those where it is promoted.
 ///
 /// # Errors
 ///
 /// There is no such resource.
 pub fn present_nodes(cib: &mut Cib, resource: &str, only_primaries: bool, now: i64) -> Result<Vec<String>, Refusal> {
     let element = Editor::new(cib).resource(resource)?;
-    Ok(active_instances(cib, only_primaries, now).nodes_of(&primitives_below(cib.element(element))))
+    Ok(active_instances(cib, only_primaries, now).origins(cib.element(element), only_primaries))
 }
 
 fn active_instances(cib: &Cib, only_primaries: bool, now: i64) -> ActiveResources {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use pengine::Cib;
 use pengine::cib::edit::{IS_MANAGED, MoveKind, MoveLimits, TARGET_ROLE, add_move, moves, pairs_named, remove_moves};
 use pengine::cib::{ElementId, ElementRef, is_true};
+use pengine::record::{Parts, is_made_for};
 use pengine_control::{Refusal, ResourceChange};
 use serde::{Deserialize, Serialize};
 
@@ -55,14 +56,24 @@ pub(super) fn configure(
             reason: format!("'{id}' has no promoted role: it is not a promotable clone or bundle, nor a part of one"),
         });
     }
+    let bundle = Parts::below(editor.get(resource)).bundle().map(ElementRef::element_id);
     match change {
-        ResourceChange::Start => TARGET_ROLE.turn_on(editor.tree(), resource),
+        // Nothing in a bundle can run while its containers are told to stop.
+        ResourceChange::Start => bundle.into_iter().chain([resource]).for_each(|part| TARGET_ROLE.turn_on(editor.tree(), part)),
         ResourceChange::Stop => TARGET_ROLE.turn_off(editor.tree(), resource),
         ResourceChange::Manage => IS_MANAGED.turn_on(editor.tree(), resource),
         ResourceChange::Unmanage => IS_MANAGED.turn_off(editor.tree(), resource),
         ResourceChange::Move { node: Some(node) } => {
             let node = editor.node_name(node)?;
             let id = placement_id(editor, resource);
+            // An instance is tied to its container, so only the promoted role can move there.
+            let is_inside = bundle.is_some_and(|bundle| is_made_for(&node, editor.get(bundle)));
+            if is_inside && !is_promotable(editor.get(resource)) {
+                let reason =
+                    format!("{node} is the node inside a container of {id}. Name the cluster node that should run the container");
+                return Err(Refusal::Invalid { reason });
+            }
+            let limits = MoveLimits { is_of_primary: limits.is_of_primary || is_inside, ..limits };
             // Bans from other nodes still count at the next failover.
             remove_moves(editor.tree(), root, |earlier| {
                 earlier.resource == id && (earlier.kind != MoveKind::Ban || earlier.is_on(&node))
@@ -70,7 +81,7 @@ pub(super) fn configure(
             add_move(editor.tree(), root, MoveKind::Prefer, &id, &node, limits);
         }
         ResourceChange::Move { node: None } => {
-            let node = only_node(editor, resource, id, active)?;
+            let node = only_node(editor, resource, id, active, limits)?;
             let id = placement_id(editor, resource);
             // Otherwise a second move between two nodes would stop the resource.
             let ends_bans = !has_other_node(editor.root(), &id, &node);
@@ -80,7 +91,7 @@ pub(super) fn configure(
         ResourceChange::Ban { node } => {
             let node = match node {
                 Some(node) => node.clone(),
-                None => only_node(editor, resource, id, active)?,
+                None => only_node(editor, resource, id, active, limits)?,
             };
             let node = editor.node_name(&node)?;
             let id = placement_id(editor, resource);
@@ -107,8 +118,14 @@ fn has_other_node(root: ElementRef<'_>, resource: &str, node: &str) -> bool {
 }
 
 /// The node where a resource runs. Fails if there is none, or more than one.
-fn only_node(editor: &mut Editor<'_>, resource: ElementId, id: &str, at: &ActiveResources) -> Result<String, Refusal> {
-    let nodes = at.nodes_of(&primitives_below(editor.tree().get(resource)));
+fn only_node(
+    editor: &mut Editor<'_>,
+    resource: ElementId,
+    id: &str,
+    at: &ActiveResources,
+    limits: MoveLimits,
+) -> Result<String, Refusal> {
+    let nodes = at.origins(editor.get(resource), limits.is_of_primary);
     let reason = match &nodes[..] {
         [node] => return Ok(node.clone()),
         [] => format!("'{id}' runs nowhere, so there is no node to move it from; name a node"),

@@ -1,6 +1,9 @@
 //! Refuses a change that gives the configuration a new error. Errors that it had before block nothing.
 
-use pengine::check::{Code, Finding, check_change, new_findings, node_attribute_doubt, node_attribute_problem, ticket_typo};
+use pengine::check::{
+    Code, Finding, check_change, name_problem, new_findings, node_attribute_doubt, node_attribute_problem, ticket_typo,
+};
+use pengine::cib::ElementRef;
 use pengine::{Cib, Severity};
 use pengine_control::{AgentRequest, Change, CibChange, NodeChange, Refusal};
 use serde::{Deserialize, Serialize};
@@ -45,7 +48,9 @@ impl Checks {
 
     /// Fails for a node attribute that the cluster would read otherwise than it is meant.
     pub(in crate::core) fn check_attribute(self, name: &str, value: Option<&str>) -> Result<(), Refusal> {
-        let problem = value.filter(|_| self != Self::Nothing).and_then(|value| node_attribute_problem(name, value));
+        let problem = value
+            .filter(|_| self != Self::Nothing)
+            .and_then(|value| name_problem(name).or_else(|| node_attribute_problem(name, value)));
         problem.map_or(Ok(()), |reason| Err(Refusal::Invalid { reason }))
     }
 
@@ -78,8 +83,22 @@ pub(in crate::core) fn may_write_anything(change: &Change) -> bool {
     }
 }
 
+/// Fails if a change brings a name that no pair may have. Those that are stored already may stay.
+fn check_new_names(before: &Cib, after: &Cib) -> Result<(), Refusal> {
+    let new = pair_names(after).find_map(|name| name_problem(name).filter(|_| pair_names(before).all(|known| known != name)));
+    new.map_or(Ok(()), |problem| Err(Refusal::Invalid { reason: format!("nothing was changed, because {problem}") }))
+}
+
+fn pair_names(cib: &Cib) -> impl Iterator<Item = &str> {
+    let elements = cib.root().children_named("configuration").flat_map(ElementRef::descendants);
+    elements.filter(|element| element.name() == "nvpair").filter_map(|pair| pair.attr("name"))
+}
+
 pub(super) fn check_findings(context: &Context, pending: &PendingChange, draft: &Draft) -> Result<(), Refusal> {
     let checks = pending.terms.checks;
+    if checks != Checks::Nothing {
+        check_new_names(context.document.cib(), &draft.cib)?;
+    }
     let is_checked = match &pending.change {
         ConfigurationChange::Command(change) => may_write_anything(change),
         ConfigurationChange::Agent(request) => matches!(request, AgentRequest::SetOption { .. }),

@@ -199,6 +199,24 @@ pub fn node_attribute_problem(name: &str, value: &str) -> Option<String> {
     is_wrong.then(|| format!("'{value}' is not a valid value for {name}, and is treated as false; write true or false"))
 }
 
+/// Says why a parameter or an attribute can't have this name. Agents get `NAME=VALUE`, and would read another name and value.
+#[doc(hidden)]
+#[must_use]
+pub fn name_problem(name: &str) -> Option<String> {
+    // What follows may be a password.
+    let (start, _) = name.split_once('=')?;
+    Some(format!("the name '{start}=...' contains '='; give the name '{start}' and its value separately"))
+}
+
+/// This is only a warning, because a cluster runs with such names.
+pub(super) fn check_names(collector: &mut FindingCollector<'_>) {
+    for pair in collector.named("nvpair") {
+        if let Some(message) = pair.attribute("name").and_then(name_problem) {
+            collector.typo(Code::InvalidValue, pair, "name", message);
+        }
+    }
+}
+
 fn check_operation<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>, name: &str) {
     let value = pair.attribute("value").filter(|value| !value.eq_ignore_ascii_case("#default"));
     let is_wrong = |value: &&str| match name {

@@ -55,7 +55,7 @@ pub use finding::{Finding, Findings, Place};
 #[cfg(feature = "configure")]
 pub use language::check_language;
 #[doc(hidden)]
-pub use meta::{is_meta_attribute, node_attribute_doubt, node_attribute_problem};
+pub use meta::{is_meta_attribute, name_problem, node_attribute_doubt, node_attribute_problem};
 #[doc(hidden)]
 pub use monitors::unmonitored;
 
@@ -99,6 +99,7 @@ fn collect<'d>(document: &'d Document<'d>, cib: &Cib, now: i64) -> FindingCollec
     ids::check(&mut collector);
     options::check(&mut collector, is_of_pengined(cib));
     meta::check(&mut collector);
+    meta::check_names(&mut collector);
     operations::check(&mut collector);
     times::check(&mut collector);
     location_texts::check(&mut collector);

@@ -7,6 +7,7 @@ mod failure;
 mod histories;
 mod last_entry;
 mod outcome;
+mod parts;
 mod remotes;
 mod section;
 mod tickets;
@@ -24,6 +25,8 @@ pub(crate) use last_entry::LAST_ENTRY;
 pub use last_entry::{has_failed_stop, has_healed_failure, last_entry};
 pub(crate) use outcome::OWN_ORIGIN;
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
+#[doc(hidden)]
+pub use parts::Parts;
 #[doc(hidden)]
 pub use remotes::{ConfiguredRemote, configured_remotes, guest_of, is_bundle_node, is_made_for};
 #[doc(hidden)]

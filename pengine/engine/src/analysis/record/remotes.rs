@@ -45,9 +45,21 @@ pub fn is_made_for(primitive: &str, resource: ElementRef<'_>) -> bool {
     if resource.name() != "bundle" {
         return guest_of(resource) == Some(primitive);
     }
-    let Some(part) = resource.id().and_then(|id| primitive.strip_prefix(id)?.strip_prefix('-')) else { return false };
-    let offset = ["podman-", "docker-"].into_iter().find_map(|kind| part.strip_prefix(kind)).unwrap_or(part);
-    offset.parse::<u32>().is_ok() || part.starts_with("ip-")
+    let Some(part) = suffix_in(primitive, resource) else { return false };
+    let is_address =
+        |text: &str| text.contains(['.', ':']) && text.chars().all(|sign| sign.is_ascii_hexdigit() || ".:".contains(sign));
+    part.parse::<u32>().is_ok() || part.strip_prefix("ip-").is_some_and(is_address) || is_container_of(primitive, resource)
+}
+
+/// Whether the scheduler makes a container with this name for a bundle.
+pub(super) fn is_container_of(primitive: &str, bundle: ElementRef<'_>) -> bool {
+    let offset =
+        suffix_in(primitive, bundle).and_then(|part| ["podman-", "docker-"].into_iter().find_map(|kind| part.strip_prefix(kind)));
+    offset.is_some_and(|offset| offset.parse::<u32>().is_ok())
+}
+
+fn suffix_in<'p>(primitive: &'p str, bundle: ElementRef<'_>) -> Option<&'p str> {
+    primitive.strip_prefix(bundle.id()?)?.strip_prefix('-')
 }
 
 /// Whether a node is the one inside a container of a bundle.

@@ -6,7 +6,7 @@ use crate::agent::{Need, has_need};
 use crate::analysis::blocked::ticket_uses;
 use crate::analysis::explain::Condition;
 use crate::cib::{Cib, ElementRef};
-use crate::model::{Cluster, LossPolicy, ResourceId, Role, Settings, TicketUse, parameters};
+use crate::model::{Cluster, Kind, LossPolicy, ResourceId, Role, Settings, TicketUse, parameters};
 use crate::read::constraints;
 use crate::read::resources::properties::requested_role;
 use crate::schedule::Snapshot;
@@ -17,6 +17,8 @@ pub struct ConfigurationView {
     primitives: BTreeMap<String, PrimitiveView>,
     /// The primitives of each resource, in the order of the configuration.
     members: BTreeMap<String, Vec<String>>,
+    /// The containers, addresses and connections of each bundle.
+    made: BTreeMap<String, Vec<String>>,
     /// The resources that each location constraint is for.
     locations: BTreeMap<String, BTreeSet<String>>,
     repaired_by_hand: BTreeSet<String>,
@@ -71,6 +73,9 @@ impl ConfigurationView {
             primitive.instances_in_maintenance += usize::from(run[id].maintenance);
             primitive.parameters.extend(values.iter().map(|(name, value)| (name.to_string(), value.to_string())));
             primitive.tickets.extend(ticket_uses(&run.cluster, id).filter_map(need));
+            if let Some(bundle) = run[id].parent.filter(|&parent| matches!(run[parent].kind, Kind::Bundle(_))) {
+                view.made.entry(run[bundle].xml_id.clone()).or_default().push(run[id].xml_id.clone());
+            }
             if is_repaired_by_hand(&run.cluster, id) {
                 view.repaired_by_hand.insert(run[id].xml_id.clone());
             }
@@ -100,10 +105,15 @@ impl ConfigurationView {
         self.members.get(resource).map_or(&[], Vec::as_slice)
     }
 
+    /// The same, with the containers, addresses and connections of a bundle.
+    pub fn all_primitives_of(&self, resource: &str) -> impl Iterator<Item = &String> + use<'_> {
+        self.primitives_of(resource).iter().chain(self.made.get(resource).into_iter().flatten())
+    }
+
     /// The primitives of a resource, or of the resources that a location constraint is for.
     pub fn primitives_named(&self, id: &str) -> impl Iterator<Item = &String> {
-        let placed = self.locations.get(id).into_iter().flatten().flat_map(|resource| self.primitives_of(resource));
-        self.primitives_of(id).iter().chain(placed)
+        let placed = self.locations.get(id).into_iter().flatten().flat_map(|resource| self.all_primitives_of(resource));
+        self.all_primitives_of(id).chain(placed)
     }
 
     /// Whether the agent of a primitive refuses to start a former primary until somebody has repaired its data.
@@ -115,7 +125,7 @@ impl ConfigurationView {
     /// Whether a primitive of a resource has the target role `Stopped`.
     #[must_use]
     pub fn is_told_to_stop(&self, resource: &str) -> bool {
-        self.primitives_of(resource).iter().filter_map(|id| self.primitives.get(id)).any(|primitive| primitive.is_told_to_stop)
+        self.all_primitives_of(resource).filter_map(|id| self.primitives.get(id)).any(|primitive| primitive.is_told_to_stop)
     }
 }
 
