@@ -8,13 +8,13 @@ mod view;
 use std::collections::HashMap;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use pengine::Cib;
 use pengine::cib::EditableCib;
 use pengine_control::{
-    Change, Client, ClientError, ExtendedRequest, Forecast, Reply, ReplyDetails, Request, RequestOptions, SavedConfiguration,
-    Version,
+    Change, Client, ClientError, ExtendedRequest, Forecast, LONGEST_HOLD_UP, Reply, ReplyDetails, Request, RequestOptions,
+    SavedConfiguration, Version,
 };
 use pengine_controller::verdict::compat::from_reply;
 use pengine_host::pacemaker::live_cib;
@@ -141,6 +141,8 @@ impl Cluster {
                     let patience = if requests.iter().all(is_about_state) { PATIENCE_FOR_STATE } else { PATIENCE };
                     let patience = (!requests.iter().any(Request::needs_write)).then_some(patience);
                     client.set_patience(patience)?;
+                    // The banner of each page says why the cluster is held up.
+                    client.wait_for_cluster(Instant::now() + LONGEST_HOLD_UP, |_| {});
                     requests.iter().map(|request| client.ask_with(request, &options)).collect::<Result<Vec<_>, _>>()?
                 }
                 Manager::Pacemaker => requests

@@ -16,6 +16,8 @@ const STATUS_PATIENCE_MS: u64 = 1_500;
 /// After this many milliseconds without an answer the node answers a tool itself. Monitors call tools, so they would time out
 /// on all nodes while the cluster waits for one (EXEC-16).
 const TOOL_PATIENCE_MS: u64 = 250;
+/// A request that hasn't come back after this many milliseconds is held up by corosync.
+const DELIVERY_MS: u64 = 200;
 /// After this many milliseconds the node tries again to save a configuration.
 const SAVE_AGAIN_MS: u64 = 30_000;
 /// The beginning of the names of promotion scores.
@@ -27,6 +29,8 @@ pub struct Requests {
     open: BTreeMap<RequestId, OpenRequest>,
     /// Since when the node has waited for a word of the coordinator, in milliseconds.
     waiting_since_ms: Option<u64>,
+    /// Since when none of the requests that the node has sent has come back to it, in milliseconds.
+    undelivered_since_ms: Option<u64>,
 }
 
 #[derive(Debug)]
@@ -49,6 +53,7 @@ impl Requests {
         if let Some(open) = self.open.get_mut(&request).filter(|_| is_ours) {
             open.is_delivered = true;
         }
+        self.undelivered_since_ms.take_if(|_| is_ours);
     }
 
     /// A message of the coordinator has arrived, so the next request may wait for it again.
@@ -127,6 +132,7 @@ impl ClusterNode {
             if details != RequestDetails::default() {
                 self.outgoing.supplement(Supplement::Request(details));
             }
+            self.requests.undelivered_since_ms.get_or_insert(self.now.monotonic_ms);
             return self.outgoing.push(Message::Request { request, what: Box::new(what), by, author });
         }
         self.requests.open.remove(&request);
@@ -152,10 +158,14 @@ impl ClusterNode {
         if self.requests.deadline().is_none_or(|until_ms| until_ms > now_ms) {
             return;
         }
+        // A node's own messages come back to it, so a late one shows that the coordinator is not to blame.
+        let is_undelivered = self.requests.undelivered_since_ms.is_some_and(|since_ms| since_ms + DELIVERY_MS <= now_ms);
         let reason = match self.term() {
-            Some(_) if self.coordinator.is_some() => "corosync delivers no messages at the moment".to_owned(),
-            Some(_) => format!("the node that decides, {}, does not answer", self.coordinator_name),
-            None => "the nodes are still agreeing on which of them decides".to_owned(),
+            Some(_) if self.coordinator.is_some() || is_undelivered => {
+                "corosync delivers no messages at the moment, as happens while it waits for a lost node".to_owned()
+            }
+            Some(_) => format!("the coordinator (DC), {}, does not answer", self.coordinator_name),
+            None => "the nodes are still choosing a coordinator (DC)".to_owned(),
         };
         let mut open = std::mem::take(&mut self.requests.open);
         let copy = self.local_copy();
@@ -179,6 +189,7 @@ impl ClusterNode {
     /// Handles the end of a term. A change of the configuration that the coordinator received may have been made or not. All
     /// other requests are sent again.
     pub(super) fn end_term_of_requests(&mut self) {
+        self.requests.undelivered_since_ms = None;
         let mut uncertain = Vec::new();
         for (&request, open) in &mut self.requests.open {
             // Any other change of the state comes in one batch with its answer, so it was not made.

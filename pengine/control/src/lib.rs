@@ -34,5 +34,9 @@ pub use status::*;
 /// The default path of the daemon's socket.
 pub const DEFAULT_SOCKET: &str = "/run/pengine/socket";
 
+/// How long programs wait for a cluster that is held up. Corosync's pause after a lost node can exceed a minute.
+#[doc(hidden)]
+pub const LONGEST_HOLD_UP: std::time::Duration = std::time::Duration::from_secs(180);
+
 /// The environment variable with the path of the daemon's socket. Agents and their tools read it.
 pub const SOCKET_VARIABLE: &str = "PENGINE_SOCKET";

@@ -250,6 +250,7 @@ impl ChangeArgs {
         change: &Submission,
         deadline: Option<Instant>,
     ) -> Result<Saved, CommandError> {
+        let daemon = &daemon.until(deadline);
         let is_tried = self.no_interruption || self.wait.is_wanted() || change.has_effect_line();
         let forecast = match is_tried.then(|| self.plan(daemon, change)).transpose() {
             Ok(plan) => plan.and_then(|plan| plan.forecast),

@@ -74,11 +74,9 @@ impl StatusReport {
         let lacks_replica = |issue: &Issue| matches!(issue.what, IssueKind::OutdatedReplicas { .. });
         let (tone, text) = match (self.verdict.problems().count(), self.status.transition.state) {
             (count @ 1.., _) => return (Tone::Bad, format!("The cluster has {}.", counted(count, "problem"))),
-            _ if self.is_local_copy() => (
-                Tone::Bad,
-                "The coordinator (DC) is not responding, so this status may be out of \
-                date.",
-            ),
+            _ if self.is_local_copy() => {
+                (Tone::Bad, "The coordinator (DC) can't be reached at the moment, so this status may be out of date.")
+            }
             _ if !self.is_healthy() => (Tone::Bad, "The cluster needs attention."),
             _ if self.health.is_none() => (Tone::Notable, "This daemon is too old to report problems."),
             (_, TransitionState::Idle) if !offline.is_empty() => {

@@ -37,13 +37,13 @@ use clap::{Args, Subcommand, ValueEnum};
 use pengine::Cib;
 use pengine::cib::EditableCib;
 use pengine_control::{
-    Client, ClientError, ClusterStatus, ExtendedRequest, Refusal, Reply, ReplyDetails, Request, RequestOptions, TOO_OLD, Version,
-    exit_status,
+    Client, ClientError, ClusterStatus, ExtendedRequest, LONGEST_HOLD_UP, Refusal, Reply, ReplyDetails, Request, RequestOptions,
+    TOO_OLD, Version, exit_status,
 };
 use pengine_controller::compat::AskLine;
 use serde::Serialize;
 
-use super::output::print_stdout;
+use super::output::{print_message, print_stdout};
 use super::running_cluster::refuse_change_of_copy;
 use super::socket::{REPLY_TIMEOUT, SOCKET_HELP, SocketArg, daemon_socket};
 use super::time::text as format_time;
@@ -135,13 +135,15 @@ impl LiveCommand {
 }
 
 /// Where to reach the daemon, and how to show its answers.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct Daemon {
     socket: PathBuf,
     /// The socket from the command line, if any. Commands that messages suggest need it too.
     named_socket: Option<PathBuf>,
     format: OutputFormat,
     palette: Palette,
+    /// The end of the time that the user has given the command.
+    deadline: Option<Instant>,
 }
 
 impl Daemon {
@@ -152,11 +154,20 @@ impl Daemon {
             named_socket: socket,
             format: common.output_as,
             palette: Palette::of_process(),
+            deadline: None,
         }
     }
 
+    /// The same daemon for a command that must end at a deadline.
+    fn until(&self, deadline: Option<Instant>) -> Self {
+        Self { deadline, ..self.clone() }
+    }
+
     fn connect(&self) -> Result<Client, CommandError> {
-        Ok(Client::connect(&self.socket)?)
+        let mut client = Client::connect(&self.socket)?;
+        let until = self.deadline.unwrap_or_else(|| Instant::now() + LONGEST_HOLD_UP);
+        client.wait_for_cluster(until, |reason| print_message(&format!("waiting for the cluster, because {reason}")));
+        Ok(client)
     }
 
     /// Connects for a request that changes the cluster. Each change must come through here.

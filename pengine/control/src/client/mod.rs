@@ -1,5 +1,7 @@
 //! A client that waits for each answer.
 
+mod waiting;
+
 use std::io::{BufRead, BufReader, ErrorKind, Write};
 use std::os::unix::net::UnixStream;
 use std::path::{Path, PathBuf};
@@ -7,6 +9,7 @@ use std::time::Duration;
 
 use serde::Serialize;
 
+use self::waiting::{HeldUp, Waiting};
 use crate::{Event, ExtendedRequest, Refusal, Reply, ReplyDetails, Request, RequestOptions, WithFields};
 
 /// A connection to a daemon.
@@ -14,6 +17,7 @@ use crate::{Event, ExtendedRequest, Refusal, Reply, ReplyDetails, Request, Reque
 pub struct Client {
     stream: BufReader<UnixStream>,
     path: PathBuf,
+    waiting: Option<Waiting>,
 }
 
 /// The reason why a request failed.
@@ -37,8 +41,8 @@ pub enum ClientError {
         /// The socket's path.
         path: PathBuf,
     },
-    /// The connection broke.
-    #[error("the connection to the daemon at {} broke: {source}", path.display())]
+    /// The connection broke, or the client has given it up.
+    #[error("{}", broken_text(path, source))]
     Broken {
         /// The socket's path.
         path: PathBuf,
@@ -67,6 +71,13 @@ pub enum ClientError {
     /// The daemon refused the request.
     #[error(transparent)]
     Refused(#[from] Refusal),
+}
+
+fn broken_text(path: &Path, source: &std::io::Error) -> String {
+    match source.get_ref() {
+        Some(cause) if cause.is::<HeldUp>() => cause.to_string(),
+        _ => format!("the connection to the daemon at {} broke: {source}", path.display()),
+    }
 }
 
 /// Exit statuses of programs that use the daemon.
@@ -107,7 +118,7 @@ impl Client {
             ErrorKind::PermissionDenied => ClientError::NotAllowed { path: path.to_owned() },
             _ => ClientError::Unreachable { path: path.to_owned(), source },
         })?;
-        Ok(Self { stream: BufReader::new(stream), path: path.to_owned() })
+        Ok(Self { stream: BufReader::new(stream), path: path.to_owned(), waiting: None })
     }
 
     /// Limits how long the client waits for each answer. Without a limit it waits forever.
@@ -157,6 +168,9 @@ impl Client {
         let mut line = serde_json::to_string(request)?;
         line.push('\n');
         self.stream.get_mut().write_all(line.as_bytes()).map_err(|source| self.broken(source))?;
+        if let Some(waiting) = self.waiting {
+            self.await_answer(waiting)?;
+        }
         self.line()
     }
 
