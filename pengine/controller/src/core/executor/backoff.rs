@@ -2,7 +2,8 @@
 //!
 //! A service that fails directly after each start would be restarted many times a second. So the first repetitions start at
 //! once, and later ones after growing pauses. If a plan has an action that was not repeated lately, the whole plan starts at
-//! once, unless that action was planned before and has to wait for others again. A restart also starts at once if a monitor found the service running since its last start.
+//! once, unless that action was planned before and has to wait for others again. A restart also starts at once if the service
+//! has stayed up for a while since its last start.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,6 +16,9 @@ const LASTING_MS: u64 = 10_000;
 const TURNS: u64 = 8;
 /// How often an action runs without a pause.
 const WITHOUT_PAUSE: u32 = 2;
+/// The pause of a service that does start, and then dies, is doubled at most so often. Pacemaker restarts such a service after
+/// each monitor, so it must not stay down for long when the cause is gone.
+const MOST_DOUBLINGS_AFTER_START: u32 = 6;
 
 /// The actions that ran lately, and how often in a row.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -128,10 +132,18 @@ impl Backoff {
 
     /// An operation of a resource failed. Only a recurring monitor can say that a service worked until now: an instance whose
     /// promotion fails each time runs well before it.
-    pub fn operation_failed(&mut self, resource: &str, node: &str, is_recurring: bool) {
+    pub fn operation_failed(&mut self, resource: &str, node: &str, is_recurring: bool, now_ms: u64) {
         self.failed.insert(resource.to_owned());
-        if self.worked.remove(&(resource.to_owned(), node.to_owned())) && is_recurring {
-            self.streaks.retain(|action, _| action.resource != resource || action.node != node);
+        if !(self.worked.remove(&(resource.to_owned(), node.to_owned())) && is_recurring) {
+            return;
+        }
+        let is_own = |action: &ActionOnNode| action.resource == resource && action.node == node;
+        let has_stayed_up = self.streaks.iter().all(|(action, streak)| !is_own(action) || streak.last_ms + LASTING_MS <= now_ms);
+        if has_stayed_up {
+            self.streaks.retain(|action, _| !is_own(action));
+        }
+        for (_, streak) in self.streaks.iter_mut().filter(|(action, _)| is_own(action)) {
+            streak.times = streak.times.min(WITHOUT_PAUSE + MOST_DOUBLINGS_AFTER_START);
         }
     }
 
@@ -222,21 +234,41 @@ mod tests {
     }
 
     #[test]
-    fn a_service_that_worked_is_restarted_at_once() {
+    fn a_service_that_has_stayed_up_is_restarted_at_once() {
         let (mut backoff, mut now) = (Backoff::default(), 0);
         let restart = plan(&["site_stop_0", "web_stop_0", "web_start_0", "site_start_0"]);
         for _ in 0..5 {
             assert_eq!(pauses(&mut backoff, &restart, &mut now, 1), [0]);
             backoff.monitor_succeeded("web", "alice");
-            backoff.operation_failed("web", "alice", true);
+            now += LASTING_MS;
+            backoff.operation_failed("web", "alice", true, now);
         }
         // What depends on a service that never works doesn't speed up its restarts.
         let mut repetition = || {
             let pause = pauses(&mut backoff, &restart, &mut now, 1);
             backoff.monitor_succeeded("site", "alice");
-            backoff.operation_failed("web", "alice", true);
+            backoff.operation_failed("web", "alice", true, now);
             pause
         };
         assert_eq!([(); 4].map(|()| repetition()), [[0], [0], [1_000], [2_000]]);
+    }
+
+    /// EXEC-34: a good monitor alone doesn't end the pauses.
+    #[test]
+    fn a_service_that_dies_soon_after_each_start_is_restarted_less_and_less_often() {
+        let (mut backoff, mut now) = (Backoff::default(), 0);
+        let restart = plan(&["site_stop_0", "web_stop_0", "web_start_0", "site_start_0"]);
+        let mut pause_before_life_of = |life_ms| {
+            let pause = backoff.postpone_repeated(&restart, |_| true, now, 900_000).map_or(0, |postponement| postponement.for_ms);
+            now += pause;
+            restart.steps.iter().for_each(|step| backoff.step_ended(step, now));
+            backoff.monitor_succeeded("web", "alice");
+            now += life_ms;
+            backoff.operation_failed("web", "alice", true, now);
+            pause
+        };
+        let pauses = [500; 10].map(&mut pause_before_life_of);
+        assert_eq!(pauses, [0, 0, 500, 1_500, 3_500, 7_500, 15_500, 31_500, 63_500, 63_500]);
+        assert_eq!([LASTING_MS, 500, 500, 500].map(pause_before_life_of), [63_500, 0, 0, 500]);
     }
 }

@@ -214,7 +214,7 @@ impl Executor {
             return context.publish(Happening::Succeeded { key, node, took_ms: result.exec_ms });
         }
         context.counters.failed += 1;
-        self.backoff.operation_failed(&operation.resource, &operation.node, operation.interval_ms > 0);
+        self.backoff.operation_failed(&operation.resource, &operation.node, operation.interval_ms > 0, context.now.monotonic_ms);
         let reason = recording::reason_of(result);
         context.publish(Happening::Failed { key, node, exit_status: result.exit_status, reason });
     }
