@@ -9,7 +9,7 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, sleep_until};
 
 use crate::alerts::Alert;
-use crate::core::{AgentCall, Attributes, CallId, ChannelEvent, Now, RequestId, Step, Tickets, TransitionInput};
+use crate::core::{AgentCall, Attributes, CallId, ChannelEvent, Now, ProcessExit, RequestId, Step, Tickets, TransitionInput};
 use crate::inbox::{InboxReceiver, Input};
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability};
 use crate::observability::{Notifier, Reloader, Signal, Signals, Watchdog, event_log};
@@ -59,8 +59,8 @@ pub trait EffectHandler {
     fn call(&mut self, call: AgentCall);
     /// Cancels a call.
     fn cancel(&mut self, call: CallId);
-    /// Takes the receiver of the resources whose processes have exited, if it watches them.
-    fn take_exits(&mut self) -> Option<mpsc::UnboundedReceiver<String>> {
+    /// Takes the receiver of the exits of the processes of resources, if it watches them.
+    fn take_exits(&mut self) -> Option<mpsc::UnboundedReceiver<ProcessExit>> {
         None
     }
     /// Takes the receiver of what happens on the channels to remote nodes, if it has any.
@@ -146,7 +146,7 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
                 Ok(()) = zone.changed() => running.set_time_zone(&zone.borrow_and_update()),
                 1.. = running.parts.receiver.inputs.recv_many(&mut waiting, BATCH) => waiting.drain(..).for_each(|input| running.handle_input(input)),
                 Some((remote, event)) = async { channels.as_mut()?.recv().await } => running.handle_channel_event(&remote, event),
-                Some(resource) = async { exits.as_mut()?.recv().await } => running.parts.node.note_exit(running.parts.clock.now(), &resource),
+                Some(exit) = async { exits.as_mut()?.recv().await } => running.parts.node.note_exit(running.parts.clock.now(), exit),
                 () = until(due) => {}
             }
             running.handle_timers();

@@ -9,8 +9,8 @@ use pengine_controller::{Controller, Input, Output};
 
 use crate::alerts::{self, Alerts};
 use crate::core::{
-    Answer, Attributes, Banishment, ChannelEvent, Core, CoreInput, CoreOutput, Document, Now, RequestId, RequestSource,
-    ResumeState, Settings, StateChange, Step, Takeover, Tickets, metric,
+    Answer, Attributes, Banishment, ChannelEvent, Core, CoreInput, CoreOutput, Document, Now, ProcessExit, RequestId,
+    RequestSource, ResumeState, Settings, StateChange, Step, Takeover, Tickets, metric,
 };
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{Host, StartedInstance, WorkerEffect};
@@ -142,8 +142,8 @@ impl Node for StandaloneNode {
         self.controller.core_mut().set_time_zone(now, zone);
     }
 
-    fn note_exit(&mut self, now: Now, resource: &str) {
-        self.controller.hosts_mut().for_each(|worker| worker.note_exit(now, resource));
+    fn note_exit(&mut self, now: Now, exit: ProcessExit) {
+        self.controller.hosts_mut().for_each(|worker| worker.note_exit(now, exit.clone()));
     }
 
     fn handle_channel_event(&mut self, now: Now, remote: &str, event: ChannelEvent) -> Vec<NodeEffect> {

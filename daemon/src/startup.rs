@@ -219,7 +219,7 @@ impl EffectHandler for Machine {
         self.channels.take_events()
     }
 
-    fn take_exits(&mut self) -> Option<tokio::sync::mpsc::UnboundedReceiver<String>> {
+    fn take_exits(&mut self) -> Option<tokio::sync::mpsc::UnboundedReceiver<crate::core::ProcessExit>> {
         self.executor.take_exits()
     }
 

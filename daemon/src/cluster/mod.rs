@@ -47,8 +47,8 @@ pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 
 use crate::alerts::Alerts;
 use crate::core::{
-    Attributes, Banishment, ChannelEvent, CorosyncState, NodeDetails, NodeList, Now, RequestSource, Settings, Step, Tickets,
-    TransitionInput, metric,
+    Attributes, Banishment, ChannelEvent, CorosyncState, NodeDetails, NodeList, Now, ProcessExit, RequestSource, Settings, Step,
+    Tickets, TransitionInput, metric,
 };
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{Host, StartedInstance, WorkerEffect};
@@ -366,8 +366,8 @@ impl Node for ClusterNode {
         }
     }
 
-    fn note_exit(&mut self, now: Now, resource: &str) {
-        self.worker.note_exit(now, resource);
+    fn note_exit(&mut self, now: Now, exit: ProcessExit) {
+        self.worker.note_exit(now, exit);
     }
 
     fn handle_channel_event(&mut self, now: Now, remote: &str, event: ChannelEvent) -> Vec<NodeEffect> {
@@ -423,7 +423,7 @@ impl Node for ClusterNode {
                 self.effects.push(NodeEffect::Abort);
             }
             NodeEvent::Tick => {
-                let effects = self.worker.tick(now);
+                let effects = self.worker.tick(now, self.replica.document());
                 self.handle_worker_effects(effects);
                 self.tick();
             }

@@ -47,7 +47,7 @@ use self::metadata::MetadataCache;
 use self::orphans::Orphans;
 use self::outcome::{CallOutcome, ocf_status};
 use self::systemd::Systemd;
-use crate::core::{AgentCall, AgentClass, CallEnd, CallId, CallResult};
+use crate::core::{AgentCall, AgentClass, CallEnd, CallId, CallResult, ProcessExit};
 use crate::inbox::Inbox;
 use crate::node::NodeEvent;
 
@@ -67,7 +67,7 @@ pub struct Executor {
     inbox: Inbox,
     /// What cancels each call. Some calls may have ended.
     cancels: HashMap<CallId, watch::Sender<bool>>,
-    exits: Option<mpsc::UnboundedReceiver<String>>,
+    exits: Option<mpsc::UnboundedReceiver<ProcessExit>>,
 }
 
 /// What calls share.
@@ -108,8 +108,8 @@ impl Executor {
         Ok(Self { context: Arc::new(context), inbox, cancels: HashMap::new(), exits: Some(hints) })
     }
 
-    /// Takes the receiver of the resources whose processes have exited between two monitors. There is only one.
-    pub fn take_exits(&mut self) -> Option<mpsc::UnboundedReceiver<String>> {
+    /// Takes the receiver of the exits of processes between two monitors. There is only one.
+    pub fn take_exits(&mut self) -> Option<mpsc::UnboundedReceiver<ProcessExit>> {
         self.exits.take()
     }
 

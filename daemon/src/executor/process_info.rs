@@ -1,6 +1,8 @@
 //! What the system knows about a process.
 
 use std::fs;
+use std::os::unix::process::ExitStatusExt as _;
+use std::process::ExitStatus;
 
 use rustix::time::{ClockId, clock_gettime};
 
@@ -42,6 +44,10 @@ pub(super) struct ProcessInfo {
     pub(super) started: u64,
     /// Its scheduling policy is the usual one, not one for real time or for the background.
     pub(super) has_normal_scheduling: bool,
+    /// It lives, and the kernel shows its private fields to the daemon.
+    pub(super) may_be_inspected: bool,
+    /// How it has ended, if it is dead.
+    pub(super) exit_status: Option<ExitStatus>,
 }
 
 impl ProcessInfo {
@@ -67,13 +73,17 @@ impl ProcessInfo {
         let text = String::from_utf8_lossy(&bytes);
         // The fields after the name. The name may have anything in it.
         let fields: Vec<&str> = text.rsplit_once(')')?.1.split_whitespace().collect();
+        let is_dead = matches!(*fields.first()?, "Z" | "X");
         Some(Self {
-            is_dead: matches!(*fields.first()?, "Z" | "X"),
+            is_dead,
             parent: fields.get(1)?.parse().ok()?,
             group: fields.get(2)?.parse().ok()?,
             session: fields.get(3)?.parse().ok()?,
             started: fields.get(19)?.parse().ok()?,
             has_normal_scheduling: fields.get(38).is_none_or(|&policy| policy == "0"),
+            // This is the address of its arguments.
+            may_be_inspected: fields.get(45).is_some_and(|&address| address != "0"),
+            exit_status: fields.get(49).filter(|_| is_dead).and_then(|status| status.parse().ok()).map(ExitStatus::from_raw),
         })
     }
 }

@@ -10,7 +10,7 @@ use pengine_control::{Event as ClusterEvent, Reply, Request, Version};
 use crate::alerts::Alert;
 use crate::core::{
     Agent, AgentCall, AgentMetadata, Attributes, Banishment, CallId, CallResult, ChannelEvent, Membership, NodeList, Now,
-    RequestId, RequestSource, Step, Tickets,
+    ProcessExit, RequestId, RequestSource, Step, Tickets,
 };
 use crate::term::{LastTerm, NodeId, View};
 use crate::worker::{InstanceChange, StartedInstance};
@@ -125,7 +125,7 @@ pub trait Node: Send {
     fn set_time_zone(&mut self, _now: Now, _zone: &TimeZone) {}
 
     /// A process or the unit of a resource has exited. That may change [`Node::deadline`].
-    fn note_exit(&mut self, _now: Now, _resource: &str) {}
+    fn note_exit(&mut self, _now: Now, _exit: ProcessExit) {}
 
     /// Handles what has happened on the channel to a remote node. Returns the effects.
     fn handle_channel_event(&mut self, _now: Now, _remote: &str, _event: ChannelEvent) -> Vec<NodeEffect> {
@@ -171,8 +171,8 @@ impl Node for Box<dyn Node> {
         self.as_mut().set_time_zone(now, zone);
     }
 
-    fn note_exit(&mut self, now: Now, resource: &str) {
-        self.as_mut().note_exit(now, resource);
+    fn note_exit(&mut self, now: Now, exit: ProcessExit) {
+        self.as_mut().note_exit(now, exit);
     }
 
     fn handle_channel_event(&mut self, now: Now, remote: &str, event: ChannelEvent) -> Vec<NodeEffect> {

@@ -13,7 +13,10 @@ use super::message::Element;
 use super::protocol::{self, about, command, name, op};
 use super::stream::MessageStream;
 use super::tools::{Answer, Tools};
-use crate::core::{Agent, AgentCall, AgentClass, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, Greeting, StartState};
+use crate::core::{
+    Agent, AgentCall, AgentClass, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, ExitKind, Greeting, ProcessExit,
+    StartState,
+};
 use crate::executor::tidy;
 use crate::inbox::Inbox;
 use crate::node::NodeEvent;
@@ -279,10 +282,10 @@ impl Channel {
                 }
             }
             (_, Some(op::EXIT)) => {
-                let resource = message.attr(name::RESOURCE).filter(|resource| self.registered.contains_key(*resource));
-                resource
-                    .into_iter()
-                    .for_each(|resource| self.surroundings.tell(ChannelEvent::ProcessExited { resource: resource.to_owned() }));
+                if let Some(resource) = message.attr(name::RESOURCE).filter(|resource| self.registered.contains_key(*resource)) {
+                    let kind = ExitKind::from_name(message.attr(name::EXIT_KIND));
+                    self.surroundings.tell(ChannelEvent::ProcessExited(ProcessExit { resource: resource.to_owned(), kind }));
+                }
             }
             _ => {}
         }

@@ -49,6 +49,8 @@ pub(crate) mod name {
     pub(crate) const STATUS: &str = "lrmd_exec_op_status";
     pub(crate) const KIND: &str = "lrmd_type";
     pub(crate) const START_STATE: &str = "node_start_state";
+    /// Only ours: how a process has ended.
+    pub(crate) const EXIT_KIND: &str = "pengine_exit_kind";
     pub(crate) const IPC_OP: &str = "lrmd_ipc_op";
     pub(crate) const SESSION: &str = "lrmd_ipc_session";
     pub(crate) const SERVICE: &str = "lrmd_ipc_server";

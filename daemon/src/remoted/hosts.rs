@@ -11,6 +11,7 @@ use tokio::sync::oneshot;
 use tokio::time::Instant;
 use tracing::info;
 
+use crate::core::ProcessExit;
 use crate::remote::framing::ReadError;
 use crate::remote::message::Element;
 use crate::remote::protocol::{self, OWN_SERVICE, ipc, name, op};
@@ -139,9 +140,10 @@ impl Hosts {
     }
 
     /// Tells a host of ours that a process of a resource has exited.
-    pub(super) fn note_exit(&mut self, resource: &str) {
+    pub(super) fn note_exit(&mut self, exit: &ProcessExit) {
         if let Some(host) = self.current().filter(|host| host.is_ours) {
-            host.notify(Element::new("lrmd_notify").with(name::OP, op::EXIT).with(name::RESOURCE, resource));
+            let notice = Element::new("lrmd_notify").with(name::OP, op::EXIT).with(name::RESOURCE, &exit.resource);
+            host.notify(notice.with(name::EXIT_KIND, exit.kind.name()));
         }
     }
 

@@ -63,7 +63,7 @@ impl Service {
                     Err(error) => self.hosts.remove(host, &error),
                 },
                 Some(input) = inbox.inputs.recv() => self.handle_input(input),
-                Some(resource) = async { exits.as_mut()?.recv().await } => self.hosts.note_exit(&resource),
+                Some(exit) = async { exits.as_mut()?.recv().await } => self.hosts.note_exit(&exit),
                 Some(()) = async { sleep_until(due?).await; Some(()) } => {
                     self.hosts.close_overdue();
                     self.operations.tick(Instant::now());

@@ -97,8 +97,8 @@ impl Bench {
         id
     }
 
-    /// The resources whose processes exit.
-    pub fn exits(&mut self) -> tokio::sync::mpsc::UnboundedReceiver<String> {
+    /// The exits of the processes of resources.
+    pub fn exits(&mut self) -> tokio::sync::mpsc::UnboundedReceiver<pengine_controller::core::ProcessExit> {
         self.executor.take_exits().unwrap()
     }
 

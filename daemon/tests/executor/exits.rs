@@ -1,8 +1,12 @@
 //! The executor notices when a process of a service exits (EXEC-32).
 
 use std::fs;
+use std::os::unix::fs::MetadataExt as _;
+use std::process::Command;
 use std::time::Duration;
 
+use pengine_controller::core::ExitKind;
+use pengine_testing::needs;
 use tokio::time::{sleep, timeout};
 
 use super::bench::{Bench, PATIENCE, Resource, kill_and_bury};
@@ -50,6 +54,37 @@ async fn a_crash_is_noticed_and_a_stop_is_not() {
             }
             None
         };
-        assert_eq!(timeout(PATIENCE, hint).await.unwrap().as_deref(), Some("crashed"), "{parameter}");
+        assert_eq!(timeout(PATIENCE, hint).await.unwrap().unwrap().resource, "crashed", "{parameter}");
+    }
+}
+
+/// EXEC-33: the kernel tells how a process has ended, even if init has removed it before the daemon looks.
+#[test]
+async fn a_crash_is_told_from_a_clean_exit() {
+    needs::root();
+    if fs::metadata("/proc/self/ns/pid").unwrap().ino() != 0xEFFF_FFFC {
+        needs::not_offered("process events, which the kernel sends to no container");
+    }
+    let mut bench = Bench::new();
+    let mut exits = bench.exits();
+    let server = server(&bench, "db", "pidfile", "env");
+    for (signal, expected) in [("KILL", ExitKind::Crash), ("TERM", ExitKind::Clean)] {
+        // A process that is gone before its watch has begun gives no exit or an unknown one, so the test may need another try.
+        let mut found = None;
+        for pause in [500, 2_000, 8_000].map(Duration::from_millis) {
+            bench.expect(&server, "start", 0).await;
+            bench.expect(&server.clone().repeated(), "monitor", 0).await;
+            sleep(pause).await;
+            // Other children of init exit first, and the daemon's thread is blocked until the zombie is gone.
+            let others = "for _ in 1 2 3 4 5; do setsid --fork sleep 0.05; done; sleep 0.2";
+            let script =
+                format!("{others}; read -r id <$0; rm $0; kill -{signal} $id; while [ -e /proc/$id ]; do sleep 0.01; done");
+            assert!(Command::new("sh").args(["-c", &script]).arg(bench.path("db")).status().unwrap().success());
+            found = timeout(pause, exits.recv()).await.ok().flatten().map(|exit| exit.kind);
+            if found.is_some_and(|kind| kind != ExitKind::Unknown) {
+                break;
+            }
+        }
+        assert_eq!(found, Some(expected), "{signal}");
     }
 }

@@ -323,7 +323,7 @@ async fn a_failed_unit_is_noticed_between_its_monitors() {
         }
     };
     tokio::select! {
-        hint = tokio::time::timeout(super::bench::PATIENCE, exits.recv()) => assert_eq!(hint.unwrap().as_deref(), Some("site")),
+        hint = tokio::time::timeout(super::bench::PATIENCE, exits.recv()) => assert_eq!(hint.unwrap().unwrap().resource, "site"),
         () = repeat => {}
     }
 }

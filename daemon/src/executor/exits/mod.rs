@@ -5,6 +5,7 @@
 
 mod processes;
 mod search;
+mod statuses;
 
 use std::collections::HashMap;
 use std::ops::RangeInclusive;
@@ -18,14 +19,14 @@ use self::processes::Processes;
 use self::search::Clues;
 use super::process_info::ticks_since_boot;
 use super::{Context, ExecutorSettings};
-use crate::core::{AgentCall, AgentClass, CallEnd, CallResult, changes_resource};
+use crate::core::{AgentCall, AgentClass, CallEnd, CallResult, ProcessExit, changes_resource};
 
 /// The watches of all resources on this node.
 #[derive(Debug)]
 pub(super) struct Exits {
     resources: Mutex<HashMap<String, Watch>>,
     processes: Processes,
-    hints: mpsc::UnboundedSender<String>,
+    hints: mpsc::UnboundedSender<ProcessExit>,
 }
 
 #[derive(Debug, Default)]
@@ -37,8 +38,8 @@ struct Watch {
 }
 
 impl Exits {
-    /// The watches, and the receiver of the names of resources that may have failed.
-    pub(super) fn new(settings: &ExecutorSettings) -> (Self, mpsc::UnboundedReceiver<String>) {
+    /// The watches, and the receiver of the exits that they notice.
+    pub(super) fn new(settings: &ExecutorSettings) -> (Self, mpsc::UnboundedReceiver<ProcessExit>) {
         let (hints, receiver) = mpsc::unbounded_channel();
         (Self { resources: Mutex::default(), processes: Processes::new(settings.socket.clone()), hints }, receiver)
     }
@@ -98,10 +99,10 @@ async fn hint_at_exit(context: Arc<Context>, unit: Option<String>, clues: Clues)
         None => context.exits.processes.wait_for_exit(clues).await,
     };
     match exit {
-        Ok(()) => {
-            tracing::debug!(resource, "a process or the unit of {resource} has exited");
+        Ok(kind) => {
+            tracing::debug!(resource, ?kind, "a process or the unit of {resource} has exited");
             // Nobody receives hints while the daemon shuts down.
-            let _ = context.exits.hints.send(resource);
+            let _ = context.exits.hints.send(ProcessExit { resource, kind });
         }
         Err(error) => tracing::debug!(resource, "{resource} can't be watched between its monitors: {error}"),
     }

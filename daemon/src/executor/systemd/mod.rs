@@ -18,7 +18,7 @@ use self::drop_in::DropIns;
 use self::unit::{POLL_INTERVAL, Unit, not_installed};
 use super::call_limits::CallLimits;
 use super::outcome::{CallOutcome, ocf_status};
-use crate::core::AgentCall;
+use crate::core::{AgentCall, ExitKind};
 
 /// How long systemd may take to cancel a job.
 const CANCEL_TIME: Duration = Duration::from_secs(2);
@@ -37,9 +37,10 @@ impl Systemd {
         Self { bus: Bus::new(bus), drop_ins: DropIns::new(unit_additions), changes: UnitChanges::default() }
     }
 
-    /// Waits until a unit has stopped or failed.
-    pub(super) async fn wait_until_inactive(&self, unit: &str) -> zbus::Result<()> {
-        self.changes.wait_until_inactive(&self.bus, unit).await
+    /// Waits until a unit has stopped or failed, and says how it ended.
+    pub(super) async fn wait_until_inactive(&self, unit: &str) -> zbus::Result<ExitKind> {
+        self.changes.wait_until_inactive(&self.bus, unit).await?;
+        Unit::new(&self.bus, unit).exit_kind().await
     }
 
     /// Runs a call. If the bus or systemd is away, it tries again until the timeout: a failed stop would get the node fenced.

@@ -11,6 +11,7 @@ use zbus::zvariant::OwnedObjectPath;
 use super::super::outcome::{CallOutcome, ocf_status};
 use super::bus::{Bus, NO_SUCH_UNIT, UnitProxy};
 use super::drop_in::{DAEMON_UNIT, REMOTE_DAEMON_UNIT};
+use crate::core::ExitKind;
 
 /// How often to check a unit that is starting or stopping.
 pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(250);
@@ -66,6 +67,20 @@ impl<'a> Unit<'a> {
             _ if !self.exists().await? => not_installed(self.name),
             State::Failed => CallOutcome::exited(ocf_status::NOT_RUNNING, self.failure(&self.end_of(&unit).await?)),
             _ => CallOutcome::exited(ocf_status::NOT_RUNNING, ""),
+        })
+    }
+
+    /// How a unit has ended that was inactive a moment ago.
+    pub(super) async fn exit_kind(&self) -> zbus::Result<ExitKind> {
+        let unit = self.bus.unit(self.name).await?;
+        // A unit with a job is being restarted, however its processes took that.
+        if unit.active_state().await? != "failed" || unit.job().await?.0 != 0 {
+            return Ok(ExitKind::Clean);
+        }
+        Ok(match self.end_of(&unit).await?.as_str() {
+            "signal" | "core-dump" | "oom-kill" | "watchdog" => ExitKind::Crash,
+            // Many servers exit with an error status when they are stopped on purpose.
+            _ => ExitKind::Unknown,
         })
     }
 

@@ -4,7 +4,7 @@ use pengine::cib::TimeZone;
 use tokio::sync::watch;
 
 use crate::cluster::ClusterNode;
-use crate::core::{Attributes, Banishment, ChannelEvent, CorosyncState, Now, Step, Tickets};
+use crate::core::{Attributes, Banishment, ChannelEvent, CorosyncState, Now, ProcessExit, Step, Tickets};
 use crate::node::{Node, NodeEffect, NodeEvent, Reliability};
 use crate::worker::StartedInstance;
 
@@ -36,8 +36,8 @@ impl Node for CorosyncNode {
         self.node.set_time_zone(now, zone);
     }
 
-    fn note_exit(&mut self, now: Now, resource: &str) {
-        self.node.note_exit(now, resource);
+    fn note_exit(&mut self, now: Now, exit: ProcessExit) {
+        self.node.note_exit(now, exit);
     }
 
     fn handle_channel_event(&mut self, now: Now, remote: &str, event: ChannelEvent) -> Vec<NodeEffect> {

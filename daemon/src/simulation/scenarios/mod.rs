@@ -3,6 +3,7 @@
 mod attributes;
 mod configurations;
 mod decisions;
+mod early_monitors;
 mod events;
 mod fencing;
 mod growth;

@@ -122,7 +122,9 @@ impl State {
                 }
             }
             Input::Tick => {
-                self.workers.iter_mut().for_each(|(node, worker)| traffic.take(now, node, worker, |worker| worker.tick(now)));
+                for (node, worker) in &mut self.workers {
+                    traffic.take(now, node, worker, |worker| worker.tick(now, self.core.document()));
+                }
                 traffic.events.push_back(CoreInput::Tick);
             }
         }

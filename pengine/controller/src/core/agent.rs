@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use pengine::agent as engine;
-use pengine::cib::parse_bool;
+use pengine::cib::MonitorOnExit;
 use serde::{Deserialize, Serialize};
 
 /// The number of a call or a command.
@@ -145,17 +145,20 @@ impl AgentCall {
     /// Whether it is a recurring monitor that also runs when a process of its resource exits.
     #[must_use]
     pub fn is_repeated_on_exit(&self) -> bool {
-        is_repeated_on_exit(&self.action, self.interval_ms, &self.parameters)
+        monitor_on_exit(&self.action, self.interval_ms, &self.parameters) != MonitorOnExit::Never
     }
 }
 
 /// The attribute of a monitor that says whether it also runs when a process exits.
 pub(super) const MONITOR_ON_EXIT: &str = "monitor-on-exit";
 
-pub(super) fn is_repeated_on_exit(action: &str, interval_ms: u32, parameters: &BTreeMap<String, String>) -> bool {
+pub(super) fn monitor_on_exit(action: &str, interval_ms: u32, parameters: &BTreeMap<String, String>) -> MonitorOnExit {
+    if interval_ms == 0 || !matches!(action, "monitor" | "status") {
+        return MonitorOnExit::Never;
+    }
     // The crm language makes it a parameter of the operation, unless it follows `op_meta`.
     let setting = parameters.get("CRM_meta_monitor_on_exit").or_else(|| parameters.get(MONITOR_ON_EXIT));
-    interval_ms > 0 && matches!(action, "monitor" | "status") && setting.and_then(|text| parse_bool(text)) != Some(false)
+    setting.and_then(|text| MonitorOnExit::parse(text)).unwrap_or_default()
 }
 
 /// Whether a monitor would take the effect of an operation for a failure.

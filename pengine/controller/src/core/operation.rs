@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use pengine::careful::PlanStep;
-use pengine::cib::{ElementRef, parse_bool};
+use pengine::cib::{ElementRef, MonitorOnExit, parse_bool};
 use serde::{Deserialize, Serialize};
 
-use super::agent::{is_repeated_on_exit, start_delay_ms};
+use super::agent::{monitor_on_exit, start_delay_ms};
 use super::fencing::action_timeout_ms;
 use super::{Agent, AgentCall, AgentClass, CallEnd, CallId, CallResult};
 
@@ -102,9 +102,9 @@ impl Operation {
         threshold.and_then(|text| text.parse().ok()).unwrap_or(1)
     }
 
-    /// Whether it is a recurring monitor of an active role that also runs when a process of its resource exits.
-    pub(crate) fn is_repeated_on_exit(&self) -> bool {
-        self.expected != 7 && is_repeated_on_exit(&self.action, self.interval_ms, &self.parameters)
+    /// Whether it also runs when a process of its resource exits. Only a recurring monitor of an active role does.
+    pub(crate) fn on_exit(&self) -> MonitorOnExit {
+        if self.expected == 7 { MonitorOnExit::Never } else { monitor_on_exit(&self.action, self.interval_ms, &self.parameters) }
     }
 
     /// Whether it changes the parameters of a running instance.

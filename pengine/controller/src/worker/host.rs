@@ -7,10 +7,11 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::exits::Exits;
 use super::{CallPurpose, StartedInstance, Worker, WorkerEffect, unanswered};
 use crate::core::{
-    Agent, AgentCall, AgentMetadata, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, Command, Now, Operation,
-    ReportSource, SharedState, StateChange, WorkerReport,
+    Agent, AgentCall, AgentMetadata, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, Command, Document, Now, Operation,
+    ProcessExit, ReportSource, SharedState, StateChange, WorkerReport,
 };
 
 /// The numbers of calls have the number of their connection above this bit.
@@ -23,6 +24,9 @@ pub struct Host {
     remotes: BTreeMap<String, Remote>,
     /// How many connections there were.
     connections: u64,
+    /// Only a daemon learns of exits, and it saves no host.
+    #[serde(skip)]
+    exits: Exits,
 }
 
 /// A remote node that is connected.
@@ -41,7 +45,7 @@ impl Host {
     /// A node that runs nothing yet.
     #[must_use]
     pub fn new(node: String) -> Self {
-        Self { own: Worker::new(node), remotes: BTreeMap::new(), connections: 0 }
+        Self { own: Worker::new(node), remotes: BTreeMap::new(), connections: 0, exits: Exits::default() }
     }
 
     /// The worker of the node itself.
@@ -151,8 +155,8 @@ impl Host {
         let Some(remote) = self.remotes.get_mut(node) else { return Vec::new() };
         let end = match event {
             ChannelEvent::Ended(end) => end,
-            ChannelEvent::ProcessExited { resource } => {
-                remote.worker.note_exit(now, &resource);
+            ChannelEvent::ProcessExited(exit) => {
+                self.exits.note(now, &mut remote.worker, exit);
                 return Vec::new();
             }
         };
@@ -197,8 +201,12 @@ impl Host {
         effects
     }
 
-    /// Starts the operations that are due.
-    pub fn tick(&mut self, now: Now) -> Vec<WorkerEffect> {
+    /// Starts the operations that are due. The document says which monitors may run early.
+    pub fn tick(&mut self, now: Now, document: &Document) -> Vec<WorkerEffect> {
+        let mut exits = std::mem::take(&mut self.exits);
+        let warnings = exits.judge(now, document, self.workers_mut());
+        self.exits = exits;
+        self.own.warnings.extend(warnings);
         self.on_all(|worker| worker.deadline().is_some_and(|due_ms| due_ms <= now.monotonic_ms), |worker| worker.tick(now))
     }
 
@@ -212,9 +220,9 @@ impl Host {
         self.on_all(is_meant, |worker| worker.handle_state_change(change))
     }
 
-    /// See [`Worker::note_exit`].
-    pub fn note_exit(&mut self, now: Now, resource: &str) {
-        self.own.note_exit(now, resource);
+    /// A process of a resource has exited on this node. That may make its monitor due (EXEC-32).
+    pub fn note_exit(&mut self, now: Now, exit: ProcessExit) {
+        self.exits.note(now, &mut self.own, exit);
     }
 
     /// Stores the meta-data of an agent. Remote nodes are taken to have the same agents as their host (REMOTE-17).
@@ -262,7 +270,7 @@ impl Host {
     /// When the next operation is due, in milliseconds.
     #[must_use]
     pub fn deadline(&self) -> Option<u64> {
-        self.workers().filter_map(Worker::deadline).min()
+        self.workers().filter_map(Worker::deadline).chain(self.exits.deadline()).min()
     }
 }
 

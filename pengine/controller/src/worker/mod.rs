@@ -3,6 +3,7 @@
 
 mod cancellation;
 mod digests;
+mod exits;
 mod host;
 mod queue;
 mod recurring;
@@ -215,6 +216,9 @@ impl Worker {
                 }
             }
             Some(CallPurpose::Recurring(key)) => {
+                if self.recurring.discard_unheeded(&key, call, &result) {
+                    return;
+                }
                 let result = match self.recurring.running(&key, call).cloned() {
                     Some(operation) => self.tolerate(&operation, result),
                     None => result,
@@ -224,21 +228,6 @@ impl Worker {
                 }
             }
             None => {}
-        }
-    }
-
-    /// A process of a resource has exited, so its most frequent monitor is due now (EXEC-32).
-    pub fn note_exit(&mut self, now: Now, resource: &str) {
-        let mut keys = self.recurring.of(resource);
-        // After a failure, only the intervals may use up a `failure-threshold`.
-        if self.queues.running(resource).is_some() || keys.iter().any(|key| self.failures_in_a_row.contains_key(key)) {
-            return;
-        }
-        keys.sort_by_key(|key| key.interval_ms);
-        for key in keys {
-            if self.recurring.hurry(now, &key) {
-                return;
-            }
         }
     }
 

@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::cib::MonitorOnExit;
 use serde::{Deserialize, Serialize};
 
-use crate::core::{CallEnd, CallId, CallResult, Now, Operation, RecurringKey};
+use crate::core::{CallEnd, CallId, CallResult, Now, Operation, RecurringKey, is_like_trial};
 
 /// How many extra runs a monitor may have between two regular ones.
 const EXTRA_RUNS: u8 = 2;
@@ -18,8 +19,24 @@ struct Recurring {
     last: Option<ResultSummary>,
     /// How many extra runs it may have before its next regular one.
     extra_runs: u8,
-    /// Its next or present run is an extra one.
-    is_hurried: bool,
+    /// Its next or present run, if that is an extra one. Only a daemon has those, and it saves no worker.
+    #[serde(skip)]
+    early: Option<EarlyRun>,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct EarlyRun {
+    heeded: Heeded,
+    /// When the regular run was due, in milliseconds.
+    regular_due: u64,
+}
+
+/// Which failures of an extra run count (EXEC-33).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Heeded {
+    AnyFailure,
+    /// Only the kind of failure that is known to cause no more than a restart in place.
+    FailureAsTried,
 }
 
 /// A recurring operation with another result than before.
@@ -72,20 +89,41 @@ impl RecurringOperations {
         self.remove(&key);
         self.due.insert((due, key.clone()));
         let (state, extra_runs) = (State::Waiting(due), if last.is_some() { EXTRA_RUNS } else { 0 });
-        self.operations.insert(key, Recurring { operation: operation.clone(), state, last, extra_runs, is_hurried: false });
+        self.operations.insert(key, Recurring { operation: operation.clone(), state, last, extra_runs, early: None });
     }
 
-    /// Makes a monitor due now, if it may have an extra run. Returns whether it did.
-    pub fn hurry(&mut self, now: Now, key: &RecurringKey) -> bool {
-        let may_hurry = |recurring: &&mut Recurring| recurring.extra_runs > 0 && recurring.operation.is_repeated_on_exit();
-        let Some(recurring) = self.operations.get_mut(key).filter(may_hurry) else { return false };
-        let State::Waiting(due) = recurring.state else { return false };
-        if due > now.monotonic_ms {
-            recurring.extra_runs -= 1;
-            (recurring.state, recurring.is_hurried) = (State::Waiting(now.monotonic_ms), true);
+    /// The operation, if it is a monitor that waits, and may have an extra run.
+    pub fn may_hurry(&self, key: &RecurringKey) -> Option<&Operation> {
+        let Recurring { operation, state, extra_runs, .. } = self.operations.get(key)?;
+        let may_hurry = matches!(state, State::Waiting(_)) && *extra_runs > 0 && operation.on_exit() != MonitorOnExit::Never;
+        may_hurry.then_some(operation)
+    }
+
+    /// Makes such a monitor due now.
+    pub fn hurry(&mut self, now: Now, key: &RecurringKey, heeded: Heeded) {
+        debug_assert!(self.may_hurry(key).is_some());
+        if let Some(recurring) = self.operations.get_mut(key)
+            && let State::Waiting(due) = recurring.state
+            && due > now.monotonic_ms
+        {
+            recurring.extra_runs = recurring.extra_runs.saturating_sub(1);
+            (recurring.state, recurring.early) = (State::Waiting(now.monotonic_ms), Some(EarlyRun { heeded, regular_due: due }));
             self.due.remove(&(due, key.clone()));
             self.due.insert((now.monotonic_ms, key.clone()));
         }
+    }
+
+    /// Ends an extra run whose failure isn't heeded, as if it had never begun. Returns whether this call was such a run.
+    pub fn discard_unheeded(&mut self, key: &RecurringKey, call: CallId, result: &CallResult) -> bool {
+        let Some(recurring) = self.operations.get_mut(key).filter(|recurring| recurring.state == State::Running(call)) else {
+            return false;
+        };
+        let is_as_tried = recurring.operation.is_expected(result) || is_like_trial(result);
+        let Some(early) = recurring.early.take_if(|early| early.heeded == Heeded::FailureAsTried && !is_as_tried) else {
+            return false;
+        };
+        recurring.state = State::Waiting(early.regular_due);
+        self.due.insert((early.regular_due, key.clone()));
         true
     }
 
@@ -116,9 +154,9 @@ impl RecurringOperations {
 
     /// Holds an operation back until it is resumed, and returns its running call. The result of that call won't count.
     pub fn suspend(&mut self, key: &RecurringKey) -> Option<CallId> {
-        let Recurring { state, extra_runs, is_hurried, .. } = self.operations.get_mut(key)?;
+        let Recurring { state, extra_runs, early, .. } = self.operations.get_mut(key)?;
         // It may be the monitor of a former role, which a plan is about to replace.
-        (*extra_runs, *is_hurried) = (0, false);
+        (*extra_runs, *early) = (0, None);
         let (due, call) = match *state {
             State::Waiting(due) | State::Suspended(due) => (due, None),
             State::Queued => (0, None),
@@ -184,7 +222,7 @@ impl RecurringOperations {
         let due = now.monotonic_ms + u64::from(key.interval_ms);
         recurring.state = State::Waiting(due);
         self.due.insert((due, key.clone()));
-        if !std::mem::take(&mut recurring.is_hurried) {
+        if recurring.early.take().is_none() {
             recurring.extra_runs = EXTRA_RUNS;
         }
         if result.end == CallEnd::Cancelled || Some(summary(result)) == recurring.last {

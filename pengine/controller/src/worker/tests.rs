@@ -268,7 +268,7 @@ impl Bench {
     /// A process of the resource exits. Returns whether that starts a call.
     fn exit(&mut self) -> bool {
         let before = self.running.len();
-        self.worker.note_exit(self.now, "db");
+        self.worker.monitor_early(self.now, "db", recurring::Heeded::AnyFailure);
         self.pass(0);
         self.running.len() > before
     }
@@ -332,4 +332,22 @@ fn exits_do_not_use_up_a_failure_threshold() {
     bench.end(7);
     assert!(!bench.exit());
     assert_eq!(bench.ends(), [(CallEnd::Exited, 0)]);
+}
+
+/// EXEC-33: a result that bans or stops a resource was not tried, so only the regular monitor may report it.
+#[test]
+fn an_early_monitor_reports_only_the_failure_that_was_tried() {
+    for (exit_status, is_reported) in [(7, true), (1, true), (5, false), (6, false), (8, false)] {
+        let mut bench = Bench::monitoring();
+        bench.pass(600);
+        bench.worker.monitor_early(bench.now, "db", recurring::Heeded::FailureAsTried);
+        bench.pass(0);
+        bench.end(exit_status);
+        assert_eq!(bench.reports.len(), usize::from(is_reported), "{exit_status}");
+        if !is_reported {
+            bench.pass(400);
+            bench.end(exit_status);
+            assert_eq!(bench.ends(), [(CallEnd::Exited, exit_status)]);
+        }
+    }
 }

@@ -12,6 +12,7 @@ mod escape;
 mod ignored_options;
 mod interval;
 mod merge;
+mod monitor_on_exit;
 mod name_values;
 mod names;
 mod option_table;
@@ -47,7 +48,7 @@ pub use write::write_xml;
 
 // Only the programs of this project need these.
 #[doc(hidden)]
-pub use {datetime::parse_configured_time, document::TIME_ZONE};
+pub use {datetime::parse_configured_time, document::TIME_ZONE, monitor_on_exit::MonitorOnExit};
 
 // Programs that use the library don't need these items. They stay public, because earlier versions had them.
 #[doc(hidden)]

@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::core::{CallEnd, CallResult, StartState};
+use crate::core::{CallEnd, CallResult, ProcessExit, StartState};
 
 /// The output of a connection's monitor that has failed because of [`ChannelEnd::Superseded`].
 const SUPERSEDED: &str = "superseded";
@@ -26,10 +26,7 @@ pub enum ChannelEvent {
     /// The channel is closed, although no stop has asked for that.
     Ended(ChannelEnd),
     /// A process of a resource has exited on the remote node (EXEC-32).
-    ProcessExited {
-        /// The name of the instance.
-        resource: String,
-    },
+    ProcessExited(ProcessExit),
 }
 
 /// Why a channel is closed.

@@ -103,8 +103,8 @@ fn check_values<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>) {
         collector.note(Code::InvalidValue, pair, "value", "failure-threshold must be a whole number of at least 1".to_owned());
     }
     let switches = op.descendants().filter(|pair| pair.attribute("name") == Some("monitor-on-exit"));
-    for pair in switches.filter(|pair| pair.attribute("value").and_then(crate::cib::parse_bool).is_none()) {
-        collector.note(Code::InvalidValue, pair, "value", "monitor-on-exit must be true or false".to_owned());
+    for pair in switches.filter(|pair| pair.attribute("value").and_then(crate::cib::MonitorOnExit::parse).is_none()) {
+        collector.note(Code::InvalidValue, pair, "value", "monitor-on-exit must be true, false or always".to_owned());
     }
     check_failed_stop(collector, op);
 }
