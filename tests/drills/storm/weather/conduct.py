@@ -1,14 +1,18 @@
-"""The judge of single actions: do they keep the order of the constraints, and do replicas hear of them?"""
+"""The judge of single actions: do they keep the order of the constraints, are they announced, and is none hasty?"""
 
+import itertools
 from collections.abc import Iterator
 
 from .causes import ECHO, Causes
 from .plan import NEEDS
 
+EARLY = 2.5  # a monitor that begins so few seconds after the one before is no regular one
+
 
 def misconduct(causes: Causes) -> Iterator[str]:
     yield from wrong_order(causes)
     yield from missing_notifications(causes)
+    yield from hasty_monitors(causes)
     find = causes.history.find
     for action in find(subject="(?!fence|fault).*", what="(?!runs|primary|monitor).*"):
         if action.result == "killed":
@@ -53,3 +57,19 @@ def missing_notifications(causes: Causes) -> Iterator[str]:
             troubled = away or causes.failures(run.node, "db", ".*", since, until)
             if not troubled and not history.find(run.node, "db", "post-promote", promote.end, until):
                 yield f"[notification] db on {run.node} hears nothing after {promote}"
+
+
+def hasty_monitors(causes: Causes) -> Iterator[str]:
+    """A failure would move `spare` or the primary, so only a regular monitor may meet their restart by hand."""
+    find = causes.history.find
+    for pause in find(subject="spare|db", what="pauses"):
+        node, service, since = pause.node, pause.subject, pause.begin
+        until = min((end.begin for end in find(node, service, "returns|crashes", since)), default=since)
+        is_renewed = find(".*", "sets", "maintenance .*", since - ECHO, until) or causes.away(node, since, until)
+        if is_renewed or (service == "db" and not find(node, service, "primary", since, since)):
+            continue
+        actions = find(node, service, "monitor|probe|start|promote|reload-agent", since - EARLY, until)
+        for before, monitor in itertools.pairwise(actions):
+            is_early = before.what == monitor.what == "monitor" and monitor.begin < before.end + EARLY
+            if is_early and monitor.result == "finds-nothing" and since <= monitor.begin <= until:
+                yield f"[hasty] {monitor} comes early, during a restart by hand"

@@ -35,10 +35,11 @@ def wrong_places(causes: Causes, cib: Element) -> Iterator[str]:
 
     def fit(*names: str) -> list[str]:
         """The nodes on which no failure bars these services. A new daemon forgets failures."""
+        barring = r"start|stop|migrate_\w+" + ("|monitor" if "spare" in names else "")
         return [
             run.node
             for run in history.find(subject="daemon", what="runs", since=math.inf)
-            if not causes.failures(run.node, "|".join(names), r"start|stop|migrate_\w+", run.begin, history.now)
+            if not causes.failures(run.node, "|".join(names), barring, run.begin, history.now)
         ]
 
     primary = history.places("db", "primary")

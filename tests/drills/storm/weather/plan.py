@@ -51,6 +51,7 @@ KINDS = {
     "leave_all": Kind(2, (1, 5)),
     "fence": Kind(1, (0,)),
     "crash": Kind(3, (0,), services=SERVICES),
+    "restart_by_hand": Kind(12, (0.3, 1, 3, 7), services=(*SERVICES, *["db", "spare"] * 3)),
     "agent_fails": Kind(5, (5, 12, 25), ("start", "stop", "monitor", "promote", "demote", "migrate_from"), SERVICES),
     "agent_hangs": Kind(5, (5, 9, 25), ("start", "stop", "monitor", "promote", "migrate_to", "migrate_from"), SERVICES),
     "device": Kind(4, (8, 20, 35), ("fails", "hangs")),
@@ -101,7 +102,8 @@ def make_config(dice: random.Random, nodes: list[str]) -> str:
             *(f"node {node[1:]}: {node}" for node in nodes),
             f'primitive power stonith:fence_drill params pcmk_host_list="{" ".join(nodes)}"'
             f" before={dice.choice((0, 0, 2))} after={dice.choice((0, 1, 3))}{head_start}",
-            *(primitive(name) for name in (*GROUP, "base", "app", "queue", "mail", "spare")),
+            *(primitive(name) for name in (*GROUP, "base", "app", "queue", "mail")),
+            primitive("spare", "op monitor interval=4s meta migration-threshold=1"),
             primitive("vm", "op monitor interval=4s meta allow-migrate=true"),
             primitive("db", "op monitor interval=3s role=Promoted op monitor interval=4s role=Unpromoted"),
             f"group site {' '.join(GROUP)}",

@@ -20,6 +20,7 @@ from .plan import Event
 from .records import judge_past
 
 BOUND = 150  # seconds from the end of the last fault until all must be well
+AGENT_FILE = "/usr/lib/ocf/resource.d/drill/Storm"
 
 
 class Player:
@@ -237,6 +238,11 @@ class Player:
         if (node := self.host(e)) in self.c.where(e.service):
             with contextlib.suppress(FileNotFoundError):
                 self.c.crash(node, e.service)
+                self.c.attempt(node, f"OCF_RESOURCE_INSTANCE={e.service} {AGENT_FILE} kill")
+
+    def restart_by_hand(self, e: Event) -> Steps:
+        node = self.host(e._replace(how="promote") if e.service == "db" else e)
+        yield from self.command(node, f"OCF_RESOURCE_INSTANCE={e.service} {AGENT_FILE} restart-by-hand {e.lasts}")
 
     def agent_fails(self, e: Event) -> Steps:
         return self.sabotage(e, hang=False)
