@@ -19,16 +19,11 @@ struct Recurring {
     last: Option<ResultSummary>,
     /// How many extra runs it may have before its next regular one.
     extra_runs: u8,
-    /// Its next or present run, if that is an extra one. Only a daemon has those, and it saves no worker.
-    #[serde(skip)]
-    early: Option<EarlyRun>,
-}
-
-#[derive(Debug, Clone, Copy)]
-struct EarlyRun {
-    heeded: Heeded,
-    /// When the regular run was due, in milliseconds.
-    regular_due: u64,
+    /// Its next or present run is an extra one.
+    is_hurried: bool,
+    /// When the regular run is due, in milliseconds, while an extra one heeds only the failure that was tried.
+    #[serde(default)]
+    regular_due: Option<u64>,
 }
 
 /// Which failures of an extra run count (EXEC-33).
@@ -89,7 +84,8 @@ impl RecurringOperations {
         self.remove(&key);
         self.due.insert((due, key.clone()));
         let (state, extra_runs) = (State::Waiting(due), if last.is_some() { EXTRA_RUNS } else { 0 });
-        self.operations.insert(key, Recurring { operation: operation.clone(), state, last, extra_runs, early: None });
+        let operation = operation.clone();
+        self.operations.insert(key, Recurring { operation, state, last, extra_runs, is_hurried: false, regular_due: None });
     }
 
     /// The operation, if it is a monitor that waits, and may have an extra run.
@@ -107,7 +103,8 @@ impl RecurringOperations {
             && due > now.monotonic_ms
         {
             recurring.extra_runs = recurring.extra_runs.saturating_sub(1);
-            (recurring.state, recurring.early) = (State::Waiting(now.monotonic_ms), Some(EarlyRun { heeded, regular_due: due }));
+            (recurring.state, recurring.is_hurried) = (State::Waiting(now.monotonic_ms), true);
+            recurring.regular_due = (heeded == Heeded::FailureAsTried).then_some(due);
             self.due.remove(&(due, key.clone()));
             self.due.insert((now.monotonic_ms, key.clone()));
         }
@@ -119,11 +116,12 @@ impl RecurringOperations {
             return false;
         };
         let is_as_tried = recurring.operation.is_expected(result) || is_like_trial(result);
-        let Some(early) = recurring.early.take_if(|early| early.heeded == Heeded::FailureAsTried && !is_as_tried) else {
+        let Some(due) = recurring.regular_due.take() else { return false };
+        if is_as_tried {
             return false;
-        };
-        recurring.state = State::Waiting(early.regular_due);
-        self.due.insert((early.regular_due, key.clone()));
+        }
+        (recurring.state, recurring.is_hurried) = (State::Waiting(due), false);
+        self.due.insert((due, key.clone()));
         true
     }
 
@@ -154,9 +152,9 @@ impl RecurringOperations {
 
     /// Holds an operation back until it is resumed, and returns its running call. The result of that call won't count.
     pub fn suspend(&mut self, key: &RecurringKey) -> Option<CallId> {
-        let Recurring { state, extra_runs, early, .. } = self.operations.get_mut(key)?;
+        let Recurring { state, extra_runs, is_hurried, regular_due, .. } = self.operations.get_mut(key)?;
         // It may be the monitor of a former role, which a plan is about to replace.
-        (*extra_runs, *early) = (0, None);
+        (*extra_runs, *is_hurried, *regular_due) = (0, false, None);
         let (due, call) = match *state {
             State::Waiting(due) | State::Suspended(due) => (due, None),
             State::Queued => (0, None),
@@ -222,7 +220,7 @@ impl RecurringOperations {
         let due = now.monotonic_ms + u64::from(key.interval_ms);
         recurring.state = State::Waiting(due);
         self.due.insert((due, key.clone()));
-        if recurring.early.take().is_none() {
+        if !std::mem::take(&mut recurring.is_hurried) {
             recurring.extra_runs = EXTRA_RUNS;
         }
         if result.end == CallEnd::Cancelled || Some(summary(result)) == recurring.last {
