@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use pengine::agent::SecretNames;
 use pengine_control::{Change, Reply, Version};
 
 use crate::app::App;
@@ -30,7 +31,8 @@ pub(super) async fn apply(app: &App, session: &Session, drafts: &mut VecDeque<Dr
             other => return Err(off_topic(other)),
         }
         for draft in drafts.drain(..together) {
-            tracing::info!(user = session.user.name, change = draft.label, "A change was made");
+            let change = SecretNames::default().without_embedded(&draft.label);
+            tracing::info!(user = session.user.name, change = &*change, "A change was made");
         }
     }
     Ok(())
