@@ -92,7 +92,7 @@ fn the_end_of_a_maintenance_warns_if_it_gets_the_node_fenced() {
         assert!(errors(&output).contains("this change causes alice to be fenced"), "{}", errors(&output));
     }
     let output = daemon.run(&["property", "maintenance-mode=false", "--yes"], "");
-    assert!(errors(&output).contains("unknown option '--yes'"), "{}", errors(&output));
+    assert!(errors(&output).contains("unexpected argument '--yes'"), "{}", errors(&output));
 }
 
 #[test]
