@@ -135,7 +135,7 @@ impl Cib {
         &mut self.tree
     }
 
-    /// Returns the section with this name, anywhere outside the status section. Returns `None` if there are several (CIB-24, CIB-26).
+    /// Returns the section with this name: a child of `cib` or of `configuration`. Returns `None` if there are several (CIB-24, CIB-26).
     #[must_use]
     pub fn section(&self, name: &str) -> Option<ElementRef<'_>> {
         let section = self.sections.by_name.get(name).copied().flatten().map(|id| self.tree.get(id))?;
@@ -180,7 +180,7 @@ impl Cib {
 }
 
 /// Returns the `cib` element and all elements below it, but not the content of the status section. That is by far the largest part of a
-/// CIB, and holds no sections and no targets of references.
+/// CIB, and holds no targets of references.
 pub(super) fn configuration(root: ElementRef<'_>) -> impl Iterator<Item = ElementRef<'_>> {
     let below = root.children().flat_map(|child| {
         let inside = (child.name() != "status").then(|| child.descendants().skip(1));
@@ -189,7 +189,7 @@ pub(super) fn configuration(root: ElementRef<'_>) -> impl Iterator<Item = Elemen
     std::iter::once(root).chain(below)
 }
 
-/// Maps each element name to its element, or to `None` if there are several elements with this name.
+/// Maps the name of each section to its element, or to `None` if there are several sections with this name.
 #[derive(Debug, Clone, Default)]
 struct Sections {
     by_name: FxHashMap<String, Option<ElementId>>,
@@ -198,7 +198,9 @@ struct Sections {
 impl Sections {
     fn of(root: ElementRef<'_>) -> Self {
         let mut sections = Self::default();
-        for element in configuration(root) {
+        // A deeper element is no section, or whoever may write any part of a document could add alerts to it.
+        let inner = root.children_named("configuration").flat_map(ElementRef::children);
+        for element in std::iter::once(root).chain(root.children()).chain(inner) {
             match sections.by_name.get_mut(element.name()) {
                 Some(known) => *known = None,
                 None => {
@@ -274,11 +276,18 @@ mod tests {
 
     #[test]
     fn a_section_is_used_only_if_it_is_unique() {
-        let cib = cib("<configuration><op_defaults/><x><op_defaults/><tags/></x></configuration><status><nodes/></status>");
+        let cib = cib("<configuration><op_defaults/><op_defaults/><tags/></configuration><status><nodes/></status>");
         assert!(cib.section("op_defaults").is_none());
         assert!(cib.section("tags").is_some());
         assert!(cib.section("nodes").is_none());
         assert!(cib.resources().is_none());
+    }
+
+    #[test]
+    fn a_nested_element_neither_is_a_section_nor_hides_one() {
+        let cib = cib("<configuration><crm_config><x><alerts/><constraints/></x></crm_config><constraints/></configuration>");
+        assert!(cib.section("alerts").is_none());
+        assert_eq!(cib.section("constraints").and_then(ElementRef::parent).map(ElementRef::name), Some("configuration"));
     }
 
     #[test]
