@@ -21,7 +21,7 @@ pub(super) struct AttrdUpdater {
     /// Let all values count at once that wait for their delay
     #[arg(short = 'R', long, conflicts_with_all = ["pattern", "query", "update", "update_both", "delete", "update_delay"])]
     refresh: bool,
-    /// Print the value
+    /// Print the value; this is the default
     #[arg(short = 'Q', long)]
     query: bool,
     /// Set it
@@ -97,26 +97,20 @@ impl Tool for AttrdUpdater {
             session.make_change(AgentRequest::SetAttribute { name, value, node: Some(of), lifetime, private, dampening })?;
             return self.wait.wait(session);
         }
-        if !self.query {
-            return Err(ToolError::usage("say what to do: --query, --update=VALUE or --delete"));
-        }
         let line = |node: &str, value: &str| format!("name=\"{name}\" host=\"{node}\" value=\"{value}\"\n");
-        if self.all {
-            let values = session.values(AgentRequest::GetAttribute {
-                name: name.clone(),
-                node: None,
-                lifetime: Some(Lifetime::Reboot),
-            })?;
-            if values.is_empty() {
-                return Err(ToolError::no_such(format_args!("no node has the attribute '{name}'")));
-            }
-            return Ok(values.iter().map(|at| line(&at.node, &at.value)).collect());
+        let question = |node| AgentRequest::GetAttribute { name: name.clone(), node, lifetime: Some(Lifetime::Reboot) };
+        let node = if self.all { None } else { Some(session.node(self.node)?) };
+        if let Some(node) = &node
+            && let Some(value) = session.value(question(Some(node.clone())))?
+        {
+            return Ok(line(node, &value));
         }
-        let node = session.node(self.node)?;
-        let (of, lifetime) = (Some(node.clone()), Some(Lifetime::Reboot));
-        match session.value(AgentRequest::GetAttribute { name: name.clone(), node: of, lifetime })? {
-            Some(value) => Ok(line(&node, &value)),
-            None => Err(ToolError::no_such(format_args!("node '{node}' has no attribute '{name}'"))),
+        let values = session.values(question(None))?;
+        match node {
+            _ if values.is_empty() => Err(ToolError::no_such(format_args!("no node has the attribute '{name}'"))),
+            // The cluster knows the attribute, but this node has no value (ATTR-13).
+            Some(node) => Ok(line(&node, "")),
+            None => Ok(values.iter().map(|found| line(&found.node, &found.value)).collect()),
         }
     }
 }

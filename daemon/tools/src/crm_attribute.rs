@@ -151,8 +151,8 @@ impl Tool for CrmAttribute {
         let name = match (self.name, self.promotion) {
             (Some(name), _) => name,
             (None, Some(resource)) => promotion_score(&session.resource(Some(resource))?),
-            (None, None) if self.common.query => return self.common.show_all(session, &target),
-            (None, None) => return Err(ToolError::usage("name the attribute by --name, or ask for all by --query")),
+            (None, None) if !self.common.delete && self.common.update.is_none() => return self.common.show_all(session, &target),
+            (None, None) => return Err(ToolError::usage("name the attribute with --name")),
         };
         self.common.run(session, &name, &target, self.default)
     }

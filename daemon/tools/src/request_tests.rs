@@ -121,6 +121,7 @@ fn queries_need_no_other_node() {
         "crm_resource -r db -g ip",
         "crm_resource --list-operations",
         "crm_attribute -n option",
+        "crm_attribute",
         "crm_attribute -l reboot -n x --wait=cluster",
         "attrd_updater -Q -n x --wait=cluster",
     ] {

@@ -230,7 +230,14 @@ fn attributes_of_the_nodes_state_are_updated() {
     let asked = |known| vec![value(get("x", "bob", Reboot), known)];
     let line = "attrd_updater -p -N bob -n x -Q";
     assert_eq!(talk(line, asked(Some("0-1-7")), None), printed("name=\"x\" host=\"bob\" value=\"0-1-7\"\n"));
-    assert_eq!(talk(line, asked(None), None), failed(105, "attrd_updater: node 'bob' has no attribute 'x'\n"));
+    let of_all = || AgentRequest::GetAttribute { name: "x".to_owned(), node: None, lifetime: Some(Reboot) };
+    let lacking = |elsewhere| vec![value(get("x", "bob", Reboot), None), value(of_all(), elsewhere)];
+    assert_eq!(talk(line, lacking(Some("1")), None), printed("name=\"x\" host=\"bob\" value=\"\"\n"));
+    assert_eq!(talk(line, lacking(None), None), failed(105, "attrd_updater: no node has the attribute 'x'\n"));
+    // The agents of OpenStack name no action.
+    assert_eq!(talk("attrd_updater -p -n x -N bob", asked(Some("no")), None), printed("name=\"x\" host=\"bob\" value=\"no\"\n"));
+    let found = vec![value(of_all(), Some("yes"))];
+    assert_eq!(talk("attrd_updater -n x -A", found, None), printed("name=\"x\" host=\"alice\" value=\"yes\"\n"));
 }
 
 #[test]
@@ -395,7 +402,6 @@ fn wrong_words_are_refused_before_anything_is_asked() {
         "crm_attribute -n x -l always",
         "crm_attribute -n x -P y",
         "crm_attribute -p -G",
-        "attrd_updater -n x",
         "attrd_updater -Q",
         "crm_master -v",
         "crm_node",

@@ -75,7 +75,12 @@ pub(super) fn set_matching_attributes(
     Ok(Next::Answer(Answer::Agent(AgentAnswer::Done)))
 }
 
-fn matching_attributes(context: &Context, node: &str, pattern: &str, lifetime: Lifetime) -> Result<BTreeSet<String>, Refusal> {
+pub(in crate::core) fn matching_attributes(
+    context: &Context,
+    node: &str,
+    pattern: &str,
+    lifetime: Lifetime,
+) -> Result<BTreeSet<String>, Refusal> {
     let invalid = |error| Refusal::Invalid { reason: format!("'{pattern}' is not a valid regular expression: {error}") };
     let pattern = Regex::new(pattern).map_err(invalid)?;
     let names: Vec<&str> = match lifetime {
@@ -141,7 +146,13 @@ fn attribute(context: &Context, name: &str, node: Option<&str>, lifetime: Option
         }
     };
     let values = nodes.iter().filter_map(|node| Some(NodeValue { node: node.clone(), value: value(node)?.to_owned() }));
-    Ok(AgentAnswer::Values { values: values.collect() })
+    let mut values: Vec<NodeValue> = values.collect();
+    // A transient attribute stays known after its last value is deleted, and `attrd_updater` shows that as an empty value (ATTR-13).
+    if values.is_empty() && node.is_none() && lifetime == Some(Lifetime::Reboot) && context.shared.attributes.get(name).is_some()
+    {
+        values.push(NodeValue { node: context.settings.node.clone(), value: String::new() });
+    }
+    Ok(AgentAnswer::Values { values })
 }
 
 fn option_values(context: &Context, name: &str, set: Option<&str>) -> Result<AgentAnswer, Refusal> {
