@@ -7,7 +7,7 @@ use pengine_controller::core::change::SECTIONS;
 use pengine_controller::core::{section, set_own_schema};
 
 use super::Answered;
-use crate::document::{delete, modify, modify_element, parse, select};
+use crate::document::{apply, create, delete, modify, modify_element, parse, select};
 use crate::session::{Session, ToolError};
 use crate::xml::element;
 
@@ -41,7 +41,12 @@ pub(super) fn answer(session: &mut Session<'_>, request: ElementRef<'_>, may_cha
     let outcome = match operation {
         "register" => return (element("cib-reply", &[("cib_op", "register"), ("cib_clientid", "pengined")], ""), None),
         "cib_query" => call.query(session).map(|found| element("cib_calldata", &[], &found)),
-        "cib_modify" | "cib_delete" if !may_change => Err(ToolError::not_allowed("the tool has connected only to read")),
+        "cib_create" | "cib_modify" | "cib_delete" | "cib_apply_diff" if !may_change => {
+            Err(ToolError::not_allowed("the tool has connected only to read"))
+        }
+        // DRBD's handlers add their constraint in these two ways.
+        "cib_create" => session.change_cib(&|cib| create(cib, call.section(), call.data()?)).map(|()| String::new()),
+        "cib_apply_diff" => session.change_cib(&|cib| apply(cib, call.data()?)).map(|()| String::new()),
         "cib_modify" => session.change_cib(&|cib| call.modify(cib)).map(|()| String::new()),
         "cib_delete" => session.change_cib(&|cib| call.delete(cib)).map(|()| String::new()),
         _ => Err(ToolError::usage(format_args!("the request '{operation}' for the CIB is not supported on remote nodes"))),

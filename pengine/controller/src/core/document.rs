@@ -354,8 +354,7 @@ impl Document {
     /// Whether a draft changes the configuration. The version and the record of the last change don't count.
     #[must_use]
     pub fn differs(&self, draft: &Draft) -> bool {
-        let is_ignored = |name: &str| LAST_CHANGE.iter().chain(&STATE).chain(&VERSION).any(|ignored| *ignored == name);
-        !self.cib.has_configuration_of(&draft.cib, is_ignored)
+        !self.cib.has_configuration_of(&draft.cib, is_bookkeeping)
     }
 
     /// The document with the configuration of a draft and the present state.
@@ -482,7 +481,12 @@ fn configuration_text(cib: &Cib) -> String {
     kept.to_xml()
 }
 
-fn is_status(element: ElementRef<'_>) -> bool {
+/// Whether the daemon writes an attribute of the root itself, whatever a change says.
+pub(super) fn is_bookkeeping(name: &str) -> bool {
+    LAST_CHANGE.iter().chain(&STATE).chain(&VERSION).any(|own| *own == name)
+}
+
+pub(super) fn is_status(element: ElementRef<'_>) -> bool {
     element.name() == "status" && element.parent().is_some_and(|parent| parent.parent().is_none())
 }
 

@@ -26,8 +26,8 @@ pub(super) use node::refuse_bundle_maintenance;
 pub use node::set_permanent_attribute;
 pub use option::set_option;
 pub use patch::{SECTIONS, modify as merge};
-pub(super) use resource::stop_primitives;
 pub use resource::{Forget, primitives_below};
+pub(super) use resource::{is_promotable, stop_primitives};
 
 /// Where resources are active.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -145,7 +145,7 @@ fn placement_id(editor: &mut Editor<'_>, resource: ElementId) -> String {
     collective.unwrap_or(own).id().unwrap_or_default().to_owned()
 }
 
-fn is_promotable(resource: ElementRef<'_>) -> bool {
+pub(in crate::core) fn is_promotable(resource: ElementRef<'_>) -> bool {
     let is_set = |clone: ElementRef<'_>| {
         pairs_named(clone, "meta_attributes", "promotable").any(|pair| pair.attr("value").is_some_and(is_true))
     };

@@ -261,7 +261,7 @@ impl Configurator {
                     }
                 }
                 if let Some(remote) = &pending.by.remote {
-                    check_draft_of_remote(context, remote, &draft)?;
+                    check_draft_of_remote(context, remote, &draft, raises_version(context, &pending))?;
                 }
                 check_findings(context, &pending, &draft)?;
                 if pending.terms.checks != guard::Checks::Nothing {

@@ -58,6 +58,8 @@ pub use language::check_language;
 pub use meta::{is_meta_attribute, name_problem, node_attribute_doubt, node_attribute_problem};
 #[doc(hidden)]
 pub use monitors::unmonitored;
+#[doc(hidden)]
+pub use vocabulary::is_option;
 
 pub(crate) use vocabulary::{Home, home_of};
 

@@ -197,7 +197,8 @@ pub(super) fn accepts(name: &str, text: &str) -> Option<bool> {
 }
 
 /// Whether this is a cluster option, of the current or an old schema.
-pub(super) fn is_option(name: &str) -> bool {
+#[must_use]
+pub fn is_option(name: &str) -> bool {
     all_options().any(|known| known == name) || OLD_OPTIONS.contains(&name)
 }
 
