@@ -62,26 +62,12 @@ impl Tool for Crmadmin {
                 format!("Designated Controller is: {dc}\n")
             });
         };
-        let has_coordinator = nodes.iter().any(|node| node.dc);
-        let node = nodes.into_iter().find(|node| node.name.eq_ignore_ascii_case(&name));
-        match node {
-            None => Err(ToolError::no_such(format_args!("there is no node '{name}'"))),
-            Some(NodeStatus { online: false, .. }) => Err(ToolError::failed(format_args!("{name} is not there"))),
-            Some(NodeStatus { name, dc, .. }) => {
-                let state = match transition {
-                    _ if !has_coordinator => "S_PENDING",
-                    _ if !dc => "S_NOT_DC",
-                    TransitionState::Idle => "S_IDLE",
-                    TransitionState::Starting => "S_INTEGRATION",
-                    TransitionState::Running | TransitionState::Aborting | TransitionState::Stopping => "S_TRANSITION_ENGINE",
-                };
-                if session.is_xml {
-                    return Ok(xml::element("crmd", &[("node_name", &name), ("state", state), ("result", "ok")], ""));
-                }
-                // A handler of DRBD reads the last word.
-                Ok(if self.quiet { format!("{state}\n") } else { format!("Controller on {name} in state {state}: ok\n") })
-            }
+        let (name, state) = controller_state(&nodes, transition, &name)?;
+        if session.is_xml {
+            return Ok(xml::element("crmd", &[("node_name", name), ("state", state), ("result", "ok")], ""));
         }
+        // A handler of DRBD reads the last word.
+        Ok(if self.quiet { format!("{state}\n") } else { format!("Controller on {name} in state {state}: ok\n") })
     }
 
     fn output(&self) -> Option<&OutputArgs> {
@@ -101,4 +87,23 @@ impl Crmadmin {
         let lines: String = nodes.iter().map(line).collect();
         Ok(if session.is_xml { xml::element("nodes", &[], &lines) } else { lines })
     }
+}
+
+/// The name of a node, and the state that Pacemaker's controller would have there.
+pub(super) fn controller_state<'n>(
+    nodes: &'n [NodeStatus],
+    transition: TransitionState,
+    name: &str,
+) -> Result<(&'n str, &'static str), ToolError> {
+    let node = nodes.iter().find(|node| node.name.eq_ignore_ascii_case(name));
+    let node = node.ok_or_else(|| ToolError::no_such(format_args!("there is no node '{name}'")))?;
+    let state = match transition {
+        _ if !node.online => return Err(ToolError::failed(format_args!("{name} is not there"))),
+        _ if nodes.iter().all(|other| !other.dc) => "S_PENDING",
+        _ if !node.dc => "S_NOT_DC",
+        TransitionState::Idle => "S_IDLE",
+        TransitionState::Starting => "S_INTEGRATION",
+        TransitionState::Running | TransitionState::Aborting | TransitionState::Stopping => "S_TRANSITION_ENGINE",
+    };
+    Ok((&node.name, state))
 }

@@ -2,9 +2,10 @@
 
 use pengine::base_name;
 use pengine::cib::ElementRef;
-use pengine_control::{ExtendedRequest, NodeName, Reply, Request, TransitionState};
+use pengine_control::{ExtendedRequest, NodeName, Reply, Request};
 
 use super::meant_node;
+use crate::crmadmin::controller_state;
 use crate::session::{Session, ToolError, unexpected_reply};
 use crate::xml::element;
 
@@ -32,10 +33,11 @@ pub(super) fn answer(session: &mut Session<'_>, request: ElementRef<'_>, remote:
                 Reply::Status(status) => status,
                 other => return Err(unexpected_reply(other)),
             };
-            let coordinator =
-                status.nodes.iter().find(|node| node.dc).ok_or_else(|| ToolError::failed("no node decides just now"))?;
-            source.clone_from(&coordinator.name);
-            let state = if status.transition.state == TransitionState::Idle { "S_IDLE" } else { "S_TRANSITION_ENGINE" };
+            let coordinator = status.nodes.iter().find(|node| node.dc).map(|node| node.name.as_str());
+            let asked =
+                request.attr("crm_host_to").or(coordinator).ok_or_else(|| ToolError::failed("no node decides just now"))?;
+            let (name, state) = controller_state(&status.nodes, status.transition.state, asked)?;
+            name.clone_into(&mut source);
             let subsystem = request.attr("crm_sys_to").unwrap_or("crmd");
             element("ping_response", &[("crm_subsystem", subsystem), ("crmd_state", state), ("result", "ok")], "")
         }
