@@ -23,6 +23,8 @@ mod promptness;
 mod real_cluster;
 mod recovery;
 #[cfg(feature = "remote")]
+mod remote_daemon;
+#[cfg(feature = "remote")]
 mod remote_messages;
 mod secrets;
 mod service;

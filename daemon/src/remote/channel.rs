@@ -211,7 +211,10 @@ impl Channel {
 
     /// Cancels a monitor. Other operations can't be cancelled, and end with their own results (REMOTE-15).
     pub(super) async fn cancel(&mut self, id: CallId) {
-        if self.running.get(&id).is_some_and(|running| running.call.call.interval_ms > 0) {
+        // The stop of the connection waits for its monitor, and a machine that was fenced never answers.
+        if self.poke.take_if(|poke| poke.call == id).is_some() {
+            self.surroundings.finish(id, ended(CallEnd::Cancelled, 1, "")).await;
+        } else if self.running.get(&id).is_some_and(|running| running.call.call.interval_ms > 0) {
             self.finish(id, ended(CallEnd::Cancelled, 1, "")).await;
         }
     }

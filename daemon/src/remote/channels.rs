@@ -23,6 +23,8 @@ pub(crate) struct Channels {
     links: HashMap<String, mpsc::UnboundedSender<Order>>,
     /// The remote node of each call, and what cancels it. Some calls may have ended.
     calls: HashMap<CallId, (String, watch::Sender<bool>)>,
+    /// The last monitor of each connection. It may have ended.
+    pokes: HashMap<String, CallId>,
     tools: Arc<Semaphore>,
     events: mpsc::UnboundedSender<(String, ChannelEvent)>,
     receiver: Option<mpsc::UnboundedReceiver<(String, ChannelEvent)>>,
@@ -33,7 +35,16 @@ impl Channels {
     pub(crate) fn new(inbox: Inbox, agents: LocalAgents) -> Self {
         let (events, receiver) = mpsc::unbounded_channel();
         let tools = Arc::new(Semaphore::new(MAX_TOOLS));
-        Self { inbox, agents, links: HashMap::new(), calls: HashMap::new(), tools, events, receiver: Some(receiver) }
+        Self {
+            inbox,
+            agents,
+            links: HashMap::new(),
+            calls: HashMap::new(),
+            pokes: HashMap::new(),
+            tools,
+            events,
+            receiver: Some(receiver),
+        }
     }
 
     /// Whether a call is for a connection or for a remote node.
@@ -48,6 +59,9 @@ impl Channels {
 
     pub(crate) fn call(&mut self, mut call: AgentCall) {
         let Some(remote) = call.parameters.remove(AgentCall::REMOTE) else {
+            if call.interval_ms > 0 {
+                self.pokes.insert(call.resource.clone(), call.id);
+            }
             return drop(self.link(&call.resource.clone()).send(Order::Connection(call)));
         };
         let (cancel, cancelled) = watch::channel(false);
@@ -61,10 +75,14 @@ impl Channels {
         });
     }
 
-    /// Cancels a call, if it is one on a remote node.
+    /// Cancels a call, if it is one on a remote node or a monitor of a connection.
     pub(crate) fn cancel(&mut self, call: CallId) {
-        if let Some((remote, cancel)) = self.calls.remove(&call) {
+        let on_remote = self.calls.remove(&call).map(|(remote, cancel)| {
             cancel.send_replace(true);
+            remote
+        });
+        let poked = || self.pokes.iter().find(|(_, poke)| **poke == call).map(|(remote, _)| remote.clone());
+        if let Some(remote) = on_remote.or_else(poked) {
             // The task ends only with the daemon.
             let _ = self.link(&remote).send(Order::Cancel(call));
         }

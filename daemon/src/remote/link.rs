@@ -9,9 +9,9 @@ use tracing::warn;
 
 use super::channel::{Channel, RemoteCall, Surroundings, ended};
 use super::framing::ReadError;
-use super::protocol::USUAL_PORT;
+use super::protocol::{PORT_VARIABLE, USUAL_PORT};
 use super::stream::MessageStream;
-use super::tls::{HandshakeError, Key, KeyError, usual_key_file};
+use super::tls::{HandshakeError, Key, KeyError, KeyFiles};
 use crate::core::{AgentCall, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, Greeting};
 
 /// How long one attempt to connect may take.
@@ -151,7 +151,7 @@ impl Link {
         let open = async {
             let (server, port) = address(call);
             let port: u16 = port.parse().map_err(|_| ConnectError::Port(port))?;
-            let key = Key::read(&usual_key_file()).await?;
+            let key = Key::read(KeyFiles::usual().present().await).await?;
             let socket = TcpStream::connect((server, port)).await?;
             socket.set_nodelay(true)?;
             let stream = MessageStream::new(key.connect(socket).await?);
@@ -176,5 +176,6 @@ impl Link {
 fn address(call: &AgentCall) -> (&str, String) {
     let parameter = |name: &str| call.parameters.get(name).filter(|value| !value.is_empty());
     let server = parameter("addr").or_else(|| parameter("server")).unwrap_or(&call.resource);
-    (server, parameter("port").cloned().unwrap_or_else(|| USUAL_PORT.to_string()))
+    let port = parameter("port").cloned().or_else(|| std::env::var(PORT_VARIABLE).ok().filter(|port| !port.is_empty()));
+    (server, port.unwrap_or_else(|| USUAL_PORT.to_string()))
 }

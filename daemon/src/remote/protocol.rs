@@ -6,6 +6,8 @@ use super::message::Element;
 use crate::core::{Agent, AgentClass, CallEnd, CallResult, execution_status};
 
 pub(crate) const USUAL_PORT: u16 = 3121;
+/// The variable with another port, on which remote daemons listen and to which hosts connect.
+pub(crate) const PORT_VARIABLE: &str = "PCMK_remote_port";
 /// A host that says 1.2 is asked for schema files.
 pub(crate) const VERSION: &str = "1.1";
 /// The attribute of `register` by which a host of ours asks for the notice [`op::EXIT`]. Only `pengine-remoted` repeats it.

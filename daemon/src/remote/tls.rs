@@ -15,6 +15,8 @@ use tokio::net::TcpStream;
 /// The variable that names another file with the key.
 const KEY_VARIABLE: &str = "PCMK_authkey_location";
 const USUAL_KEY: &str = "/etc/pacemaker/authkey";
+/// Pacemaker 2 uses this key if its own is missing, and some clusters rely on that.
+const COROSYNC_KEY: &str = "/etc/corosync/authkey";
 const IDENTITY: &[u8] = b"lrmd";
 /// The default of the library may change, and this one is known to work with Pacemaker.
 const POLICY: &str = "20240503";
@@ -56,9 +58,36 @@ pub(crate) struct Key {
     psk: Psk,
 }
 
-/// The file of the key, unless an option names one.
-pub(crate) fn usual_key_file() -> PathBuf {
-    std::env::var_os(KEY_VARIABLE).filter(|path| !path.is_empty()).map_or_else(|| USUAL_KEY.into(), PathBuf::from)
+/// Where the key is.
+#[derive(Debug, Clone)]
+pub(crate) struct KeyFiles {
+    first: PathBuf,
+    fallbacks: Vec<PathBuf>,
+}
+
+impl KeyFiles {
+    /// The files that Pacemaker uses (REMOTE-2).
+    pub(crate) fn usual() -> Self {
+        let named = std::env::var_os(KEY_VARIABLE).filter(|path| !path.is_empty());
+        Self {
+            first: named.map_or_else(|| USUAL_KEY.into(), PathBuf::from),
+            fallbacks: vec![USUAL_KEY.into(), COROSYNC_KEY.into()],
+        }
+    }
+
+    pub(crate) fn only(first: PathBuf) -> Self {
+        Self { first, fallbacks: Vec::new() }
+    }
+
+    /// The first file that isn't missing. A file that can't be read counts, so that its error is shown.
+    pub(crate) async fn present(&self) -> &Path {
+        for path in std::iter::once(&self.first).chain(&self.fallbacks) {
+            if tokio::fs::try_exists(path).await.unwrap_or(true) {
+                return path;
+            }
+        }
+        &self.first
+    }
 }
 
 impl Key {
@@ -101,4 +130,23 @@ impl Key {
 fn with_key(stream: Stream) -> Result<Stream, HandshakeError> {
     // There is only one key, so the length of its identity says enough.
     if stream.as_ref().negotiated_psk_identity_length()? == IDENTITY.len() { Ok(stream) } else { Err(HandshakeError::WithoutKey) }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn corosyncs_key_is_used_only_while_the_own_one_is_missing() {
+        assert_eq!(KeyFiles::usual().fallbacks.last().unwrap(), Path::new("/etc/corosync/authkey"));
+        let folder = tempfile::tempdir().unwrap();
+        let [own, fallback] = ["own", "fallback"].map(|name| folder.path().join(name));
+        let files = KeyFiles { first: own.clone(), fallbacks: vec![fallback.clone()] };
+        assert_eq!(files.present().await, own);
+        for path in [&fallback, &own] {
+            std::fs::write(path, "key").unwrap();
+            assert_eq!(files.present().await, path);
+        }
+    }
 }

@@ -20,7 +20,8 @@ pub(super) async fn run(words: &[OsString]) -> io::Result<ExitCode> {
         text => text?,
     };
     let further = variables(&text).filter(|(name, _)| std::env::var_os(name).is_none());
-    let daemon = Pid::from_child(&Command::new(std::env::current_exe()?).args(words.iter().skip(1)).envs(further).spawn()?);
+    let mut command = Command::new(std::env::current_exe()?);
+    let daemon = Pid::from_child(&command.arg("--in-container").args(words.iter().skip(1)).envs(further).spawn()?);
     loop {
         tokio::select! {
             _ = children.recv() => {}

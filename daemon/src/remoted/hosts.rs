@@ -21,6 +21,9 @@ use crate::remote::stream::MessageStream;
 const SUPERSEDED_TIME: Duration = Duration::from_secs(10);
 /// All tools share one session with each host.
 const SESSION: &str = "tools";
+/// A session with a service that doesn't exist. Each host refuses it at once, and so shows that it is alive (REMOTE-46).
+const PING: &str = "pengine-ping";
+const PING_INTERVAL: Duration = Duration::from_secs(2);
 
 /// The number of a channel. Later ones have higher numbers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -33,9 +36,20 @@ struct Host {
     /// It is a `pengined`.
     is_ours: bool,
     closes_at: Option<Instant>,
+    /// Set while this daemon waits for the host to stop its resources.
+    watch: Option<Watch>,
     has_session: bool,
     /// The tools that wait for it, by the ids of their requests.
     waiting: HashMap<u64, oneshot::Sender<Reply>>,
+}
+
+/// Finds out whether a host is dead. A machine that loses power closes no channel.
+struct Watch {
+    /// How long the host may be silent.
+    patience: Duration,
+    /// The time of the pings that it has not answered. A pause of this daemon itself doesn't count.
+    silence: Duration,
+    pings_at: Instant,
 }
 
 /// All hosts.
@@ -70,8 +84,16 @@ impl Hosts {
         self.last_number += 1;
         // A peer that never registers must not count as a host for ever.
         let closes_at = Some(Instant::now() + SUPERSEDED_TIME);
-        let host =
-            Host { stream, peer, is_registered: false, is_ours: false, closes_at, has_session: false, waiting: HashMap::new() };
+        let host = Host {
+            stream,
+            peer,
+            is_registered: false,
+            is_ours: false,
+            closes_at,
+            watch: None,
+            has_session: false,
+            waiting: HashMap::new(),
+        };
         self.hosts.insert(HostId(self.last_number), host);
     }
 
@@ -102,12 +124,32 @@ impl Hosts {
         self.newest.is_some()
     }
 
-    /// When the next host has to go.
+    /// When the next host has to go, or to be asked whether it is alive.
     pub(super) fn deadline(&self) -> Option<Instant> {
-        self.hosts.values().filter_map(|host| host.closes_at).min()
+        let of_watch = self.newest.and_then(|id| self.hosts.get(&id)?.watch.as_ref()).map(|watch| watch.pings_at);
+        self.hosts.values().filter_map(|host| host.closes_at).chain(of_watch).min()
+    }
+
+    /// Notes that a host has sent something.
+    pub(super) fn note_message(&mut self, id: HostId) {
+        if let Some(watch) = self.hosts.get_mut(&id).and_then(|host| host.watch.as_mut()) {
+            watch.silence = Duration::ZERO;
+        }
+    }
+
+    fn watch_current(&mut self) {
+        let Some((id, host)) = self.newest.and_then(|id| Some((id, self.hosts.get_mut(&id)?))) else { return };
+        let Some(watch) = host.watch.as_mut().filter(|watch| watch.pings_at <= Instant::now()) else { return };
+        if watch.silence >= watch.patience {
+            self.remove(id, &"it doesn't answer");
+        } else {
+            (watch.silence, watch.pings_at) = (watch.silence + PING_INTERVAL, Instant::now() + PING_INTERVAL);
+            host.notify(ipc("new", Some(PING)).with(name::SERVICE, PING));
+        }
     }
 
     pub(super) fn close_overdue(&mut self) {
+        self.watch_current();
         let overdue = self.hosts.iter().filter(|(_, host)| host.closes_at.is_some_and(|at| at <= Instant::now()));
         for id in overdue.map(|(&id, _)| id).collect::<Vec<_>>() {
             self.remove(id, &"it is not the current host");
@@ -147,8 +189,11 @@ impl Hosts {
         }
     }
 
-    pub(super) fn request_shutdown(&mut self) {
-        self.current().into_iter().for_each(|host| host.notify(ipc("shutdown_req", Some("0"))));
+    /// Asks the current host to stop the resources. From now on it counts as gone if it is silent for the time of `patience`.
+    pub(super) fn request_shutdown(&mut self, patience: Duration) {
+        let Some(host) = self.current() else { return };
+        host.notify(ipc("shutdown_req", Some("0")));
+        host.watch.get_or_insert(Watch { patience, silence: Duration::ZERO, pings_at: Instant::now() + PING_INTERVAL });
     }
 
     /// Passes the request of a tool to the current host.
@@ -175,7 +220,7 @@ impl Hosts {
     /// Handles a host's message of the session of the tools.
     pub(super) fn handle_session(&mut self, id: HostId, message: &Element) {
         let Some(host) = self.hosts.get_mut(&id) else { return };
-        if message.attr(name::IPC_OP) == Some("destroy") {
+        if message.attr(name::IPC_OP) == Some("destroy") && message.attr(name::SESSION) != Some(PING) {
             return host.fail_tools();
         }
         if let Some(tool) = message.number(name::IPC_ID).and_then(|number| host.waiting.remove(&number)) {

@@ -9,7 +9,6 @@ mod service;
 
 use std::ffi::OsString;
 use std::io;
-use std::net::IpAddr;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -21,8 +20,8 @@ use crate::disk::{Lock, LockError};
 use crate::executor::{Executor, ExecutorSettings};
 use crate::inbox::Inbox;
 use crate::observability::{LogFormat, LogTarget, Logging, Notifier, Signals};
-use crate::remote::protocol::USUAL_PORT;
-use crate::remote::tls::{Key, KeyError, usual_key_file};
+use crate::remote::protocol::{PORT_VARIABLE, USUAL_PORT};
+use crate::remote::tls::{Key, KeyError, KeyFiles};
 use crate::server::{Server, ServerError, ServerSettings};
 use crate::usage;
 use listener::Listener;
@@ -37,10 +36,10 @@ struct Cli {
     /// The TCP port to listen on [default: $PCMK_remote_port, or 3121]
     #[arg(short, long)]
     port: Option<u16>,
-    /// The IP address to listen on [default: $PCMK_remote_address, or all]
+    /// The IP address or host name to listen on [default: $PCMK_remote_address, or all]
     #[arg(long)]
-    address: Option<IpAddr>,
-    /// The file with the cluster's key [default: $PCMK_authkey_location, or /etc/pacemaker/authkey]
+    address: Option<String>,
+    /// The file with the cluster's key [default: $PCMK_authkey_location, or /etc/pacemaker/authkey, or /etc/corosync/authkey]
     #[arg(long, value_name = "FILE")]
     key: Option<PathBuf>,
     /// The directory for the tools and the state of agents
@@ -58,6 +57,9 @@ struct Cli {
     /// Print the manual page
     #[arg(long, hide = true)]
     manual: bool,
+    /// The first process of a container has started it
+    #[arg(long, hide = true)]
+    in_container: bool,
 }
 
 /// Why the daemon can't start.
@@ -71,6 +73,8 @@ enum StartError {
     Lock(#[from] LockError),
     #[error(transparent)]
     Server(#[from] ServerError),
+    #[error("can't listen on '{0}', because that name can't be resolved: {1}")]
+    Address(String, io::Error),
     #[error("can't listen on port {0}: {1}. Is pacemaker-remoted or another pengine-remoted running?")]
     Port(u16, io::Error),
     #[error("{0}: {1}")]
@@ -120,13 +124,17 @@ async fn serve(cli: &Cli) -> Result<(), StartError> {
     let signals = Signals::listen().map_err(io_error("can't listen to signals"))?;
     let target = LogTarget { format: LogFormat::suitable(), file: None, verbosity: cli.verbose };
     let _logging = Logging::start(&target).map_err(io_error("can't log"))?;
-    let port = cli.port.or(variable("PCMK_remote_port", "port number")?).unwrap_or(USUAL_PORT);
-    let address = cli.address.or(variable("PCMK_remote_address", "IP address")?);
-    let key = cli.key.clone().unwrap_or_else(usual_key_file);
-    Key::read(&key).await?;
+    let port = cli.port.or(variable(PORT_VARIABLE, "port number")?).unwrap_or(USUAL_PORT);
+    let address = cli.address.clone().or(variable("PCMK_remote_address", "address")?);
+    let addresses = match address {
+        Some(address) => Some(listener::resolve(&address).await.map_err(|error| StartError::Address(address, error))?),
+        None => None,
+    };
+    let key = cli.key.clone().map_or_else(KeyFiles::usual, KeyFiles::only);
+    Key::read(key.present().await).await?;
 
     let _lock = Lock::take(&cli.state_dir)?;
-    let listener = Listener::bind(address, port, key).await.map_err(|error| StartError::Port(port, error))?;
+    let listener = Listener::bind(addresses, port, key).map_err(|error| StartError::Port(port, error))?;
     // A remote daemon publishes no events.
     let (inbox, receiver) = Inbox::with_backlog(1);
     let server = Server::bind(&ServerSettings { path: cli.socket.clone(), ..ServerSettings::default() })?;
@@ -137,7 +145,7 @@ async fn serve(cli: &Cli) -> Result<(), StartError> {
     let notifier = Notifier::from_environment();
     notifier.ready();
     info!(version = env!("CARGO_PKG_VERSION"), port, "ready");
-    let service = Service::new(executor, std::env::var("PCMK_node_start_state").ok());
+    let service = Service::new(executor, std::env::var("PCMK_node_start_state").ok(), cli.in_container);
     tokio::select! {
         () = service.run(listener, receiver, signals, &notifier) => {}
         () = server.serve(inbox, std::future::pending()) => {}

@@ -1,5 +1,7 @@
 //! The event loop of the remote daemon: it answers the requests of hosts (REMOTE-10), and leaves when it is told to (REMOTE-41).
 
+use std::time::Duration;
+
 use tokio::time::{Instant, sleep_until};
 use tracing::{info, warn};
 
@@ -18,6 +20,11 @@ const UNKNOWN_RESOURCE: i64 = -19;
 const INVALID: i64 = -22;
 const UNSUPPORTED: i64 = -95;
 const IN_PROGRESS: i64 = -115;
+
+/// How long the host may be silent while the daemon leaves. If the daemon gives up, its machine is fenced.
+const PATIENCE: Duration = Duration::from_secs(20);
+/// The same in a container. That is being stopped anyway, and its replacement waits.
+const CONTAINER_PATIENCE: Duration = Duration::from_secs(4);
 
 /// How far the daemon has come with its shutdown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -38,12 +45,14 @@ pub(super) struct Service {
     started: Instant,
     start_state: Option<String>,
     stage: Stage,
+    patience: Duration,
 }
 
 impl Service {
-    pub(super) fn new(executor: Executor, start_state: Option<String>) -> Self {
+    pub(super) fn new(executor: Executor, start_state: Option<String>, is_in_container: bool) -> Self {
+        let patience = if is_in_container { CONTAINER_PATIENCE } else { PATIENCE };
         let (hosts, operations) = (Hosts::default(), Operations::default());
-        Self { executor, hosts, operations, requests: 0, started: Instant::now(), start_state, stage: Stage::Serving }
+        Self { executor, hosts, operations, requests: 0, started: Instant::now(), start_state, stage: Stage::Serving, patience }
     }
 
     /// Runs until the daemon may exit.
@@ -87,7 +96,7 @@ impl Service {
             info!("asking the cluster to stop the resources of this node");
         }
         self.stage = Stage::Leaving;
-        self.hosts.request_shutdown();
+        self.hosts.request_shutdown(self.patience);
     }
 
     fn carry_out_effects(&mut self) {
@@ -115,6 +124,7 @@ impl Service {
     }
 
     fn answer(&mut self, host: HostId, request: &Element) {
+        self.hosts.note_message(host);
         self.requests += 1;
         let reply = Element::new("lrmd_reply").with(name::RESULT, 0).with("lrmd_callid", self.requests);
         let (what, nothing) = (request.attr(name::OP).unwrap_or_default(), Element::default());
