@@ -1,6 +1,7 @@
 //! Hands out the key with which cluster nodes connect to remote, guest and bundle nodes (REMOTE-2).
 
 use super::super::{CommandError, status};
+use super::corosync_check::quote;
 use super::files::new_key;
 use super::handover::{Manager, hosts};
 use super::machine::{Machine, Member};
@@ -9,6 +10,8 @@ use super::setup::Setup;
 
 /// Bundles mount exactly this file into their containers.
 pub(super) const PATH: &str = "/etc/pacemaker/authkey";
+/// The daemons use this key if they have none of their own. It lets its owner join the cluster, so it is never handed out.
+const FALLBACK: &str = "/etc/corosync/authkey";
 
 /// The key, and whether to write it.
 pub(super) struct RemoteKey {
@@ -16,9 +19,17 @@ pub(super) struct RemoteKey {
     is_dry_run: bool,
 }
 
-fn read(machine: Machine<'_>) -> Result<Option<Vec<u8>>, CommandError> {
-    let bytes = machine.run(&format!("[ ! -e {PATH} ] || cat {PATH}"), b"")?;
+fn read_file(machine: Machine<'_>, path: &str) -> Result<Option<Vec<u8>>, CommandError> {
+    let bytes = machine.run(&format!("[ ! -e {0} ] || cat {0}", quote(path)), b"")?;
     Ok((!bytes.is_empty()).then_some(bytes))
+}
+
+/// The key that the daemon of a machine uses, unless it is that of corosync.
+fn read(machine: Machine<'_>) -> Result<Option<Vec<u8>>, CommandError> {
+    match Setup::of(machine)?.text("remote-key-file") {
+        "" | FALLBACK => Ok(None),
+        path => read_file(machine, path),
+    }
 }
 
 impl RemoteKey {
@@ -41,6 +52,13 @@ impl RemoteKey {
                 return Ok(key);
             }
         }
+        if !hosts.is_empty() {
+            let problem = format_args!(
+                "nothing was changed, because the remote nodes use the key {FALLBACK}, and a new key on the cluster nodes would get \
+                 them fenced. First put the same new key into {PATH} on all cluster nodes and remote nodes"
+            );
+            return Err(CommandError::new(status::INCOMPLETE, problem));
+        }
         Ok(Self { bytes: new_key()?, is_dry_run })
     }
 
@@ -58,21 +76,31 @@ impl RemoteKey {
 
     /// Writes the key on a machine, unless it is there. Another one is kept as a copy. Returns whether it was missing.
     pub(super) fn install(&self, member: Member<'_>) -> Result<bool, CommandError> {
-        if read(member.machine)?.as_ref() == Some(&self.bytes) {
+        let setup = Setup::of(member.machine)?;
+        let mut is_written = self.write(member, PATH)?;
+        if !["", PATH, FALLBACK].contains(&setup.text("remote-key-place")) {
+            is_written |= self.write(member, setup.text("remote-key-place"))?;
+        }
+        Ok(is_written)
+    }
+
+    fn write(&self, member: Member<'_>, path: &str) -> Result<bool, CommandError> {
+        if read_file(member.machine, path)?.as_ref() == Some(&self.bytes) {
             return Ok(false);
         }
         if self.is_dry_run {
-            return print_line(&format!("Would write {PATH} on {}", member.name)).map(|()| true);
+            return print_line(&format!("Would write {path} on {}", member.name)).map(|()| true);
         }
         // Pacemaker's daemons read it as the user hacluster. A login script may have consumed a part of the input.
         let script = format!(
-            "mkdir -p /etc/pacemaker && umask 027 && cat >{PATH}.new && [ $(wc -c <{PATH}.new) = {} ] && \
-             {{ ! getent group haclient >/dev/null || chgrp haclient {PATH}.new; }} && \
-             {{ [ ! -e {PATH} ] || cp -p --backup=numbered {PATH} {PATH}.old; }} && mv {PATH}.new {PATH} && sync",
-            self.bytes.len()
+            "mkdir -p \"$(dirname {file})\" && umask 027 && cat >{file}.new && [ $(wc -c <{file}.new) = {} ] && \
+             {{ ! getent group haclient >/dev/null || chgrp haclient {file}.new; }} && \
+             {{ [ ! -e {file} ] || cp -p --backup=numbered {file} {file}.old; }} && mv {file}.new {file} && sync",
+            self.bytes.len(),
+            file = quote(path)
         );
         member.machine.run(&script, &self.bytes)?;
-        print_line(&format!("Wrote {PATH} on {}", member.name)).map(|()| true)
+        print_line(&format!("Wrote {path} on {}", member.name)).map(|()| true)
     }
 }
 

@@ -65,8 +65,16 @@ impl Setup {
 
     /// Why `pengined` must not manage this machine as a remote node (REMOTE-40).
     pub(super) fn remote_obstacle(&self) -> Option<&'static str> {
-        self.is_active("sbd")
-            .then_some("sbd runs, and pengined doesn't support it on remote nodes. Disable it, and use a fence device")
+        let sbd = "sbd runs, and pengined doesn't support it on remote nodes. Disable it, and use a fence device";
+        self.is_active("sbd").then_some(sbd).or_else(|| self.certificate_obstacle())
+    }
+
+    /// Why the connections to remote nodes that this machine has under Pacemaker wouldn't work with `pengined` (REMOTE-4).
+    pub(super) fn certificate_obstacle(&self) -> Option<&'static str> {
+        (!self.text("remote-certificate").is_empty()).then_some(
+            "PCMK_cert_file is set, but pengined connects to remote nodes only with a shared key. Switch all nodes from certificates \
+             to a key first",
+        )
     }
 
     /// Whether it is a running cluster node, or a remote node with a host.

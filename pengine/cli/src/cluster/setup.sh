@@ -43,13 +43,26 @@ echo "zone=$(offset_on 'January 15') $(offset_on 'July 15')"
 corosync_value() { corosync-cmapctl -g "$1" | sed -n 's/.* = //p'; }
 key=$(sed -n 's/^[[:space:]]*keyfile:[[:space:]]*//p' /etc/corosync/corosync.conf | tail -n 1)
 echo "corosync-files=$(cat /etc/corosync/corosync.conf "${key:-/etc/corosync/authkey}" | sha256sum)"
-[ ! -s /etc/pacemaker/authkey ] || echo "remote-key=$(sha256sum </etc/pacemaker/authkey)"
-echo "remote-hosts=$(ss -Htn state established sport = 3121 | wc -l)"
 echo "two-node-file=$(sed -n 's/^[[:space:]]*two_node:[[:space:]]*//p' /etc/corosync/corosync.conf | tail -n 1)"
 echo "two-node=$(corosync_value runtime.votequorum.two_node)"
 echo "quorum-device=$(corosync_value quorum.device.model)"
 echo "token-ms=$(corosync_value runtime.config.totem.token)"
 echo "consensus-ms=$(corosync_value runtime.config.totem.consensus)"
+
+remote_setting() { setting "$1" /etc/default/pacemaker /etc/sysconfig/pacemaker /etc/default/pengine-remoted /etc/default/pengined; }
+place=$(remote_setting PCMK_authkey_location)
+echo "remote-key-place=$place"
+# The daemons take the first of these files that exists.
+for file in "$place" /etc/pacemaker/authkey /etc/corosync/authkey; do
+  [ -e "$file" ] || continue
+  echo "remote-key-file=$file"
+  [ ! -s "$file" ] || echo "remote-key=$(sha256sum <"$file")"
+  break
+done
+[ ! -s /etc/pacemaker/authkey ] || echo "bundle-key=yes"
+echo "remote-certificate=$(remote_setting PCMK_cert_file)"
+port=$(remote_setting PCMK_remote_port)
+echo "remote-hosts=$(ss -Htn state established sport = "${port:-3121}" | wc -l)"
 
 sbd_setting() { setting "$1" /etc/default/sbd /etc/sysconfig/sbd; }
 disks=$(sbd_setting SBD_DEVICE)

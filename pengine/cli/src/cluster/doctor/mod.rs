@@ -6,7 +6,7 @@ mod times;
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::fencing::FenceSetup;
-use pengine::record::configured_remotes;
+use pengine::record::{configured_remotes, is_bundle_node};
 use pengine::{Cib, Settings};
 
 use super::super::{CommandError, real_now, status};
@@ -113,7 +113,9 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
     problems.extend((!setup.is_active(manager.unit())).then(|| format!("{} doesn't run", manager.unit())));
     problems.extend(boot_problem(&setup, manager));
     problems.extend(setup.unfinished_handover());
-    problems.extend(key_problem(&setup, own).filter(|_| !configured_remotes(cib.root()).is_empty()));
+    let remotes = configured_remotes(cib.root());
+    let has_bundle_nodes = remotes.iter().any(|remote| is_bundle_node(cib, &remote.name));
+    problems.extend(key_problem(&setup, own, has_bundle_nodes).filter(|_| !remotes.is_empty()));
     if setup.text("pengine").is_empty() {
         problems.push("pengine is not installed, so agents, units and devices are not examined".to_owned());
     } else {
@@ -129,17 +131,15 @@ fn examine_remote(setup: &Setup, own: &Setup) -> Vec<String> {
         Some(unit) if !setup.is_enabled(unit) => Some(format!("{unit} doesn't start at boot. Run 'systemctl enable {unit}'")),
         Some(_) => None,
     };
-    [of_daemon, key_problem(setup, own), setup.remote_obstacle().map(str::to_owned)].into_iter().flatten().collect()
+    [of_daemon, key_problem(setup, own, false), setup.remote_obstacle().map(str::to_owned)].into_iter().flatten().collect()
 }
 
-fn key_problem(setup: &Setup, own: &Setup) -> Option<String> {
-    let problem = match (setup.text("remote-key"), own.text("remote-key")) {
-        ("", _) => "is missing",
-        (key, own) if key != own && !own.is_empty() => "differs from the one here",
+fn key_problem(setup: &Setup, own: &Setup, has_bundle_nodes: bool) -> Option<String> {
+    let usual = super::remote_key::PATH;
+    let (path, problem) = match (setup.text("remote-key"), own.text("remote-key")) {
+        (key, _) if key.is_empty() || has_bundle_nodes && setup.text("bundle-key").is_empty() => (usual, "is missing"),
+        (key, own) if key != own && !own.is_empty() => (setup.text("remote-key-file"), "differs from the one here"),
         _ => return None,
     };
-    Some(format!(
-        "the key {} {problem}, so connections to remote nodes fail. See 'pengine cluster remote-key'",
-        super::remote_key::PATH
-    ))
+    Some(format!("the key {path} {problem}, so connections to remote nodes fail. See 'pengine cluster remote-key'"))
 }

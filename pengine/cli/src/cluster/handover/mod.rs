@@ -182,7 +182,8 @@ impl<'a> Handover<'a> {
                 Manager::Pengined => obstacles::for_pengined(*member, setup, &xml)?,
                 Manager::Pacemaker => obstacles::for_pacemaker(member.machine, cib),
             };
-            for refusal in refusals {
+            let of_host = obstacles::on_host(setup, cib).filter(|_| self.to == Manager::Pengined);
+            for refusal in refusals.into_iter().chain(of_host.map(str::to_owned)) {
                 nodes_of.entry(refusal).or_default().push(member.name);
             }
         }

@@ -2,6 +2,7 @@
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
+use pengine::record::configured_remotes;
 
 use super::super::super::CommandError;
 use super::super::corosync_check::quote;
@@ -55,6 +56,13 @@ pub(super) fn on_machine(setup: &Setup, next: Manager) -> Vec<String> {
     missing.into_iter().chain(sbd).chain(options).collect()
 }
 
+/// Why a cluster node couldn't connect to the remote nodes after the handover.
+pub(super) fn on_host(setup: &Setup, cib: &Cib) -> Option<&'static str> {
+    let has_no_key = setup.text("remote-key").is_empty();
+    let missing = has_no_key.then_some("the key for remote nodes is missing. Run 'pengine cluster remote-key'");
+    setup.certificate_obstacle().or(missing).filter(|_| !configured_remotes(cib.root()).is_empty())
+}
+
 /// Looks at the remote nodes by ssh. It never connects to their daemons, because that would get them fenced (REMOTE-29).
 pub(super) fn on_remotes(cib: &Cib, next: Manager) -> Result<Vec<String>, CommandError> {
     let mut found = Vec::new();
@@ -68,4 +76,24 @@ pub(super) fn on_remotes(cib: &Cib, next: Manager) -> Result<Vec<String>, Comman
         }
     }
     Ok(found)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_cluster_with_remote_nodes_needs_a_key_and_no_certificates() {
+        let obstacle = |setup: &str, resources: &str| {
+            let cib =
+                format!("<cib validate-with='none'><configuration><resources>{resources}</resources></configuration></cib>");
+            on_host(&Setup::parse(setup), &Cib::parse(cib).unwrap()).unwrap_or_default()
+        };
+        let remote = "<primitive id='r1' class='ocf' provider='pacemaker' type='remote'/>";
+        let with_certificate = "remote-key=1\nremote-certificate=/etc/node.pem";
+        assert!(obstacle(with_certificate, remote).starts_with("PCMK_cert_file is set"));
+        assert!(obstacle("", remote).contains("key for remote nodes is missing"));
+        assert_eq!([obstacle("remote-key=1\nremote-certificate=", remote), obstacle(with_certificate, "")], ["", ""]);
+    }
 }
