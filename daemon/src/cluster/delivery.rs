@@ -124,7 +124,7 @@ impl ClusterNode {
             }
             Message::ReportHandled { node, number } if node == self.settings.node => self.worker.confirm_report(number),
             Message::Save { version, xml } => {
-                let lineage = self.replica.next_lineage(&self.node_list);
+                let lineage = self.replica.next_lineage(version, &xml, &self.node_list);
                 let text = lineage.attach_to(&xml);
                 self.replica.prepare_with(version, xml, lineage);
                 self.save(version, text);

@@ -356,22 +356,25 @@ impl ClusterNode {
         }
     }
 
-    /// Takes over the configuration and the state of the new term. If this replaces the node's own configuration, that one is
-    /// kept aside.
+    /// Takes over the configuration and the state of the new term. If the node's own configuration has changes that this one
+    /// lacks, it is set aside.
     fn synchronize(&mut self, agreement: &Agreement, joining: &Joining) -> Result<(), CibError> {
         let joins: Vec<&Join> = joining.joins.values().collect();
         let (ours, source) = (self.replica.version(), agreement.configuration_source);
         let is_informed = joining.is_informed(self.id, agreement);
         let replaced = self.replica.begin_synchronized_term(agreement, &joining.term_start, &joins, is_informed)?;
-        let is_new_lineage =
-            self.replica.replace_lineage(joining.claim_of(source).map(|claim| claim.lineage.clone()).unwrap_or_default());
+        let lineage = joining.claim_of(source).map(|claim| claim.lineage.clone()).unwrap_or_default();
+        // A newly installed node has nothing that anybody would miss.
+        let loses_changes = joining.claim_of(self.id).is_some_and(|claim| claim.has_resources)
+            && self.replica.lineage().loses_changes(ours, &lineage, self.replica.version());
+        let is_new_lineage = self.replica.replace_lineage(lineage);
         let present = self.replica.version();
         let is_new =
             replaced.is_some() || is_new_lineage || (ours.admin_epoch, ours.epoch) != (present.admin_epoch, present.epoch);
-        if let Some(xml) = replaced.filter(|_| ours.epoch > 0) {
+        if let Some(xml) = replaced.filter(|_| loses_changes) {
             let source_name = joining.joins.get(&source).map_or("", |join| join.name.as_str());
             self.effects.push(NodeEffect::KeepAside { version: ours, xml });
-            self.warn(format!("the configuration of {source_name} counts; the one of this node, version {ours}, is kept aside"));
+            self.warn(format!("the configuration of {source_name} counts; the one of this node, version {ours}, is set aside"));
         }
         if is_new {
             self.save_present();

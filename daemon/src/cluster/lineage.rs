@@ -1,13 +1,16 @@
 //! Where a configuration comes from, and which one wins when nodes meet (NODE-26).
 //!
 //! As in Raft, the configuration whose last change was made in the latest term wins. Only changes of a partition with full
-//! [`Authority`] are *confirmed*, and count for that. Others are *provisional*: they survive only if they undo no confirmed change.
+//! [`Authority`] are *confirmed*, and count for that. Others are *provisional*: they survive only if they undo no confirmed change,
+//! or if their partition has quorum and has fenced the nodes whose changes they undo.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use pengine_control::Version;
 use serde::{Deserialize, Serialize};
 
 use super::agreement::rank;
+use super::ancestry::Ancestry;
 use super::{Join, NodeId};
 use crate::core::{Authority, Document};
 use crate::digest::sha256;
@@ -24,6 +27,8 @@ pub(crate) struct Lineage {
     provisional: Option<Provisional>,
     /// One node of two has gone on alone with it, and has not met the other since. So no newer configuration exists.
     is_of_survivor: bool,
+    #[serde(skip_serializing_if = "Ancestry::is_empty")]
+    ancestry: Ancestry,
 }
 
 /// The changes since the last confirmed one.
@@ -33,6 +38,9 @@ struct Provisional {
     base: (u32, String),
     /// Another partition may have been running when one of them was made.
     is_contested: bool,
+    /// The daemon has made all of them by itself, as it does for `dc-version`, and would make them again.
+    #[serde(default)]
+    is_automatic: bool,
 }
 
 impl Lineage {
@@ -57,20 +65,69 @@ impl Lineage {
         self.term.is_some() && !self.is_of_survivor
     }
 
+    pub(super) fn is_of_survivor(&self) -> bool {
+        self.is_of_survivor
+    }
+
     pub(super) fn of_survivor(&self, is_of_survivor: bool) -> Self {
         Self { is_of_survivor, ..self.clone() }
     }
 
-    /// The lineage after a partition has changed the configuration of `before` in a term.
-    pub(super) fn after_change(&self, before: &Document, term: Option<u64>, authority: Authority) -> Self {
+    /// The lineage after a partition has changed the configuration of `before` in a term. `is_automatic` is asked only for a
+    /// provisional change.
+    pub(super) fn after_change(
+        &self,
+        before: &Document,
+        term: Option<u64>,
+        authority: Authority,
+        is_automatic: impl FnOnce() -> bool,
+    ) -> Self {
         if authority == Authority::Full {
-            // The numbers of terms begin again if all nodes have lost their records.
-            return Self { term: term.max(self.term), provisional: None, ..*self };
+            return self.confirmed_in(term);
         }
-        let first = || Provisional { base: (before.version().epoch, digest_of(before)), is_contested: false };
+        let first = || Provisional { base: (before.version().epoch, digest_of(before)), is_contested: false, is_automatic: true };
         let mut provisional = self.provisional.clone().unwrap_or_else(first);
         provisional.is_contested |= authority == Authority::Contested;
-        Self { provisional: Some(provisional), ..*self }
+        provisional.is_automatic = provisional.is_automatic && is_automatic();
+        Self { provisional: Some(provisional), ..self.clone() }
+    }
+
+    /// The lineage after all changes were confirmed in a term.
+    pub(super) fn confirmed_in(&self, term: Option<u64>) -> Self {
+        // The numbers of terms begin again if all nodes have lost their records.
+        Self { term: term.max(self.term), provisional: None, ..self.clone() }
+    }
+
+    /// The same with a version that was made in the term with this origin.
+    pub(super) fn with_version(mut self, version: Version, origin: u64) -> Self {
+        self.ancestry.add(version, origin);
+        self
+    }
+
+    /// Whether it has provisional changes that a person or an agent has asked for.
+    fn has_requested_changes(&self) -> bool {
+        self.provisional.as_ref().is_some_and(|provisional| !provisional.is_automatic)
+    }
+
+    /// Whether the configuration with this lineage and version has changes that the winner lacks. If not, it is merely out of date.
+    pub(super) fn loses_changes(&self, version: Version, winner: &Self, winners_version: Version) -> bool {
+        let epoch =
+            self.provisional.as_ref().filter(|changes| changes.is_automatic).map_or(version.epoch, |changes| changes.base.0);
+        let ours = Version { epoch, ..version };
+        if (ours.admin_epoch, ours.epoch) > (winners_version.admin_epoch, winners_version.epoch) {
+            return true;
+        }
+        match (self.ancestry.origin_of(ours), winner.ancestry.origin_of(ours)) {
+            (Some(ours), Some(theirs)) => ours != theirs,
+            // It was edited in a file, while the winner has made the same version in the cluster.
+            (None, Some(_)) if self.term.is_none() => true,
+            // Earlier versions keep no ancestry.
+            _ => {
+                let common =
+                    winner.provisional.as_ref().map_or(winners_version.epoch.saturating_sub(1), |changes| changes.base.0);
+                self.has_requested_changes() || (ours.admin_epoch == winners_version.admin_epoch && epoch > common)
+            }
+        }
     }
 }
 
@@ -89,6 +146,9 @@ pub(super) struct Claim {
     /// The last term that its daemon shared with the other node of a two-node cluster.
     #[serde(default)]
     pub(super) paired_term: Option<u64>,
+    /// The names of the nodes that its partition has fenced, if that has quorum. Version 0.1.1 sends none, and doesn't rank by it.
+    #[serde(default)]
+    pub(super) fenced: Option<BTreeSet<String>>,
 }
 
 #[derive(Clone, Copy)]
@@ -120,6 +180,16 @@ impl<'j> Candidate<'j> {
         self.claim.lineage.is_provisional() && has_stood_still && is_from_shared_term
     }
 
+    /// Whether it has been changed in a running partition that has quorum, and has fenced each node with another configuration. The
+    /// services depend on these changes, whatever the fenced nodes had confirmed before.
+    fn has_taken_over_from(self, all: &[Self]) -> bool {
+        let has_fenced = |other: &Self| self.claim.fenced.as_ref().is_some_and(|fenced| fenced.contains(&other.join.name));
+        let mut rivals = all.iter().filter(|other| other.join.digest != self.join.digest).peekable();
+        self.claim.lineage.has_requested_changes()
+            && rivals.peek().is_some()
+            && rivals.all(|rival| has_fenced(rival) && !rival.claim.is_in_charge)
+    }
+
     fn is_contested(self) -> bool {
         self.claim.lineage.provisional.as_ref().is_some_and(|provisional| provisional.is_contested)
     }
@@ -129,8 +199,15 @@ impl<'j> Candidate<'j> {
 pub(super) fn winner<'j>(joins: &'j BTreeMap<NodeId, Join>, claim_of: impl Fn(NodeId) -> Option<&'j Claim>) -> Option<NodeId> {
     let candidates = joins.iter().map(|(&id, join)| Some(Candidate { id, join, claim: claim_of(id)? }));
     let mut candidates: Vec<Candidate<'j>> = candidates.collect::<Option<_>>()?;
+    let all_know_takeovers = candidates.iter().all(|node| node.claim.fenced.is_some());
     let admin_epoch = candidates.iter().map(|node| node.join.version.admin_epoch).max()?;
     candidates.retain(|node| node.join.version.admin_epoch == admin_epoch);
+    let successors: Vec<Candidate<'j>> =
+        candidates.iter().copied().filter(|node| all_know_takeovers && node.has_taken_over_from(&candidates)).collect();
+    // If two partitions have fenced each other, that decides nothing.
+    if successors.first().is_some_and(|first| successors.iter().all(|node| node.join.digest == first.join.digest)) {
+        candidates = successors;
+    }
     if let [one, two] = candidates[..] {
         candidates.retain(|&node| !one.supersedes(node) && !two.supersedes(node));
     }
@@ -151,3 +228,6 @@ pub(super) fn winner<'j>(joins: &'j BTreeMap<NodeId, Join>, claim_of: impl Fn(No
     let order = |node: &&Candidate<'j>| (node.join.version.epoch, node.claim.lineage.term, rank(node.id, node.join));
     candidates.iter().max_by_key(order).map(|node| node.id)
 }
+
+#[cfg(test)]
+mod tests;

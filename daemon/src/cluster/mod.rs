@@ -15,6 +15,7 @@ pub use crate::former_paths::cluster::*;
 pub use crate::term::{LastTerm, NodeId, Term, View};
 
 mod agreement;
+mod ancestry;
 mod banishment;
 mod capabilities;
 mod coordinator;

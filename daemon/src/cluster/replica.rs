@@ -1,6 +1,6 @@
 //! A node's copy of the document. All nodes make the same changes in the same order, so all copies are the same.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::TimeZone;
 use pengine::record::ticket_states;
@@ -100,15 +100,18 @@ impl Replica {
         std::mem::replace(&mut self.lineage, lineage) != self.lineage
     }
 
-    /// The lineage that a change would have now.
-    pub(super) fn next_lineage(&self, node_list: &NodeList) -> Lineage {
-        self.lineage.after_change(&self.document, self.term.map(|term| term.number), self.authority(node_list))
+    /// The lineage that a change to this configuration would have now.
+    pub(super) fn next_lineage(&self, version: Version, xml: &str, node_list: &NodeList) -> Lineage {
+        let is_automatic = || Draft::read(xml).is_ok_and(|draft| draft.is_automatic());
+        let number = self.term.map(|term| term.number);
+        let lineage = self.lineage.after_change(&self.document, number, self.authority(node_list), is_automatic);
+        lineage.with_version(version, self.term.map_or(0, |term| term.origin))
     }
 
     /// Confirms provisional changes if the partition has gained full authority. Returns whether it did.
     pub(super) fn confirm(&mut self, node_list: &NodeList) -> bool {
         let is_due = self.lineage.is_provisional() && self.pending.is_none() && self.authority(node_list) == Authority::Full;
-        is_due && self.replace_lineage(self.next_lineage(node_list))
+        is_due && self.replace_lineage(self.lineage.confirmed_in(self.term.map(|term| term.number)))
     }
 
     /// Both nodes of a two-node cluster are in the present term.
@@ -118,17 +121,19 @@ impl Replica {
 
     /// Notes whether this node of a two-node cluster is the last to run. Returns whether that is news.
     pub(super) fn note_survival(&mut self, node_list: &NodeList, is_alone: bool) -> bool {
-        let is_news = self.lineage.of_survivor(is_alone) != self.lineage
+        let is_news = self.lineage.is_of_survivor() != is_alone
             && self.pending.is_none()
             && (!is_alone || (node_list.nodes.len() == 2 && self.authority(node_list) == Authority::Full));
         is_news && self.replace_lineage(self.lineage.of_survivor(is_alone))
     }
 
     pub(super) fn claim(&self, node_list: &NodeList) -> Claim {
+        let has_quorum = self.position.is_some() && self.document.cib().root().attr("have-quorum") == Some("1");
         Claim {
             lineage: self.lineage.clone(),
             is_in_charge: self.position.is_some() && self.authority(node_list) == Authority::Full,
             paired_term: self.paired_term,
+            fenced: Some(if has_quorum { self.shared.fencing.away().cloned().collect() } else { BTreeSet::new() }),
             has_resources: self.document.cib().section("resources").is_some_and(|section| section.children().next().is_some()),
         }
     }

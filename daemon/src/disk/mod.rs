@@ -3,6 +3,7 @@
 pub use crate::former_paths::disk::*;
 
 mod archive;
+mod aside_notice;
 mod cib_file;
 mod destroyed;
 mod folder;
@@ -179,8 +180,15 @@ fn save_all(
                 }
             }
             SaveRequest::Aside(version, xml) => match store.keep_aside(&xml) {
-                Ok(path) => warn!("configuration {version}, which was replaced, is kept in {}", path.display()),
-                Err(error) => error!("configuration {version}, which was replaced, can't be kept: {error}"),
+                Ok(path) => {
+                    warn!("configuration {version}, which was replaced, is kept in {}", path.display());
+                    aside_notice::post(inbox, &path);
+                }
+                Err(error) => {
+                    error!("configuration {version}, which was replaced, can't be kept: {error}");
+                    // The generations still have it.
+                    store.newest().into_iter().for_each(|path| aside_notice::post(inbox, path));
+                }
             },
             SaveRequest::Term(last) => {
                 if let Err(error) = record.keep_term(last, |last| store.keep_term(last)) {

@@ -156,6 +156,11 @@ impl Store {
 }
 
 impl Store {
+    /// The file of the newest generation.
+    pub(super) fn newest(&self) -> Option<&Path> {
+        self.generations.back().map(PathBuf::as_path)
+    }
+
     /// Removes the newest generation, which needs no free space. The only one stays.
     pub(super) fn remove_newest(&mut self) -> io::Result<()> {
         let Some(newest) = self.generations.back().filter(|_| self.generations.len() > 1) else { return Ok(()) };

@@ -205,6 +205,29 @@ fn fencing_its_peer_does_not_make_a_stale_node_of_two_the_last_one() {
 }
 
 #[test]
+fn a_stale_node_of_two_that_has_fenced_its_peer_keeps_only_changes_of_its_own() {
+    for is_changed in [false, true] {
+        let mut world = Site { boot_ms: None, ..Site::of(2) }.running(POWER);
+        world.stop_daemon(2);
+        world.run_for(10_000);
+        world.change(1, mark(1));
+        world.power_off(1);
+        world.run_for(20_000);
+        world.boot(2);
+        world.run_until(120_000, |world| world.fenced() == [1]);
+        world.run_for(5_000);
+        if is_changed {
+            force(&mut world, 2, standby());
+        }
+        world.boot(1);
+        world.run_for(30_000);
+        assert_eq!(changes(&world), (is_changed, !is_changed));
+        reboot_all(&mut world);
+        assert_eq!(changes(&world), (is_changed, !is_changed));
+    }
+}
+
+#[test]
 fn a_dry_run_and_a_wait_admit_that_quorum_is_missing() {
     let mut world = with_busy_minority();
     let change = replacement(&format!("{UNFENCED}\nprimitive new Dummy"));

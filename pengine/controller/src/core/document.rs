@@ -459,6 +459,14 @@ impl Draft {
         }
     }
 
+    /// Whether the daemon has made it by itself.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_automatic(&self) -> bool {
+        let [.., client, user] = LAST_CHANGE.map(|name| self.cib.root().attr(name));
+        client == Some(DAEMON) && user.is_none()
+    }
+
     /// The draft as it is saved on disk: without its status section.
     #[must_use]
     pub fn configuration(&self) -> String {

@@ -145,6 +145,11 @@ pub enum IssueKind {
         node: String,
         error: String,
     },
+    /// The configuration of a node had changes that the cluster's lacks, and is in this file on that node.
+    ConfigurationSetAside {
+        node: String,
+        file: String,
+    },
     CannotLeave {
         node: String,
     },
@@ -261,6 +266,7 @@ impl Issue {
             | Kind::AbsentRemote { node, .. }
             | Kind::UnconnectedRemote { node }
             | Kind::UnsavedConfiguration { node, .. }
+            | Kind::ConfigurationSetAside { node, .. }
             | Kind::CannotLeave { node }
             | Kind::FailedAlert { node, .. }
             | Kind::NodeMaintenance { node }

@@ -10,6 +10,7 @@ mod issue;
 mod of_cib;
 mod remedy;
 mod replicas;
+mod set_aside;
 mod text;
 
 use std::collections::BTreeSet;
@@ -20,6 +21,7 @@ use serde::{Deserialize, Serialize};
 pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
 pub use remedy::{Remedy, TERMINATE};
+pub use set_aside::SET_ASIDE;
 pub(crate) use text::REPAIR_GUIDE;
 pub use text::{hindrance_text, last_attempts, short_list};
 

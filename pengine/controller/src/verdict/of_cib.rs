@@ -47,6 +47,7 @@ impl Verdict {
         issues.extend(replicas::outdated(&status));
         issues.extend(replicas::may_need_repair(cib, settings, &issues));
         issues.extend(unmanaged(&status));
+        issues.extend(super::set_aside::notes(cib));
         let ticket_note = |resource| Issue::note(IssueKind::MissingTicket { resource }, Remedy::ShowTickets);
         issues.extend(without_ticket.into_iter().map(ticket_note));
 

@@ -191,6 +191,13 @@ impl fmt::Display for IssueKind {
                 format!("{} {verb} {state}, and will not be recovered after a failure", list(resources))
             }
             Self::FencingDisabled => "fencing is disabled, so a split brain could run a resource on two nodes at once".to_owned(),
+            // The status shows no remedies of notes.
+            Self::ConfigurationSetAside { node, file } => format!(
+                "the configuration of {node} was set aside when the nodes met, so some of its changes are not in effect. To see the \
+                 difference, run '{}' on {node}. Repeat the changes that you still need, and then dismiss this note with '{}'",
+                pengine_command(&["configure", "diff", "--file", file]),
+                pengine_command(&["node", "attribute", "delete", node, super::SET_ASIDE]),
+            ),
             Self::RecentFencing { node, at, offset_s, is_confirmed } => {
                 let time = TimeZone::default().format(at.saturating_add(i64::from(*offset_s)), "%F %T");
                 if *is_confirmed {

@@ -1,6 +1,7 @@
 //! `pengine configure log`, `diff` and `undo`: the changes between the configurations that the node has saved.
 
 use std::collections::BTreeMap;
+use std::path::Path;
 
 use clap::Args;
 use pengine::cib::ElementRef;
@@ -9,6 +10,7 @@ use pengine_control::{ExtendedRequest, RequestOptions, exit_status};
 use pengine_controller::configuration_log::{self, Entry};
 use pengine_host::agents::AgentCatalog;
 
+use super::super::super::input::Source;
 use super::super::super::output::{print_stderr, print_warning};
 use super::super::super::{CommandError, status};
 use super::super::Daemon;
@@ -75,6 +77,17 @@ pub(super) fn diff(daemon: &Daemon, number: Option<u32>) -> Result<(), CommandEr
     let log = entries(daemon)?;
     let entry = find(&log, number)?;
     daemon.show(|_| if entry.changes.is_empty() { format!("This {}\n", entry.summary()) } else { lines(&entry.changes) }, entry)
+}
+
+/// Shows what would change if the cluster had the configuration in a file.
+pub(super) fn diff_with_file(daemon: &Daemon, file: &Path) -> Result<(), CommandError> {
+    let source = Source::of(file);
+    let saved = source.parse_editable(&source.read_text()?)?;
+    let (present, _) = daemon.configuration()?;
+    let changes = difference_hiding(&present, &saved, &AgentCatalog::new().secret_names([present.root(), saved.root()]));
+    let text =
+        |_| if changes.is_empty() { "The file has the same configuration as the cluster\n".to_owned() } else { lines(&changes) };
+    daemon.show(text, &BTreeMap::from([("changes", &changes)]))
 }
 
 fn lines(changes: &[CommandChange]) -> String {

@@ -75,10 +75,13 @@ enum ConfigureCommand {
     Delete(DeleteArgs),
     /// List the last changes of the configuration, with their times and authors
     Log,
-    /// Show a change of the configuration
+    /// Show a change of the configuration, or how a saved configuration differs from the cluster's
     Diff {
         /// The number of the change in 'log' [default: the last one that a user has made]
         number: Option<u32>,
+        /// Compare with this CIB, such as one that was set aside: '+' marks what only the file has, '-' what only the cluster has
+        #[arg(long, value_name = "FILE", conflicts_with = "number")]
+        file: Option<PathBuf>,
     },
     /// Undo a change, after showing its plan
     Undo(log::UndoArgs),
@@ -271,7 +274,8 @@ impl ConfigureArgs {
                 ));
             }
             ConfigureCommand::Log => return log::log(daemon),
-            ConfigureCommand::Diff { number } => return log::diff(daemon, *number),
+            ConfigureCommand::Diff { file: Some(file), .. } => return log::diff_with_file(daemon, file),
+            ConfigureCommand::Diff { number, .. } => return log::diff(daemon, *number),
             ConfigureCommand::Undo(args) => return args.run(daemon),
             ConfigureCommand::Rename { old, new, edit } => {
                 return change(&document, edit, std::slice::from_ref(old), |cib| rename(cib, old, new));
