@@ -11,7 +11,7 @@ use tokio::time::{Instant, sleep_until};
 use crate::alerts::Alert;
 use crate::core::{AgentCall, Attributes, CallId, ChannelEvent, Now, ProcessExit, RequestId, Step, Tickets, TransitionInput};
 use crate::inbox::{InboxReceiver, Input};
-use crate::node::{Node, NodeEffect, NodeEvent, Reliability};
+use crate::node::{Memo, Node, NodeEffect, NodeEvent, Reliability};
 use crate::observability::{Notifier, Reloader, Signal, Signals, Watchdog, event_log};
 use crate::term::LastTerm;
 use crate::worker::InstanceChange;
@@ -55,6 +55,9 @@ pub trait EffectHandler {
     fn keep_tickets(&mut self, tickets: &Tickets);
     /// Keeps the attributes of this node for the next run of the daemon.
     fn keep_attributes(&mut self, attributes: &Attributes);
+    /// Keeps the memo for the next run of the daemon, before it returns.
+    #[doc(hidden)]
+    fn keep_memo(&mut self, _memo: &Memo) {}
     /// Calls an agent.
     fn call(&mut self, call: AgentCall);
     /// Cancels a call.
@@ -260,12 +263,19 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
         if self.ended.is_none() {
             let Step { effects, inputs } = self.parts.node.step(self.parts.clock.now(), event);
             inputs.into_iter().for_each(|input| self.parts.effect_handler.archive_input(input));
-            effects.into_iter().for_each(|effect| self.handle_effect(effect));
+            self.handle_effects(effects);
         }
     }
 
     fn handle_channel_event(&mut self, remote: &str, event: ChannelEvent) {
         let effects = self.parts.node.handle_channel_event(self.parts.clock.now(), remote, event);
+        self.handle_effects(effects);
+    }
+
+    fn handle_effects(&mut self, effects: Vec<NodeEffect>) {
+        if let Some(memo) = self.parts.node.take_memo() {
+            self.parts.effect_handler.keep_memo(&memo);
+        }
         effects.into_iter().for_each(|effect| self.handle_effect(effect));
     }
 

@@ -9,17 +9,22 @@ use pengine_controller::{Controller, Input, Output};
 
 use crate::alerts::{self, Alerts};
 use crate::core::{
-    Answer, Attributes, Banishment, ChannelEvent, Core, CoreInput, CoreOutput, Document, Now, ProcessExit, RequestId,
+    Answer, Attributes, Banishment, ChannelEvent, Core, CoreInput, CoreOutput, Document, NodeMemo, Now, ProcessExit, RequestId,
     RequestSource, ResumeState, Settings, StateChange, Step, Takeover, Tickets, metric,
 };
-use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
+use crate::node::{Memo, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{Host, StartedInstance, WorkerEffect};
 
 /// A node without a cluster.
 #[derive(Debug)]
 pub struct StandaloneNode {
     name: String,
+    settings: Settings,
+    started: Now,
     controller: Controller,
+    memo: MemoWriter,
+    /// What follows from the memo of a crashed daemon. It waits until the node is a member.
+    resumed: Vec<WorkerEffect>,
     alerts: Alerts,
     shutdown_timeout: ShutdownTimeout,
     /// The daemon ends and leaves its services running. Nothing new starts.
@@ -35,16 +40,35 @@ impl StandaloneNode {
     /// The configuration can't be parsed again. This doesn't happen with one that was parsed before.
     pub fn new(settings: Settings, cib: &Cib, now: Now) -> Result<Self, CibError> {
         let name = settings.node.clone();
-        let takeover = Takeover { lacks_remotes: !cfg!(feature = "remote"), ..Takeover::default() };
-        let core = Core::take_over(settings, Document::new(cib)?, ResumeState::default(), takeover, now);
+        let memo = MemoWriter::new(&settings, None);
+        let core = Core::take_over(settings.clone(), Document::new(cib)?, ResumeState::default(), takeover(), now);
         Ok(Self {
             controller: Controller::around(core, [name.clone()]),
             name,
+            settings,
+            started: now,
+            memo,
+            resumed: Vec::new(),
             alerts: Alerts::default(),
             shutdown_timeout: ShutdownTimeout::default(),
             leaves_services: false,
             banishment: None,
         })
+    }
+
+    /// A core that continues the work in a memo. None if the histories in it can't be read.
+    fn core_after_crash(&self, memo: &NodeMemo) -> Option<Core> {
+        let state = memo.state_at_start(&self.name, &self.settings.node_id, self.document());
+        let mut document = Document::assemble(&self.document().configuration(), state.as_slice()).ok()?;
+        document.set_tickets(&ticket_states(self.document().cib()));
+        let mut takeover = takeover();
+        memo.complete(takeover.nodes.entry(self.name.clone()).or_default());
+        takeover.nodes.values_mut().for_each(|details| details.action_limit = self.settings.node_limit);
+        memo.restore_notifications(&mut takeover.shared);
+        // New commands must not get the numbers of these.
+        let term = memo.operations.commands().map(|command| command.id.term() + 1).max().unwrap_or(0);
+        let resume_state = ResumeState { term, open_commands: memo.commands().cloned().collect(), ..ResumeState::default() };
+        Some(Core::take_over(self.settings.clone(), document, resume_state, takeover, self.started))
     }
 
     fn document(&self) -> &Document {
@@ -65,11 +89,17 @@ impl StandaloneNode {
         for output in self.controller.step(now, input) {
             match output {
                 Output::Core(effect) => self.handle_effect(now, effect, effects),
-                Output::Worker(_, WorkerEffect::KeepInstance(change)) => effects.push(NodeEffect::KeepInstance(change)),
-                Output::Worker(_, WorkerEffect::Call(call)) => effects.push(NodeEffect::Call(call)),
-                Output::Worker(_, WorkerEffect::Cancel(call)) => effects.push(NodeEffect::Cancel(call)),
-                Output::Worker(_, WorkerEffect::Report(_)) => {}
+                Output::Worker(_, effect) => self.handle_worker_effect(now, effect, effects),
             }
+        }
+    }
+
+    fn handle_worker_effect(&mut self, now: Now, effect: WorkerEffect, effects: &mut Vec<NodeEffect>) {
+        match effect {
+            WorkerEffect::KeepInstance(change) => effects.push(NodeEffect::KeepInstance(change)),
+            WorkerEffect::Call(call) => effects.push(NodeEffect::Call(call)),
+            WorkerEffect::Cancel(call) => effects.push(NodeEffect::Cancel(call)),
+            WorkerEffect::Report(report) => self.run(now, Input::Core(CoreInput::WorkerReported(report)), effects),
         }
     }
 
@@ -90,17 +120,16 @@ impl StandaloneNode {
             }
             // Nothing runs any more that needs the attributes.
             CoreOutput::ShutdownAllowed(_) => {
+                self.memo.end();
                 effects.extend([NodeEffect::KeepAttributes(Attributes::default()), NodeEffect::Exit])
             }
-            CoreOutput::Share(_)
-            | CoreOutput::Command(_)
-            | CoreOutput::ReportHandled { .. }
-            | CoreOutput::Adopted(_)
-            | CoreOutput::Abandoned(_) => {}
+            CoreOutput::Share(change) => self.memo.note_shared_change(&change),
+            CoreOutput::Command(_) | CoreOutput::ReportHandled { .. } | CoreOutput::Adopted(_) | CoreOutput::Abandoned(_) => {}
         }
     }
 
     fn handle_state_change(&mut self, now: Now, change: &StateChange, effects: &mut Vec<NodeEffect>) {
+        self.memo.note_state_change(change);
         let document = self.controller.core().document();
         let alerts = self.alerts.of_state_change(&self.name, document.cib(), now, change);
         effects.extend(alerts.into_iter().map(Box::new).map(NodeEffect::Alert));
@@ -112,6 +141,7 @@ impl StandaloneNode {
                 effects.push(NodeEffect::KeepTickets(Tickets { states: ticket_states(document.cib()), ..Tickets::default() }));
             }
             StateChange::Fenced { node } if *node == self.name => {
+                self.memo.end();
                 self.banishment = Some(Banishment::after_fencing(document));
                 effects.push(NodeEffect::Abort);
             }
@@ -123,6 +153,10 @@ impl StandaloneNode {
         let repetitions = self.controller.hosts().map(Host::repetitions).sum();
         metric("counter", "repetitions_total", "Repetitions of recurring operations.", repetitions)
     }
+}
+
+fn takeover() -> Takeover {
+    Takeover { lacks_remotes: !cfg!(feature = "remote"), ..Takeover::default() }
 }
 
 fn call(source: RequestSource, request: RequestId, what: Request) -> Input {
@@ -172,6 +206,22 @@ impl Node for StandaloneNode {
         self.controller.core_mut().restore_attributes(&self.name, &attributes);
     }
 
+    fn restore_memo(&mut self, memo: Memo) {
+        let (settings, now) = (self.settings.clone(), self.started);
+        if !memo.is_for(&settings) {
+            return;
+        }
+        let Some(core) = self.core_after_crash(&memo.node) else { return };
+        *self.controller.core_mut() = core;
+        self.resumed = self.controller.hosts_mut().flat_map(|host| host.resume(now, memo.node.operations.clone())).collect();
+        self.memo = MemoWriter::new(&settings, Some(memo));
+    }
+
+    fn take_memo(&mut self) -> Option<Memo> {
+        let (core, host) = (self.controller.core(), self.controller.hosts().next()?);
+        self.memo.take(core.document(), core.shared(), host.own(), true)
+    }
+
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {
         self.step(now, event).into_effects(|transition, xml| NodeEffect::Archive { transition, xml })
     }
@@ -181,7 +231,11 @@ impl Node for StandaloneNode {
         let input = match event {
             NodeEvent::MembershipChanged(membership) => {
                 self.run(now, Input::WorkerStarted(self.name.clone()), &mut effects);
-                Some(Input::Core(CoreInput::MembershipChanged(membership)))
+                self.run(now, Input::Core(CoreInput::MembershipChanged(membership)), &mut effects);
+                for effect in std::mem::take(&mut self.resumed) {
+                    self.handle_worker_effect(now, effect, &mut effects);
+                }
+                None
             }
             NodeEvent::Request(request, what) => Some(call(RequestSource::default(), request, what)),
             NodeEvent::UserRequest(source, request, what) => Some(call(source, request, what)),

@@ -26,14 +26,14 @@ use crate::disk::{
     self, Archive, CibFile, Disk, InstanceStore, Lock, PacemakerFile, RuntimeChange, RuntimeFile, RuntimeWriter, Store,
 };
 use crate::event_loop::{Clock, EffectHandler, EventLoop, Exit};
-use crate::executor::{AlertRunner, Executor, ExecutorSettings};
+use crate::executor::{AlertRunner, Executor, ExecutorSettings, KEEPER_ARGUMENT, keep_agent};
 use crate::inbox::Inbox;
 use crate::membership::{self, InputSource, Standalone};
 #[cfg(feature = "corosync")]
 use crate::membership::{Corosync, CorosyncError};
 use crate::memory;
 use crate::mode::{COROSYNC, Mode, ModeError};
-use crate::node::{Node, Reliability};
+use crate::node::{Memo, Node, Reliability};
 use crate::observability::{Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError};
 use crate::other_manager;
 use crate::preflight;
@@ -100,11 +100,26 @@ impl StartError {
 /// Runs the daemon with a command line.
 #[must_use]
 pub fn run(words: &[OsString]) -> ExitCode {
+    run_with_keeper(words, None)
+}
+
+/// Like [`run`], for the program `pengined`, which also starts itself as the keeper of agents.
+#[doc(hidden)]
+#[must_use]
+pub fn main(words: &[OsString]) -> ExitCode {
+    if matches!(words, [_, word] if word == KEEPER_ARGUMENT) {
+        return if keep_agent().is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
+    }
+    // This is the running program even after an upgrade has replaced its file.
+    run_with_keeper(words, std::fs::canonicalize("/proc/self").ok().map(|process| process.join("exe")))
+}
+
+fn run_with_keeper(words: &[OsString], keeper: Option<PathBuf>) -> ExitCode {
     let cli = match Cli::try_parse_from(words) {
         Ok(cli) => cli,
         Err(error) => return usage::report(&error),
     };
-    match run_daemon(cli) {
+    match run_daemon(cli, keeper) {
         Ok(status) => status,
         Err(error) => {
             // The log may go elsewhere, or may not be open yet.
@@ -114,7 +129,7 @@ pub fn run(words: &[OsString]) -> ExitCode {
     }
 }
 
-fn run_daemon(cli: Cli) -> Result<ExitCode, StartError> {
+fn run_daemon(cli: Cli, keeper: Option<PathBuf>) -> Result<ExitCode, StartError> {
     if cli.manual {
         clap_mangen::Man::new(Cli::command()).section("8").render(&mut io::stdout()).map_err(StartError::io("can't write"))?;
         return Ok(ExitCode::SUCCESS);
@@ -134,7 +149,7 @@ fn run_daemon(cli: Cli) -> Result<ExitCode, StartError> {
     }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(StartError::io("can't begin"))?;
-    let ended = runtime.block_on(async { start(&options).await?.run().await });
+    let ended = runtime.block_on(async { start(&options, keeper).await?.run().await });
     // After a normal end everything is closed. Otherwise nothing is waited for.
     runtime.shutdown_background();
     ended
@@ -198,6 +213,10 @@ impl Machine {
 impl EffectHandler for Machine {
     fn keep_instance(&mut self, change: &InstanceChange) {
         self.runtime.keep(RuntimeChange::Instance(change.clone()));
+    }
+
+    fn keep_memo(&mut self, memo: &Memo) {
+        self.executor.keep_memo(memo);
     }
 
     fn call(&mut self, call: AgentCall) {
@@ -447,7 +466,7 @@ impl OwnNode {
 }
 
 /// Creates all parts, and starts those that send events.
-async fn start(options: &Options) -> Result<Daemon, StartError> {
+async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, StartError> {
     let signals = Signals::listen().map_err(StartError::io("can't listen to signals"))?;
     let logging = Logging::start(&options.log).map_err(StartError::io("can't log"))?;
     let clock = Clock::start();
@@ -462,7 +481,8 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
     let (name, mut node) = (own_node.name().to_owned(), own_node.node(settings.most_at_once, &cib, &clock)?);
     let agents = settings.state.clone();
     let alerts = AlertRunner::new(&settings).reporting_to(inbox.clone());
-    let executor = Executor::new(settings, inbox.clone()).map_err(StartError::io("can't make agents' folders"))?;
+    let (executor, memo) =
+        Executor::resume(settings, inbox.clone(), keeper).map_err(StartError::io("can't make agents' folders"))?;
     let (instances, started) = InstanceStore::open(&agents).map_err(StartError::io("can't keep what was started"))?;
     node.restore_instances(started);
     let mut watchdog = options.watchdog.as_deref().map(Watchdog::find).transpose()?;
@@ -475,6 +495,7 @@ async fn start(options: &Options) -> Result<Daemon, StartError> {
     node.restore_tickets(if is_alone { kept.still_valid(clock.now().epoch_s) } else { store.tickets() });
     let (attributes, kept) = RuntimeFile::open(&agents, "attributes").map_err(StartError::io("can't keep attributes"))?;
     node.restore_attributes(kept);
+    memo.into_iter().for_each(|memo| node.restore_memo(memo));
     if let Some(port) = options.metrics {
         let metrics = Metrics::bind(port).await.map_err(StartError::io("can't listen for metrics"))?;
         tokio::spawn(metrics.serve(inbox.clone()));

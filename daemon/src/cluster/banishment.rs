@@ -18,6 +18,7 @@ pub(super) enum WatchdogDuty {
 impl ClusterNode {
     /// Ends the daemon at once, because its node was fenced. Its services may have lost their storage, so it stops none.
     pub(super) fn react_to_own_fencing(&mut self) {
+        self.memo.end();
         self.banishment = Some(Banishment::after_fencing(self.replica.document()));
         self.warn("this node was fenced, but is still running: restart the machine to let it join again".to_owned());
         self.effects.push(NodeEffect::Abort);

@@ -67,7 +67,10 @@ impl ClusterNode {
 
     fn handle_supplement(&mut self, term: Term, from: NodeId, supplement: Supplement) {
         match supplement {
-            Supplement::Shared(change) if from == term.coordinator => self.replica.apply_shared(&change),
+            Supplement::Shared(change) if from == term.coordinator => {
+                self.replica.apply_shared(&change);
+                self.memo.note_shared_change(&change);
+            }
             Supplement::Withdrawn(version) => self.with_coordinator(|coordinator, _| coordinator.note_withdrawal(from, version)),
             Supplement::Disk(error) => self.with_coordinator(|coordinator, _| coordinator.note_disk(from, error)),
             _ => {}
@@ -106,6 +109,7 @@ impl ClusterNode {
             }
             Message::StateChanged(change) => {
                 let last_term = self.replica.apply(&change);
+                self.memo.note_state_change(&change);
                 self.effects.extend(last_term.map(NodeEffect::KeepTerm));
                 if let core::StateChange::Ticket { .. } = *change {
                     self.effects.push(NodeEffect::KeepTickets(self.replica.tickets().clone()));
@@ -145,6 +149,7 @@ impl ClusterNode {
             }
             Message::ShutdownAllowed(node) if node == self.settings.node => {
                 self.set_watchdog_duty(WatchdogDuty::None);
+                self.memo.end();
                 self.effects.push(NodeEffect::Exit);
             }
             _ => {}

@@ -8,10 +8,13 @@ use pengine_control::Happening;
 use super::agreement::{incompatible, outdated};
 use super::capabilities::Capabilities;
 use super::lineage::{self, Claim};
+use super::resumption::{Inheritance, tickets_after_crash};
 use super::supplement::{Envelope, JoinDetails, Supplement};
 use super::wire::NEWEST_PROTOCOL;
 use super::{Agreement, ClusterNode, Coordinator, Join, Message, NodeId, Stage, TermStart, View};
-use crate::core::{Core, HEARTBEAT_MS, JoinedDaemon, ResumeState, SharedState, Takeover, Tickets, name_in_state};
+use crate::core::{
+    Core, HEARTBEAT_MS, JoinedDaemon, NodeDetails, NodeMemo, ResumeState, SharedState, Takeover, Tickets, name_in_state,
+};
 use crate::node::NodeEffect;
 use crate::worker::Worker;
 
@@ -59,6 +62,41 @@ impl Joining {
         Capabilities::new(agreement.protocol, self.details.contains_key(&agreement.term.coordinator))
     }
 
+    fn inheritance_of(&self, id: NodeId) -> Option<&Inheritance> {
+        self.details.get(&id)?.inheritance.as_ref()
+    }
+
+    /// Whether a node was fenced, and has not been online since.
+    fn was_fenced(&self, id: NodeId) -> bool {
+        let mut away = self.details.values().flat_map(|details| details.shared.fencing.away());
+        self.joins.get(&id).is_some_and(|join| away.any(|name| *name == join.name))
+    }
+
+    /// The memos of crashed daemons that the new term continues with. It takes a coordinator and a source of the state that know memos.
+    /// Fencing has ended whatever a node was doing.
+    fn memos(&self, agreement: &Agreement) -> BTreeMap<NodeId, &NodeMemo> {
+        let readers = [agreement.term.coordinator, agreement.state_source.unwrap_or(agreement.configuration_source)];
+        if !self.capabilities(agreement).awaits_daemons() || readers.iter().any(|&id| self.inheritance_of(id).is_none()) {
+            return BTreeMap::new();
+        }
+        let unfenced = self.joins.keys().filter(|&&id| !self.was_fenced(id));
+        unfenced.filter_map(|&id| Some((id, self.inheritance_of(id)?.node.as_ref()?))).collect()
+    }
+
+    /// What the nodes have said about themselves, by name.
+    fn node_details(&self, agreement: &Agreement) -> BTreeMap<String, NodeDetails> {
+        let memos = self.memos(agreement);
+        let details = self.joins.iter().filter_map(|(&id, join)| {
+            let mut details = self.details.get(&id)?.node.clone();
+            memos.get(&id).into_iter().for_each(|memo| memo.complete(&mut details));
+            if self.was_fenced(id) {
+                details.start_state = details.start_state.or_else(|| self.inheritance_of(id)?.start_state);
+            }
+            Some((join.name.clone(), details))
+        });
+        details.collect()
+    }
+
     /// The shared state of the new term.
     fn shared_state(&self, agreement: &Agreement) -> SharedState {
         let known = self.joins.iter().filter_map(|(id, join)| Some((*id, join, &self.details.get(id)?.shared)));
@@ -66,6 +104,12 @@ impl Joining {
         let mut shared = informed.first().map(|&(.., shared)| shared.clone()).unwrap_or_default();
         for (_, join, theirs) in others {
             shared.merge(&join.name, &join.run.0, theirs);
+        }
+        for (id, memo) in self.memos(agreement) {
+            // A cluster that has met an earlier daemon of the node knows better what is still owed.
+            if self.joins.get(&id).is_some_and(|join| shared.fencing.daemon(&join.name).is_none()) {
+                memo.restore_notifications(&mut shared);
+            }
         }
         let is_behind = |id: NodeId| self.claim_of(id).is_some_and(|claim| claim.lineage.may_be_behind());
         let has_started_behind = agreement.state_source.is_none() && is_behind(agreement.configuration_source);
@@ -89,11 +133,27 @@ impl Joining {
         shared
     }
 
-    /// The tickets of the new term. Only daemons that were running can have a grant (NODE-22).
+    /// The tickets from the memos of crashed daemons. Once the cluster has acted without a ticket, it may have been granted elsewhere.
+    fn tickets_after_crash(&self) -> Option<Tickets> {
+        let all: Vec<(NodeId, &Inheritance)> =
+            self.joins.keys().map(|&id| Some((id, self.inheritance_of(id)?))).collect::<Option<_>>()?;
+        if self.details.values().any(|details| details.shared.has_decided()) {
+            return None;
+        }
+        let known = all.into_iter().filter_map(|(id, inheritance)| Some((id, inheritance.tickets.as_ref()?)));
+        let mut tickets = tickets_after_crash(&known.collect())?;
+        let former = self.details.values().filter_map(|details| details.former_tickets.as_ref());
+        former.for_each(|theirs| tickets.take_revocations_of(theirs));
+        Some(tickets)
+    }
+
+    /// The tickets of the new term. Only daemons that were running, or continue after a crash, can have a grant (NODE-22).
     fn tickets(&self) -> Tickets {
         let running = || self.joins.iter().filter(|(_, join)| join.position.is_some());
         let informed = running().map(|(_, join)| join).filter(|join| join.tickets != Tickets::default());
-        let Some(best) = informed.max_by_key(|join| (join.state_term, &join.tickets)) else { return Tickets::default() };
+        let Some(best) = informed.max_by_key(|join| (join.state_term, &join.tickets)) else {
+            return self.tickets_after_crash().unwrap_or_default();
+        };
         let mut tickets = best.tickets.clone();
         let former = |id: &NodeId| self.details.get(id).and_then(|details| details.former_tickets.as_ref());
         let known = running().map(|(_, join)| &join.tickets).chain(self.joins.keys().filter_map(former));
@@ -127,7 +187,8 @@ impl ClusterNode {
         let until_ms = Some(self.now.monotonic_ms + self.corosync().response_limit_ms());
         self.first_view_ms.get_or_insert(self.now.monotonic_ms);
         self.stage = Stage::Joining(Joining { sent_ms: self.now.monotonic_ms, until_ms, ..Joining::default() });
-        let open_commands = self.worker.workers().flat_map(Worker::open_commands).cloned().collect();
+        let commands = self.worker.workers().flat_map(Worker::open_commands);
+        let open_commands = commands.filter(|command| !self.unclaimed.contains(&command.id)).cloned().collect();
         self.views += 1;
         let members = self.term_members.clone();
         let watchdog_ms = self.watchdog_ms;
@@ -145,6 +206,7 @@ impl ClusterNode {
             former_tickets: (*self.replica.tickets() == Tickets::default()).then(|| self.former_tickets.clone()),
             claim: Some(self.replica.claim(&self.node_list)),
             boot: self.boot.clone(),
+            inheritance: Some(self.inheritance()),
         };
         self.outgoing = Envelope::default();
         self.outgoing.supplement(Supplement::Join(Box::new(details)));
@@ -203,10 +265,14 @@ impl ClusterNode {
         let names: Vec<&str> = joining.joins.values().map(|join| join.name.as_str()).chain(former_names).collect();
         let configuration = (agreement.configuration_source == self.id).then(|| self.replica.document().configuration());
         let absent = (agreement.state_source.unwrap_or(agreement.configuration_source) == self.id).then(|| {
-            // A daemon that starts has no history, except its locks (NODE-37).
-            let started = joining.joins.values().filter(|join| join.state.is_none());
-            let locks = started.filter_map(|join| self.replica.document().locks_of(&join.name));
-            self.replica.states_without(&names).into_iter().chain(locks).collect()
+            // A daemon that starts has no history, except its locks (NODE-37) and that of the work which it continues (NODE-54).
+            let (memos, document) = (joining.memos(&agreement), self.replica.document());
+            let started = joining.joins.iter().filter(|(_, join)| join.state.is_none());
+            let kept = started.filter_map(|(id, join)| match memos.get(id) {
+                Some(memo) => memo.state_at_start(&join.name, &id.to_string(), document),
+                None => document.locks_of(&join.name),
+            });
+            self.replica.states_without(&names).into_iter().chain(kept).collect()
         });
         if configuration.is_some() || absent.is_some() {
             self.outgoing.push(Message::TermStart(Box::new(TermStart { configuration, absent })));
@@ -320,11 +386,13 @@ impl ClusterNode {
         let coordinator = agreement.term.coordinator;
         self.coordinator_name = names.get(&coordinator).cloned().unwrap_or_default();
         self.publish(Happening::Elected { node: self.coordinator_name.clone() });
+        let memos = joining.memos(agreement);
+        self.note_claimed(&memos.get(&self.id).into_iter().flat_map(|memo| memo.commands()).map(|command| command.id).collect());
         if coordinator == self.id {
-            let details = joining.details.into_iter().filter_map(|(id, details)| Some((names.get(&id)?.clone(), details.node)));
+            let commands = joining.joins.values().flat_map(|join| &join.open_commands);
             let takeover = Takeover {
                 shared: self.replica.shared().clone(),
-                nodes: details.collect(),
+                nodes: joining.node_details(agreement),
                 corosync: self.corosync.clone(),
                 keeps_pending_entries: self.capabilities.keeps_pending_entries(),
                 awaits_daemons: before.awaits_daemons() && self.capabilities.awaits_daemons(),
@@ -334,7 +402,7 @@ impl ClusterNode {
                 term: agreement.term.number,
                 transitions: self.transitions,
                 without_quorum_since: self.first_view_ms.filter(|_| !self.replica.has_had_quorum()),
-                open_commands: joining.joins.into_values().flat_map(|join| join.open_commands).collect(),
+                open_commands: commands.chain(memos.values().flat_map(|memo| memo.commands())).cloned().collect(),
                 watchdogs,
             };
             let document = self.replica.document().clone();

@@ -27,13 +27,14 @@ mod message;
 mod outbox;
 mod replica;
 mod requests;
+mod resumption;
 mod save_confirmations;
 mod supplement;
 mod wire;
 mod withdrawals;
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::TimeZone;
 use pengine::{Cib, CibError};
@@ -48,10 +49,10 @@ pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 
 use crate::alerts::Alerts;
 use crate::core::{
-    Attributes, Banishment, ChannelEvent, CorosyncState, NodeDetails, NodeList, Now, ProcessExit, RequestSource, Settings, Step,
-    Tickets, TransitionInput, metric,
+    Attributes, Banishment, CallId, ChannelEvent, CorosyncState, NodeDetails, NodeList, Now, ProcessExit, RequestSource,
+    Settings, Step, Tickets, TransitionInput, metric,
 };
-use crate::node::{Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
+use crate::node::{Memo, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{Host, StartedInstance, WorkerEffect};
 
 use banishment::WatchdogDuty;
@@ -61,6 +62,7 @@ use heartbeats::Heartbeats;
 use joining::Joining;
 use outbox::Outbox;
 use requests::Requests;
+use resumption::Inheritance;
 use supplement::Envelope;
 use wire::Assembly;
 
@@ -85,6 +87,10 @@ pub struct ClusterNode {
     boot: Option<String>,
     /// The tickets that an earlier run of the daemon knew last.
     former_tickets: Tickets,
+    memo: MemoWriter,
+    inheritance: Inheritance,
+    /// The commands of a crashed daemon that no coordinator waits for. Their results are ignored, and probes follow.
+    unclaimed: BTreeSet<CallId>,
     /// When the node tries again to save the configuration, in milliseconds.
     save_again_ms: Option<u64>,
     stage: Stage,
@@ -148,6 +154,9 @@ impl ClusterNode {
             corosync: None,
             boot: None,
             former_tickets: Tickets::default(),
+            memo: MemoWriter::new(&settings, None),
+            inheritance: Inheritance::default(),
+            unclaimed: BTreeSet::new(),
             save_again_ms: None,
             settings,
             id,
@@ -392,8 +401,16 @@ impl Node for ClusterNode {
         self.former_tickets = tickets;
     }
 
-    /// A lost node comes back without its attributes, as in Pacemaker.
+    /// A node of a cluster has its attributes in the memo.
     fn restore_attributes(&mut self, _: Attributes) {}
+
+    fn restore_memo(&mut self, memo: Memo) {
+        self.resume(memo);
+    }
+
+    fn take_memo(&mut self) -> Option<Memo> {
+        self.updated_memo()
+    }
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {
         self.step(now, event).into_effects(|transition, xml| NodeEffect::Archive { transition, xml })

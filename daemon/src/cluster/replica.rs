@@ -285,6 +285,11 @@ impl Replica {
         std::mem::replace(&mut self.tickets, tickets) != self.tickets
     }
 
+    /// The number of the present term, if it has had quorum.
+    pub(super) fn quorate_term(&self) -> Option<u64> {
+        self.state_term.filter(|&number| self.term.is_some_and(|term| term.number == number))
+    }
+
     /// Whether the state comes from a term with quorum.
     #[must_use]
     pub fn has_had_quorum(&self) -> bool {

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
 use super::lineage::Claim;
+use super::resumption::Inheritance;
 use super::{Message, NodeId, Term};
 use crate::core::{CallId, NodeDetails, SharedChange, SharedState, StateChange, Tickets, Work};
 
@@ -45,6 +46,8 @@ pub(super) struct JoinDetails {
     pub(super) claim: Option<Claim>,
     /// A text that changes with each boot of the machine.
     pub(super) boot: Option<String>,
+    /// Nodes before version 0.1.2 send none, and ignore those of others.
+    pub(super) inheritance: Option<Inheritance>,
 }
 
 /// The node that reads a batch.

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use super::{ExecutorSettings, folders};
 
 /// The variable with the path of an agent's record.
-pub(super) const VARIABLE: &str = "PENGINE_CALL";
+pub(super) const VARIABLE: &str = pengine_tools::CALL_VARIABLE;
 
 /// The folder of records.
 pub(super) fn folder(settings: &ExecutorSettings) -> PathBuf {

@@ -25,7 +25,7 @@ struct Device {
 pub(super) const PLACE_TIME: Duration = Duration::from_secs(2);
 
 /// The permission to run. It ends when it is dropped.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Permit {
     _device: Option<OwnedSemaphorePermit>,
     place: Option<OwnedSemaphorePermit>,

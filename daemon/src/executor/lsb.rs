@@ -28,7 +28,9 @@ pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits
         grace: settings.grace,
     };
     // An init script gets no parameters.
-    CallOutcome::of_program(program.run(limits).await, &SecretValues::default(), |status, _| meaning(argument, status))
+    CallOutcome::of_program(context.run_program(call, &program, limits).await, &SecretValues::default(), |status, _| {
+        meaning(argument, status)
+    })
 }
 
 /// An exit status in OCF's terms.

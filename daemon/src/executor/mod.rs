@@ -12,10 +12,13 @@ mod environment;
 mod exits;
 mod folders;
 mod heartbeat;
+mod keeper;
+mod kept_call;
 mod launch;
 #[cfg(feature = "remote")]
 mod local_agents;
 mod lsb;
+mod memo_store;
 mod metadata;
 mod ocf;
 mod orphans;
@@ -33,6 +36,7 @@ mod systemd;
 
 use std::collections::{BTreeSet, HashMap};
 use std::io;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -43,15 +47,18 @@ use tokio::time::{sleep, timeout};
 use self::call_limits::CallLimits;
 use self::concurrency::{ConcurrencyLimits, PLACE_TIME, Permit};
 use self::exits::Exits;
+use self::memo_store::{Caller, MemoStore};
 use self::metadata::MetadataCache;
 use self::orphans::Orphans;
 use self::outcome::{CallOutcome, ocf_status};
+use self::process::{Program, ProgramResult};
 use self::systemd::Systemd;
 use crate::core::{AgentCall, AgentClass, CallEnd, CallId, CallResult, ProcessExit};
 use crate::inbox::Inbox;
-use crate::node::NodeEvent;
+use crate::node::{Memo, NodeEvent};
 
 pub use self::alert::AlertRunner;
+pub(crate) use self::keeper::{ARGUMENT as KEEPER_ARGUMENT, keep_agent};
 #[cfg(feature = "remote")]
 pub(crate) use self::local_agents::{LocalAgents, tidy};
 pub use self::own_agents::write_own_agents;
@@ -75,6 +82,8 @@ pub struct Executor {
 struct Context {
     settings: ExecutorSettings,
     orphans: Orphans,
+    /// None if no later daemon continues the calls.
+    memos: Option<MemoStore>,
     exits: Exits,
     limits: ConcurrencyLimits,
     metadata: MetadataCache,
@@ -93,11 +102,23 @@ impl Executor {
     /// The agents' state folder can't be prepared.
     pub fn new(settings: ExecutorSettings, inbox: Inbox) -> io::Result<Self> {
         folders::prepare(&settings)?;
+        Self::with_memos(settings, inbox, None)
+    }
+
+    /// Like [`Self::new`], and returns the memo of a crashed daemon. `keeper` is a program that understands [`KEEPER_ARGUMENT`].
+    pub(crate) fn resume(settings: ExecutorSettings, inbox: Inbox, keeper: Option<PathBuf>) -> io::Result<(Self, Option<Memo>)> {
+        folders::prepare(&settings)?;
+        let (memos, memo) = MemoStore::open(&settings, keeper)?;
+        Ok((Self::with_memos(settings, inbox, Some(memos))?, memo))
+    }
+
+    fn with_memos(settings: ExecutorSettings, inbox: Inbox, memos: Option<MemoStore>) -> io::Result<Self> {
         agent_log::prepare(&settings)?;
         let (exits, hints) = Exits::new(&settings);
         let context = Context {
             exits,
             orphans: Orphans::find(&settings)?,
+            memos,
             limits: ConcurrencyLimits::new(settings.most_at_once),
             metadata: MetadataCache::default(),
             systemd: Systemd::new(settings.bus.clone(), settings.unit_additions.clone()),
@@ -111,6 +132,11 @@ impl Executor {
     /// Takes the receiver of the exits of processes between two monitors. There is only one.
     pub fn take_exits(&mut self) -> Option<mpsc::UnboundedReceiver<ProcessExit>> {
         self.exits.take()
+    }
+
+    /// Keeps the memo for the next daemon. It must have a call before that call is made.
+    pub(crate) fn keep_memo(&self, memo: &Memo) {
+        self.context.memos.iter().for_each(|memos| memos.keep(memo));
     }
 
     /// Starts a call as soon as the limits allow it. An event brings its result.
@@ -213,6 +239,9 @@ impl Context {
 
     /// Waits until a call may run.
     async fn acquire_permit(&self, call: &AgentCall, delay: Duration) -> Permit {
+        if self.memos.as_ref().and_then(|memos| memos.caller(call.id)) == Some(Caller::Earlier) {
+            return Permit::default();
+        }
         // Even a timer without a delay would wake the daemon once more.
         if !delay.is_zero() {
             sleep(delay).await;
@@ -225,10 +254,44 @@ impl Context {
         match call.agent.class {
             AgentClass::Ocf => ocf::run(self, call, secrets, limits).await,
             AgentClass::Lsb => lsb::run(self, call, limits).await,
-            AgentClass::Systemd => self.systemd.run(call, limits).await,
+            AgentClass::Systemd => self.run_unit(call, limits).await,
             AgentClass::Service => service::run(self, call, limits).await,
             AgentClass::Heartbeat => heartbeat::run(self, call, secrets, limits).await,
             AgentClass::Stonith => stonith::run(self, call, secrets, limits).await,
+        }
+    }
+
+    /// Runs the agent of a resource, or waits for the one that an earlier daemon has run for this call.
+    async fn run_program(&self, call: &AgentCall, program: &Program, limits: &CallLimits) -> ProgramResult {
+        let Some(memos) = &self.memos else { return program.run(limits).await };
+        match (memos.begin(call.id), &memos.keeper) {
+            (Some((record, Caller::Earlier)), _) => {
+                kept_call::resume(program, &record, Duration::from_millis(call.timeout_ms.into()), limits).await
+            }
+            (Some((record, Caller::This)), Some(keeper)) => kept_call::run(program, keeper, &record, limits).await,
+            (Some((record, Caller::This)), None) => kept_call::run_unkept(program, &record, limits).await,
+            (None, _) => program.run(limits).await,
+        }
+    }
+
+    /// Runs a call for a systemd unit. The job of an earlier daemon goes on in systemd, and the unit's state tells its result.
+    async fn run_unit(&self, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
+        let begun = self.memos.as_ref().and_then(|memos| memos.begin(call.id));
+        if let Some((record, Caller::This)) = &begun {
+            kept_call::note_unkept(record);
+        }
+        let is_resumed = matches!(begun, Some((_, Caller::Earlier)));
+        match call.action.as_str() {
+            // A second start could come after the cluster has started the service elsewhere.
+            "start" if is_resumed => {
+                let found = self.systemd.run(&AgentCall { action: "monitor".to_owned(), ..call.clone() }, limits).await;
+                match found.exit_status {
+                    ocf_status::NOT_RUNNING => CallOutcome { exit_status: ocf_status::FAILED, ..found },
+                    _ => found,
+                }
+            }
+            "reload" if is_resumed => CallOutcome::error(kept_call::LOST_RESULT),
+            _ => self.systemd.run(call, limits).await,
         }
     }
 }

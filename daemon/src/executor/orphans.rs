@@ -1,6 +1,8 @@
 //! Agents that an earlier daemon left running. Other agents for the same resource must wait for them. Otherwise a resource that
 //! is just starting would look stopped, and would be started twice.
 //!
+//! The results of those that matter are recovered elsewhere, in [`kept_call`](super::kept_call).
+//!
 //! A process of a service must never be ended in an agent's place (NODE-37). So only a [`call_record`] makes it certain that a
 //! process is an agent. One that merely looks like an agent is waited for, and left alone.
 

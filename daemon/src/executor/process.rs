@@ -27,11 +27,11 @@ use crate::core::CallEnd;
 
 /// How long to read the streams after the program's end if something keeps them open. Everything that the program itself wrote
 /// has arrived by then.
-const DRAIN: Duration = Duration::from_millis(20);
+pub(super) const DRAIN: Duration = Duration::from_millis(20);
 /// How long to wait for a killed process. It takes longer only if the kernel holds it.
-const LAST_WAIT: Duration = Duration::from_secs(5);
+pub(super) const LAST_WAIT: Duration = Duration::from_secs(5);
 /// How much of each stream is kept.
-const MAX_KEPT: usize = 256 * 1024;
+pub(super) const MAX_KEPT: usize = 256 * 1024;
 
 /// How much of the standard output is kept if all of it matters. Only a program that has gone wrong writes more.
 const MAX_LONG_OUTPUT: usize = 64 * 1024 * 1024;
@@ -93,6 +93,14 @@ pub(super) fn is_text(letter: char) -> bool {
 }
 
 impl ProgramResult {
+    /// Replaces what the program wrote.
+    pub(super) fn with_output(mut self, written: Output) -> Self {
+        if let Self::Exited(_, output) | Self::Killed(_, output) | Self::Ended(_, output, _) = &mut self {
+            *output = written;
+        }
+        self
+    }
+
     /// Adds a log before the standard error.
     pub(super) fn with_log(mut self, log: &str) -> Self {
         if let Self::Exited(_, output) | Self::Killed(_, output) | Self::Ended(_, output, _) = &mut self {
@@ -163,7 +171,7 @@ impl Program {
         launch::spawn(&mut command)
     }
 
-    fn not_started(&self, error: &io::Error) -> ProgramResult {
+    pub(super) fn not_started(&self, error: &io::Error) -> ProgramResult {
         let reason = format!("{} can't be run: {error}", self.path.display());
         match error.kind() {
             io::ErrorKind::NotFound => ProgramResult::NotFound(reason),
@@ -199,14 +207,14 @@ enum Stream {
 }
 
 /// Reads the streams of a program, and keeps their ends.
-struct Streams {
+pub(super) struct Streams {
     pieces: mpsc::Receiver<(Stream, Vec<u8>)>,
     stdout: Tail,
     stderr: Tail,
 }
 
 impl Streams {
-    fn of(child: &mut Child, most_output: usize) -> Self {
+    pub(super) fn of(child: &mut Child, most_output: usize) -> Self {
         let (sender, pieces) = mpsc::channel(4);
         if let Some(stdout) = child.stdout.take() {
             tokio::spawn(forward(stdout, Stream::Stdout, sender.clone()));
@@ -225,7 +233,7 @@ impl Streams {
     }
 
     /// Keeps what the program writes until an event happens.
-    async fn keep_until<T>(&mut self, event: impl Future<Output = T>) -> T {
+    pub(super) async fn keep_until<T>(&mut self, event: impl Future<Output = T>) -> T {
         let mut event = std::pin::pin!(event);
         loop {
             tokio::select! {
@@ -236,7 +244,7 @@ impl Streams {
     }
 
     /// Keeps what is still arriving.
-    async fn drain(mut self) -> Output {
+    pub(super) async fn drain(mut self) -> Output {
         let over = Instant::now() + DRAIN;
         while let Ok(Some(piece)) = timeout_at(over, self.pieces.recv()).await {
             self.keep(piece);

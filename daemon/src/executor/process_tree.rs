@@ -4,9 +4,10 @@ use std::time::Duration;
 use std::{fmt, fs};
 
 use rustix::process::{Pid, Signal, kill_process, kill_process_group, test_kill_process_group};
+use serde::{Deserialize, Serialize};
 use tokio::time::{Instant, sleep};
 
-use super::process_info::ProcessInfo;
+use super::process_info::{ProcessInfo, TICK_MS, ticks_since_boot};
 
 /// How often to check whether processes have ended.
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
@@ -37,15 +38,30 @@ impl fmt::Display for Unfinished {
 }
 
 /// A process of the program.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Process {
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Process {
     process: i32,
     /// When it started, because numbers of processes are reused.
     started: u64,
 }
 
 impl Process {
-    fn lives(self) -> bool {
+    /// The process that has this number now.
+    pub(super) fn with_id(id: u32) -> Self {
+        let process = id.cast_signed();
+        Self { process, started: ProcessInfo::of(process).map_or_else(ticks_since_boot, |info| info.started) }
+    }
+
+    pub(super) fn id(self) -> i32 {
+        self.process
+    }
+
+    /// How long ago it started.
+    pub(super) fn age(self) -> Duration {
+        Duration::from_millis(ticks_since_boot().saturating_sub(self.started) * TICK_MS)
+    }
+
+    pub(super) fn lives(self) -> bool {
         ProcessInfo::of(self.process).is_some_and(|info| info.started == self.started && !info.is_dead)
     }
 

@@ -8,6 +8,6 @@ use crate::core::AgentCall;
 pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
     match context.settings.program(&call.agent) {
         Some(_) => lsb::run(context, call, limits).await,
-        None => context.systemd.run(call, limits).await,
+        None => context.run_unit(call, limits).await,
     }
 }

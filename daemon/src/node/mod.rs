@@ -2,6 +2,7 @@
 
 pub use crate::former_paths::node::*;
 
+mod memo;
 mod shutdown_timeout;
 
 use pengine::cib::TimeZone;
@@ -15,6 +16,9 @@ use crate::core::{
 use crate::term::{LastTerm, NodeId, View};
 use crate::worker::{InstanceChange, StartedInstance};
 
+#[doc(hidden)]
+pub use memo::Memo;
+pub(crate) use memo::{KnownTickets, MemoWriter};
 pub use shutdown_timeout::ShutdownTimeout;
 
 /// An event for a node.
@@ -146,6 +150,16 @@ pub trait Node: Send {
     /// Restores the attributes of this node from an earlier run of the daemon. Must be called before the first event.
     fn restore_attributes(&mut self, attributes: Attributes);
 
+    /// Continues with the memo of a crashed daemon. Must be called after the instances are restored, and before the first event.
+    #[doc(hidden)]
+    fn restore_memo(&mut self, _memo: Memo) {}
+
+    /// The memo for the next daemon, if the last event has changed it. It must be kept before the event's effects are carried out.
+    #[doc(hidden)]
+    fn take_memo(&mut self) -> Option<Memo> {
+        None
+    }
+
     /// Handles an event. Returns the effects in the order in which they must be carried out.
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect>;
 
@@ -193,6 +207,14 @@ impl Node for Box<dyn Node> {
 
     fn restore_attributes(&mut self, attributes: Attributes) {
         self.as_mut().restore_attributes(attributes);
+    }
+
+    fn restore_memo(&mut self, memo: Memo) {
+        self.as_mut().restore_memo(memo);
+    }
+
+    fn take_memo(&mut self) -> Option<Memo> {
+        self.as_mut().take_memo()
     }
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {

@@ -17,9 +17,9 @@ use pengine_control::{AgentRequest, Dampening, Lifetime, Reply, Request};
 use super::site::{name, number};
 use super::tools::{attribute_query, attribute_update};
 use super::trace::{Call, Ended, Event};
-use super::world::World;
+use super::world::{Machine, World};
 use crate::core::{AgentAction, AgentCall, AgentMetadata, AgentParameter, CallEnd, CallId, CallResult, RequestId};
-use crate::node::NodeEvent;
+use crate::node::{Memo, NodeEvent};
 
 /// How long an action usually takes, in milliseconds.
 const USUAL_MS: u64 = 20;
@@ -84,6 +84,8 @@ impl Running {
 #[derive(Debug, Default)]
 pub struct Executor {
     running: BTreeMap<CallId, Running>,
+    /// The results of the calls that the memo still has as running.
+    recorded: BTreeMap<CallId, CallResult>,
     /// The agents whose meta-data the daemon has.
     described: BTreeSet<String>,
     /// The fence devices that the daemon has started.
@@ -109,7 +111,9 @@ impl World {
         self.faults.clear();
         let end = self.now + USUAL_MS;
         for node in self.nodes() {
-            let running = self.daemon_mut(node).into_iter().flat_map(|daemon| daemon.executor.running.values_mut());
+            let Machine { daemon, orphans, .. } = self.machine_mut(node);
+            let executors = daemon.iter_mut().map(|daemon| &mut daemon.executor).chain([orphans]);
+            let running = executors.flat_map(|executor| executor.running.values_mut());
             running.filter(|running| matches!(running.stage, Stage::Held)).for_each(|held| held.stage = Stage::Working(end));
         }
     }
@@ -164,6 +168,12 @@ impl World {
         if self.executor(node).described.insert(call.agent.name.clone()) {
             let metadata = super::devices::metadata(&call.agent).unwrap_or_else(metadata);
             self.post(node, NodeEvent::MetadataRead(call.agent.clone(), metadata));
+        }
+        if let Some(result) = self.machine(node).orphans.recorded.get(&id).cloned() {
+            return self.post(node, NodeEvent::CallEnded(id, result));
+        }
+        if let Some(running) = self.machine_mut(node).orphans.running.remove(&id) {
+            return drop(self.executor(node).running.insert(id, running));
         }
         let (call, place) = (Call::of(node, call, self.now), self.all_calls.len());
         let is_in_the_way = |other: &&Call| other.resource == call.resource && !call.is_of_device;
@@ -267,6 +277,19 @@ impl World {
         let now = self.now;
         let due = self.executor(node).running.extract_if(.., |_, running| running.deadline() <= now).next();
         let Some((id, running)) = due else { return };
+        let result = self.end_call(node, id, running);
+        self.post(node, NodeEvent::CallEnded(id, result));
+    }
+
+    /// Ends a call of a crashed daemon that is due.
+    pub(super) fn advance_orphans(&mut self, node: u32) {
+        let now = self.now;
+        let due = self.machine_mut(node).orphans.running.extract_if(.., |_, running| running.deadline() <= now).next();
+        due.into_iter().for_each(|(id, running)| drop(self.end_call(node, id, running)));
+    }
+
+    fn end_call(&mut self, node: u32, id: CallId, running: Running) -> CallResult {
+        let now = self.now;
         self.judge_answer(&running, None);
         let Running { call, stage, .. } = running;
         let (how, (status, output)) = match stage {
@@ -278,14 +301,30 @@ impl World {
         self.record(node, Event::Ended(call));
         let exec_ms = now - self.all_calls[call].began_ms;
         let result = CallResult { end: how, exit_status: status, reason: String::new(), output, exec_ms, queue_ms: 0 };
-        self.post(node, NodeEvent::CallEnded(id, result));
+        if self.has_keeper(node, id) {
+            self.machine_mut(node).orphans.recorded.insert(id, result.clone());
+        }
+        result
     }
 
-    /// The resource agents of a daemon that has died may still have their effect.
-    pub(super) fn abandon_agents(&mut self, executor: Executor) {
-        for Running { call, stage, .. } in executor.running.into_values() {
-            if matches!(stage, Stage::Working(_)) && !self.all_calls[call].is_of_device && self.chance.bool() {
-                self.act(call);
+    fn has_keeper(&self, node: u32, call: CallId) -> bool {
+        self.machine(node).memo.as_ref().is_some_and(|memo| memo.node.operations.running.contains_key(&call))
+    }
+
+    pub(super) fn keep_memo(&mut self, node: u32, memo: Memo) {
+        let machine = self.machine_mut(node);
+        machine.orphans.recorded.retain(|call, _| memo.node.operations.running.contains_key(call));
+        machine.memo = Some(memo);
+    }
+
+    /// The agents with keepers outlive their daemon. They go on without the answers of their tools.
+    pub(super) fn abandon_agents(&mut self, node: u32, executor: Executor) {
+        for (id, mut running) in executor.running {
+            if matches!(running.stage, Stage::Asking(..)) {
+                running.stage = Stage::Working(self.now + USUAL_MS);
+            }
+            if self.has_keeper(node, id) {
+                self.machine_mut(node).orphans.running.insert(id, running);
             }
         }
     }

@@ -121,6 +121,7 @@ impl World {
         state.restore_tickets(machine.disk.tickets.clone());
         machine.start_state.into_iter().for_each(|start_state| state.set_start_state(start_state));
         self.site.watchdog_ms.into_iter().for_each(|watchdog_ms| state.set_watchdog_timeout(watchdog_ms));
+        machine.memo.iter().for_each(|memo| state.restore_memo(memo.clone()));
         let daemon = Daemon {
             node: state,
             run,
@@ -171,7 +172,7 @@ impl World {
         let Some(daemon) = self.machine_mut(node).daemon.take() else { return };
         self.record(node, Event::DaemonEnded { is_in_order });
         self.machine_mut(node).disk.close();
-        self.abandon_agents(daemon.executor);
+        self.abandon_agents(node, daemon.executor);
         self.corosync.send(self.now, node, Sent::Leave);
     }
 
@@ -281,6 +282,9 @@ impl World {
         let position = state.replica().position();
         let effects = state.step(clock, event).effects;
         let (deadline, has_advanced) = (state.deadline(), state.replica().position() != position);
+        if let Some(memo) = state.take_memo() {
+            self.keep_memo(node, memo);
+        }
         self.daemon_mut(node).unwrap().ticks_at = deadline.map(|due| due.saturating_sub(skew_ms(node)));
         if has_advanced {
             let machine = self.machine_mut(node);

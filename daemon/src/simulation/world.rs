@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use fastrand::Rng;
 
-use super::agents::{Faults, Role};
+use super::agents::{Executor, Faults, Role};
 use super::corosync::Corosync;
 use super::daemons::Daemon;
 use super::disk::Disk;
@@ -13,6 +13,7 @@ use super::judge::Judge;
 use super::site::Site;
 use super::trace::{Call, Entry, Event};
 use crate::core::StartState;
+use crate::node::Memo;
 use crate::term::Term;
 use crate::worker::StartedInstance;
 
@@ -36,6 +37,10 @@ pub struct Machine {
     pub(super) services: BTreeMap<String, Role>,
     /// What its daemons keep of started instances until a reboot.
     pub(super) started: BTreeMap<String, StartedInstance>,
+    /// The memo of its last daemon, until a reboot.
+    pub(super) memo: Option<Memo>,
+    /// The agents that a crashed daemon has left.
+    pub(super) orphans: Executor,
     /// The power supplies that are switched off.
     pub(super) dead_supplies: BTreeSet<String>,
     /// The terms that its daemons were in since it booted.
@@ -50,7 +55,10 @@ pub struct Machine {
 impl Machine {
     fn deadline(&self) -> Option<u64> {
         let daemon = self.daemon.as_ref().and_then(Daemon::deadline);
-        [daemon, self.disk.deadline(), self.boots_at, self.restarts_at, self.resets_at].into_iter().flatten().min()
+        [daemon, self.orphans.deadline(), self.disk.deadline(), self.boots_at, self.restarts_at, self.resets_at]
+            .into_iter()
+            .flatten()
+            .min()
     }
 }
 
@@ -138,6 +146,7 @@ impl World {
         machine.disk.close();
         machine.services.clear();
         machine.started.clear();
+        (machine.memo, machine.orphans) = (None, Executor::default());
         machine.terms.clear();
         (machine.boots_at, machine.restarts_at, machine.resets_at) = (None, None, None);
         self.corosync.end(self.now, node);
@@ -230,6 +239,8 @@ impl World {
             if let Some(event) = self.machine_mut(node).disk.finish(has_some_room) {
                 self.post(node, event);
             }
+        } else if is_due(machine.orphans.deadline()) {
+            self.advance_orphans(node);
         } else if is_due(machine.daemon.as_ref().and_then(Daemon::deadline)) {
             self.advance_agents(node);
             self.advance_daemon(node);

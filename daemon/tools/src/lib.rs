@@ -31,6 +31,7 @@ mod link;
 mod option_lists;
 mod pacemakerd;
 mod remote;
+mod restart;
 mod session;
 mod stonith_admin;
 mod xml;
@@ -46,6 +47,8 @@ use pengine_control::exit_status;
 use pengine_host::files::NewFile;
 
 pub use install::install;
+#[doc(hidden)]
+pub use restart::CALL_VARIABLE;
 pub use session::Environment;
 #[doc(hidden)]
 pub use {

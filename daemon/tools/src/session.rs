@@ -217,7 +217,7 @@ impl<'e> Session<'e> {
         match self.file() {
             // With a file, the user doesn't want to change the cluster.
             Some(_) => Err(needs_cluster()),
-            None => Ok(Client::connect(&self.environment.socket)?),
+            None => Ok(crate::restart::connect(&self.environment.socket)?),
         }
     }
 

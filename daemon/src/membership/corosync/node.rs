@@ -5,7 +5,7 @@ use tokio::sync::watch;
 
 use crate::cluster::ClusterNode;
 use crate::core::{Attributes, Banishment, ChannelEvent, CorosyncState, Now, ProcessExit, Step, Tickets};
-use crate::node::{Node, NodeEffect, NodeEvent, Reliability};
+use crate::node::{Memo, Node, NodeEffect, NodeEvent, Reliability};
 use crate::worker::StartedInstance;
 
 /// A node of a cluster. Each list of nodes tells it to look at corosync's state again.
@@ -58,6 +58,14 @@ impl Node for CorosyncNode {
 
     fn restore_attributes(&mut self, attributes: Attributes) {
         self.node.restore_attributes(attributes);
+    }
+
+    fn restore_memo(&mut self, memo: Memo) {
+        self.node.restore_memo(memo);
+    }
+
+    fn take_memo(&mut self) -> Option<Memo> {
+        self.node.take_memo()
     }
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {

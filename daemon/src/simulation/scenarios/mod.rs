@@ -10,6 +10,7 @@ mod growth;
 mod instances;
 mod requests;
 mod restarts;
+mod resumption;
 mod tickets;
 mod time_zones;
 mod uncertain_nodes;

@@ -1,6 +1,6 @@
 //! The CIB and its versions. A change of the configuration takes effect when it is saved, a change of the state at once.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
 use pengine::TextPart;
@@ -205,10 +205,19 @@ impl Document {
     /// The state of a node with only the histories that lock a resource to it, as text. None if it has no such history.
     pub fn locks_of(&self, node: &str) -> Option<String> {
         let state = node_state(&self.cib, node)?;
-        let locks: String = histories_in(state).filter(|history| history.attr(SHUTDOWN_LOCK).is_some()).map(write_xml).collect();
-        let (id, name) = (Escaped(state.id()?), Escaped(state.attr("uname")?));
-        let histories = format!(r#"<lrm id="{id}"><lrm_resources>{locks}</lrm_resources></lrm>"#);
-        (!locks.is_empty()).then(|| format!(r#"<node_state id="{id}" uname="{name}">{histories}</node_state>"#))
+        self.state_at_start(state.attr("uname")?, state.id()?, &BTreeMap::new())
+    }
+
+    /// The same with further histories, which are given as text by their ids.
+    pub(super) fn state_at_start(&self, node: &str, id: &str, kept: &BTreeMap<String, String>) -> Option<String> {
+        let is_lock = |history: &ElementRef<'_>| {
+            history.attr(SHUTDOWN_LOCK).is_some() && history.id().is_none_or(|instance| !kept.contains_key(instance))
+        };
+        let locks = node_state(&self.cib, node).into_iter().flat_map(histories_in).filter(is_lock).map(write_xml);
+        let histories: String = locks.chain(kept.values().cloned()).collect();
+        let (id, name) = (Escaped(id), Escaped(node));
+        let list = format!(r#"<lrm id="{id}"><lrm_resources>{histories}</lrm_resources></lrm>"#);
+        (!histories.is_empty()).then(|| format!(r#"<node_state id="{id}" uname="{name}">{list}</node_state>"#))
     }
 
     /// The states of nodes as text, with the nodes' names.

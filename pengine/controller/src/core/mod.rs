@@ -85,6 +85,7 @@ pub use forecast_text::{
 pub use journal::NO_TRANSITION;
 pub(crate) use known_nodes::configured_nodes;
 pub use known_nodes::{NodeList, TO_BE_REMOVED};
+pub use members::memo::{NodeMemo, OpenOperations};
 pub use operation::{Operation, RecurringKey};
 pub use option::{ClusterOption, use_old_option_names};
 pub use overview::health::FAILED_ALERT;
@@ -159,7 +160,9 @@ impl Core {
     }
 
     /// The state that all nodes have beside the document.
-    pub(crate) fn shared(&self) -> &SharedState {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn shared(&self) -> &SharedState {
         &self.context.shared
     }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::shared::KeptState;
 use super::{CorosyncState, SharedState};
 
 /// What a new coordinator takes over.
@@ -32,6 +33,9 @@ pub struct NodeDetails {
     pub start_state: Option<StartState>,
     /// Why it could not save the last configuration.
     pub disk_error: Option<String>,
+    /// What its last daemon had noted before it crashed, until the node has that again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub kept: Option<KeptState>,
 }
 
 /// The state in which a node joins (NODE-38).

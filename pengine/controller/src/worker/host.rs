@@ -10,8 +10,8 @@ use serde::{Deserialize, Serialize};
 use super::exits::Exits;
 use super::{CallPurpose, StartedInstance, Worker, WorkerEffect, unanswered};
 use crate::core::{
-    Agent, AgentCall, AgentMetadata, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, Command, Document, Now, Operation,
-    ProcessExit, ReportSource, SharedState, StateChange, WorkerReport,
+    Agent, AgentCall, AgentMetadata, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, Command, Document, Now,
+    OpenOperations, Operation, ProcessExit, ReportSource, SharedState, StateChange, WorkerReport,
 };
 
 /// The numbers of calls have the number of their connection above this bit.
@@ -71,6 +71,11 @@ impl Host {
     /// See [`Worker::restore_instances`].
     pub fn restore_instances(&mut self, instances: Vec<StartedInstance>) {
         self.own.restore_instances(instances);
+    }
+
+    /// Continues the operations of an earlier daemon. Only [`Self::restore_instances`] may come before this.
+    pub fn resume(&mut self, now: Now, operations: OpenOperations) -> Vec<WorkerEffect> {
+        self.own.resume(now, operations)
     }
 
     /// See [`Worker::look_for_unconfigured`].

@@ -7,6 +7,7 @@ mod exits;
 mod host;
 mod queue;
 mod recurring;
+mod resumption;
 #[cfg(test)]
 mod tests;
 mod tolerance;

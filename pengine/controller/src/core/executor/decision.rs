@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::careful::{Plan, PlanStep, Policy, Verb, decide};
 use pengine::cib::unheeded_options;
 use pengine::report::document::{NodeAction, PlannedAction};
-use pengine::{Cib, Schedule, Severity};
+use pengine::{Cib, Schedule, Severity, base_name};
 use pengine_control::Happening;
 
 use super::actions::cancel_unwanted_delayed;
@@ -86,11 +86,15 @@ impl Executor {
         let remotes = !first.is_empty();
         let is_urgent = !context.members.online().quorum || whole.steps.iter().any(|step| step.fencing().is_some());
         let busy = self.busy_resources(context);
+        let beside_agents = if is_urgent { None } else { probes_beside_agents(&whole, &returned, &busy) };
         let mut plan = independent_part(whole, context.document.cib(), &busy);
         let on_returned =
             plan.steps.iter().filter(|step| step.is_probe() && step.node().is_some_and(|node| returned.contains(node)));
         first.extend(on_returned.map(|step| step.id));
-        let has_only_probes = !is_urgent && keep_only_probes(&mut plan, &first);
+        let mut has_only_probes = !is_urgent && keep_only_probes(&mut plan, &first);
+        if let Some(probes) = beside_agents.filter(|_| !has_only_probes) {
+            (plan, has_only_probes) = (probes, true);
+        }
         let probing = if has_only_probes { Probing { returned, remotes } } else { Probing::default() };
         // Ordering removed resources reads the whole document, so other decisions skip it.
         let (plan, stop_order) = if decision.has_removed_resources {
@@ -162,6 +166,19 @@ impl Executor {
             self.timer.check_at(context.now, at);
         }
     }
+}
+
+/// The probes on nodes whose daemons have returned, of the resources that are merely connected to one that an agent is working on.
+/// They would count as stopped for as long as that takes. None if there are no such probes.
+fn probes_beside_agents(whole: &Plan, returned: &BTreeSet<String>, busy: &BTreeSet<BusyResource<'_>>) -> Option<Plan> {
+    if returned.is_empty() || busy.is_empty() {
+        return None;
+    }
+    let is_wanted = |step: &PlanStep| {
+        let is_busy = busy.iter().any(|busy| base_name(busy.resource) == step.primitive());
+        step.is_probe() && step.node().is_some_and(|node| returned.contains(node)) && !is_busy
+    };
+    Some(whole.clone().without(|step| !is_wanted(step))).filter(|probes| !probes.steps.is_empty())
 }
 
 /// Leaves out what only the coordinator knows to be harmful.

@@ -1,24 +1,29 @@
 //! Keeps what probes can't find out again about a node whose daemon has crashed, and puts it back afterwards (NODE-51).
 
-use std::collections::BTreeMap;
-
 use pengine::base_name;
 use pengine::cib::ElementRef;
 use pengine::record::{OUTDATED, is_instance, last_entry, last_failure_entry, remembers_failures};
+use pengine_control::Dampening;
 
 use super::restarts::set_stage;
-use crate::core::attributes::{newest_attribute, transient_attributes, update_attribute};
+use crate::core::attributes::{newest_attribute, set_transient_attribute, transient_attributes, update_attribute};
 use crate::core::context::Context;
-use crate::core::shared::{KeptFailure, KeptState, RestartStage, SharedChange};
+use crate::core::shared::{DelayedAttribute, KeptFailure, KeptState, RestartStage, SharedChange};
 use crate::core::status_change::{StatusChange, histories_in, node_state};
-use crate::core::{Forget, StateChange};
+use crate::core::{Document, Forget, SharedState, StateChange};
 
 /// What has to be kept of a node that the document still has as it was.
-pub(super) fn kept_state(context: &Context, node: &str) -> KeptState {
+pub(super) fn kept_state(document: &Document, shared: &SharedState, node: &str) -> KeptState {
     // After a second crash, the document lacks what was not probed since the first one.
-    let mut kept = probed_node(context, node).cloned().unwrap_or_default();
-    kept.attributes = attributes_of(context, node);
-    for history in node_state(context.document.cib(), node).into_iter().flat_map(histories_in) {
+    let mut kept = probed_node(shared, node).cloned().unwrap_or_default();
+    keep_attributes(&mut kept, document, shared, node);
+    let histories = || node_state(document.cib(), node).into_iter().flat_map(histories_in);
+    for name in histories().filter_map(ElementRef::id) {
+        // An instance that has a history again has got back what was kept of it, and may have recovered since.
+        kept.failures.remove(name);
+        kept.restarts.remove(base_name(name));
+    }
+    for history in histories() {
         let Some(name) = history.id() else { continue };
         kept.failures.extend(failure_in(history, name).map(|failure| (name.to_owned(), failure)));
         if last_entry(history).is_some_and(|entry| entry.attr("op-digest") == Some(OUTDATED)) {
@@ -55,7 +60,7 @@ pub(in crate::core) fn follow_state_change(context: &mut Context, change: &State
 
 /// Puts back what was kept of an instance whose probe has just been recorded.
 pub(in crate::core) fn restore_after_probe(context: &mut Context, node: &str, instance: &str, is_running: bool) {
-    let Some(kept) = probed_node(context, node) else { return };
+    let Some(kept) = probed_node(&context.shared, node) else { return };
     let (failure, has_to_restart) = (kept.failures.get(instance).cloned(), kept.restarts.contains(base_name(instance)));
     context.request_decision(&format!("{node} is probed after the restart of its daemon"));
     if let Some(failure) = failure {
@@ -82,24 +87,52 @@ fn drop_promotion_score(context: &mut Context, node: &str, instance: &str) {
 }
 
 /// What is kept of a node, if it is being probed after a crash.
-fn probed_node<'c>(context: &'c Context, node: &str) -> Option<&'c KeptState> {
-    if let RestartStage::Probing { kept } = &context.shared.restarts.get(node)?.stage { Some(kept) } else { None }
+fn probed_node<'s>(shared: &'s SharedState, node: &str) -> Option<&'s KeptState> {
+    if let RestartStage::Probing { kept } = &shared.restarts.get(node)?.stage { Some(kept) } else { None }
 }
 
 fn failure_in(history: ElementRef<'_>, name: &str) -> Option<KeptFailure> {
     let call = |entry: ElementRef<'_>| entry.attr("call-id").and_then(|call| call.parse::<i64>().ok());
     let id = last_failure_entry(name);
     let failure = history.children().find(|entry| entry.id() == Some(&id))?;
-    let has_ended = |entry: &ElementRef<'_>| entry.attr("op-status") != Some("-1");
-    let is_newest = history.children().filter(has_ended).all(|entry| call(entry) <= call(failure));
+    // A demotion and its notifications are only the first steps of a recovery.
+    let may_end_it = |entry: &ElementRef<'_>| {
+        entry.attr("op-status") != Some("-1") && !matches!(entry.attr("operation"), Some("demote" | "notify"))
+    };
+    let is_newest = history.children().filter(may_end_it).all(|entry| call(entry) <= call(failure));
     let entry = failure.attributes().filter(|(name, _)| *name != "id").map(|(name, value)| (name.to_owned(), value.to_owned()));
     Some(KeptFailure { entry: entry.collect(), is_newest })
 }
 
-/// The visible and the private attributes. A value that waits for its delay comes again with the agent's next monitor.
-fn attributes_of(context: &Context, node: &str) -> BTreeMap<String, String> {
-    let private = context.shared.attributes.iter().filter(|(_, attribute)| attribute.is_private);
-    let private = private.filter_map(|(name, attribute)| Some((name.as_str(), attribute.hidden.get(node)?.as_deref()?)));
-    let all = transient_attributes(context.document.cib(), node).chain(private);
-    all.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+/// Notes the visible, the private and the delayed attributes. Whoever starts a daemon doesn't want the last one's shutdown to go on.
+fn keep_attributes(kept: &mut KeptState, document: &Document, shared: &SharedState, node: &str) {
+    let visible = transient_attributes(document.cib(), node).filter(|(name, _)| *name != "shutdown");
+    kept.attributes = visible.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+    for (name, attribute) in shared.attributes.iter() {
+        let (hidden, visible) = (attribute.hidden.get(node).cloned(), kept.attributes.get(name).cloned());
+        if attribute.is_private {
+            let Some(value) = hidden.flatten() else { continue };
+            kept.attributes.insert(name.clone(), value);
+            kept.private.insert(name.clone());
+        } else if attribute.delay_ms > 0 && (hidden.is_some() || visible.is_some()) {
+            kept.delayed
+                .insert(name.clone(), DelayedAttribute { delay_ms: attribute.delay_ms, newest: hidden.unwrap_or(visible) });
+        }
+    }
+}
+
+/// Gives a node the attributes back that were kept. A value that was waiting begins its delay anew.
+pub(super) fn restore_attributes(context: &mut Context, node: &str, kept: &mut KeptState) {
+    let private = std::mem::take(&mut kept.private);
+    for (name, value) in std::mem::take(&mut kept.attributes) {
+        // A coordinator of version 0.1.1 doesn't note which ones are private.
+        if context.shared.attributes.get(&name).map_or(private.contains(&name), |attribute| attribute.is_private) {
+            update_attribute(context, node, &name, Some(&value), true, None);
+        } else {
+            set_transient_attribute(context, node, &name, Some(&value));
+        }
+    }
+    for (name, DelayedAttribute { delay_ms, newest }) in std::mem::take(&mut kept.delayed) {
+        update_attribute(context, node, &name, newest.as_deref(), false, Some(Dampening { delay_ms, anew: false }));
+    }
 }

@@ -2,6 +2,7 @@
 
 pub(super) mod changes;
 pub(super) mod kept_state;
+pub(super) mod memo;
 pub(super) mod restarts;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::known_nodes::KnownNodes;
+use super::shared::KeptState;
 use super::{CorosyncState, Document, Membership, NodeDetails, NodeList, Takeover};
 
 /// What the coordinator knows about the nodes beside the document.
@@ -156,6 +158,12 @@ impl Members {
     /// Forgets that nodes wanted to leave which are gone.
     pub fn forget_gone_leavers(&mut self) {
         self.leaving.retain(|node| self.online.has(node));
+    }
+
+    /// Takes what the new daemons of online nodes have found in the memos of crashed ones, by name.
+    fn take_kept_states(&mut self) -> BTreeMap<String, KeptState> {
+        let online = self.details.iter_mut().filter(|(node, _)| self.online.has(node));
+        online.filter_map(|(node, details)| Some((node.clone(), details.kept.take()?))).collect()
     }
 
     /// Forgets the start states that the configuration has now, so that administrators can change them.

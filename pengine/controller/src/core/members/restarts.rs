@@ -7,8 +7,9 @@ use pengine::cib::parse_interval_ms;
 use pengine::record::{AWAITED_DAEMON, FAILED_FENCING};
 use pengine_control::Happening;
 
-use super::kept_state::kept_state;
-use crate::core::attributes::{newest_attribute, set_transient_attribute, update_attribute};
+use super::changes::has_unseen_pending_node;
+use super::kept_state::{kept_state, restore_attributes};
+use crate::core::attributes::{newest_attribute, set_transient_attribute};
 use crate::core::context::Context;
 use crate::core::shared::{DaemonRestart, Deadline, KeptState, RestartStage, SharedChange};
 use crate::core::status_change::{node_state, node_states};
@@ -37,15 +38,23 @@ pub(super) fn await_daemon(context: &mut Context, node: &str) {
     } else {
         let text = format!("the daemon of {node} has exited; the cluster waits {} s for its restart", wait_ms.div_ceil(1000));
         let until = Deadline::after(wait_ms.into(), &context.settings.run_id, context.now);
-        (text, RestartStage::Awaited { until, boot: boot_of(context, node), kept: kept_state(context, node) })
+        (
+            text,
+            RestartStage::Awaited {
+                until,
+                boot: boot_of(context, node),
+                kept: kept_state(&context.document, &context.shared, node),
+            },
+        )
     };
     context.publish(Happening::Warning { text });
     context.share(SharedChange::Restart { node: node.to_owned(), restart: DaemonRestart { crashes, stage } });
 }
 
-/// Gives the nodes their attributes back whose daemons have returned in time. Without its promotion scores, or the attributes that
+/// Gives the nodes their attributes back whose daemons have returned. Without its promotion scores, or the attributes that
 /// location rules test, a node would lose its services after all.
 pub(super) fn welcome_daemons(context: &mut Context) {
+    let mut returned = context.members.take_kept_states();
     for (node, restart) in context.shared.restarts.clone() {
         let RestartStage::Awaited { boot, kept, .. } = restart.stage else { continue };
         if !context.members.online().has(&node) {
@@ -53,16 +62,19 @@ pub(super) fn welcome_daemons(context: &mut Context) {
             set_transient_attribute(context, &node, AWAITED_DAEMON, Some("true"));
             continue;
         }
-        let mut kept = if boot == boot_of(context, &node) { kept } else { KeptState::default() };
-        for (name, value) in std::mem::take(&mut kept.attributes) {
-            if context.shared.attributes.get(&name).is_some_and(|attribute| attribute.is_private) {
-                update_attribute(context, &node, &name, Some(&value), true, None);
-            } else {
-                set_transient_attribute(context, &node, &name, Some(&value));
-            }
-        }
+        // Unlike the node's own memo, this has the cleanups that came during the wait.
+        let kept = if boot == boot_of(context, &node) { kept } else { KeptState::default() };
+        returned.insert(node, kept);
+    }
+    for (node, mut kept) in returned {
+        restore_attributes(context, &node, &mut kept);
         set_stage(context, &node, RestartStage::Probing { kept });
     }
+}
+
+/// Whether a daemon may yet join that continues the work of a crashed one.
+pub(in crate::core) fn expects_daemons(context: &Context) -> bool {
+    !awaited_daemons(context).is_empty() || (!context.shared.has_decided() && has_unseen_pending_node(context))
 }
 
 /// The nodes that the cluster waits for, and until when, in milliseconds. It decides nothing meanwhile, because each plan would stop what

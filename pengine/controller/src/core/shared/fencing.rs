@@ -67,7 +67,8 @@ impl SharedFencing {
     }
 
     /// The last daemon of a node that has joined.
-    pub(crate) fn daemon(&self, node: &str) -> Option<&JoinedDaemon> {
+    #[must_use]
+    pub fn daemon(&self, node: &str) -> Option<&JoinedDaemon> {
         self.daemons.get(node)
     }
 
@@ -82,7 +83,7 @@ impl SharedFencing {
     }
 
     /// The names of the nodes that have not been online since they were fenced.
-    pub(crate) fn away(&self) -> impl Iterator<Item = &String> {
+    pub fn away(&self) -> impl Iterator<Item = &String> {
         self.away.iter()
     }
 

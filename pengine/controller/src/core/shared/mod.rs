@@ -19,7 +19,7 @@ pub use deadline::Deadline;
 pub use fencing::{FencingChange, JoinedDaemon, SharedFencing};
 pub use notifications::{ActionKey, NotificationChange, OwedNotifications, OwedStep, TransitionKey};
 pub use remotes::{RemotesChange, SharedRemotes};
-pub use restarts::{DaemonRestart, KeptFailure, KeptState, RestartStage};
+pub use restarts::{DaemonRestart, DelayedAttribute, KeptFailure, KeptState, RestartStage};
 
 use super::status_change::StatusChange;
 use super::{Caller, Document};
@@ -154,6 +154,12 @@ impl SharedState {
         self.attributes.take_values_of(node, &theirs.attributes);
         self.notifications.take_transitions_of(run, &theirs.notifications);
         self.fencing.merge(&theirs.fencing);
+    }
+
+    /// Whether the cluster has made a decision with quorum since its start.
+    #[must_use]
+    pub fn has_decided(&self) -> bool {
+        self.start_wait == StartWait::Over
     }
 
     /// Forgets the crashes of daemons, which would go out of date beside nodes that can't be told about them.

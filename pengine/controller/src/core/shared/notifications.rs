@@ -63,6 +63,20 @@ impl OwedNotifications {
         self.0.iter().find(|(key, _)| key == transition).map(|(_, steps)| steps)
     }
 
+    /// The notifications that have not succeeded yet.
+    pub(crate) fn operations(&self) -> impl Iterator<Item = &Operation> {
+        self.0.iter().flat_map(|(_, steps)| steps.values()).filter_map(|step| match step {
+            OwedStep::Notification { operation, .. } => Some(&**operation),
+            OwedStep::Pseudo { .. } | OwedStep::Action => None,
+        })
+    }
+
+    /// Adds the transitions that only the other one has.
+    pub(crate) fn add_unknown(&mut self, theirs: &Self) {
+        let known = self.transitions();
+        self.0.extend(theirs.0.iter().filter(|(key, _)| !known.contains(key)).cloned());
+    }
+
     pub(super) fn apply(&mut self, change: &NotificationChange) {
         match change {
             NotificationChange::Planned(transition, steps) => self.0.push((transition.clone(), steps.clone())),

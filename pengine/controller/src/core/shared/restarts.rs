@@ -36,10 +36,24 @@ pub enum RestartStage {
 pub struct KeptState {
     /// The transient attributes, until the node has them again.
     pub(crate) attributes: BTreeMap<String, String>,
+    /// The names of the private ones among them.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) private: BTreeSet<String>,
+    /// The attributes whose changes are delayed.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) delayed: BTreeMap<String, DelayedAttribute>,
     /// The last failures, by the names of their histories.
     pub(crate) failures: BTreeMap<String, KeptFailure>,
     /// The primitives that have to restart there.
     pub(crate) restarts: BTreeSet<String>,
+}
+
+/// An attribute whose changes are delayed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DelayedAttribute {
+    pub(crate) delay_ms: u64,
+    /// The node's newest value, which may still wait. None is a removal.
+    pub(crate) newest: Option<String>,
 }
 
 /// The last failure of an instance.

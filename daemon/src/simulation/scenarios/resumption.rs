@@ -1,0 +1,157 @@
+//! What is under way when a daemon crashes, and what only that daemon knows (NODE-51, NODE-54).
+
+use pengine_control::{Dampening, Lifetime, NodeChange, ResourceChange};
+
+use super::POWER;
+use crate::core::StartState;
+use crate::simulation::agents::Fault;
+use crate::simulation::site::Site;
+use crate::simulation::tools::{attribute_update, node_change, replacement, resource_change, ticket_change};
+use crate::simulation::trace::Call;
+use crate::simulation::world::World;
+
+const DATABASE: &str = "\
+primitive db Stateful op monitor interval=9s role=Unpromoted op monitor interval=8s role=Promoted
+clone dbs db meta promotable=true notify=true target-role=Stopped
+primitive address Dummy op monitor interval=10s
+colocation with-primary inf: address dbs:Promoted
+order primary-first Mandatory: dbs:promote address:start
+";
+const GUEST: &str = "primitive vm Dummy op monitor interval=10s meta allow-migrate=true\nlocation home vm 100: n1\n";
+
+/// All calls that do something to a service, with their results, and the nodes that were fenced.
+fn outcome(world: &World) -> (Vec<String>, Vec<u32>) {
+    let calls = world.all_calls.iter().filter(|call| !call.is_of_device && !["monitor", "probe"].contains(&call.action.as_str()));
+    let text = |call: &Call| {
+        format!("{} {} on n{}: {:?}", call.resource, call.action, call.node, call.ended.as_ref().map(|end| (end.how, end.status)))
+    };
+    let mut calls: Vec<String> = calls.map(text).collect();
+    calls.sort();
+    (calls, world.fenced())
+}
+
+/// Lets an action run into a fault after `begin`. The outcome must be the same whichever daemons crash during the action.
+fn check_crashes(nodes: u32, configuration: &str, (resource, action): (&str, &str), fault: Fault, begin: fn(&mut World)) {
+    let play = |crashing: &[u32]| {
+        let mut world = Site { boot_ms: None, ..Site::of(nodes) }.running(&format!("{POWER}{configuration}"));
+        world.fault(None, resource, action, fault);
+        begin(&mut world);
+        world.run_until(60_000, |world| world.is_calling(resource, action));
+        // Commands that were sent together reach all their nodes.
+        world.run_for(10);
+        crashing.iter().for_each(|&node| world.crash_daemon(node));
+        world.run_for(90_000);
+        outcome(&world)
+    };
+    let expected = play(&[]);
+    let mut cases: Vec<Vec<u32>> = (1..=nodes).map(|node| vec![node]).collect();
+    cases.extend((nodes > 1).then(|| (1..=nodes).collect()));
+    for crashing in cases {
+        assert_eq!(play(&crashing), expected, "{action} with {fault:?} and a crash on {crashing:?}");
+    }
+}
+
+#[test]
+fn a_promotion_goes_on_and_is_announced() {
+    for (nodes, fault) in [(3, Fault::Takes(300)), (3, Fault::Takes(8_000)), (1, Fault::Takes(8_000))] {
+        check_crashes(nodes, DATABASE, ("db", "promote"), fault, |world| {
+            world.change(1, resource_change("dbs", ResourceChange::Start))
+        });
+    }
+}
+
+#[test]
+fn a_failed_start_counts() {
+    let web = "primitive web Dummy op monitor interval=10s meta target-role=Stopped\nlocation home web 100: n1";
+    for (nodes, fault) in [(2, Fault::Exits(1)), (2, Fault::Holds), (1, Fault::Exits(1))] {
+        check_crashes(nodes, web, ("web", "start"), fault, |world| {
+            world.change(1, resource_change("web", ResourceChange::Start))
+        });
+    }
+}
+
+#[test]
+fn a_failed_stop_gets_its_node_fenced() {
+    let web = "primitive web Dummy op monitor interval=10s\nlocation home web 100: n2";
+    check_crashes(3, web, ("web", "stop"), Fault::Exits(1), |world| {
+        world.change(1, node_change(2, NodeChange::Standby { on: true }))
+    });
+}
+
+#[test]
+fn a_demotion_has_its_result() {
+    let database = DATABASE.replace("notify=true target-role=Stopped", "");
+    for fault in [Fault::Takes(8_000), Fault::Exits(1)] {
+        check_crashes(2, &database, ("db", "demote"), fault, |world| {
+            world.change(1, resource_change("dbs", ResourceChange::Stop))
+        });
+    }
+}
+
+#[test]
+fn a_failed_reload_leads_to_a_restart() {
+    const WEB: &str = "primitive web Dummy params level=1 op monitor interval=10s\nlocation home web 100: n1";
+    for fault in [Fault::Takes(8_000), Fault::Exits(1)] {
+        check_crashes(1, WEB, ("web", "reload-agent"), fault, |world| {
+            world.change(1, replacement(&format!("{POWER}{}", WEB.replace("level=1", "level=2"))));
+        });
+    }
+}
+
+#[test]
+fn a_migration_goes_on() {
+    for action in ["migrate_to", "migrate_from"] {
+        for fault in [Fault::Takes(8_000), Fault::Exits(1)] {
+            check_crashes(2, GUEST, ("vm", action), fault, |world| {
+                world.change(1, node_change(1, NodeChange::Standby { on: true }))
+            });
+        }
+    }
+}
+
+#[test]
+fn attributes_failures_and_tickets_outlast_all_daemons_but_no_reboot() {
+    let configuration = "\
+primitive job Dummy op monitor interval=10s on-fail=block
+primitive web Dummy op monitor interval=10s
+location home job 100: n1
+rsc_ticket needs here: web loss-policy=stop
+";
+    for nodes in [1, 3] {
+        let mut world = Site::of(nodes).running(&format!("{POWER}{configuration}"));
+        world.change(1, ticket_change("here", true));
+        world.crash_service(1, "job");
+        world.run_for(20_000);
+        let delay = Some(Dampening { delay_ms: 5_000, anew: false });
+        for (name, private, dampening) in [("score", false, None), ("position", true, None), ("reach", false, delay)] {
+            world.tool(1, attribute_update(name, Some("7"), Lifetime::Reboot, private, dampening));
+        }
+        let before = outcome(&world);
+        for _ in 0..2 {
+            world.nodes().for_each(|node| world.crash_daemon(node));
+            world.run_for(60_000);
+            let visible =
+                ["score", "position", "reach", "fail-count-job#monitor_10000"].map(|name| world.visible_attribute(1, 1, name));
+            assert_eq!(visible.each_ref().map(Option::as_deref), [Some("7"), None, Some("7"), Some("1")]);
+            assert_eq!((world.query(1, 1, "position").as_deref(), outcome(&world)), (Some("7"), before.clone()));
+        }
+        world.nodes().for_each(|node| world.reset(node));
+        world.run_for(60_000);
+        assert_eq!((world.visible_attribute(1, 1, "score"), world.active("job"), world.active("web")), (None, vec![1], vec![]));
+    }
+}
+
+/// NODE-38: the start state is for a boot and for a daemon that an administrator has stopped.
+#[test]
+fn the_start_state_is_not_set_again_after_a_crash() {
+    let mut world = Site::of(2).running(POWER);
+    world.machine_mut(2).start_state = Some(StartState::Standby);
+    world.crash_daemon(2);
+    world.run_for(20_000);
+    assert_eq!(world.permanent_attribute(2, "standby"), None);
+    world.stop_daemon(2);
+    world.run_for(20_000);
+    world.boot(2);
+    world.run_for(20_000);
+    assert!(world.permanent_attribute(2, "standby").is_some());
+}
