@@ -117,6 +117,7 @@ fn queries_need_no_other_node() {
         "crm_ticket --info",
         "crm_simulate -Ls",
         "crm_failcount -r db",
+        "crm_resource",
         "crm_resource -r db --locate",
         "crm_resource -r db -g ip",
         "crm_resource --list-operations",

@@ -406,7 +406,6 @@ fn wrong_words_are_refused_before_anything_is_asked() {
         "crm_master -v",
         "crm_node",
         "crm_node -R bob",
-        "crm_resource -r db",
         "crm_resource --fail",
         "crm_resource -r db -z -p cpu",
         "crm_resource -r db -B --lifetime soon",

@@ -24,7 +24,7 @@ use forced::ForcedArgs;
 /// Prints a resource, or changes its parameters and where it may run
 #[derive(Debug, Parser)]
 #[command(name = "crm_resource", version, disable_version_flag = true, args_override_self = true)]
-#[command(group = ArgGroup::new("task").required(true))]
+#[command(group = ArgGroup::new("task"))]
 pub(super) struct CrmResource {
     /// The resource, if it isn't the one in OCF_RESOURCE_INSTANCE
     #[arg(short, long, value_name = "RESOURCE")]
@@ -72,9 +72,9 @@ pub(super) struct CrmResource {
     /// Print the ids of all primitives and their instances
     #[arg(short = 'l', long, group = "task")]
     list_raw: bool,
-    /// Print all resources with their states
-    #[arg(short = 'L', long, group = "task")]
-    list: bool,
+    /// Print all resources with their states (default)
+    #[arg(id = "list", short = 'L', long = "list", group = "task")]
+    _list: bool,
     /// Print the locations and colocations of the resource
     #[arg(short = 'a', long, group = "task")]
     constraints: bool,
@@ -193,17 +193,9 @@ impl Tool for CrmResource {
         if self.locate {
             return queries::locate(session, &resource?, self.quiet);
         }
-        let texts = [
-            self.list,
-            self.list_raw,
-            self.list_operations,
-            self.why,
-            self.constraints,
-            self.stack,
-            self.query_xml,
-            self.query_xml_raw,
-        ];
-        if texts.contains(&true) {
+        let edits = [self.set_parameter.is_some(), self.delete_parameter.is_some(), self.delete];
+        let commands = [self.wait, self.cleanup, self.refresh, self.clear, self.restart, self.fail, self.move_it, self.ban];
+        if !edits.contains(&true) && !commands.contains(&true) {
             return session.refuse_xml().and_then(|()| self.text(session, resource));
         }
         self.change(session, resource).map(|()| String::new())
@@ -222,7 +214,6 @@ impl CrmResource {
         }
         let cib = session.cib()?;
         match () {
-            () if self.list => Ok(queries::list(&cib, None)),
             () if self.list_raw => Ok(queries::instances(&cib)),
             () if self.why => queries::why(&cib, named, node),
             () if self.query_xml_raw => queries::definition(cib, &resource?),
@@ -235,7 +226,8 @@ impl CrmResource {
                     queries::definition(cib, &resource)?
                 ))
             }
-            () => queries::constraints(cib, &resource?, self.stack || self.recursive),
+            () if self.constraints || self.stack => queries::constraints(cib, &resource?, self.stack || self.recursive),
+            () => Ok(queries::list(&cib, None)),
         }
     }
 
