@@ -104,10 +104,11 @@ impl MemoStore {
             }
         }
         let (running, mut calls) = (&memo.node.operations.running, self.calls());
-        for (call, _) in calls.extract_if(.., |call, _| !running.contains_key(call)) {
+        for &call in calls.keys().filter(|call| !running.contains_key(call)) {
             // A call that ends early has no record.
             let _ = fs::remove_file(self.record(call));
         }
+        calls.retain(|call, _| running.contains_key(call));
         for &call in running.keys() {
             calls.entry(call).or_insert(Caller::This);
         }
