@@ -36,6 +36,8 @@ struct Resource {
     operations: Vec<Operation>,
     /// The number of the operation that runs. It may have been cancelled since.
     running: Option<u64>,
+    /// The number and the result of its last operation, if that was a stop which failed.
+    failed_stop: Option<(u64, CallResult)>,
 }
 
 /// All resources.
@@ -43,6 +45,8 @@ struct Resource {
 pub(super) struct Operations {
     resources: BTreeMap<String, Resource>,
     effects: Vec<Effect>,
+    /// The number of the request with which the newest host has registered.
+    host_since: u64,
 }
 
 /// The action and the interval of a recurring operation. None for other operations.
@@ -51,6 +55,10 @@ fn recurring_key(arguments: &Element) -> Option<(&str, u32)> {
 }
 
 impl Operation {
+    fn is_stop(&self) -> bool {
+        self.arguments.attr(name::ACTION) == Some("stop")
+    }
+
     fn call(&self, resource: &str, agent: &Agent) -> AgentCall {
         let mut parameters = protocol::parameters_in(&self.arguments);
         // The delay is over, so the executor must not wait again. Agents get the same variable under both names.
@@ -82,6 +90,11 @@ impl Operations {
         std::mem::take(&mut self.effects)
     }
 
+    /// A host has registered with the request that has this number.
+    pub(super) fn note_new_host(&mut self, number: u64) {
+        self.host_since = number;
+    }
+
     pub(super) fn agent_of(&self, resource: &str) -> Option<&Agent> {
         self.resources.get(resource).map(|known| &known.agent)
     }
@@ -91,7 +104,7 @@ impl Operations {
         if self.agent_of(resource).is_some_and(|known| *known != agent) {
             self.cancel(resource, |arguments| recurring_key(arguments).is_some());
         }
-        let new = || Resource { agent: agent.clone(), operations: Vec::new(), running: None };
+        let new = || Resource { agent: agent.clone(), operations: Vec::new(), running: None, failed_stop: None };
         self.resources.entry(resource.to_owned()).or_insert_with(new).agent = agent.clone();
     }
 
@@ -172,6 +185,7 @@ impl Operations {
         known.running = None;
         if let Some(at) = known.operations.iter().position(|operation| operation.number == call.0) {
             let mut operation = known.operations.remove(at);
+            known.failed_stop = (operation.is_stop() && !result.is_success()).then(|| (operation.number, result.clone()));
             let summary = (result.end, result.exit_status);
             if operation.last.replace(summary) != Some(summary) {
                 self.effects.push(operation.notice(result));
@@ -205,9 +219,15 @@ impl Operations {
 
     fn advance(&mut self, resource: &str, now: Instant) {
         let Some(known) = self.resources.get_mut(resource).filter(|known| known.running.is_none()) else { return };
-        if let Some(next) = known.operations.iter().find(|operation| operation.due <= now) {
-            known.running = Some(next.number);
-            self.effects.push(Effect::Call(next.call(resource, &known.agent)));
+        let Some(next) = known.operations.iter().find(|operation| operation.due <= now) else { return };
+        known.running = Some(next.number);
+        // A new host repeats a stop whose result was lost. A second call could succeed only because the first one has removed a pid file.
+        match known.failed_stop.take().filter(|(number, _)| next.is_stop() && *number < self.host_since) {
+            Some((_, failure)) => {
+                let call = CallId(next.number);
+                self.finish(call, &failure, now);
+            }
+            None => self.effects.push(Effect::Call(next.call(resource, &known.agent))),
         }
     }
 }

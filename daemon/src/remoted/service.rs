@@ -134,6 +134,7 @@ impl Service {
         let reply = match what {
             op::REGISTER => {
                 self.hosts.register(host, request);
+                self.operations.note_new_host(self.requests);
                 let reply = reply.with(name::OP, op::REGISTER).with("lrmd_clientid", self.requests);
                 let reply =
                     reply.with("lrmd_protocol_version", protocol::VERSION).with("uptime", self.started.elapsed().as_secs());

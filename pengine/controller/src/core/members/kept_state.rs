@@ -8,9 +8,9 @@ use pengine_control::Dampening;
 use super::restarts::set_stage;
 use crate::core::attributes::{newest_attribute, set_transient_attribute, transient_attributes, update_attribute};
 use crate::core::context::Context;
-use crate::core::shared::{DelayedAttribute, KeptFailure, KeptState, RestartStage, SharedChange};
+use crate::core::shared::{DelayedAttribute, KeptFailure, KeptRemote, KeptState, RestartStage, SharedChange};
 use crate::core::status_change::{StatusChange, histories_in, node_state};
-use crate::core::{Document, Forget, SharedState, StateChange};
+use crate::core::{Document, Forget, RemoteState, SharedState, StateChange};
 
 /// What has to be kept of a node that the document still has as it was.
 pub(super) fn kept_state(document: &Document, shared: &SharedState, node: &str) -> KeptState {
@@ -31,6 +31,22 @@ pub(super) fn kept_state(document: &Document, shared: &SharedState, node: &str) 
         }
     }
     kept
+}
+
+/// Adds the remote nodes that a node is connected to.
+pub(super) fn keep_remotes(kept: &mut KeptState, document: &Document, shared: &SharedState, host: &str) {
+    for remote in RemoteState::all(document.cib()).filter(|remote| remote.host() == Some(host)) {
+        let Some(run) = remote.run() else { continue };
+        let mut state = KeptState::default();
+        keep_attributes(&mut state, document, shared, remote.name());
+        kept.remotes.insert(remote.name().to_owned(), KeptRemote { run: run.to_owned(), state });
+    }
+}
+
+/// What a crashed daemon has kept of a remote node, if the remote daemon has run ever since.
+pub(in crate::core) fn kept_remote(shared: &SharedState, host: &str, node: &str, run: &str) -> Option<KeptState> {
+    let remote = probed_node(shared, host)?.remotes.get(node)?;
+    (remote.run == run).then(|| remote.state.clone())
 }
 
 /// Applies a cleanup or a requested restart to what is kept.
@@ -122,7 +138,7 @@ fn keep_attributes(kept: &mut KeptState, document: &Document, shared: &SharedSta
 }
 
 /// Gives a node the attributes back that were kept. A value that was waiting begins its delay anew.
-pub(super) fn restore_attributes(context: &mut Context, node: &str, kept: &mut KeptState) {
+pub(in crate::core) fn restore_attributes(context: &mut Context, node: &str, kept: &mut KeptState) {
     let private = std::mem::take(&mut kept.private);
     for (name, value) in std::mem::take(&mut kept.attributes) {
         // A coordinator of version 0.1.1 doesn't note which ones are private.

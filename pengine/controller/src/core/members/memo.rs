@@ -6,7 +6,7 @@ use pengine::cib::{ElementRef, Escaped, write_xml};
 use pengine::record::last_failure_entry;
 use serde::{Deserialize, Serialize};
 
-use super::kept_state::kept_state;
+use super::kept_state::{keep_remotes, kept_state};
 use crate::core::shared::{KeptState, OwedNotifications};
 use crate::core::status_change::StatusChange;
 use crate::core::{
@@ -74,9 +74,10 @@ impl NodeMemo {
                     || kept.restarts.contains(pengine::base_name(&operation.resource));
                 operation.node == node && (is_noted || operation.is_failure(&recorded.result))
             }
-            StateChange::Attribute { node: other, .. } | StateChange::HistoriesRemoved { node: other, .. } => {
-                other.eq_ignore_ascii_case(node)
+            StateChange::Attribute { node: other, .. } => {
+                other.eq_ignore_ascii_case(node) || self.kept.remotes.contains_key(other)
             }
+            StateChange::HistoriesRemoved { node: other, .. } => other.eq_ignore_ascii_case(node),
             StateChange::RecurringCancelled { .. } => false,
             _ => true,
         }
@@ -90,13 +91,14 @@ impl NodeMemo {
             SharedChange::Attribute { .. }
                 | SharedChange::AttributesDropped { .. }
                 | SharedChange::Restart { .. }
-                | SharedChange::Status(StatusChange::FailureRestored { .. })
+                | SharedChange::Status(StatusChange::FailureRestored { .. } | StatusChange::Remote { .. })
         )
     }
 
     /// Notes the attributes, failures and due restarts. This reads all histories of the node.
     pub fn note_state(&mut self, node: &str, document: &Document, shared: &SharedState) {
         self.kept = kept_state(document, shared, node);
+        keep_remotes(&mut self.kept, document, shared, node);
     }
 
     /// Notes what the open operations, and the migrations and notifications that are due, need to go on.

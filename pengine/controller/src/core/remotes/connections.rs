@@ -11,12 +11,13 @@ use crate::core::configurator::{ConfigurationChange, ConfiguratorInput, PendingC
 use crate::core::context::Context;
 use crate::core::executor::ExecutorInput;
 use crate::core::members::changes::has_lost_node;
+use crate::core::members::kept_state::{kept_remote, restore_attributes};
 use crate::core::open_commands::Purpose;
 use crate::core::operation::REPORTED_FAILURE;
 use crate::core::shared::{RemotesChange, SharedChange};
 use crate::core::status_change::{SHUTDOWN_LOCK, histories_in};
 use crate::core::{
-    Answer, CallEnd, CallResult, Caller, Operation, RecurringKey, StartedInstances, StateChange, Terms, Work, recording,
+    Answer, CallEnd, CallResult, Caller, Forget, Operation, RecurringKey, StartedInstances, StateChange, Terms, Work, recording,
 };
 
 /// The attribute of a node that wants to leave.
@@ -152,12 +153,25 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     let (node, greeting) = (&operation.resource, Greeting::in_result(result));
     let before = context.remote(node);
     let was_up = before.is_some_and(|remote| remote.is_up());
-    let has_restarted = greeting.as_ref().is_some_and(|greeting| before.and_then(|remote| remote.run()) != Some(&greeting.run));
+    let known_run = before.and_then(|remote| remote.run());
+    let kept = match (&greeting, known_run) {
+        (Some(greeting), None) => kept_remote(&context.shared, &operation.node, node, &greeting.run),
+        _ => None,
+    };
+    let has_restarted = kept.is_none() && greeting.as_ref().is_some_and(|greeting| known_run != Some(&greeting.run));
     let unlocked = histories_on(context, node).filter(|history| history.attr(SHUTDOWN_LOCK).is_none());
-    let names: Vec<String> = unlocked.filter_map(ElementRef::id).map(str::to_owned).collect();
+    let (stopping, others): (Vec<_>, Vec<_>) = unlocked.partition(|&history| has_pending_stop(history));
+    let [stopping, names]: [Vec<String>; 2] =
+        [stopping, others].map(|histories| histories.into_iter().filter_map(ElementRef::id).map(str::to_owned).collect());
     set_host(context, operation, greeting.as_ref());
     if was_up && has_restarted {
         drop_attributes(context, node);
+    }
+    if let Some(mut kept) = kept {
+        restore_attributes(context, node, &mut kept);
+    }
+    for instance in stopping {
+        stop_again(context, node, instance);
     }
     if !names.is_empty() {
         context.change_state(StateChange::HistoriesRemoved { node: node.clone(), names });
@@ -170,6 +184,22 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
         context.tell(ConfiguratorInput::Change(Box::new(PendingChange::new(None, Caller::default(), Terms::default(), change))));
     }
     context.request_decision(&format!("{node} is connected"));
+}
+
+fn has_pending_stop(history: ElementRef<'_>) -> bool {
+    history.children().any(|entry| entry.attr("operation") == Some("stop") && entry.attr("op-status") == Some("-1"))
+}
+
+/// The result of a stop was lost with the connection. A probe could take what a failed stop has left for stopped, so the instance
+/// counts as running until it has been stopped again (REMOTE-30).
+fn stop_again(context: &mut Context, node: &str, instance: String) {
+    let key = RecurringKey { resource: instance.clone(), action: "stop".to_owned(), interval_ms: 0 };
+    context.change_state(StateChange::RecurringCancelled { node: node.to_owned(), key });
+    context.change_state(StateChange::Forgotten {
+        primitives: vec![instance],
+        node: Some(node.to_owned()),
+        what: Forget::Parameters,
+    });
 }
 
 /// Nothing can run on the node until its connection is started again.

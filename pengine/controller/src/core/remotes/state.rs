@@ -71,7 +71,7 @@ impl<'c> RemoteState<'c> {
         self.launcher().is_some()
     }
 
-    pub(super) fn run(self) -> Option<&'c str> {
+    pub(in crate::core) fn run(self) -> Option<&'c str> {
         self.0.attr(RUN)
     }
 

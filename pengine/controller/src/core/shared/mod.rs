@@ -19,7 +19,7 @@ pub use deadline::Deadline;
 pub use fencing::{FencingChange, JoinedDaemon, SharedFencing};
 pub use notifications::{ActionKey, NotificationChange, OwedNotifications, OwedStep, TransitionKey};
 pub use remotes::{RemotesChange, SharedRemotes};
-pub use restarts::{DaemonRestart, DelayedAttribute, KeptFailure, KeptState, RestartStage};
+pub use restarts::{DaemonRestart, DelayedAttribute, KeptFailure, KeptRemote, KeptState, RestartStage};
 
 use super::status_change::StatusChange;
 use super::{Caller, Document};

@@ -46,6 +46,17 @@ pub struct KeptState {
     pub(crate) failures: BTreeMap<String, KeptFailure>,
     /// The primitives that have to restart there.
     pub(crate) restarts: BTreeSet<String>,
+    /// The remote nodes that it was connected to. Only its memo has them, for the case that no other daemon remembers them.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) remotes: BTreeMap<String, KeptRemote>,
+}
+
+/// The attributes of a remote node. They last as long as its daemon runs (REMOTE-32).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeptRemote {
+    /// The run of its daemon.
+    pub(crate) run: String,
+    pub(crate) state: KeptState,
 }
 
 /// An attribute whose changes are delayed.
