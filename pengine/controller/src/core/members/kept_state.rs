@@ -43,10 +43,9 @@ pub(super) fn keep_remotes(kept: &mut KeptState, document: &Document, shared: &S
     }
 }
 
-/// What a crashed daemon has kept of a remote node, if the remote daemon has run ever since.
-pub(in crate::core) fn kept_remote(shared: &SharedState, host: &str, node: &str, run: &str) -> Option<KeptState> {
-    let remote = probed_node(shared, host)?.remotes.get(node)?;
-    (remote.run == run).then(|| remote.state.clone())
+/// What the crashed daemon of a host has kept of a remote node that it was connected to.
+pub(in crate::core) fn kept_remote<'s>(shared: &'s SharedState, host: &str, node: &str) -> Option<&'s KeptRemote> {
+    probed_node(shared, host)?.remotes.get(node)
 }
 
 /// Applies a cleanup or a requested restart to what is kept.

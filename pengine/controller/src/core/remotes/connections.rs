@@ -155,7 +155,9 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     let was_up = before.is_some_and(|remote| remote.is_up());
     let known_run = before.and_then(|remote| remote.run());
     let kept = match (&greeting, known_run) {
-        (Some(greeting), None) => kept_remote(&context.shared, &operation.node, node, &greeting.run),
+        (Some(greeting), None) => {
+            kept_remote(&context.shared, &operation.node, node).filter(|kept| kept.run == greeting.run).cloned()
+        }
         _ => None,
     };
     let has_restarted = kept.is_none() && greeting.as_ref().is_some_and(|greeting| known_run != Some(&greeting.run));
@@ -168,7 +170,7 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
         drop_attributes(context, node);
     }
     if let Some(mut kept) = kept {
-        restore_attributes(context, node, &mut kept);
+        restore_attributes(context, node, &mut kept.state);
     }
     for instance in stopping {
         stop_again(context, node, instance);
