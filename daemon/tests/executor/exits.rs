@@ -88,3 +88,32 @@ async fn a_crash_is_told_from_a_clean_exit() {
         assert_eq!(found, Some(expected), "{signal}");
     }
 }
+
+/// EXEC-32: a service that somebody has restarted is watched again, although no monitor has run.
+#[test]
+async fn a_watch_outlasts_a_restart_by_hand() {
+    let mut bench = Bench::new();
+    let mut exits = bench.exits();
+    let server = server(&bench, "db", "pidfile", "env");
+    let by_hand = |action: &str| {
+        let mut agent = Command::new(bench.path("ocf/resource.d/test/Server"));
+        agent.arg(action).env("OCF_RESKEY_pidfile", bench.path("db"));
+        agent
+    };
+    let (mut start, mut stop) = (by_hand("start"), by_hand("stop"));
+    assert!(start.status().unwrap().success());
+    bench.expect(&server.clone().repeated(), "monitor", 0).await;
+    let mut noticed = 0;
+    // The test can't see when a watch has begun, so it may need further tries.
+    for pause in [1, 2, 4, 8, 16].map(Duration::from_secs) {
+        sleep(pause).await;
+        assert!(stop.status().unwrap().success());
+        noticed += usize::from(timeout(Duration::from_secs(1), exits.recv()).await.is_ok());
+        if noticed == 2 {
+            return;
+        }
+        assert!(start.status().unwrap().success());
+    }
+    stop.status().unwrap();
+    panic!("only {noticed} exits were noticed");
+}

@@ -77,6 +77,9 @@ def steps(site):
     site.run("alice", "pengine resource start site --wait")
     do_chores(site, CHORES_OF_UNITS, version)
 
+    # A crash still counts at once, also after a restart that no monitor has seen.
+    site.run("alice", "systemctl restart nginx; sleep 8; systemctl kill --signal=KILL nginx")
+    site.wait(site.fenced, "the crash of nginx is not noticed")
     site.machines("kill", "alice")
     site.wait_for("bob", ALL_SERVE)
     site.expect(site.fenced() == ["alice"], f"{site.fenced()} were fenced instead of alice")

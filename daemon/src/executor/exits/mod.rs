@@ -1,25 +1,34 @@
 //! Notices at once when a process of a service exits, or when its unit stops (EXEC-32). That is only a hint for the worker.
 //!
-//! A successful monitor begins a watch, and an exit ends it. So each hint needs a monitor before it, and an error in a watch only means
-//! that the next regular monitor finds the failure.
+//! A successful monitor begins a watch, and a failed one ends it. After an exit, the watch goes on if somebody starts the service again.
+//! An error in a watch only means that the next regular monitor finds the failure.
 
 mod processes;
 mod search;
 mod statuses;
 
 use std::collections::HashMap;
+use std::io;
 use std::ops::RangeInclusive;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use pengine_host::agents::unit_name;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
+use tokio::time::sleep;
 
 use self::processes::Processes;
 use self::search::Clues;
-use super::process_info::ticks_since_boot;
+use super::process_info::{TICK_MS, ticks_since_boot};
 use super::{Context, ExecutorSettings};
 use crate::core::{AgentCall, AgentClass, CallEnd, CallResult, ProcessExit, changes_resource};
+
+/// How often to look whether a service has returned. The pauses double from one second.
+const LOOKS: u32 = 10;
+/// How long it may take to notice an exit, in milliseconds. The next process may have started meanwhile.
+const NOTICE_MS: u64 = 200;
 
 /// The watches of all resources on this node.
 #[derive(Debug)]
@@ -35,6 +44,8 @@ struct Watch {
     launches: HashMap<String, RangeInclusive<u64>>,
     /// The task that waits for an exit, if there is one. Dropping the set cancels it.
     task: JoinSet<()>,
+    /// That task has seen an exit, so the next successful monitor begins a new one.
+    has_seen_exit: Arc<AtomicBool>,
 }
 
 impl Exits {
@@ -68,9 +79,12 @@ impl Exits {
             let is_running = result.end == CallEnd::Exited && matches!(result.exit_status, 0 | 8 | 190 | 191);
             if !is_running {
                 watch.task = JoinSet::new();
-            } else if watch.task.try_join_next().is_some() || watch.task.is_empty() {
+            } else if watch.task.try_join_next().is_some() || watch.task.is_empty() || watch.has_seen_exit.load(Ordering::Relaxed)
+            {
+                (watch.task, watch.has_seen_exit) = Default::default();
                 let clues = Clues::of(call, watch.launches.values().cloned().collect());
-                watch.task.spawn(hint_at_exit(Arc::clone(context), unit_of(context, call), clues));
+                let watcher = Watcher { context: Arc::clone(context), unit: unit_of(context, call), clues };
+                watch.task.spawn(watcher.run(Arc::clone(&watch.has_seen_exit)));
             }
         }
     }
@@ -92,18 +106,53 @@ fn unit_of(context: &Context, call: &AgentCall) -> Option<String> {
     is_unit.then(|| unit_name(&call.agent.name))
 }
 
-async fn hint_at_exit(context: Arc<Context>, unit: Option<String>, clues: Clues) {
-    let resource = clues.resource.clone();
-    let exit = match unit {
-        Some(unit) => context.systemd.wait_until_inactive(&unit).await.map_err(std::io::Error::other),
-        None => context.exits.processes.wait_for_exit(clues).await,
-    };
-    match exit {
-        Ok(kind) => {
-            tracing::debug!(resource, ?kind, "a process or the unit of {resource} has exited");
-            // Nobody receives hints while the daemon shuts down.
-            let _ = context.exits.hints.send(ProcessExit { resource, kind });
+/// Watches the unit or the processes of one resource.
+struct Watcher {
+    context: Arc<Context>,
+    unit: Option<String>,
+    clues: Clues,
+}
+
+impl Watcher {
+    async fn run(mut self, has_seen_exit: Arc<AtomicBool>) {
+        if let Err(error) = self.hint_at_exits(&has_seen_exit).await {
+            let resource = &self.clues.resource;
+            tracing::debug!(resource, "{resource} can't be watched between its monitors: {error}");
         }
-        Err(error) => tracing::debug!(resource, "{resource} can't be watched between its monitors: {error}"),
+    }
+
+    async fn hint_at_exits(&mut self, has_seen_exit: &AtomicBool) -> io::Result<()> {
+        let Context { systemd, exits, .. } = &*self.context;
+        loop {
+            let kind = match &self.unit {
+                Some(unit) => systemd.wait_until_inactive(unit).await.map_err(io::Error::other)?,
+                None => exits.processes.wait_for_exit(self.clues.clone()).await?,
+            };
+            let resource = self.clues.resource.clone();
+            tracing::debug!(resource, ?kind, "a process or the unit of {resource} has exited");
+            has_seen_exit.store(true, Ordering::Relaxed);
+            // Nobody receives hints while the daemon shuts down.
+            let _ = exits.hints.send(ProcessExit { resource, kind });
+            // A script that stops a service may kill its other processes, and that is no crash.
+            self.clues.started_since = ticks_since_boot().saturating_sub(NOTICE_MS / TICK_MS);
+            if !self.returns().await? {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Waits a while for the service to run again. Returns whether it does.
+    async fn returns(&self) -> io::Result<bool> {
+        for look in 0..LOOKS {
+            sleep(Duration::from_secs(1 << look)).await;
+            let is_back = match &self.unit {
+                Some(unit) => self.context.systemd.is_active(unit).await.map_err(io::Error::other)?,
+                None => self.context.exits.processes.exist(self.clues.clone()).await?,
+            };
+            if is_back {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 }

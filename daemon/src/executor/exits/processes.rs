@@ -59,6 +59,11 @@ impl Processes {
         self.statuses.get_or_init(listen).clone()
     }
 
+    /// Whether a service has any process.
+    pub(super) async fn exist(&self, clues: Clues) -> io::Result<bool> {
+        Ok(!self.searcher.find(clues).await?.is_empty())
+    }
+
     /// Waits until a process of a service has exited. If it has none, that is for ever.
     pub(super) async fn wait_for_exit(&self, clues: Clues) -> io::Result<ExitKind> {
         let mut exits = JoinSet::new();

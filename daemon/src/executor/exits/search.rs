@@ -26,18 +26,25 @@ const PAUSE: Duration = Duration::from_millis(200);
 const PAUSE_FACTOR: u32 = 20;
 
 /// What tells the processes of a resource.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Clues {
     pub(super) resource: String,
     pid_files: Vec<PathBuf>,
     /// When its agent may have started processes, in clock ticks.
     launches: Vec<RangeInclusive<u64>>,
+    /// Processes that started before this clock tick are left out.
+    pub(super) started_since: u64,
 }
 
 impl Clues {
     pub(super) fn of(call: &AgentCall, launches: Vec<RangeInclusive<u64>>) -> Self {
         let files = call.parameters.iter().filter(|(name, value)| name.contains("pid") && value.starts_with('/'));
-        Self { resource: call.resource.clone(), pid_files: files.map(|(_, path)| path.into()).collect(), launches }
+        Self {
+            resource: call.resource.clone(),
+            pid_files: files.map(|(_, path)| path.into()).collect(),
+            launches,
+            started_since: 0,
+        }
     }
 }
 
@@ -133,7 +140,8 @@ fn choose(clues: &Clues, detached: &[Detached]) -> Vec<Process> {
     };
     let named: BTreeSet<Process> = clues.pid_files.iter().filter_map(|path| process_in(path)).collect();
     let others: BTreeSet<Process> = detached.iter().filter(belongs).map(|candidate| candidate.process).collect();
-    named.iter().chain(others.difference(&named)).copied().take(MOST_PROCESSES).collect()
+    let found = named.iter().chain(others.difference(&named)).copied();
+    found.filter(|process| process.started >= clues.started_since).take(MOST_PROCESSES).collect()
 }
 
 /// The running process that a pid file names. The parameter may well be something else.
@@ -157,7 +165,7 @@ mod tests {
             is_child_of_init: true,
         };
         let all = [detached(1, 5, Some("web")), detached(2, 15, Some("db")), detached(3, 15, None), detached(4, 25, None)];
-        let clues = Clues { resource: "web".to_owned(), pid_files: Vec::new(), launches: vec![10..=20] };
+        let clues = Clues { resource: "web".to_owned(), pid_files: Vec::new(), launches: vec![10..=20], started_since: 0 };
         assert_eq!(choose(&clues, &all).iter().map(|process| process.id).collect::<Vec<_>>(), [1, 3]);
     }
 }

@@ -43,6 +43,10 @@ impl Systemd {
         Unit::new(&self.bus, unit).exit_kind().await
     }
 
+    pub(super) async fn is_active(&self, unit: &str) -> zbus::Result<bool> {
+        Ok(self.bus.unit(unit).await?.active_state().await? == "active")
+    }
+
     /// Runs a call. If the bus or systemd is away, it tries again until the timeout: a failed stop would get the node fenced.
     pub(super) async fn run(&self, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
         let name = unit_name(&call.agent.name);
