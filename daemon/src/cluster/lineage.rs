@@ -185,9 +185,12 @@ impl<'j> Candidate<'j> {
     fn has_taken_over_from(self, all: &[Self]) -> bool {
         let has_fenced = |other: &Self| self.claim.fenced.as_ref().is_some_and(|fenced| fenced.contains(&other.join.name));
         let mut rivals = all.iter().filter(|other| other.join.digest != self.join.digest).peekable();
-        self.claim.lineage.has_requested_changes()
-            && rivals.peek().is_some()
-            && rivals.all(|rival| has_fenced(rival) && !rival.claim.is_in_charge)
+        // If two nodes have fenced each other, both may have confirmed changes before the fencing took effect.
+        let has_own_changes = |rival: &Self| {
+            let (ours, theirs) = (&self.claim.lineage, &rival.claim.lineage);
+            ours.has_requested_changes() || ours.loses_changes(self.join.version, theirs, rival.join.version)
+        };
+        rivals.peek().is_some() && rivals.all(|rival| has_fenced(rival) && !rival.claim.is_in_charge && has_own_changes(rival))
     }
 
     fn is_contested(self) -> bool {

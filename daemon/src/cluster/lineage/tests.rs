@@ -92,6 +92,8 @@ fn the_cluster_that_has_fenced_the_other_side_keeps_its_changes() {
     let running = common().provisional(5, false).having_fenced(&["n1"]);
     assert_eq!(winner_of(&[&common().confirmed(9).confirmed(9), &running]), Some(2));
     assert_eq!(winner_of(&[&common().provisional(4, false).provisional(4, false), &running]), Some(2));
+    let in_charge = common().confirmed(4).having_fenced(&["n1"]);
+    assert_eq!(winner_of(&[&common().confirmed(5).confirmed(5), &in_charge]), Some(2));
 }
 
 #[test]
