@@ -58,7 +58,8 @@ impl Masks {
                 // A script may have the secret in its command line, so such a parameter is masked as a whole.
                 let whole = self.is_secret(element, attribute, value).then_some(value);
                 for secret in whole.into_iter().chain(self.names.secrets_in(value)) {
-                    if !secret.is_empty() && self.mask_of(secret).is_none() {
+                    // A node has already masked the reasons of its failures, and one number for all would suggest one password.
+                    if !secret.is_empty() && secret != HIDDEN_VALUE && self.mask_of(secret).is_none() {
                         self.secrets.push((secret.to_owned(), format!("{NUMBERED_MASK}{}]", self.secrets.len() + 1)));
                     }
                 }
@@ -333,6 +334,12 @@ mod tests {
             assert_eq!(ids(&masked), ids(&cib));
             assert_eq!(plan(&masked), plan(&cib));
         }
+    }
+
+    #[test]
+    fn what_a_node_has_masked_gets_no_number() {
+        let masks = Masks::of(SecretNames::default(), || [cluster(HIDDEN_VALUE, HIDDEN_VALUE)].into_iter());
+        assert_eq!(masks.hide("tried ****** and ******"), "tried ****** and ******");
     }
 
     #[test]
