@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use pengine_control::{Change, Request, ResourceChange};
 use pengine_testing::wait_for;
 
 use crate::support::{Home, cib_of, is_idle, resource};
@@ -24,8 +25,14 @@ fn recovery_begins_at_once() {
         count += 1;
         fs::remove_file(&file).unwrap();
         daemon.status_when("recovery", |status| {
-            let is_counted = status.failures.iter().any(|failure| failure.count == Some(count));
-            is_idle(status) && is_counted && resource(status, "web").role == "Started"
+            let is_counted = status.failures.iter().any(|failure| failure.count == Some(1));
+            is_idle(status) && is_counted && resource(status, "web").role == "Started" && !resource(status, "web").failed
+        });
+        // Otherwise the next restarts would be delayed.
+        let change = Change::Resource { resource: "web".to_owned(), change: ResourceChange::Cleanup { node: None } };
+        daemon.client().ask(&Request::Change { change, dry_run: false }).unwrap();
+        daemon.status_when("cleanup", |status| {
+            is_idle(status) && status.failures.is_empty() && resource(status, "web").role == "Started"
         });
         let stamps = fs::read_to_string(file.with_extension("stamps")).unwrap();
         let stamps: Vec<(&str, u64)> =

@@ -14,7 +14,7 @@ grep -q ready <&3 && : </dev/tcp/127.0.0.1/3121
 "#;
 const ONLY_IPV6: &str = "ip link set lo up && echo 1 >/proc/sys/net/ipv6/bindv6only";
 
-/// REMOTE-1
+/// REMOTE-1: the remote daemon accepts hosts by IPv4, whatever the default for sockets of IPv6 is.
 #[test]
 fn hosts_may_use_ipv4_although_the_machine_keeps_it_off_ipv6_sockets() {
     needs::root();

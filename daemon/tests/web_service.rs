@@ -14,8 +14,8 @@ const FIXTURE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../fixtures/daemon-w
 /// The group's members, in order.
 const MEMBERS: [&str; 3] = ["address", "pages", "server"];
 
-/// How often the web server is killed.
-const KILLS: usize = 20;
+/// How often the web server is killed. The last restart is delayed.
+const KILLS: usize = 3;
 
 /// Two machines, and the cable between them.
 struct Site {
@@ -62,7 +62,8 @@ fn failure<'a>(status: &'a ClusterStatus, operation: &str) -> Option<&'a Failure
 }
 
 fn runs(status: &ClusterStatus) -> bool {
-    is_idle(status) && MEMBERS.iter().all(|member| resource(status, member).role == "Started")
+    let found = MEMBERS.map(|member| resource(status, member));
+    is_idle(status) && found.iter().all(|member| member.role == "Started" && !member.failed)
 }
 
 fn comes_up_in_order(home: &Home, daemon: &mut Daemon<'_>, site: &Site) {
@@ -91,7 +92,8 @@ fn is_back_each_time(daemon: &mut Daemon<'_>, site: &Site) {
 fn says_what_is_wrong(daemon: &mut Daemon<'_>, site: &Site) {
     site.inside.run("sed -i 's/root/roof/' /srv/web/nginx.conf").unwrap();
     site.kill_server();
-    let status = daemon.status_when("failed start", |status| is_idle(status) && failure(status, "start").is_some());
+    let has_given_up = |status: &ClusterStatus| failure(status, "start").is_some() && resource(status, "server").node.is_none();
+    let status = daemon.status_when("failed start", |status| is_idle(status) && has_given_up(status));
     assert_eq!(["address", "pages"].map(|member| resource(&status, member).role.as_str()), ["Started", "Started"]);
     let server = resource(&status, "server");
     assert_eq!((server.role.as_str(), server.node.as_deref()), ("Stopped", None));

@@ -74,7 +74,7 @@ fn a_bundle_has_its_containers_as_parts() {
     cluster.text("resource start app --wait");
 }
 
-/// REMOTE-54
+/// REMOTE-54: a command for a bundle concerns its containers.
 #[test]
 fn the_tools_find_a_bundle_where_its_containers_are() {
     let cluster = cluster();
