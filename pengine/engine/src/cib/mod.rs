@@ -1,6 +1,5 @@
 //! The CIB: parses and upgrades the document, and reads its options, name-value sets, rules and times.
 
-#[cfg(feature = "check")]
 mod attributes;
 mod datetime;
 mod document;
@@ -80,7 +79,6 @@ pub use tree::Element;
 #[doc(hidden)]
 pub use version::compare_versions;
 
-#[cfg(feature = "check")]
 pub(crate) use attributes::attributes_of;
 use datetime::DateTime;
 #[cfg(feature = "check")]
