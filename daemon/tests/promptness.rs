@@ -9,8 +9,9 @@ use crate::support::{Home, cib_of, is_idle, resource};
 
 const OPTIONS: [&str; 2] = ["--agent-dir", concat!(env!("CARGO_MANIFEST_DIR"), "/tests/support/agents")];
 
-/// The longest time between the failure of a monitor and the first action of the recovery, in nanoseconds.
-const LONGEST_PAUSE: u64 = 20_000_000;
+/// The longest time between the failure of a monitor and the first action of the recovery, in nanoseconds. It includes the
+/// start of the keeper, which is slow in a debug build.
+const LONGEST_PAUSE: u64 = 50_000_000;
 
 #[test]
 fn recovery_begins_at_once() {

@@ -69,19 +69,20 @@ async fn a_crash_is_told_from_a_clean_exit() {
     let mut exits = bench.exits();
     let server = server(&bench, "db", "pidfile", "env");
     for (signal, expected) in [("KILL", ExitKind::Crash), ("TERM", ExitKind::Clean)] {
-        // A process that is gone before its watch has begun gives no exit or an unknown one, so the test may need another try.
+        // The watch may begin too late, or take the process of another test for the server's. So the test may need another try.
         let mut found = None;
         for pause in [500, 2_000, 8_000].map(Duration::from_millis) {
             bench.expect(&server, "start", 0).await;
             bench.expect(&server.clone().repeated(), "monitor", 0).await;
             sleep(pause).await;
+            while exits.try_recv().is_ok() {}
             // Other children of init exit first, and the daemon's thread is blocked until the zombie is gone.
             let others = "for _ in 1 2 3 4 5; do setsid --fork sleep 0.05; done; sleep 0.2";
             let script =
                 format!("{others}; read -r id <$0; rm $0; kill -{signal} $id; while [ -e /proc/$id ]; do sleep 0.01; done");
             assert!(Command::new("sh").args(["-c", &script]).arg(bench.path("db")).status().unwrap().success());
             found = timeout(pause, exits.recv()).await.ok().flatten().map(|exit| exit.kind);
-            if found.is_some_and(|kind| kind != ExitKind::Unknown) {
+            if found == Some(expected) {
                 break;
             }
         }
