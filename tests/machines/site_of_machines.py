@@ -1,21 +1,16 @@
 """Booted machines for one test, with the packages of pengine."""
 
 import os
-import re
 import shutil
 import subprocess
 import time
 from collections.abc import Callable
 from pathlib import Path
 
+from common import CHECKOUT, Failure, guide_blocks, wait
 from dress import ZONE, Dress
 
 HERE = Path(__file__).resolve().parent
-CHECKOUT = HERE.parent.parent
-
-
-class Failure(Exception):
-    """The product did something wrong."""
 
 
 class Site:
@@ -92,10 +87,7 @@ class Site:
             raise Failure(complaint)
 
     def wait(self, condition: Callable[[], object], complaint: str, within: float = 120) -> None:
-        end = time.monotonic() + within
-        while not condition():
-            self.expect(time.monotonic() < end, complaint)
-            time.sleep(0.5)
+        wait(condition, complaint, within)
 
     def wait_for(self, name: str, command: str, within: float = 120) -> None:
         """Wait until a command succeeds."""
@@ -110,8 +102,6 @@ class Site:
 
     def follow_guide(self, heading: str, *names: str, only: slice = slice(None), guide: str = "cluster-setup") -> None:
         """Run the commands of a section of a guide on these machines."""
-        text = (CHECKOUT / f"docs/{guide}.md").read_text()
-        section = text.split(f"\n## {heading}\n")[1].split("\n## ")[0]
-        for command in re.findall(r"^    (.*)", section, re.MULTILINE)[only]:
+        for command in "".join(guide_blocks(guide, heading)).splitlines()[only]:
             for name in names:
                 self.run(name, command)

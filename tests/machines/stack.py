@@ -6,7 +6,8 @@ from abc import ABC, abstractmethod
 from dataclasses import dataclass
 from itertools import pairwise
 
-from site_of_machines import CHECKOUT, Site
+from common import CHECKOUT
+from site_of_machines import Site
 
 CLIENT = "client"
 # It notes the number and the time of each write that was acknowledged.

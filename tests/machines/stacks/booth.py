@@ -5,7 +5,7 @@ import re
 import time
 from itertools import pairwise
 
-from site_of_machines import CHECKOUT
+from common import CHECKOUT
 from stack import CLIENT, PATIENCE, Result, Stack
 
 EXAMPLE = CHECKOUT / "docs/examples/booth.crm"

@@ -4,7 +4,7 @@ import json
 import re
 from typing import Any
 
-from site_of_machines import CHECKOUT
+from common import CHECKOUT
 from stack import CLIENT, PATIENCE, Stack
 
 CURL = "curl --silent --fail --user test:test --connect-timeout 0.3"
