@@ -10,6 +10,7 @@ use thiserror::Error;
 
 use super::folders::PROGRAM_FOLDERS;
 use super::{Agent, AgentFolders, Class};
+use crate::pacemaker::{output, output_with_pipe};
 
 /// How long an agent may take to print its meta-data.
 pub const METADATA_TIMEOUT: Duration = Duration::from_secs(10);
@@ -47,7 +48,12 @@ impl AgentFolders {
             }
             Class::Heartbeat => return Err(MetadataError::NoMetadata("scripts of Heartbeat 1 have none".to_owned())),
         }
-        let output = crate::pacemaker::output(&mut command(agent, &path, self.ocf_root_for(&path)), METADATA_TIMEOUT);
+        let mut command = command(agent, &path, self.ocf_root_for(&path));
+        // A fence agent gets its action as the cluster gives it. Without one, some would reboot a machine (STON-26).
+        let output = match agent.class {
+            Class::Stonith => output_with_pipe(&mut command, "action=metadata\n".to_owned(), METADATA_TIMEOUT),
+            _ => output(&mut command, METADATA_TIMEOUT),
+        };
         let output = output.map_err(|problem| MetadataError::CannotRun(problem.to_string()))?;
         if !output.status.success() {
             let complaint = String::from_utf8_lossy(&output.stderr);
@@ -78,9 +84,7 @@ fn command(agent: Agent<'_>, program: &Path, ocf_root: Option<&Path>) -> Command
     let mut command = Command::new(program);
     // The user's variables could change what the agent says.
     command.env_clear().env("PATH", PROGRAM_FOLDERS.join(":")).env("LANG", "C").env("HOME", "/");
-    if agent.class == Class::Stonith {
-        command.args(["-o", "metadata"]);
-    } else {
+    if agent.class != Class::Stonith {
         command.arg("meta-data").envs(ocf_variables(agent, agent.type_name, &BTreeMap::new()));
         command.envs(ocf_root.map(|root| ("OCF_ROOT", root)));
         // This must be empty, not missing. Without it some agents use the system's log.

@@ -11,6 +11,7 @@ mod shadow;
 
 pub use cibadmin::{LiveCibError, live_cib};
 pub use crm_simulate::{CrmSimulate, CrmSimulateError};
+pub(crate) use process::output_with_pipe;
 pub use process::{find_program, output, output_for};
 #[cfg(feature = "reports")]
 pub use report::{FoundInput, Report};

@@ -32,7 +32,7 @@ pub fn output(command: &mut Command, time_limit: Duration) -> io::Result<Output>
 }
 
 /// Does the same for a command that reads this input. The input goes through a pipe, so it never reaches the disk.
-pub(super) fn output_with_pipe(command: &mut Command, input: String, time_limit: Duration) -> io::Result<Output> {
+pub(crate) fn output_with_pipe(command: &mut Command, input: String, time_limit: Duration) -> io::Result<Output> {
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).process_group(0).spawn()?;
     if let Some(mut pipe) = child.stdin.take() {
         // A program that doesn't read all of it says why in its own output.

@@ -33,7 +33,7 @@ fn machine() -> (TempDir, AgentCatalog) {
     put(root, "ocf/resource.d/two/NoInterpreter", "#!/no/such/program\n", 0o755);
     put(root, "ocf/resource.d/two/.functions", "", 0o755);
     put(root, "ocf/resource.d/two/README", "", 0o644);
-    put(root, "sbin/fence_lamp", &format!("#!/bin/sh\n[ \"$*\" = '-o metadata' ] && {metadata}\n"), 0o755);
+    put(root, "sbin/fence_lamp", &format!("#!/bin/sh\n[ \"$*$(cat)\" = action=metadata ] && {metadata}\n"), 0o755);
     put(root, "sbin/other", "", 0o755);
     put(root, "units/Count.service", "[Unit]\nDescription=A counter\n", 0o644);
     put(root, "units/getty@.service", "", 0o644);
