@@ -3,10 +3,10 @@
 
 mod arguments;
 mod decision;
+mod envelope;
 mod install;
 mod log;
 mod original;
-mod protocol;
 mod record;
 mod running;
 mod service;
@@ -60,7 +60,7 @@ fn main() -> ExitCode {
             log::begin(parent_id());
             exit_code(decision::run(options))
         }
-        Some(Command::Farewell) => exit_code(service::say_farewell()),
+        Some(Command::Farewell) => exit_code(pengine_host::ipc::say_farewell()),
         Some(Command::Watch { scheduler, detached: false }) => exit_code(shadow::detach(scheduler, options)),
         Some(Command::Watch { scheduler, detached: true }) => {
             log::begin(id());

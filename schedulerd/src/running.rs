@@ -6,10 +6,11 @@ use std::os::linux::net::SocketAddrExt as _;
 use std::os::unix::net::{SocketAddr, UnixStream};
 use std::path::Path;
 
+use pengine_host::ipc::abstract_name;
 use pengine_host::users::peer_process;
 use rustix::process::{Pid, Signal, kill_process};
 
-use crate::protocol::{SERVICE, abstract_name};
+use crate::envelope::SERVICE;
 
 /// A running scheduler.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -4,6 +4,9 @@
 pub mod agents;
 pub mod duration;
 pub mod files;
+#[cfg(feature = "ipc")]
+#[doc(hidden)]
+pub mod ipc;
 #[cfg(feature = "monitor")]
 pub mod monitor;
 pub mod pacemaker;

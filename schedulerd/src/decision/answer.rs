@@ -8,7 +8,7 @@ use pengine::cib::Escaped;
 use pengine_host::pacemaker::Series;
 
 use super::decide::Decision;
-use crate::protocol::Envelope;
+use crate::envelope::Envelope;
 
 /// The parts of an answer.
 #[derive(Debug)]

@@ -2,9 +2,8 @@
 
 use std::path::PathBuf;
 
+use pengine_host::ipc::Message;
 use serde::{Deserialize, Serialize};
-
-use crate::protocol::Message;
 
 /// Who decides.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -10,6 +10,7 @@ use std::io::{self, BufRead as _, Read as _, Write};
 use std::path::Path;
 
 use pengine::Severity;
+use pengine_host::ipc::flag;
 use pengine_host::pacemaker::Series;
 use pengine_host::time_zone::local_zone;
 use rustix::process::{Resource, Rlimit, nice, setrlimit};
@@ -19,8 +20,8 @@ use self::decide::{Decision, Undecided, by_engine, by_original};
 pub use self::job::{Decider, Job, Outcome, SavedInput};
 use self::saved_input::{Input, Saving};
 use crate::arguments::ServiceOptions;
+use crate::envelope::{Envelope, cib};
 use crate::log::{Level, log};
-use crate::protocol::{Envelope, cib, flag};
 use crate::record::now;
 
 /// A cluster with one resource to start.

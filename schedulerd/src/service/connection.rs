@@ -6,16 +6,17 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use pengine_host::ipc::{self, Channel, Client, Grantee, Inbox, Message, flag};
+use tokio::io::AsyncReadExt as _;
 use tokio::net::UnixStream;
+use tokio::process::Command;
 use tokio::time::timeout;
 
 use super::Shared;
-use super::channel::Channel;
 use super::planner::PlanError;
-use super::shared_folder::SharedFolder;
+use super::worker::OWN_PROGRAM;
+use crate::envelope::{Envelope, LONGEST_TAG, SERVICE};
 use crate::log::{Level, log};
-use crate::protocol::{Envelope, Greeting, Inbox, Message, REQUEST_SIZE, Welcome, flag};
 
 /// How long a client may take for its first message, and for reading an answer.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -24,46 +25,27 @@ const PATIENCE: Duration = Duration::from_secs(30);
 const NO_RESULT_YET: u32 = 193;
 const NOT_UNDERSTOOD: u32 = 76;
 
-/// A client.
-#[derive(Debug, Clone, Copy)]
-pub struct Client {
-    /// Its process.
-    pub pid: i32,
-    /// Its user.
-    pub uid: u32,
-    /// Its group.
-    pub gid: u32,
-    /// The number of the connection, from 1.
-    pub connection: u64,
-}
+/// The longest text of a request. The CIB of 32 nodes with 2000 resources has 26 MB.
+const LONGEST_TEXT: usize = 200_000_000;
 
 type Planning = Pin<Box<dyn Future<Output = Result<Vec<Vec<u8>>, PlanError>> + Send>>;
 
 /// Talks to a client until one side ends the connection. An error is one of the client, or that neither decider has a plan.
 pub async fn serve(mut stream: UnixStream, client: Client, shared: Arc<Shared>) -> io::Result<()> {
-    let mut greeting = [0; REQUEST_SIZE];
-    if timeout(PATIENCE, stream.read_exact(&mut greeting)).await?.is_err() || !Greeting::is_valid(&greeting) {
+    if !timeout(PATIENCE, ipc::is_greeting(&mut stream)).await? {
         return Ok(());
     }
-    let access = shared.access;
-    let is_allowed = tokio::task::spawn_blocking(move || access.allows(client.uid, client.gid)).await?;
+    let (access, group) = (shared.access, stream.peer_cred()?.gid());
+    let is_allowed = tokio::task::spawn_blocking(move || access.allows(client.uid, group)).await?;
     if !is_allowed {
         log(
             Level::Warning,
             format_args!("Refused user {} (process {}): only members of haclient may connect", client.uid, client.pid),
         );
-        return stream.write_all(&Welcome::Refused.to_bytes()).await;
+        return ipc::refuse(&mut stream).await;
     }
-    let group = access.group();
-    let folder = SharedFolder::create(client.pid, client.connection, group)?;
-    let channel = Channel::open(folder.path(), client.uid, shared.largest)?;
-    let welcome = Welcome::Accepted {
-        folder: folder.path(),
-        control: &folder.control(),
-        largest: u32::try_from(shared.largest).unwrap_or(u32::MAX),
-        connection: client.connection.cast_signed(),
-    };
-    timeout(PATIENCE, stream.write_all(&welcome.to_bytes())).await??;
+    let opening = Channel::open(&mut stream, SERVICE, client, Grantee::Group(access.group()), shared.largest);
+    let channel = timeout(PATIENCE, opening).await??;
     // The client says nothing more on this socket. It only closes it.
     let mut rest = [0; 1];
     tokio::select! {
@@ -74,8 +56,7 @@ pub async fn serve(mut stream: UnixStream, client: Client, shared: Arc<Shared>) 
 
 /// Answers requests. A new request replaces an unfinished one: the controller ignores older answers (SVC-3).
 async fn answer(mut channel: Channel, shared: &Shared) -> io::Result<()> {
-    let mut inbox = Inbox::default();
-    let mut buffer = Vec::new();
+    let mut inbox = Inbox::new(LONGEST_TEXT);
     let mut planning: Option<Planning> = None;
     loop {
         let finished = async {
@@ -97,15 +78,13 @@ async fn answer(mut channel: Channel, shared: &Shared) -> io::Result<()> {
                     Err(error @ PlanError::Undecided { .. }) => shared.give_up(&error),
                 }
             }
-            received = channel.receive(&mut buffer) => {
-                received?;
-                let taken = inbox.take(&buffer);
-                // An idle connection needs no memory.
-                buffer = Vec::new();
+            received = channel.receive() => {
+                let taken = inbox.take(&received?);
+                channel.prepare_farewell(farewell)?;
                 match taken {
                     Ok(None) => {}
                     Ok(Some(message)) => {
-                        let envelope = Envelope::read(&message.beginning());
+                        let envelope = Envelope::read(&message.beginning(LONGEST_TAG));
                         acknowledge(&channel, &message, envelope.as_ref()).await?;
                         if envelope.is_some_and(|envelope| envelope.asks_for_plan()) {
                             planning = Some(Box::pin(shared.planner.clone().plan(message, shared.largest)));
@@ -116,6 +95,12 @@ async fn answer(mut channel: Channel, shared: &Shared) -> io::Result<()> {
             }
         }
     }
+}
+
+fn farewell() -> Command {
+    let mut command = Command::new(OWN_PROGRAM);
+    command.arg0("pengine-schedulerd").arg("farewell");
+    command
 }
 
 /// Answers a request immediately if the client waits for it (SVC-31).

@@ -6,8 +6,7 @@ use std::time::SystemTime;
 
 use pengine_host::pacemaker::saved_inputs;
 
-/// Every Linux allows a message of this size.
-const USUAL: u64 = 200_000;
+const USUAL: u64 = pengine_host::ipc::USUAL_SIZE as u64;
 
 /// How many bytes the kernel allows for the messages of a socket that are on their way. Twice as much counts, with some overhead.
 const KERNEL_LIMIT: &str = "/proc/sys/net/core/wmem_max";

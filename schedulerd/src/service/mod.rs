@@ -1,35 +1,30 @@
 //! The service that Pacemaker's controller asks for plans.
 
 mod access;
-mod channel;
 mod connection;
-mod farewell;
 mod message_size;
 mod planner;
-mod shared_folder;
 mod worker;
 
 use std::collections::HashMap;
 use std::io;
-use std::os::linux::net::SocketAddrExt as _;
-use std::os::unix::net::{SocketAddr, UnixListener as StdListener};
 use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use pengine_host::ipc::{self, Client, FILE_SOCKETS};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::net::{UnixListener, UnixStream};
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::Notify;
 
 use self::access::Access;
-use self::connection::{Client, serve};
-pub use self::farewell::run as say_farewell;
+use self::connection::serve;
 use self::message_size::TooLarge;
 use self::planner::{PlanError, Planner};
 use crate::arguments::ServiceOptions;
+use crate::envelope::SERVICE;
 use crate::log::{Level, log};
-use crate::protocol::{SERVICE, abstract_name};
 use crate::record::{RecordFile, ServiceRecord, now};
 
 /// How many connections one user can have. Pacemaker's daemons need two.
@@ -37,9 +32,6 @@ const MOST_CONNECTIONS: usize = 250;
 
 /// How many open files the service needs for the connections of several users.
 const OPEN_FILES: u64 = 8192;
-
-/// If this file exists, Pacemaker's sockets are files (SVC-10).
-const FILE_SOCKETS: &str = "/etc/libqb/force-filesystem-sockets";
 
 /// Why the service can't serve.
 #[derive(Debug, thiserror::Error)]
@@ -104,7 +96,7 @@ pub fn run(options: ServiceOptions) -> Result<(), ServiceError> {
         None => message_size::choose(&options.folder)?,
     };
     allow_open_files();
-    shared_folder::remove_leftovers();
+    ipc::remove_leftovers(SERVICE);
     // An unfinished file that stays does no harm.
     let _ = pengine_host::files::remove_drafts(&options.folder);
     tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(listen(options, largest, file, record))
@@ -120,7 +112,7 @@ fn allow_open_files() {
 async fn listen(options: ServiceOptions, largest: usize, file: RecordFile, record: ServiceRecord) -> Result<(), ServiceError> {
     let mut terminate = signal(SignalKind::terminate())?;
     let mut interrupt = signal(SignalKind::interrupt())?;
-    let listener = bind().map_err(|error| match error.kind() {
+    let listener = ipc::listen(SERVICE).and_then(UnixListener::from_std).map_err(|error| match error.kind() {
         io::ErrorKind::AddrInUse => ServiceError::Running,
         _ => ServiceError::Listen(error),
     })?;
@@ -145,12 +137,6 @@ async fn listen(options: ServiceOptions, largest: usize, file: RecordFile, recor
     Ok(())
 }
 
-fn bind() -> io::Result<UnixListener> {
-    let listener = StdListener::bind_addr(&SocketAddr::from_abstract_name(abstract_name(SERVICE))?)?;
-    listener.set_nonblocking(true)?;
-    UnixListener::from_std(listener)
-}
-
 async fn accept(listener: UnixListener, shared: &Arc<Shared>) {
     let connections = Arc::new(Mutex::new(HashMap::<u32, usize>::new()));
     let mut number = 0;
@@ -169,8 +155,7 @@ async fn accept(listener: UnixListener, shared: &Arc<Shared>) {
             }
         };
         number += 1;
-        let client =
-            Client { pid: credentials.pid().unwrap_or(0), uid: credentials.uid(), gid: credentials.gid(), connection: number };
+        let client = Client { pid: credentials.pid().unwrap_or(0), uid: credentials.uid(), connection: number };
         let Some(place) = Place::take(&connections, client.uid) else { continue };
         tokio::spawn(attend(stream, client, shared.clone(), place));
     }

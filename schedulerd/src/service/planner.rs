@@ -4,6 +4,7 @@ use std::io;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use pengine_host::ipc::Message;
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
 
@@ -11,7 +12,6 @@ use super::worker::Worker;
 use crate::arguments::ServiceOptions;
 use crate::decision::{Decider, Job, Outcome, SavedInput};
 use crate::log::{Level, log};
-use crate::protocol::Message;
 use crate::record::{RecordFile, ServiceRecord};
 
 /// How many requests are decided at the same time. The controller sends one at a time.

@@ -2,6 +2,9 @@
 
 use roxmltree::Document;
 
+/// The name of the service.
+pub const SERVICE: &str = "pengine";
+
 /// How many bytes of a message are searched for the end of its first tag.
 pub const LONGEST_TAG: usize = 4096;
 
@@ -26,7 +29,7 @@ impl Envelope {
 
     /// Whether this is a request to the scheduler.
     pub fn is_request(&self) -> bool {
-        self.get("subt") == Some("request") && self.get("crm_sys_to") == Some(super::SERVICE)
+        self.get("subt") == Some("request") && self.get("crm_sys_to") == Some(SERVICE)
     }
 
     /// Whether it asks for a plan.

@@ -74,6 +74,10 @@ pub enum HeaderError {
 
 impl Header {
     /// Reads the header of a datagram.
+    ///
+    /// # Errors
+    ///
+    /// [`HeaderError`].
     pub fn read(datagram: &[u8]) -> Result<Self, HeaderError> {
         let Some(header) = datagram.first_chunk::<HEADER_SIZE>() else { return Err(HeaderError::Short(datagram.len())) };
         let said = number(header, 8);
@@ -96,6 +100,7 @@ impl Header {
     }
 
     /// Returns a datagram with this header and content.
+    #[must_use]
     pub fn datagram(&self, content: &[u8], ends_with_zero: bool) -> Vec<u8> {
         let size = HEADER_SIZE + content.len() + usize::from(ends_with_zero);
         let mut bytes = Vec::with_capacity(size);

@@ -2,12 +2,8 @@
 
 use std::io::{self, Read};
 
-use super::envelope::LONGEST_TAG;
 use super::frame::HEADER_SIZE;
 use super::{Form, Header, HeaderError, flag};
-
-/// The longest text of a request. The CIB of 32 nodes with 2000 resources has 26 MB.
-const LONGEST_TEXT: usize = 200_000_000;
 
 /// A complete message.
 #[derive(Debug, Clone, serde::Serialize, serde::Deserialize)]
@@ -39,9 +35,9 @@ pub enum InboxError {
         /// The part that came.
         found: u16,
     },
-    /// The text is longer than any real CIB.
-    #[error("a message is longer than {} MB", LONGEST_TEXT / 1_000_000)]
-    TooLong,
+    /// The text is longer than this many bytes.
+    #[error("a message is longer than {} MB", .0 / 1_000_000)]
+    TooLong(usize),
     /// The text doesn't have the size that the header says.
     #[error("the text of a message has another size than its header says")]
     Size,
@@ -54,13 +50,20 @@ pub enum InboxError {
 }
 
 /// The parts of a message that have come so far.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub struct Inbox {
     unfinished: Option<Message>,
     parts: usize,
+    longest: usize,
 }
 
 impl Inbox {
+    /// An inbox for texts of at most this many bytes.
+    #[must_use]
+    pub fn new(longest: usize) -> Self {
+        Self { unfinished: None, parts: 0, longest }
+    }
+
     /// Takes a datagram. Returns the message if it is complete.
     ///
     /// # Errors
@@ -71,8 +74,8 @@ impl Inbox {
         let header = Header::read(datagram)?;
         let content = datagram.get(HEADER_SIZE..).unwrap_or_default();
         let text_size = usize::try_from(header.text_size).unwrap_or(usize::MAX);
-        if text_size > LONGEST_TEXT {
-            return Err(InboxError::TooLong);
+        if text_size > self.longest {
+            return Err(InboxError::TooLong(self.longest));
         }
         let is_packed = header.form == Form::Compressing && header.flags & flag::COMPRESSED != 0;
         let said = if is_packed { usize::try_from(header.packed_size).unwrap_or(usize::MAX) } else { text_size };
@@ -93,8 +96,8 @@ impl Inbox {
         let whole = begun.get_or_insert_with(|| message(Vec::new()));
         whole.content.extend(content);
         whole.text_size = whole.content.len() + 1;
-        if whole.text_size > LONGEST_TEXT {
-            return Err(InboxError::TooLong);
+        if whole.text_size > self.longest {
+            return Err(InboxError::TooLong(self.longest));
         }
         self.parts = expected + 1;
         if header.flags & flag::LAST_PART != 0 {
@@ -111,12 +114,14 @@ impl Message {
     }
 
     /// Whether a slightly larger message of this kind couldn't be sent, though it is compressed.
+    #[must_use]
     pub fn nearly_fills(&self, largest: usize) -> bool {
         self.is_packed() && self.content.len() > largest / 5 * 4
     }
 
-    /// Returns the beginning of the text, as far as it is valid. It is long enough for the first tag.
-    pub fn beginning(&self) -> String {
+    /// Returns at most this many bytes from the beginning of the text, as far as it is valid.
+    #[must_use]
+    pub fn beginning(&self, most: usize) -> String {
         let mut start = Vec::new();
         let mut unpacked: Box<dyn Read + '_> = if self.is_packed() {
             Box::new(bzip2::read::BzDecoder::new(self.content.as_slice()))
@@ -124,7 +129,7 @@ impl Message {
             Box::new(self.content.as_slice())
         };
         // Damaged data has no beginning, or one that says nothing.
-        let _ = unpacked.by_ref().take(LONGEST_TAG as u64).read_to_end(&mut start);
+        let _ = unpacked.by_ref().take(most as u64).read_to_end(&mut start);
         String::from_utf8_lossy(&start).into_owned()
     }
 
