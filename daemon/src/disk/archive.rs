@@ -40,7 +40,11 @@ impl Archive {
         folder::remove_drafts(&folder)?;
         let files = folder::numbered(&folder, PREFIX)?;
         let next = files.last().map_or(1, |(newest, _)| newest + 1);
-        let inputs = files.into_iter().map(|(_, path)| path).collect();
+        let mut inputs = VecDeque::new();
+        for (_, path) in files {
+            // Earlier versions didn't sync inputs, so a power loss could leave them empty.
+            if path.metadata()?.len() == 0 { folder::remove(&path)? } else { inputs.push_back(path) }
+        }
         let mut archive = Self { folder, inputs, most, next, packer: GzipPacker::default() };
         archive.rotate()?;
         Ok(archive)
@@ -76,7 +80,8 @@ impl Archive {
         if disk.f_bavail.saturating_mul(disk.f_frsize) < ROOM_FOR_OTHERS {
             return Err(io::Error::new(io::ErrorKind::StorageFull, "the disk is nearly full"));
         }
-        let path = folder::write(&self.folder, &name, &packed, Durability::Visible)?;
+        // The last inputs before a power loss are those that explain it.
+        let path = folder::write(&self.folder, &name, &packed, Durability::Durable)?;
         self.next += 1;
         self.inputs.push_back(path.clone());
         self.rotate()?;
@@ -115,6 +120,16 @@ mod tests {
         assert_eq!(pengine_host::files::read(&path).unwrap(), "<cib epoch=\"7\"/>");
         Archive::open(state.path(), 1).unwrap();
         assert_eq!(names(state.path()), ["pe-input-000004-transition-1.xml.gz"]);
+    }
+
+    #[test]
+    fn inputs_that_a_power_loss_has_left_empty_are_removed() {
+        let state = tempfile::tempdir().unwrap();
+        let mut archive = Archive::open(state.path(), 5).unwrap();
+        archive.keep(1, "<cib/>").unwrap();
+        std::fs::write(archive.keep(2, "<cib/>").unwrap().unwrap(), "").unwrap();
+        Archive::open(state.path(), 5).unwrap();
+        assert_eq!(names(state.path()), ["pe-input-000001-transition-1.xml.gz"]);
     }
 
     #[test]
