@@ -50,7 +50,7 @@ impl Preview {
 
     /// Calls [`check_agents`] for the change.
     pub(super) fn check_agents(&self, is_forced: bool) -> Result<(), CommandError> {
-        self.documents().map_or(Ok(()), |(before, after)| check_agents(before.root(), after.root(), is_forced))
+        self.documents().map_or(Ok(()), |(before, after)| check_agents(before.root(), after.root(), is_forced, true))
     }
 
     /// The nodes that must be fenced only because of the change.
@@ -150,14 +150,23 @@ pub(super) fn check_change(daemon: &Daemon, change: &Change, refuses: Refuses) -
 }
 
 /// Prints what the agents of this machine say about changed resources. Fails for a wrong parameter, or if a resource would lose its
-/// agent. An agent that is missing here may be on the machines of the cluster, so a new resource gets at most a warning.
-pub(super) fn check_agents(before: ElementRef<'_>, after: ElementRef<'_>, is_forced: bool) -> Result<(), CommandError> {
+/// agent. An agent that is missing here may be on the machines of the cluster, so a new resource gets only a warning. A file
+/// is often written on another machine, and gets none.
+pub(super) fn check_agents(
+    before: ElementRef<'_>,
+    after: ElementRef<'_>,
+    is_forced: bool,
+    is_for_cluster: bool,
+) -> Result<(), CommandError> {
     let remarks = AgentCatalog::new().remarks(before, after);
     if let Some(Remark { text, .. }) = remarks.iter().find(|remark| remark.refuses_change() && !is_forced) {
         let reason = format_args!("{text}\nNothing was changed. --force makes the change anyway");
         return Err(CommandError::new(exit_status::FAILED, reason));
     }
-    remarks.iter().filter(|remark| remark.kind != RemarkKind::Absent).for_each(|remark| print_message(&remark.text));
+    remarks
+        .iter()
+        .filter(|remark| is_for_cluster || remark.kind != RemarkKind::Absent)
+        .for_each(|remark| print_message(&remark.text));
     Ok(())
 }
 

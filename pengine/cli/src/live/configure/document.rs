@@ -48,7 +48,8 @@ impl<'d> Document<'d> {
 
     /// Compares changed resources with their agents. A file may be for other machines, so it gets only warnings.
     pub fn check_agents(&self, before: &EditableCib, after: &EditableCib, edit: &EditArgs) -> Result<(), CommandError> {
-        check_agents(before.root(), after.root(), edit.change.is_forced() || matches!(self, Self::File(_)))
+        let is_file = matches!(self, Self::File(_));
+        check_agents(before.root(), after.root(), edit.change.is_forced() || is_file, !is_file)
     }
 
     /// Shows what the cluster would do after a change.
