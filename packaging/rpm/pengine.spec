@@ -9,7 +9,7 @@
 # files, they also outlast our packages, until Pacemaker is installed again.
 %global kept_files %{expand:
 %%ghost %%config(noreplace) %%attr(644, root, root) /etc/sysconfig/pacemaker
-%(for agent in attribute ClusterMon controld Dummy HealthCPU HealthIOWait HealthSMART ifspeed o2cb ping pingd Stateful SysInfo SystemHealth; do
+%(for agent in attribute ClusterMon Dummy HealthCPU HealthIOWait HealthSMART ifspeed o2cb ping pingd Stateful SysInfo SystemHealth; do
   echo "%%ghost %%config %%attr(755, root, root) /usr/lib/ocf/resource.d/pacemaker/$agent"
 done; for alert in file smtp snmp; do
   echo "%%ghost %%config %%attr(755, root, root) /usr/share/pacemaker/alerts/alert_$alert.sh.sample"
@@ -254,17 +254,20 @@ fi
 /usr/lib/pacemaker
 /usr/lib/systemd/system/pacemaker.service
 /usr/lib/systemd/system/pengined.service.d
+/usr/lib/ocf/resource.d/pacemaker/controld
 /usr/lib/ocf/resource.d/pacemaker/remote
 /usr/lib/pengine
 /usr/libexec/pacemaker
 /usr/sbin/attrd_updater
 /usr/sbin/cib*
 /usr/sbin/crm*
+/usr/sbin/fence_*
 /usr/sbin/pacemakerd
 /usr/sbin/stonith_admin
 /usr/share/man/man8/attrd_updater.8.gz
 /usr/share/man/man8/cib*
 /usr/share/man/man8/crm*
+/usr/share/man/man8/fence_*
 /usr/share/man/man8/pacemakerd.8.gz
 /usr/share/man/man8/stonith_admin.8.gz
 

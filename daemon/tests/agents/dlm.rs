@@ -9,7 +9,7 @@ use pengine_testing::needs;
 const AGENT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/agents/resource.d/pengine/Dlm");
 
 #[test]
-fn the_lock_manager_needs_our_fence_program_and_never_leaves_lockspaces_behind() {
+fn the_lock_manager_needs_fencing_and_never_leaves_lockspaces_behind() {
     needs::programs(&["pidof", "pkill"]);
     let namespace = Namespace::with_processes();
     let folder = tempfile::tempdir().unwrap();
@@ -29,16 +29,13 @@ fn the_lock_manager_needs_our_fence_program_and_never_leaves_lockspaces_behind()
     namespace.run(&format!("chmod +x {programs}/dlm_controld && {machine}")).unwrap();
     let agent = |action: &str| namespace.run(&format!("PATH={programs}:$PATH {AGENT} {action} 2>&1; echo $?")).unwrap();
 
-    assert_eq!(agent("start"), "ocf-exit-reason:/etc/dlm/dlm.conf lacks the line 'fence_all /usr/sbin/pengine_dlm_fence'\n5\n");
     stand_in("crm_attribute", "echo false");
-    for (configuration, refusal) in [
-        ("fence_all /usr/sbin/dlm_stonith", "can only ask Pacemaker"),
-        ("fence_all /usr/sbin/pengine_dlm_fence\nenable_fencing=0", "remove enable_fencing=0"),
-        ("fence_all /usr/sbin/pengine_dlm_fence", "set fencing-enabled=true"),
-    ] {
+    for (configuration, refusal) in [("enable_fencing=0", "remove enable_fencing=0"), ("", "set fencing-enabled=true")] {
         namespace.run(&format!("echo '{configuration}' >/etc/dlm/dlm.conf")).unwrap();
         assert!(agent("start").contains(refusal), "{configuration}");
     }
+    let allowed = format!("OCF_RESKEY_allow_stonith_disabled=true PATH={programs}:$PATH {AGENT} start");
+    assert_eq!((namespace.run(&allowed).unwrap(), agent("stop")), (String::new(), "0\n".to_owned()));
     stand_in("crm_attribute", "exit 105");
     let life = ["monitor", "start", "monitor", "stop", "monitor"].map(agent);
     assert_eq!(life, ["7\n", "0\n", "0\n", "0\n", "7\n"]);

@@ -3,6 +3,7 @@
 
 mod cases;
 mod dlm;
+mod replacements;
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
