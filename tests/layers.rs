@@ -86,6 +86,7 @@ const DAEMON: &[&str] = &[
     "cli",
     "mode",
     "other_manager",
+    "sbd",
     "preflight",
     "startup",
     "simulation",

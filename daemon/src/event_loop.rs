@@ -58,6 +58,9 @@ pub trait EffectHandler {
     /// Keeps the memo for the next run of the daemon, before it returns.
     #[doc(hidden)]
     fn keep_memo(&mut self, _memo: &Memo) {}
+    /// Notes whether sbd may keep the machine running.
+    #[doc(hidden)]
+    fn note_fitness(&mut self, _is_fit: bool) {}
     /// Calls an agent.
     fn call(&mut self, call: AgentCall);
     /// Cancels a call.
@@ -222,6 +225,7 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
         if self.parts.node.deadline().is_some_and(|deadline| deadline <= self.parts.clock.now().monotonic_ms) {
             self.handle(NodeEvent::Tick);
         }
+        self.parts.effect_handler.note_fitness(self.parts.node.is_fit_for_sbd(self.parts.clock.now()));
     }
 
     fn handle_signal(&mut self, signal: Signal) {

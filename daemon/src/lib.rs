@@ -49,6 +49,7 @@ pub mod remote;
 #[cfg(feature = "remote")]
 #[doc(hidden)]
 pub mod remoted;
+mod sbd;
 #[doc(hidden)]
 pub mod server;
 #[cfg(test)]

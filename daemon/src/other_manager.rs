@@ -2,11 +2,16 @@
 
 use std::{fs, io};
 
+use crate::server::OWN_MARK;
+
 const TABLE: &str = "/proc/net/unix";
 
 /// The names of sockets that Pacemaker's daemons listen on. That of its scheduler is left out, because `pengine-schedulerd`
 /// has it, too.
 const SOCKETS: [&str; 6] = ["pacemakerd", "crmd", "lrmd", "cib_rw", "attrd", "stonith-ng"];
+
+/// The one of them that `pengined` doesn't offer itself.
+const EXECUTOR: &str = "lrmd";
 
 /// Pacemaker runs on this machine, or may run.
 #[derive(Debug, thiserror::Error)]
@@ -35,11 +40,17 @@ fn check_table(table: io::Result<Vec<u8>>) -> Result<(), OtherManagerError> {
 }
 
 fn find(table: &str) -> Option<&'static str> {
-    table.lines().filter_map(|line| line.split_whitespace().nth(7)).find_map(|path| {
+    let names = table.lines().filter_map(|line| {
+        let path = line.split_whitespace().nth(7)?;
         // The table shows the zero bytes of abstract names as '@'. Pacemaker's library can also be told to use files.
-        let name = ["@", "/run/", "/var/run/"].into_iter().find_map(|prefix| path.strip_prefix(prefix))?;
-        SOCKETS.into_iter().find(|socket| *socket == name.trim_end_matches('@'))
-    })
+        ["@", "/run/", "/var/run/"]
+            .into_iter()
+            .find_map(|prefix| path.strip_prefix(prefix))
+            .map(|name| name.trim_end_matches('@'))
+    });
+    let names: Vec<&str> = names.collect();
+    let may_be_ours = |socket: &str| socket != EXECUTOR && names.contains(&OWN_MARK);
+    SOCKETS.into_iter().find(|socket| names.contains(socket) && !may_be_ours(socket))
 }
 
 #[cfg(test)]
@@ -57,6 +68,7 @@ mod tests {
         let found = |path: &str| find(&format!("0000000000000000: 00000002 00000000 00010000 0001 01 4711 {path}\n"));
         assert_eq!(found("@crmd@@@@@@"), Some("crmd"));
         assert_eq!(found("/var/run/lrmd"), Some("lrmd"));
+        assert_eq!(found("@crmd@@\n0: 2 0 1 1 1 4712 @pengined@@"), None);
         for other in ["", "@cpg@@@@", "@pengine@@@", "@crmd-like", "/home/alice/crmd"] {
             assert_eq!(found(other), None, "{other}");
         }

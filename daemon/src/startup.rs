@@ -5,6 +5,7 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
+use std::time::Duration;
 
 use clap::{CommandFactory, Parser};
 use pengine::{Cib, CibError};
@@ -37,7 +38,8 @@ use crate::node::{Memo, Node, Reliability};
 use crate::observability::{Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError};
 use crate::other_manager;
 use crate::preflight;
-use crate::server::Server;
+use crate::sbd::Sbd;
+use crate::server::{Ending, FAREWELL_ARGUMENT, PacemakerSockets, SbdLink, Server};
 use crate::standalone::StandaloneNode;
 use crate::term::LastTerm;
 use crate::usage;
@@ -49,6 +51,9 @@ const START_STATE: &str = "PCMK_node_start_state";
 
 /// The exit status after which the service manager must not start the daemon again.
 const STAY_AWAY: u8 = 100;
+
+/// How long sbd may take to ask about the node. After a graceful shutdown it tries every five seconds.
+const SBD_TIME: Duration = Duration::from_secs(30);
 
 /// Why the daemon can't start.
 #[derive(Debug, thiserror::Error)]
@@ -77,6 +82,11 @@ enum StartError {
     #[cfg(feature = "corosync")]
     #[error("{START_STATE} is '{0}'; set it to standby, online or default")]
     StartState(String),
+    #[error(
+        "sbd runs without disks, but hasn't asked whether this node is healthy, so it would never reset it. Check \
+         'journalctl --unit sbd', and restart corosync, which restarts sbd"
+    )]
+    SilentSbd,
     #[error("{what}: {source}")]
     Io { what: &'static str, source: io::Error },
 }
@@ -109,6 +119,9 @@ pub fn run(words: &[OsString]) -> ExitCode {
 pub fn main(words: &[OsString]) -> ExitCode {
     if matches!(words, [_, word] if word == KEEPER_ARGUMENT) {
         return if keep_agent().is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
+    }
+    if matches!(words, [_, word] if word == FAREWELL_ARGUMENT) {
+        return if pengine_host::ipc::say_farewell().is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
     }
     // This is the running program even after an upgrade has replaced its file.
     run_with_keeper(words, std::fs::canonicalize("/proc/self").ok().map(|process| process.join("exe")))
@@ -170,6 +183,7 @@ struct Daemon {
     signals: Signals,
     server: JoinHandle<()>,
     stop_server: oneshot::Sender<()>,
+    pacemaker_sockets: Option<PacemakerSockets>,
     /// Keeps other daemons off the state folder.
     _lock: Lock,
 }
@@ -184,6 +198,7 @@ struct Machine {
     runtime: RuntimeWriter,
     disk: Disk,
     network: Network,
+    sbd: Option<SbdLink>,
 }
 
 /// The connection to other nodes, if there can be any.
@@ -217,6 +232,10 @@ impl EffectHandler for Machine {
 
     fn keep_memo(&mut self, memo: &Memo) {
         self.executor.keep_memo(memo);
+    }
+
+    fn note_fitness(&mut self, is_fit: bool) {
+        self.sbd.iter().for_each(|sbd| sbd.note(is_fit));
     }
 
     fn call(&mut self, call: AgentCall) {
@@ -465,6 +484,37 @@ impl OwnNode {
     }
 }
 
+/// Only the machine's own daemon takes Pacemaker's place, not one with another socket (IPC-1).
+fn pacemaker_sockets(
+    options: &Options,
+    server: &Server,
+    inbox: &Inbox,
+    node: &str,
+    program: Option<PathBuf>,
+) -> Result<Option<PacemakerSockets>, StartError> {
+    if options.server.path != Path::new(pengine_control::DEFAULT_SOCKET) || !rustix::process::geteuid().is_root() {
+        return Ok(None);
+    }
+    preflight::no_sockets().iter().for_each(|problem| warn!("{problem}"));
+    let sockets = PacemakerSockets::serve(server, inbox.clone(), node.to_owned(), program);
+    sockets.map(Some).map_err(StartError::io("can't listen on Pacemaker's sockets; 'ss -xlp' shows who has them"))
+}
+
+/// Tells the node what sbd does for it. The others rely on sbd from the moment that the node joins, so sbd must ask first (IPC-22).
+async fn rely_on_sbd(node: &mut impl Node, link: &SbdLink) -> Result<(), StartError> {
+    match Sbd::find().map_err(StartError::io("can't examine sbd"))? {
+        Some(Sbd::Diskless { watchdog_ms }) => {
+            tokio::time::timeout(SBD_TIME, link.first_question()).await.map_err(|_| StartError::SilentSbd)?;
+            info!("sbd watches this node, with a watchdog timeout of {} s", watchdog_ms / 1000);
+            node.set_watchdog_timeout(watchdog_ms);
+        }
+        Some(Sbd::WithDisks) => node.note_sbd_disks(),
+        Some(Sbd::Useless) => warn!("sbd protects nothing: it has no disks, and either no watchdog or SBD_PACEMAKER=no"),
+        None => {}
+    }
+    Ok(())
+}
+
 /// Creates all parts, and starts those that send events.
 async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, StartError> {
     let signals = Signals::listen().map_err(StartError::io("can't listen to signals"))?;
@@ -477,6 +527,7 @@ async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, Sta
 
     let server =
         Server::bind(&options.server)?.with_store(store.folder().to_owned()).with_inputs(own_node.exchange_inputs(&archive));
+    let pacemaker_sockets = pacemaker_sockets(options, &server, &inbox, own_node.name(), keeper.clone())?;
     let settings = executor_settings(options)?;
     let (name, mut node) = (own_node.name().to_owned(), own_node.node(settings.most_at_once, &cib, &clock)?);
     let agents = settings.state.clone();
@@ -489,6 +540,8 @@ async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, Sta
     if let Some(watchdog) = &watchdog {
         watchdog.check_driver().map_err(StartError::io("can't rely on the watchdog"))?;
         node.set_watchdog_timeout(watchdog.timeout_ms());
+    } else if let Some(sockets) = &pacemaker_sockets {
+        rely_on_sbd(&mut node, sockets.sbd()).await?;
     }
     let (tickets, kept) = RuntimeFile::<Tickets>::open(&agents, "tickets").map_err(StartError::io("can't keep tickets"))?;
     let is_alone = matches!(own_node, OwnNode::Alone(_));
@@ -520,6 +573,7 @@ async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, Sta
         runtime,
         disk: Disk::start_with(store, archive, inbox.clone(), pacemaker_file.map(|file| (file, cib.to_xml()))),
         network,
+        sbd: pacemaker_sockets.as_ref().map(|sockets| sockets.sbd().clone()),
     };
     let notifier = Notifier::from_environment();
     notifier.ready();
@@ -527,19 +581,23 @@ async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, Sta
     let reloader = Reloader { inbox, file, logging };
     let leave_running = options.leave_running;
     let event_loop = EventLoop { node, clock, effect_handler: machine, receiver, notifier, reloader, leave_running, watchdog };
-    Ok(Daemon { event_loop, signals, server, stop_server, _lock: lock })
+    Ok(Daemon { event_loop, signals, server, stop_server, pacemaker_sockets, _lock: lock })
 }
 
 impl Daemon {
     /// Runs until the end. After a normal end it closes everything.
     async fn run(self) -> Result<ExitCode, StartError> {
-        let (ended, EventLoop { node, effect_handler: machine, receiver, reloader, .. }) =
+        let (ended, EventLoop { node, effect_handler: machine, receiver, reloader, clock, .. }) =
             self.event_loop.run_to_end(self.signals).await;
         // Clients that still wait learn from this that the daemon ends.
         drop(receiver);
         let banishment = node.banishment();
         if let Some(reaction @ (Banishment::Fenced | Banishment::Panic)) = banishment {
             machine.react_to_fencing(reaction);
+        }
+        if let Some(sockets) = self.pacemaker_sockets {
+            let is_graceful = node.reliability(clock.now()) == Reliability::NothingRuns;
+            sockets.close(if is_graceful { Ending::Graceful } else { Ending::Abrupt }).await;
         }
         let status = |usual| ExitCode::from(if banishment.is_some() { STAY_AWAY } else { usual });
         if ended == Exit::Immediate {

@@ -22,6 +22,7 @@ fn check(options: &str, resources: &str) -> (Option<i32>, String) {
 #[test]
 fn a_watchdog_needs_a_device_but_no_agent() {
     assert_eq!(check("", r#"<primitive id="dog" class="stonith" type="fence_watchdog"/>"#), (Some(0), String::new()));
+    assert_eq!(check("", r#"<primitive id="dlm" class="ocf" provider="pacemaker" type="controld"/>"#), (Some(0), String::new()));
     let (status, text) = check(r#"<nvpair id="wait" name="stonith-watchdog-timeout" value="10s"/>"#, "");
     assert!(status == Some(1) && text.contains("a watchdog that alice lacks"), "{text}");
 }
@@ -31,10 +32,10 @@ fn each_resource_that_cannot_run_is_named() {
     for (agent, words) in [
         (r#"class="stonith" type="external/sbd""#, "use fence_sbd"),
         (r#"class="stonith" type="fence_absent""#, "there is no fence agent"),
-        (r#"class="ocf" provider="pacemaker" type="controld""#, "ocf:pengine:Dlm"),
+        (r#"class="ocf" provider="pacemaker" type="o2cb""#, "needs Pacemaker's own cluster"),
         (r#"class="nagios" type="check_tcp""#, "class nagios"),
     ] {
         let (status, text) = check("", &format!(r#"<primitive id="odd" {agent}/>"#));
-        assert!(status == Some(1) && text.starts_with("odd: ") && text.contains(words), "{agent}: {text}");
+        assert!(status == Some(1) && text.starts_with("odd") && text.contains(words), "{agent}: {text}");
     }
 }

@@ -26,6 +26,10 @@ impl ClusterNode {
 
     /// Leaves in order if the configuration relies on a watchdog that this node lacks.
     pub(super) fn check_own_watchdog(&mut self) {
+        // Many clusters with sbd's disks have the option, too. The status says so if they would need it (STON-14).
+        if self.has_sbd_disks && self.watchdog_ms.is_none() {
+            return;
+        }
         let problem = watchdog_problem(self.replica.document().cib(), self.now.epoch_s, &self.settings.node, self.watchdog_ms);
         if let Some(problem) = problem.filter(|_| self.banishment.is_none()) {
             self.banishment = Some(Banishment::NoWatchdog);
@@ -38,6 +42,16 @@ impl ClusterNode {
     pub(super) fn set_watchdog_duty(&mut self, duty: WatchdogDuty) {
         if self.watchdog_duty != WatchdogDuty::Reset {
             self.watchdog_duty = duty;
+        }
+    }
+
+    /// As under Pacemaker, sbd also resets a node without quorum that runs nothing, unless the quorum is ignored (IPC-21).
+    pub(super) fn own_fitness(&self, now: Now) -> bool {
+        let has_quorum = || self.view.quorum || self.replica.document().has_quorum_policy(&["ignore"]);
+        match self.watchdog_duty {
+            WatchdogDuty::None => true,
+            WatchdogDuty::Guard => self.heartbeats.is_connected(now.monotonic_ms, &self.corosync()) && has_quorum(),
+            WatchdogDuty::Reset => false,
         }
     }
 
@@ -119,6 +133,29 @@ mod tests {
         assert_eq!(node.reliability(Now { monotonic_ms: 30_000, epoch_s: 0 }), Reliability::Unreliable);
         handle(&mut node, NodeEvent::QuorumChanged(false));
         assert_eq!(node.reliability(Now::default()), Reliability::Unreliable);
+    }
+
+    /// IPC-21: sbd hears of a lost quorum even if nothing runs, but not before the first quorum.
+    #[test]
+    fn sbd_resets_a_node_that_has_lost_its_quorum() {
+        for (options, goes_on) in [("", false), (r#"<nvpair id="policy" name="no-quorum-policy" value="ignore"/>"#, true)] {
+            let mut node = node(options, false);
+            node.note_sbd_disks();
+            handle(&mut node, view(false));
+            assert!(node.is_fit_for_sbd(Now::default()));
+            handle(&mut node, view(true));
+            assert!(node.is_fit_for_sbd(Now::default()) && !node.is_fit_for_sbd(Now { monotonic_ms: 30_000, epoch_s: 0 }));
+            handle(&mut node, NodeEvent::QuorumChanged(false));
+            assert_eq!(node.is_fit_for_sbd(Now::default()), goes_on);
+        }
+    }
+
+    /// STON-14: a node whose sbd has disks stays, although it offers no watchdog.
+    #[test]
+    fn a_node_with_sbd_disks_needs_no_watchdog() {
+        let mut node = node(r#"<nvpair id="wait" name="stonith-watchdog-timeout" value="10s"/>"#, false);
+        node.note_sbd_disks();
+        assert!(!handle(&mut node, view(true)));
     }
 
     /// STON-8: no reset before the first quorum, and none after a leave in order, whatever runs.

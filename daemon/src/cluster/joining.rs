@@ -376,7 +376,7 @@ impl ClusterNode {
         }
         self.term_members = joining.joins.iter().map(|(&id, join)| (id, join.run.0.clone())).collect();
         self.heartbeats = self.heartbeats.next(joining.joins.keys().copied(), self.now.monotonic_ms);
-        if self.watchdog_ms.is_some() {
+        if self.watchdog_ms.is_some() || self.has_sbd_disks {
             // No other node has received a message from this node in the new term.
             self.outgoing.push(Message::Heartbeat);
         }

@@ -111,6 +111,7 @@ pub struct ClusterNode {
     assembly: Assembly,
     /// After how many milliseconds a watchdog resets this machine, if there is one.
     watchdog_ms: Option<u64>,
+    has_sbd_disks: bool,
     watchdog_duty: WatchdogDuty,
     banishment: Option<Banishment>,
     /// How many transitions this run of the daemon has started.
@@ -177,6 +178,7 @@ impl ClusterNode {
             shutdown_timeout: ShutdownTimeout::default(),
             assembly: Assembly::default(),
             watchdog_ms: None,
+            has_sbd_disks: false,
             watchdog_duty: WatchdogDuty::None,
             banishment: None,
             transitions: 0,
@@ -390,6 +392,14 @@ impl Node for ClusterNode {
 
     fn reliability(&self, now: Now) -> Reliability {
         self.own_reliability(now)
+    }
+
+    fn note_sbd_disks(&mut self) {
+        self.has_sbd_disks = true;
+    }
+
+    fn is_fit_for_sbd(&self, now: Now) -> bool {
+        self.own_fitness(now)
     }
 
     fn banishment(&self) -> Option<Banishment> {

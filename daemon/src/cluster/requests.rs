@@ -83,6 +83,7 @@ impl ClusterNode {
             *extended = ExtendedRequest::Configurations;
         }
         let (address, call) = call_of(source.clone(), request, what.clone());
+        let is_limited = call.by.limited.is_some() && acls_are_enabled(self.replica.document().cib());
         match call.what {
             Ask::Follow => {
                 let may_follow =
@@ -92,7 +93,7 @@ impl ClusterNode {
             }
             // Pacemaker's tools read the whole CIB for each attribute. Through the coordinator it would travel to all nodes.
             Ask::Cib { section: None }
-                if call.by.remote.is_some() && self.requests.open.values().all(|open| !open.is_accepted) =>
+                if source.details.takes_copy && !is_limited && self.requests.open.values().all(|open| !open.is_accepted) =>
             {
                 let document = self.replica.document();
                 let reply = Reply::Cib { xml: write_xml(document.cib().root()), version: document.version() };
@@ -101,6 +102,7 @@ impl ClusterNode {
             Ask::Fence(_) => source.details.key = Some(format!("{} {}", self.settings.run_id, request.0)),
             _ => {}
         }
+        source.details.takes_copy = false;
         let now_ms = self.now.monotonic_ms;
         let since_ms = *self.requests.waiting_since_ms.get_or_insert(now_ms);
         let until_ms = self.patience_ms(&call.what).map(|patience_ms| now_ms.max(since_ms + patience_ms));

@@ -139,6 +139,16 @@ pub trait Node: Send {
     /// Whether other nodes can rely on this one.
     fn reliability(&self, now: Now) -> Reliability;
 
+    /// Tells the node that sbd with disks runs on its machine. Must be called before the first event.
+    #[doc(hidden)]
+    fn note_sbd_disks(&mut self) {}
+
+    /// Whether sbd may keep the machine running.
+    #[doc(hidden)]
+    fn is_fit_for_sbd(&self, now: Now) -> bool {
+        self.reliability(now) != Reliability::Unreliable
+    }
+
     /// Why the daemon must stay away after its end, if it must.
     fn banishment(&self) -> Option<Banishment> {
         None
@@ -195,6 +205,14 @@ impl Node for Box<dyn Node> {
 
     fn reliability(&self, now: Now) -> Reliability {
         self.as_ref().reliability(now)
+    }
+
+    fn note_sbd_disks(&mut self) {
+        self.as_mut().note_sbd_disks();
+    }
+
+    fn is_fit_for_sbd(&self, now: Now) -> bool {
+        self.as_ref().is_fit_for_sbd(now)
     }
 
     fn banishment(&self) -> Option<Banishment> {

@@ -16,4 +16,5 @@ pub use metrics::Metrics;
 pub use notify::Notifier;
 pub use reload::Reloader;
 pub use signals::{Signal, Signals};
+pub(crate) use watchdog::watchdog_timeout_s;
 pub use watchdog::{Watchdog, WatchdogError};

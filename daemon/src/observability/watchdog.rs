@@ -53,7 +53,7 @@ pub enum WatchdogError {
         timeout: Duration,
     },
     /// It can't be opened.
-    #[error("can't use the watchdog {}: {source} (only one program can, so that sbd must not run)", path.display())]
+    #[error("can't use the watchdog {}: {source} (only one program can; beside sbd, leave out --watchdog)", path.display())]
     Taken {
         /// The device.
         path: PathBuf,
@@ -72,6 +72,21 @@ pub struct Watchdog {
     device: Option<File>,
     timeout: Duration,
     due: Instant,
+}
+
+/// The directory in which the kernel describes a device.
+fn description(known: &Path, device: &Path) -> PathBuf {
+    let name = device.file_name().unwrap_or_default();
+    known.join(if name == FIRST.0 { FIRST.1.as_ref() } else { name })
+}
+
+/// The timeout of another program's watchdog, in seconds. None if the kernel doesn't show it.
+pub(crate) fn watchdog_timeout_s(root: &Path, device: &Path) -> io::Result<Option<u64>> {
+    match fs::read_to_string(description(&root.join(KNOWN.trim_start_matches('/')), device).join("timeout")) {
+        Ok(text) => text.trim().parse().map(Some).map_err(io::Error::other),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        Err(error) => Err(error),
+    }
 }
 
 impl Watchdog {
@@ -97,8 +112,7 @@ impl Watchdog {
             io::ErrorKind::NotFound => WatchdogError::Missing(path.to_owned()),
             _ => WatchdogError::Taken { path: path.to_owned(), source },
         })?;
-        let name = device.file_name().unwrap_or_default();
-        let description = known.join(if name == FIRST.0 { FIRST.1.as_ref() } else { name });
+        let description = description(known, &device);
         let told = description.join("timeout");
         let seconds = fs::read_to_string(&told).map_err(|error| error.to_string());
         let seconds = seconds.and_then(|text| text.trim().parse().map_err(|_| format!("'{}' is no number", text.trim())));

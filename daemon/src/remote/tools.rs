@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use pengine_control::{AgentAnswer, NodeName, Refusal, Reply, Request};
 use pengine_controller::compat::{AskLine, RequestDetails};
-use pengine_tools::{IpcRequest, IpcService};
+use pengine_tools::{IpcOrigin, IpcRequest, IpcService};
 use tokio::runtime::Handle;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::{JoinSet, spawn_blocking};
@@ -73,7 +73,7 @@ impl Tools {
             Some("new") => {
                 let named = message.attr(name::SERVICE).unwrap_or_default();
                 let service =
-                    IpcService::named(named).map(Service::OfPacemaker).or((named == OWN_SERVICE).then_some(Service::Own));
+                    IpcService::for_remotes(named).map(Service::OfPacemaker).or((named == OWN_SERVICE).then_some(Service::Own));
                 match service.filter(|_| self.sessions.len() < Self::MAX_SESSIONS) {
                     Some(service) => drop(self.sessions.insert(session.to_owned(), service)),
                     None => self.refuse(session),
@@ -130,6 +130,7 @@ impl Caller {
         let details = RequestDetails {
             remote: Some(self.remote.clone()),
             needs_no_quorum: true,
+            takes_copy: true,
             checks: Checks::Validity,
             takes_details: given.takes_details,
             extended: given.extended,
@@ -168,9 +169,11 @@ impl Caller {
         let payload = protocol::payload(request).ok_or("its request is empty")?.to_string();
         let waits = request.number::<u32>(name::IPC_FLAGS).is_some_and(|flags| flags & protocol::WAITS != 0);
         let (caller, runtime) = (self.clone(), Handle::current());
-        let what = IpcRequest { service, payload, waits, remote: self.remote.clone() };
         // Searching a large CIB would hold up the event loop.
-        let answer = spawn_blocking(move || what.answer(&|request, details| runtime.block_on(caller.request(request, details))));
+        let answer = spawn_blocking(move || {
+            let what = IpcRequest::parse(service, &payload, waits, &caller.remote, IpcOrigin::Remote)?;
+            what.answer(&caller.remote, &|request, details| runtime.block_on(caller.request(request, details)))
+        });
         let answer = answer.await.map_err(|error| error.to_string())??;
         answer.failure.iter().for_each(|reason| self.log_failure(reason));
         let event = answer.event.map(|payload| with_payload(ipc("event", request.attr(name::SESSION)), payload));

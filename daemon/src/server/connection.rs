@@ -24,16 +24,16 @@ use crate::inbox::Inbox;
 use crate::membership::InputSource;
 
 /// The longest request. No sensible configuration is longer.
-const LONGEST_LINE: usize = 16 * 1024 * 1024;
+pub(super) const LONGEST_LINE: usize = 16 * 1024 * 1024;
 
 /// The longest request of a peer without access, who is refused in any case.
 const LONGEST_UNAUTHORIZED_LINE: usize = 4 * 1024;
 
 /// How long a peer without access may take to send a request.
-const UNAUTHORIZED_TIME: Duration = Duration::from_secs(5);
+pub(super) const UNAUTHORIZED_TIME: Duration = Duration::from_secs(5);
 
 /// How long a peer may take to read a line.
-const SEND_TIME: Duration = Duration::from_secs(30);
+pub(super) const SEND_TIME: Duration = Duration::from_secs(30);
 
 /// What a connection needs.
 #[derive(Debug)]
@@ -153,7 +153,7 @@ fn asks_for_files(request: &ExtendedRequest) -> bool {
 }
 
 /// Who is at the other end.
-async fn peer(stream: &UnixStream) -> io::Result<Peer> {
+pub(super) async fn peer(stream: &UnixStream) -> io::Result<Peer> {
     let credentials = stream.peer_cred()?;
     if credentials.uid() == 0 {
         return Ok(Peer::root());

@@ -3,6 +3,7 @@
 mod access;
 mod connection;
 mod lines;
+mod pacemaker;
 mod places;
 mod sender;
 mod socket;
@@ -24,10 +25,14 @@ use places::Places;
 use socket::Socket;
 
 pub use access::NoSuchGroup;
+pub(crate) use pacemaker::{Ending, FAREWELL_ARGUMENT, OWN_MARK, PacemakerSockets, SbdLink};
 pub use socket::BindError;
 
 /// How many connections root and the daemon's own user may have at once. Further ones wait, because they may be those of agents.
 const MAX_PRIVILEGED: usize = 256;
+
+/// How many connections all ordinary users may have together, and each of them. The daemon needs its other file descriptors for agents.
+const MAX_OF_OTHERS: (usize, usize) = (256, 64);
 
 /// How many connections beyond a user's limit may wait for their refusal.
 const MAX_REFUSED: usize = 16;
@@ -97,7 +102,8 @@ impl Server {
     pub async fn serve(self, inbox: Inbox, stop: impl Future<Output = ()>) {
         let permits = Arc::new(Semaphore::new(MAX_PRIVILEGED));
         let (closing, closed) = watch::channel(());
-        let (mut connections, mut refused, mut places) = (JoinSet::new(), JoinSet::new(), Places::default());
+        let (mut connections, mut refused, mut places) =
+            (JoinSet::new(), JoinSet::new(), Places::new(MAX_OF_OTHERS.0, MAX_OF_OTHERS.1));
         tokio::pin!(stop);
         loop {
             let accepted = tokio::select! {

@@ -224,7 +224,7 @@ pub(super) fn empty_cib(schema: &str) -> Result<String, ToolError> {
     parse(text.clone()).map(|_| text)
 }
 
-fn upgrade(cib: &mut Cib) {
+pub(super) fn upgrade(cib: &mut Cib) {
     let newest = installed::cib_schema();
     let own = own_schema(cib).and_then(|name| installed::version(name.strip_prefix("pacemaker-")?));
     if own.is_some_and(|own| own < newest) {
@@ -232,12 +232,12 @@ fn upgrade(cib: &mut Cib) {
     }
 }
 
-fn bump(cib: &mut Cib) {
+pub(super) fn bump(cib: &mut Cib) {
     let (root, epoch) = (cib.root().element_id(), version_of(cib).epoch.saturating_add(1));
     cib.tree_mut().set(root, "epoch", &epoch.to_string());
 }
 
-fn erase(cib: &mut Cib) {
+pub(super) fn erase(cib: &mut Cib) {
     let sections =
         cib.root().children_named("configuration").flat_map(ElementRef::children).filter(|section| section.name() != "nodes");
     let entries: Vec<ElementId> = sections.flat_map(ElementRef::children).map(ElementRef::element_id).collect();
@@ -249,7 +249,7 @@ fn scopes() -> PossibleValuesParser {
     PossibleValuesParser::new(["configuration", "status"].into_iter().chain(SECTIONS))
 }
 
-fn remove(cib: &mut Cib, element: ElementId) -> Result<(), ToolError> {
+pub(super) fn remove(cib: &mut Cib, element: ElementId) -> Result<(), ToolError> {
     let above = std::iter::successors(Some(cib.element(element)), |at| at.parent());
     let names: Vec<&str> = above.map(ElementRef::name).collect();
     let is_optional = matches!(names[..], [section, "configuration", _] if !SECTIONS[..4].contains(&section));

@@ -77,7 +77,7 @@ impl Tool for CrmNode {
     }
 }
 
-fn remove(session: &mut Session<'_>, name: &str) -> Result<(), ToolError> {
+pub(super) fn remove(session: &mut Session<'_>, name: &str) -> Result<(), ToolError> {
     if session.nodes()?.0.iter().any(|node| node.online && node.name.eq_ignore_ascii_case(name)) {
         return Err(ToolError::failed(format_args!("{name} is online; stop pengined there first")));
     }

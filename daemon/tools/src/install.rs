@@ -4,7 +4,7 @@ use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::{env, fs, io};
 
-use super::TOOLS;
+use super::{DLM_HELPER, TOOLS};
 
 /// System programs that agents also look for in `HA_SBIN_DIR`.
 const SYSTEM_PROGRAMS: &[&str] = &["clvmd", "cmirrord", "lvmconf", "sm-notify"];
@@ -20,7 +20,7 @@ const SYSTEM_FOLDER: &str = "/usr/sbin";
 pub fn install(folder: &Path) -> io::Result<()> {
     fs::create_dir_all(folder)?;
     let program = env::current_exe()?;
-    for (name, _) in TOOLS {
+    for name in TOOLS.iter().map(|(name, _)| *name).chain([DLM_HELPER]) {
         link(&program, &folder.join(name))?;
     }
     for name in SYSTEM_PROGRAMS {
@@ -56,6 +56,7 @@ mod tests {
         let mut names: Vec<_> = fs::read_dir(&tools).unwrap().map(|entry| entry.unwrap().file_name()).collect();
         names.sort();
         let mut expected: Vec<&str> = TOOLS.iter().map(|(name, _)| *name).chain(SYSTEM_PROGRAMS.iter().copied()).collect();
+        expected.push(DLM_HELPER);
         expected.sort_unstable();
         assert_eq!(names, expected);
         for (name, _) in TOOLS {

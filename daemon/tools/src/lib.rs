@@ -27,10 +27,10 @@ mod daemons;
 mod document;
 mod install;
 mod installed;
+mod ipc;
 mod link;
 mod option_lists;
 mod pacemakerd;
-mod remote;
 mod restart;
 mod session;
 mod stonith_admin;
@@ -52,7 +52,7 @@ pub use restart::CALL_VARIABLE;
 pub use session::Environment;
 #[doc(hidden)]
 pub use {
-    remote::{IpcAnswer, IpcRequest, IpcService},
+    ipc::{CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, answer_for_sbd, launcher_answer},
     session::Relay,
 };
 
@@ -131,6 +131,9 @@ const TOOLS: &[(&str, Runner)] = &[
     ("stonith_admin", outcome::<stonith_admin::StonithAdmin>),
 ];
 
+/// The name by which `dlm_controld` looks for its helper.
+const DLM_HELPER: &str = "dlm_stonith";
+
 /// A document of the daemon as `cibadmin` prints it. None if it is no CIB.
 #[doc(hidden)]
 #[must_use]
@@ -160,6 +163,8 @@ pub fn answer(words: &[OsString], environment: &Environment) -> Option<ToolOutpu
     if let Some(daemon) = daemons::NAMES.into_iter().find(|name| called == *name) {
         return Some(daemons::run(daemon, words));
     }
+    // DLM's own helper has this name. It may lack its library, so ours takes its place in the agents' search path (STON-42).
+    let called = if called == DLM_HELPER { "pengine_dlm_fence".as_ref() } else { called };
     let tool = TOOLS.iter().find(|(name, _)| called == *name);
     if tool.is_none() && words.get(1)? == "link-tools" {
         return Some(outcome::<link::LinkTools>(words.get(1..)?, environment));

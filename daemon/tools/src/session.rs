@@ -54,13 +54,13 @@ pub(super) struct ToolError {
 /// Exit statuses that scripts tell apart, beside those that all clients have.
 pub(super) mod status {
     /// The change needs `--force`. From this status booth knows that all parts of a change are made at once.
-    pub(super) const NOT_ALLOWED: u8 = 4;
+    pub(crate) const NOT_ALLOWED: u8 = 4;
     /// The document can't be used.
     pub(crate) const UNUSABLE: u8 = 78;
     /// The change was made from an outdated version.
-    pub(super) const OUTDATED: u8 = 103;
+    pub(crate) const OUTDATED: u8 = 103;
     /// It exists already.
-    pub(super) const EXISTS: u8 = 108;
+    pub(crate) const EXISTS: u8 = 108;
     /// It took too long.
     pub(super) const TIMED_OUT: u8 = 124;
 }
@@ -128,7 +128,7 @@ pub type Relay<'r> = &'r dyn Fn(Request, RequestDetails) -> Reply;
 /// A tool's connection to the daemon.
 pub(super) struct Session<'e> {
     environment: &'e Environment,
-    /// It takes the place of the socket for the tools of a remote node.
+    /// It takes the place of the socket for Pacemaker's own tools.
     relay: Option<Relay<'e>>,
     client: Option<Client>,
     /// What goes with each change.
@@ -235,6 +235,14 @@ impl<'e> Session<'e> {
             return Ok(self.send(request)??.0);
         }
         Ok(self.client()?.ask(request)?)
+    }
+
+    /// Sends a request that no file can answer. The caller handles a refusal.
+    pub(super) fn ask_cluster(&mut self, request: &Request) -> Result<Result<Reply, ClientError>, ToolError> {
+        if self.relay.is_some() {
+            return Ok(self.send(request)?.map(|(reply, _)| reply));
+        }
+        Ok(self.client()?.ask(request))
     }
 
     /// Sends an extended request. Returns false if the daemon is too old to know it.

@@ -141,6 +141,12 @@ impl Corosync {
         matches!(cmap::initialize(cmap::Map::Icmap), Ok(_) | Err(CsError::CsErrTryAgain))
     }
 
+    /// How corosync is set up at present.
+    pub(crate) fn state() -> Result<CorosyncState, CorosyncError> {
+        let id = Self::find()?.id;
+        retry(|| StateReader::connect(id)?.read()).map(|(_, state)| state).map_err(unreadable)
+    }
+
     /// Asks corosync for the number and the names of this node.
     ///
     /// # Errors

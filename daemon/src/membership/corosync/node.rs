@@ -48,6 +48,14 @@ impl Node for CorosyncNode {
         self.node.reliability(now)
     }
 
+    fn note_sbd_disks(&mut self) {
+        self.node.note_sbd_disks();
+    }
+
+    fn is_fit_for_sbd(&self, now: Now) -> bool {
+        self.node.is_fit_for_sbd(now)
+    }
+
     fn banishment(&self) -> Option<Banishment> {
         self.node.banishment()
     }

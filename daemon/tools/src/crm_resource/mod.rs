@@ -20,6 +20,7 @@ use super::session::{Session, ToolError};
 use super::{CommonArgs, OutputArgs, Tool};
 use agents::AgentArgs;
 use forced::ForcedArgs;
+pub(super) use queries::top_resources;
 
 /// Prints a resource, or changes its parameters and where it may run
 #[derive(Debug, Parser)]

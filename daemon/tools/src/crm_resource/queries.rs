@@ -21,7 +21,7 @@ fn settings() -> Settings {
 }
 
 /// The resources that are part of no other one.
-pub(super) fn top_resources(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
+pub(crate) fn top_resources(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
     cib.section("resources").into_iter().flat_map(ElementRef::children).filter(|element| element.name() != "template")
 }
 

@@ -6,8 +6,8 @@ use pengine::check::{Code, Finding, new_findings};
 use pengine::cib::storable::check_element;
 use pengine::cib::{EditableCib, ElementId, ElementRef, FEATURE_SET, write_xml};
 use pengine::{Cib, Severity};
-use pengine_control::{Change, CibChange, ClientError, Refusal, Reply, Request, Version};
-use pengine_controller::core::{TO_BE_REMOVED, with_own_schema};
+use pengine_control::{Change, CibChange, ClientError, Refusal, Reply, Request, TicketChange, Version};
+use pengine_controller::core::{TO_BE_REMOVED, own_schema, with_own_schema};
 use pengine_host::agents::{AgentCatalog, RemarkKind};
 
 use super::{Edit, epochs, parse, version_of};
@@ -17,11 +17,14 @@ use crate::session::{Session, ToolError, real_now, unexpected_reply};
 /// How often a change is repeated because another one came first.
 const ATTEMPTS: usize = 20;
 
-const OF_THE_DAEMON: &str = "of the state, only node attributes can be changed in that way; use crm_resource --refresh, crm_ticket or \
-                             stonith_admin --confirm for the rest";
+const OF_THE_DAEMON: &str = "of the state, only node attributes can be changed in that way, and tickets apart from the configuration; use \
+                             crm_resource --refresh or stonith_admin --confirm for the rest";
 
 /// Values by node and name.
 type Attributes<'c> = BTreeMap<(&'c str, &'c str), &'c str>;
+
+/// The attributes of each ticket.
+type Tickets<'c> = BTreeMap<&'c str, BTreeMap<&'c str, &'c str>>;
 
 impl Session<'_> {
     pub(crate) fn cluster_cib(&mut self) -> Result<(String, Version), ToolError> {
@@ -47,6 +50,10 @@ impl Session<'_> {
                     return Err(ToolError::usage(OF_THE_DAEMON));
                 }
                 self.warn(OF_THE_DAEMON);
+            }
+            if is_of_state && ticket_states(&before) != ticket_states(&after) {
+                self.change_tickets(&ticket_states(&before), &ticket_states(&after))?;
+                return self.change_attributes(&old, &new);
             }
             if !is_of_state {
                 self.accept_new_unfencing_digests(&old, &new)?;
@@ -103,6 +110,19 @@ impl Session<'_> {
         Ok(())
     }
 
+    fn change_tickets(&mut self, old: &Tickets<'_>, new: &Tickets<'_>) -> Result<(), ToolError> {
+        for &ticket in old.keys().filter(|ticket| !new.contains_key(*ticket)) {
+            self.change(Change::Ticket { ticket: ticket.to_owned(), change: TicketChange::Forget })?;
+        }
+        for (&ticket, wanted) in new.iter().filter(|(ticket, wanted)| old.get(*ticket) != Some(wanted)) {
+            let present = old.get(ticket).cloned().unwrap_or_default();
+            let changed = present.keys().chain(wanted.keys()).filter(|name| present.get(*name) != wanted.get(*name));
+            let attributes = changed.map(|&name| (name.to_owned(), wanted.get(name).map(|&value| value.to_owned()))).collect();
+            self.change(Change::Ticket { ticket: ticket.to_owned(), change: TicketChange::Set { attributes } })?;
+        }
+        Ok(())
+    }
+
     fn change_attributes(&mut self, old: &Attributes<'_>, new: &Attributes<'_>) -> Result<(), ToolError> {
         let removed = old.keys().filter(|place| !new.contains_key(place));
         for place @ &(node, name) in removed.chain(new.keys().filter(|place| old.get(place) != new.get(place))) {
@@ -123,14 +143,26 @@ pub(crate) fn is_slip(finding: &Finding) -> bool {
 /// The daemon's document with a schema that the clients of this machine have, and with the feature set that they ask for.
 pub(crate) fn for_clients(xml: String) -> Result<String, ToolError> {
     let mut cib = EditableCib::parse(&with_own_schema(xml)).map_err(ToolError::unusable)?;
-    let (root, newest) = (cib.root().element_id(), installed::cib_schema());
-    if cib.schema().strip_prefix("pacemaker-").and_then(installed::version).is_some_and(|own| own > newest) {
-        cib.tree_mut().set(root, "validate-with", &installed::schema_name(newest));
+    let root = cib.root().element_id();
+    if let Some(schema) = older_schema(cib.schema()) {
+        cib.tree_mut().set(root, "validate-with", &schema);
     }
     if cib.root().attr("crm_feature_set").is_none() {
         cib.tree_mut().set(root, "crm_feature_set", FEATURE_SET);
     }
     Ok(cib.to_xml())
+}
+
+/// The schema that [`for_clients`] gives a document.
+pub(crate) fn schema_for_clients(cib: &Cib) -> String {
+    let own = own_schema(cib).or_else(|| cib.root().attr("validate-with")).unwrap_or("none");
+    older_schema(own).unwrap_or_else(|| own.to_owned())
+}
+
+/// The newest schema of the clients, if they don't know this one.
+fn older_schema(schema: &str) -> Option<String> {
+    let newest = installed::cib_schema();
+    (installed::version(schema.strip_prefix("pacemaker-")?)? > newest).then(|| installed::schema_name(newest))
 }
 
 /// Older versions of `pcs` give a fence device new digests only in its history. Those of the unfencing are the same, and follow them.
@@ -160,7 +192,7 @@ fn states(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
     cib.root().children_named("status").flat_map(ElementRef::children)
 }
 
-fn transient_attributes(cib: &Cib) -> Attributes<'_> {
+pub(crate) fn transient_attributes(cib: &Cib) -> Attributes<'_> {
     let pairs = states(cib).flat_map(|state| {
         let pairs = state.children_named("transient_attributes").flat_map(ElementRef::descendants);
         pairs.filter_map(move |pair| Some(((state.attr("uname")?, pair.attr("name")?), pair.attr("value")?)))
@@ -168,8 +200,13 @@ fn transient_attributes(cib: &Cib) -> Attributes<'_> {
     pairs.collect()
 }
 
-/// The attributes of all other elements of the state. Digests can be left out, because a change of parameters renews them.
-fn other_state<'c>(cib: &'c Cib, before: &Cib, has_digests: bool) -> Vec<(&'c str, &'c str)> {
+fn ticket_states(cib: &Cib) -> Tickets<'_> {
+    let tickets = states(cib).filter(|state| state.name() == "tickets").flat_map(ElementRef::children);
+    tickets.filter_map(|ticket| Some((ticket.id()?, ticket.attributes().filter(|(name, _)| *name != "id").collect()))).collect()
+}
+
+/// The attributes of all other elements of the state. A change of the configuration may renew digests, but may not change tickets.
+fn other_state<'c>(cib: &'c Cib, before: &Cib, is_of_state: bool) -> Vec<(&'c str, &'c str)> {
     let parts = |state| {
         ElementRef::children(state).filter(|part| part.name() != "transient_attributes").flat_map(ElementRef::descendants)
     };
@@ -177,6 +214,7 @@ fn other_state<'c>(cib: &'c Cib, before: &Cib, has_digests: bool) -> Vec<(&'c st
     let marked: Vec<_> = marked.filter(|node| node.descendants().any(|pair| pair.attr("name") == Some(TO_BE_REMOVED))).collect();
     // The state of such a node goes with the node, so crmsh may delete it.
     let states = states(cib).filter(|state| marked.iter().all(|node| node.id() != state.id()));
+    let states = states.filter(|state| !is_of_state || state.name() != "tickets");
     let attributes = states.flat_map(|state| parts(state).chain([state])).flat_map(ElementRef::attributes);
-    attributes.filter(|(name, _)| has_digests || !name.ends_with("-digest")).collect()
+    attributes.filter(|(name, _)| is_of_state || !name.ends_with("-digest")).collect()
 }

@@ -19,7 +19,7 @@ use pengine_host::time_zone::with_assumed_zone;
 
 use super::session::{Session, ToolError};
 
-pub(super) use cluster::{for_clients, is_slip};
+pub(super) use cluster::{for_clients, is_slip, schema_for_clients, transient_attributes};
 pub(super) use difference::difference;
 pub(super) use edit::{create, delete, modify, modify_element, replace, replace_element};
 pub(super) use patch::{apply, apply_changes};

@@ -47,19 +47,21 @@ impl DeviceArgs {
             () if self.metadata => metadata(&agent.to_string(), session.is_xml),
             () if self.validate => validate(agent, self.option.iter().cloned().collect(), timeout, session.is_xml),
             () if self.list_installed => Ok(devices(&AgentCatalog::new().types(AgentClass::Stonith, None), session.is_xml)),
-            () if self.list_registered || self.list.is_some() => self.configured(session),
+            () if self.list_registered || self.list.is_some() => {
+                configured_devices(session, self.list.as_deref()).map(|names| devices(&names, session.is_xml))
+            }
             () => return None,
         })
     }
+}
 
-    fn configured(&self, session: &mut Session<'_>) -> Result<String, ToolError> {
-        let (cib, settings) = (session.cib()?, Settings { now: real_now(), ..Settings::default() });
-        let names: Vec<String> = match &self.list {
-            Some(node) => FenceSetup::read(&cib, &settings).candidates(node).map(str::to_owned).collect(),
-            None => Snapshot::read(&cib, &settings).fence_devices().into_iter().map(|device| device.id).collect(),
-        };
-        Ok(devices(&names, session.is_xml))
-    }
+/// The devices that are not disabled, or those whose configuration lets them fence a node.
+pub(crate) fn configured_devices(session: &mut Session<'_>, target: Option<&str>) -> Result<Vec<String>, ToolError> {
+    let (cib, settings) = (session.cib()?, Settings { now: real_now(), ..Settings::default() });
+    Ok(match target {
+        Some(node) => FenceSetup::read(&cib, &settings).candidates(node).map(str::to_owned).collect(),
+        None => Snapshot::read(&cib, &settings).fence_devices().into_iter().map(|device| device.id).collect(),
+    })
 }
 
 fn devices(names: &[String], is_xml: bool) -> String {

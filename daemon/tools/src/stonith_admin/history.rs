@@ -14,11 +14,11 @@ use pengine_controller::core::HISTORY_SECTION;
 /// One fencing.
 #[derive(Debug)]
 pub(crate) struct Entry {
-    pub(super) action: String,
-    pub(super) target: String,
-    pub(super) client: String,
-    pub(super) origin: String,
-    pub(super) caller: Option<String>,
+    pub(crate) action: String,
+    pub(crate) target: String,
+    pub(crate) client: String,
+    pub(crate) origin: String,
+    pub(crate) caller: Option<String>,
     pub(crate) progress: Progress,
 }
 
@@ -32,7 +32,7 @@ pub(crate) enum Progress {
 
 /// The history of one node, or of all with `*`. The newest entry comes first.
 pub(crate) fn read(session: &mut Session<'_>, node: &str) -> Result<Vec<Entry>, ToolError> {
-    let mut entries = match session.connect()?.ask(&Request::Cib { section: Some(HISTORY_SECTION.to_owned()) }) {
+    let mut entries = match session.ask_cluster(&Request::Cib { section: Some(HISTORY_SECTION.to_owned()) })? {
         Ok(Reply::Cib { xml, .. }) => parse(&xml)?,
         Ok(other) => return Err(unexpected_reply(other)),
         Err(ClientError::Refused(Refusal::Unknown { .. })) => older_daemons::history(session)?,

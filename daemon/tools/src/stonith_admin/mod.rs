@@ -17,6 +17,7 @@ use devices::DeviceArgs;
 use history::Entry;
 use pengine_control::TOO_OLD;
 
+pub(super) use devices::configured_devices;
 pub(super) use dlm::DlmFence;
 
 /// How long to wait for an older coordinator if no timeout is given.
@@ -151,18 +152,18 @@ pub(super) fn name_of_id(session: &mut Session<'_>, id: &str) -> Result<String, 
 }
 
 /// See [`ExtendedRequest::Fence`].
-struct FenceRequest {
-    node: String,
-    action: FenceAction,
-    enough_since: Option<i64>,
-    timeout: Option<Duration>,
-    delay_s: i32,
-    client: String,
+pub(super) struct FenceRequest {
+    pub(super) node: String,
+    pub(super) action: FenceAction,
+    pub(super) enough_since: Option<i64>,
+    pub(super) timeout: Option<Duration>,
+    pub(super) delay_s: i32,
+    pub(super) client: String,
 }
 
 impl FenceRequest {
     /// Waits for the result, however long that takes: a request that was reported as failed must not strike later.
-    fn send(self, session: &mut Session<'_>) -> Result<(), ToolError> {
+    pub(super) fn send(self, session: &mut Session<'_>) -> Result<(), ToolError> {
         let Self { node, action, enough_since, timeout, delay_s, client } = self;
         let timeout_s = timeout.and_then(|timeout| u32::try_from(timeout.as_secs()).ok());
         let request = ExtendedRequest::Fence { node: node.clone(), action, enough_since, timeout_s, delay_s, client };

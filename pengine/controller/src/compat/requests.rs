@@ -50,6 +50,9 @@ pub struct RequestDetails {
     /// See [`Caller::remote`]. The host sets it, and never the remote node itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub remote: Option<String>,
+    /// The node may answer a query for the whole CIB from its own copy.
+    #[serde(skip)]
+    pub takes_copy: bool,
 }
 
 /// Any [`Ask`] as a line of the socket. Only our own programs send it. An older daemon refuses it as malformed.
@@ -152,6 +155,7 @@ pub fn call_of(source: RequestSource, request: RequestId, what: Request) -> (Add
         ask,
         on_stuck_removal,
         remote,
+        takes_copy: _,
     } = details;
     let (what, is_tried) = match (ask, extended) {
         (Some(line), _) => (line.ask, line.dry_run),

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use pengine::fencing::WatchdogObstacle;
 use serde::{Deserialize, Serialize};
 
 /// How long a daemon sends nothing at most, in milliseconds.
@@ -41,6 +42,15 @@ impl Default for CorosyncState {
 }
 
 impl CorosyncState {
+    /// Why its way of counting votes makes a watchdog with this timeout useless (STON-12).
+    #[must_use]
+    pub fn watchdog_obstacle(&self, watchdog_ms: u64) -> Option<WatchdogObstacle> {
+        if !self.has_exclusive_quorum {
+            return Some(WatchdogObstacle::SharedQuorum);
+        }
+        (watchdog_ms < self.device_sync_ms?).then_some(WatchdogObstacle::SlowQuorumDevice)
+    }
+
     /// How long corosync delivers nothing after a node has failed, in milliseconds (NODE-43, NODE-44).
     pub fn pause_ms(&self) -> u64 {
         self.token_ms + self.consensus_ms + self.device_sync_ms.unwrap_or(0)

@@ -49,7 +49,7 @@ impl fmt::Display for Advice {
                 write!(f, "{agent} finds a node's outlet by the node's name: if they differ, add pcmk_host_map=\"NODE:OUTLET\"")
             }
             Self::Samba => f.write_str("Samba became systemd:smb: on some systems the unit is smbd"),
-            Self::SharedFilesystem => f.write_str("a cluster file system also needs a clone of ocf:pengine:Dlm, or ocf:pacemaker:controld under Pacemaker (and lvmlockd, if it is on LVM)"),
+            Self::SharedFilesystem => f.write_str("a cluster file system also needs a clone of ocf:pacemaker:controld (and lvmlockd, if it is on LVM)"),
             Self::Upgrade { text } => f.write_str(text),
             Self::VolumeGroupMode => f.write_str(
                 "the volume group is protected by vg_access_mode=system_id: set system_id_source in lvm.conf on all nodes, and the group's \

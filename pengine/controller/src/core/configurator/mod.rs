@@ -30,6 +30,7 @@ use super::fencing::self_reset::check_watchdogs;
 use super::journal::{record_request, record_state_before};
 use super::known_nodes::Reconciliation;
 use super::members::changes::{forget_removed_nodes, note_quorum_panic};
+use super::obstacles;
 use super::option::align_renamed_options;
 use super::remotes::removal::check_removed_remotes;
 use super::storable::check_configuration;
@@ -438,6 +439,7 @@ pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<D
         align_renamed_options(context.document.cib(), cib);
         corrections = context.members.known(context.settings.has_cluster).reconcile(cib, reconciliation)?;
         check_watchdogs(context, cib)?;
+        obstacles::check_new(context, cib)?;
         write_own_options(context, cib);
         if matches!(change, ConfigurationChange::ReconcileNodes) {
             write_start_states(context, cib);

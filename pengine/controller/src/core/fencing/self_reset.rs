@@ -30,7 +30,8 @@ fn is_covered(cib: &Cib, epoch_s: i64, node: &str) -> bool {
 pub fn watchdog_problem(cib: &Cib, epoch_s: i64, node: &str, watchdog_ms: Option<u64>) -> Option<String> {
     let problem = match (watchdog_timeout_ms(cib, epoch_s)?, watchdog_ms) {
         (_, None) => format!(
-            "fencing-watchdog-timeout relies on a watchdog that {node} lacks: start pengined there with --watchdog, or remove the option"
+            "fencing-watchdog-timeout relies on a watchdog that {node} lacks: run sbd without disks there, or start pengined \
+             with --watchdog, or remove the option"
         ),
         (configured @ 1.., Some(own)) if configured < own => {
             format!(
@@ -90,10 +91,10 @@ pub(in crate::core) fn change_membership(context: &mut Context, change: StateCha
 /// Why corosync's way of counting votes makes a watchdog with this timeout useless (STON-12).
 fn obstacle_in_corosync(context: &Context, watchdog_ms: u64) -> Option<WatchdogObstacle> {
     let has_majority = context.members.node_list().has_majority_quorum && context.members.node_list().nodes.len() > 2;
-    if !context.members.corosync().map_or(has_majority, |corosync| corosync.has_exclusive_quorum) {
-        return Some(WatchdogObstacle::SharedQuorum);
+    match context.members.corosync() {
+        Some(corosync) => corosync.watchdog_obstacle(watchdog_ms),
+        None => (!has_majority).then_some(WatchdogObstacle::SharedQuorum),
     }
-    (watchdog_ms < context.members.corosync()?.device_sync_ms?).then_some(WatchdogObstacle::SlowQuorumDevice)
 }
 
 /// Records these obstacles in the state, where all programs can see them before a node is lost.
@@ -180,7 +181,7 @@ fn watchdog_ms(context: &Context, target: &str) -> Result<u64, String> {
     let may_have_one = context.shared.fencing.daemon(target).is_none_or(|daemon| daemon.has_watchdog);
     let assumed = timeouts.values().max().filter(|_| may_have_one).map(|&longest| longest.max(configured_ms / 2));
     let known = timeouts.get(target).copied().or(assumed);
-    known.ok_or_else(|| format!("{target} has not reported that it has a watchdog (pengined --watchdog)"))
+    known.ok_or_else(|| format!("{target} has not reported that it has a watchdog (sbd without disks, or pengined --watchdog)"))
 }
 
 /// After how many milliseconds a lost node is off, or why it may go on (STON-5, STON-12).

@@ -13,7 +13,7 @@ use crate::core::known_nodes::configured_nodes;
 use crate::core::members::changes::is_pending;
 use crate::core::members::restarts::awaited_daemons;
 use crate::core::status_change::node_states;
-use crate::core::{Caller, ClusterOption, acls_are_enabled, unsupported};
+use crate::core::{Caller, ClusterOption, acls_are_enabled, obstacles, unsupported};
 use crate::verdict::{Absence, Issue, IssueKind, Level, Remedy, TERMINATE, Verdict};
 
 /// How the name of a private node attribute begins that says why an alert has failed there. The alert's id follows.
@@ -42,6 +42,8 @@ impl Overview<'_> {
         verdict.extend(
             watchdogs.chain(self.unsaved_configurations()).chain(self.nodes_that_cannot_leave()).chain(self.failed_alerts()),
         );
+        let obstacles = obstacles::in_cluster(self.context, self.context.document.cib());
+        verdict.extend(obstacles.iter().map(|obstacle| crate::verdict::compat::reported(&obstacle.problem(), false)));
         let is_unfenced = self.context.settings.has_cluster && self.context.document.is_off(ClusterOption::FencingEnabled);
         let notes =
             unheeded_options(self.context.document.cib()).map(unheeded).chain(is_unfenced.then_some(IssueKind::FencingDisabled));

@@ -231,3 +231,22 @@ fn the_option_needs_a_watchdog_on_each_node_that_it_covers() {
     let reply = Bench::with_power(&[]).ask(Ask::Agent(set));
     assert!(matches!(&reply, Answer::Refused(Refusal::Invalid { reason }) if reason.contains("--watchdog")), "{reply:?}");
 }
+
+/// STON-14: beside sbd's disks the option is harmless while a device can fence. The status and each change know when it isn't.
+#[test]
+fn a_node_without_a_watchdog_needs_a_device() {
+    let power = device("power", &[("pcmk_host_list", "n1 n2 n3")]);
+    let problems = |cib: &pengine::Cib| {
+        let mut bench = Bench::before_start(cib);
+        bench.begin_term(&["n1", "n2", "n3"]);
+        let issues = bench.core.overview().verdict().issues;
+        (issues.iter().filter(|issue| issue.what.to_string().contains("watchdog fencing doesn't work")).count(), bench)
+    };
+    let by_level = configuration(&[BY_WATCHDOG], &power, &levels(&["power", "watchdog"]));
+    assert_eq!(problems(&configuration(&[BY_WATCHDOG], "", "")).0, 3);
+    let (count, mut bench) = problems(&configuration(&[BY_WATCHDOG], &power, ""));
+    assert_eq!(count, 0);
+    let change = pengine_control::Change::Cib(pengine_control::CibChange::Replace { xml: by_level.to_xml(), base: None });
+    let reply = bench.ask(Ask::Change(change));
+    assert!(matches!(&reply, Answer::Refused(Refusal::Invalid { reason }) if reason.contains("sbd has disks")), "{reply:?}");
+}

@@ -1,30 +1,51 @@
-//! The IPC service of the controller (REMOTE-49).
+//! The IPC service of the controller (REMOTE-49, IPC-17).
 
 use pengine::base_name;
 use pengine::cib::ElementRef;
 use pengine_control::{ExtendedRequest, NodeName, Reply, Request};
 
-use super::meant_node;
+use super::{IpcOrigin, IpcRequest};
+use crate::crm_resource::top_resources;
 use crate::crmadmin::controller_state;
 use crate::session::{Session, ToolError, unexpected_reply};
 use crate::xml::element;
 
 /// The event that answers a request. None if it needs none.
-pub(super) fn answer(session: &mut Session<'_>, request: ElementRef<'_>, remote: &str) -> Result<Option<String>, ToolError> {
+pub(super) fn answer(session: &mut Session<'_>, tool: &IpcRequest) -> Result<Option<String>, ToolError> {
+    let (request, is_remote) = (tool.payload(), tool.origin == IpcOrigin::Remote);
     let mut task = request.attr("crm_task").unwrap_or_default();
-    let mut source = remote.to_owned();
+    let mut source = tool.node.clone();
     let data = match task {
         "hello" => return Ok(None),
-        "node-info" => node_info(session, request, remote)?,
+        "node-info" => node_info(session, tool)?,
+        "rm_node_cache" if !is_remote => {
+            let name = match request.attr("uname") {
+                Some(name) => name.to_owned(),
+                None => crate::stonith_admin::name_of_id(session, request.id().unwrap_or_default())?,
+            };
+            return crate::crm_node::remove(session, &name).map(|()| None);
+        }
+        "probe_again" if !is_remote => {
+            let node = request.child("crm_xml").and_then(|arguments| arguments.children().next()?.attr("on_node"));
+            let cib = session.cib()?;
+            for resource in top_resources(&cib).filter_map(ElementRef::id) {
+                session.extended(&ExtendedRequest::Refresh { resource: resource.to_owned(), node: node.map(str::to_owned) })?;
+            }
+            String::new()
+        }
         "list-nodes" => {
             let state = |node: &NodeName| if node.online { "member" } else { "lost" };
             let entry =
                 |node: &NodeName| element("node", &[("id", &node.id), ("uname", &node.name), ("in_ccm", state(node))], "");
             let nodes = session.nodes()?.0;
-            element("nodes", &[], &nodes.iter().filter(|node| node.name != remote).map(entry).collect::<String>())
+            element(
+                "nodes",
+                &[],
+                &nodes.iter().filter(|node| !is_remote || node.name != tool.node).map(entry).collect::<String>(),
+            )
         }
         "lrm_delete" | "lrm_fail" => {
-            change_history(session, request, remote)?;
+            change_history(session, tool)?;
             task = "lrm_invoke";
             element("node_state", &[], "")
         }
@@ -48,32 +69,25 @@ pub(super) fn answer(session: &mut Session<'_>, request: ElementRef<'_>, remote:
     Ok(Some(element("message", &attributes, &element("crm_xml", &[], &data))))
 }
 
-/// Describes the remote node itself, or the cluster node with the id that the request has.
-fn node_info(session: &mut Session<'_>, request: ElementRef<'_>, remote: &str) -> Result<String, ToolError> {
+/// Describes the tool's own node, or the cluster node with the id that the request has.
+fn node_info(session: &mut Session<'_>, tool: &IpcRequest) -> Result<String, ToolError> {
     let (nodes, has_quorum) = session.nodes()?;
     let quorum = ("have-quorum", if has_quorum { "true" } else { "false" });
-    let Some(id) = request.id().filter(|&id| id != "0") else {
-        return Ok(element(
-            "node",
-            &[quorum, ("id", remote), ("uname", remote), ("crmd", "member"), ("remote_node", "true")],
-            "",
-        ));
+    let (node, is_remote) = match tool.payload().id().filter(|&id| id != "0") {
+        Some(id) => (nodes.iter().find(|node| node.id == id), false),
+        None => (nodes.first(), tool.origin == IpcOrigin::Remote),
     };
-    Ok(match nodes.iter().find(|node| node.id == id) {
-        Some(node) => element(
-            "node",
-            &[quorum, ("id", id), ("uname", &node.name), ("crmd", if node.online { "member" } else { "lost" })],
-            "",
-        ),
-        None => element("node", &[quorum], ""),
-    })
+    let Some(NodeName { name, id, online }) = node else { return Ok(element("node", &[quorum], "")) };
+    let (state, is_remote) = (if *online { "member" } else { "lost" }, is_remote.to_string());
+    Ok(element("node", &[quorum, ("id", id), ("uname", name), ("crmd", state), ("remote_node", &is_remote)], ""))
 }
 
-fn change_history(session: &mut Session<'_>, request: ElementRef<'_>, remote: &str) -> Result<(), ToolError> {
+fn change_history(session: &mut Session<'_>, tool: &IpcRequest) -> Result<(), ToolError> {
+    let request = tool.payload();
     let operation = request.child("crm_xml").and_then(|arguments| arguments.child("rsc_op"));
     let resource = operation.and_then(|operation| operation.child("primitive")?.id());
     let resource = base_name(resource.ok_or_else(|| ToolError::usage("the request names no resource"))?).to_owned();
-    let node = Some(meant_node(operation.and_then(|operation| operation.attr("on_node")), remote).to_owned());
+    let node = Some(tool.meant_node(operation.and_then(|operation| operation.attr("on_node"))).to_owned());
     session.extended(&if request.attr("crm_task") == Some("lrm_fail") {
         ExtendedRequest::FailResource { resource, node }
     } else {

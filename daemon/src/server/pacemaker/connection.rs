@@ -1,0 +1,220 @@
+//! One connection to one of Pacemaker's sockets: answers requests in their order, and tells of changes of the CIB.
+
+use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+
+use pengine_control::{Reply, Request};
+use pengine_controller::compat::RequestDetails;
+use pengine_host::ipc::{self, Channel, Client, Form, Grantee, Message, USUAL_SIZE, flag};
+use pengine_tools::{
+    CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, Relay, answer_for_sbd, launcher_answer,
+};
+use tokio::io::AsyncReadExt as _;
+use tokio::net::UnixStream;
+use tokio::process::Command;
+use tokio::runtime::Handle;
+use tokio::sync::watch;
+use tokio::task::spawn_blocking;
+use tokio::time::{Instant, sleep_until, timeout};
+use tracing::warn;
+
+use super::super::access::Access;
+use super::super::connection::{LONGEST_LINE, SEND_TIME, UNAUTHORIZED_TIME, peer};
+use super::super::sender::Sender;
+use super::{FAREWELL_ARGUMENT, Shared, sbd};
+
+/// The name of a program that hasn't introduced itself.
+const UNKNOWN_PROGRAM: &str = "a tool of Pacemaker";
+/// How often the CIB is compared for a client that follows it.
+const WATCH_INTERVAL: Duration = Duration::from_secs(1);
+
+/// A client that may send requests.
+struct Connection {
+    shared: Arc<Shared>,
+    service: IpcService,
+    channel: Channel,
+    inbox: ipc::Inbox,
+    caller: Caller,
+    /// How the client writes messages.
+    form: Form,
+    /// What the client has seen of the CIB, if it follows the changes, and when to look again.
+    watch: Option<(CibWatch, Instant)>,
+    /// Only sbd has it: the daemon's end waits for its connections.
+    departure: Option<watch::Receiver<bool>>,
+    /// sbd has read that the node is leaving, and must now lose this connection (IPC-23).
+    is_finished: bool,
+}
+
+/// Who sends the requests.
+#[derive(Debug, Clone)]
+struct Caller {
+    sender: Sender,
+    program: String,
+    is_privileged: bool,
+}
+
+/// Talks to a client until one side ends the connection.
+pub(super) async fn serve(
+    mut stream: UnixStream,
+    name: &str,
+    service: IpcService,
+    client: Client,
+    shared: Arc<Shared>,
+) -> io::Result<()> {
+    if !timeout(UNAUTHORIZED_TIME, ipc::is_greeting(&mut stream)).await? {
+        return Ok(());
+    }
+    let sender = shared.policy.sender(&peer(&stream).await?);
+    if sender.access == Access::Nothing {
+        return timeout(UNAUTHORIZED_TIME, ipc::refuse(&mut stream)).await?;
+    }
+    let channel = timeout(SEND_TIME, Channel::open(&mut stream, name, client, Grantee::Client, USUAL_SIZE)).await??;
+    let caller = Caller { sender, program: UNKNOWN_PROGRAM.to_owned(), is_privileged: shared.policy.is_privileged(client.uid) };
+    let (inbox, form) = (ipc::Inbox::new(LONGEST_LINE), Form::Compressing);
+    let mut connection =
+        Connection { shared, service, channel, inbox, caller, form, watch: None, departure: None, is_finished: false };
+    // The client says nothing more on the stream. It only closes it.
+    let mut rest = [0; 1];
+    loop {
+        if connection.is_finished {
+            let Connection { channel, departure: _until_closed, .. } = connection;
+            drop(channel);
+            return stream.read(&mut rest).await.map(drop);
+        }
+        let next_look = connection.watch.as_ref().map(|(_, at)| *at);
+        tokio::select! {
+            biased;
+            datagram = connection.channel.receive() => connection.take(&datagram?).await?,
+            _ = stream.read(&mut rest) => break,
+            () = sleep_until(next_look.unwrap_or_else(Instant::now)), if next_look.is_some() => connection.tell_changes().await?,
+        }
+    }
+    while let Some(datagram) = connection.channel.left_behind()? {
+        connection.take(&datagram).await?;
+    }
+    Ok(())
+}
+
+impl Connection {
+    /// An error ends the connection, so that the client fails instead of waiting.
+    async fn take(&mut self, datagram: &[u8]) -> io::Result<()> {
+        let Some(message) = self.inbox.take(datagram).map_err(|error| self.failure(error))? else { return Ok(()) };
+        let id = message.id;
+        self.form = message.form;
+        let request = self.parse(message).await?;
+        let purpose = request.purpose();
+        if let IpcPurpose::Introduction(name) = &purpose {
+            // A program without a name of its own has this before its tag.
+            self.caller.program = name.replace("(null)", UNKNOWN_PROGRAM);
+        }
+        if let Some(notice) = request.advance_notice() {
+            self.deliver(id, IpcAnswer { event: Some(notice), ..IpcAnswer::default() }).await?;
+        }
+        let is_sbd = self.caller.is_privileged && self.caller.program == sbd::CLIENT_NAME;
+        if is_sbd || purpose == IpcPurpose::Subscription(true) {
+            self.prepare_farewell()?;
+        }
+        let answer = match (self.service, purpose) {
+            (IpcService::Cib { .. }, IpcPurpose::Query) if is_sbd => {
+                self.departure.get_or_insert_with(|| self.shared.sbd.hold_departure());
+                let fitness = self.shared.sbd.fitness(&self.shared.inbox).await;
+                self.is_finished = fitness == Fitness::Leaving;
+                Ok(answer_for_sbd(&request, fitness))
+            }
+            (IpcService::Launcher, _) if is_sbd => {
+                let has_left = *self.departure.get_or_insert_with(|| self.shared.sbd.follow_departure()).borrow();
+                launcher_answer(&request, has_left)
+            }
+            (service, purpose) => {
+                if let (IpcService::Cib { .. }, IpcPurpose::Subscription(is_on)) = (service, purpose) {
+                    self.watch = (is_on && !is_sbd).then(|| (CibWatch::default(), Instant::now()));
+                }
+                let program = self.caller.program.clone();
+                self.relayed(move |relay| request.answer(&program, relay)).await?
+            }
+        };
+        self.deliver(id, answer.map_err(|reason| self.failure(reason))?).await
+    }
+
+    /// Unpacking and parsing a large message would hold up sbd's answers.
+    async fn parse(&self, message: Message) -> io::Result<IpcRequest> {
+        let (service, node, origin) = (self.service, self.shared.node.clone(), self.origin());
+        let parsed = spawn_blocking(move || {
+            let waits = message.flags & flag::WAITING != 0;
+            IpcRequest::parse(service, &message.text().map_err(|error| error.to_string())?, waits, &node, origin)
+        });
+        parsed.await?.map_err(|reason| self.failure(reason))
+    }
+
+    fn origin(&self) -> IpcOrigin {
+        IpcOrigin::Local { is_privileged: self.caller.is_privileged }
+    }
+
+    /// A client that stays connected must learn of a crash, or it would never connect to the next daemon (IPC-5).
+    fn prepare_farewell(&mut self) -> io::Result<()> {
+        let Some(program) = self.shared.program.as_ref().filter(|_| self.caller.is_privileged) else { return Ok(()) };
+        self.channel.prepare_farewell(|| {
+            let mut command = Command::new(program);
+            // With the daemon's name, it would be killed together with the daemon.
+            command.arg0("pengine-farewell").arg(FAREWELL_ARGUMENT);
+            command
+        })
+    }
+
+    /// Runs a function in a thread where it can wait for the node's answers.
+    async fn relayed<T: Send + 'static>(&self, work: impl FnOnce(Relay<'_>) -> T + Send + 'static) -> io::Result<T> {
+        let (caller, shared, runtime) = (self.caller.clone(), self.shared.clone(), Handle::current());
+        Ok(spawn_blocking(move || work(&|request, details| runtime.block_on(caller.request(&shared, request, details)))).await?)
+    }
+
+    async fn tell_changes(&mut self) -> io::Result<()> {
+        let (Some((mut watch, _)), origin) = (self.watch.take(), self.origin()) else { return Ok(()) };
+        let (event, watch) = self.relayed(move |relay| (watch.next_event(origin, relay), watch)).await?;
+        self.watch = Some((watch, Instant::now() + WATCH_INTERVAL));
+        self.deliver(0, IpcAnswer { event: event.map_err(|reason| self.failure(reason))?, ..IpcAnswer::default() }).await
+    }
+
+    async fn deliver(&self, id: i32, answer: IpcAnswer) -> io::Result<()> {
+        answer.failure.into_iter().for_each(|reason| drop(self.failure(reason)));
+        for (text, flags) in [(answer.response, 0), (answer.event, flag::EVENT)] {
+            let (Some(text), form) = (text, self.form) else { continue };
+            let datagrams = spawn_blocking(move || form.datagrams(id, flags, &text, USUAL_SIZE)).await?;
+            for datagram in datagrams.map_err(|error| self.failure(error))? {
+                let sent = match flags {
+                    flag::EVENT => timeout(SEND_TIME, self.channel.send_event(&datagram)).await?,
+                    _ => timeout(SEND_TIME, self.channel.respond(&datagram)).await?,
+                };
+                match sent {
+                    // The client has gone. Its other requests still count (IPC-4).
+                    Err(error) if matches!(error.kind(), io::ErrorKind::ConnectionRefused | io::ErrorKind::NotConnected) => {}
+                    sent => sent?,
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Logs why a request has failed, because Pacemaker's tools show only a number.
+    fn failure(&self, reason: impl ToString) -> io::Error {
+        let (Caller { sender, program, .. }, reason) = (&self.caller, reason.to_string());
+        warn!(
+            user = sender.user,
+            "a request of {} has failed: {}",
+            program.escape_debug(),
+            reason.replace(char::is_control, " ")
+        );
+        io::Error::other(reason)
+    }
+}
+
+impl Caller {
+    async fn request(&self, shared: &Shared, request: Request, details: RequestDetails) -> Reply {
+        match self.sender.judge_from(Some(self.program.clone()), request).await {
+            Ok((source, request)) => {
+                shared.inbox.request_as(source.with_details(RequestDetails { takes_copy: true, ..details }), request).await
+            }
+            Err(refusal) => Reply::Refused(refusal),
+        }
+    }
+}

@@ -1,0 +1,168 @@
+//! Pacemaker's local sockets. Over them its tools, sbd and DLM reach this daemon, whoever has started them (chapter 20).
+//!
+//! They are served by a thread of their own, so that a long decision doesn't make sbd reset the node.
+
+mod connection;
+mod sbd;
+
+use std::io;
+use std::os::unix::net::UnixListener as StdListener;
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::thread;
+use std::time::Duration;
+
+use pengine_host::ipc::{self, Client};
+use pengine_tools::IpcService;
+use tokio::net::UnixListener;
+use tokio::sync::{Mutex, Semaphore, oneshot};
+use tokio::task::JoinSet;
+use tracing::{debug, warn};
+
+use super::access::Policy;
+use super::places::Places;
+use super::{PAUSE, Server};
+use crate::inbox::Inbox;
+pub(crate) use sbd::SbdLink;
+
+/// The socket that shows that the others are ours. Nobody connects to it.
+pub(crate) const OWN_MARK: &str = "pengined";
+
+/// The argument with which `pengined` only waits to tell a client of the daemon's end.
+pub(crate) const FAREWELL_ARGUMENT: &str = "--say-farewell";
+
+/// How many connections root may have at once. Each takes four file descriptors, which agents need, too.
+const MAX_PRIVILEGED: usize = 128;
+/// The same for all other users together, and for each of them.
+const MAX_OF_OTHERS: (usize, usize) = (40, 16);
+
+/// How long the connections may take to close when the daemon ends.
+const CLOSE_TIME: Duration = Duration::from_secs(2);
+
+/// The sockets, while they are served.
+#[derive(Debug)]
+pub(crate) struct PacemakerSockets {
+    sbd: SbdLink,
+    stop: oneshot::Sender<Ending>,
+    stopped: oneshot::Receiver<()>,
+}
+
+/// How the daemon ends.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Ending {
+    /// Nobody waits for a reset of this node.
+    Graceful,
+    /// The other nodes may rely on a reset.
+    Abrupt,
+}
+
+/// What all connections use.
+#[derive(Debug)]
+struct Shared {
+    inbox: Inbox,
+    policy: Arc<Policy>,
+    node: String,
+    sbd: SbdLink,
+    /// This program, if it understands [`FAREWELL_ARGUMENT`].
+    program: Option<PathBuf>,
+    privileged: Arc<Semaphore>,
+    others: Mutex<Places>,
+    connections: AtomicU64,
+}
+
+impl PacemakerSockets {
+    /// Starts to serve them, with the same rights as on the server's socket.
+    pub(crate) fn serve(server: &Server, inbox: Inbox, node: String, program: Option<PathBuf>) -> io::Result<Self> {
+        let mark = ipc::listen(OWN_MARK)?;
+        let listen = |(name, service)| {
+            ipc::remove_leftovers(name);
+            Ok((name, service, ipc::listen(name)?))
+        };
+        let listeners = IpcService::ALL.into_iter().map(listen).collect::<io::Result<Vec<_>>>()?;
+        let sbd = SbdLink::default();
+        let shared = Shared {
+            inbox,
+            policy: server.policy.clone(),
+            node,
+            sbd: sbd.clone(),
+            program,
+            privileged: Arc::new(Semaphore::new(MAX_PRIVILEGED)),
+            others: Mutex::new(Places::new(MAX_OF_OTHERS.0, MAX_OF_OTHERS.1)),
+            connections: AtomicU64::new(1),
+        };
+        let ((stop, ending), (has_stopped, stopped)) = (oneshot::channel(), oneshot::channel());
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        thread::Builder::new().name("ipc".to_owned()).spawn(move || {
+            runtime.block_on(serve_until(ending, listeners, Arc::new(shared)));
+            // This closes the connections, and leaves the requests that still wait for the node.
+            runtime.shutdown_background();
+            drop((mark, has_stopped));
+        })?;
+        Ok(Self { sbd, stop, stopped })
+    }
+
+    /// The way to sbd.
+    pub(crate) fn sbd(&self) -> &SbdLink {
+        &self.sbd
+    }
+
+    /// Closes the sockets. After a graceful end, sbd learns first that it must not miss the daemon.
+    pub(crate) async fn close(self, ending: Ending) {
+        if self.stop.send(ending).is_ok() && tokio::time::timeout(sbd::PARTING_TIME + CLOSE_TIME, self.stopped).await.is_err() {
+            debug!("connections that don't end are cut");
+        }
+    }
+}
+
+async fn serve_until(
+    ending: oneshot::Receiver<Ending>,
+    listeners: Vec<(&'static str, IpcService, StdListener)>,
+    shared: Arc<Shared>,
+) {
+    let mut accepting = JoinSet::new();
+    for (name, service, listener) in listeners {
+        match UnixListener::from_std(listener) {
+            Ok(listener) => drop(accepting.spawn(accept(name, service, listener, shared.clone()))),
+            Err(error) => warn!("Pacemaker's tools can't use the socket '{name}': {error}"),
+        }
+    }
+    let ending = ending.await.unwrap_or(Ending::Abrupt);
+    // An sbd that connected again would miss the daemon after all (IPC-23).
+    accepting.shutdown().await;
+    if ending == Ending::Graceful {
+        shared.sbd.part().await;
+    }
+}
+
+async fn accept(name: &'static str, service: IpcService, listener: UnixListener, shared: Arc<Shared>) {
+    loop {
+        let accepted = listener.accept().await.and_then(|(stream, _)| Ok((stream.peer_cred()?, stream)));
+        let (credentials, stream) = match accepted {
+            Ok(accepted) => accepted,
+            Err(error) => {
+                warn!(%error, "can't accept a connection");
+                tokio::time::sleep(PAUSE).await;
+                continue;
+            }
+        };
+        let (uid, connection) = (credentials.uid(), shared.connections.fetch_add(1, Ordering::Relaxed));
+        // A tool holds several connections, so waiting for a place could be a deadlock.
+        let place = if shared.policy.is_privileged(uid) {
+            shared.privileged.clone().try_acquire_owned().map(|permit| (Some(permit), None)).ok()
+        } else {
+            shared.others.lock().await.take(uid).map(|place| (None, Some(place))).ok()
+        };
+        let Some(place) = place else {
+            debug!(user = uid, "a connection to the socket '{name}' is closed, because there are too many");
+            continue;
+        };
+        let (client, shared) = (Client { pid: credentials.pid().unwrap_or(0), uid, connection }, shared.clone());
+        tokio::spawn(async move {
+            if let Err(error) = connection::serve(stream, name, service, client, shared).await {
+                debug!(%error, "a connection to the socket '{name}' broke");
+            }
+            drop(place);
+        });
+    }
+}
