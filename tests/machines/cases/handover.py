@@ -31,6 +31,16 @@ TIMEOUTS = "connect_timeout=2 tcp_user_timeout=5000 keepalives_idle=1 keepalives
 PSQL = f"psql -XqAt 'host=192.0.2.8 user=postgres {TIMEOUTS}'"
 CLIENT = f"""while sleep 0.1; do echo 'insert into rows values (gen_random_uuid()) returning id;'; done |
 {PSQL} -v ON_ERROR_STOP=1 >>/shared/acknowledged"""
+# The search path of a service that pengined has started begins with its tools.
+HOOK = """PATH=/var/lib/pengine/tools:$PATH
+for n in $(seq 9999); do
+  for call in "/usr/sbin/crm_attribute --lifetime forever" "crm_attribute --lifetime reboot"; do
+    name=hook-${call##* }-$n
+    $call --node bob --name $name --update 1 && file=recorded || file=refused
+    echo $name >>/shared/$file
+  done
+  sleep 1
+done"""
 PROCESSES = (
     f"head -1 {DATA}/postmaster.pid; systemctl show --property MainPID fork; ls -i /run/resource-agents/Dummy* || :"
 )
@@ -104,6 +114,8 @@ def steps(site):
         site.run("alice", f"cibadmin --delete --xml-text '{resource.format('')}'; crm_resource --wait")
 
     site.run("alice", "pengine cluster adopt --dry-run; systemctl is-active pacemaker")
+    site.write("hook", HOOK)
+    site.run("bob", "systemd-run --unit hook bash /shared/hook")
     # This interrupts the command after its first step on the other machine.
     site.attempt("alice", "pengine cluster adopt | sed '/Stopping pacemaker on bob/{e pkill -KILL -x pengine\nq}'")
     site.expect(site.attempt("alice", "systemctl is-active pacemaker").returncode, "the first try has done nothing")
@@ -115,6 +127,12 @@ def steps(site):
     before = [site.run(name, PROCESSES) for name in BOTH]
     site.run("bob", "pengine cluster hand-back")
     is_undisturbed("pacemaker")
+    site.run("bob", "systemctl stop hook; wc -l /shared/recorded; ! cat /shared/refused")
+    for name in BOTH:
+        site.run(name, "! grep pengine-handover /proc/mounts")
+    site.wait_for(
+        "alice", "! cibadmin --query | grep -o 'name=.hook[a-z0-9-]*' | cut -c7- | grep -vxFf - /shared/recorded"
+    )
     site.run("alice", "crm_resource --resource added --locate; crm_attribute --name stonith-timeout --query | grep 77s")
     site.expect(site.run("alice", SCHEMA) == schema, "the schema has changed")
     lost = set(rows()) - set(

@@ -90,14 +90,16 @@ impl Setup {
 
     /// Why `pengined` must not run beside this machine's sbd.
     pub(super) fn sbd_obstacle(&self) -> Option<&'static str> {
-        if self.is_active("sbd") && self.sbd_disks() == 0 {
-            Some(
-                "sbd runs without disks, and pengined doesn't support diskless sbd; configure sbd disks, or use 'pengined --watchdog'",
-            )
-        } else if self.is_enabled("sbd") && !self.is_active("sbd") && self.is_active("corosync") {
-            Some("sbd is enabled but not running, which prevents pengined from starting; fix or disable sbd")
-        } else {
-            None
-        }
+        let is_missing = self.is_enabled("sbd") && !self.is_active("sbd") && self.is_active("corosync");
+        is_missing.then_some("sbd is enabled but not running, which prevents pengined from starting; fix or disable sbd")
+    }
+
+    /// Why the `dlm_controld` that runs there would never learn that a node is fenced (STON-42).
+    pub(super) fn dlm_problem(&self) -> Option<String> {
+        let library = self.0.get("dlm-missing-library")?;
+        Some(format!(
+            "DLM's helper dlm_stonith needs {library}, which is missing, so GFS2 would hang when a node is lost. Make {library} a \
+             link to the installed libstonithd"
+        ))
     }
 }

@@ -12,12 +12,14 @@ for unit in pengined pacemaker corosync sbd pengine-remoted pacemaker_remote; do
 done
 
 case $(readlink /usr/sbin/pacemakerd) in *pengined) echo "stand-in-enabled=$(systemctl is-enabled pacemaker.service)" ;; esac
-echo "corosync-wanted=$(systemctl list-dependencies --all --plain pengined.service | grep -c corosync.service)"
+# The stand-in for Pacemaker's unit wants corosync, too.
+echo "corosync-wanted=$(systemctl show --property=Wants,Requires,BindsTo pengined.service | grep -cE '(corosync|pacemaker)[.]service')"
 
 for record in /var/lib/pengine/handover/*; do
   [ ! -e "$record" ] || echo "handover=$(basename "${record%.*}")"
 done
 echo "pengine=$(command -v pengine)"
+echo "pengined-version=$(pengined --version | cut -d' ' -f2)"
 
 # Prints the last value of a variable in some files, without quotes.
 setting() {
@@ -68,8 +70,17 @@ sbd_setting() { setting "$1" /etc/default/sbd /etc/sysconfig/sbd; }
 disks=$(sbd_setting SBD_DEVICE)
 echo "sbd-disks=$disks"
 echo "sbd-pacemaker=$(sbd_setting SBD_PACEMAKER)"
-echo "sbd-sync=$(sbd_setting SBD_SYNC_RESOURCE_STARTUP)"
 if [ -n "$disks" ]; then
   timeout 20 sbd -d "${disks%%;*}" dump </dev/null | sed -n 's/^Timeout (\(watchdog\|msgwait\)) *: /sbd-\1-s=/p'
 fi
+
+# dlm_controld looks for its helper in its own search path. The helper loads Pacemaker's library only when it is called.
+for process in $(pidof dlm_controld); do
+  search=$(tr '\0' '\n' <"/proc/$process/environ" | sed -n 's/^PATH=//p')
+  named=$(sed -n 's/^ *fence_all  *\([^ ]*\).*/\1/p' /etc/dlm/dlm.conf | tail -n 1)
+  helper=$(PATH=$search command -v "${named:-dlm_stonith}") || continue
+  library=$(grep -ao 'libstonithd[.]so[.][0-9][0-9]*' "$helper" | head -n 1)
+  [ -z "$library" ] || find /usr/lib* -maxdepth 2 -name "$library" | grep -q . || echo "dlm-missing-library=$library"
+  case ${named:-dlm_stonith}:$search: in dlm_stonith*:/usr/local/sbin:*"${helper%/*}":*) echo "dlm-helper-replaceable=yes" ;; esac
+done
 exit 0

@@ -10,7 +10,7 @@ use pengine::record::{configured_remotes, is_bundle_node};
 use pengine::{Cib, Settings};
 
 use super::super::{CommandError, real_now, status};
-use super::handover::Manager;
+use super::handover::{Manager, for_pengined};
 use super::machine::{Machine, Member};
 use super::print_line;
 use super::remote_nodes::addresses;
@@ -113,6 +113,10 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
     problems.extend((!setup.is_active(manager.unit())).then(|| format!("{} doesn't run", manager.unit())));
     problems.extend(boot_problem(&setup, manager));
     problems.extend(setup.unfinished_handover());
+    problems.extend(setup.dlm_problem());
+    if manager == Manager::Pengined && setup.is_installed(manager.unit()) {
+        problems.extend(for_pengined(member, &setup, &cib.to_xml())?);
+    }
     let remotes = configured_remotes(cib.root());
     let has_bundle_nodes = remotes.iter().any(|remote| is_bundle_node(cib, &remote.name));
     problems.extend(key_problem(&setup, own, has_bundle_nodes).filter(|_| !remotes.is_empty()));

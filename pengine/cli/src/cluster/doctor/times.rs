@@ -1,6 +1,6 @@
 //! Checks that corosync, the quorum device, the watchdog, sbd and fencing fit each other (STON-12, STON-14).
 
-use pengine::cib::{NextChange, Options, RuleInput, is_true, parse_interval_ms};
+use pengine::cib::{NextChange, Options, RuleInput, parse_bool, parse_interval_ms};
 use pengine::fencing::FenceSetup;
 use pengine::{Cib, Settings, Snapshot};
 
@@ -12,16 +12,18 @@ pub(super) fn problems(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String
     let mut problems = Vec::from_iter(of_consensus(setup, cib));
     problems.extend(of_two_node(setup, cib));
     let has_own_watchdog = manager == Manager::Pengined && setup.has_option("--watchdog");
-    if has_own_watchdog {
+    if has_own_watchdog || manager == Manager::Pengined && setup.is_active("sbd") && setup.sbd_disks() == 0 {
         let fencing = FenceSetup::read(cib, &Settings { now: real_now(), ..Settings::default() });
         problems.extend(fencing.useless_watchdogs().iter().map(ToString::to_string));
+    }
+    if has_own_watchdog {
         problems.extend(of_watchdog(setup));
     }
     if manager == Manager::Pengined {
         problems.extend(setup.sbd_obstacle().map(str::to_owned));
     }
     if setup.is_active("sbd") && setup.sbd_disks() > 0 {
-        problems.extend(of_sbd(setup, cib, manager));
+        problems.extend(of_sbd(setup, cib));
     }
     problems
 }
@@ -91,19 +93,13 @@ fn of_watchdog(setup: &Setup) -> Vec<String> {
     problems
 }
 
-fn of_sbd(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String> {
+fn of_sbd(setup: &Setup, cib: &Cib) -> Vec<String> {
     let mut problems = Vec::new();
-    if manager == Manager::Pengined {
-        if setup.sbd_disks() < 3 {
-            problems.push(format!(
-                "sbd has only {} of the three recommended disks. It needs a majority of its disks, so with fewer than \
-                 three, losing one disk resets all nodes",
-                setup.sbd_disks()
-            ));
-        }
-        if ["sbd-pacemaker", "sbd-sync"].iter().any(|name| setup.text(name).is_empty() || is_true(setup.text(name))) {
-            problems.push("sbd is configured to depend on Pacemaker, which pengined replaces; set SBD_PACEMAKER=no and SBD_SYNC_RESOURCE_STARTUP=no".to_owned());
-        }
+    if setup.sbd_disks() < 3 && parse_bool(setup.text("sbd-pacemaker")) == Some(false) {
+        problems.push(
+            "sbd has fewer than three disks and SBD_PACEMAKER=no, so losing one disk resets all nodes. Set SBD_PACEMAKER=yes"
+                .to_owned(),
+        );
     }
     let (Some(watchdog_s), Some(wait_s)) = (setup.number("sbd-watchdog-s"), setup.number("sbd-msgwait-s")) else {
         problems.push("the header of sbd's first disk can't be read".to_owned());
@@ -205,15 +201,13 @@ mod tests {
         );
     }
 
-    /// STON-14: sbd can't ask `pengined`, so it needs three disks, and fencing must outlast `msgwait`.
+    /// STON-14: an sbd that doesn't ask about its node needs three disks, and fencing must outlast `msgwait`.
     #[test]
-    fn sbd_must_work_without_pacemaker() {
+    fn sbd_must_survive_a_lost_disk_and_fence_in_time() {
         assert_finds(
-            "sbd-active=active, sbd-disks=a;b;c, sbd-pacemaker=no, sbd-sync=no, sbd-watchdog-s=15, sbd-msgwait-s=30",
+            "sbd-active=active, sbd-disks=a, sbd-pacemaker=yes, sbd-watchdog-s=15, sbd-msgwait-s=30",
             &[
-                ("sbd-disks=a", "only 1 of the three"),
-                ("sbd-disks=", "without disks"),
-                ("sbd-pacemaker=", "SBD_PACEMAKER"),
+                ("sbd-pacemaker=no", "losing one disk"),
                 ("sbd-msgwait-s=15", "before the node has reset"),
                 ("sbd-msgwait-s=60", "fencing by disks times out"),
             ],

@@ -5,10 +5,18 @@ use pengine_controller::core::{own_schema, parse_noting_schema, use_old_option_n
 
 use super::super::super::{CommandError, status};
 use super::super::corosync_check::quote;
-use super::super::machine::Machine;
+use super::super::machine::{Machine, Member};
+use super::super::print_line;
+use super::super::setup::Setup;
+use super::gate::{OWN_TOOLS, PASS};
 
 /// Where Pacemaker saves its configuration.
 const PACEMAKER_FOLDER: &str = "/var/lib/pacemaker/cib";
+
+/// Where `pengined` has its own tools.
+const TOOLS: &str = "/var/lib/pengine/tools";
+/// A running `dlm_controld` finds a helper there before its own.
+const DLM_HELPER: &str = "/usr/local/sbin/dlm_stonith";
 
 /// A program that runs a cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,8 +37,8 @@ impl Manager {
     /// Calls its tools, and returns their output.
     pub(super) fn tools(self, machine: Machine<'_>, command: &str) -> Result<String, CommandError> {
         match self {
-            Self::Pacemaker => machine.text(command),
-            Self::Pengined => machine.text(&format!("PATH=/var/lib/pengine/tools:$PATH; {command}")),
+            Self::Pacemaker => machine.text(&format!("{PASS}; {command}")),
+            Self::Pengined => machine.text(&format!("{PASS}; PATH={OWN_TOOLS}:{TOOLS}:$PATH; {command}")),
         }
     }
 
@@ -66,7 +74,7 @@ impl Manager {
         // Pacemaker's own tool writes the file, so it is valid for that version. The schema that the user had comes first.
         let write = |schema: &str| {
             let script = format!(
-                "CIB_file=$(mktemp) && trap 'rm -f $CIB_file' EXIT && cibadmin --empty {schema} >$CIB_file && export CIB_file && \
+                "{PASS}; CIB_file=$(mktemp) && trap 'rm -f $CIB_file' EXIT && cibadmin --empty {schema} >$CIB_file && export CIB_file && \
                  cibadmin --replace --scope configuration --xml-pipe >&2 && cibadmin --modify --xml-text {version} >&2 && \
                  cat $CIB_file"
             );
@@ -81,7 +89,7 @@ impl Manager {
     }
 
     /// Gives it the drop-in files of the running units. A manager writes one when it starts a unit, so that a shutdown leaves the unit
-    /// to it, and removes that file when it stops the unit.
+    /// to it, and removes that file when it stops the unit. The caller must reload systemd.
     pub(super) fn take_units(self, machine: Machine<'_>) -> Result<(), CommandError> {
         let (theirs, own) = match self {
             Self::Pacemaker => ("??-pengined.conf", "50-pacemaker.conf"),
@@ -93,10 +101,23 @@ impl Manager {
                  [ -e "$file" ] || continue
                  {{ printf '[Unit]\nBefore={}.service\n'; case $file in *.service.d/*) printf '[Service]\nRestart=no\n';; esac; }} >"${{file%/*}}/{own}"
                  rm "$file"
-               done; systemctl daemon-reload"#,
+               done"#,
             self.unit()
         );
         machine.text(&script).map(drop)
+    }
+
+    /// Gives a running `dlm_controld` our helper for fencing if its own is broken, or takes it away again (STON-42).
+    pub(super) fn take_dlm(self, member: Member<'_>, setup: &Setup) -> Result<(), CommandError> {
+        let script = match self {
+            Self::Pacemaker => format!(r#"[ "$(readlink {DLM_HELPER})" != {TOOLS}/dlm_stonith ] || rm {DLM_HELPER}"#),
+            Self::Pengined if setup.dlm_problem().is_none() => return Ok(()),
+            Self::Pengined => {
+                print_line(&format!("DLM's helper for fencing is broken on {}, so {DLM_HELPER} takes its place", member.name))?;
+                format!("mkdir -p $(dirname {DLM_HELPER}) && ln -sfn {TOOLS}/dlm_stonith {DLM_HELPER}")
+            }
+        };
+        member.machine.text(&script).map(drop)
     }
 
     /// Saves such a file on a machine where it doesn't run. Its earlier configurations stay as copies.

@@ -2,6 +2,7 @@
 //!
 //! Each step looks at what is there, so a handover can be run again after an interruption.
 
+mod gate;
 mod manager;
 mod obstacles;
 mod record;
@@ -15,6 +16,7 @@ use std::time::{Duration, Instant};
 use pengine::Cib;
 
 pub(super) use self::manager::Manager;
+pub(super) use self::obstacles::for_pengined;
 use self::record::Record;
 pub(super) use self::remotes::hosts;
 use self::state::MAINTENANCE;
@@ -33,6 +35,8 @@ const CONNECT_TIME: Duration = Duration::from_secs(30);
 const RESTORE_TIME: Duration = Duration::from_secs(30);
 /// How long the monitors may take to start after the maintenance.
 const SETTLE_TIME: Duration = Duration::from_secs(60);
+/// How often the CIB is read until it stays the same. Some program that doesn't use the tools may change it all the time.
+const MOST_READS: usize = 10;
 /// How often a long wait says what it waits for.
 const PROGRESS: Duration = Duration::from_secs(20);
 /// The machine where the command runs.
@@ -92,12 +96,16 @@ impl<'a> Handover<'a> {
             return print_line(&self.steps());
         }
         let steps = || {
-            let frozen = match self.record.frozen()?.filter(|_| goes_on) {
-                Some(frozen) => frozen,
-                None => self.freeze()?,
-            };
-            self.swap(&frozen)?;
-            self.restore(&frozen)
+            let earlier = self.record.frozen()?.filter(|_| goes_on);
+            if earlier.is_none() {
+                self.begin_maintenance()?;
+            }
+            self.behind_gates(|| {
+                let frozen = self.freeze(earlier)?;
+                self.swap(&frozen)?;
+                self.renew_gates()?;
+                self.restore(&frozen)
+            })
         };
         let cib = steps().map_err(|error| {
             let next = "This command has stopped no service, but the cluster may be in maintenance. Fix the cause and run the command again, instead of ending the maintenance by hand";
@@ -198,13 +206,13 @@ impl<'a> Handover<'a> {
             format!("Stop {from} on {nodes}, and start {to} there with the present configuration")
         };
         format!(
-            "All checks passed. The steps would be:\n1. Put the cluster into maintenance; resources keep running\n2. {swap}\n\
+            "All checks passed. The steps would be:\n1. Put the cluster into maintenance; resources keep running\n2. {swap}; calls of Pacemaker's tools wait meanwhile\n\
              3. Wait for the probes, and restore transient attributes and tickets\n4. End the maintenance, unless the cluster would then start, stop or move a resource"
         )
     }
 
-    /// Begins the maintenance. Returns the CIB when the cluster has come to rest.
-    fn freeze(&self) -> Result<Cib, CommandError> {
+    /// Begins the maintenance, and waits until the cluster has come to rest.
+    fn begin_maintenance(&self) -> Result<(), CommandError> {
         if !state::is_in_maintenance(&self.from.cib(HERE)?) {
             print_line("Putting the cluster into maintenance")?;
             Record::clear()?;
@@ -215,8 +223,57 @@ impl<'a> Handover<'a> {
         if !state::is_in_maintenance(&cib) {
             return Err(CommandError::new(status::INCOMPLETE, format_args!("another setting or a rule overrides {MAINTENANCE}")));
         }
+        Ok(())
+    }
+
+    /// Takes steps while the calls of Pacemaker's tools wait on all machines.
+    fn behind_gates(&self, steps: impl FnOnce() -> Result<Cib, CommandError>) -> Result<Cib, CommandError> {
+        print_line("Calls of Pacemaker's tools wait from now on")?;
+        let mut machines = self.members.iter().map(|(member, _)| member.machine);
+        let result = machines.try_for_each(|machine| gate::close(machine, self.to == Manager::Pacemaker)).and_then(|()| steps());
+        // Each gate must open, even if another machine can't be reached.
+        let opened: Vec<_> = self.members.iter().map(|(member, _)| gate::open(member.machine)).collect();
+        let cib = result?;
+        opened.into_iter().collect::<Result<(), _>>()?;
+        print_line("Calls of Pacemaker's tools go on").map(|()| cib)
+    }
+
+    fn renew_gates(&self) -> Result<(), CommandError> {
+        self.members.iter().try_for_each(|(member, _)| gate::renew(member.machine))
+    }
+
+    /// Records the CIB with all that the old manager has acknowledged. `earlier` is the record of an interrupted run.
+    fn freeze(&self, earlier: Option<Cib>) -> Result<Cib, CommandError> {
+        let running: Vec<_> = self.members.iter().filter(|(_, setup)| setup.is_active(self.from.unit())).collect();
+        let cib = match (earlier, running.first()) {
+            (None, _) => self.settled_cib(HERE)?,
+            (Some(earlier), Some((member, _))) if !self.is_restart() => {
+                let names: Vec<&str> = running.iter().map(|(member, _)| member.name).collect();
+                state::renewed(&earlier, self.settled_cib(member.machine)?, &names)
+            }
+            (Some(earlier), _) => return Ok(earlier),
+        };
+        if !state::is_in_maintenance(&cib) {
+            return Err(CommandError::new(status::INCOMPLETE, format_args!("somebody has switched {MAINTENANCE} off")));
+        }
         self.record.keep_frozen(&cib)?;
         Ok(cib)
+    }
+
+    /// The old manager's CIB, once it has the attributes that were acknowledged but not yet written.
+    fn settled_cib(&self, machine: Machine<'_>) -> Result<Cib, CommandError> {
+        if !self.is_restart() {
+            self.from.tools(machine, "attrd_updater --refresh")?;
+        }
+        let mut last = self.from.cib(machine)?;
+        for _ in 0..MOST_READS {
+            sleep(PAUSE);
+            let before = std::mem::replace(&mut last, self.from.cib(machine)?);
+            if before.to_xml() == last.to_xml() {
+                break;
+            }
+        }
+        Ok(last)
     }
 
     fn swap(&self, frozen: &Cib) -> Result<(), CommandError> {
@@ -230,17 +287,20 @@ impl<'a> Handover<'a> {
             print_line(&format!("Stopping {from} on {}", member.name))?;
             member.machine.text(&format!("systemctl stop {from}"))?;
         }
-        for (member, _) in self.members.iter().filter(|(_, setup)| !setup.is_active(to)) {
+        for (member, setup) in self.members.iter().filter(|(_, setup)| !setup.is_active(to)) {
+            self.to.take_dlm(*member, setup)?;
             self.to.import(member.machine, &self.to.file_of(member.machine, frozen)?)?;
             self.to.take_units(member.machine)?;
         }
+        self.renew_gates()?;
         for (member, _) in &self.members {
             print_line(&format!("Starting {to} on {}", member.name))?;
+            // Calls wait meanwhile, and each reload takes seconds on a machine with many units.
+            let change = "systemctl --no-reload";
             let at_boot =
-                format!("if systemctl --quiet is-enabled {from}; then systemctl enable {to} && systemctl disable {from}; fi");
-            member
-                .machine
-                .text(&format!("{at_boot} && systemctl add-wants pengined.service corosync.service && systemctl start {to}"))?;
+                format!("if systemctl --quiet is-enabled {from}; then {change} enable {to} && {change} disable {from}; fi");
+            let wants = format!("{change} add-wants pengined.service corosync.service");
+            member.machine.text(&format!("{at_boot} && {wants} && systemctl daemon-reload && systemctl start {to}"))?;
         }
         Ok(())
     }
@@ -294,7 +354,10 @@ impl<'a> Handover<'a> {
                 );
                 return Err(CommandError::new(status::INCOMPLETE, problem));
             }
-            HERE.run("cibadmin --modify --scope resources --xml-pipe", remotes::holds(&cib).as_bytes())?;
+            HERE.run(
+                &format!("{}; cibadmin --modify --scope resources --xml-pipe", gate::PASS),
+                remotes::holds(&cib).as_bytes(),
+            )?;
             let maintenance = |is_on: bool| format!("crm_attribute --name {MAINTENANCE} --update {is_on}");
             (vec![maintenance(false)], vec![maintenance(true), remotes::release_holds()])
         };

@@ -12,8 +12,11 @@ use super::super::remote_nodes::addresses;
 use super::super::setup::Setup;
 use super::Manager;
 
+/// The releases that don't listen on Pacemaker's sockets (IPC-1).
+const WITHOUT_SOCKETS: [&str; 2] = ["0.1.0", "0.1.1"];
+
 /// Asks the daemon of a node, with the options that its unit will give it.
-pub(super) fn for_pengined(member: Member<'_>, setup: &Setup, xml: &str) -> Result<Vec<String>, CommandError> {
+pub(in crate::cluster) fn for_pengined(member: Member<'_>, setup: &Setup, xml: &str) -> Result<Vec<String>, CommandError> {
     let name = if setup.has_option("--node") { Vec::new() } else { vec!["--node", member.name] };
     let options: Vec<String> = setup.text("options").split_whitespace().chain(name).map(quote).collect();
     let output = member.machine.shell(&format!("pengined --check /dev/stdin {}", options.join(" ")), xml.as_bytes())?;
@@ -45,6 +48,9 @@ pub(super) fn for_pacemaker(machine: Machine<'_>, cib: &Cib) -> Vec<String> {
 pub(super) fn on_machine(setup: &Setup, next: Manager) -> Vec<String> {
     let missing = (!setup.is_installed(next.unit())).then(|| format!("{} is not installed", next.unit()));
     let sbd = setup.sbd_obstacle().filter(|_| next == Manager::Pengined).map(str::to_owned);
+    let is_old = next == Manager::Pengined && WITHOUT_SOCKETS.contains(&setup.text("pengined-version"));
+    let old = is_old.then(|| "its pengined is too old to answer Pacemaker's tools, sbd and DLM; upgrade it".to_owned());
+    let dlm = setup.dlm_problem().filter(|_| next == Manager::Pengined && setup.text("dlm-helper-replaceable").is_empty());
     let options = ["--standalone", "--state-dir", "--socket", "--node", "--watchdog", "--agent-dir"].into_iter();
     let options = options.filter(|option| setup.has_option(option));
     let options = options.map(|option| {
@@ -53,7 +59,7 @@ pub(super) fn on_machine(setup: &Setup, next: Manager) -> Vec<String> {
              without that option. Remove it first"
         )
     });
-    missing.into_iter().chain(sbd).chain(options).collect()
+    missing.into_iter().chain(old).chain(sbd).chain(dlm).chain(options).collect()
 }
 
 /// Why a cluster node couldn't connect to the remote nodes after the handover.
@@ -82,6 +88,14 @@ pub(super) fn on_remotes(cib: &Cib, next: Manager) -> Result<Vec<String>, Comman
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_old_daemon_and_a_broken_helper_of_dlm_are_obstacles() {
+        let count = |setup: &str| on_machine(&Setup::parse(&format!("pengined-loaded=loaded\n{setup}")), Manager::Pengined).len();
+        assert_eq!([count("pengined-version=0.1.1"), count("pengined-version=0.1.2\nsbd-active=active")], [1, 0]);
+        let broken = "dlm-missing-library=libstonithd.so.26";
+        assert_eq!([count(broken), count(&format!("{broken}\ndlm-helper-replaceable=yes"))], [1, 0]);
+    }
 
     #[test]
     fn a_cluster_with_remote_nodes_needs_a_key_and_no_certificates() {

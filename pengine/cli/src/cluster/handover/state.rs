@@ -14,6 +14,8 @@ use super::super::corosync_check::quote;
 
 /// The option that makes a cluster leave all services alone.
 pub(super) const MAINTENANCE: &str = "maintenance-mode";
+/// The element with the transient attributes of a node.
+const ATTRIBUTES: &str = "transient_attributes";
 /// These transient attributes are about the manager, not about services.
 const OF_THE_MANAGER: [&str; 4] = ["shutdown", "terminate", "probe_complete", FORMER_REMOTES];
 
@@ -106,11 +108,30 @@ pub(super) fn work_after_maintenance(cib: &Cib) -> Vec<String> {
     work.filter(is_noticed).map(|work| work.to_string()).collect()
 }
 
+/// An earlier CIB with the present configuration, and with the present attributes of the nodes where the old manager still runs.
+pub(super) fn renewed(earlier: &Cib, present: Cib, running: &[&str]) -> Cib {
+    let mut cib = present.clone();
+    let Some(status) = cib.root().child("status").map(ElementRef::element_id) else { return cib };
+    let entries: Vec<_> =
+        cib.element(status).children().filter(|entry| entry.name() == "node_state").map(ElementRef::element_id).collect();
+    entries.into_iter().for_each(|entry| cib.tree_mut().remove(entry));
+    for state in state_of(earlier).filter(|state| state.name() == "node_state") {
+        let copy = cib.tree_mut().add_copy(Some(status), state);
+        if state.attr("uname").is_some_and(|name| running.iter().any(|node| node.eq_ignore_ascii_case(name))) {
+            let outdated: Vec<_> = cib.element(copy).children_named(ATTRIBUTES).map(ElementRef::element_id).collect();
+            outdated.into_iter().for_each(|set| cib.tree_mut().remove(set));
+            let same = state_of(&present).filter(|other| other.name() == "node_state" && other.id() == state.id());
+            same.flat_map(|other| other.children_named(ATTRIBUTES)).for_each(|set| _ = cib.tree_mut().add_copy(Some(copy), set));
+        }
+    }
+    cib
+}
+
 /// The transient attributes of a CIB: node, name and value.
 fn attributes(cib: &Cib) -> impl Iterator<Item = (&str, &str, &str)> {
     let nodes = state_of(cib).filter(|element| element.name() == "node_state");
     nodes.flat_map(|node| {
-        let pairs = node.children_named("transient_attributes").flat_map(ElementRef::descendants);
+        let pairs = node.children_named(ATTRIBUTES).flat_map(ElementRef::descendants);
         pairs.filter_map(move |pair| Some((node.attr("uname")?, pair.attr("name")?, pair.attr("value")?)))
     })
 }
@@ -155,6 +176,14 @@ mod tests {
                <tickets>{tickets}</tickets></status></cib>"#
         ))
         .unwrap()
+    }
+
+    #[test]
+    fn an_interrupted_handover_takes_newer_attributes_from_the_nodes_that_still_run() {
+        let (earlier, present) = (cib(&[("lag", "1")], ""), cib(&[("lag", "2")], ""));
+        for (running, value) in [("a", "2"), ("b", "1")] {
+            assert_eq!(attributes(&renewed(&earlier, present.clone(), &[running])).collect::<Vec<_>>(), [("a", "lag", value)]);
+        }
     }
 
     #[test]
