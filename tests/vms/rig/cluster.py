@@ -133,11 +133,11 @@ class Cluster:
         complaint = f"no client writes on {' or '.join(names)}"
         self.wait(lambda: sum(name in names for _, name in self.writes(now)) >= 4, complaint)
 
-    def downtime(self, since: float, machines: Sequence[Machine]) -> float:
-        """The longest time in which none of these machines has written."""
+    def downtime(self, since: float, until: float, machines: Sequence[Machine]) -> float:
+        """The longest pause in the writes of these machines, of those that begin in this period."""
         names = [machine.name for machine in machines]
         moments = [since, *(moment for moment, name in self.writes(since) if name in names)]
-        return max(later - earlier for earlier, later in pairwise(moments))
+        return max(later - earlier for earlier, later in pairwise(moments) if earlier < until)
 
     def fenced(self, since: float) -> list[str]:
         """The machines that `fence_vms` has switched off."""

@@ -47,11 +47,13 @@ class Scenario:
         """Take a step, wait until the cluster is whole again, and say what the clients have seen."""
         began = time.time()
         remark = STEPS[step](cluster)
+        # What the clients suffer afterwards, when the service moves back, says nothing about this step.
+        ended = time.time()
         victims, cluster.doomed = cluster.doomed, set()
         self._settle(cluster)
         if len(fenced := cluster.fenced(began)) > len(victims):
             raise Failure(f"too many fencings: {', '.join(fenced)}")
-        remarks = [self._judge_writes(cluster, began) if self.writers else None, remark]
+        remarks = [self._judge_writes(cluster, began, ended) if self.writers else None, remark]
         return ", ".join(filter(None, remarks))
 
     def _settle(self, cluster: Cluster) -> None:
@@ -61,12 +63,12 @@ class Scenario:
         now = time.time()
         cluster.wait(lambda: len({name for _, name in cluster.writes(now)}) >= self.writers, "a client can't write")
 
-    def _judge_writes(self, cluster: Cluster, began: float) -> str:
+    def _judge_writes(self, cluster: Cluster, began: float, ended: float) -> str:
         if self.writers > 1:
             # The clients of a node that is lost or in standby have no claim to the service.
-            downtime = min(cluster.downtime(began, [node]) for node in cluster.nodes)
+            downtime = min(cluster.downtime(began, ended, [node]) for node in cluster.nodes)
         else:
-            downtime = cluster.downtime(began, cluster.machines)
+            downtime = cluster.downtime(began, ended, cluster.machines)
             # The service may move away and back.
             if sum(one != other for (_, one), (_, other) in pairwise(cluster.writes(began))) > 2:
                 raise Failure("two nodes have written at the same time")

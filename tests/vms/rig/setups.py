@@ -27,7 +27,7 @@ def copy_example(node: Machine, name: str, addition: str = "") -> None:
 
 def start_clients(cluster: Cluster) -> None:
     cluster.mounter().run("touch /srv/shared/records")
-    cluster.everywhere(f"{ENABLE} writer; systemctl start writer")
+    cluster.everywhere(f"systemctl start writer; {ENABLE} writer")
 
 
 def mount(device: str, kind: str) -> str:
@@ -46,6 +46,8 @@ def enable_sbd(cluster: Cluster, settings: str = "") -> None:
     """All other settings stay as Debian ships them."""
     timeout = f"s/^SBD_WATCHDOG_TIMEOUT=.*/SBD_WATCHDOG_TIMEOUT={WATCHDOG_TIMEOUT_S}/"
     cluster.everywhere(f"sed -i '{timeout}' /etc/default/sbd; echo '{settings}' >>/etc/default/sbd; {ENABLE} sbd")
+    # At boot, sbd waits for the modules that are listed there, but not for udev.
+    cluster.everywhere("echo i6300esb >/etc/modules-load.d/watchdog.conf")
 
 
 def enable_sbd_with_disk(cluster: Cluster) -> str:

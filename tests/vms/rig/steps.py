@@ -44,11 +44,11 @@ def wait_for_service_without(cluster: Cluster, node: Machine) -> None:
 def lose(cluster: Cluster, victim: Machine, harm: Callable[[], object]) -> None:
     """Harm a node so that it must go down. Switch it on again once the service runs without it."""
     cluster.doomed.add(victim)
+    # On GFS2, another node that happens to hold the file's locks could write on, although DLM is blocked.
+    hold_lock = "exec 9>>/srv/shared/records; flock 9; sleep infinity &>/dev/null &"
+    victim.run(f"if grep -q ' gfs2 ' /proc/mounts; then {hold_lock} fi")
     harm()
     cluster.wait(lambda: not victim.is_on(), f"{victim.name} stays on")
-    # With cached locks, a node can write to GFS2 although DLM is still blocked.
-    is_blocked = f"dlm_tool ls | grep -E '^(members.* {victim.number} |new )'"
-    cluster.wait_for(cluster.others(victim)[0], f"[ ! -d /sys/kernel/dlm ] || ! {is_blocked}")
     wait_for_service_without(cluster, victim)
     victim.mend()
     victim.on()
@@ -74,7 +74,7 @@ def split(cluster: Cluster) -> None:
 def reboot(cluster: Cluster) -> None:
     victim, began = serving_node(cluster), time.time()
     lose(cluster, victim, lambda: victim.attempt("systemctl reboot --no-block"))
-    if not any("reboot: Restarting system" in line for _, line in cluster.site.read(victim.name, began)):
+    if not any("Reached target reboot.target" in line for _, line in cluster.site.read(victim.name, began)):
         raise Failure(f"{victim.name} was reset before it had shut down")
 
 
