@@ -89,7 +89,7 @@ class Cluster:
         self.everywhere(
             f"""
             echo '{settings}' >/etc/corosync/corosync.conf
-            {"systemctl add-wants --no-reload pengined corosync.service" if self.manager == PENGINED else ""}
+            {"systemctl add-wants --no-reload pengined.service corosync.service" if self.manager == PENGINED else ""}
             {ENABLE} corosync {self.manager}
             systemctl daemon-reload
             systemctl start corosync {self.manager}

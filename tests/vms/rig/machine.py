@@ -6,6 +6,7 @@ import json
 import random
 import socket
 import subprocess
+import textwrap
 import time
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -126,7 +127,8 @@ class Machine:
         if output:
             self.site.note(f"{self.name}> {output}")
         if status:
-            raise Failure(f"'{script.strip()[:100]}' exits with {status} on {self.name}: {output[-1000:]}")
+            command = textwrap.shorten(script, 100)
+            raise Failure(f"'{command}' exits with {status} on {self.name}: {output[-1000:]}")
         return output
 
     def holds(self, script: str) -> bool:

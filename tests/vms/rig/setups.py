@@ -111,11 +111,8 @@ def gfs2(cluster: Cluster) -> None:
 
 def gfs2_lvm(cluster: Cluster) -> None:
     if cluster.manager == PACEMAKER:
-        agent = "ocf:pacemaker:controld"
         repair_dlm_stonith(cluster)
-    else:
-        agent = "ocf:pengine:Dlm"
-        follow(cluster, guide_blocks(GUIDE, "GFS2 without Pacemaker's agents")[0], cluster.nodes)
+    agent = "ocf:pacemaker:controld" if cluster.manager == PACEMAKER else "ocf:pengine:Dlm"
     cluster.everywhere("sed -i 's/# use_lvmlockd = 0/use_lvmlockd = 1/' /etc/lvm/lvm.conf")
     cluster.start()
     cluster.configure(

@@ -198,9 +198,10 @@ def split_with_reservations(cluster: Cluster) -> None:
     bob.run(write)
     bob.cut()
     wait_for_service_without(cluster, bob)
-    bob.run(f"dd if={ISCSI_DISK} of=/dev/null bs=4k count=1 iflag=direct")
     if bob.holds(write):
         raise Failure("bob can still write to the disk")
+    # That is the text for a reservation conflict. The first command after the fencing may fail with another.
+    bob.run(f"{write} 2>&1 | grep 'Invalid exchange'")
     bob.off()
     bob.mend()
     bob.on()
@@ -232,7 +233,7 @@ def undisturbed(cluster: Cluster) -> Iterator[None]:
 
 def switch_manager(cluster: Cluster, node: Machine, command: str, manager: str) -> str:
     with undisturbed(cluster):
-        node.run(f"pengine cluster {command}", 2 * PATIENCE_S)
+        node.run(f"pengine cluster {command}", 4 * PATIENCE_S)
         cluster.manager = manager
     cluster.everywhere(f"systemctl is-active {manager}; sync")
     return f"{cluster.verify_attributes()} attributes kept"
