@@ -52,7 +52,10 @@ pub use restart::CALL_VARIABLE;
 pub use session::Environment;
 #[doc(hidden)]
 pub use {
-    ipc::{CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, answer_for_sbd, launcher_answer},
+    ipc::{
+        CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, answer_for_sbd, launcher_answer,
+        reminder_for_sbd,
+    },
     session::Relay,
 };
 

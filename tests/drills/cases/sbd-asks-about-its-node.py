@@ -23,9 +23,12 @@ location web-home web inf: n3
 """
 SBD = """sh -c '
     [ ! -e /proc/sysrq-trigger ] || mount --bind /dev/null /proc/sysrq-trigger || exit
-    export SBD_PACEMAKER=yes SBD_WATCHDOG_DEV=/dev/null SBD_WATCHDOG_TIMEOUT=10
+    export SBD_PACEMAKER=yes SBD_WATCHDOG_DEV=/dev/null SBD_WATCHDOG_TIMEOUT=${TIMEOUT:-10}
+    export SBD_SYNC_RESOURCE_STARTUP=${SYNC:-yes}
     SBD_TIMEOUT_ACTION=noflush,reboot SBD_MOVE_TO_ROOT_CGROUP=no sbd -R -p /run/sbd.pid watch || exit
     while grep -qs "^State:.[^Z]" /proc/$(tr -d " " </run/sbd.pid)/status; do sleep 0.3; done'"""
+# With a long timeout, sbd reads the CIB by itself only rarely.
+SETTINGS = {"n1": "TIMEOUT=120", "n4": "SYNC=no"}
 # sbd needs this long to give up.
 PATIENCE = 22
 
@@ -33,12 +36,13 @@ PATIENCE = 22
 def steps(c):
     c.boot(*c.nodes)
     for node in c.nodes:
-        c.launch(node, "sbd", f"env SBD_SYNC_RESOURCE_STARTUP={'no' if node == 'n4' else 'yes'} {SBD}")
+        c.launch(node, "sbd", f"env {SETTINGS.get(node, '')} {SBD}")
     c.start_daemon(*c.nodes)
     c.wait_running("web", "n3")
     c.forbid("n. sbd ends.*", "sbd gives up a healthy node")
     c.watch(8)
     c.stop_daemon("n1")
+    c.expect("has not taken note" not in c.read("n1/daemon.log"), "sbd misses the graceful shutdown of n1")
     c.stop_daemon("n4")
     c.signal("n2", "KILL")
     c.wait_ended("n2")

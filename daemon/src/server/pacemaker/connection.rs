@@ -9,6 +9,7 @@ use pengine_controller::compat::RequestDetails;
 use pengine_host::ipc::{self, Channel, Client, Form, Grantee, Message, USUAL_SIZE, flag};
 use pengine_tools::{
     CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, Relay, answer_for_sbd, launcher_answer,
+    reminder_for_sbd,
 };
 use tokio::io::AsyncReadExt as _;
 use tokio::net::UnixStream;
@@ -82,11 +83,16 @@ pub(super) async fn serve(
             drop(channel);
             return stream.read(&mut rest).await.map(drop);
         }
+        let mut departure = connection.departure.as_mut().filter(|_| matches!(service, IpcService::Cib { .. }));
         let next_look = connection.watch.as_ref().map(|(_, at)| *at);
         tokio::select! {
             biased;
             datagram = connection.channel.receive() => connection.take(&datagram?).await?,
             _ = stream.read(&mut rest) => break,
+            // With a long watchdog timeout, sbd's next query would come after the daemon's end.
+            Some(()) = async { departure.as_mut()?.changed().await.ok() } => {
+                connection.deliver(0, IpcAnswer { event: Some(reminder_for_sbd()), ..IpcAnswer::default() }).await?;
+            }
             () = sleep_until(next_look.unwrap_or_else(Instant::now)), if next_look.is_some() => connection.tell_changes().await?,
         }
     }

@@ -17,8 +17,8 @@ pub(super) const CLIENT_NAME: &str = "sbd:pcmk";
 const VALIDITY: Duration = Duration::from_secs(10);
 /// How long sbd is kept waiting for a good answer. After two minutes it would go on with its last one.
 const LONGEST_WAIT: Duration = Duration::from_secs(60);
-/// How long sbd may take to fetch the news of a graceful end. It asks every three seconds.
-pub(super) const PARTING_TIME: Duration = Duration::from_secs(10);
+/// How long sbd may take to fetch the news of a graceful end.
+pub(super) const PARTING_TIME: Duration = Duration::from_secs(30);
 
 /// What the daemon and its connections to sbd know of each other.
 #[derive(Debug, Clone, Default)]

@@ -62,7 +62,12 @@ impl CibWatch {
         let present = read(&mut Session::relayed(&relayed_environment(), relay), origin).map_err(|error| error.message)?;
         let patch = self.0.as_ref().and_then(|last| difference(last.root(), present.root(), true));
         self.0 = Some(present);
-        let attributes = [("t", "cib_notify"), ("subt", CHANGES), ("cib_op", "cib_apply_diff"), ("cib_rc", "0")];
-        Ok(patch.map(|patch| element("notify", &attributes, &element("cib_update_result", &[], &patch))))
+        Ok(patch.as_deref().map(change_event))
     }
+}
+
+/// The event that brings a client a patch.
+pub(super) fn change_event(patch: &str) -> String {
+    let attributes = [("t", "cib_notify"), ("subt", CHANGES), ("cib_op", "cib_apply_diff"), ("cib_rc", "0")];
+    element("notify", &attributes, &element("cib_update_result", &[], patch))
 }

@@ -4,7 +4,7 @@
 //! CIB that has only our own judgement.
 
 use super::cib::reply;
-use super::cib_view::FEATURE_SET;
+use super::cib_view::{FEATURE_SET, change_event};
 use super::{IpcAnswer, IpcRequest};
 use crate::session::real_now;
 use crate::xml::element;
@@ -52,6 +52,14 @@ pub fn answer_for_sbd(request: &IpcRequest, fitness: Fitness) -> IpcAnswer {
     ];
     let cib = element("cib", &root, &(configuration + &element("status", &[], &states)));
     request.delivery(reply(request.payload(), Ok(&cib)))
+}
+
+/// The event that makes sbd query the CIB at once: a patch that doesn't fit its copy.
+#[must_use]
+pub fn reminder_for_sbd() -> String {
+    let version = |name, epoch| element(name, &[("admin_epoch", "0"), ("epoch", epoch), ("num_updates", "0")], "");
+    let versions = element("version", &[], &(version("source", "2") + &version("target", "3")));
+    change_event(&element("diff", &[("format", "2")], &versions))
 }
 
 /// Answers a request to the launcher. `has_left`: the node has left the cluster gracefully, so sbd must not miss the daemon.

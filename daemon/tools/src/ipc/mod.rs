@@ -16,7 +16,7 @@ use crate::session::{Environment, Relay, Session, ToolError};
 use crate::xml::element;
 
 pub use cib_view::CibWatch;
-pub use for_sbd::{Fitness, answer_for_sbd, launcher_answer};
+pub use for_sbd::{Fitness, answer_for_sbd, launcher_answer, reminder_for_sbd};
 
 /// The status of an acknowledgement after which a tool waits for an event (IPC-17).
 const EVENT_FOLLOWS: u8 = 112;
