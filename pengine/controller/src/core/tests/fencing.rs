@@ -239,8 +239,8 @@ fn a_node_without_a_watchdog_needs_a_device() {
     let problems = |cib: &pengine::Cib| {
         let mut bench = Bench::before_start(cib);
         bench.begin_term(&["n1", "n2", "n3"]);
-        let issues = bench.core.overview().verdict().issues;
-        (issues.iter().filter(|issue| issue.what.to_string().contains("watchdog fencing doesn't work")).count(), bench)
+        let verdict = bench.core.overview().verdict();
+        (verdict.problems().filter(|issue| issue.what.to_string().contains("watchdog fencing doesn't work")).count(), bench)
     };
     let by_level = configuration(&[BY_WATCHDOG], &power, &levels(&["power", "watchdog"]));
     assert_eq!(problems(&configuration(&[BY_WATCHDOG], "", "")).0, 3);
