@@ -86,6 +86,8 @@ impl AgentCatalog {
                         similar.entry(agent.clone()).or_insert_with(|| self.meant_by(&agent)).clone().or_else(like_former);
                     let kind = match (&former, &meant) {
                         (Some(_), Some(_)) => RemarkKind::Harmful,
+                        // The change of another setting is no occasion to repeat this.
+                        (None, None) if old.is_some() => continue,
                         (None, None) => RemarkKind::Absent,
                         _ => RemarkKind::Doubtful,
                     };

@@ -126,3 +126,15 @@ fn a_misspelt_agent_is_harmful_only_for_a_resource_that_exists() {
         assert_eq!(catalog.remarks(before.root(), cib(id, kind).unwrap().root()).first().map(|remark| remark.kind), expected);
     }
 }
+
+#[test]
+fn an_absent_agent_is_not_named_again_when_another_setting_changes() {
+    let catalog = AgentCatalog::of(AgentFolders::default(), "en".to_owned());
+    let cib = |description: &str| {
+        let primitive = format!(r#"<primitive id="web" class="ocf" provider="shop" type="Server" description="{description}"/>"#);
+        pengine::Cib::parse(format!(
+            "<cib validate-with='none'><configuration><resources>{primitive}</resources></configuration></cib>"
+        ))
+    };
+    assert_eq!(catalog.remarks(cib("old").unwrap().root(), cib("new").unwrap().root()), []);
+}
