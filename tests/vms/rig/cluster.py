@@ -18,6 +18,7 @@ ENABLE = "systemctl enable --quiet --no-reload"
 # Under emulation, a node can stall for seconds.
 TOKEN_MS = 10_000
 WATCHDOG_TIMEOUT_S = 30
+RESTART_TIMEOUT_S = 25
 PATIENCE_S = 400
 # Each program that runs in a guest costs much processor time.
 POLL_S = 8

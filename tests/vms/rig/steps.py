@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 
 from common import Failure
 
-from .cluster import PACEMAKER, PATIENCE_S, PENGINED, WATCHDOG_TIMEOUT_S, Cluster, on_each
+from .cluster import PACEMAKER, PATIENCE_S, PENGINED, RESTART_TIMEOUT_S, WATCHDOG_TIMEOUT_S, Cluster, on_each
 from .machine import Machine
 from .site import NETWORKS, STORAGE_NETWORK
 
@@ -87,6 +87,7 @@ def frozen_daemon(cluster: Cluster) -> None:
 @step
 def crashed_daemon(cluster: Cluster) -> None:
     """pengined comes back before its node is fenced. Pacemaker doesn't promise that."""
+    cluster.alice.run(f"crm_attribute --name daemon-restart-timeout --update {RESTART_TIMEOUT_S}s")
     signal_daemon(cluster, serving_node(cluster), "KILL")
     cluster.sleep(WATCHDOG_TIMEOUT_S + 10)
 
