@@ -61,6 +61,8 @@ def steps(c):
     c.expect("fence_drill" not in c.run("n1", f"{MEMBER}/cibadmin --query --scope resources"), "the ACLs hide nothing")
     for change in ("crm_attribute --node n1 --name rack --update 2", "stonith_admin --reboot n2"):
         c.expect(c.attempt("n1", f"{MEMBER}/{change}").status, f"the ACLs allow '{change}'")
+    denied = c.attempt("n1", f"{MEMBER}/crm_attribute --node n1 --name rack --update 2").status
+    c.expect(denied == 4, f"a denied change exits with {denied}")
     if not c.under_pacemaker:  # Pacemaker acknowledges the update before it asks the ACLs
         c.expect(c.attempt("n1", f"{MEMBER}/attrd_updater --name lag --update 1").status, "a refused update succeeds")
 

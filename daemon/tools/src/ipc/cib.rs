@@ -4,7 +4,7 @@ use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef, write_xml};
 use pengine_control::exit_status;
 use pengine_controller::core::change::SECTIONS;
-use pengine_controller::core::section;
+use pengine_controller::core::{DENIED_BY_ACLS, section};
 
 use super::{Answered, IpcOrigin, IpcRequest, ack, cib_view, has_flag};
 use crate::cibadmin::{bump, erase, remove, upgrade};
@@ -60,6 +60,7 @@ pub(super) fn reply(request: ElementRef<'_>, outcome: Result<&str, &ToolError>) 
     // The tools turn these error numbers back into the same exit statuses.
     let code = match outcome.map_err(|error| error.status) {
         Ok(_) => "0",
+        Err(_) if outcome.is_err_and(|error| error.message.contains(DENIED_BY_ACLS)) => "-13",
         Err(exit_status::NO_SUCH) => "-6",
         Err(exit_status::USAGE) => "-95",
         Err(status::EXISTS) => "-17",

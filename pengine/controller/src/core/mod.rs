@@ -63,7 +63,7 @@ use pengine::record::TicketStates;
 use pengine::{Cib, CibError};
 use serde::{Deserialize, Serialize};
 
-pub use acl::{Requester, are_enabled as acls_are_enabled, may_follow};
+pub use acl::{DENIED_BY_ACLS, Requester, are_enabled as acls_are_enabled, may_follow};
 pub use agent::*;
 pub use authority::Authority;
 pub use call::{Address, Answer, Ask, Author, Call, Caller, FenceRequest, Mode, OnStuckRemoval, Terms};

@@ -226,8 +226,12 @@ pub(super) fn without_names(refusal: Refusal) -> Refusal {
     }
 }
 
+/// How the reason of each refusal by the lists begins. The released protocol has no other way to tell one.
+#[doc(hidden)]
+pub const DENIED_BY_ACLS: &str = "the access control lists don't let";
+
 fn forbidden(requester: &Requester, what: &str) -> Refusal {
-    Refusal::Invalid { reason: format!("the access control lists don't let {requester} {what}") }
+    Refusal::Invalid { reason: format!("{DENIED_BY_ACLS} {requester} {what}") }
 }
 
 /// Whether a user may see the state. The state shows no parameters, so this takes only the right to know all nodes and
