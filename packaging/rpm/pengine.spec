@@ -19,7 +19,7 @@ done)
 # Fails while Pacemaker's own program (1) runs in its unit (2). Each package that would replace a part of it has to refuse by itself,
 # because rpm goes on with the others.
 %define refuse_while_running() \
-if [ -d /run/systemd/system ] && [ -f /usr/sbin/%1 ] && [ ! -L /usr/sbin/%1 ] && systemctl --quiet is-active %2.service; then \
+if [ -d /run/systemd/system ] && [ -f /usr/sbin/%1 ] && [ ! -L /usr/sbin/%1 ] && [ ! -e /etc/systemd/system/%2.service.d/60-pengine-adopted.conf ] && systemctl --quiet is-active %2.service; then \
   echo "Pacemaker is running on this machine (%2.service). Take its cluster over with 'pengine cluster adopt', or stop it, and then install this package." >&2 \
   exit 1 \
 fi \
@@ -155,6 +155,7 @@ fi
 %postun -n pengined
 if [ "$1" = 0 ]; then
   rm -rf /var/lib/pengine/tools /etc/systemd/system/pengined.service.wants
+  rm -f /etc/systemd/system/pacemaker.service.d/60-pengine-adopted.conf /etc/systemd/system/pengined.service.d/60-pengine-adopted.conf
   find /usr/sbin /usr/lib/pacemaker -maxdepth 1 -type l -lname '*/pengined' -delete 2>/dev/null || :
 fi
 
@@ -170,6 +171,8 @@ fi
 %refuse_while_running pacemakerd pacemaker
 
 %post pacemaker-compat
+# This package's unit replaces the stand-in that 'pengine cluster adopt' has made.
+rm -f /etc/systemd/system/pacemaker.service.d/60-pengine-adopted.conf /etc/systemd/system/pengined.service.d/60-pengine-adopted.conf
 # A mask from Pacemaker's time would keep the daemon from starting.
 [ "$1" != 1 ] || [ "$(readlink /etc/systemd/system/pacemaker.service)" != /dev/null ] || rm /etc/systemd/system/pacemaker.service
 

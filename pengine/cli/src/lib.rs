@@ -11,6 +11,7 @@ mod convert;
 #[cfg(test)]
 mod documented_commands;
 mod explain;
+mod handover_gate;
 mod help;
 mod history;
 mod input;

@@ -98,6 +98,7 @@ def steps(site):
         site.expect(not any(word in status for word in ["Stopped", "Failed", "maintenance"]), status)
 
     site.boot(*BOTH)
+    site.run("bob", "apt-get install --yes --no-install-recommends crmsh >/dev/null")
     install_database(site, BOTH)
     start_pacemaker(site)
     (site.shared / "client").write_text(CLIENT)
@@ -120,10 +121,14 @@ def steps(site):
     site.attempt("alice", "pengine cluster adopt | sed '/Stopping pacemaker on bob/{e pkill -KILL -x pengine\nq}'")
     site.expect(site.attempt("alice", "systemctl is-active pacemaker").returncode, "the first try has done nothing")
     site.expect("run it again there" in site.attempt("bob", "pengine cluster adopt").stdout, "bob gives no hint")
+    site.run("bob", "! pengine cluster doctor >/tmp/found 2>&1; grep 'holds up the calls' /tmp/found")
     site.run("alice", "pengine cluster adopt")
     is_undisturbed("pengined")
+    site.run("alice", "pengine cluster doctor")
 
     site.run("bob", "pengine configure primitive added Dummy --wait; pengine property fencing-timeout=77s")
+    site.run("bob", "crm resource restart added; crm_resource --resource added --locate | grep 'is running'")
+    site.run("bob", "systemctl restart pacemaker; systemctl is-active pengined")
     before = [site.run(name, PROCESSES) for name in BOTH]
     site.run("bob", "pengine cluster hand-back")
     is_undisturbed("pacemaker")
@@ -145,3 +150,12 @@ def steps(site):
     site.expect("pacemaker" in site.run("alice", "systemctl show --property Before fork"), "the unit has no order")
     site.reboot("alice")
     site.expect(not site.fenced(), "a reboot gets a node fenced")
+
+    # Runbooks start a node by Pacemaker's unit, also where nothing starts at boot.
+    site.wait_for("alice", "crm_mon -1 | grep 'Online: . alice bob'; crm_resource --wait")
+    site.run("bob", "systemctl disable pacemaker")
+    site.wait_for("alice", "pengine cluster adopt")
+    site.run("bob", "crm cluster stop; ! systemctl is-active pengined")
+    site.run("bob", "crm cluster start")
+    site.wait_for("bob", "systemctl is-active pengined && ! pidof pacemakerd && crm_mon -1 | grep 'Online: . alice bob'")
+    site.expect(not site.fenced(), "a restart with crmsh gets a node fenced")

@@ -55,8 +55,16 @@ impl Setup {
         let command = self.0.get("handover")?;
         Some(format!(
             "this node has an unfinished 'pengine cluster {command}'. If the command was interrupted, log in to the node \
-             and run it again there. To abandon it, remove /var/lib/pengine/handover on the node"
+             and run it again there. To abandon it, remove /var/lib/pengine/handover on the node. You then have to restore \
+             tickets and transient attributes yourself before you end the maintenance"
         ))
+    }
+
+    /// Says that calls of Pacemaker's tools wait here for a handover, or have done so.
+    pub(super) fn closed_gate(&self) -> Option<String> {
+        let text = "a handover holds up the calls of Pacemaker's tools for up to ten minutes. If it was interrupted, run the same \
+                    'pengine cluster' command again";
+        self.0.contains_key("gate").then(|| text.to_owned())
     }
 
     pub(super) fn sbd_disks(&self) -> usize {

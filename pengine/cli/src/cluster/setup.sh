@@ -7,6 +7,7 @@ for unit in pengined pacemaker corosync sbd pengine-remoted pacemaker_remote; do
   case $unit:$(readlink /usr/sbin/pacemakerd) in pacemaker:*pengined) continue ;; esac
   case $unit:$(readlink /usr/sbin/pacemaker-remoted) in pacemaker_remote:*pengine-remoted) continue ;; esac
   echo "$unit-loaded=$(systemctl show --property=LoadState --value "$unit.service")"
+  if [ $unit = pacemaker ] && [ -e /etc/systemd/system/pacemaker.service.d/60-pengine-adopted.conf ]; then continue; fi
   echo "$unit-active=$(systemctl is-active "$unit.service")"
   echo "$unit-enabled=$(systemctl is-enabled "$unit.service")"
 done
@@ -18,6 +19,7 @@ echo "corosync-wanted=$(systemctl show --property=Wants,Requires,BindsTo pengine
 for record in /var/lib/pengine/handover/*; do
   [ ! -e "$record" ] || echo "handover=$(basename "${record%.*}")"
 done
+[ ! -d /run/pengine-handover ] || echo "gate=closed"
 echo "pengine=$(command -v pengine)"
 echo "pengined-version=$(pengined --version | cut -d' ' -f2)"
 

@@ -35,7 +35,9 @@ pub(super) fn examine_all(members: &[Member<'_>]) -> Result<Findings, CommandErr
     let own = Setup::of(here)?;
     let manager = if own.is_active("pacemaker") { Manager::Pacemaker } else { Manager::Pengined };
     let cib = manager.cib(here).map_err(|error| {
-        CommandError::new(status::DISCONNECTED, format_args!("start the cluster on this machine first: {}", error.message))
+        let handover = own.unfinished_handover().or_else(|| own.closed_gate());
+        let problem = handover.unwrap_or_else(|| format!("start the cluster on this machine first: {}", error.message));
+        CommandError::new(status::DISCONNECTED, problem)
     })?;
     let mut problems: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
     for member in members {
@@ -112,7 +114,7 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
     problems.extend(times::problems(&setup, cib, manager));
     problems.extend((!setup.is_active(manager.unit())).then(|| format!("{} doesn't run", manager.unit())));
     problems.extend(boot_problem(&setup, manager));
-    problems.extend(setup.unfinished_handover());
+    problems.extend(setup.unfinished_handover().or_else(|| setup.closed_gate()));
     problems.extend(setup.dlm_problem());
     if manager == Manager::Pengined && setup.is_installed(manager.unit()) {
         problems.extend(for_pengined(member, &setup, &cib.to_xml())?);

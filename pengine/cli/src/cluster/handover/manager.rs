@@ -18,6 +18,10 @@ const TOOLS: &str = "/var/lib/pengine/tools";
 /// A running `dlm_controld` finds a helper there before its own.
 const DLM_HELPER: &str = "/usr/local/sbin/dlm_stonith";
 
+/// The drop-in files that make Pacemaker's unit a stand-in for `pengined`, and start both together. A link would end with `systemctl disable`.
+const STAND_IN: &str = "/etc/systemd/system/pacemaker.service.d/60-pengine-adopted.conf";
+const WANTS_STAND_IN: &str = "/etc/systemd/system/pengined.service.d/60-pengine-adopted.conf";
+
 /// A program that runs a cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::cluster) enum Manager {
@@ -105,6 +109,19 @@ impl Manager {
             self.unit()
         );
         machine.text(&script).map(drop)
+    }
+
+    /// Gives it `pacemaker.service`, which pcs and crmsh use (IPC-34). The caller must reload systemd.
+    pub(super) fn take_pacemakers_unit(self, machine: Machine<'_>) -> Result<(), CommandError> {
+        match self {
+            Self::Pacemaker => machine.text(&format!("rm -f {WANTS_STAND_IN} {STAND_IN}")).map(drop),
+            Self::Pengined => {
+                let wants = format!(r"printf '[Unit]\nWants=pacemaker.service\n' >{WANTS_STAND_IN}");
+                let script =
+                    format!("umask 022 && mkdir -p $(dirname {STAND_IN} {WANTS_STAND_IN}) && cat >{STAND_IN} && {wants}");
+                machine.run(&script, include_bytes!("stand-in.conf")).map(drop)
+            }
+        }
     }
 
     /// Gives a running `dlm_controld` our helper for fencing if its own is broken, or takes it away again (STON-42).

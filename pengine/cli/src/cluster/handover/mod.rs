@@ -87,6 +87,10 @@ impl<'a> Handover<'a> {
                     format_args!("nothing was changed, for this reason:\n  * {unfinished}"),
                 ));
             }
+            if !is_dry_run {
+                // An abandoned handover leaves its gates.
+                self.members.iter().try_for_each(|(member, _)| gate::open(member.machine))?;
+            }
             return print_line(&format!("Nothing to do: {} runs on all nodes", self.to.unit()));
         }
         if !goes_on {
@@ -228,7 +232,7 @@ impl<'a> Handover<'a> {
 
     /// Takes steps while the calls of Pacemaker's tools wait on all machines.
     fn behind_gates(&self, steps: impl FnOnce() -> Result<Cib, CommandError>) -> Result<Cib, CommandError> {
-        print_line("Calls of Pacemaker's tools wait from now on")?;
+        print_line("Calls of Pacemaker's tools wait from now on. If this command is interrupted, run it again to release them")?;
         let mut machines = self.members.iter().map(|(member, _)| member.machine);
         let result = machines.try_for_each(|machine| gate::close(machine, self.to == Manager::Pacemaker)).and_then(|()| steps());
         // Each gate must open, even if another machine can't be reached.
@@ -291,6 +295,7 @@ impl<'a> Handover<'a> {
             self.to.take_dlm(*member, setup)?;
             self.to.import(member.machine, &self.to.file_of(member.machine, frozen)?)?;
             self.to.take_units(member.machine)?;
+            self.to.take_pacemakers_unit(member.machine)?;
         }
         self.renew_gates()?;
         for (member, _) in &self.members {

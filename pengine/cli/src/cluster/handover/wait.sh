@@ -21,7 +21,11 @@ is_closed() {
 }
 
 if [ -z "${PENGINE_HANDOVER-}${CIB_file-}${CIB_shadow-}" ] && ! is_called_by_manager; then
-  ! is_closed || [ ! -t 2 ] || echo "${tool##*/}: waiting until the handover of the cluster is complete" >&2
+  if is_closed; then
+    notice="${tool##*/}: waiting until the handover of the cluster is complete. If it was interrupted, run it again"
+    # A script may take what its tools print for their answer.
+    if [ -t 2 ]; then echo "$notice" >&2; else logger --tag pengine "$notice" </dev/null >/dev/null 2>&1; fi
+  fi
   while is_closed; do sleep 0.5; done
 fi
 [ ! -x "$folder/real/${tool##*/}" ] || tool=$folder/real/${tool##*/}
