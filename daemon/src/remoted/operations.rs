@@ -59,6 +59,10 @@ impl Operation {
         self.arguments.attr(name::ACTION) == Some("stop")
     }
 
+    fn is_probe(&self) -> bool {
+        self.arguments.attr(name::ACTION) == Some("monitor") && recurring_key(&self.arguments).is_none()
+    }
+
     fn call(&self, resource: &str, agent: &Agent) -> AgentCall {
         let mut parameters = protocol::parameters_in(&self.arguments);
         // The delay is over, so the executor must not wait again. Agents get the same variable under both names.
@@ -221,13 +225,52 @@ impl Operations {
         let Some(known) = self.resources.get_mut(resource).filter(|known| known.running.is_none()) else { return };
         let Some(next) = known.operations.iter().find(|operation| operation.due <= now) else { return };
         known.running = Some(next.number);
-        // A new host repeats a stop whose result was lost. A second call could succeed only because the first one has removed a pid file.
-        match known.failed_stop.take().filter(|(number, _)| next.is_stop() && *number < self.host_since) {
-            Some((_, failure)) => {
-                let call = CallId(next.number);
-                self.finish(call, &failure, now);
+        // A new host may not know of a failed stop. A probe or a second stop could succeed only because the first one has removed a pid
+        // file. So the probe fails, and the stop that follows gets the first one's result (REMOTE-30).
+        let call = CallId(next.number);
+        match known.failed_stop.take().filter(|(number, _)| *number < self.host_since) {
+            Some((_, failure)) if next.is_stop() => self.finish(call, &failure, now),
+            Some((number, failure)) if next.is_probe() => {
+                let reason = "its last stop has failed, so a part of it may still run".to_owned();
+                let notice = next.notice(&CallResult { end: CallEnd::Exited, exit_status: 1, reason, ..failure.clone() });
+                known.operations.retain(|operation| operation.number != call.0);
+                (known.running, known.failed_stop) = (None, Some((number, failure)));
+                self.effects.push(notice);
+                self.advance(resource, now);
             }
-            None => self.effects.push(Effect::Call(next.call(resource, &known.agent))),
+            _ => self.effects.push(Effect::Call(next.call(resource, &known.agent))),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::core::AgentClass;
+
+    /// The exit status with which a request is answered at once. None if its agent is called.
+    fn answer(operations: &mut Operations, number: u64, action: &str) -> Option<i32> {
+        operations.add(number, about("web").with(name::ACTION, action), Instant::now());
+        match &operations.take_effects()[..] {
+            [Effect::Notify(notice)] => Some(protocol::result_in(notice).exit_status),
+            [Effect::Call(_)] => None,
+            other => unreachable!("{other:?}"),
+        }
+    }
+
+    /// REMOTE-30: each new host learns of a failed stop once. After that, a cleanup reaches the agent.
+    #[test]
+    fn a_new_host_learns_of_a_failed_stop() {
+        let mut operations = Operations::default();
+        operations.register("web", Agent { class: AgentClass::Lsb, provider: None, name: "web".to_owned() });
+        assert_eq!(answer(&mut operations, 1, "stop"), None);
+        let (reason, output) = (String::new(), String::new());
+        let failure = CallResult { end: CallEnd::Exited, exit_status: 4, reason, output, exec_ms: 0, queue_ms: 0 };
+        operations.finish(CallId(1), &failure, Instant::now());
+        operations.take_effects();
+        operations.note_new_host(2);
+        let answers =
+            [(3, "monitor"), (4, "stop"), (5, "monitor")].map(|(number, action)| answer(&mut operations, number, action));
+        assert_eq!(answers, [Some(1), Some(4), None]);
     }
 }

@@ -124,8 +124,9 @@ impl Host {
             "start" | "migrate_from" if succeeded => self.open(operation),
             "monitor" if succeeded && operation.is_probe() && !self.remotes.contains_key(&node) => self.open(operation),
             "monitor" if !succeeded => self.close(&node),
-            "migrate_to" => {
-                self.remotes.entry(node).and_modify(|remote| remote.is_moving = succeeded);
+            // A probe ends a move that was given up (REMOTE-56).
+            "migrate_to" | "monitor" if operation.interval_ms == 0 => {
+                self.remotes.entry(node).and_modify(|remote| remote.is_moving = succeeded && !operation.is_probe());
                 Vec::new()
             }
             _ => Vec::new(),

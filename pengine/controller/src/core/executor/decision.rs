@@ -11,7 +11,7 @@ use pengine_control::Happening;
 use super::actions::cancel_unwanted_delayed;
 use super::failure_counts::clears_that_hide_failures;
 use super::independence::{BusyResource, independent_part};
-use super::migrations::{probe_after_lost_migrations, starts_departed_guest};
+use super::migrations::{give_up_moves_of_connections, probe_after_lost_migrations, starts_departed_guest};
 use super::notifications::note_owed_notifications;
 use super::shutdown::allow_shutdowns;
 use super::{Executor, removed_order};
@@ -23,6 +23,7 @@ use crate::core::members::changes::{end_start_wait, has_unseen_pending_node};
 use crate::core::members::restarts::{end_waits, keep_only_probes, nodes_being_probed};
 use crate::core::overview::health::unheeded;
 use crate::core::remotes::forget_removed;
+use crate::core::remotes::paused_guests::reconnect_paused_guests;
 use crate::core::remotes::planning::{may_fence_remotes, retry_left_nodes, urgent_probes, without_connecting_in_maintenance};
 use crate::core::{ClusterOption, NO_TRANSITION, unsupported};
 
@@ -67,6 +68,8 @@ impl Executor {
         let Some(cause) = self.timer.take_due(context.now) else { return };
         end_start_wait(context);
         end_waits(context);
+        give_up_moves_of_connections(context);
+        reconnect_paused_guests(context);
         probe_after_lost_migrations(context);
         let next_retry = retry_left_nodes(context);
         forget_removed(context);

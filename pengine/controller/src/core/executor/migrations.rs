@@ -71,6 +71,20 @@ pub(super) fn starts_departed_guest(context: &Context, step: &PlanStep) -> bool 
         && !context.acts_as_with_quorum()
 }
 
+/// Gives up the moves of connections that were interrupted before the target had connected. The scheduler would take such a
+/// connection for failed, and fence its healthy node. Probes show that the source still has it, or connect again (REMOTE-56).
+pub(super) fn give_up_moves_of_connections(context: &mut Context) {
+    for (node, Migration { source, target }) in context.shared.migrations.clone() {
+        let is_under_way = context.commands.operations().any(|operation| operation.resource == node);
+        if context.host_of(&node) == Some(&source) && !is_under_way {
+            for host in [source, target] {
+                context.change_state(StateChange::HistoriesRemoved { node: host, names: vec![node.clone()] });
+            }
+            context.share(SharedChange::Migration { resource: node, migration: None });
+        }
+    }
+}
+
 /// Has the targets of those migrations probed that no history tells of any more.
 pub(super) fn probe_after_lost_migrations(context: &mut Context) {
     let is_lost = |(resource, migration): &(&String, &Migration)| {

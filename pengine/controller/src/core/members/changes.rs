@@ -203,7 +203,7 @@ fn is_fencing_off(context: &Context) -> bool {
 }
 
 /// Whether a node is missing that did not leave in order.
-pub(in crate::core) fn has_lost_node(context: &Context) -> bool {
+fn has_lost_node(context: &Context) -> bool {
     let is_expected = |state: ElementRef<'_>| ["join", "expected"].iter().all(|name| state.attr(name) == Some("member"));
     let expected = node_states(context.document.cib()).filter(|state| is_expected(*state));
     expected.filter_map(|state| state.attr("uname")).any(|name| !context.members.online().has(name))

@@ -2,22 +2,24 @@
 
 use pengine::careful::Idleness;
 use pengine::cib::ElementRef;
+use pengine::record::has_failed_stop;
 use pengine_control::{Happening, Refusal};
 
 use super::channel::{ChannelEnd, Greeting};
+use super::paused_guests::set_paused;
 use super::state::RemoteChange;
 use crate::core::attributes::{drop_hidden_attributes, newest_attribute, set_transient_attribute};
 use crate::core::configurator::{ConfigurationChange, ConfiguratorInput, PendingChange};
 use crate::core::context::Context;
 use crate::core::executor::ExecutorInput;
-use crate::core::members::changes::has_lost_node;
 use crate::core::members::kept_state::{kept_remote, restore_attributes};
 use crate::core::open_commands::Purpose;
 use crate::core::operation::REPORTED_FAILURE;
 use crate::core::shared::{RemotesChange, SharedChange};
 use crate::core::status_change::{SHUTDOWN_LOCK, histories_in};
 use crate::core::{
-    Answer, CallEnd, CallResult, Caller, Forget, Operation, RecurringKey, StartedInstances, StateChange, Terms, Work, recording,
+    Answer, CallEnd, CallResult, Caller, Forget, Operation, RecurringKey, StartedInstances, StateChange, Terms, Work,
+    configured_nodes, recording,
 };
 
 /// The attribute of a node that wants to leave.
@@ -39,7 +41,7 @@ pub(in crate::core) fn counts(context: &mut Context, reporter: &str, operation: 
         Some(host) if host != reporter => format!("{host} is connected to it"),
         Some(_) if remote.is_in_maintenance() => "it is in maintenance".to_owned(),
         // The nodes that can't be reached may have taken it over (REMOTE-33).
-        Some(_) if ChannelEnd::is_superseded(result) && has_lost_node(context) => "another cluster node, which is now \
+        Some(_) if ChannelEnd::is_superseded(result) && has_absent_node(context) => "another cluster node, which is now \
             unreachable, may have taken over the connection"
             .to_owned(),
         Some(_) => return true,
@@ -49,6 +51,12 @@ pub(in crate::core) fn counts(context: &mut Context, reporter: &str, operation: 
     context.publish(Happening::Warning { text });
     close(context, node, reporter);
     false
+}
+
+/// Even a node that counts as down may have booted since, and have quorum by itself if it is one of two (NODE-48).
+fn has_absent_node(context: &Context) -> bool {
+    let mut names = configured_nodes(context.document.cib()).filter_map(|node| node.attr("uname"));
+    names.any(|name| !context.members.online().has(name))
 }
 
 fn is_lost_connection(operation: &Operation, result: &CallResult) -> bool {
@@ -161,11 +169,15 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
         _ => None,
     };
     let has_restarted = kept.is_none() && greeting.as_ref().is_some_and(|greeting| known_run != Some(&greeting.run));
-    let unlocked = histories_on(context, node).filter(|history| history.attr(SHUTDOWN_LOCK).is_none());
-    let (stopping, others): (Vec<_>, Vec<_>) = unlocked.partition(|&history| has_pending_stop(history));
+    // A probe could take what a failed stop has left for stopped (REMOTE-30).
+    let stays_failed = |history| !has_restarted && has_failed_stop(history) && !has_pending_stop(history);
+    let is_kept = |history| stays_failed(history) || ElementRef::attr(history, SHUTDOWN_LOCK).is_some();
+    let dropped = histories_on(context, node).filter(|&history| !is_kept(history));
+    let (stopping, others): (Vec<_>, Vec<_>) = dropped.partition(|&history| has_pending_stop(history));
     let [stopping, names]: [Vec<String>; 2] =
         [stopping, others].map(|histories| histories.into_iter().filter_map(ElementRef::id).map(str::to_owned).collect());
     set_host(context, operation, greeting.as_ref());
+    set_paused(context, node, None);
     if was_up && has_restarted {
         drop_attributes(context, node);
     }
@@ -215,10 +227,13 @@ fn disconnected(context: &mut Context, node: &str, was_healthy: bool) {
     let Some(remote) = context.remote(node).filter(|remote| remote.is_up()) else { return };
     let runs_nothing = context.shared.remotes.instances_on(node).next().is_none() && !has_open_work(context, node);
     let has_left = newest_attribute(context, node, SHUTDOWN).is_some();
+    let pauses = was_healthy && !runs_nothing && !has_left && remote.is_guest();
+    let pausing_host = remote.host().filter(|_| pauses).map(str::to_owned);
     let idleness = if has_left { Idleness::Left } else { Idleness::Disconnected };
     let idleness = (was_healthy && runs_nothing).then_some(idleness).or(remote.idleness());
     context.change_remote(node, RemoteChange::Down { idleness });
     drop_attributes(context, node);
+    set_paused(context, node, pausing_host.as_deref());
     context.tell(ExecutorInput::NodeUnreachable(node.to_owned()));
     if has_left {
         context.decide_after(0, &format!("{node} has shut down"));

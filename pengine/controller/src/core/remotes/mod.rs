@@ -3,6 +3,7 @@
 
 pub(super) mod channel;
 pub(super) mod connections;
+pub(super) mod paused_guests;
 pub(super) mod planning;
 pub(super) mod removal;
 pub(super) mod state;
@@ -64,7 +65,10 @@ impl Context {
 /// Records that nothing runs on a remote node any more, because it or the machine below it was fenced (REMOTE-35, REMOTE-39).
 pub(super) fn mark_fenced(context: &mut Context, node: &str) {
     // A machine that loses power closes no channel.
-    if let Some(host) = context.host_of(node).map(str::to_owned) {
+    // After a failure in the middle of a move, the target may connect to the next boot. The source must have stopped by then, or the node
+    // would be fenced for the same failure again (STON-2).
+    let source = || context.shared.migrations.get(node).map(|migration| migration.source.as_str());
+    if let Some(host) = context.host_of(node).or_else(source).filter(|host| context.is_online(host)).map(str::to_owned) {
         close(context, node, &host);
     }
     drop_hidden_attributes(context, node);
