@@ -12,7 +12,7 @@ use super::kept_state::{kept_state, restore_attributes};
 use crate::core::attributes::{newest_attribute, set_transient_attribute};
 use crate::core::context::Context;
 use crate::core::shared::{DaemonRestart, Deadline, KeptState, RestartStage, SharedChange};
-use crate::core::status_change::{node_state, node_states};
+use crate::core::status_change::{is_down, node_state, node_states};
 use crate::verdict::TERMINATE;
 
 /// How long to wait, unless `daemon-restart-timeout` is set.
@@ -126,11 +126,13 @@ pub(in crate::core) fn keep_only_probes(plan: &mut Plan, probes: &BTreeSet<u32>)
 
 /// Whether a node is lost although corosync still counts it, and nobody wants it to go.
 fn may_return(context: &Context, node: &str) -> bool {
-    let id = node_state(context.document.cib(), node).and_then(|state| state.id());
+    // If its next daemon has crashed while it was joining, its state no longer says that it is a member.
+    let state = node_state(context.document.cib(), node).filter(|&state| !is_down(state));
+    let id = state.and_then(|state| state.id());
     let is_counted = context.members.corosync().zip(id).is_some_and(|(corosync, id)| corosync.members.contains(id));
     let is_set = |name| newest_attribute(context, node, name).is_some_and(|value| value != "0");
     let has_to_go = is_set("shutdown") || is_set(TERMINATE) || context.shared.fencing.is_fencing(node);
-    is_counted && !has_to_go && lost_nodes(context).any(|lost| lost == node)
+    is_counted && !has_to_go && !context.members.online().has(node)
 }
 
 /// The nodes that are missing, and neither down nor fenced.
