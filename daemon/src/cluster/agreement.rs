@@ -147,6 +147,49 @@ mod tests {
         Agreement::of(&joins.iter().map(|(id, join)| (NodeId(*id), join.clone())).collect()).unwrap()
     }
 
+    /// Each daemon that has just started, or is in one of two terms, with each of two configurations.
+    fn small_joins() -> Vec<Join> {
+        let mut all = Vec::new();
+        for version in ["0.1.0", "0.2.0"] {
+            all.extend([0, 3].map(|term| join(version, term, None, 0)));
+            for (term, state_term) in [(2, None), (2, Some(2)), (3, Some(1))] {
+                let running = [(0, 1), (1, 1), (1, 2)].map(|(position, since)| join(version, term, Some(position), since));
+                all.extend(running.map(|join| Join { state_term, ..join }));
+            }
+        }
+        all
+    }
+
+    /// NODE-24, NODE-25: the term is new, its coordinator knows the state best, and no node goes on with another state.
+    #[test]
+    fn all_small_inputs_lead_to_a_sound_term() {
+        let all = small_joins();
+        let pairs = all.iter().flat_map(|one| all.iter().map(move |two| vec![one, two]));
+        let triples = pairs.clone().flat_map(|pair| all.iter().map(move |three| [&pair[..], &[three]].concat()));
+        for joins in all.iter().map(|one| vec![one]).chain(pairs).chain(triples) {
+            let agreed = agree(&(1..).zip(joins.iter().map(|&join| join.clone())).collect::<Vec<_>>());
+            let of = |id: NodeId| joins[id.0 as usize - 1];
+            let place = |join: &Join| (join.term, join.position);
+            assert!(joins.iter().all(|join| join.term.is_none_or(|term| term.number < agreed.term.number)), "{joins:?}");
+            assert!(joins.iter().all(|join| join.version <= of(agreed.configuration_source).version), "{joins:?}");
+            let running: Vec<&Join> = joins.iter().copied().filter(|join| join.position.is_some()).collect();
+            let Some(source) = agreed.state_source.map(of) else {
+                assert!(running.is_empty() && agreed.needs_synchronization, "{joins:?}");
+                continue;
+            };
+            let coordinator = of(agreed.term.coordinator);
+            assert_eq!((place(coordinator), agreed.state_term), (place(source), source.state_term), "{joins:?}");
+            for join in running {
+                assert!(join.state_term <= source.state_term, "a term with quorum counts most: {joins:?}");
+                let is_peer = (join.state_term, join.term) == (source.state_term, source.term);
+                assert!(!is_peer || join.position <= source.position, "no decision is forgotten: {joins:?}");
+                assert!(place(join) != place(source) || join.present_since >= coordinator.present_since, "{joins:?}");
+            }
+            let are_alike = joins.iter().all(|join| place(join) == place(source) && join.digest == source.digest);
+            assert_eq!(agreed.needs_synchronization, !are_alike, "{joins:?}");
+        }
+    }
+
     #[test]
     fn the_newest_configuration_wins_wherever_it_is() {
         let agreed = agree(&[(1, join("0.5.9", 7, Some(3), 2)), (2, join("0.6.0", 3, None, 0))]);

@@ -16,7 +16,7 @@ use crate::core::{
 };
 
 /// The coordinator's part of a node.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Coordinator {
     /// It has no workers: each node has its own.
     controller: Controller,
@@ -51,6 +51,10 @@ impl Coordinator {
             last_reports: BTreeMap::new(),
             effects: Vec::new(),
         }
+    }
+
+    pub(super) fn core(&self) -> &Core {
+        self.controller.core()
     }
 
     /// How many transitions this run of the daemon has started.
@@ -89,6 +93,7 @@ impl Coordinator {
         for output in self.controller.step(now, Input::Core(event)) {
             let Output::Core(effect) = output else { continue };
             if let CoreOutput::Save { version, .. } = effect {
+                debug_assert!(self.save_confirmations.is_none(), "the last change has its result");
                 let enough = self.required_saves();
                 self.save_confirmations = Some(SaveConfirmations::new(version, self.names.keys().copied().collect(), enough));
             }
@@ -140,6 +145,7 @@ impl Coordinator {
 
     /// Handles a report. Nodes repeat their reports at the beginning of a term, so known ones are skipped.
     pub fn handle_report(&mut self, now: Now, report: WorkerReport) {
+        debug_assert!(self.names.values().any(|name| *name == report.node), "only members report");
         let last = self.last_reports.entry(report.node.clone()).or_default();
         if report.number > *last {
             *last = report.number;

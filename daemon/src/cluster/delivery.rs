@@ -25,6 +25,7 @@ impl ClusterNode {
             (_, None) => self.handle_outside_term(from, batch),
             (Stage::InTerm(term), Some(batch_term)) if *term == batch_term => {
                 let term = *term;
+                debug_assert!(self.term_members.contains_key(&from), "only its members know a term");
                 self.heartbeats.received(from, self.now.monotonic_ms);
                 if from == self.id {
                     self.heartbeats.own_message_returned();
@@ -101,6 +102,11 @@ impl ClusterNode {
     fn handle_decision(&mut self, message: Message) {
         match message {
             Message::Command(command) if command.node == self.settings.node => {
+                debug_assert_eq!(
+                    Some(command.id.term()),
+                    self.term().map(|term| term.number),
+                    "commands don't outlast their term"
+                );
                 if command.requests_reset() {
                     self.set_watchdog_duty(WatchdogDuty::Reset);
                 }
@@ -128,19 +134,27 @@ impl ClusterNode {
             }
             Message::ReportHandled { node, number } if node == self.settings.node => self.worker.confirm_report(number),
             Message::Save { version, xml } => {
+                debug_assert_eq!(self.replica.pending_version(), None, "changes are saved one after the other");
+                debug_assert!(version > self.replica.version(), "each change has a higher version");
                 let lineage = self.replica.next_lineage(version, &xml, &self.node_list);
                 let text = lineage.attach_to(&xml);
                 self.replica.prepare_with(version, xml, lineage);
                 self.save(version, text);
             }
             Message::Adopted(version) => {
+                debug_assert_eq!(self.replica.pending_version(), Some(version), "only a saved change takes effect");
                 if let Err(error) = self.replica.adopt(version) {
                     return self.give_up_unreadable(&error);
                 }
                 self.forget_start_state();
                 self.check_own_watchdog();
             }
-            Message::Abandoned(_) if self.replica.abandon() => self.save_present(),
+            Message::Abandoned(version) => {
+                debug_assert_eq!(self.replica.pending_version(), Some(version), "only the pending change is given up");
+                if self.replica.abandon() {
+                    self.save_present();
+                }
+            }
             Message::Reply { to, request, reply } if to == self.id => self.handle_reply(request, *reply),
             Message::Publish(event) => {
                 let alerts = alerts::of_event(&self.coordinator_name, self.replica.document().cib(), self.now, &event);
@@ -148,6 +162,7 @@ impl ClusterNode {
                 self.effects.push(NodeEffect::Publish(event));
             }
             Message::ShutdownAllowed(node) if node == self.settings.node => {
+                debug_assert!(self.stopping.is_some(), "only a daemon that has asked may leave (NODE-12)");
                 self.set_watchdog_duty(WatchdogDuty::None);
                 self.memo.end();
                 self.effects.push(NodeEffect::Exit);

@@ -8,7 +8,7 @@ use crate::core::{CorosyncState, HEARTBEAT_MS};
 use crate::node::NodeEffect;
 
 /// The messages of a term, and when they came.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Heartbeats {
     received: BTreeMap<NodeId, Received>,
     /// When this node sent its last message, in milliseconds.
@@ -22,7 +22,7 @@ pub struct Heartbeats {
 }
 
 /// The messages of one node in a term.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct Received {
     count: u64,
     last_ms: u64,
@@ -48,6 +48,11 @@ impl Heartbeats {
     /// A message of this node has come back.
     pub fn own_message_returned(&mut self) {
         self.confirmed_ms = self.unconfirmed.pop_front().or(self.confirmed_ms);
+    }
+
+    /// Whether each message that this node has sent in the term has come back.
+    pub fn have_all_returned(&self) -> bool {
+        self.unconfirmed.is_empty()
     }
 
     /// The join that this node sent at `sent_ms` has come back. That counts only for a daemon that has been in a term, so that

@@ -19,7 +19,7 @@ use crate::node::NodeEffect;
 use crate::worker::Worker;
 
 /// A term that is being agreed on.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Joining {
     joins: BTreeMap<NodeId, Join>,
     /// Nodes before version 5 of the protocol send none.
@@ -352,10 +352,14 @@ impl ClusterNode {
     }
 
     fn begin_term(&mut self, agreement: &Agreement) {
+        // A number comes again if this node's join is older than its last term, which then has delivered nothing.
+        let last = self.replica.last_term().map(|last| (last.term.number, self.replica.position() != Some(0)));
+        debug_assert!(last <= Some((agreement.term.number, false)), "a term with decisions is followed by a higher one");
         let Stage::Joining(joining) = std::mem::replace(&mut self.stage, Stage::InTerm(agreement.term)) else { return };
         // The others may have removed a resource that runs here.
         let has_missed_changes = self.replica.position().is_none() || !joining.is_informed(self.id, agreement);
         if !agreement.needs_synchronization {
+            debug_assert!(!has_missed_changes, "only nodes with the same state go on without a new one");
             self.replica.begin_term(agreement);
         } else if let Err(error) = self.synchronize(agreement, &joining) {
             // All nodes read the same texts. Those that have the state already must go on, or nobody would be left.

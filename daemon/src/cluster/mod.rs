@@ -21,6 +21,7 @@ mod capabilities;
 mod coordinator;
 mod delivery;
 mod heartbeats;
+mod invariants;
 mod joining;
 mod lineage;
 mod message;
@@ -67,7 +68,7 @@ use supplement::Envelope;
 use wire::Assembly;
 
 /// A node of a cluster.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct ClusterNode {
     settings: Settings,
     id: NodeId,
@@ -125,7 +126,7 @@ pub struct ClusterNode {
 }
 
 /// What a node is doing.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 enum Stage {
     /// The membership has changed, and the nodes are agreeing on a new term.
     Joining(Joining),
@@ -387,6 +388,7 @@ impl Node for ClusterNode {
         let effects = self.worker.handle_channel_event(now, remote, event);
         self.handle_worker_effects(effects);
         self.send();
+        self.check_invariants();
         std::mem::take(&mut self.effects)
     }
 
@@ -463,6 +465,7 @@ impl Node for ClusterNode {
         if self.stopping == Some(Stopping::LeaveRunning) && self.worker.is_idle() {
             self.effects.push(NodeEffect::Exit);
         }
+        self.check_invariants();
         Step { effects: std::mem::take(&mut self.effects), inputs: std::mem::take(&mut self.inputs) }
     }
 

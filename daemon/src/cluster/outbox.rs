@@ -8,7 +8,7 @@ const GAP_MS: u64 = 20;
 const BURST: u64 = 16;
 
 /// What a node has not sent yet. To the other nodes that looks like a slow network.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct Outbox {
     held: Envelope,
     /// When the messages so far would have been sent with a gap after each, in milliseconds.

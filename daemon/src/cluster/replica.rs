@@ -13,7 +13,7 @@ use super::{Agreement, Join, LastTerm, Term, TermStart, wire};
 use crate::core::{Authority, Document, Draft, NodeList, SharedChange, SharedState, StateChange, Tickets, version_of};
 
 /// A copy of the document, and the terms that it comes from.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Replica {
     document: Document,
     lineage: Lineage,
@@ -40,7 +40,7 @@ pub struct Replica {
 }
 
 /// A configuration that takes effect when enough nodes have saved it.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct PendingConfiguration {
     version: Version,
     xml: String,
@@ -160,9 +160,19 @@ impl Replica {
         self.document.set_time_zone(zone);
     }
 
-    /// Whether a configuration waits to take effect.
-    pub(super) fn has_pending_configuration(&self) -> bool {
-        self.pending.is_some()
+    /// The version of the configuration that waits to take effect.
+    pub(super) fn pending_version(&self) -> Option<Version> {
+        self.pending.as_ref().map(|pending| pending.version)
+    }
+
+    pub(super) fn check_invariants(&self) {
+        let number = self.term.map(|term| term.number);
+        debug_assert!(self.state_term <= number && self.configuration_term <= number, "nothing comes from a later term");
+        debug_assert!(self.paired_term <= number && self.present_since <= number.unwrap_or(0), "nor does the node's past");
+        debug_assert!(self.saves_finished <= self.saves_requested, "each result belongs to a save");
+        if let Some(pending) = &self.pending {
+            debug_assert_eq!(pending.number, self.saves_requested, "no older configuration is written over the pending one");
+        }
     }
 
     /// The version of the document.

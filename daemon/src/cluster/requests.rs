@@ -24,7 +24,7 @@ const SAVE_AGAIN_MS: u64 = 30_000;
 const PROMOTION_SCORE: &str = "master-";
 
 /// Requests that the coordinator has not answered.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Requests {
     open: BTreeMap<RequestId, OpenRequest>,
     /// Since when the node has waited for a word of the coordinator, in milliseconds.
@@ -33,7 +33,7 @@ pub struct Requests {
     undelivered_since_ms: Option<u64>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct OpenRequest {
     address: Address,
     call: Call,
@@ -262,7 +262,7 @@ impl ClusterNode {
         if self.save_again_ms.take_if(|due_ms| *due_ms <= now_ms).is_none() {
             return;
         }
-        if self.replica.has_pending_configuration() {
+        if self.replica.pending_version().is_some() {
             self.save_again_ms = Some(now_ms + SAVE_AGAIN_MS);
         } else {
             self.save_present();

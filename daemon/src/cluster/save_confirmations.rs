@@ -20,7 +20,7 @@ pub enum Enough {
 }
 
 /// The nodes' results of saving a configuration.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct SaveConfirmations {
     version: Version,
     /// The nodes without a result.
@@ -84,6 +84,30 @@ mod tests {
         assert_eq!(outcomes(Enough::Majority(2), &[false, true, true]), [None, None, Some(true)]);
         assert_eq!(outcomes(Enough::Majority(2), &[true, true]), [None, Some(true)]);
         assert_eq!(outcomes(Enough::Majority(2), &[true, false, false]), [None, None, Some(false)]);
+    }
+
+    /// NODE-20: for up to five nodes and all their results, there is one outcome. A success comes as soon as it is certain.
+    #[test]
+    fn all_small_inputs_have_the_right_outcome() {
+        for (nodes, bits) in (1..=5).flat_map(|nodes| (0..1 << nodes).map(move |bits| (nodes, bits))) {
+            let said: Vec<bool> = (0..nodes).map(|node| bits >> node & 1 == 1).collect();
+            let saved_among = |count: usize| said[..count].iter().filter(|&&worked| worked).count();
+            let saved = saved_among(nodes);
+            let majority = nodes / 2 + 1;
+            // How many are enough at once, and whether the change succeeds when all have answered.
+            for (enough, at_once, in_the_end) in [
+                (Enough::One, 1, saved > 0),
+                (Enough::Majority(majority), majority, 2 * saved >= nodes),
+                (Enough::Majority(usize::MAX), nodes, 2 * saved >= nodes),
+                (Enough::AtLeast(majority), majority, saved >= majority),
+                (Enough::All, nodes, saved == nodes),
+            ] {
+                let outcomes = outcomes(enough, &said);
+                let first = outcomes.iter().enumerate().find_map(|(index, outcome)| Some((index + 1, (*outcome)?)));
+                let certain = (1..=nodes).find(|&count| saved_among(count) >= at_once).unwrap_or(nodes);
+                assert_eq!(first, Some((certain, in_the_end)), "{enough:?} with {said:?}");
+            }
+        }
     }
 
     /// NODE-20: a full disk on one node doesn't keep a change from taking effect.

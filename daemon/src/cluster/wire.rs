@@ -37,7 +37,7 @@ pub(super) fn parts(batch: &Envelope) -> Result<Vec<Vec<u8>>, serde_json::Error>
 }
 
 /// Messages that are not complete.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Assembly {
     begun: BTreeMap<NodeId, Vec<u8>>,
 }

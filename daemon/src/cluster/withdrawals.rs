@@ -9,7 +9,7 @@ use super::NodeId;
 use crate::core::{Answer, CoreOutput};
 
 /// The configurations that were given up, and that nodes may still have on their disks.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct Withdrawals {
     missing: BTreeSet<(Version, NodeId)>,
     refusals: Vec<CoreOutput>,

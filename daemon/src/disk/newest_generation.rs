@@ -3,7 +3,7 @@
 use pengine_control::Version;
 
 /// The version that this run of the daemon has written last.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct NewestGeneration(Option<Version>);
 
 impl NewestGeneration {

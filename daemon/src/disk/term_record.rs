@@ -4,7 +4,7 @@
 use crate::term::LastTerm;
 
 /// The record on disk about the node's terms.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct TermRecord {
     /// The last term with quorum that the configuration on disk comes from.
     quorate: Option<u64>,

@@ -45,7 +45,7 @@ enum Stage {
 }
 
 /// Keeps a memo up to date. Most events don't concern it, and cost next to nothing.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct MemoWriter {
     /// The memo as it is now. The owner sets the tickets and the start state.
     pub(crate) memo: Memo,

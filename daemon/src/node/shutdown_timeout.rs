@@ -6,7 +6,7 @@ use crate::core::{ClusterOption, Document, Now};
 const DEFAULT_TIMEOUT_MS: u32 = 20 * 60_000;
 
 /// When a stopping node ends, whether its services are stopped or not.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct ShutdownTimeout {
     at_ms: Option<u64>,
 }

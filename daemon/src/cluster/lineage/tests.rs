@@ -4,7 +4,7 @@ use super::*;
 use crate::core::Tickets;
 
 /// A node's configuration, and what it says for it.
-#[derive(Clone)]
+#[derive(Debug, Clone)]
 struct Side {
     version: Version,
     digest: String,
@@ -140,4 +140,103 @@ fn only_a_configuration_with_changes_of_its_own_is_set_aside() {
     ];
     assert_eq!(apart.map(|side| side.loses_changes_to(&winner)), [true; 5]);
     assert!(common().confirmed(4).released().loses_changes_to(&common().provisional(5, false).provisional(5, false)));
+}
+
+/// Each side with up to two changes since the common configuration.
+fn small_sides() -> Vec<Side> {
+    let confirmed = [common(), common().confirmed(4), common().confirmed(4).confirmed(4), common().confirmed(5)];
+    let mut all = Vec::new();
+    for side in &confirmed {
+        let mut in_charge = side.clone();
+        in_charge.claim.is_in_charge = true;
+        all.extend([side.clone(), in_charge]);
+    }
+    for side in &confirmed[..2] {
+        let mut contested = side.clone().provisional(7, false).provisional(7, false);
+        contested.claim.lineage.provisional.iter_mut().for_each(|changes| changes.is_contested = true);
+        all.extend([side.clone().provisional(6, false), side.clone().provisional(8, true), contested]);
+    }
+    all
+}
+
+/// Each meeting of two or three of them.
+fn small_meetings() -> Vec<Vec<Side>> {
+    let with_one_more = |meetings: &[Vec<Side>]| -> Vec<Vec<Side>> {
+        meetings.iter().flat_map(|meeting| small_sides().into_iter().map(|side| [&meeting[..], &[side]].concat())).collect()
+    };
+    let pairs = with_one_more(&with_one_more(&[Vec::new()]));
+    [with_one_more(&pairs), pairs].concat()
+}
+
+impl Side {
+    /// The term and the epoch of its last confirmed change.
+    fn last_confirmed(&self) -> (Option<u64>, u32) {
+        let Lineage { term, provisional, .. } = &self.claim.lineage;
+        (*term, provisional.as_ref().map_or(self.version.epoch, |changes| changes.base.0))
+    }
+
+    fn is_contested(&self) -> bool {
+        self.claim.lineage.provisional.as_ref().is_some_and(|changes| changes.is_contested)
+    }
+}
+
+fn winning_digest(sides: &[Side]) -> Option<&str> {
+    Some(&sides[winner_of(&sides.iter().collect::<Vec<_>>())? as usize - 1].digest)
+}
+
+/// NODE-26: the latest confirmed change wins. Provisional ones survive on top of it, unless they are contested and another
+/// partition is in charge.
+#[test]
+fn all_small_meetings_keep_the_latest_confirmed_change() {
+    for sides in small_meetings() {
+        let latest = sides.iter().map(Side::last_confirmed).max();
+        let on_top = || sides.iter().filter(|side| Some(side.last_confirmed()) == latest);
+        let is_led = on_top().any(|side| side.claim.is_in_charge);
+        let allowed = || on_top().filter(|side| !(is_led && side.is_contested()));
+        let epoch = allowed().map(|side| side.version.epoch).max();
+        let won = winning_digest(&sides);
+        assert!(allowed().any(|side| Some(side.version.epoch) == epoch && Some(side.digest.as_str()) == won), "{sides:#?}");
+    }
+}
+
+/// NODE-26: `admin_epoch` comes before all else.
+#[test]
+fn in_all_small_meetings_the_highest_admin_epoch_wins() {
+    for mut sides in small_meetings() {
+        sides[0].version.admin_epoch = 1;
+        sides[1] = sides[1].clone().having_fenced(&["n1", "n3"]);
+        assert_eq!(winner_of(&sides.iter().collect::<Vec<_>>()), Some(1), "{sides:#?}");
+    }
+}
+
+/// NODE-26: requested changes survive if their partition has fenced each node with another configuration, and none of these is in
+/// charge. Otherwise the fencing makes no difference.
+#[test]
+fn in_all_small_meetings_fencing_counts_only_against_all_rivals() {
+    for (sides, fenced) in small_meetings().iter().flat_map(|sides| [(sides, &["n2"][..]), (sides, &["n2", "n3"])]) {
+        let mut after = sides.clone();
+        after[0] = sides[0].clone().having_fenced(fenced);
+        let mut rivals = (1..).zip(sides).filter(|(_, side)| side.digest != sides[0].digest);
+        if !rivals.all(|(id, side)| fenced.contains(&format!("n{id}").as_str()) && !side.claim.is_in_charge) {
+            assert_eq!(winning_digest(&after), winning_digest(sides), "{after:#?}");
+        } else if sides[0].claim.lineage.has_requested_changes() {
+            assert_eq!(winning_digest(&after), Some(sides[0].digest.as_str()), "{after:#?}");
+        }
+    }
+}
+
+/// NODE-26: what one node of two saved last in their common term doesn't undo the changes that the other has made since.
+#[test]
+fn in_all_small_pairs_the_survivor_keeps_its_changes() {
+    for sides in small_meetings().into_iter().filter(|sides| sides.len() == 2) {
+        for paired_term in [3, 4] {
+            let mut paired = sides.clone();
+            paired[0].claim.paired_term = Some(paired_term);
+            let Claim { lineage, is_in_charge, .. } = &sides[1].claim;
+            let has_failed_then = lineage.term == Some(paired_term) && !lineage.is_provisional() && !is_in_charge;
+            let has_gone_on = sides[0].claim.lineage.is_provisional();
+            let expected = if has_failed_then && has_gone_on { Some(sides[0].digest.as_str()) } else { winning_digest(&sides) };
+            assert_eq!(winning_digest(&paired), expected, "{paired:#?}");
+        }
+    }
 }

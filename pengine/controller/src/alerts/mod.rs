@@ -32,7 +32,7 @@ pub struct Alert {
 }
 
 /// What a node needs to know to find changes.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Alerts {
     members: Vec<Member>,
     /// The remote nodes that are up. None before the first change.

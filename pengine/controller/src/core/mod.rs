@@ -25,6 +25,7 @@ mod fencing;
 mod forecast_text;
 mod input_writer;
 mod instances;
+mod invariants;
 mod journal;
 mod known_nodes;
 mod load;
@@ -209,6 +210,13 @@ impl Core {
         self.executor.transition_count()
     }
 
+    /// The version of the configuration that is being saved.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn saving(&self) -> Option<pengine_control::Version> {
+        self.configurator.saving()
+    }
+
     /// What the change needs that is being saved.
     pub fn save_demand(&self) -> SaveDemand {
         self.configurator.save_demand(&self.context)
@@ -268,6 +276,7 @@ impl Core {
         self.executor.end_transitions(&mut self.context, &self.fencer);
         self.route();
         self.send(ConfiguratorInput::Continue);
+        self.check_invariants();
         self.context.take_outputs()
     }
 

@@ -106,6 +106,17 @@ impl OpenCommands {
         Some(open)
     }
 
+    pub fn check_invariants(&self) {
+        debug_assert_eq!(self.due.len(), self.open.len(), "each command is given up at some time");
+        debug_assert_eq!(self.fencing, self.iter().filter(|command| command.operation().is_none()).count());
+        debug_assert!(self.open.keys().all(|identity| !self.given_up.contains(identity)), "no command is open and given up");
+    }
+
+    /// Whether the result of a command is waited for.
+    pub fn has(&self, id: CallId, node: &str) -> bool {
+        self.open.contains_key(&(id, node.to_owned()))
+    }
+
     /// How busy the nodes are.
     pub fn load(&self) -> &Load {
         &self.load

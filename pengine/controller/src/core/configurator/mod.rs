@@ -166,6 +166,15 @@ impl Configurator {
         }
     }
 
+    pub(super) fn check_invariants(&self, context: &Context) {
+        debug_assert!(self.current.is_some() || self.waiting.is_empty(), "a change waits only while another is saved");
+        let configuration = |version: Version| (version.admin_epoch, version.epoch);
+        debug_assert!(
+            self.saving().is_none_or(|version| configuration(version) > configuration(context.document.version())),
+            "each change has a higher version"
+        );
+    }
+
     /// Whether a change of the configured nodes is not saved yet.
     pub(super) fn reconciles_nodes(&self) -> bool {
         let pending = self.current.iter().map(|(pending, _)| pending).chain(&self.waiting);

@@ -100,6 +100,7 @@ impl Configurator {
         let primitives =
             if matches!(requested.stage, Stage::Requested) { running_and_removed(context, &draft.cib) } else { Ids::new() };
         let Some(mut stopping) = draft_that_stops(context, &primitives) else { return Some((requested, draft)) };
+        debug_assert!(self.current.is_none(), "the stops are drafted from the newest configuration");
         let is_new = context.document.differs(&stopping);
         let (insists, until_ms) = match requested.terms.on_stuck_removal {
             OnStuckRemoval::InsistIfKnown => (is_known_not_to_stop(context, &primitives, &stopping), None),
@@ -158,6 +159,7 @@ impl Configurator {
                 let failed = removal.failed.clone();
                 self.give_up_removal(context, removal, failed, Trouble::StopFailed);
             } else if left.is_empty() || (progress.is_at_rest && removal.insists) {
+                debug_assert!(matches!(removal.requested.stage, Stage::Requested), "a removal stops its primitives once");
                 let Removal { mut requested, stopping: (stopping, version), wanted, .. } = removal;
                 // Without another change in between, the result is the very configuration that was checked.
                 if version == (Version { num_updates: version.num_updates, ..context.document.version() }) {
@@ -178,6 +180,10 @@ impl Configurator {
     }
 
     fn give_up_removal(&mut self, context: &mut Context, removal: Removal, primitives: Ids, trouble: Trouble) {
+        debug_assert!(
+            !primitives.is_empty() && primitives.is_subset(&removal.primitives),
+            "a removal fails for its own primitives"
+        );
         let Removal { requested, original, stopping: (stopping, _), .. } = removal;
         let stuck = StuckRemoval { primitives, trouble, aftermath: Aftermath::Kept };
         if !matches!(requested.terms.on_stuck_removal, OnStuckRemoval::Restore { .. }) {

@@ -1,7 +1,5 @@
 //! What a change of the members means for fencing, and what fencing means for the members (STON-2, STON-3).
 
-use std::collections::BTreeSet;
-
 use pengine::fencing::WATCHDOG_DEVICE;
 
 use super::attempt::{Attempt, Step};
@@ -14,7 +12,7 @@ use crate::core::executor::ExecutorInput;
 use crate::core::remotes::{self, planning::may_fence_remotes};
 use crate::core::shared::{FencingChange, SharedChange};
 use crate::core::status_change::node_state;
-use crate::core::{AgentCall, CallId, Command, Document, StateChange, Work};
+use crate::core::{AgentCall, Command, Document, StateChange, Work};
 
 const NO_QUORUM: &str = "the nodes have lost their quorum";
 
@@ -78,10 +76,9 @@ impl Fencer {
     /// Adapts the fencing that is under way to a new membership.
     pub(in crate::core) fn review_fencing(&mut self, context: &mut Context) {
         self.adopt_fencing_commands(context);
-        let open: BTreeSet<(CallId, String)> = context.commands.iter().map(Command::identity).collect();
         for mut fencing in context.shared.fencing.active().to_vec() {
             match fencing.activity.clone() {
-                Activity::Call { command, node } if !open.contains(&(command, node.clone())) => {
+                Activity::Call { command, node } if !context.commands.has(command, &node) => {
                     fencing.activity = Activity::Ready;
                     if let Some(Step::Check(id) | Step::Act(id, _)) = fencing.step().cloned() {
                         fencing.fail_caller(&id, &node, format!("{node} was lost before it reported the result"));

@@ -39,7 +39,7 @@ use crate::core::executor::notifications::note_success;
 use crate::core::fencing::requests::reply_after;
 use crate::core::fencing::requests::take_back_terminate;
 use failures::FencingFailures;
-use procedure::Options;
+use procedure::{Activity, Options};
 use record::FencingEnd;
 
 pub use device::action_timeout_ms;
@@ -137,6 +137,25 @@ impl Fencer {
             FencerInput::RetryNow(node) => self.failures.retry_now(&node),
             FencerInput::RetryAll => self.failures.retry_all(),
             FencerInput::DevicesCleanedUp(devices) => self.forget_failed_fencing_by(context, &devices),
+        }
+    }
+
+    pub fn check_invariants(&self, context: &Context) {
+        let active = context.shared.fencing.active();
+        for (id, _) in &self.waiters {
+            debug_assert!(active.iter().any(|fencing| fencing.record.id == *id), "whoever waits for a fencing gets its result");
+        }
+        for fencing in active {
+            debug_assert!(fencing.record.end.is_none(), "a fencing that has ended is in the history");
+            match &fencing.activity {
+                Activity::Call { command, node } => {
+                    debug_assert!(context.commands.has(*command, node), "the call of a device ends, or is given up (STON-4)");
+                }
+                Activity::Reset { .. } => {
+                    debug_assert!(context.members.online().quorum, "only a partition with quorum relies on watchdogs (STON-12)");
+                }
+                _ => {}
+            }
         }
     }
 
@@ -274,6 +293,7 @@ impl Fencer {
 
     /// Moves a fencing into the history, and tells all who wait for it.
     fn end_fencing(&mut self, context: &mut Context, mut record: FencingRecord, actions: &[ActionKey], failure: Option<String>) {
+        debug_assert!(record.end.is_none(), "a fencing ends once");
         let succeeded = failure.is_none();
         record.end = Some(FencingEnd { at: context.now.epoch_s, failure });
         let waiters: Vec<Waiter> = self.waiters.extract_if(.., |(id, _)| *id == record.id).map(|(_, waiter)| waiter).collect();

@@ -10,6 +10,7 @@ use pengine::fencing::{FenceSetup, UselessWatchdogs, WATCHDOG_AGENT, WATCHDOG_DE
 use pengine::{Cib, Settings};
 use pengine_control::{Happening, Refusal};
 
+use super::attempt::Step;
 use super::procedure::{Activity, Fencing};
 use super::steps::{command_step, fencing_timeout_ms};
 use super::{Fencer, fence_setup};
@@ -59,6 +60,7 @@ fn watchdog_timeouts(document: &Document) -> BTreeMap<String, u64> {
 impl Fencer {
     /// The wait is over. A target that ran nothing was not reset, so its daemon may join again later.
     pub(super) fn end_reset_wait(&mut self, context: &mut Context, fencing: &mut Fencing) {
+        debug_assert_eq!(fencing.step(), Some(&Step::SelfReset), "the wait belongs to the present step");
         let target = fencing.record.target.clone();
         if context.members.online().has(&target) {
             return fencing.give_up_attempt(WATCHDOG_DEVICE, format!("it has not reset {target}"));
@@ -153,6 +155,10 @@ pub(super) fn wait_for_reset(context: &mut Context, fencing: &mut Fencing, is_as
     match reset_time_ms(context, &fencing.record.target) {
         Err(reason) => fencing.give_up_attempt(WATCHDOG_DEVICE, reason),
         Ok(wait_ms) => {
+            debug_assert!(
+                watchdog_ms(context, &fencing.record.target).is_ok_and(|watchdog_ms| watchdog_ms < wait_ms),
+                "the wait outlasts the watchdog (STON-5)"
+            );
             let text = format!(
                 "{} will be treated as fenced in {} s: its watchdog resets it",
                 fencing.record.target,

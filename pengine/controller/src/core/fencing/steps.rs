@@ -174,6 +174,8 @@ fn begin_step(context: &mut Context, fencing: &mut Fencing, step: &Step, devices
 }
 
 pub(super) fn command_step(context: &mut Context, fencing: &mut Fencing, node: String, call: AgentCall, is_enough: bool) {
+    debug_assert_eq!(fencing.activity, Activity::Ready, "a fencing takes one step at a time");
+    debug_assert!(context.members.online().has(&node), "only an online node calls a device");
     context.command(node.clone(), Work::Fencing { call: Box::new(call), is_enough }, Some(Purpose::Fencing));
     fencing.activity = Activity::Call { command: context.commands.last(), node };
 }
