@@ -14,17 +14,23 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use pengine_control::{AgentRequest, Dampening, Lifetime, Reply, Request};
 
+use super::chance::Span;
+use super::remotes::Sender;
 use super::site::{name, number};
 use super::tools::{attribute_query, attribute_update};
 use super::trace::{Call, Ended, Event};
 use super::world::{Machine, World};
-use crate::core::{AgentAction, AgentCall, AgentMetadata, AgentParameter, CallEnd, CallId, CallResult, RequestId};
+use crate::core::{
+    AgentAction, AgentCall, AgentMetadata, AgentParameter, CallEnd, CallId, CallResult, ExitKind, ProcessExit, RequestId,
+};
 use crate::node::{Memo, NodeEvent};
 
 /// How long an action usually takes, in milliseconds.
 const USUAL_MS: u64 = 20;
 /// How long it takes to kill an agent, in milliseconds.
 const KILL_MS: u64 = 5;
+/// How long a connection waits before it tries again, in milliseconds.
+const RETRY_MS: u64 = 1_000;
 const NOT_RUNNING: i32 = 7;
 const PROMOTED: i32 = 8;
 
@@ -46,12 +52,14 @@ pub enum Fault {
     Takes(u64),
     /// It does nothing, and reports a success.
     Lies,
+    /// It does its work, and reports a failure.
+    Denies,
 }
 
 /// The faults, by resource, action and node. None is any node.
 pub type Faults = BTreeMap<(String, String, Option<u32>), Fault>;
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 enum Stage {
     /// It waits for the answer to this request.
     Asking(RequestId, AgentRequest),
@@ -62,13 +70,15 @@ enum Stage {
     Dying(u64),
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct Running {
     /// Its place in [`World::all_calls`].
     call: usize,
     tools: VecDeque<AgentRequest>,
     stage: Stage,
     times_out_at: u64,
+    /// Who has asked for it, if it runs on a remote node.
+    sender: Option<Sender>,
 }
 
 impl Running {
@@ -81,7 +91,7 @@ impl Running {
 }
 
 /// The agents that one run of a daemon has called.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Executor {
     running: BTreeMap<CallId, Running>,
     /// The results of the calls that the memo still has as running.
@@ -92,9 +102,32 @@ pub struct Executor {
     pub(super) devices: BTreeSet<String>,
 }
 
-impl Executor {
-    pub(super) fn deadline(&self) -> Option<u64> {
-        self.running.values().map(Running::deadline).min()
+/// A number for a call that no daemon of its machine will ask about, from its place in [`World::all_calls`].
+fn unclaimed(place: usize) -> CallId {
+    CallId(u64::MAX - place as u64)
+}
+
+impl Machine {
+    fn running(&self) -> impl Iterator<Item = &Running> {
+        self.daemon.iter().map(|daemon| &daemon.executor).chain([&self.orphans]).flat_map(|executor| executor.running.values())
+    }
+
+    fn running_mut(&mut self) -> impl Iterator<Item = &mut Running> {
+        let executors = self.daemon.iter_mut().map(|daemon| &mut daemon.executor).chain([&mut self.orphans]);
+        executors.flat_map(|executor| executor.running.values_mut())
+    }
+
+    /// When an agent takes its next step, and the place of its call in [`World::all_calls`].
+    pub(super) fn next_agent(&self) -> Option<(u64, usize)> {
+        self.running().map(|running| (running.deadline(), running.call)).min()
+    }
+
+    /// The memo for the next daemon. It lacks the operations whose agents never began.
+    pub(super) fn reviewed_memo(&self) -> Option<Memo> {
+        let mut memo = self.memo.clone()?;
+        let Executor { running, recorded, .. } = &self.orphans;
+        memo.node.operations.running.retain(|call, _| running.contains_key(call) || recorded.contains_key(call));
+        Some(memo)
     }
 }
 
@@ -110,19 +143,33 @@ impl World {
     pub fn mend(&mut self) {
         self.faults.clear();
         let end = self.now + USUAL_MS;
-        for node in self.nodes() {
-            let Machine { daemon, orphans, .. } = self.machine_mut(node);
-            let executors = daemon.iter_mut().map(|daemon| &mut daemon.executor).chain([orphans]);
-            let running = executors.flat_map(|executor| executor.running.values_mut());
+        for node in self.places() {
+            let running = self.machine_mut(node).running_mut();
             running.filter(|running| matches!(running.stage, Stage::Held)).for_each(|held| held.stage = Stage::Working(end));
         }
+    }
+
+    /// Gives a fault to the agent that would end next on a node, and to no other call.
+    pub fn spoil_next_call(&mut self, node: u32, fault: Fault) {
+        let (_, place) = self.machine(node).next_agent().unwrap();
+        self.all_calls[place].fault = Some(fault);
+        if fault == Fault::Holds {
+            self.machine_mut(node).running_mut().find(|running| running.call == place).unwrap().stage = Stage::Held;
+        }
+    }
+
+    /// The call that ends next on a node, unless that is by its timeout or because it was cancelled.
+    pub fn next_ending_call(&self, node: u32) -> Option<usize> {
+        let (due_ms, place) = self.machine(node).next_agent()?;
+        let is_done = |running: &Running| running.call == place && matches!(running.stage, Stage::Working(end) if end == due_ms);
+        self.machine(node).running().any(is_done).then_some(place)
     }
 
     pub(super) fn fault_of(&self, call: &Call) -> Option<Fault> {
         let is_meant = |(resource, action, node): &(String, String, Option<u32>)| {
             *resource == call.resource && *action == call.action && node.is_none_or(|node| node == call.node)
         };
-        self.faults.iter().rfind(|(key, _)| is_meant(key)).map(|(_, fault)| *fault)
+        call.fault.or_else(|| self.faults.iter().rfind(|(key, _)| is_meant(key)).map(|(_, fault)| *fault))
     }
 
     /// A service dies on a node.
@@ -133,6 +180,12 @@ impl World {
         }
     }
 
+    /// The process of a service exits, and the daemon of its node notices that (EXEC-32).
+    pub fn exit_process(&mut self, node: u32, resource: &str, kind: ExitKind) {
+        self.crash_service(node, resource);
+        self.post_exit(node, ProcessExit { resource: resource.to_owned(), kind });
+    }
+
     /// What a service really does on a node.
     pub fn role(&self, node: u32, resource: &str) -> Option<Role> {
         self.machine(node).services.get(resource).copied()
@@ -140,26 +193,27 @@ impl World {
 
     /// The nodes where a service really runs.
     pub fn active(&self, resource: &str) -> Vec<u32> {
-        self.nodes().filter(|&node| self.role(node, resource).is_some()).collect()
+        self.places().filter(|&node| self.role(node, resource).is_some()).collect()
     }
 
     /// The nodes where a service really is promoted.
     pub fn promoted(&self, resource: &str) -> Vec<u32> {
-        self.nodes().filter(|&node| self.role(node, resource) == Some(Role::Promoted)).collect()
+        self.places().filter(|&node| self.role(node, resource) == Some(Role::Promoted)).collect()
     }
 
     /// The calls that run on a node.
     pub fn running_calls(&self, node: u32) -> impl Iterator<Item = &Call> {
-        let running = self.daemon(node).into_iter().flat_map(|daemon| daemon.executor.running.values());
-        running.map(|running| &self.all_calls[running.call])
+        let of_remote = self.is_remote(node).then(|| &self.machine(node).orphans);
+        let executors = self.daemon(node).map(|daemon| &daemon.executor).into_iter().chain(of_remote);
+        executors.flat_map(|executor| executor.running.values()).map(|running| &self.all_calls[running.call])
     }
 
     /// Whether an action of a resource runs on any node.
     pub fn is_calling(&self, resource: &str, action: &str) -> bool {
-        self.nodes().flat_map(|node| self.running_calls(node)).any(|call| call.resource == resource && call.action == action)
+        self.places().flat_map(|node| self.running_calls(node)).any(|call| call.resource == resource && call.action == action)
     }
 
-    fn executor(&mut self, node: u32) -> &mut Executor {
+    pub(super) fn executor(&mut self, node: u32) -> &mut Executor {
         &mut self.daemon_mut(node).unwrap().executor
     }
 
@@ -169,16 +223,19 @@ impl World {
             let metadata = super::devices::metadata(&call.agent).unwrap_or_else(metadata);
             self.post(node, NodeEvent::MetadataRead(call.agent.clone(), metadata));
         }
+        if let Some(remote) = call.remote() {
+            return self.call_remote(node, number(remote), call);
+        }
         if let Some(result) = self.machine(node).orphans.recorded.get(&id).cloned() {
             return self.post(node, NodeEvent::CallEnded(id, result));
         }
         if let Some(running) = self.machine_mut(node).orphans.running.remove(&id) {
             return drop(self.executor(node).running.insert(id, running));
         }
-        let (call, place) = (Call::of(node, call, self.now), self.all_calls.len());
+        let (call, place) = (Call::of(node, node, call, self.now), self.all_calls.len());
         let is_in_the_way = |other: &&Call| other.resource == call.resource && !call.is_of_device;
         let overlap = self.running_calls(node).find(is_in_the_way).map(|other| other.action.clone());
-        let running = Running { call: place, tools: self.tools_of(&call).into(), stage: Stage::Held, times_out_at };
+        let running = Running { call: place, tools: self.tools_of(&call).into(), stage: Stage::Held, times_out_at, sender: None };
         self.all_calls.push(call);
         self.record(node, Event::Began(place));
         if let Some(other) = overlap {
@@ -187,6 +244,15 @@ impl World {
         }
         self.executor(node).running.insert(id, running);
         self.continue_call(node, id);
+    }
+
+    pub(super) fn begin_remote_call(&mut self, remote: u32, sender: Sender, call: AgentCall) {
+        let (place, times_out_at) = (self.all_calls.len(), self.now + u64::from(call.timeout_ms));
+        self.all_calls.push(Call::of(remote, sender.host, call, self.now));
+        self.record(remote, Event::Began(place));
+        let running =
+            Running { call: place, tools: VecDeque::new(), stage: self.work(place), times_out_at, sender: Some(sender) };
+        self.machine_mut(remote).orphans.running.insert(unclaimed(place), running);
     }
 
     /// The requests that an agent makes in a call.
@@ -238,13 +304,19 @@ impl World {
     fn continue_call(&mut self, node: u32, id: CallId) {
         let running = self.executor(node).running.get_mut(&id).unwrap();
         let call = running.call;
-        let stage = match (running.tools.pop_front(), self.fault_of(&self.all_calls[call])) {
-            (Some(tool), _) => Stage::Asking(self.request(node, Request::Agent(tool.clone())), tool),
-            (None, Some(Fault::Holds)) => Stage::Held,
-            (None, Some(Fault::Takes(span_ms))) => Stage::Working(self.now + span_ms),
-            (None, _) => Stage::Working(self.now + self.duration(USUAL_MS)),
+        let stage = match running.tools.pop_front() {
+            Some(tool) => Stage::Asking(self.request(node, Request::Agent(tool.clone())), tool),
+            None => self.work(call),
         };
         self.executor(node).running.get_mut(&id).unwrap().stage = stage;
+    }
+
+    fn work(&mut self, place: usize) -> Stage {
+        match self.fault_of(&self.all_calls[place]) {
+            Some(Fault::Holds) => Stage::Held,
+            Some(Fault::Takes(span_ms)) => Stage::Working(self.now + span_ms),
+            _ => Stage::Working(self.now + self.chance.span_ms(Span::Work(USUAL_MS))),
+        }
     }
 
     /// Passes a reply to the agent that waits for it, or keeps it for the scenario.
@@ -272,30 +344,47 @@ impl World {
         }
     }
 
-    /// Ends a call that is due, if there is one.
-    pub(super) fn advance_agents(&mut self, node: u32) {
-        let now = self.now;
-        let due = self.executor(node).running.extract_if(.., |_, running| running.deadline() <= now).next();
-        let Some((id, running)) = due else { return };
+    /// Ends the call that is due on a node, unless it has to wait for a remote machine.
+    pub(super) fn advance_agent(&mut self, node: u32) {
+        let (now, (_, place)) = (self.now, self.machine(node).next_agent().unwrap());
+        if self.all_calls[place].is_of_connection && self.waits_for_remote(&self.all_calls[place]) {
+            let running = self.machine_mut(node).running_mut().find(|running| running.call == place).unwrap();
+            if matches!(running.stage, Stage::Working(_)) {
+                running.stage = Stage::Working(now + RETRY_MS);
+            }
+            if running.deadline() > now {
+                return;
+            }
+        }
+        let take = |executor: &mut Executor| executor.running.extract_if(.., |_, running| running.call == place).next();
+        if let Some((id, running)) = self.daemon_mut(node).and_then(|daemon| take(&mut daemon.executor)) {
+            let result = self.end_call(node, id, running);
+            return self.post(node, NodeEvent::CallEnded(id, result));
+        }
+        let (id, running) = take(&mut self.machine_mut(node).orphans).unwrap();
+        let sender = running.sender;
         let result = self.end_call(node, id, running);
-        self.post(node, NodeEvent::CallEnded(id, result));
-    }
-
-    /// Ends a call of a crashed daemon that is due.
-    pub(super) fn advance_orphans(&mut self, node: u32) {
-        let now = self.now;
-        let due = self.machine_mut(node).orphans.running.extract_if(.., |_, running| running.deadline() <= now).next();
-        due.into_iter().for_each(|(id, running)| drop(self.end_call(node, id, running)));
+        if let Some(sender) = sender {
+            self.finish_remote_call(&self.all_calls[place].clone(), sender, result);
+        }
     }
 
     fn end_call(&mut self, node: u32, id: CallId, running: Running) -> CallResult {
         let now = self.now;
         self.judge_answer(&running, None);
         let Running { call, stage, .. } = running;
-        let (how, (status, output)) = match stage {
-            Stage::Working(end) if end <= now => (CallEnd::Exited, self.act(call)),
-            Stage::Dying(_) => (CallEnd::Cancelled, (1, String::new())),
-            _ => (CallEnd::TimedOut, (1, String::new())),
+        let connection = self.all_calls[call].is_of_connection.then(|| self.all_calls[call].clone());
+        let (how, (status, output)) = match (stage, connection) {
+            (Stage::Working(end), Some(connection)) if end <= now => {
+                let result = self.use_connection(&connection);
+                (result.end, (result.exit_status, result.output))
+            }
+            (Stage::Working(end), None) if end <= now => (CallEnd::Exited, self.act(call)),
+            (Stage::Dying(_), _) => (CallEnd::Cancelled, (1, String::new())),
+            (_, connection) => {
+                connection.iter().for_each(|connection| self.give_up_connection(connection));
+                (CallEnd::TimedOut, (1, String::new()))
+            }
         };
         self.all_calls[call].ended = Some(Ended { at_ms: now, how, status });
         self.record(node, Event::Ended(call));
@@ -317,7 +406,8 @@ impl World {
         machine.memo = Some(memo);
     }
 
-    /// The agents with keepers outlive their daemon. They go on without the answers of their tools.
+    /// Agents outlive their daemon, and go on without the answers of their tools. Only keepers record results. Of the other agents,
+    /// only those matter that fence.
     pub(super) fn abandon_agents(&mut self, node: u32, executor: Executor) {
         for (id, mut running) in executor.running {
             if matches!(running.stage, Stage::Asking(..)) {
@@ -325,6 +415,8 @@ impl World {
             }
             if self.has_keeper(node, id) {
                 self.machine_mut(node).orphans.running.insert(id, running);
+            } else if self.all_calls[running.call].target().is_some() {
+                self.machine_mut(node).orphans.running.insert(unclaimed(running.call), running);
             }
         }
     }
@@ -336,6 +428,10 @@ impl World {
             Some(Fault::Exits(status)) => (status, format!("it fails on {}", name(call.node))),
             Some(Fault::Lies) => (0, String::new()),
             _ if call.is_of_device => self.use_device(&call),
+            Some(Fault::Denies) => {
+                self.use_service(&call);
+                (1, String::new())
+            }
             _ => (self.use_service(&call), String::new()),
         }
     }

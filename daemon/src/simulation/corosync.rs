@@ -5,9 +5,9 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use fastrand::Rng;
-
+use super::chance::{Chance, Span};
 use super::site::{Quorum, Site};
+use super::steps::Step;
 
 /// How long rings take to merge, in milliseconds.
 const MERGE_MS: u64 = 200;
@@ -40,6 +40,8 @@ struct UnderWay {
     due_ms: u64,
     from: u32,
     what: Sent,
+    /// The machines that have got it before all others.
+    reached: BTreeSet<u32>,
 }
 
 /// When a ring lost a machine, and when its remains form new rings.
@@ -49,7 +51,7 @@ struct Break {
     until_ms: u64,
 }
 
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 struct Ring {
     /// The machines that still belong to it.
     members: BTreeSet<u32>,
@@ -65,7 +67,7 @@ impl Ring {
     /// Delivers something to the daemons on these machines.
     fn deliver(&self, group: &mut Group, machines: &BTreeSet<u32>, item: UnderWay) -> (Group, Heard) {
         match item.what {
-            Sent::Message(part) => return (on(group, machines), Heard::Message(item.from, part)),
+            Sent::Message(part) => return (on(group, &(machines - &item.reached)), Heard::Message(item.from, part)),
             Sent::Join(run) => group.insert(item.from, run),
             Sent::Leave => group.remove(&item.from),
         };
@@ -78,10 +80,9 @@ fn on(group: &Group, machines: &BTreeSet<u32>) -> Group {
 }
 
 /// Corosync on all machines.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Corosync {
     site: Site,
-    chance: Rng,
     /// Which machines can reach each other.
     links: Vec<BTreeSet<u32>>,
     rings: Vec<Ring>,
@@ -96,10 +97,9 @@ pub struct Corosync {
 }
 
 impl Corosync {
-    pub fn new(site: Site, chance: Rng) -> Self {
+    pub fn new(site: Site) -> Self {
         Self {
             site,
-            chance,
             links: vec![(1..=site.nodes).collect()],
             rings: Vec::new(),
             have_met_all: BTreeSet::new(),
@@ -134,42 +134,42 @@ impl Corosync {
         self.links.iter().any(|part| part.contains(&node) && part.contains(&other))
     }
 
-    pub fn start(&mut self, now: u64, node: u32) {
+    pub fn start(&mut self, now: u64, node: u32, chance: &mut dyn Chance) {
         if self.ring_of(node).is_none() {
             self.rings.push(Ring { members: [node].into(), founders: [node].into(), ..Ring::default() });
-            self.network_changed(now);
+            self.network_changed(now, chance);
         }
     }
 
-    /// Ends a node's corosync without a word to the others.
-    pub fn end(&mut self, now: u64, node: u32) {
+    pub fn end(&mut self, now: u64, node: u32, chance: &mut dyn Chance) {
         for ring in &mut self.rings {
             ring.members.remove(&node);
         }
         self.rings.retain(|ring| !ring.members.is_empty());
         self.have_met_all.remove(&node);
-        self.network_changed(now);
+        self.network_changed(now, chance);
     }
 
     /// From now on, only the machines of each part reach each other.
-    pub fn set_links(&mut self, now: u64, links: Vec<BTreeSet<u32>>) {
+    pub fn set_links(&mut self, now: u64, links: Vec<BTreeSet<u32>>, chance: &mut dyn Chance) {
         self.links = links;
-        self.network_changed(now);
+        self.network_changed(now, chance);
     }
 
-    pub fn set_device_reachable(&mut self, now: u64, is_reachable: bool) {
+    pub fn set_device_reachable(&mut self, now: u64, is_reachable: bool, chance: &mut dyn Chance) {
         self.is_device_reachable = is_reachable;
-        self.network_changed(now);
+        self.network_changed(now, chance);
     }
 
-    fn network_changed(&mut self, now: u64) {
+    fn network_changed(&mut self, now: u64, chance: &mut dyn Chance) {
         for ring in &mut self.rings {
             let is_whole = ring.members == ring.founders && self.links.iter().any(|part| ring.members.is_subset(part));
             match ring.broken {
                 // The token was only late.
                 Some(broken) if is_whole && now < broken.since_ms + self.site.token_ms => ring.broken = None,
                 None if !is_whole => {
-                    let late_ms = if let Quorum::Device(most_ms) = self.site.quorum { self.chance.u64(..=most_ms) } else { 0 };
+                    let late_ms =
+                        if let Quorum::Device(most_ms) = self.site.quorum { chance.span_ms(Span::Vote(most_ms)) } else { 0 };
                     ring.broken = Some(Break { since_ms: now, until_ms: now + self.site.pause_ms() + late_ms });
                 }
                 _ => {}
@@ -178,42 +178,57 @@ impl Corosync {
         self.forms_at = Some(self.forms_at.map_or(now + MERGE_MS, |known| known.min(now + MERGE_MS)));
     }
 
-    pub fn send(&mut self, now: u64, from: u32, what: Sent) {
-        let is_slow = self.site.seed.is_some() && self.chance.u8(..30) == 0;
-        let due_ms = now + if is_slow { self.chance.u64(..500) } else { self.chance.u64(..3) };
+    pub fn send(&mut self, now: u64, from: u32, what: Sent, chance: &mut dyn Chance) {
+        let due_ms = now + chance.span_ms(Span::Message);
         let Some(ring) = self.rings.iter_mut().find(|ring| ring.members.contains(&from)) else { return };
         self.sent += u64::from(matches!(what, Sent::Message(_)));
-        ring.under_way.push_back(UnderWay { sent_ms: now, due_ms, from, what });
+        ring.under_way.push_back(UnderWay { sent_ms: now, due_ms, from, what, reached: BTreeSet::new() });
     }
 
-    /// When something happens next, in milliseconds.
-    pub fn deadline(&self) -> Option<u64> {
+    /// What happens next, and when.
+    pub fn next_step(&self) -> Option<(u64, Step)> {
         let whole = self.rings.iter().filter(|ring| ring.broken.is_none());
-        whole.filter_map(|ring| Some(ring.under_way.front()?.due_ms)).chain(self.forms_at).min()
+        let deliveries = whole.filter_map(|ring| Some((ring.under_way.front()?.due_ms, Step::Delivery(*ring.members.first()?))));
+        self.forms_at.map(|due_ms| (due_ms, Step::Rings)).into_iter().chain(deliveries).min_by_key(|&(due_ms, _)| due_ms)
     }
 
-    /// Does what is due. Returns what daemons hear because of it.
-    pub fn advance(&mut self, now: u64) -> Vec<(Group, Heard)> {
-        if self.forms_at.take_if(|due| *due <= now).is_some() {
-            self.form_rings(now);
-        }
-        for ring in self.rings.iter_mut().filter(|ring| ring.broken.is_none()) {
-            while ring.under_way.front().is_some_and(|item| item.due_ms <= now) {
-                let item = ring.under_way.pop_front().unwrap();
-                let mut group = std::mem::take(&mut ring.group);
-                self.heard.push(ring.deliver(&mut group, &ring.members, item));
-                ring.group = group;
-            }
-        }
+    /// What a node's ring delivers next.
+    pub fn next_sent(&self, node: u32) -> Option<&Sent> {
+        Some(&self.ring_of(node)?.under_way.front()?.what)
+    }
+
+    pub fn deliver_next(&mut self, node: u32) {
+        let ring = self.rings.iter_mut().find(|ring| ring.members.contains(&node)).unwrap();
+        let (item, mut group) = (ring.under_way.pop_front().unwrap(), std::mem::take(&mut ring.group));
+        self.heard.push(ring.deliver(&mut group, &ring.members, item));
+        ring.group = group;
+    }
+
+    /// Delivers the next message of a ring only to some of its machines. The others get it as any other.
+    pub fn deliver_early(&mut self, machines: &BTreeSet<u32>) {
+        let ring = self.rings.iter_mut().find(|ring| machines.is_subset(&ring.members)).unwrap();
+        let item = ring.under_way.front().unwrap().clone();
+        self.heard.push(ring.deliver(&mut ring.group.clone(), machines, item));
+        ring.under_way[0].reached.extend(machines);
+    }
+
+    /// What daemons have to hear because of the last step.
+    pub fn take_heard(&mut self) -> Vec<(Group, Heard)> {
         std::mem::take(&mut self.heard)
     }
 
-    fn form_rings(&mut self, now: u64) {
+    pub fn form_rings(&mut self, now: u64, chance: &mut dyn Chance) {
+        self.forms_at = None;
         let running: BTreeSet<u32> = self.rings.iter().flat_map(|ring| &ring.members).copied().collect();
         let mut parts: Vec<BTreeSet<u32>> = self.links.iter().map(|part| part & &running).collect();
-        // The part that comes first gets the vote of a quorum device.
-        self.chance.shuffle(&mut parts);
-        for part in parts.into_iter().filter(|part| !part.is_empty()) {
+        parts.retain(|part| !part.is_empty());
+        let is_pause_over = self.rings.iter().any(|ring| ring.broken.is_some_and(|broken| broken.until_ms <= now));
+        if matches!(self.site.quorum, Quorum::Device(_)) && parts.len() > 1 && is_pause_over {
+            // The part that comes first gets the vote of a quorum device.
+            let first = chance.outcome(parts.len());
+            parts.rotate_left(first);
+        }
+        for part in parts {
             let sources = || self.rings.iter().filter(|ring| !ring.members.is_disjoint(&part));
             // Machines wait only for those that don't answer.
             let waiting = sources().filter(|ring| !ring.founders.is_subset(&part));
@@ -225,7 +240,7 @@ impl Corosync {
                     }
                     self.forms_at = self.forms_at.into_iter().chain([until_ms]).min();
                 }
-                _ => self.form_ring(part),
+                _ => self.form_ring(part, chance),
             }
         }
         for place in 0..self.rings.len() {
@@ -239,18 +254,22 @@ impl Corosync {
     }
 
     /// Takes these machines out of their rings, and makes one of them.
-    fn form_ring(&mut self, members: BTreeSet<u32>) {
+    fn form_ring(&mut self, members: BTreeSet<u32>, chance: &mut dyn Chance) {
         let mut new = Ring { founders: members.clone(), ..Ring::default() };
         let mut former_groups = Vec::new();
         for old in self.rings.iter_mut().filter(|ring| !ring.members.is_disjoint(&members)) {
             let stay = &old.members & &members;
             let is_early = |item: &&UnderWay| old.broken.is_none_or(|broken| item.sent_ms <= broken.since_ms);
-            let delivered = self.chance.usize(..=old.under_way.iter().take_while(is_early).count());
+            // Machines that stay together get the same messages.
+            let certain = old.under_way.iter().rposition(|item| !item.reached.is_disjoint(&stay)).map_or(0, |last| last + 1);
+            let possible = old.under_way.iter().skip(certain).take_while(is_early).count();
+            let delivered = certain + if possible > 0 { chance.outcome(possible + 1) } else { 0 };
             let mut group = old.group.clone();
             for item in old.under_way.iter().take(delivered) {
                 self.heard.push(old.deliver(&mut group, &stay, item.clone()));
             }
-            new.under_way.extend(old.under_way.iter().skip(delivered).filter(|item| stay.contains(&item.from)).cloned());
+            let own = old.under_way.iter().skip(delivered).filter(|item| stay.contains(&item.from));
+            new.under_way.extend(own.map(|item| UnderWay { reached: BTreeSet::new(), ..item.clone() }));
             new.group.extend(on(&group, &stay));
             former_groups.extend(Some(group).filter(|group| !on(group, &stay).is_empty()));
             old.members = &old.members - &stay;

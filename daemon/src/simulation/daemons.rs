@@ -1,38 +1,40 @@
 //! The daemons of the machines: their starts and ends, their inputs and their effects.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::hash::{DefaultHasher, Hash, Hasher};
+use std::rc::Rc;
 
 use pengine::Cib;
 use pengine_control::Reply;
 use serde_json::{Value, json};
 
 use super::agents::Executor;
+use super::chance::Span;
 use super::corosync::{Group, Heard, Sent};
 use super::disk::Write;
-use super::site::{Quorum, name, node_id};
+use super::remotes::Link;
+use super::site::{Quorum, Site, name, node_id};
 use super::trace::Event;
 use super::world::World;
 use crate::cluster::{ClusterNode, Lineage};
-use crate::core::{Banishment, CorosyncState, NodeList, Now, RequestId, Settings};
+use crate::core::{Banishment, ChannelEvent, CorosyncState, NodeList, Now, ProcessExit, RequestId, Settings};
 use crate::node::{Node as _, NodeEffect, NodeEvent, Reliability};
 use crate::term::{Term, View};
-use crate::worker::InstanceChange;
 
-/// Documents are compared after so many decisions of a term. Those that differ once will always differ.
-const COMPARED: u64 = 32;
 /// After how many milliseconds systemd restarts a daemon that has failed.
 const RESTART_MS: u64 = 1_000;
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 #[expect(clippy::large_enum_variant, reason = "nearly all inputs are events")]
 enum Input {
     Corosync(CorosyncState),
     Event(NodeEvent),
+    /// Something has happened on the channel to this remote node.
+    Channel(u32, ChannelEvent),
+    Exit(ProcessExit),
 }
 
 /// A daemon that runs.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Daemon {
     pub node: ClusterNode,
     /// No other run of any daemon has this number.
@@ -43,7 +45,12 @@ pub struct Daemon {
     pub(super) counted: BTreeSet<u32>,
     pub(super) executor: Executor,
     pub(super) replies: BTreeMap<RequestId, Reply>,
+    /// Its channels to remote nodes.
+    pub(super) links: BTreeMap<u32, Link>,
+    pub(super) is_asked_to_leave: bool,
     inbox: VecDeque<Input>,
+    /// What is left to do for the last input.
+    effects: VecDeque<NodeEffect>,
     /// The quorum that corosync has told last.
     has_quorum: Option<bool>,
     /// It does nothing before this moment.
@@ -56,7 +63,7 @@ impl Daemon {
     pub(super) fn deadline(&self) -> Option<u64> {
         let reads_at = self.inbox.front().map(|_| 0);
         let own = [reads_at, self.ticks_at, self.feeds_at].into_iter().flatten().min();
-        own.map(|due| due.max(self.wakes_at)).into_iter().chain(self.executor.deadline()).min()
+        own.map(|due| due.max(self.wakes_at))
     }
 }
 
@@ -72,6 +79,11 @@ impl World {
 
     pub(super) fn daemon_mut(&mut self, node: u32) -> Option<&mut Daemon> {
         self.machine_mut(node).daemon.as_mut()
+    }
+
+    /// Whether a node of any kind has a daemon.
+    pub fn has_daemon(&self, node: u32) -> bool {
+        self.daemon(node).is_some() || self.machine(node).remote_daemon.is_some()
     }
 
     /// The nodes whose daemons are in a term.
@@ -117,11 +129,11 @@ impl World {
         let cib = Cib::parse(machine.disk.configuration.clone()).unwrap();
         let mut state = ClusterNode::new(settings, node_id(node), &cib, machine.disk.last_term, self.clock(node)).unwrap();
         state.set_origin(Lineage::of_saved(&machine.disk.configuration), machine.power_losses.to_string());
-        state.restore_instances(machine.started.values().cloned().collect());
+        state.restore_instances(machine.disk.instances.values().cloned().collect());
         state.restore_tickets(machine.disk.tickets.clone());
         machine.start_state.into_iter().for_each(|start_state| state.set_start_state(start_state));
         self.site.watchdog_ms.into_iter().for_each(|watchdog_ms| state.set_watchdog_timeout(watchdog_ms));
-        machine.memo.iter().for_each(|memo| state.restore_memo(memo.clone()));
+        machine.reviewed_memo().into_iter().for_each(|memo| state.restore_memo(memo));
         let daemon = Daemon {
             node: state,
             run,
@@ -129,6 +141,9 @@ impl World {
             counted: self.corosync.members(node),
             executor: Executor::default(),
             replies: BTreeMap::new(),
+            links: BTreeMap::new(),
+            is_asked_to_leave: false,
+            effects: VecDeque::new(),
             inbox: [Input::Corosync(self.corosync_state(&self.corosync.members(node)))].into(),
             has_quorum: None,
             wakes_at: 0,
@@ -138,24 +153,25 @@ impl World {
         self.machine_mut(node).resets_at = self.site.watchdog_ms.map(|watchdog_ms| self.now + watchdog_ms);
         self.machine_mut(node).daemon = Some(daemon);
         self.record(node, Event::DaemonStarted);
-        self.corosync.send(self.now, node, Sent::Join(run));
+        self.corosync.send(self.now, node, Sent::Join(run), self.chance.as_mut());
     }
 
     /// Asks a daemon to leave, as SIGTERM does. Its corosync goes on, and [`World::boot`] starts the next daemon.
     pub fn stop_daemon(&mut self, node: u32) {
         self.record(node, Event::AskedToLeave);
+        self.daemon_mut(node).into_iter().for_each(|daemon| daemon.is_asked_to_leave = true);
         self.post(node, NodeEvent::Stop { leave_running: false });
     }
 
     /// Kills a daemon for good. Its corosync and its services go on.
     pub fn kill_daemon(&mut self, node: u32) {
-        self.end_daemon(node, false);
+        if self.is_remote(node) { self.kill_remote_daemon(node) } else { self.end_daemon(node, false) }
     }
 
     /// Kills a daemon. Systemd starts the next one after a second.
     pub fn crash_daemon(&mut self, node: u32) {
-        if self.daemon(node).is_some() {
-            self.end_daemon(node, false);
+        if self.has_daemon(node) {
+            self.kill_daemon(node);
             self.machine_mut(node).restarts_at = Some(self.now + RESTART_MS);
         }
     }
@@ -171,9 +187,15 @@ impl World {
     fn end_daemon(&mut self, node: u32, is_in_order: bool) {
         let Some(daemon) = self.machine_mut(node).daemon.take() else { return };
         self.record(node, Event::DaemonEnded { is_in_order });
-        self.machine_mut(node).disk.close();
+        let now = self.now;
+        let (disk, chance) = self.disk_and_chance(node);
+        if is_in_order {
+            disk.close(chance)
+        } else {
+            disk.abandon(now, chance)
+        }
         self.abandon_agents(node, daemon.executor);
-        self.corosync.send(self.now, node, Sent::Leave);
+        self.corosync.send(self.now, node, Sent::Leave, self.chance.as_mut());
     }
 
     /// The daemon itself ends.
@@ -186,7 +208,7 @@ impl World {
             Some(Banishment::Panic) => self.reset(node),
             Some(Banishment::Fenced) => {
                 self.kill_daemon(node);
-                self.corosync.end(self.now, node);
+                self.end_corosync(node);
             }
             None if !is_in_order => self.crash_daemon(node),
             _ => self.end_daemon(node, is_in_order),
@@ -195,8 +217,20 @@ impl World {
 
     /// Puts an event into the inbox of a daemon.
     pub fn post(&mut self, node: u32, event: NodeEvent) {
+        self.post_input(node, Input::Event(event));
+    }
+
+    pub(super) fn post_channel_event(&mut self, host: u32, remote: u32, event: ChannelEvent) {
+        self.post_input(host, Input::Channel(remote, event));
+    }
+
+    pub(super) fn post_exit(&mut self, node: u32, exit: ProcessExit) {
+        self.post_input(node, Input::Exit(exit));
+    }
+
+    fn post_input(&mut self, node: u32, input: Input) {
         if let Some(daemon) = self.daemon_mut(node) {
-            daemon.inbox.push_back(Input::Event(event));
+            daemon.inbox.push_back(input);
         }
     }
 
@@ -211,8 +245,14 @@ impl World {
         }
     }
 
-    /// Passes on what corosync tells some daemons.
-    pub(super) fn tell(&mut self, group: &Group, heard: &Heard) {
+    /// Passes on what corosync tells the daemons.
+    pub(super) fn pass_on_heard(&mut self) {
+        for (group, heard) in self.corosync.take_heard() {
+            self.tell(&group, &heard);
+        }
+    }
+
+    fn tell(&mut self, group: &Group, heard: &Heard) {
         for (&node, &run) in group {
             let Some(daemon) = self.daemon_mut(node).filter(|daemon| daemon.run == run) else { continue };
             match heard {
@@ -244,18 +284,13 @@ impl World {
         daemon.inbox.push_back(Input::Corosync(state));
     }
 
-    fn node_list(&self) -> NodeList {
-        let nodes = self.nodes().map(|node| (node_id(node).to_string(), Some(name(node)))).collect();
-        NodeList { nodes, has_majority_quorum: self.site.quorum == Quorum::Majority }
-    }
-
     /// Lets a daemon feed its watchdog, and handle one input or its timers.
     pub(super) fn advance_daemon(&mut self, node: u32) {
-        let (now, clock, watchdog_ms) = (self.now, self.clock(node), self.site.watchdog_ms.unwrap_or_default());
-        let is_slow = self.site.seed.is_some() && self.chance.u16(..300) == 0;
-        let pause_ms = if is_slow { self.chance.u64(..1_000) } else { 0 };
+        let (now, clock, site) = (self.now, self.clock(node), self.site);
+        let watchdog_ms = site.watchdog_ms.unwrap_or_default();
+        let pause_ms = self.chance.span_ms(Span::Stall);
         let machine = self.machine_mut(node);
-        let Some(daemon) = machine.daemon.as_mut().filter(|daemon| daemon.wakes_at <= now) else { return };
+        let daemon = machine.daemon.as_mut().unwrap();
         daemon.wakes_at = now + pause_ms;
         if let Some(feeds_at) = daemon.feeds_at.as_mut().filter(|due| **due <= now) {
             *feeds_at = now + watchdog_ms / 8;
@@ -263,58 +298,59 @@ impl World {
                 machine.resets_at = Some(now + watchdog_ms);
             }
         }
-        match daemon.inbox.pop_front() {
+        let place = |state: &ClusterNode| state.term().zip(state.replica().position());
+        let before = place(&daemon.node);
+        // As in the event loop, inputs come before timers.
+        let event = match daemon.inbox.pop_front() {
             Some(Input::Corosync(state)) => {
                 daemon.node.set_corosync(state);
-                self.handle(node, NodeEvent::NodeListChanged(self.node_list()));
+                Some(NodeEvent::NodeListChanged(node_list(site)))
             }
-            Some(Input::Event(event)) => self.handle(node, event),
-            None => {}
+            Some(Input::Event(event)) => Some(event),
+            Some(Input::Channel(remote, event)) => {
+                daemon.effects.extend(daemon.node.handle_channel_event(clock, &name(remote), event));
+                None
+            }
+            Some(Input::Exit(exit)) => {
+                daemon.node.note_exit(clock, exit);
+                None
+            }
+            None => daemon.ticks_at.is_some_and(|due| due <= now).then_some(NodeEvent::Tick),
+        };
+        daemon.effects.extend(event.into_iter().flat_map(|event| daemon.node.step(clock, event).effects));
+        daemon.ticks_at = daemon.node.deadline().map(|due| due.saturating_sub(skew_ms(node)));
+        let (memo, reached) = (daemon.node.take_memo(), place(&daemon.node).filter(|&place| Some(place) != before));
+        if let Some((term, position)) = reached {
+            daemon.terms.insert(term);
+            machine.terms.insert(term);
+            self.compare_document(node, term, position);
         }
-        if self.daemon(node).and_then(|daemon| daemon.ticks_at).is_some_and(|due| due <= now) {
-            self.handle(node, NodeEvent::Tick);
-        }
+        memo.into_iter().for_each(|memo| self.keep_memo(node, memo));
     }
 
-    fn handle(&mut self, node: u32, event: NodeEvent) {
-        let clock = self.clock(node);
-        let state = &mut self.daemon_mut(node).unwrap().node;
-        let position = state.replica().position();
-        let effects = state.step(clock, event).effects;
-        let (deadline, has_advanced) = (state.deadline(), state.replica().position() != position);
-        if let Some(memo) = state.take_memo() {
-            self.keep_memo(node, memo);
-        }
-        self.daemon_mut(node).unwrap().ticks_at = deadline.map(|due| due.saturating_sub(skew_ms(node)));
-        if has_advanced {
-            let machine = self.machine_mut(node);
-            let daemon = machine.daemon.as_mut().unwrap();
-            daemon.terms.extend(daemon.node.term());
-            machine.terms.extend(daemon.node.term());
-            self.compare_document(node);
-        }
-        for effect in effects {
-            if self.daemon(node).is_some() {
-                self.carry_out(node, effect);
-            }
-        }
-    }
-
-    /// After the same messages all nodes must have the same document.
-    fn compare_document(&mut self, node: u32) {
-        let state = &self.daemon(node).unwrap().node;
-        let (Some(term), Some(position)) = (state.term(), state.replica().position()) else { return };
-        assert_eq!(state.is_coordinator(), term.coordinator == node_id(node), "who decides in {term:?}");
+    /// After the same messages all nodes must have the same document and the same shared state.
+    fn compare_document(&mut self, node: u32, term: Term, position: u64) {
         // Writing the documents of a large cluster would take most of a test's time.
-        if position % COMPARED == COMPARED / 4 && self.site.nodes <= 7 {
-            let mut hasher = DefaultHasher::new();
-            self.document(node).to_xml().hash(&mut hasher);
-            let known = *self.documents.entry((term, position)).or_insert(hasher.finish());
-            assert_eq!(known, hasher.finish(), "n{node} has another document at {position} of {term:?}");
+        if self.site.nodes > 7 {
+            return;
+        }
+        let replica = self.daemon(node).unwrap().node.replica();
+        let (xml, shared) = (replica.document().cib().to_xml(), replica.shared());
+        if let Some(known) = self.documents.get(&(term, position)) {
+            assert!(known.0 == xml, "n{node} has another document at {position} of {term:?}:\n{xml}\nand not\n{}", known.0);
+            assert_eq!(known.1, *shared, "n{node} has another shared state at {position} of {term:?}");
+        } else {
+            self.documents.insert((term, position), Rc::new((xml, shared.clone())));
         }
     }
 
-    fn carry_out(&mut self, node: u32, effect: NodeEffect) {
+    /// The effect that a daemon is about to carry out.
+    pub(super) fn next_effect(&self, node: u32) -> Option<&NodeEffect> {
+        self.daemon(node)?.effects.front()
+    }
+
+    pub(super) fn carry_out_next(&mut self, node: u32) {
+        let effect = self.daemon_mut(node).unwrap().effects.pop_front().unwrap();
         match effect {
             NodeEffect::Call(call) => self.begin_call(node, call),
             NodeEffect::Cancel(call) => self.cancel_call(node, call),
@@ -328,12 +364,7 @@ impl World {
             NodeEffect::Publish(event) => self.record(node, Event::Published(event.what)),
             NodeEffect::Exit => self.exit(node, true),
             NodeEffect::Abort => self.exit(node, false),
-            NodeEffect::KeepInstance(InstanceChange::Started(instance)) => {
-                self.machine_mut(node).started.insert(instance.resource.clone(), instance);
-            }
-            NodeEffect::KeepInstance(InstanceChange::Stopped(resource)) => {
-                self.machine_mut(node).started.remove(&resource);
-            }
+            NodeEffect::KeepInstance(change) => self.write(node, Write::Instance(change)),
             NodeEffect::KeepAside { version, .. } => self.record(node, Event::Note(format!("keeps {version} aside"))),
             NodeEffect::Archive { .. } | NodeEffect::Alert(_) | NodeEffect::KeepAttributes(_) => {}
         }
@@ -342,11 +373,6 @@ impl World {
     fn is_repeated_by(&self, node: u32, what: &pengine_control::Happening) -> bool {
         let follows = self.daemon(node).is_some_and(|daemon| daemon.node.term().is_some() && !daemon.node.is_coordinator());
         follows && !matches!(what, pengine_control::Happening::Warning { .. })
-    }
-
-    fn write(&mut self, node: u32, what: Write) {
-        let done_ms = self.now + self.duration(2);
-        self.machine_mut(node).disk.write(done_ms, what);
     }
 
     fn send(&mut self, node: u32, part: Vec<u8>) {
@@ -360,8 +386,13 @@ impl World {
             let new = [r#""health""#, r#""preview""#, r#""confirm-off""#].into_iter().find(|word| text.contains(word));
             assert_eq!(new, None, "{text}");
         }
-        self.corosync.send(self.now, node, Sent::Message(part));
+        self.corosync.send(self.now, node, Sent::Message(part), self.chance.as_mut());
     }
+}
+
+fn node_list(site: Site) -> NodeList {
+    let nodes = (1..=site.nodes).map(|node| (node_id(node).to_string(), Some(name(node)))).collect();
+    NodeList { nodes, has_majority_quorum: site.quorum == Quorum::Majority }
 }
 
 /// A message as a node with these versions of the protocol would send it.

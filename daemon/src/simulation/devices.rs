@@ -30,11 +30,10 @@ pub(super) fn metadata(agent: &Agent) -> Option<AgentMetadata> {
 impl World {
     /// Carries out an action of a device. Returns the exit status and the output.
     pub(super) fn use_device(&mut self, call: &Call) -> (i32, String) {
-        let started = &mut self.daemon_mut(call.node).unwrap().executor.devices;
         match (call.action.as_str(), call.target()) {
-            ("start", _) => drop(started.insert(call.resource.clone())),
-            ("stop", _) => drop(started.remove(&call.resource)),
-            ("probe", _) if !started.contains(&call.resource) => return (7, String::new()),
+            ("start", _) => drop(self.executor(call.node).devices.insert(call.resource.clone())),
+            ("stop", _) => drop(self.executor(call.node).devices.remove(&call.resource)),
+            ("probe", _) if !self.executor(call.node).devices.contains(&call.resource) => return (7, String::new()),
             ("list", _) => return (0, self.nodes().map(name).collect::<Vec<_>>().join("\n")),
             (_, Some(target)) if call.agent == STORAGE => return self.switch_storage(call, target),
             (_, Some(target)) if call.agent != WATCHDOG_AGENT => self.switch_power(call, target),

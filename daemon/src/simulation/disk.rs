@@ -1,28 +1,46 @@
 //! The disk of a machine.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use pengine_control::Version;
 
+use super::chance::{Chance, Span};
+use super::world::World;
 use crate::core::Tickets;
 use crate::disk::{NewestGeneration, TermRecord};
 use crate::node::NodeEvent;
 use crate::term::LastTerm;
+use crate::worker::{InstanceChange, StartedInstance};
+
+/// How long a write usually takes, in milliseconds.
+const USUAL_MS: u64 = 2;
+/// After so many milliseconds the kernel syncs a file by itself.
+const FLUSH_MS: u64 = 30_000;
 
 /// What a daemon writes.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub enum Write {
     Configuration(Version, String),
     Term(LastTerm),
     Tickets(Tickets),
+    Instance(InstanceChange),
 }
 
-/// A disk. It keeps its files when the power is off.
-#[derive(Debug, Default)]
+/// The files as they were before a write that has not been synced.
+#[derive(Debug, Clone)]
+struct Synced {
+    until_ms: u64,
+    files: (String, Option<LastTerm>, Tickets),
+}
+
+/// A disk. It keeps the files that are synced when the power is off.
+#[derive(Debug, Clone, Default)]
 pub struct Disk {
     pub configuration: String,
     pub last_term: Option<LastTerm>,
     pub tickets: Tickets,
+    /// What daemons keep of started instances until a reboot.
+    pub instances: BTreeMap<String, StartedInstance>,
     /// No configuration can be written.
     pub is_full: bool,
     /// The configuration before the newest one.
@@ -31,6 +49,7 @@ pub struct Disk {
     record: TermRecord,
     /// What is being written, in order, with the time when each is done.
     writing: VecDeque<(u64, Write)>,
+    synced: Option<Synced>,
 }
 
 impl Disk {
@@ -38,43 +57,93 @@ impl Disk {
         Self { configuration, ..Self::default() }
     }
 
-    /// The daemon has ended, so nothing more is written.
-    pub fn close(&mut self) {
+    /// The daemon ends in order, and waits for its writes.
+    pub fn close(&mut self, chance: &mut dyn Chance) {
+        while !self.writing.is_empty() {
+            self.finish(chance);
+        }
+        self.forget_daemon();
+    }
+
+    /// The daemon dies. The next one may see the file that it was writing, although that is not synced.
+    pub fn abandon(&mut self, now: u64, chance: &mut dyn Chance) {
+        let files = (self.configuration.clone(), self.last_term, self.tickets.clone());
+        let earlier = self.synced.clone().filter(|synced| now < synced.until_ms);
+        if self.finish_by_chance(chance) {
+            self.synced = earlier.or(Some(Synced { until_ms: now + FLUSH_MS, files }));
+        }
+        self.forget_daemon();
+    }
+
+    /// The power fails. The file that was being written may have reached the disk.
+    pub fn lose_power(&mut self, now: u64, chance: &mut dyn Chance) {
+        self.finish_by_chance(chance);
+        if let Some(Synced { files, .. }) = self.synced.take().filter(|synced| now < synced.until_ms) {
+            (self.configuration, self.last_term, self.tickets) = files;
+        }
+        self.instances.clear();
+        self.forget_daemon();
+    }
+
+    fn finish_by_chance(&mut self, chance: &mut dyn Chance) -> bool {
+        let is_finished = !self.writing.is_empty() && chance.outcome(2) == 1;
+        if is_finished {
+            self.finish(chance);
+        }
+        is_finished
+    }
+
+    fn forget_daemon(&mut self) {
         self.writing.clear();
         self.newest = NewestGeneration::default();
         self.record = TermRecord::new(self.last_term);
-    }
-
-    pub fn write(&mut self, done_ms: u64, what: Write) {
-        self.writing.push_back((done_ms, what));
     }
 
     pub fn deadline(&self) -> Option<u64> {
         self.writing.front().map(|(done_ms, _)| *done_ms)
     }
 
+    pub fn next_write(&self) -> Option<&Write> {
+        self.writing.front().map(|(_, write)| write)
+    }
+
     /// Ends the oldest write, and returns what the daemon learns. A full disk may still have room for the small record of a term.
-    pub fn finish(&mut self, has_some_room: bool) -> Option<NodeEvent> {
-        let Self { configuration, last_term, tickets, is_full, earlier, newest, record, writing } = self;
+    fn finish(&mut self, chance: &mut dyn Chance) -> Option<NodeEvent> {
+        let Self { configuration, last_term, tickets, instances, is_full, earlier, newest, record, writing, synced } = self;
+        let write = writing.pop_front()?.1;
+        // All lasting files are in one folder, and each write syncs that.
+        synced.take_if(|_| !*is_full && !matches!(write, Write::Instance(_)));
+        let mut has_some_room = || !*is_full || chance.outcome(2) == 1;
         let room = |has_room: bool| if has_room { Ok(()) } else { Err("the disk is full".to_owned()) };
-        let keep = |last| room(!*is_full || has_some_room).map(|()| *last_term = Some(last));
-        match writing.pop_front()?.1 {
+        let keep = |last| room(has_some_room()).map(|()| *last_term = Some(last));
+        match write {
             Write::Configuration(version, xml) => {
                 let written = room(!*is_full).map(|()| *earlier = std::mem::replace(configuration, xml));
                 if newest.must_go_after(version, written.is_ok()) {
                     configuration.clone_from(earlier);
                 }
-                Some(NodeEvent::Saved(version, record.configuration_saved(written, keep)))
+                return Some(NodeEvent::Saved(version, record.configuration_saved(written, keep)));
             }
-            Write::Term(last) => {
-                // If this fails, the next configuration records the term.
-                let _ = record.keep_term(last, keep);
-                None
-            }
-            Write::Tickets(new) => {
-                *tickets = if !*is_full || has_some_room { new } else { Tickets::default() };
-                None
-            }
+            // If this fails, the next configuration records the term.
+            Write::Term(last) => drop(record.keep_term(last, keep)),
+            Write::Tickets(new) => *tickets = if has_some_room() { new } else { Tickets::default() },
+            Write::Instance(InstanceChange::Started(instance)) => drop(instances.insert(instance.resource.clone(), instance)),
+            Write::Instance(InstanceChange::Stopped(resource)) => drop(instances.remove(&resource)),
+        }
+        None
+    }
+}
+
+impl World {
+    pub(super) fn write(&mut self, node: u32, what: Write) {
+        let done_ms = self.now + self.chance.span_ms(Span::Work(USUAL_MS));
+        self.machine_mut(node).disk.writing.push_back((done_ms, what));
+    }
+
+    pub(super) fn finish_write(&mut self, node: u32) {
+        let (disk, chance) = self.disk_and_chance(node);
+        if let Some(event) = disk.finish(chance) {
+            self.post(node, event);
         }
     }
 }

@@ -1,5 +1,5 @@
 //! Simulated clusters: real [`ClusterNode`](crate::cluster::ClusterNode)s in a world of machines, corosync, agents and fence
-//! devices. Time is simulated, and a seed determines everything.
+//! devices. Time is simulated, and `chance` determines all that the rules leave open.
 //!
 //! A scenario builds a [`World`](world::World), disturbs it, lets time pass, and looks at the calls of agents:
 //!
@@ -14,7 +14,8 @@
 //! | file | what a scenario finds there |
 //! |---|---|
 //! | `site` | the number of nodes, corosync's token and kind of quorum, watchdogs |
-//! | `world` | time, power and the network |
+//! | `world`, `steps` | power and the network; time |
+//! | `remotes` | the remote, guest and bundle nodes that a configuration can name |
 //! | `daemons` | start, stop, kill and hang a daemon |
 //! | `agents` | the agents that a configuration can name, their faults, and where services are active |
 //! | `devices` | the fence devices that a configuration can name |
@@ -22,10 +23,11 @@
 //! | `trace` | what has happened; a test that fails prints it |
 //!
 //! Each world fails its test if a service is active or promoted twice, if two operations of a resource overlap, or if the
-//! nodes' documents differ. The random `lives` also have a `judge`, which checks more rules.
+//! nodes' documents differ. The random `lives` and the `sweep` of all faults also have a `judge`, which checks more rules.
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod agents;
+mod chance;
 mod corosync;
 mod daemons;
 mod devices;
@@ -33,8 +35,12 @@ mod disk;
 mod forecasts;
 mod judge;
 mod lives;
+mod recovery;
+mod remotes;
 mod scenarios;
 mod site;
+mod steps;
+mod sweep;
 mod tools;
 mod trace;
 mod world;

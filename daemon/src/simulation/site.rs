@@ -6,6 +6,7 @@ use pengine::Cib;
 use pengine::crm_language;
 use pengine_testing::unclean::{NODE_IDS, NODE_NAMES};
 
+use super::remotes::REMOTES;
 use super::world::World;
 use crate::term::NodeId;
 
@@ -33,13 +34,15 @@ pub struct Site {
     pub boot_ms: Option<u64>,
     /// With a seed, agents, disks and daemons take random times. Without one, each action of an agent takes 20 ms.
     pub seed: Option<u64>,
+    /// The machines of [`remotes`](super::remotes) exist.
+    pub has_remotes: bool,
 }
 
 impl Site {
     /// So many nodes with corosync's defaults.
     pub fn of(nodes: u32) -> Self {
         let quorum = if nodes == 2 { Quorum::TwoNode } else { Quorum::Majority };
-        Self { nodes, token_ms: 3_000, quorum, watchdog_ms: None, boot_ms: Some(15_000), seed: None }
+        Self { nodes, token_ms: 3_000, quorum, watchdog_ms: None, boot_ms: Some(15_000), seed: None, has_remotes: false }
     }
 
     pub fn consensus_ms(&self) -> u64 {
@@ -89,6 +92,9 @@ pub fn with_real_names<T>(play: impl FnOnce() -> T) -> T {
 
 /// The name of a node.
 pub fn name(node: u32) -> String {
+    if let Some((_, name, _)) = REMOTES.into_iter().find(|(number, ..)| *number == node) {
+        return name.to_owned();
+    }
     if HAS_REAL_NAMES.get() { NODE_NAMES[node as usize - 1].to_owned() } else { format!("n{node}") }
 }
 
@@ -99,6 +105,6 @@ pub fn node_id(node: u32) -> NodeId {
 
 /// The number of a node.
 pub fn number(name: &str) -> u32 {
-    let real = (1..).zip(NODE_NAMES).find(|(_, real)| *real == name);
-    real.map_or_else(|| name.trim_start_matches('n').parse().unwrap(), |(number, _)| number)
+    let mut known = (1..).zip(NODE_NAMES).chain(REMOTES.map(|(number, name, _)| (number, name)));
+    known.find(|(_, known)| *known == name).map_or_else(|| name.trim_start_matches('n').parse().unwrap(), |(number, _)| number)
 }

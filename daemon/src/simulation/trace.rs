@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use pengine_control::Happening;
 
-use super::site::number;
+use super::agents::Fault;
+use super::site::{name, number};
 use super::world::World;
 use crate::core::{AgentCall, AgentClass, CallEnd};
 
@@ -19,6 +20,11 @@ pub struct Call {
     /// The name of the agent.
     pub agent: String,
     pub is_of_device: bool,
+    pub is_of_connection: bool,
+    /// The cluster node that has asked for it. On a remote node that is not [`Self::node`].
+    pub host: u32,
+    /// What is wrong with this call alone.
+    pub fault: Option<Fault>,
     /// As the agent gets it, except for `probe`, and for notifications, which have names like `post-promote`.
     pub action: String,
     pub interval_ms: u32,
@@ -38,15 +44,29 @@ pub struct Ended {
 }
 
 impl Call {
-    pub(super) fn of(node: u32, call: AgentCall, began_ms: u64) -> Self {
+    pub(super) fn of(node: u32, host: u32, call: AgentCall, began_ms: u64) -> Self {
         let AgentCall { resource, agent, action, interval_ms, parameters, .. } = call;
         let action = match action.as_str() {
             "monitor" if interval_ms == 0 => "probe".to_owned(),
             "notify" => format!("{}-{}", parameters["CRM_meta_notify_type"], parameters["CRM_meta_notify_operation"]),
             _ => action,
         };
-        let is_of_device = agent.class == AgentClass::Stonith;
-        Self { node, resource, agent: agent.name, is_of_device, action, interval_ms, parameters, began_ms, ended: None }
+        let (is_of_device, is_of_connection) = (agent.class == AgentClass::Stonith, agent.is_connection());
+        let (agent, fault, ended) = (agent.name, None, None);
+        Self {
+            node,
+            resource,
+            agent,
+            is_of_device,
+            is_of_connection,
+            host,
+            fault,
+            action,
+            interval_ms,
+            parameters,
+            began_ms,
+            ended,
+        }
     }
 
     pub fn parameter(&self, name: &str) -> Option<&str> {
@@ -57,6 +77,10 @@ impl Call {
     pub fn target(&self) -> Option<u32> {
         let is_fencing = self.is_of_device && matches!(self.action.as_str(), "off" | "reboot" | "on");
         self.parameter(AgentCall::TARGET).filter(|_| is_fencing).map(number)
+    }
+
+    pub fn changes_role(&self) -> bool {
+        matches!(self.action.as_str(), "start" | "stop" | "promote" | "demote" | "migrate_to" | "migrate_from")
     }
 
     pub fn is_of_clone(&self) -> bool {
@@ -163,8 +187,12 @@ impl World {
             Event::Published(what) => format!("says {what:?}"),
             Event::Note(text) => text.clone(),
         };
-        // Node 0 stands for all.
-        if *node == 0 { text } else { format!("n{node} {text}") }
+        match *node {
+            // Node 0 stands for all.
+            0 => text,
+            node if self.is_remote(node) => format!("{} {text}", name(node)),
+            node => format!("n{node} {text}"),
+        }
     }
 
     /// The trace as text. It leaves out monitors that succeed, and what daemons say about single actions.

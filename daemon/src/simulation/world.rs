@@ -2,31 +2,29 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
-
-use fastrand::Rng;
+use std::rc::Rc;
 
 use super::agents::{Executor, Faults, Role};
+use super::chance::{Chance, Random};
 use super::corosync::Corosync;
 use super::daemons::Daemon;
 use super::disk::Disk;
 use super::judge::Judge;
+use super::remotes::{REMOTE, REMOTES, RemoteDaemon};
 use super::site::Site;
 use super::trace::{Call, Entry, Event};
-use crate::core::StartState;
+use crate::core::{SharedState, StartState};
 use crate::node::Memo;
 use crate::term::Term;
-use crate::worker::StartedInstance;
-
-/// So many steps within one millisecond mean that the daemons never come to rest.
-const MOST_STEPS: u32 = 20_000;
 
 /// A machine.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Machine {
     pub is_on: bool,
     pub(super) power_losses: u32,
     pub disk: Disk,
     pub daemon: Option<Daemon>,
+    pub(super) remote_daemon: Option<RemoteDaemon>,
     /// The state in which its next daemon joins.
     pub start_state: Option<StartState>,
     /// The versions of the protocol that it claims to support, like another version of the daemon.
@@ -35,11 +33,9 @@ pub struct Machine {
     pub is_cut_off: bool,
     /// The services that really run.
     pub(super) services: BTreeMap<String, Role>,
-    /// What its daemons keep of started instances until a reboot.
-    pub(super) started: BTreeMap<String, StartedInstance>,
     /// The memo of its last daemon, until a reboot.
     pub(super) memo: Option<Memo>,
-    /// The agents that a crashed daemon has left.
+    /// The agents that a crashed daemon has left, and all agents of a remote node.
     pub(super) orphans: Executor,
     /// The power supplies that are switched off.
     pub(super) dead_supplies: BTreeSet<String>,
@@ -52,18 +48,8 @@ pub struct Machine {
     pub(super) resets_at: Option<u64>,
 }
 
-impl Machine {
-    fn deadline(&self) -> Option<u64> {
-        let daemon = self.daemon.as_ref().and_then(Daemon::deadline);
-        [daemon, self.orphans.deadline(), self.disk.deadline(), self.boots_at, self.restarts_at, self.resets_at]
-            .into_iter()
-            .flatten()
-            .min()
-    }
-}
-
 /// A simulated cluster.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct World {
     pub site: Site,
     /// The time in milliseconds.
@@ -77,63 +63,98 @@ pub struct World {
     /// The first line of the trace.
     pub title: String,
     pub(super) judge: Option<Judge>,
-    pub(super) chance: Rng,
+    pub(super) chance: Box<dyn Chance>,
+    /// How many steps there were since time has last passed.
+    pub(super) steps_at_once: u32,
     pub(super) faults: Faults,
     /// The last number that a request or the run of a daemon has got.
     pub(super) last_number: u64,
-    /// The digest of the document at some positions of each term.
-    pub(super) documents: BTreeMap<(Term, u64), u64>,
+    /// The document and the shared state at each position of each term.
+    pub(super) documents: BTreeMap<(Term, u64), Rc<(String, SharedState)>>,
     machines: Vec<Machine>,
 }
 
 impl World {
     pub(super) fn new(site: Site, configuration: String) -> Self {
-        let mut chance = Rng::with_seed(site.seed.unwrap_or(1));
         let machine = |_| Machine { disk: Disk::with(configuration.clone()), ..Machine::default() };
-        Self {
+        let remotes = REMOTES.iter().filter(|_| site.has_remotes).map(|_| Machine::default());
+        let mut world = Self {
             site,
             now: 0,
             trace: Vec::new(),
             all_calls: Vec::new(),
-            corosync: Corosync::new(site, chance.fork()),
+            corosync: Corosync::new(site),
             allows_twice: false,
             title: format!("{site:?}"),
             judge: None,
-            chance,
+            chance: Box::new(Random::new(site.seed)),
+            steps_at_once: 0,
             faults: Faults::default(),
             last_number: 0,
             documents: BTreeMap::new(),
-            machines: (1..=site.nodes).map(machine).collect(),
+            machines: (1..=site.nodes).map(machine).chain(remotes).collect(),
+        };
+        if site.has_remotes {
+            world.boot(REMOTE);
         }
+        world
     }
 
     pub fn nodes(&self) -> RangeInclusive<u32> {
         1..=self.site.nodes
     }
 
+    /// The nodes of any kind.
+    pub fn places(&self) -> impl Iterator<Item = u32> + use<> {
+        let remotes = if self.site.has_remotes { &REMOTES[..] } else { &[] };
+        self.nodes().chain(remotes.iter().map(|(number, ..)| *number))
+    }
+
+    fn index_of(&self, node: u32) -> usize {
+        (if self.is_remote(node) { self.site.nodes + node - REMOTE } else { node - 1 }) as usize
+    }
+
     pub fn machine(&self, node: u32) -> &Machine {
-        &self.machines[node as usize - 1]
+        &self.machines[self.index_of(node)]
+    }
+
+    pub(super) fn disk_and_chance(&mut self, node: u32) -> (&mut Disk, &mut dyn Chance) {
+        let index = self.index_of(node);
+        (&mut self.machines[index].disk, self.chance.as_mut())
     }
 
     pub fn machine_mut(&mut self, node: u32) -> &mut Machine {
-        &mut self.machines[node as usize - 1]
+        let index = self.index_of(node);
+        &mut self.machines[index]
     }
 
     /// Starts what doesn't run yet of a machine, its corosync and its daemon.
     pub fn boot(&mut self, node: u32) {
+        if self.is_remote(node) {
+            return self.boot_remote(node);
+        }
         self.start_corosync(node);
         self.start_daemon(node);
     }
 
     /// Switches a machine on and starts its corosync, but no daemon.
     pub fn start_corosync(&mut self, node: u32) {
+        self.switch_on(node);
+        self.corosync.start(self.now, node, self.chance.as_mut());
+    }
+
+    /// Ends a node's corosync without a word to the others.
+    pub fn end_corosync(&mut self, node: u32) {
+        self.corosync.end(self.now, node, self.chance.as_mut());
+    }
+
+    pub(super) fn switch_on(&mut self, node: u32) {
         let machine = self.machine_mut(node);
         machine.boots_at = None;
         if !std::mem::replace(&mut machine.is_on, true) {
             machine.dead_supplies.clear();
             self.record(node, Event::Booted);
         }
-        self.corosync.start(self.now, node);
     }
 
     /// Cuts a machine's power. The others notice it after corosync's pause.
@@ -142,14 +163,17 @@ impl World {
         let machine = self.machine_mut(node);
         machine.is_on = false;
         machine.power_losses += 1;
-        machine.daemon = None;
-        machine.disk.close();
+        (machine.daemon, machine.remote_daemon) = (None, None);
         machine.services.clear();
-        machine.started.clear();
         (machine.memo, machine.orphans) = (None, Executor::default());
         machine.terms.clear();
         (machine.boots_at, machine.restarts_at, machine.resets_at) = (None, None, None);
-        self.corosync.end(self.now, node);
+        let now = self.now;
+        let (disk, chance) = self.disk_and_chance(node);
+        disk.lose_power(now, chance);
+        if !self.is_remote(node) {
+            self.end_corosync(node);
+        }
     }
 
     /// Cuts a machine's power, and lets it boot again.
@@ -178,72 +202,9 @@ impl World {
     }
 
     fn set_links(&mut self, links: Vec<BTreeSet<u32>>) {
-        self.corosync.set_links(self.now, links.clone());
+        self.corosync.set_links(self.now, links.clone(), self.chance.as_mut());
         for part in links {
             part.iter().for_each(|&node| self.record(node, Event::Reaches(part.iter().copied().collect())));
-        }
-    }
-
-    /// How long something takes this time, in milliseconds.
-    pub(super) fn duration(&mut self, usual_ms: u64) -> u64 {
-        match self.site.seed {
-            None => usual_ms,
-            Some(_) if self.chance.u8(..10) == 0 => self.chance.u64(..usual_ms * 200),
-            Some(_) => self.chance.u64(..usual_ms * 3),
-        }
-    }
-
-    /// Lets time pass.
-    pub fn run_for(&mut self, span_ms: u64) {
-        self.run_while(span_ms, |_| true);
-    }
-
-    /// Lets time pass until something is true. Fails if that takes longer than the limit.
-    #[track_caller]
-    pub fn run_until(&mut self, limit_ms: u64, mut is_reached: impl FnMut(&Self) -> bool) {
-        assert!(self.run_while(limit_ms, |world| !is_reached(world)), "it has not happened within {limit_ms} ms");
-    }
-
-    /// Lets time pass while something is true, but no longer than the limit. Returns whether it has become false.
-    pub fn run_while(&mut self, limit_ms: u64, mut goes_on: impl FnMut(&Self) -> bool) -> bool {
-        let (end, mut steps) = (self.now + limit_ms, 0);
-        while goes_on(self) {
-            let next = self.machines.iter().filter_map(Machine::deadline).chain(self.corosync.deadline()).min();
-            let Some(next) = next.filter(|&next| next <= end) else {
-                self.now = end;
-                return !goes_on(self);
-            };
-            steps = if next > self.now { 0 } else { steps + 1 };
-            assert!(steps < MOST_STEPS, "the daemons never come to rest");
-            self.now = self.now.max(next);
-            for (group, heard) in self.corosync.advance(self.now) {
-                self.tell(&group, &heard);
-            }
-            self.nodes().for_each(|node| self.turn(node));
-        }
-        true
-    }
-
-    /// Lets a machine do what is due.
-    fn turn(&mut self, node: u32) {
-        let now = self.now;
-        let is_due = |moment: Option<u64>| moment.is_some_and(|moment| moment <= now);
-        let machine = self.machine(node);
-        if is_due(machine.resets_at) {
-            self.record(node, Event::WatchdogReset);
-            self.reset(node);
-        } else if is_due(machine.boots_at) || is_due(machine.restarts_at) {
-            self.boot(node);
-        } else if is_due(machine.disk.deadline()) {
-            let has_some_room = self.chance.bool();
-            if let Some(event) = self.machine_mut(node).disk.finish(has_some_room) {
-                self.post(node, event);
-            }
-        } else if is_due(machine.orphans.deadline()) {
-            self.advance_orphans(node);
-        } else if is_due(machine.daemon.as_ref().and_then(Daemon::deadline)) {
-            self.advance_agents(node);
-            self.advance_daemon(node);
         }
     }
 }

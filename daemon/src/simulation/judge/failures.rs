@@ -1,8 +1,10 @@
-//! Failures are counted, so the cluster doesn't repeat a start or a promotion on the same node without end (EXEC-6).
+//! Failures are counted, so the cluster doesn't repeat a start or a promotion on the same node without end (EXEC-6). It doesn't forget
+//! a failed stop either (NODE-10).
 
 use std::collections::BTreeMap;
 
-use super::{Rules, begun, failed};
+use super::{Rules, begun, ended, failed};
+use crate::node::Memo;
 use crate::simulation::trace::{Entry, Event};
 use crate::simulation::world::World;
 
@@ -10,20 +12,47 @@ use crate::simulation::world::World;
 const SLACK_MS: u64 = 5_000;
 
 /// The failures that the cluster must remember.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Failures {
     /// When operations have failed, by node, resource and action.
     moments: BTreeMap<(u32, String, String), Vec<u64>>,
+    /// The resources whose stops have failed, with the nodes that have kept their power since, and the times.
+    unstopped: BTreeMap<(String, u32), u64>,
     /// Somebody has asked for a cleanup.
     pub are_cleaned: bool,
 }
 
 impl Failures {
+    /// A stop that has failed may have left a part of the service, even if no probe finds it.
+    fn check_stops(&mut self, world: &World, rules: &Rules, entry: &Entry) {
+        if matches!(entry.event, Event::PowerLost | Event::Fenced(..)) {
+            self.unstopped.retain(|(_, node), _| *node != entry.node);
+        }
+        self.unstopped.retain(|_, failed_ms| world.now + SLACK_MS < *failed_ms + rules.failure_timeout_ms);
+        match ended(world, entry).filter(|call| call.action == "stop" && !call.is_of_clone() && rules.is_strict) {
+            Some(call) if call.has_succeeded() => drop(self.unstopped.remove(&(call.resource.clone(), call.node))),
+            Some(call) => drop(self.unstopped.insert((call.resource.clone(), call.node), world.now)),
+            None => {}
+        }
+        let Some(call) = begun(world, entry).filter(|call| call.action == "start") else { return };
+        if let Some((resource, node)) =
+            self.unstopped.keys().find(|(resource, node)| *resource == call.resource && *node != call.node)
+        {
+            panic!("NODE-10: {resource} starts on n{}, although its stop has failed on n{node}", call.node);
+        }
+    }
+
     pub(super) fn observe(&mut self, world: &World, rules: &Rules, entry: &Entry) {
-        if matches!(entry.event, Event::DaemonStarted) {
+        self.check_stops(world, rules, entry);
+        // Failures outlast a crash of the daemon (NODE-51).
+        let has_memo = rules.is_strict
+            && entry.node > 0
+            && world.machine(entry.node).memo.as_ref().is_some_and(|memo| *memo != Memo::default());
+        if matches!(entry.event, Event::DaemonStarted) && !has_memo {
             self.moments.retain(|(node, ..), _| *node != entry.node);
         }
-        if let Some(call) = failed(world, entry) {
+        // The restart of a guest clears the failures of its connection.
+        if let Some(call) = failed(world, entry).filter(|call| !call.is_of_connection) {
             self.moments.entry((call.node, call.resource.clone(), call.action.clone())).or_default().push(world.now);
         }
         let Some(call) = begun(world, entry).filter(|_| !self.are_cleaned) else { return };

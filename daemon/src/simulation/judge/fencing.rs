@@ -7,7 +7,7 @@ use crate::simulation::trace::{Entry, Event};
 use crate::simulation::world::World;
 
 /// Why nodes may be fenced.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Reasons {
     /// Nodes that any other may fence.
     suspects: BTreeSet<u32>,
@@ -46,7 +46,7 @@ impl Reasons {
         match &entry.event {
             Event::Fenced(_, caller) => self.fenced(world, rules, node, *caller),
             Event::WatchdogReset => self.check_reset(node),
-            Event::PowerLost if is_by_device || (world.daemon(node).is_none() && self.down.contains_key(&node)) => {
+            Event::PowerLost if is_by_device || (!world.has_daemon(node) && self.down.contains_key(&node)) => {
                 self.must_end.remove(&node);
             }
             Event::DaemonEnded { .. } if self.must_end.remove(&node).is_some() => {}
@@ -55,7 +55,8 @@ impl Reasons {
             Event::DaemonEnded { is_in_order: true } if self.suspects.contains(&node) => {}
             Event::DaemonEnded { is_in_order: true } => {
                 let term = world.machine(node).disk.last_term.map(|last| last.term);
-                let knows = |other: &u32| world.daemon(*other).is_some_and(|daemon| daemon.node.term() == term);
+                let is_in_term = |other: u32| world.daemon(other).is_some_and(|daemon| daemon.node.term() == term);
+                let knows = |other: &u32| is_in_term(*other) && !self.parted.contains(&(node, *other));
                 self.down.insert(node, world.nodes().filter(knows).filter(|other| !self.suspects.contains(other)).collect());
             }
             Event::View(_, false) | Event::Quorum(false) => {

@@ -6,6 +6,7 @@ mod attributes;
 mod failures;
 mod fencing;
 mod notifications;
+mod order;
 mod stops;
 
 use pengine_control::{AgentRequest, Happening, Reply, Request};
@@ -26,13 +27,17 @@ pub struct Rules {
     pub tied: &'static [&'static str],
     /// The resource that needs the attribute of `ping`.
     pub needs_ping: &'static str,
+    /// The members of each group, the first one first.
+    pub groups: &'static [&'static [&'static str]],
+    /// Fencing is on, and nobody cleans up, so only a reboot or its expiry makes the cluster forget a failure.
+    pub is_strict: bool,
     /// The values of `failure-timeout` in milliseconds, and of `migration-threshold`.
     pub failure_timeout_ms: u64,
     pub migration_threshold: usize,
 }
 
 /// Fails the test as soon as the cluster breaks a rule.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Judge {
     pub rules: Rules,
     pub stops: stops::Causes,
@@ -55,6 +60,7 @@ impl Judge {
         self.failures.observe(world, &self.rules, entry);
         self.notifications.observe(world, entry);
         self.attributes.observe(entry);
+        order::check(world, &self.rules, entry);
         self.transitions += u32::from(matches!(entry.event, Event::Published(Happening::Planned { .. })));
         assert!(self.transitions < MOST_TRANSITIONS, "the cluster decides again and again");
     }

@@ -8,7 +8,7 @@ use crate::simulation::trace::{Call, Entry, Event};
 use crate::simulation::world::World;
 
 /// A `post` notification that must still arrive.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 struct Debt {
     node: u32,
     resource: String,
@@ -19,7 +19,7 @@ struct Debt {
 }
 
 /// The notifications that the cluster owes.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Debts {
     open: Vec<Debt>,
     /// Where an action has succeeded so far, by resource, action and all nodes that are to do it.

@@ -4,14 +4,17 @@ use std::collections::BTreeSet;
 
 use super::{Rules, begun, ended, failed, loses_daemon};
 use crate::simulation::agents::{Fault, Role};
+use crate::simulation::remotes::{REMOTES, launcher_of};
 use crate::simulation::trace::{Call, Entry, Event};
 use crate::simulation::world::World;
 
 /// What may make services stop.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Causes {
     /// All services may stop on these nodes.
     nodes: BTreeSet<u32>,
+    /// These nodes have been without quorum, so they may also stop the services of their remote nodes (REMOTE-33).
+    hosts: BTreeSet<u32>,
     /// These instances of clones may stop.
     instances: BTreeSet<(String, u32)>,
     /// These resources may stop anywhere. Clones among them may only be demoted.
@@ -53,10 +56,13 @@ impl Causes {
             Event::View(_, false) | Event::Quorum(false) => stops_without_quorum,
             event => loses_daemon(event) || matches!(event, Event::AskedToLeave),
         };
+        if is_disturbed && matches!(entry.event, Event::View(..) | Event::Quorum(_)) {
+            self.hosts.insert(node);
+        }
         if is_disturbed {
             self.allow_node(node);
             self.allow_services_of(world, node);
-            for call in world.running_calls(node).filter(|call| changes_role(call)) {
+            for call in world.running_calls(node).filter(|call| call.changes_role()) {
                 self.allow_instance(world, &call.resource, node, call.action == "promote");
             }
         }
@@ -64,7 +70,7 @@ impl Causes {
             self.allow_instance(world, resource, node, false);
         }
         let lie = ended(world, entry).filter(|call| world.fault_of(call) == Some(Fault::Lies));
-        if let Some(call) = failed(world, entry).or(lie) {
+        if let Some(call) = failed(world, entry).or(lie).filter(|call| !call.is_of_connection) {
             self.allow_instance(world, &call.resource, node, call.action == "promote");
             if call.action == "stop" {
                 self.allow_node(node);
@@ -74,13 +80,29 @@ impl Causes {
         if call.agent == "ping" && world.fault_of(call) == Some(Fault::Lies) {
             self.allow_resource(rules.needs_ping);
         }
-        if changes_role(call) {
+        if call.changes_role() {
+            self.follow_remotes(world, call);
             self.nodes.clone().into_iter().for_each(|node| self.allow_services_of(world, node));
             if self.nodes.contains(&node) {
                 self.allow_instance(world, &call.resource, node, call.action == "promote");
             }
             self.note_pending_nodes(world, call);
             self.check(world, rules, call);
+        }
+    }
+
+    /// A guest and its launcher take each other down (REMOTE-38).
+    fn follow_remotes(&mut self, world: &World, call: &Call) {
+        self.nodes.clone().into_iter().for_each(|node| self.allow_services_of(world, node));
+        if world.is_remote(call.node) && self.hosts.contains(&call.host) {
+            self.allow_node(call.node);
+        }
+        for (guest, ..) in REMOTES.into_iter().filter(|_| world.site.has_remotes) {
+            match launcher_of(guest) {
+                Some(launcher) if self.nodes.contains(&guest) => self.allow_resource(launcher),
+                Some(launcher) if self.resources.contains(launcher) => self.allow_node(guest),
+                _ => {}
+            }
         }
     }
 
@@ -107,10 +129,6 @@ impl Causes {
         let has_cause = may_move || self.instances.contains(&(resource.clone(), *node));
         assert!(!is_harmed || has_cause, "NODE-24: the healthy {resource} gets a {action} on n{node} without a cause");
     }
-}
-
-fn changes_role(call: &Call) -> bool {
-    matches!(call.action.as_str(), "start" | "stop" | "promote" | "demote" | "migrate_to" | "migrate_from")
 }
 
 impl World {

@@ -5,6 +5,7 @@ use pengine_testing::unclean::{OUTPUT, VALUE};
 
 use super::Life;
 use super::setup::{Fencing, TICKET, pick};
+use crate::core::ExitKind;
 use crate::simulation::agents::Fault;
 use crate::simulation::site::name;
 use crate::simulation::tools::{attribute_update, node_change, replacement, resource_change, ticket_change};
@@ -48,7 +49,7 @@ impl Life {
             0 => self.world.power_off(node),
             1 => self.world.reset(node),
             2 if may_leave => {
-                self.episode.leaving.extend(self.world.daemon(node).map(|daemon| daemon.run));
+                self.episode.has_leaving = true;
                 self.world.stop_daemon(node);
             }
             2 | 3 => self.world.hang_daemon(node, self.chance.u64(1_000..6_000)),
@@ -87,7 +88,11 @@ impl Life {
         let slow = Fault::Takes(self.chance.u64(1_000..9_000));
         let failing = pick(&mut self.chance, &[Fault::Exits(1), Fault::Exits(1), Fault::Holds]);
         let (action, fault) = match (self.chance.u8(..10), service) {
-            (0, _) => return self.world.crash_service(node, service),
+            (0, _) if self.chance.bool() => return self.world.crash_service(node, service),
+            (0, _) => {
+                let kind = pick(&mut self.chance, &[ExitKind::Crash, ExitKind::Clean, ExitKind::Unknown]);
+                return self.world.exit_process(node, service, kind);
+            }
             (1, _) => return self.world.fault(place, service, "monitor", failing),
             (2..6, "ping") => return self.world.fault(place, service, "monitor", Fault::Lies),
             (2, _) => ("start", pick(&mut self.chance, &[failing, Fault::Exits(7), Fault::Lies])),
@@ -117,7 +122,7 @@ impl Life {
         let node = self.node();
         match self.chance.u8(..4) {
             0 => self.world.machine_mut(node).disk.is_full = true,
-            1 => self.world.corosync.set_device_reachable(self.world.now, false),
+            1 => self.world.corosync.set_device_reachable(self.world.now, false, self.world.chance.as_mut()),
             2 => self.world.fault(self.chance.bool().then_some(node), "power", "reboot", Fault::Exits(1)),
             _ => self.world.fault(None, "power", "reboot", Fault::Takes(self.chance.u64(1_000..30_000))),
         }
@@ -153,7 +158,7 @@ impl Life {
                 self.world.judge().stops.allow_resource("mail");
                 self.send(ticket_change(TICKET, false));
             }
-            6 if self.has_device() || self.episode.leaving.is_empty() => {
+            6 if self.has_device() || !self.episode.has_leaving => {
                 self.episode.has_maintenance = true;
                 if self.chance.bool() {
                     self.reconfigure(|life| life.setup.is_in_maintenance ^= true);

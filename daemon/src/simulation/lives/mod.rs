@@ -22,8 +22,8 @@ const LIVES: u64 = 24;
 /// What a life remembers until the cluster is at rest again.
 #[derive(Debug, Default)]
 struct Episode {
-    /// The runs of daemons that were asked to leave.
-    leaving: Vec<u64>,
+    /// A daemon was asked to leave.
+    has_leaving: bool,
     has_maintenance: bool,
     /// Somebody has asked for a change of the configuration, which may keep services from running.
     is_reconfigured: bool,

@@ -1,44 +1,26 @@
-//! The end of an episode: people repair machines and agents, and the cluster must recover.
+//! The end of an episode: people also take their changes back.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use pengine::record::ticket_states;
-use pengine_control::{ClusterStatus, Reply, TransitionState};
+use pengine_control::Reply;
 use pengine_testing::unclean::VALUE;
 
 use super::Life;
 use super::setup::TICKET;
-use crate::core::base_name;
-use crate::simulation::agents::Role;
-use crate::simulation::site::{Quorum, name};
+use crate::simulation::recovery::{LOOK_MS, RECOVERY_MS};
+use crate::simulation::site::Quorum;
 use crate::simulation::tools::ticket_change;
 use crate::simulation::trace::Event;
 
-/// How long a recovery may take, in milliseconds. It is too short for the cluster's own recheck to hide a fault.
-const RECOVERY_MS: u64 = 800_000;
-/// How often people look at the cluster, in milliseconds. Each monitor runs in this time, and each delay of an attribute ends.
-const LOOK_MS: u64 = 40_000;
-
 impl Life {
     pub(super) fn recover(&mut self) {
-        self.world.record(0, Event::Note("all is repaired".to_owned()));
-        self.world.mend();
-        self.world.connect();
-        self.world.corosync.set_device_reachable(self.world.now, true);
-        for node in self.world.nodes() {
-            self.world.machine_mut(node).disk.is_full = false;
-        }
+        self.world.repair();
         let end = self.world.now + RECOVERY_MS;
         loop {
-            for node in self.world.nodes().filter(|&node| self.is_fenced_unnoticed(node)).collect::<Vec<_>>() {
-                self.world.reset(node);
-            }
-            let stopped: Vec<u32> = self.world.nodes().filter(|&node| self.world.daemon(node).is_none()).collect();
-            stopped.into_iter().for_each(|node| self.world.boot(node));
-            let first_call = self.world.all_calls.len();
-            self.world.run_for(LOOK_MS);
-            let rest = self.is_whole().and_then(|()| self.undo_changes()).and_then(|()| self.is_at_rest(first_call));
-            match rest {
+            let (first_call, node) = (self.world.look_after(), self.chance.u32(self.world.nodes()));
+            let undone = self.world.is_whole().and_then(|()| self.undo_changes());
+            match undone.and_then(|()| self.world.is_at_rest(&self.setup.wanted(), first_call, node)) {
                 Ok(()) => break,
                 Err(reason) => assert!(self.world.now < end, "the cluster doesn't recover: {reason}"),
             }
@@ -46,28 +28,6 @@ impl Life {
         self.world.judge_rest();
         self.world.record(0, Event::Note("the cluster is at rest".to_owned()));
         self.episode = Default::default();
-    }
-
-    /// Whether a node has lost its storage, and the caller of the device has ended before the node heard of it. Only running
-    /// daemons remember a fencing (STON-41), so a person may have to reboot the node.
-    fn is_fenced_unnoticed(&self, node: u32) -> bool {
-        let mut ended = BTreeSet::new();
-        for entry in self.world.trace.iter().rev().filter(|_| self.world.machine(node).is_cut_off) {
-            match entry.event {
-                Event::PowerLost | Event::DaemonEnded { .. } => ended.extend([entry.node]),
-                Event::Fenced(_, caller) if entry.node == node => return ended.contains(&caller) && !ended.contains(&node),
-                _ => {}
-            }
-        }
-        false
-    }
-
-    /// Whether all nodes are in one term, and stay.
-    fn is_whole(&self) -> Result<(), String> {
-        let stays = |node| self.world.daemon(node).filter(|daemon| !self.episode.leaving.contains(&daemon.run));
-        let terms: BTreeSet<_> = self.world.nodes().map(|node| stays(node)?.node.term()).collect();
-        let is_calm = self.world.nodes().all(|node| self.world.is_responsive(node));
-        require(terms.len() == 1 && !terms.contains(&None) && is_calm, || format!("the terms are {terms:?}"))
     }
 
     /// Allows all services to run again. It fails if there was something to do.
@@ -103,49 +63,4 @@ impl Life {
             assert!(self.world.permanent_attribute(1, mark) == Some(VALUE), "{mark} was acknowledged and is lost");
         }
     }
-
-    /// Whether all services run and are watched, the cluster has done nothing else since a call, and its status is true.
-    fn is_at_rest(&mut self, first_call: usize) -> Result<(), String> {
-        let world = &self.world;
-        let calls = &world.all_calls[first_call..];
-        for &service in &self.setup.services {
-            let (active, promoted) = (world.active(service), world.promoted(service));
-            let copies = if matches!(service, "db" | "ping") { world.nodes().count() } else { 1 };
-            let runs = active.len() == copies && promoted.len() == usize::from(service == "db");
-            require(runs, || format!("{service} is active on {active:?}, and promoted on {promoted:?}"))?;
-            for node in active {
-                let watches = calls.iter().any(|call| call.node == node && call.resource == service && call.action == "monitor");
-                require(watches, || format!("EXEC-4: no monitor watches {service} on n{node}"))?;
-            }
-        }
-        let lately = |began_ms: u64| began_ms + LOOK_MS / 2 > world.now;
-        let last = calls.iter().rfind(|call| call.action != "monitor" && lately(call.began_ms));
-        require(last.is_none(), || format!("it still works: {last:?}"))?;
-        let node = self.chance.u32(world.nodes());
-        let request = self.world.request(node, pengine_control::Request::Status);
-        self.world.run_while(LOOK_MS, |world| world.reply(node, request).is_none());
-        let Some(Reply::Status(status)) = self.world.reply(node, request) else { return Err("there is no status".to_owned()) };
-        self.is_true(status).map_err(|reason| format!("{reason}\n{}", status.text))?;
-        self.is_whole()
-    }
-
-    /// Whether a status shows a cluster without failures, and each service where it really runs.
-    fn is_true(&self, status: &ClusterStatus) -> Result<(), String> {
-        require(status.transition.state == TransitionState::Idle, || format!("{:?}", status.transition))?;
-        require(status.have_quorum && status.nodes.iter().all(|node| node.online && !node.unclean), || {
-            "a node is missing".to_owned()
-        })?;
-        require(status.failures.is_empty(), || "failures don't expire".to_owned())?;
-        let services = status.resources.iter().filter(|resource| self.setup.has(base_name(&resource.id)));
-        let told = services.filter_map(|found| Some((base_name(&found.id), found.node.clone()?, found.role == "Promoted")));
-        let real = self.world.nodes().flat_map(|node| {
-            self.world.machine(node).services.iter().map(move |(id, role)| (id.as_str(), name(node), *role == Role::Promoted))
-        });
-        let (told, real): (BTreeSet<_>, BTreeSet<_>) = (told.collect(), real.collect());
-        require(told == real, || format!("the status has {told:?}, but the truth is {real:?}"))
-    }
-}
-
-fn require(holds: bool, reason: impl FnOnce() -> String) -> Result<(), String> {
-    if holds { Ok(()) } else { Err(reason()) }
 }

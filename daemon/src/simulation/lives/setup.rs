@@ -3,6 +3,7 @@
 use fastrand::Rng;
 
 use crate::simulation::judge::Rules;
+use crate::simulation::recovery::Service;
 use crate::simulation::site::{Quorum, Site, name};
 
 pub const TICKET: &str = "here";
@@ -74,11 +75,22 @@ impl Setup {
         self.services.contains(&service)
     }
 
+    pub fn wanted(&self) -> Vec<Service> {
+        let wanted = |&id| match id {
+            "db" => Service::Promotable(id),
+            "ping" => Service::Cloned(id),
+            _ => Service::Single(id),
+        };
+        self.services.iter().map(wanted).collect()
+    }
+
     pub fn rules(&self) -> Rules {
         Rules {
             policy: self.policy,
             tied: &["db", "ip", "web"],
             needs_ping: "vm",
+            groups: &[],
+            is_strict: false,
             failure_timeout_ms: FAILURE_TIMEOUT_S * 1000,
             migration_threshold: MIGRATION_THRESHOLD,
         }

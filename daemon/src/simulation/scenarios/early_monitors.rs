@@ -3,8 +3,7 @@
 use pengine_control::ResourceChange;
 
 use super::POWER;
-use crate::core::{ExitKind, ProcessExit};
-use crate::node::Node as _;
+use crate::core::ExitKind;
 use crate::simulation::site::Site;
 use crate::simulation::tools::resource_change;
 use crate::simulation::world::World;
@@ -21,16 +20,10 @@ fn running(db: &str) -> World {
     world
 }
 
-fn exit(world: &mut World, node: u32, resource: &str, kind: ExitKind) {
-    world.crash_service(node, resource);
-    let now = world.clock(node);
-    world.daemon_mut(node).unwrap().node.note_exit(now, ProcessExit { resource: resource.to_owned(), kind });
-}
-
 /// Whether an exit leads to a monitor of its resource within this many milliseconds.
 fn is_monitored(world: &mut World, node: u32, resource: &str, kind: ExitKind, within_ms: u64) -> bool {
     let before = world.calls(resource, "monitor").len();
-    exit(world, node, resource, kind);
+    world.exit_process(node, resource, kind);
     world.run_for(within_ms);
     world.calls(resource, "monitor").len() > before
 }
@@ -40,7 +33,7 @@ fn is_monitored(world: &mut World, node: u32, resource: &str, kind: ExitKind, wi
 fn a_restart_in_place_does_not_wait() {
     for kind in [ExitKind::Crash, ExitKind::Unknown] {
         let mut world = running(MONITOR);
-        exit(&mut world, 2, "db", kind);
+        world.exit_process(2, "db", kind);
         world.run_for(500);
         assert_eq!((world.active("db"), world.calls("app", "start").len()), (vec![2], 2), "{kind:?}");
     }
@@ -109,8 +102,8 @@ fn a_primary_waits_for_its_regular_monitor() {
 #[test]
 fn simultaneous_exits_are_judged_each_for_itself() {
     let mut world = running(&format!("{MONITOR} on-fail=fence"));
-    exit(&mut world, 2, "db", ExitKind::Unknown);
-    exit(&mut world, 2, "app", ExitKind::Unknown);
+    world.exit_process(2, "db", ExitKind::Unknown);
+    world.exit_process(2, "app", ExitKind::Unknown);
     world.run_for(20_000);
     assert_eq!((world.active("db"), world.active("app"), world.fenced()), (vec![], vec![2], vec![]));
 }

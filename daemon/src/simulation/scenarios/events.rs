@@ -229,7 +229,7 @@ fn services_go_on_while_corosync_starts_anew() {
         for node in world.nodes() {
             world.cut(&[node]);
             world.crash_daemon(node);
-            world.corosync.end(world.now, node);
+            world.end_corosync(node);
         }
         world.run_for(15_000);
         assert_eq!(stops(&world), before);

@@ -111,12 +111,11 @@ fn a_daemon_that_keeps_crashing_gets_its_node_fenced() {
 fn an_old_score_promotes_nothing() {
     let mut world = whole("");
     let primary = world.promoted("stateful")[0];
-    let other = primary % 3 + 1;
     world.fault(primary, "stateful", "start", Fault::Takes(5_000));
     world.crash_daemon(primary);
     world.crash_service(primary, "stateful");
     world.run_until(20_000, |world| world.is_calling("stateful", "start"));
-    assert_eq!(world.visible_attribute(other, primary, "master-stateful"), None);
+    assert_eq!(world.visible_attribute(primary, primary, "master-stateful"), None);
     world.run_for(30_000);
     check_services(&world);
 }

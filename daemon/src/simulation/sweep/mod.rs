@@ -1,0 +1,179 @@
+//! Tries each fault before each step of some short scripts, and then a second fault before each step that follows. The judge watches
+//! all steps, and in the end the cluster must recover.
+//!
+//! A case has a name such as `move three 412:power-loss-n2~0.1 977:crash-n1`: the script, the cluster, and each fault after the number
+//! of its step. `~0.1` means that the first choice after the fault has its second outcome; see [`Detour`].
+
+mod clusters;
+mod faults;
+mod run;
+mod scripts;
+
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Mutex;
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use std::thread::{available_parallelism, scope};
+
+use super::chance::Detour;
+use clusters::CLUSTERS;
+use faults::Fault;
+use run::Run;
+use scripts::{SCRIPTS, Script};
+
+/// The scripts for which all pairs of faults are tried.
+const WITH_ALL_PAIRS: [&str; 2] = ["change", "fencing"];
+/// How many failures are printed.
+const PRINTED: usize = 20;
+
+/// Which cases are tried.
+enum Selection {
+    /// For the first fault and each further one: one in so many.
+    Share(Vec<u64>),
+    /// The one with this name.
+    Case(String),
+}
+
+impl Selection {
+    /// `whole` counts with `PENGINE_SWEEP=1`. With a higher number, only one in so many of its cases does. Without the variable, `quick` counts.
+    fn of(quick: &[u64], whole: &[u64]) -> Self {
+        let Ok(text) = std::env::var("PENGINE_SWEEP") else { return Self::Share(quick.to_vec()) };
+        let mut shares = whole.to_vec();
+        *shares.last_mut().unwrap() *= text.parse::<u64>().unwrap();
+        Self::Share(shares)
+    }
+
+    /// How many faults a case has.
+    fn depth(&self) -> usize {
+        match self {
+            Self::Share(shares) => shares.len(),
+            Self::Case(name) => name.matches(':').count(),
+        }
+    }
+
+    /// Whether to go on with a run that has this name, and so many faults before its last one.
+    fn has(&self, name: &str, earlier: usize) -> bool {
+        match self {
+            Self::Share(shares) => {
+                let mut hasher = DefaultHasher::new();
+                name.hash(&mut hasher);
+                hasher.finish().is_multiple_of(shares[earlier])
+            }
+            Self::Case(case) => case.strip_prefix(name).is_some_and(|rest| rest.is_empty() || rest.starts_with([' ', '~'])),
+        }
+    }
+}
+
+struct Sweep {
+    selection: Selection,
+    /// Each thread passes all first faults in the same order, and takes the next one that no other has taken.
+    taken: AtomicU64,
+    cases: AtomicU64,
+    /// The names of the cases that have failed, each with the reason.
+    failures: Mutex<Vec<(String, String)>>,
+}
+
+/// A thread's way through one script on one cluster.
+struct Walk<'s> {
+    sweep: &'s Sweep,
+    /// How many first faults the thread has passed.
+    passed: &'s mut u64,
+}
+
+impl Walk<'_> {
+    /// Takes the steps up to the repair, and tries further faults on the way.
+    fn follow(&mut self, run: &mut Run) {
+        let goes_deeper = run.faults.len() < self.sweep.selection.depth();
+        while let Some((step, faults)) = run.next_step() {
+            // Before its detour, a run is the same as the one without it.
+            for fault in faults.iter().filter(|_| goes_deeper && run.world.chance.untried().is_some()) {
+                if self.sweep.selection.has(&run.name_with(fault, None), run.faults.len()) && self.is_ours(run) {
+                    for detour in self.try_fault(run, fault, None) {
+                        self.try_fault(run, fault, Some(detour));
+                    }
+                }
+            }
+            run.take(step, !faults.is_empty());
+        }
+    }
+
+    fn is_ours(&mut self, run: &Run) -> bool {
+        if !run.faults.is_empty() {
+            return true;
+        }
+        *self.passed += 1;
+        self.sweep.taken.compare_exchange(*self.passed - 1, *self.passed, Relaxed, Relaxed).is_ok()
+    }
+
+    /// Continues a copy of a run with a fault. Returns the detours that this has passed by before the repair.
+    fn try_fault(&mut self, before: &Run, fault: &Fault, detour: Option<Detour>) -> Vec<Detour> {
+        let (mut run, mut detours) = (before.clone(), Vec::new());
+        let is_complete = before.faults.len() + 1 == self.sweep.selection.depth();
+        let outcome = catch_unwind(AssertUnwindSafe(|| {
+            run.strike(fault.clone(), detour);
+            self.follow(&mut run);
+            detours.extend(run.world.chance.untried().into_iter().flatten());
+            if is_complete {
+                run.recover();
+            }
+        }));
+        if let Selection::Case(name) = &self.sweep.selection {
+            if *name != run.name {
+                return if outcome.is_ok() { detours } else { run.world.chance.untried().unwrap_or_default().to_vec() };
+            }
+            println!("{}", run.world.lines().join("\n"));
+        }
+        self.sweep.cases.fetch_add(is_complete.into(), Relaxed);
+        if let Err(panic) = outcome {
+            let reason = panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());
+            let reason = reason.and_then(|reason| reason.lines().next()).unwrap_or_default().to_owned();
+            self.sweep.failures.lock().unwrap().push((run.name.clone(), reason));
+        }
+        detours
+    }
+}
+
+/// Tries the selected cases of some scripts, and fails if one of them does.
+fn sweep(selection: Selection, is_meant: impl Fn(&Script) -> bool + Sync) {
+    let sweep = Sweep { selection, taken: 0.into(), cases: 0.into(), failures: Mutex::default() };
+    let only = std::env::var("PENGINE_SCRIPTS").ok();
+    let is_named = |script: &Script| only.as_ref().is_none_or(|only| only.split(',').any(|name| name == script.name));
+    let walk_all = || {
+        let mut passed = 0;
+        for script in SCRIPTS.iter().filter(|script| is_meant(script) && is_named(script)) {
+            for cluster in &CLUSTERS {
+                let mut run = Run::begin(script, cluster);
+                Walk { sweep: &sweep, passed: &mut passed }.follow(&mut run);
+                run.recover();
+            }
+        }
+    };
+    scope(|scope| (0..available_parallelism().map_or(1, usize::from)).for_each(|_| drop(scope.spawn(walk_all))));
+    let (cases, failures) = (sweep.cases.into_inner(), sweep.failures.into_inner().unwrap());
+    let printed = if std::env::var_os("PENGINE_SWEEP").is_some() { usize::MAX } else { PRINTED };
+    failures.iter().take(printed).for_each(|(name, reason)| println!("FAILED {name}: {reason}"));
+    println!("{cases} cases, of which {} have failed", failures.len());
+    if let Some((name, _)) = failures.first() {
+        panic!("this prints a trace: PENGINE_CASE='{name}' cargo test -p pengined --lib sweep::single");
+    }
+    assert!(cases > 0 || only.is_some(), "there is no such case");
+}
+
+/// `PENGINE_CASE` repeats any one case here, also one with several faults.
+#[test]
+fn single_faults_do_no_harm() {
+    match std::env::var("PENGINE_CASE") {
+        Ok(name) => sweep(Selection::Case(name.clone()), |script| name.split(' ').next() == Some(script.name)),
+        Err(_) => sweep(Selection::of(&[200], &[1]), |_| true),
+    }
+}
+
+#[test]
+fn all_pairs_of_faults_do_no_harm_to_a_change_or_a_fencing() {
+    sweep(Selection::of(&[200, 200], &[1, 1]), |script| WITH_ALL_PAIRS.contains(&script.name));
+}
+
+#[test]
+fn sampled_pairs_of_faults_do_no_harm_to_the_other_scripts() {
+    sweep(Selection::of(&[2_000, 300], &[8, 150]), |script| !WITH_ALL_PAIRS.contains(&script.name));
+}
