@@ -157,5 +157,6 @@ def steps(site):
     site.wait_for("alice", "pengine cluster adopt")
     site.run("bob", "crm cluster stop; ! systemctl is-active pengined")
     site.run("bob", "crm cluster start")
-    site.wait_for("bob", "systemctl is-active pengined && ! pidof pacemakerd && crm_mon -1 | grep 'Online: . alice bob'")
+    site.wait_for("bob", "crm_mon -1 | grep 'Online: . alice bob'")
+    site.run("bob", "systemctl is-active pengined && ! pidof pacemakerd")
     site.expect(not site.fenced(), "a restart with crmsh gets a node fenced")
