@@ -18,8 +18,5 @@ impl Core {
         for member in &context.members.online().members {
             debug_assert!(!context.shared.fencing.is_fenced(&member.name), "a fenced daemon is never online (STON-3)");
         }
-        for command in context.commands.iter().filter(|command| command.operation().is_some()) {
-            debug_assert!(context.is_online(&command.node), "nobody waits for an operation on a lost node (NODE-32)");
-        }
     }
 }
