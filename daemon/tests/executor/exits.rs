@@ -102,19 +102,22 @@ async fn a_watch_outlasts_a_restart_by_hand() {
         agent
     };
     let (mut start, mut stop) = (by_hand("start"), by_hand("stop"));
-    assert!(start.status().unwrap().success());
-    bench.expect(&server.clone().repeated(), "monitor", 0).await;
     let mut noticed = 0;
     // The test can't see when a watch has begun, so it may need further tries.
-    for pause in [1, 2, 4, 8, 16].map(Duration::from_secs) {
+    for pause in [1, 2, 4, 8, 16, 32, 64].map(Duration::from_secs) {
+        assert!(start.status().unwrap().success());
+        if noticed == 0 {
+            bench.expect(&server.clone().repeated(), "monitor", 0).await;
+        }
         sleep(pause).await;
         assert!(stop.status().unwrap().success());
-        noticed += usize::from(timeout(Duration::from_secs(1), exits.recv()).await.is_ok());
-        if noticed == 2 {
-            return;
+        noticed += usize::from(timeout(pause, exits.recv()).await.is_ok());
+        match noticed {
+            // A watch that has begun too late has found no process, and only a failed monitor ends it.
+            0 => drop(bench.expect(&server.clone().repeated(), "monitor", 7).await),
+            1 => {}
+            _ => return,
         }
-        assert!(start.status().unwrap().success());
     }
-    stop.status().unwrap();
     panic!("only {noticed} exits were noticed");
 }

@@ -20,7 +20,7 @@ use tokio::task::JoinSet;
 use tokio::time::sleep;
 
 use self::processes::Processes;
-use self::search::Clues;
+use self::search::{Clues, Process};
 use super::process_info::{TICK_MS, ticks_since_boot};
 use super::{Context, ExecutorSettings};
 use crate::core::{AgentCall, AgentClass, CallEnd, CallResult, ProcessExit, changes_resource};
@@ -123,10 +123,11 @@ impl Watcher {
 
     async fn hint_at_exits(&mut self, has_seen_exit: &AtomicBool) -> io::Result<()> {
         let Context { systemd, exits, .. } = &*self.context;
+        let mut processes = if self.unit.is_some() { Vec::new() } else { exits.processes.find(self.clues.clone()).await? };
         loop {
             let kind = match &self.unit {
                 Some(unit) => systemd.wait_until_inactive(unit).await.map_err(io::Error::other)?,
-                None => exits.processes.wait_for_exit(self.clues.clone()).await?,
+                None => exits.processes.wait_for_exit(processes).await?,
             };
             let resource = self.clues.resource.clone();
             tracing::debug!(resource, ?kind, "a process or the unit of {resource} has exited");
@@ -135,24 +136,24 @@ impl Watcher {
             let _ = exits.hints.send(ProcessExit { resource, kind });
             // A script that stops a service may kill its other processes, and that is no crash.
             self.clues.started_since = ticks_since_boot().saturating_sub(NOTICE_MS / TICK_MS);
-            if !self.returns().await? {
-                return Ok(());
-            }
+            let Some(returned) = self.wait_for_return().await? else { return Ok(()) };
+            processes = returned;
         }
     }
 
-    /// Waits a while for the service to run again. Returns whether it does.
-    async fn returns(&self) -> io::Result<bool> {
+    /// Waits a while for the service to run again, and returns its processes unless it is a unit. A second search would miss those
+    /// that exit meanwhile.
+    async fn wait_for_return(&self) -> io::Result<Option<Vec<Process>>> {
         for look in 0..LOOKS {
             sleep(Duration::from_secs(1 << look)).await;
-            let is_back = match &self.unit {
-                Some(unit) => self.context.systemd.is_active(unit).await.map_err(io::Error::other)?,
-                None => self.context.exits.processes.exist(self.clues.clone()).await?,
+            let found = match &self.unit {
+                Some(unit) => self.context.systemd.is_active(unit).await.map_err(io::Error::other)?.then(Vec::new),
+                None => Some(self.context.exits.processes.find(self.clues.clone()).await?).filter(|found| !found.is_empty()),
             };
-            if is_back {
-                return Ok(true);
+            if found.is_some() {
+                return Ok(found);
             }
         }
-        Ok(false)
+        Ok(None)
     }
 }

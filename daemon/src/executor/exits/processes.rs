@@ -59,15 +59,15 @@ impl Processes {
         self.statuses.get_or_init(listen).clone()
     }
 
-    /// Whether a service has any process.
-    pub(super) async fn exist(&self, clues: Clues) -> io::Result<bool> {
-        Ok(!self.searcher.find(clues).await?.is_empty())
+    /// The processes of a service.
+    pub(super) async fn find(&self, clues: Clues) -> io::Result<Vec<Process>> {
+        self.searcher.find(clues).await
     }
 
-    /// Waits until a process of a service has exited. If it has none, that is for ever.
-    pub(super) async fn wait_for_exit(&self, clues: Clues) -> io::Result<ExitKind> {
+    /// Waits until one of these processes has exited. If there is none, that is for ever.
+    pub(super) async fn wait_for_exit(&self, processes: Vec<Process>) -> io::Result<ExitKind> {
         let mut exits = JoinSet::new();
-        for process in self.searcher.find(clues).await? {
+        for process in processes {
             let (descriptors, statuses) = (Arc::clone(&self.descriptors), self.statuses());
             exits.spawn(async move {
                 let _descriptor = descriptors.acquire().await;
