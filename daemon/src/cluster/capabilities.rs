@@ -4,7 +4,7 @@ use pengine_control::{Change, NodeChange};
 
 use super::OLDEST_PROTOCOL;
 use super::wire::WITH_REMOTES;
-use crate::core::{Ask, Call, Document, SharedChange, has_remote_states};
+use crate::core::{Ask, Call, Document, FencingChange, SharedChange, has_remote_states};
 
 /// The version of the protocol that has brought access control lists.
 const ACLS: u32 = 3;
@@ -16,17 +16,19 @@ pub(super) struct Capabilities {
     protocol: u32,
     /// The coordinator has at least version 5, and keeps the state that all nodes have. Older members ignore what it sends for that.
     has_shared_state: bool,
+    /// A node is older than release 0.1.2, which has the same version of the protocol as 0.1.1.
+    has_older_release: bool,
 }
 
 impl Default for Capabilities {
     fn default() -> Self {
-        Self::new(OLDEST_PROTOCOL, false)
+        Self::new(OLDEST_PROTOCOL, false, true)
     }
 }
 
 impl Capabilities {
-    pub(super) fn new(protocol: u32, has_shared_state: bool) -> Self {
-        Self { protocol, has_shared_state }
+    pub(super) fn new(protocol: u32, has_shared_state: bool, has_older_release: bool) -> Self {
+        Self { protocol, has_shared_state, has_older_release }
     }
 
     pub(super) fn has_shared_state(self) -> bool {
@@ -54,6 +56,11 @@ impl Capabilities {
         self.protocol >= 6
     }
 
+    /// Whether each node sends a message as soon as it has begun a term.
+    pub(super) fn announces_terms(self) -> bool {
+        !self.has_older_release
+    }
+
     /// Whether all nodes can run remote nodes.
     pub(super) fn runs_remotes(self) -> bool {
         self.protocol >= WITH_REMOTES
@@ -67,7 +74,11 @@ impl Capabilities {
 
     /// Whether all nodes can read a change of the shared state.
     pub(super) fn can_share(self, change: &SharedChange) -> bool {
-        self.protocol >= 6 || !matches!(change, SharedChange::Removals(_) | SharedChange::Restart { .. })
+        match change {
+            SharedChange::Removals(_) | SharedChange::Restart { .. } => self.protocol >= 6,
+            SharedChange::Fencing(FencingChange::WatchdogExpired(_)) => !self.has_older_release,
+            _ => true,
+        }
     }
 
     /// Whether a call can be sent to the coordinator. `is_limited`: access control lists apply to it, which an older one would ignore.

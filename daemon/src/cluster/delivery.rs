@@ -33,6 +33,8 @@ impl ClusterNode {
                         self.set_watchdog_duty(WatchdogDuty::Guard);
                     }
                 }
+                // This message may be the one that the coordinator's first decisions have waited for.
+                self.send_decisions();
                 let mut details = None;
                 for item in batch.into_items() {
                     match item {
@@ -175,6 +177,19 @@ impl ClusterNode {
     pub(super) fn with_coordinator(&mut self, handle: impl FnOnce(&mut super::Coordinator, core::Now)) {
         let Some(coordinator) = &mut self.coordinator else { return };
         handle(coordinator, self.now);
+        self.send_decisions();
+    }
+
+    /// Whether the coordinator may act. If the network splits while a term is agreed on, only one side may have begun it. The other
+    /// side then gives the same number to its own term, and nobody could tell later which one counts (NODE-56).
+    pub(super) fn is_term_established(&self) -> bool {
+        !self.capabilities.announces_terms() || self.heartbeats.have_enough_begun(self.id, self.node_list.nodes.len())
+    }
+
+    /// Sends the effects of the coordinator, once its term is established.
+    fn send_decisions(&mut self) {
+        let is_established = self.is_term_established();
+        let Some(coordinator) = self.coordinator.as_mut().filter(|_| is_established) else { return };
         self.inputs.extend(coordinator.take_inputs());
         for effect in coordinator.take_effects() {
             match effect {

@@ -73,6 +73,12 @@ impl Heartbeats {
         }
     }
 
+    /// Whether all members have begun the term, or most of so many listed nodes. `id` is this node.
+    pub fn have_enough_begun(&self, id: NodeId, listed: usize) -> bool {
+        let begun = self.received.iter().filter(|&(&member, received)| member == id || received.count > 0).count();
+        begun == self.received.len() || 2 * begun > listed.max(self.received.len())
+    }
+
     /// This node sends a message.
     pub fn sent(&mut self, now_ms: u64) {
         self.sent_ms = now_ms;
@@ -211,6 +217,17 @@ mod tests {
             next.is_connected(27_599, &corosync) && !next.is_connected(27_600, &corosync),
             "what was said in another term counts for nobody"
         );
+    }
+
+    /// NODE-56: a member that hangs holds up a term only if it is needed for a majority.
+    #[test]
+    fn a_term_needs_all_members_or_most_nodes() {
+        let mut heartbeats = Heartbeats::new([ALICE, BOB, NodeId(3)].into_iter(), 0);
+        assert!(!heartbeats.have_enough_begun(ALICE, 3));
+        heartbeats.received(BOB, 1);
+        assert!(heartbeats.have_enough_begun(ALICE, 3) && !heartbeats.have_enough_begun(ALICE, 4));
+        heartbeats.received(NodeId(3), 1);
+        assert!(heartbeats.have_enough_begun(ALICE, 9));
     }
 
     /// STON-7: a node that is the only one online goes on proving that it is healthy.

@@ -29,8 +29,9 @@ impl ClusterNode {
         let Some(coordinator) = &self.coordinator else { return };
         let (decided, copied) = (coordinator.core().document().version(), self.replica.version());
         debug_assert!((decided.admin_epoch, decided.epoch) >= (copied.admin_epoch, copied.epoch), "no copy is ahead of the core");
+        let has_sent_all = self.is_term_established() && self.outbox.deadline().is_none() && self.heartbeats.have_all_returned();
         // Older nodes ignore some changes.
-        if self.outbox.deadline().is_none() && self.heartbeats.have_all_returned() && self.capabilities.awaits_daemons() {
+        if has_sent_all && self.capabilities.awaits_daemons() {
             debug_assert_eq!(decided, copied, "the core has sent each change of the document");
             debug_assert_eq!(coordinator.core().saving(), self.replica.pending_version(), "all nodes save the same change");
         }

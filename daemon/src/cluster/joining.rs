@@ -38,6 +38,30 @@ impl Joining {
         self.details.get(&id)?.claim.as_ref()
     }
 
+    fn has_older_release(&self) -> bool {
+        self.joins.keys().any(|&id| self.inheritance_of(id).is_none())
+    }
+
+    /// Whether the partition of one node has fenced another node, which has not been online there since.
+    fn has_fenced(&self, id: NodeId, target: NodeId) -> bool {
+        let (Some(details), Some(join)) = (self.details.get(&id), self.joins.get(&target)) else { return false };
+        details.shared.fencing.away().any(|name| *name == join.name)
+    }
+
+    /// Lets the state of a node without quorum count least if a partition with quorum has fenced it (NODE-57). A quorum device can
+    /// give its vote to two partitions in turn, and then the numbers of their terms don't tell which was later.
+    fn disregard_fenced_states(&mut self) {
+        let has_quorum = |id: NodeId| self.claim_of(id).is_some_and(|claim| claim.has_quorum);
+        let overrules =
+            |other: NodeId, id: NodeId| has_quorum(other) && self.has_fenced(other, id) && !self.has_fenced(id, other);
+        let is_stale = |&id: &NodeId| !has_quorum(id) && self.joins.keys().any(|&other| overrules(other, id));
+        let stale: BTreeSet<NodeId> = self.joins.keys().copied().filter(is_stale).collect();
+        // All nodes must derive the same term.
+        if !self.has_older_release() {
+            self.joins.iter_mut().filter(|(id, _)| stale.contains(id)).for_each(|(_, join)| join.state_term = None);
+        }
+    }
+
     fn derive_agreement(&self) -> Option<Agreement> {
         match lineage::winner(&self.joins, |id| self.claim_of(id)) {
             Some(source) => Agreement::with_configuration_of(source, &self.joins),
@@ -59,7 +83,7 @@ impl Joining {
     }
 
     fn capabilities(&self, agreement: &Agreement) -> Capabilities {
-        Capabilities::new(agreement.protocol, self.details.contains_key(&agreement.term.coordinator))
+        Capabilities::new(agreement.protocol, self.details.contains_key(&agreement.term.coordinator), self.has_older_release())
     }
 
     fn inheritance_of(&self, id: NodeId) -> Option<&Inheritance> {
@@ -68,8 +92,7 @@ impl Joining {
 
     /// Whether a node was fenced, and has not been online since.
     fn was_fenced(&self, id: NodeId) -> bool {
-        let mut away = self.details.values().flat_map(|details| details.shared.fencing.away());
-        self.joins.get(&id).is_some_and(|join| away.any(|name| *name == join.name))
+        self.details.keys().any(|&other| self.has_fenced(other, id))
     }
 
     /// The memos of crashed daemons that the new term continues with. It takes a coordinator and a source of the state that know memos.
@@ -254,6 +277,7 @@ impl ClusterNode {
             return;
         }
         joining.joins.retain(|id, _| !incompatible.contains(id));
+        joining.disregard_fenced_states();
         let Some(agreement) = joining.derive_agreement() else { return };
         joining.agreement = Some(agreement.clone());
         joining.until_ms = Some(self.now.monotonic_ms + limit_ms);
@@ -380,10 +404,8 @@ impl ClusterNode {
         }
         self.term_members = joining.joins.iter().map(|(&id, join)| (id, join.run.0.clone())).collect();
         self.heartbeats = self.heartbeats.next(joining.joins.keys().copied(), self.now.monotonic_ms);
-        if self.watchdog_ms.is_some() || self.has_sbd_disks {
-            // No other node has received a message from this node in the new term.
-            self.outgoing.push(Message::Heartbeat);
-        }
+        // The coordinator waits for this (NODE-56), and a watchdog needs a message that the others have received.
+        self.outgoing.push(Message::Heartbeat);
         self.effects.extend(self.replica.last_term().map(NodeEffect::KeepTerm));
         let watchdogs = joining.joins.values().filter_map(|join| Some((join.name.clone(), join.watchdog_ms?))).collect();
         let names: BTreeMap<NodeId, String> = joining.joins.iter().map(|(&id, join)| (id, join.name.clone())).collect();

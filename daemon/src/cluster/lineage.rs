@@ -142,6 +142,9 @@ pub(super) struct Claim {
     pub(super) lineage: Lineage,
     /// The node comes straight from a partition with full authority.
     pub(super) is_in_charge: bool,
+    /// It comes straight from a partition with quorum. Version 0.1.1 doesn't say so.
+    #[serde(default)]
+    pub(super) has_quorum: bool,
     pub(super) has_resources: bool,
     /// The last term that its daemon shared with the other node of a two-node cluster.
     #[serde(default)]

@@ -263,6 +263,9 @@ impl ClusterNode {
     }
 
     fn confirm_provisional_changes(&mut self) {
+        if !self.replica.knows_members() {
+            return;
+        }
         if self.node_list.nodes.len() == 2 && self.term_members.len() == 2 {
             self.replica.note_pair();
         }

@@ -22,6 +22,8 @@ pub struct Replica {
     term: Option<Term>,
     /// How much the coordinator has decided in that term. None if the node was in no term since its start.
     position: Option<u64>,
+    /// The document has the members and the quorum of that term, and no longer those of the one before.
+    knows_members: bool,
     /// The number of the last term with quorum that the configuration comes from.
     configuration_term: Option<u64>,
     /// The number of the last term with quorum that the state comes from.
@@ -64,6 +66,7 @@ impl Replica {
             lineage: Lineage::default(),
             term,
             position: None,
+            knows_members: false,
             configuration_term: configured,
             state_term: None,
             present_since: 0,
@@ -114,6 +117,10 @@ impl Replica {
         is_due && self.replace_lineage(self.lineage.confirmed_in(self.term.map(|term| term.number)))
     }
 
+    pub(super) fn knows_members(&self) -> bool {
+        self.knows_members
+    }
+
     /// Both nodes of a two-node cluster are in the present term.
     pub(super) fn note_pair(&mut self) {
         self.paired_term = self.term.map(|term| term.number);
@@ -132,6 +139,7 @@ impl Replica {
         Claim {
             lineage: self.lineage.clone(),
             is_in_charge: self.position.is_some() && self.authority(node_list) == Authority::Full,
+            has_quorum,
             paired_term: self.paired_term,
             fenced: Some(if has_quorum { self.shared.fencing.away().cloned().collect() } else { BTreeSet::new() }),
             has_resources: self.document.cib().section("resources").is_some_and(|section| section.children().next().is_some()),
@@ -229,6 +237,7 @@ impl Replica {
         if self.position.is_none() {
             self.present_since = term.number;
         }
+        self.knows_members = false;
         (self.term, self.state_term, self.configuration_term, self.position) =
             (Some(term), state_term, configuration_term, Some(0));
     }
@@ -275,6 +284,7 @@ impl Replica {
             let changed = (number.unwrap_or(0), self.position.unwrap_or(0));
             self.tickets = Tickets { changed, states: ticket_states(self.document.cib()) };
         }
+        self.knows_members |= matches!(change, StateChange::Members { .. });
         let has_quorum = matches!(change, StateChange::Members { membership, .. } if membership.quorum);
         if !has_quorum || self.state_term == number {
             return None;

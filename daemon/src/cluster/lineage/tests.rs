@@ -15,7 +15,14 @@ struct Side {
 fn common() -> Side {
     let version = Version { epoch: 10, ..Version::default() };
     let lineage = Lineage::default().confirmed_in(Some(3)).with_version(version, 3);
-    let claim = Claim { lineage, is_in_charge: false, has_resources: true, paired_term: None, fenced: Some(BTreeSet::new()) };
+    let claim = Claim {
+        lineage,
+        is_in_charge: false,
+        has_quorum: false,
+        has_resources: true,
+        paired_term: None,
+        fenced: Some(BTreeSet::new()),
+    };
     Side { version, digest: "common".to_owned(), claim }
 }
 

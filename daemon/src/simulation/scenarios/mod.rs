@@ -11,6 +11,7 @@ mod instances;
 mod requests;
 mod restarts;
 mod resumption;
+mod terms;
 mod tickets;
 mod time_zones;
 mod uncertain_nodes;

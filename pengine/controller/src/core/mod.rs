@@ -104,7 +104,7 @@ pub use remotes::planning::FORMER_REMOTES;
 pub use remotes::state::{RemoteState, has_remote_states};
 pub use restarted_primaries::follower_of_restarted_primary;
 pub use settings::{ResumeState, Settings};
-pub use shared::{JoinedDaemon, SharedChange, SharedState};
+pub use shared::{FencingChange, JoinedDaemon, SharedChange, SharedState};
 pub(crate) use started::StartedInstances;
 pub use started::{InstanceChange, StartedInstance};
 pub use state_change::{RecordedResult, StateChange};

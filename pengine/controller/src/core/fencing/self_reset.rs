@@ -15,7 +15,7 @@ use super::procedure::{Activity, Fencing};
 use super::steps::{command_step, fencing_timeout_ms};
 use super::{Fencer, fence_setup};
 use crate::core::context::Context;
-use crate::core::shared::Deadline;
+use crate::core::shared::{Deadline, FencingChange, SharedChange};
 use crate::core::status_change::node_states;
 use crate::core::{Agent, AgentCall, AgentClass, CallId, Document, StateChange};
 
@@ -67,6 +67,7 @@ impl Fencer {
         }
         if fencing.strikes_with_next_step() {
             fencing.has_struck = true;
+            context.share(SharedChange::Fencing(FencingChange::WatchdogExpired(target.clone())));
             self.mark_fenced(context, &target);
         }
         fencing.pass_step();

@@ -51,6 +51,8 @@ pub enum FencingChange {
     Returned(String),
     /// The history of one target is dropped, or that of all.
     HistoryCleared(Option<String>),
+    /// This node counts as fenced by its watchdog. Its daemon may go on, if it ran nothing. Nodes before version 0.1.2 can't read this.
+    WatchdogExpired(String),
 }
 
 impl SharedFencing {
@@ -110,6 +112,9 @@ impl SharedFencing {
             }
             FencingChange::Fenced(node) => {
                 self.fenced_runs.extend(self.daemons.get(node).map(|daemon| daemon.run.clone()));
+                self.away.insert(node.clone());
+            }
+            FencingChange::WatchdogExpired(node) => {
                 self.away.insert(node.clone());
             }
             FencingChange::Returned(node) => {
