@@ -75,6 +75,11 @@ impl Ring {
     }
 }
 
+/// Whether a message only says that its sender is there.
+pub fn is_heartbeat(part: &[u8]) -> bool {
+    part.ends_with(br#""messages":["Word"]}"#)
+}
+
 fn on(group: &Group, machines: &BTreeSet<u32>) -> Group {
     group.iter().filter(|(node, _)| machines.contains(node)).map(|(&node, &run)| (node, run)).collect()
 }
@@ -260,8 +265,9 @@ impl Corosync {
         for old in self.rings.iter_mut().filter(|ring| !ring.members.is_disjoint(&members)) {
             let stay = &old.members & &members;
             let is_early = |item: &&UnderWay| old.broken.is_none_or(|broken| item.sent_ms <= broken.since_ms);
-            // Machines that stay together get the same messages.
-            let certain = old.under_way.iter().rposition(|item| !item.reached.is_disjoint(&stay)).map_or(0, |last| last + 1);
+            // Machines that stay together get the same messages, and a sender gets each of its own that another machine has got.
+            let is_certain = |item: &UnderWay| item.reached.iter().any(|node| stay.contains(node) || stay.contains(&item.from));
+            let certain = old.under_way.iter().rposition(is_certain).map_or(0, |last| last + 1);
             let possible = old.under_way.iter().skip(certain).take_while(is_early).count();
             let delivered = certain + if possible > 0 { chance.outcome(possible + 1) } else { 0 };
             let mut group = old.group.clone();

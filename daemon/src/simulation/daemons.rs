@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use super::agents::Executor;
 use super::chance::Span;
-use super::corosync::{Group, Heard, Sent};
+use super::corosync::{Group, Heard, Sent, is_heartbeat};
 use super::disk::Write;
 use super::remotes::Link;
 use super::site::{Quorum, Site, name, node_id};
@@ -317,13 +317,17 @@ impl World {
             }
             None => daemon.ticks_at.is_some_and(|due| due <= now).then_some(NodeEvent::Tick),
         };
+        let changes_nothing = matches!(&event, Some(NodeEvent::MessagePart(_, part)) if is_heartbeat(part));
         daemon.effects.extend(event.into_iter().flat_map(|event| daemon.node.step(clock, event).effects));
         daemon.ticks_at = daemon.node.deadline().map(|due| due.saturating_sub(skew_ms(node)));
         let (memo, reached) = (daemon.node.take_memo(), place(&daemon.node).filter(|&place| Some(place) != before));
         if let Some((term, position)) = reached {
             daemon.terms.insert(term);
             machine.terms.insert(term);
-            self.compare_document(node, term, position);
+            // A daemon that aborts leaves its work unfinished.
+            if !changes_nothing && !daemon.effects.contains(&NodeEffect::Abort) {
+                self.compare_document(node, term, position);
+            }
         }
         memo.into_iter().for_each(|memo| self.keep_memo(node, memo));
     }

@@ -12,7 +12,7 @@ use crate::node::NodeEvent;
 use crate::term::LastTerm;
 use crate::worker::{InstanceChange, StartedInstance};
 
-/// How long a write usually takes, in milliseconds.
+/// How long a write usually takes on `n1`, in milliseconds. Each further node is slower, so that a fault can come between their results.
 const USUAL_MS: u64 = 2;
 /// After so many milliseconds the kernel syncs a file by itself.
 const FLUSH_MS: u64 = 30_000;
@@ -136,7 +136,7 @@ impl Disk {
 
 impl World {
     pub(super) fn write(&mut self, node: u32, what: Write) {
-        let done_ms = self.now + self.chance.span_ms(Span::Work(USUAL_MS));
+        let done_ms = self.now + self.chance.span_ms(Span::Work(USUAL_MS * u64::from(node)));
         self.machine_mut(node).disk.writing.push_back((done_ms, what));
     }
 

@@ -5,7 +5,7 @@ use std::fmt;
 
 use crate::node::NodeEffect;
 use crate::simulation::agents::Fault as AgentFault;
-use crate::simulation::corosync::Sent;
+use crate::simulation::corosync::{Sent, is_heartbeat};
 use crate::simulation::disk::Write;
 use crate::simulation::remotes::{REMOTE, launcher_of};
 use crate::simulation::site::name;
@@ -176,10 +176,6 @@ fn of_call(world: &World, call: &Call) -> Vec<Fault> {
 fn partial_deliveries(ring: &BTreeSet<u32>) -> Vec<Fault> {
     let part = |bits: u32| (0..).zip(ring).filter(|(bit, _)| bits >> bit & 1 == 1).map(|(_, &node)| node).collect();
     (1..(1 << ring.len()) - 1).map(part).map(Fault::PartialDelivery).collect()
-}
-
-fn is_heartbeat(part: &[u8]) -> bool {
-    part.ends_with(br#""messages":["Word"]}"#)
 }
 
 /// Whether a call only repeats a monitor.

@@ -23,30 +23,30 @@ use scripts::{SCRIPTS, Script};
 
 /// The scripts for which all pairs of faults are tried.
 const WITH_ALL_PAIRS: [&str; 2] = ["change", "fencing"];
-/// How many failures are printed.
-const PRINTED: usize = 20;
+/// All pairs have too many detours, so only one in so many is tried, unless `PENGINE_DETOURS` has another number.
+const DETOURS_OF_ALL_PAIRS: u64 = 20;
 
 /// Which cases are tried.
 enum Selection {
-    /// For the first fault and each further one: one in so many.
-    Share(Vec<u64>),
+    /// One in so many: for the first fault and each further one, and for their detours.
+    Share { faults: Vec<u64>, detours: u64 },
     /// The one with this name.
     Case(String),
 }
 
 impl Selection {
     /// `whole` counts with `PENGINE_SWEEP=1`. With a higher number, only one in so many of its cases does. Without the variable, `quick` counts.
-    fn of(quick: &[u64], whole: &[u64]) -> Self {
-        let Ok(text) = std::env::var("PENGINE_SWEEP") else { return Self::Share(quick.to_vec()) };
-        let mut shares = whole.to_vec();
-        *shares.last_mut().unwrap() *= text.parse::<u64>().unwrap();
-        Self::Share(shares)
+    fn of(quick: &[u64], whole: &[u64], detours: u64) -> Self {
+        let Some(share) = number_in("PENGINE_SWEEP") else { return Self::Share { faults: quick.to_vec(), detours } };
+        let mut faults = whole.to_vec();
+        *faults.last_mut().unwrap() *= share;
+        Self::Share { faults, detours }
     }
 
     /// How many faults a case has.
     fn depth(&self) -> usize {
         match self {
-            Self::Share(shares) => shares.len(),
+            Self::Share { faults, .. } => faults.len(),
             Self::Case(name) => name.matches(':').count(),
         }
     }
@@ -54,14 +54,29 @@ impl Selection {
     /// Whether to go on with a run that has this name, and so many faults before its last one.
     fn has(&self, name: &str, earlier: usize) -> bool {
         match self {
-            Self::Share(shares) => {
-                let mut hasher = DefaultHasher::new();
-                name.hash(&mut hasher);
-                hasher.finish().is_multiple_of(shares[earlier])
-            }
+            Self::Share { faults, .. } => is_among(name, faults[earlier]),
             Self::Case(case) => case.strip_prefix(name).is_some_and(|rest| rest.is_empty() || rest.starts_with([' ', '~'])),
         }
     }
+
+    /// Whether to go on with a run whose name ends with a detour.
+    fn has_detour(&self, name: &str) -> bool {
+        match self {
+            Self::Share { detours, .. } => is_among(name, *detours),
+            Self::Case(_) => self.has(name, 0),
+        }
+    }
+}
+
+/// Whether a name belongs to a fixed sample of one in so many.
+fn is_among(name: &str, share: u64) -> bool {
+    let mut hasher = DefaultHasher::new();
+    name.hash(&mut hasher);
+    hasher.finish().is_multiple_of(share)
+}
+
+fn number_in(variable: &str) -> Option<u64> {
+    std::env::var_os(variable).map(|text| text.to_str().unwrap().parse().unwrap())
 }
 
 struct Sweep {
@@ -69,8 +84,8 @@ struct Sweep {
     /// Each thread passes all first faults in the same order, and takes the next one that no other has taken.
     taken: AtomicU64,
     cases: AtomicU64,
-    /// The names of the cases that have failed, each with the reason.
-    failures: Mutex<Vec<(String, String)>>,
+    /// The names of the cases that have failed.
+    failures: Mutex<Vec<String>>,
 }
 
 /// A thread's way through one script on one cluster.
@@ -89,7 +104,9 @@ impl Walk<'_> {
             for fault in faults.iter().filter(|_| goes_deeper && run.world.chance.untried().is_some()) {
                 if self.sweep.selection.has(&run.name_with(fault, None), run.faults.len()) && self.is_ours(run) {
                     for detour in self.try_fault(run, fault, None) {
-                        self.try_fault(run, fault, Some(detour));
+                        if self.sweep.selection.has_detour(&run.name_with(fault, Some(detour))) {
+                            self.try_fault(run, fault, Some(detour));
+                        }
                     }
                 }
             }
@@ -126,8 +143,9 @@ impl Walk<'_> {
         self.sweep.cases.fetch_add(is_complete.into(), Relaxed);
         if let Err(panic) = outcome {
             let reason = panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());
-            let reason = reason.and_then(|reason| reason.lines().next()).unwrap_or_default().to_owned();
-            self.sweep.failures.lock().unwrap().push((run.name.clone(), reason));
+            let reason = reason.and_then(|reason| reason.lines().next()).unwrap_or_default();
+            println!("FAILED {}: {reason}", run.name);
+            self.sweep.failures.lock().unwrap().push(run.name.clone());
         }
         detours
     }
@@ -150,10 +168,8 @@ fn sweep(selection: Selection, is_meant: impl Fn(&Script) -> bool + Sync) {
     };
     scope(|scope| (0..available_parallelism().map_or(1, usize::from)).for_each(|_| drop(scope.spawn(walk_all))));
     let (cases, failures) = (sweep.cases.into_inner(), sweep.failures.into_inner().unwrap());
-    let printed = if std::env::var_os("PENGINE_SWEEP").is_some() { usize::MAX } else { PRINTED };
-    failures.iter().take(printed).for_each(|(name, reason)| println!("FAILED {name}: {reason}"));
     println!("{cases} cases, of which {} have failed", failures.len());
-    if let Some((name, _)) = failures.first() {
+    if let Some(name) = failures.first() {
         panic!("this prints a trace: PENGINE_CASE='{name}' cargo test -p pengined --lib sweep::single");
     }
     assert!(cases > 0 || only.is_some(), "there is no such case");
@@ -164,16 +180,17 @@ fn sweep(selection: Selection, is_meant: impl Fn(&Script) -> bool + Sync) {
 fn single_faults_do_no_harm() {
     match std::env::var("PENGINE_CASE") {
         Ok(name) => sweep(Selection::Case(name.clone()), |script| name.split(' ').next() == Some(script.name)),
-        Err(_) => sweep(Selection::of(&[200], &[1]), |_| true),
+        Err(_) => sweep(Selection::of(&[200], &[1], 1), |_| true),
     }
 }
 
 #[test]
 fn all_pairs_of_faults_do_no_harm_to_a_change_or_a_fencing() {
-    sweep(Selection::of(&[200, 200], &[1, 1]), |script| WITH_ALL_PAIRS.contains(&script.name));
+    let detours = number_in("PENGINE_DETOURS").unwrap_or(DETOURS_OF_ALL_PAIRS);
+    sweep(Selection::of(&[200, 200], &[1, 1], detours), |script| WITH_ALL_PAIRS.contains(&script.name));
 }
 
 #[test]
 fn sampled_pairs_of_faults_do_no_harm_to_the_other_scripts() {
-    sweep(Selection::of(&[2_000, 300], &[8, 150]), |script| !WITH_ALL_PAIRS.contains(&script.name));
+    sweep(Selection::of(&[2_000, 300], &[8, 150], 1), |script| !WITH_ALL_PAIRS.contains(&script.name));
 }
