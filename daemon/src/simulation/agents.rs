@@ -468,7 +468,9 @@ impl World {
             Role::Started if !call.is_of_clone() => (self.active(resource), "active"),
             _ => (Vec::new(), ""),
         };
-        let is_allowed = self.allows_twice || self.judge.as_ref().is_some_and(|judge| judge.stops.may_be_twice(resource));
+        // A pending node keeps the cluster from promoting, but not from starting (NODE-6).
+        let is_unprotected = role == Role::Started && self.judge.as_ref().is_some_and(|judge| judge.stops.may_be_twice(resource));
+        let is_allowed = self.allows_twice || is_unprotected;
         // With `ignore`, a fenced machine that boots into a lasting split needs no quorum, and the others take it for down (NODE-18).
         let ignores_quorum = self.judge.as_ref().is_some_and(|judge| judge.rules.policy == "ignore");
         let is_back_unseen = |other: u32| ignores_quorum && !self.corosync.reaches(node, other) && self.fenced().contains(&other);

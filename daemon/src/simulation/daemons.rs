@@ -298,8 +298,6 @@ impl World {
                 machine.resets_at = Some(now + watchdog_ms);
             }
         }
-        let place = |state: &ClusterNode| state.term().zip(state.replica().position());
-        let before = place(&daemon.node);
         // As in the event loop, inputs come before timers.
         let event = match daemon.inbox.pop_front() {
             Some(Input::Corosync(state)) => {
@@ -317,15 +315,15 @@ impl World {
             }
             None => daemon.ticks_at.is_some_and(|due| due <= now).then_some(NodeEvent::Tick),
         };
-        let changes_nothing = matches!(&event, Some(NodeEvent::MessagePart(_, part)) if is_heartbeat(part));
+        let is_message = matches!(&event, Some(NodeEvent::MessagePart(_, part)) if !is_heartbeat(part));
         daemon.effects.extend(event.into_iter().flat_map(|event| daemon.node.step(clock, event).effects));
         daemon.ticks_at = daemon.node.deadline().map(|due| due.saturating_sub(skew_ms(node)));
-        let (memo, reached) = (daemon.node.take_memo(), place(&daemon.node).filter(|&place| Some(place) != before));
-        if let Some((term, position)) = reached {
+        let memo = daemon.node.take_memo();
+        if let Some((term, position)) = daemon.node.term().zip(daemon.node.replica().position()) {
             daemon.terms.insert(term);
             machine.terms.insert(term);
             // A daemon that aborts leaves its work unfinished.
-            if !changes_nothing && !daemon.effects.contains(&NodeEffect::Abort) {
+            if is_message && !daemon.effects.contains(&NodeEffect::Abort) {
                 self.compare_document(node, term, position);
             }
         }

@@ -12,8 +12,8 @@ use crate::node::NodeEvent;
 use crate::term::LastTerm;
 use crate::worker::{InstanceChange, StartedInstance};
 
-/// How long a write usually takes on `n1`, in milliseconds. Each further node is slower, so that a fault can come between their results.
-const USUAL_MS: u64 = 2;
+/// How long a write usually takes on `n1`, `n2` and `n3`, in milliseconds. An answer can overtake the slower disks.
+const USUAL_MS: [u64; 3] = [2, 8, 14];
 /// After so many milliseconds the kernel syncs a file by itself.
 const FLUSH_MS: u64 = 30_000;
 
@@ -136,7 +136,7 @@ impl Disk {
 
 impl World {
     pub(super) fn write(&mut self, node: u32, what: Write) {
-        let done_ms = self.now + self.chance.span_ms(Span::Work(USUAL_MS * u64::from(node)));
+        let done_ms = self.now + self.chance.span_ms(Span::Work(USUAL_MS[(node as usize - 1) % USUAL_MS.len()]));
         self.machine_mut(node).disk.writing.push_back((done_ms, what));
     }
 

@@ -29,7 +29,7 @@ pub enum Service {
 }
 
 impl Service {
-    fn id(self) -> &'static str {
+    pub fn id(self) -> &'static str {
         let (Self::Single(id) | Self::Cloned(id) | Self::Promotable(id) | Self::Replicated(id, _)) = self;
         id
     }

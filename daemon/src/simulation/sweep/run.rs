@@ -135,9 +135,19 @@ impl Run {
         };
         self.world.record(ASKED, Event::Note(format!("answers {reply:?}")));
         if self.answer == Answer::Acknowledged {
-            let copies = self.world.nodes().filter(|&node| self.has_change(&self.world.machine(node).disk.configuration)).count();
-            assert!(2 * copies >= self.world.nodes().count(), "NODE-20: a change is acknowledged that only {copies} disks have");
+            self.check_copies();
         }
+    }
+
+    /// An acknowledged change is on most disks, or on half of them if the others are full or their nodes are away.
+    fn check_copies(&self) {
+        let world = &self.world;
+        let (saved, unsaved): (Vec<u32>, Vec<u32>) =
+            world.nodes().partition(|&node| self.has_change(&world.machine(node).disk.configuration));
+        let term = |node: u32| world.daemon(node).and_then(|daemon| daemon.node.term());
+        let could_save = |&node: &u32| term(node) == term(ASKED) && !world.machine(node).disk.is_full;
+        let is_enough = saved.len() > unsaved.len() || (saved.len() == unsaved.len() && !unsaved.iter().any(could_save));
+        assert!(is_enough, "NODE-20: a change is acknowledged that only the disks of {saved:?} have");
     }
 
     /// Asks for a change on each side of what the faults have left. Returns the attributes whose changes were acknowledged.
@@ -158,6 +168,10 @@ impl Run {
 
     /// Repairs the cluster, and fails unless it recovers. People repeat a change that was not acknowledged.
     pub fn recover(&mut self) {
+        // The script's own troubles need no repair.
+        for service in self.script.services.iter().map(|service| service.id()).filter(|_| self.faults.is_empty()) {
+            assert!(!self.world.active(service).is_empty(), "{service} doesn't recover without a repair");
+        }
         let mut marks = self.make_late_changes();
         self.world.repair();
         let end_ms = self.world.now + RECOVERY_MS;

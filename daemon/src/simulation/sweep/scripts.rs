@@ -1,6 +1,6 @@
 //! What the clusters of the sweep go through. At first `n1` is the coordinator, and services prefer it.
 
-use pengine_control::{Change, Lifetime, NodeChange, ResourceChange};
+use pengine_control::{AgentRequest, Change, Lifetime, NodeChange, ResourceChange};
 
 use crate::core::ExitKind;
 use crate::simulation::agents::Fault;
@@ -49,10 +49,15 @@ const ON_REMOTE: &str = "\
 primitive remote ocf:pacemaker:remote op monitor interval=30s
 location host remote 100: n1
 location away web 100: remote";
+/// `web` leaves its remote node if that loses an attribute.
+const WHEN_READY: &str = "location home web 2000: n1\nlocation when-ready web rule 5000: defined ready";
 const IN_GUEST: &str = "\
 primitive guest-vm Dummy meta remote-node=guest allow-migrate=true op monitor interval=30s
 location home guest-vm 100: n1
 location only web rule -inf: #uname ne guest";
+const BUNDLE: &str = "\
+primitive app Dummy op monitor interval=30s
+bundle box podman image=app replicas=2 network control-port=3121 primitive app";
 
 impl Script {
     /// The members of its groups.
@@ -94,7 +99,7 @@ const USUAL: Script = Script {
     interruptions: Some(&[]),
 };
 
-pub static SCRIPTS: [Script; 18] = [
+pub static SCRIPTS: [Script; 20] = [
     Script { name: "first-start", prepare: |_| {}, begin: boot, interruptions: None, ..USUAL },
     Script {
         name: "change",
@@ -161,7 +166,8 @@ pub static SCRIPTS: [Script; 18] = [
     },
     Script {
         name: "fencing",
-        lines: &[WEB, "location home web 100: n2"],
+        // A stop that hangs outlasts the wait for a watchdog.
+        lines: &["primitive web Dummy op monitor interval=30s op stop timeout=60s\nlocation home web 100: n2"],
         begin: |world| world.cut(&[2]),
         services: &[Single("web")],
         interruptions: None,
@@ -184,6 +190,14 @@ pub static SCRIPTS: [Script; 18] = [
         ..USUAL
     },
     Script { name: "restart", lines: &[DATABASE], begin: |world| world.crash_daemon(1), services: &[Promotable("db")], ..USUAL },
+    Script {
+        name: "restart-of-all",
+        lines: &[DATABASE],
+        begin: |world| world.nodes().for_each(|node| world.crash_daemon(node)),
+        services: &[Promotable("db")],
+        interruptions: None,
+        ..USUAL
+    },
     Script { name: "exit", begin: |world| world.exit_process(1, "web", ExitKind::Crash), interruptions: None, ..USUAL },
     Script {
         name: "connection",
@@ -226,14 +240,27 @@ pub static SCRIPTS: [Script; 18] = [
     },
     Script {
         name: "bundle",
-        lines: &[
-            "primitive app Dummy op monitor interval=30s",
-            "bundle box podman image=app replicas=2 network control-port=3121 primitive app",
-        ],
+        lines: &[BUNDLE],
         has_remotes: true,
         begin: |world| world.crash_daemon(REPLICAS[0]),
         services: &[Single("box-podman-0"), Single("box-podman-1"), Replicated("app", 2)],
         interruptions: None,
+        ..USUAL
+    },
+    Script {
+        name: "remotes-at-rest",
+        lines: &[BUNDLE, WEB, ON_REMOTE, WHEN_READY, "location not-nested box -inf: remote"],
+        has_remotes: true,
+        prepare: |world| {
+            run(world);
+            let (name, value, node) = ("ready".to_owned(), Some("1".to_owned()), Some("remote".to_owned()));
+            world.tool(
+                1,
+                AgentRequest::SetAttribute { name, value, node, lifetime: Lifetime::Reboot, private: false, dampening: None },
+            );
+            world.run_for(10_000);
+        },
+        services: &[Single("web"), Single("box-podman-0"), Single("box-podman-1"), Replicated("app", 2)],
         ..USUAL
     },
 ];
