@@ -64,7 +64,7 @@ impl StandaloneNode {
         let mut takeover = takeover();
         memo.complete(takeover.nodes.entry(self.name.clone()).or_default());
         takeover.nodes.values_mut().for_each(|details| details.action_limit = self.settings.node_limit);
-        memo.restore_notifications(&mut takeover.shared);
+        memo.restore_shared(&mut takeover.shared);
         // New commands must not get the numbers of these.
         let term = memo.operations.commands().map(|command| command.id.term() + 1).max().unwrap_or(0);
         let resume_state = ResumeState { term, open_commands: memo.commands().cloned().collect(), ..ResumeState::default() };

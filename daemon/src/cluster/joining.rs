@@ -131,7 +131,7 @@ impl Joining {
         for (id, memo) in self.memos(agreement) {
             // A cluster that has met an earlier daemon of the node knows better what is still owed.
             if self.joins.get(&id).is_some_and(|join| shared.fencing.daemon(&join.name).is_none()) {
-                memo.restore_notifications(&mut shared);
+                memo.restore_shared(&mut shared);
             }
         }
         let is_behind = |id: NodeId| self.claim_of(id).is_some_and(|claim| claim.lineage.may_be_behind());

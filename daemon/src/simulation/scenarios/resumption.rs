@@ -109,6 +109,19 @@ fn a_migration_goes_on() {
     }
 }
 
+/// NODE-54: no history of the target's partition tells of the migration, and its watchdog resets no node that runs nothing.
+#[test]
+fn a_guest_that_has_arrived_is_found_on_a_target_that_is_cut_off() {
+    let site = Site { watchdog_ms: Some(10_000), ..Site::of(3) };
+    let mut world = site.running(&format!("{GUEST}property fencing-watchdog-timeout=-1"));
+    world.request_change(1, resource_change("vm", ResourceChange::Move { node: Some("n2".to_owned()) }), false);
+    world.run_until(1_000, |world| world.active("vm") == [2]);
+    world.cut(&[2]);
+    world.crash_daemon(2);
+    world.run_for(120_000);
+    assert!(matches!(world.active("vm")[..], [1 | 3]));
+}
+
 #[test]
 fn attributes_failures_and_tickets_outlast_all_daemons_but_no_reboot() {
     let configuration = "\

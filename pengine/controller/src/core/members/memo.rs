@@ -7,7 +7,7 @@ use pengine::record::last_failure_entry;
 use serde::{Deserialize, Serialize};
 
 use super::kept_state::{keep_remotes, kept_state};
-use crate::core::shared::{KeptState, OwedNotifications};
+use crate::core::shared::{KeptState, Migration, OwedNotifications};
 use crate::core::status_change::StatusChange;
 use crate::core::{
     AgentClass, CallId, Command, Document, NodeDetails, Operation, ReportSource, SharedChange, SharedState, StateChange,
@@ -24,6 +24,8 @@ pub struct NodeMemo {
     kept: KeptState,
     /// The histories of the instances that are in the middle of something, as text. A probe would mistake their state.
     histories: BTreeMap<String, String>,
+    /// The live migrations to the node, by resource. Its histories have these resources as stopped, although they may have arrived.
+    arrivals: BTreeMap<String, Migration>,
     /// What the transitions owe, if the daemon is the coordinator.
     notifications: OwedNotifications,
     pub operations: OpenOperations,
@@ -111,6 +113,8 @@ impl NodeMemo {
             .collect();
         let history_of = |instance: &str| Some((instance.to_owned(), finished_part(document.history(node, instance)?)?));
         self.histories = instances.into_iter().filter_map(history_of).collect();
+        let arrivals = shared.migrations.iter().filter(|(_, migration)| migration.target == node);
+        self.arrivals = arrivals.map(|(instance, migration)| (instance.clone(), migration.clone())).collect();
         let keeps_notifications = is_coordinator && shared.notifications.operations().count() <= MOST_NOTIFICATIONS;
         self.notifications = if keeps_notifications { shared.notifications.clone() } else { OwedNotifications::default() };
     }
@@ -122,6 +126,7 @@ impl NodeMemo {
         self.operations.ended.retain(has_failed);
         let open: BTreeSet<&str> = self.operations.instances().collect();
         self.histories.retain(|instance, _| open.contains(instance.as_str()));
+        self.arrivals.retain(|instance, _| open.contains(instance.as_str()));
         self.notifications = OwedNotifications::default();
     }
 
@@ -138,9 +143,12 @@ impl NodeMemo {
         document.state_at_start(node, id, &self.histories)
     }
 
-    /// Adds the notifications that the node owed as the coordinator, for a cluster that knows nothing of them.
-    pub fn restore_notifications(&self, shared: &mut SharedState) {
+    /// Adds the notifications that the node owed as the coordinator, and the migrations to it, for a cluster that knows nothing of them.
+    pub fn restore_shared(&self, shared: &mut SharedState) {
         shared.notifications.add_unknown(&self.notifications);
+        for (instance, migration) in &self.arrivals {
+            shared.migrations.entry(instance.clone()).or_insert_with(|| migration.clone());
+        }
     }
 
     /// Adds what a coordinator has to give back to the node.
