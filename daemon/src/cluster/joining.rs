@@ -246,6 +246,9 @@ impl ClusterNode {
         if from == self.id && join.run.0 == self.settings.run_id && join.run.1 == self.views {
             // The next node may fail before the term begins, and corosync then pauses again (STON-8).
             self.heartbeats.own_join_returned(joining.sent_ms);
+        } else if self.view.members.len() == 1 {
+            // No other node could tell that this join is outdated, and the newest one follows.
+            return;
         }
         if joining.agreement.is_none() {
             joining.joins.insert(from, join);
@@ -376,8 +379,9 @@ impl ClusterNode {
     }
 
     fn begin_term(&mut self, agreement: &Agreement) {
-        // A number comes again if this node's join is older than its last term, which then has delivered nothing.
-        let last = self.replica.last_term().map(|last| (last.term.number, self.replica.position() != Some(0)));
+        // A number comes again if this node's join is older than its last term, which then has decided nothing.
+        let has_decided = self.replica.knows_members() || self.replica.position().is_none();
+        let last = self.replica.last_term().map(|last| (last.term.number, has_decided));
         debug_assert!(last <= Some((agreement.term.number, false)), "a term with decisions is followed by a higher one");
         let Stage::Joining(joining) = std::mem::replace(&mut self.stage, Stage::InTerm(agreement.term)) else { return };
         // The others may have removed a resource that runs here.

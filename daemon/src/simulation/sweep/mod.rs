@@ -192,5 +192,5 @@ fn all_pairs_of_faults_do_no_harm_to_a_change_or_a_fencing() {
 
 #[test]
 fn sampled_pairs_of_faults_do_no_harm_to_the_other_scripts() {
-    sweep(Selection::of(&[2_000, 300], &[8, 150], 1), |script| !WITH_ALL_PAIRS.contains(&script.name));
+    sweep(Selection::of(&[2_000, 300], &[8, 220], 1), |script| !WITH_ALL_PAIRS.contains(&script.name));
 }
