@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use super::{Rules, begun, ended, failed};
 use crate::node::Memo;
+use crate::simulation::site::number;
 use crate::simulation::trace::{Entry, Event};
 use crate::simulation::world::World;
 
@@ -50,6 +51,10 @@ impl Failures {
             && world.machine(entry.node).memo.as_ref().is_some_and(|memo| *memo != Memo::default());
         if matches!(entry.event, Event::DaemonStarted) && !has_memo {
             self.moments.retain(|(node, ..), _| *node != entry.node);
+        }
+        // A remote node loses its fail counts when its connection stops (REMOTE-25).
+        if let Some(call) = ended(world, entry).filter(|call| call.is_of_connection && call.action == "stop") {
+            self.moments.retain(|(node, ..), _| *node != number(&call.resource));
         }
         // The restart of a guest clears the failures of its connection.
         if let Some(call) = failed(world, entry).filter(|call| !call.is_of_connection) {

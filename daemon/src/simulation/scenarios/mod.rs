@@ -8,6 +8,7 @@ mod events;
 mod fencing;
 mod growth;
 mod instances;
+mod remotes;
 mod requests;
 mod restarts;
 mod resumption;

@@ -24,7 +24,9 @@ use crate::core::members::restarts::{end_waits, keep_only_probes, nodes_being_pr
 use crate::core::overview::health::unheeded;
 use crate::core::remotes::forget_removed;
 use crate::core::remotes::paused_guests::reconnect_paused_guests;
-use crate::core::remotes::planning::{may_fence_remotes, retry_left_nodes, urgent_probes, without_connecting_in_maintenance};
+use crate::core::remotes::planning::{
+    may_fence_remotes, retry_left_nodes, urgent_probes, without_connecting_in_maintenance, without_unreachable_operations,
+};
 use crate::core::{ClusterOption, NO_TRANSITION, unsupported};
 
 /// How often to decide even if nothing happens, in seconds, unless `cluster-recheck-interval` is set.
@@ -194,7 +196,7 @@ fn without_harmful_steps(context: &Context, plan: Plan) -> Plan {
     let plan = plan.without(|step| unsupported::is_for_placeholder(step) || unfences_absent_node(step));
     let fences_remote = |step: &PlanStep| step.fencing().is_some() && step.node().is_some_and(|node| context.is_remote(node));
     let plan = plan.without(|step| fences_remote(step) && !may_fence_remotes(context));
-    let plan = without_connecting_in_maintenance(context, plan);
+    let plan = without_unreachable_operations(context, without_connecting_in_maintenance(context, plan));
     // Starts wait for the probes on a pending node, but promotions don't. Its daemon may have crashed and left a primary (NODE-6).
     let plan = plan.without(|step| step.verb == Verb::Promote && has_unseen_pending_node(context));
     let hiding = clears_that_hide_failures(context, &plan);

@@ -105,7 +105,9 @@ impl NodeMemo {
 
     /// Notes what the open operations, and the migrations and notifications that are due, need to go on.
     pub fn note_work(&mut self, node: &str, document: &Document, shared: &SharedState, is_coordinator: bool) {
-        let migrating = shared.migrations.iter().filter(|(_, migration)| migration.source == node || migration.target == node);
+        // A connection ends with the daemon, wherever it was about to move.
+        let migrations = || shared.migrations.iter().filter(|(instance, _)| !document.defines_remote(instance));
+        let migrating = migrations().filter(|(_, migration)| migration.source == node || migration.target == node);
         let notified = shared.notifications.operations().filter(|operation| operation.node == node);
         let instances: BTreeSet<&str> = (self.operations.instances())
             .chain(migrating.map(|(instance, _)| instance.as_str()))
@@ -113,7 +115,7 @@ impl NodeMemo {
             .collect();
         let history_of = |instance: &str| Some((instance.to_owned(), finished_part(document.history(node, instance)?)?));
         self.histories = instances.into_iter().filter_map(history_of).collect();
-        let arrivals = shared.migrations.iter().filter(|(_, migration)| migration.target == node);
+        let arrivals = migrations().filter(|(_, migration)| migration.target == node);
         self.arrivals = arrivals.map(|(instance, migration)| (instance.clone(), migration.clone())).collect();
         let keeps_notifications = is_coordinator && shared.notifications.operations().count() <= MOST_NOTIFICATIONS;
         self.notifications = if keeps_notifications { shared.notifications.clone() } else { OwedNotifications::default() };

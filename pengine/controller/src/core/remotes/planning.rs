@@ -55,6 +55,21 @@ pub(in crate::core) fn without_connecting_in_maintenance(context: &Context, plan
     plan.without(|step| connects(step) && nodes.iter().any(|node| node.maintenance && node.name == step.primitive()))
 }
 
+/// Leaves out the operations on remote nodes that are not connected, and won't be. Each would fail at once, end its transition,
+/// and be planned again (REMOTE-19). A notification that fails ends nothing.
+pub(in crate::core) fn without_unreachable_operations(context: &Context, plan: Plan) -> Plan {
+    let is_operation = |step: &PlanStep| step.call().is_some() && step.verb != Verb::Notify;
+    let mut nodes: BTreeSet<&str> = plan.steps.iter().filter(|step| is_operation(step)).filter_map(PlanStep::node).collect();
+    let planned = plan.steps.iter().filter(|step| step.verb == Verb::Start || step.is_probe()).map(PlanStep::primitive);
+    let running = context.commands.operations().map(|open| open.resource.as_str());
+    for connection in planned.chain(running) {
+        nodes.remove(connection);
+    }
+    let unreachable: BTreeSet<String> =
+        nodes.into_iter().filter(|node| context.is_remote(node) && !context.is_online(node)).map(str::to_owned).collect();
+    plan.without(|step| is_operation(step) && step.node().is_some_and(|node| unreachable.contains(node)))
+}
+
 /// Whether this partition may fence a remote node. Without quorum it can't know that the others don't use it (REMOTE-33).
 pub(in crate::core) fn may_fence_remotes(context: &Context) -> bool {
     context.acts_as_with_quorum() || context.document.named_option(&["fence-remote-without-quorum"]).is_some_and(is_true)

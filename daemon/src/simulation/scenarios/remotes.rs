@@ -1,0 +1,47 @@
+//! Remote nodes that lose their connections at a bad moment.
+
+use pengine_control::ResourceChange;
+
+use super::POWER;
+use crate::simulation::remotes::REMOTE;
+use crate::simulation::site::Site;
+use crate::simulation::tools::resource_change;
+use crate::simulation::world::World;
+
+/// Three nodes, and a remote one that runs `web`. Its host is `n1`.
+fn world() -> World {
+    let lines = "\
+primitive remote ocf:pacemaker:remote op monitor interval=30s
+rsc_defaults failure-timeout=60s migration-threshold=3
+primitive web Dummy op monitor interval=30s
+location host remote 100: n1
+location away web 100: remote";
+    Site { has_remotes: true, ..Site::of(3) }.running(&format!("{POWER}{lines}"))
+}
+
+/// REMOTE-19: without quorum the remote can't be fenced, and its services can't be stopped. Then the failure expires.
+#[test]
+fn a_host_without_quorum_plans_no_stop_on_a_remote_that_it_has_lost() {
+    let mut world = world();
+    world.kill_daemon(REMOTE);
+    world.cut(&[1]);
+    world.cut(&[2]);
+    world.run_for(180_000);
+    assert!(world.moments("remote is not connected").is_empty());
+    world.connect();
+    world.run_for(120_000);
+    assert!(world.fenced() == [REMOTE] && world.active("web").len() == 1);
+}
+
+/// REMOTE-56: the next daemon has no connection, although the move was its history's last word.
+#[test]
+fn a_host_that_crashes_during_a_move_connects_again() {
+    let mut world = world();
+    world.request_change(1, resource_change("remote", ResourceChange::Move { node: Some("n2".to_owned()) }), false);
+    world.run_until(1_000, |world| world.is_calling("remote", "migrate_from"));
+    world.nodes().for_each(|node| world.kill_daemon(node));
+    world.reset(2);
+    [1, 3].into_iter().for_each(|node| world.boot(node));
+    world.run_for(120_000);
+    assert!(!world.fenced().contains(&REMOTE) && world.calls("web", "stop").is_empty());
+}
