@@ -3,6 +3,7 @@
 use pengine_control::ResourceChange;
 
 use super::POWER;
+use crate::simulation::agents::Fault;
 use crate::simulation::remotes::REMOTE;
 use crate::simulation::site::Site;
 use crate::simulation::tools::resource_change;
@@ -44,4 +45,20 @@ fn a_host_that_crashes_during_a_move_connects_again() {
     [1, 3].into_iter().for_each(|node| world.boot(node));
     world.run_for(120_000);
     assert!(!world.fenced().contains(&REMOTE) && world.calls("web", "stop").is_empty());
+}
+
+/// REMOTE-23: the second connection would end the first, and that failure would get the remote fenced.
+#[test]
+fn only_one_of_two_former_hosts_connects_again() {
+    let mut world = world();
+    world.fault(None, "power", "reboot", Fault::Holds);
+    world.request_change(1, resource_change("remote", ResourceChange::Move { node: Some("n2".to_owned()) }), false);
+    world.run_until(1_000, |world| world.is_calling("remote", "migrate_to"));
+    world.kill_daemon(1);
+    world.run_for(15_000);
+    assert_eq!(world.calls("remote", "start").last().unwrap().node, 2);
+    world.nodes().for_each(|node| world.crash_daemon(node));
+    world.boot(1);
+    world.run_for(30_000);
+    assert!(world.moments("remote has to be fenced").is_empty() && world.calls("web", "stop").is_empty());
 }

@@ -84,8 +84,10 @@ pub(in crate::core) fn allow_reconnection(context: &Context, operation: &mut Ope
             || kept_remote(&context.shared, &operation.node, &operation.resource).is_some()
     };
     let is_host = || context.host_of(&operation.resource).map_or_else(was_host, |host| host == operation.node);
+    // Two nodes may remember the connection, if one has taken it over from the other before it crashed, too.
+    let may_connect = |open: &Operation| !open.is_probe() || open.parameters.contains_key(AgentCall::MAY_RECONNECT);
     let is_wanted_elsewhere =
-        || context.commands.operations().any(|open| open.resource == operation.resource && !open.is_probe());
+        || context.commands.operations().any(|open| open.resource == operation.resource && may_connect(open));
     if operation.is_probe() && operation.is_connection() && context.acts_as_with_quorum() && is_host() && !is_wanted_elsewhere() {
         operation.parameters.insert(AgentCall::MAY_RECONNECT.to_owned(), "true".to_owned());
     }
