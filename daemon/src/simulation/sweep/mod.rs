@@ -9,6 +9,8 @@ mod faults;
 mod run;
 mod scripts;
 
+use std::any::Any;
+use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
@@ -16,7 +18,7 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::thread::{available_parallelism, scope};
 
 use super::chance::Detour;
-use clusters::CLUSTERS;
+use clusters::{CLUSTERS, Cluster};
 use faults::Fault;
 use run::Run;
 use scripts::{SCRIPTS, Script};
@@ -35,8 +37,12 @@ enum Selection {
 }
 
 impl Selection {
-    /// `whole` counts with `PENGINE_SWEEP=1`. With a higher number, only one in so many of its cases does. Without the variable, `quick` counts.
+    /// `whole` counts with `PENGINE_SWEEP=1`. With a higher number, only one in so many of its cases does. Without the variable, `quick`
+    /// counts. `PENGINE_CASE` comes before all.
     fn of(quick: &[u64], whole: &[u64], detours: u64) -> Self {
+        if let Some(name) = text_in("PENGINE_CASE") {
+            return Self::Case(name);
+        }
         let Some(share) = number_in("PENGINE_SWEEP") else { return Self::Share { faults: quick.to_vec(), detours } };
         let mut faults = whole.to_vec();
         *faults.last_mut().unwrap() *= share;
@@ -75,8 +81,25 @@ fn is_among(name: &str, share: u64) -> bool {
     hasher.finish().is_multiple_of(share)
 }
 
+fn text_in(variable: &str) -> Option<String> {
+    std::env::var_os(variable).map(|text| text.to_string_lossy().into_owned())
+}
+
 fn number_in(variable: &str) -> Option<u64> {
-    std::env::var_os(variable).map(|text| text.to_str().unwrap().parse().unwrap())
+    let number = |text: String| text.parse().ok().filter(|&number| number > 0);
+    text_in(variable)
+        .map(|text| number(text).unwrap_or_else(|| panic!("set {variable} to 1 for all cases, or to N for one in N")))
+}
+
+/// The scripts that `PENGINE_SCRIPTS` names, or else all.
+fn named_scripts() -> Vec<&'static Script> {
+    let Some(names) = text_in("PENGINE_SCRIPTS") else { return SCRIPTS.iter().collect() };
+    let known = || SCRIPTS.each_ref().map(|script| script.name).join(", ");
+    let find = |name: &str| SCRIPTS.iter().find(|script| script.name == name);
+    names
+        .split(',')
+        .map(|name| find(name.trim()).unwrap_or_else(|| panic!("'{name}' is none of the scripts: {}", known())))
+        .collect()
 }
 
 struct Sweep {
@@ -85,17 +108,45 @@ struct Sweep {
     taken: AtomicU64,
     cases: AtomicU64,
     /// The names of the cases that have failed.
-    failures: Mutex<Vec<String>>,
+    failures: Mutex<BTreeSet<String>>,
 }
 
-/// A thread's way through one script on one cluster.
+impl Sweep {
+    fn note_failure(&self, name: &str, panic: &(dyn Any + Send)) {
+        let reason = panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());
+        if self.failures.lock().unwrap().insert(name.to_owned()) {
+            println!("FAILED {name}: {}", reason.and_then(|reason| reason.lines().next()).unwrap_or_default());
+        }
+    }
+}
+
+/// A thread's way through the scripts.
 struct Walk<'s> {
     sweep: &'s Sweep,
     /// How many first faults the thread has passed.
-    passed: &'s mut u64,
+    passed: u64,
 }
 
 impl Walk<'_> {
+    /// Plays a script without a fault, and tries the selected faults on the way.
+    fn play(&mut self, script: &'static Script, cluster: &'static Cluster) {
+        let name = format!("{} {}", script.name, cluster.name);
+        if matches!(self.sweep.selection, Selection::Case(_)) && !self.sweep.selection.has(&name, 0) {
+            return;
+        }
+        let outcome = catch_unwind(AssertUnwindSafe(|| {
+            let mut run = Run::begin(script, cluster);
+            self.follow(&mut run);
+            run.recover();
+        }));
+        if self.sweep.selection.depth() == 0 {
+            self.sweep.cases.store(1, Relaxed);
+        }
+        if let Err(panic) = outcome {
+            self.sweep.note_failure(&name, &*panic);
+        }
+    }
+
     /// Takes the steps up to the repair, and tries further faults on the way.
     fn follow(&mut self, run: &mut Run) {
         let goes_deeper = run.faults.len() < self.sweep.selection.depth();
@@ -118,8 +169,8 @@ impl Walk<'_> {
         if !run.faults.is_empty() {
             return true;
         }
-        *self.passed += 1;
-        self.sweep.taken.compare_exchange(*self.passed - 1, *self.passed, Relaxed, Relaxed).is_ok()
+        self.passed += 1;
+        self.sweep.taken.compare_exchange(self.passed - 1, self.passed, Relaxed, Relaxed).is_ok()
     }
 
     /// Continues a copy of a run with a fault. Returns the detours that this has passed by before the repair.
@@ -142,46 +193,42 @@ impl Walk<'_> {
         }
         self.sweep.cases.fetch_add(is_complete.into(), Relaxed);
         if let Err(panic) = outcome {
-            let reason = panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());
-            let reason = reason.and_then(|reason| reason.lines().next()).unwrap_or_default();
-            println!("FAILED {}: {reason}", run.name);
-            self.sweep.failures.lock().unwrap().push(run.name.clone());
+            self.sweep.note_failure(&run.name, &*panic);
         }
         detours
     }
 }
 
 /// Tries the selected cases of some scripts, and fails if one of them does.
-fn sweep(selection: Selection, is_meant: impl Fn(&Script) -> bool + Sync) {
+fn sweep(selection: Selection, is_meant: impl Fn(&Script) -> bool) {
+    let scripts: Vec<&'static Script> = match selection {
+        Selection::Case(_) => SCRIPTS.iter().collect(),
+        Selection::Share { .. } => named_scripts().into_iter().filter(|script| is_meant(script)).collect(),
+    };
+    if scripts.is_empty() {
+        return println!("skipped: the pairs of the scripts in PENGINE_SCRIPTS belong to the other test of pairs");
+    }
     let sweep = Sweep { selection, taken: 0.into(), cases: 0.into(), failures: Mutex::default() };
-    let only = std::env::var("PENGINE_SCRIPTS").ok();
-    let is_named = |script: &Script| only.as_ref().is_none_or(|only| only.split(',').any(|name| name == script.name));
     let walk_all = || {
-        let mut passed = 0;
-        for script in SCRIPTS.iter().filter(|script| is_meant(script) && is_named(script)) {
-            for cluster in &CLUSTERS {
-                let mut run = Run::begin(script, cluster);
-                Walk { sweep: &sweep, passed: &mut passed }.follow(&mut run);
-                run.recover();
-            }
-        }
+        let mut walk = Walk { sweep: &sweep, passed: 0 };
+        scripts.iter().for_each(|script| CLUSTERS.iter().for_each(|cluster| walk.play(script, cluster)));
     };
     scope(|scope| (0..available_parallelism().map_or(1, usize::from)).for_each(|_| drop(scope.spawn(walk_all))));
     let (cases, failures) = (sweep.cases.into_inner(), sweep.failures.into_inner().unwrap());
     println!("{cases} cases, of which {} have failed", failures.len());
-    if let Some(name) = failures.first() {
-        panic!("this prints a trace: PENGINE_CASE='{name}' cargo test -p pengined --lib sweep::single");
+    if let Some(name) = failures.iter().min_by_key(|name| name.matches(':').count()) {
+        let profile = if text_in("PENGINE_SWEEP").is_some() { " --profile soak" } else { "" };
+        panic!("this prints a trace: PENGINE_CASE='{name}' cargo test{profile} -p pengined --lib sweep::single -- --show-output");
     }
-    assert!(cases > 0 || only.is_some(), "there is no such case");
+    match sweep.selection {
+        Selection::Case(name) => assert!(cases > 0, "there is no case '{name}'; the numbers of steps change with the code"),
+        Selection::Share { .. } => assert!(cases > 0, "the sample is empty; lower PENGINE_SWEEP"),
+    }
 }
 
-/// `PENGINE_CASE` repeats any one case here, also one with several faults.
 #[test]
 fn single_faults_do_no_harm() {
-    match std::env::var("PENGINE_CASE") {
-        Ok(name) => sweep(Selection::Case(name.clone()), |script| name.split(' ').next() == Some(script.name)),
-        Err(_) => sweep(Selection::of(&[200], &[1], 1), |_| true),
-    }
+    sweep(Selection::of(&[200], &[1], 1), |_| true);
 }
 
 #[test]
