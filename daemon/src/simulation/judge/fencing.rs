@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Rules, failed, is_cut, loses_daemon};
-use crate::simulation::site::number;
 use crate::simulation::trace::{Entry, Event};
 use crate::simulation::world::World;
 
@@ -100,7 +99,6 @@ impl Reasons {
         let has_told = |witness: &u32| ring.contains(witness) && !self.parted.contains(&(*witness, caller)) && !both_decide;
         let objection = match self.down.get(&target) {
             Some(witnesses) => witnesses.iter().any(has_told).then_some("though it was down"),
-            None if self.has_lost_both_hosts(world, target) => None,
             None => (!self.suspects.contains(&target) && !is_parted && !both_decide).then_some("without a reason"),
         };
         if let Some(objection) = objection {
@@ -115,16 +113,6 @@ impl Reasons {
         if is_heard && !is_parted && !self.suspects.contains(&target) && world.daemon(target).is_some() {
             self.must_end.insert(target, caller);
         }
-    }
-
-    /// Whether the connection of a remote node was moving, and both ends of that move are lost (REMOTE-56).
-    fn has_lost_both_hosts(&self, world: &World, remote: u32) -> bool {
-        let calls = world.all_calls.iter().filter(|call| call.is_of_connection && number(&call.resource) == remote);
-        let last = calls.rev().find(|call| matches!(call.action.as_str(), "start" | "migrate_to"));
-        last.filter(|call| call.action == "migrate_to").is_some_and(|call| {
-            let ends = [call.node, number(&call.parameters["CRM_meta_migrate_target"])];
-            ends.iter().all(|end| self.suspects.contains(end) || self.without_quorum.contains(end) || !world.has_daemon(*end))
-        })
     }
 
     fn is_parted(&self, node: u32) -> bool {

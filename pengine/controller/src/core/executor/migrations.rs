@@ -76,7 +76,10 @@ pub(super) fn starts_departed_guest(context: &Context, step: &PlanStep) -> bool 
 pub(super) fn give_up_moves_of_connections(context: &mut Context) {
     for (node, Migration { source, target }) in context.shared.migrations.clone() {
         let is_under_way = context.commands.operations().any(|operation| operation.resource == node);
-        if context.host_of(&node) == Some(&source) && !is_under_way {
+        let has_not_arrived = context.remote(&node).and_then(|remote| remote.host()) == Some(&source);
+        // If only the source is lost, the scheduler lets the target connect.
+        let is_stranded = context.is_online(&source) || !context.is_online(&target);
+        if has_not_arrived && is_stranded && !is_under_way {
             for host in [source, target] {
                 context.change_state(StateChange::HistoriesRemoved { node: host, names: vec![node.clone()] });
             }
