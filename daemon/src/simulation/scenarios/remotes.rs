@@ -4,9 +4,9 @@ use pengine_control::ResourceChange;
 
 use super::POWER;
 use crate::simulation::agents::Fault;
-use crate::simulation::remotes::REMOTE;
+use crate::simulation::remotes::{GUEST, REMOTE};
 use crate::simulation::site::Site;
-use crate::simulation::tools::resource_change;
+use crate::simulation::tools::{replacement, resource_change};
 use crate::simulation::world::World;
 
 /// Three nodes, and a remote one that runs `web`. Its host is `n1`.
@@ -45,6 +45,35 @@ fn a_host_that_crashes_during_a_move_connects_again() {
     [1, 3].into_iter().for_each(|node| world.boot(node));
     world.run_for(120_000);
     assert!(!world.fenced().contains(&REMOTE) && world.calls("web", "stop").is_empty());
+}
+
+/// REMOTE-56: the third node knows only that the move has begun.
+#[test]
+fn a_remote_is_not_fenced_when_both_ends_of_a_move_are_lost() {
+    let mut world = world();
+    world.request_change(1, resource_change("remote", ResourceChange::Move { node: Some("n2".to_owned()) }), false);
+    world.run_until(1_000, |world| world.is_calling("remote", "migrate_from"));
+    world.kill_daemon(2);
+    world.reset(1);
+    world.run_for(180_000);
+    assert!(!world.fenced().contains(&REMOTE) && world.calls("web", "stop").is_empty());
+}
+
+/// REMOTE-58: each attempt to connect takes as long as a failure is remembered.
+#[test]
+fn a_guest_that_answers_on_no_host_is_restarted() {
+    let lines = "\
+primitive guest-vm Dummy meta remote-node=guest allow-migrate=true op monitor interval=30s
+rsc_defaults failure-timeout=60s
+primitive web Dummy op monitor interval=30s
+location only web rule -inf: #uname ne guest";
+    let mut world = Site { has_remotes: true, ..Site::of(3) }.running(POWER);
+    world.change(1, replacement(&format!("{POWER}{lines}")));
+    world.run_until(5_000, |world| world.is_calling("guest", "start"));
+    world.kill_daemon(GUEST);
+    world.run_for(600_000);
+    assert!(!world.calls("guest-vm", "migrate_to").is_empty(), "other hosts are tried first");
+    assert_eq!((world.calls("guest-vm", "start").len(), world.active("web")), (2, vec![GUEST]));
 }
 
 /// REMOTE-23: the second connection would end the first, and that failure would get the remote fenced.

@@ -51,10 +51,8 @@ location host remote 100: n1
 location away web 100: remote";
 /// `web` leaves its remote node if that loses an attribute.
 const WHEN_READY: &str = "location home web 2000: n1\nlocation when-ready web rule 5000: defined ready";
-/// The scheduler moves a guest that doesn't answer from host to host, and restarts it only when all have failed. So these attempts
-/// must end before the first failure expires.
 const IN_GUEST: &str = "\
-primitive guest-vm Dummy meta remote-node=guest remote-connect-timeout=20s allow-migrate=true op monitor interval=30s
+primitive guest-vm Dummy meta remote-node=guest allow-migrate=true op monitor interval=30s
 location home guest-vm 100: n1
 location only web rule -inf: #uname ne guest";
 const BUNDLE: &str = "\

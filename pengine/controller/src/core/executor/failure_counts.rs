@@ -16,22 +16,27 @@ use crate::core::{CallEnd, CallResult, Digests, Operation, StateChange};
 impl Executor {
     /// Records a failure that no monitor has found (EXEC-13).
     pub fn fail_resource(&mut self, context: &mut Context, resource: &str, node: &str) -> Result<(), Refusal> {
-        let active = context.active_resources().active;
-        let instance = active.iter().find(|(name, on)| on == node && (name == resource || base_name(name) == resource));
-        let history = instance.and_then(|(name, _)| context.document.history(node, name));
-        let Some(history) = history.filter(|_| context.is_online(node)) else {
+        if !self.fail_active_instance(context, resource, node, "somebody has reported a failure".to_owned()) {
             let reason = format!(
                 "no primitive '{resource}' runs on {node}. Only a primitive that the cluster considers running on that node can be marked as failed"
             );
             return Err(Refusal::Invalid { reason });
-        };
+        }
+        context.request_decision(&format!("a client reported that {resource} has failed on {node}"));
+        Ok(())
+    }
+
+    /// Records a failure of a primitive if it runs on a node. Returns whether it does.
+    pub(super) fn fail_active_instance(&mut self, context: &mut Context, resource: &str, node: &str, reason: String) -> bool {
+        let active = context.active_resources().active;
+        let instance = active.iter().find(|(name, on)| on == node && (name == resource || base_name(name) == resource));
+        let history = instance.and_then(|(name, _)| context.document.history(node, name));
+        let Some(history) = history.filter(|_| context.is_online(node)) else { return false };
         let operation = Operation::unplanned(history, node, REPORTED_FAILURE, &context.settings.run_id);
-        let reason = "somebody has reported a failure".to_owned();
         let result = CallResult { end: CallEnd::Exited, exit_status: 1, reason, output: String::new(), exec_ms: 0, queue_ms: 0 };
         self.publish_result(context, &operation, &result, false);
         self.record(context, operation, result, Digests::default());
-        context.request_decision(&format!("a client reported that {resource} has failed on {node}"));
-        Ok(())
+        true
     }
 }
 

@@ -12,6 +12,7 @@ use crate::core::fencing::FencerInput;
 use crate::core::members::kept_state::restore_after_probe;
 use crate::core::open_commands::Purpose;
 use crate::core::remotes::connections::{counts, follow_result};
+use crate::core::remotes::silent_guests::launcher_to_restart;
 use crate::core::shared::{ActionKey, SharedChange};
 use crate::core::status_change::{SHUTDOWN_LOCK, StatusChange};
 use crate::core::{
@@ -175,6 +176,7 @@ impl Executor {
         note_arrival(context, &operation, &result);
         forget_finished_migrations(context, &operation, &result);
         follow_result(context, &operation, &result);
+        let silent_launcher = launcher_to_restart(context, &operation, &result);
         let Operation { node, resource, action, .. } = operation.clone();
         // On a node without a history, a probe is expected to find nothing.
         let is_found_running = (operation.is_probe() && !operation.is_failure(&result)).then(|| !operation.is_expected(&result));
@@ -194,6 +196,9 @@ impl Executor {
         context.change_state(StateChange::Result(Box::new(recorded)));
         if let Some(is_running) = is_found_running {
             restore_after_probe(context, &node, &resource, is_running);
+        }
+        if let Some(launcher) = silent_launcher {
+            self.fail_active_instance(context, &launcher, &node, format!("its guest node {resource} answers on no host"));
         }
         if revives_failure {
             record_as_starts(context, vec![(node.clone(), resource.clone())]);

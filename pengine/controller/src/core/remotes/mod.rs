@@ -6,6 +6,7 @@ pub(super) mod connections;
 pub(super) mod paused_guests;
 pub(super) mod planning;
 pub(super) mod removal;
+pub(super) mod silent_guests;
 pub(super) mod state;
 
 use pengine::careful::Idleness;
