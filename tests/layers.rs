@@ -277,6 +277,28 @@ fn modules_of_the_daemon_use_only_lower_ones() {
     check("daemon", DAEMON);
 }
 
+/// The files of the product in which the code outside of tests has one of some texts.
+fn files_with(folders: &[&str], texts: &[&str]) -> Vec<String> {
+    let sources = folders.iter().flat_map(|folder| sources(&root().join(folder).join("src"), &[]));
+    let is_product = |source: &Source| !source.modules.iter().any(|module| module == "tests" || module == "simulation");
+    let has_text = |source: &Source| {
+        let text = fs::read_to_string(&source.path).unwrap();
+        let code = text.split("mod tests {").next().unwrap();
+        texts.iter().any(|text| code.contains(text))
+    };
+    let found = sources.filter(is_product).filter(has_text);
+    let mut found: Vec<String> = found.map(|source| source.path.strip_prefix(root()).unwrap().display().to_string()).collect();
+    found.sort();
+    found
+}
+
+#[test]
+fn only_the_engine_decodes_history_entries() {
+    let found = files_with(&CRATES[1..], &[r#""rc-code""#, r#""op-status""#, r#""transition-key""#]);
+    // The replies of Pacemaker's fencer have attributes with the same names.
+    assert_eq!(found, ["daemon/tools/src/ipc/fencer.rs"]);
+}
+
 #[test]
 fn all_forms_of_paths_are_found() {
     let text =

@@ -1,6 +1,7 @@
 //! The operations in the history, as `crm_resource` lists them.
 
 use pengine::cib::ElementRef;
+use pengine::record::Entry;
 
 use crate::session::{Session, ToolError};
 
@@ -25,10 +26,11 @@ pub(super) fn operations(session: &mut Session<'_>, resource: Option<&str>, node
 
 fn operation_line(state: ElementRef<'_>, resource: ElementRef<'_>, operation: ElementRef<'_>) -> String {
     let agent: Vec<&str> = ["class", "provider", "type"].into_iter().filter_map(|name| resource.attr(name)).collect();
+    let entry = Entry::read(operation);
     let attr = |name| operation.attr(name).unwrap_or("");
-    let end = match operation.attr("op-status") {
-        Some("-1") => "pending",
-        Some("0") => "complete",
+    let end = match entry {
+        _ if entry.is_pending() => "pending",
+        _ if entry.has_exit_status() => "complete",
         _ => "failed",
     };
     format!(
@@ -38,7 +40,7 @@ fn operation_line(state: ElementRef<'_>, resource: ElementRef<'_>, operation: El
         attr("operation_key"),
         state.attr("uname").unwrap_or(""),
         attr("call-id"),
-        attr("rc-code"),
+        entry.exit_status(),
         attr("exec-time"),
     )
 }

@@ -2,8 +2,8 @@
 //! variants.
 
 use pengine::Cib;
-use pengine::cib::{ElementId, ElementRef, FEATURE_SET};
-use pengine::record::{AgentName, StatusSection};
+use pengine::cib::{ElementId, ElementRef};
+use pengine::record::{AgentName, Entry, Outcome, StatusSection, TransitionKey};
 use serde::{Deserialize, Serialize};
 
 use super::Operation;
@@ -68,7 +68,7 @@ impl StatusChange {
                     set(cib, entry, "operation_key", Some(&format!("{resource}_start_0")));
                 }
             }
-            Self::FailureRestored { node, resource, failure } => drop(restore_failure(cib, node, resource, failure)),
+            Self::FailureRestored { node, resource, failure } => restore_failure(cib, node, resource, failure),
             Self::NodePending { node, id, since, is_unseen } => {
                 let mut section = StatusSection::new(cib, false);
                 let state = section.node_state(node, Some(id)).ok();
@@ -97,45 +97,17 @@ pub(super) fn set(cib: &mut Cib, element: ElementId, name: &str, value: Option<&
     }
 }
 
-/// Puts a failure before or after the result of a probe, so that the scheduler sees it as it did before. None if there is no result.
-fn restore_failure(cib: &mut Cib, node: &str, resource: &str, failure: &KeptFailure) -> Option<()> {
-    let history = history_in(node_state(cib, node)?, resource)?;
-    let probe = pengine::record::last_entry(history)?;
-    let found = match probe.attr("rc-code")? {
-        "0" => Some("start"),
-        "8" => Some("promote"),
-        _ => None,
-    };
-    let owner = probe.attr("transition-key")?.rsplit(':').next()?.to_owned();
-    let probe = probe.element_id();
-    let value = |name: &str| failure.entry.get(name).map(String::as_str);
-    let call: i64 = value("call-id")?.parse().ok()?;
-    // Somebody has started by hand what a monitor had found stopped.
-    let is_over = !failure.is_newest || (found.is_some() && value("rc-code") == Some("7"));
-    set(cib, probe, "call-id", Some(&call.saturating_add(if is_over { 1 } else { -1 }).to_string()));
-    // A probe that finds an instance running ends no failure, but a start or a promotion does.
-    if let Some(operation) = found.filter(|_| is_over) {
-        // The key of the probe says that it was expected to find nothing.
-        let (name, key) = (format!("{resource}_{operation}_0"), format!("0:0:0:{owner}"));
-        let magic = format!("0:0;{key}");
-        let values = [
-            ("operation", operation),
-            ("operation_key", &name),
-            ("rc-code", "0"),
-            ("transition-key", &key),
-            ("transition-magic", &magic),
-        ];
-        values.into_iter().for_each(|(name, value)| set(cib, probe, name, Some(value)));
+fn restore_failure(cib: &mut Cib, node: &str, resource: &str, failure: &KeptFailure) {
+    if node_state(cib, node).is_none() {
+        return;
     }
     let mut section = StatusSection::new(cib, false);
-    let state = section.node_state(node, None).ok()?;
-    let history = section.find_history(state, resource, None)?;
-    let id = pengine::record::last_failure_entry(resource);
-    section.remove_entry(history, &id);
-    section.write_entry(history, &id, failure.entry.iter().map(|(name, value)| (name.as_str(), value.as_str())));
-    section.status_changed();
+    let state = section.node_state(node, None).ok();
+    if let Some(history) = state.and_then(|state| section.find_history(state, resource, None)) {
+        let entry: Vec<_> = failure.entry.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+        section.restore_failure(history, &entry, failure.is_newest);
+    }
     section.finish();
-    Some(())
 }
 
 /// The states of all nodes.
@@ -171,37 +143,32 @@ pub(super) fn history_in<'c>(state: ElementRef<'c>, resource: &str) -> Option<El
 
 /// The last result in a history, if it is that of a demotion that succeeded.
 pub(super) fn last_demotion(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
-    let last = pengine::record::last_entry(history)?;
-    (last.attr("operation") == Some("demote") && last.attr("rc-code") == Some("0")).then_some(last)
+    Entry::last_in(history).filter(|last| last.is_successful("demote")).map(|last| last.element())
 }
 
-/// The entry has the operation's key as its id. So the last result stays beside it, and tells what runs until this one comes.
 fn record_pending(section: &mut StatusSection<'_>, operation: &Operation, at: i64) {
     let Ok(state) = section.node_state(&operation.node, None) else { return };
     let agent = AgentName { class: &operation.class, provider: operation.provider.as_deref(), kind: &operation.kind };
     let history = section.find_history(state, &operation.resource, None);
     let history = history.unwrap_or_else(|| section.add_history(state, &operation.resource, agent));
     operation.launcher().into_iter().for_each(|launcher| section.set_launcher(history, launcher));
-    let (id, call, at) = (operation.key(), section.next_call(history).to_string(), at.to_string());
-    let key = format!("{}:{}:{}:{}", operation.number, operation.transition, operation.expected, operation.owner);
-    let magic = format!("-1:193;{key}");
-    let values = [
-        ("operation_key", id.as_str()),
-        ("operation", &operation.action),
-        ("crm-debug-origin", ORIGIN),
-        ("crm_feature_set", FEATURE_SET),
-        ("transition-key", &key),
-        ("transition-magic", &magic),
-        ("on_node", &operation.node),
-        ("call-id", &call),
-        ("rc-code", "193"),
-        ("op-status", "-1"),
-        ("interval", "0"),
-        ("last-rc-change", &at),
-        ("op-digest", &operation.digest),
-    ];
-    let ends = [("migrate_source", operation.migration_source()), ("migrate_target", operation.migration_target())];
-    let ends = ends.into_iter().filter_map(|(name, node)| Some((name, node?)));
-    section.write_entry(history, &id, values.into_iter().chain(ends.filter(|_| operation.is_migration())));
-    section.status_changed();
+    let key = TransitionKey {
+        action: Some(operation.number),
+        transition: i64::try_from(operation.transition).unwrap_or(i64::MAX),
+        expected: operation.expected,
+        owner: &operation.owner,
+    };
+    let begun = Outcome {
+        resource: &operation.resource,
+        operation: &operation.action,
+        node: &operation.node,
+        migrate_source: operation.migration_source(),
+        migrate_target: operation.migration_target(),
+        digest: Some(&operation.digest),
+        real_now: at,
+        origin: ORIGIN,
+        key,
+        ..Outcome::default()
+    };
+    begun.record_pending(section, history);
 }

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::cib::{ElementRef, Score};
+use pengine::cib::Score;
+use pengine::record::Entry;
 use pengine::report::document::{ClusterStatus, FailedAction, PrimitiveStatus, Role};
 use pengine::{Cib, base_name};
 use pengine_control::Failure;
@@ -125,20 +126,14 @@ fn aftermath(failure: &Failure, instances: &[&PrimitiveStatus]) -> Aftermath {
 }
 
 /// A node, and the entry of a probe which found that a resource can't run there.
-type Probe<'c> = (&'c str, ElementRef<'c>);
-
-fn is_not_installed(entry: ElementRef<'_>) -> bool {
-    entry.attr("rc-code") == Some("5") || entry.attr("op-status") == Some("7")
-}
+type Probe<'c> = (&'c str, Entry<'c>);
 
 /// Such probes by resource. They don't count as failures (HIST-31).
 fn useless_probes(cib: &Cib) -> BTreeMap<&str, Probe<'_>> {
     let mut found = BTreeMap::new();
     for state in cib.root().children_named("status").flat_map(|status| status.children_named("node_state")) {
-        let probes =
-            state.descendants().filter(|entry| entry.attr("operation") == Some("monitor") && entry.attr("interval") == Some("0"));
-        let useless = probes.filter(|&probe| is_not_installed(probe) || probe.attr("rc-code") == Some("2"));
-        found.extend(useless.filter_map(|probe| Some((probe.parent()?.id()?, (state.attr("uname")?, probe)))));
+        let useless = Entry::all_below(state).filter(Entry::is_masked_probe);
+        found.extend(useless.filter_map(|probe| Some((probe.element().parent()?.id()?, (state.attr("uname")?, probe)))));
     }
     found
 }
@@ -151,8 +146,8 @@ fn without_failure(primitive: &PrimitiveStatus, probe: Option<Probe<'_>>) -> Opt
         IssueKind::Faulty { resource, is_blocked: primitive.blocked, is_on_several: primitive.nodes.len() > 1 }
     } else {
         let (meaning, (node, entry)) = primitive.failed_probe.as_deref().zip(probe)?;
-        let reason = entry.attr("exit-reason").filter(|reason| !reason.is_empty()).unwrap_or(meaning).to_owned();
-        IssueKind::Unusable { resource, node: node.to_owned(), is_not_installed: is_not_installed(entry), reason }
+        let reason = entry.reason().unwrap_or(meaning).to_owned();
+        IssueKind::Unusable { resource, node: node.to_owned(), is_not_installed: entry.is_not_installed(), reason }
     };
     Some(Issue::problem(what, Remedy::cleanup(&primitive.name)))
 }

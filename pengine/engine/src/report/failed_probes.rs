@@ -1,8 +1,8 @@
 //! Finds failed probes that only show that a node can't run the resource, for example because the agent isn't installed
 //! (HIST-79, RSC-135).
 
-use crate::cib::{ElementRef, parse_integer};
-use crate::model::{Node, PrintedKey, SchedulerState, parse_key_interval};
+use crate::analysis::record::Entry;
+use crate::model::{Node, PrintedKey, SchedulerState};
 use rustc_hash::FxHashMap;
 
 use super::exit_text;
@@ -17,27 +17,17 @@ struct FailedProbe<'a> {
     status: i64,
 }
 
-/// Whether a failed history entry is a probe that counts as "not running" (HIST-31).
-pub(super) fn is_masked_probe(entry: ElementRef<'_>) -> bool {
-    let number = |name| entry.attr(name).and_then(parse_integer);
-    entry.attr("operation") == Some("monitor")
-        && entry.attr("interval").is_none_or(|interval| parse_key_interval(interval) == 0)
-        && (matches!(number("rc-code"), Some(2 | 5)) || number("op-status") == Some(7))
-}
-
 impl<'a> FailedProbes<'a> {
     /// Collects the failed probes from the history.
     pub(super) fn collect(run: &'a SchedulerState<'_>) -> Self {
         let mut by_name: FxHashMap<&str, Vec<FailedProbe<'_>>> = FxHashMap::default();
         for failed in &run.history.failed {
-            let entry = run.cib.element(failed.entry);
-            if !is_masked_probe(entry) || run.cluster.bundle_of(failed.resource).is_some() {
+            let entry = Entry::read(run.cib.element(failed.entry));
+            if !entry.is_masked_probe() || run.cluster.bundle_of(failed.resource).is_some() {
                 continue;
             }
-            let key = entry.attr("operation_key").filter(|key| !key.is_empty()).or_else(|| entry.id());
-            if let (Some(node), Some(key)) = (entry.attr("on_node"), key.and_then(PrintedKey::parse)) {
-                let status = entry.attr("rc-code").and_then(parse_integer).unwrap_or(0);
-                by_name.entry(key.resource).or_default().push(FailedProbe { node, status });
+            if let (Some(node), Some(key)) = (entry.element().attr("on_node"), PrintedKey::parse(entry.key())) {
+                by_name.entry(key.resource).or_default().push(FailedProbe { node, status: entry.exit_status() });
             }
         }
         Self { by_name }

@@ -6,7 +6,7 @@ use crate::cib::{ElementRef, TimeZone, parse_integer};
 use crate::model::{NodeId, PrintedKey, ResourceId, SchedulerState};
 use crate::read::history::{CountedFailures, FailCount, update_fail_count};
 
-use super::failed_probes::is_masked_probe;
+use crate::analysis::record::Entry;
 use super::{Page, execution_text, exit_text};
 
 /// The fail counts of a node.
@@ -69,7 +69,7 @@ pub(super) fn shown_failures<'r>(run: &'r SchedulerState<'_>) -> impl Iterator<I
     run.history.failed.iter().filter_map(|failed| {
         let entry = run.cib.element(failed.entry);
         let key = entry.attr("operation_key").filter(|key| !key.is_empty()).or_else(|| entry.id()).unwrap_or_default();
-        let shown = !is_masked_probe(entry) && PrintedKey::parse(key).is_some();
+        let shown = !Entry::read(entry).is_masked_probe() && PrintedKey::parse(key).is_some();
         shown.then_some((entry, key, failed.node))
     })
 }

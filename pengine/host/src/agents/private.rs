@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use pengine::agent::SecretNames;
 use pengine::cib::ElementRef;
+use pengine::record::Entry;
 
 use super::{AgentCatalog, agent_of};
 
@@ -18,7 +19,8 @@ impl AgentCatalog {
                 match element.name() {
                     "primitive" if element.child("instance_attributes").is_some() => configured.extend(agent_of(element)),
                     "template" => configured.extend(agent_of(element)),
-                    "lrm_resource" if element.children().any(is_start) => recorded.extend(agent_of(element)),
+                    // After a start, the agent's meta-data were certainly read.
+                    "lrm_resource" if Entry::all_in(element).any(|entry| entry.is_successful("start")) => recorded.extend(agent_of(element)),
                     _ => {}
                 }
             }
@@ -26,9 +28,4 @@ impl AgentCatalog {
         // If an agent can't be asked on this machine, the usual names of passwords still apply.
         configured.difference(&recorded).fold(names, |names, agent| names.with_agent(self.metadata(agent).ok().as_deref()))
     }
-}
-
-/// Whether an entry is a successful start. After that the agent's meta-data were certainly read.
-fn is_start(entry: ElementRef<'_>) -> bool {
-    entry.attr("operation") == Some("start") && entry.attr("rc-code") == Some("0")
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::cib::{ElementRef, is_true};
-use pengine::record::{configured_remotes, last_failure_entry};
+use pengine::record::{configured_remotes, Entry};
 use pengine::transition::{Action, Work};
 use pengine::{Cib, Settings, Snapshot, schedule};
 use pengine_controller::core::change::{Editor, set_option};
@@ -36,22 +36,15 @@ fn state_of(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
 }
 
 /// Pacemaker keeps the pending entry of a monitor whose first result is a failure (HIST-43).
-fn has_failed_since(pending: ElementRef<'_>) -> bool {
-    let failure = pending.parent().and_then(last_failure);
-    failure.is_some_and(|failure| {
-        failure.attr("operation_key") == pending.attr("operation_key") && failure.attr("interval") != Some("0")
-    })
-}
-
-fn last_failure(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
-    let id = last_failure_entry(history.id()?);
-    history.children().find(|entry| entry.id() == Some(&id))
+fn has_failed_since(pending: &Entry<'_>) -> bool {
+    let failure = pending.element().parent().and_then(Entry::last_failure_in);
+    failure.is_some_and(|failure| failure.key() == pending.key() && failure.interval_ms() > 0)
 }
 
 /// Whether an operation of a resource has failed on some node.
 pub(super) fn has_failed(cib: &Cib, resource: &str) -> bool {
     state_of(cib)
-        .any(|history| history.name() == "lrm_resource" && history.id() == Some(resource) && last_failure(history).is_some())
+        .any(|history| history.name() == "lrm_resource" && history.id() == Some(resource) && Entry::last_failure_in(history).is_some())
 }
 
 /// What keeps a cluster of these nodes from being quiet.
@@ -70,8 +63,8 @@ pub(super) fn unrest(cib: &Cib, nodes: &[&str]) -> Option<String> {
             .map(|node| format!("{} is lost, and has not been fenced yet", node.name))
     };
     let pending = || {
-        let entry = state_of(cib).find(|entry| entry.attr("op-status") == Some("-1") && !has_failed_since(*entry))?;
-        Some(format!("{} is running", entry.attr("operation_key").unwrap_or("an operation")))
+        let entry = Entry::all_below(cib.root()).find(|entry| entry.is_pending() && !has_failed_since(entry))?;
+        Some(format!("{} is running", entry.key()))
     };
     let planned = || {
         actions(cib).into_iter().find_map(|action| match action {

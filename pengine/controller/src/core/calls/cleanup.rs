@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Snapshot;
 use pengine::cib::{ElementRef, is_true};
-use pengine::record::{AgentName, Outcome, StatusSection, TransitionKey, has_failed_stop, has_healed_failure, last_entry};
+use pengine::record::{Entry, AgentName, Outcome, StatusSection, TransitionKey, has_failed_stop, has_healed_failure, last_entry};
 use pengine::report::document::Role;
 use pengine_control::{Change, Refusal, ResourceChange};
 
@@ -122,7 +122,7 @@ fn nodes_to_clean(context: &Context, node: Option<&str>) -> Vec<String> {
 pub(super) fn failed_primitives(context: &Context) -> BTreeSet<(String, String)> {
     let configured = context.document.primitives();
     let histories = context.document.histories().filter_map(|(node, history)| Some((node, history, history.id()?)));
-    let failed = histories.filter(|&(_, history, name)| !configured.have(name) || history.children().any(has_failed));
+    let failed = histories.filter(|&(_, history, name)| !configured.have(name) || Entry::all_in(history).any(|entry| entry.has_failed() || entry.is_degraded()));
     let mut failed: BTreeSet<(String, String)> =
         failed.map(|(node, _, name)| (base_name(name).to_owned(), node.to_owned())).collect();
     let settings = context.engine_settings();
@@ -154,18 +154,6 @@ pub(super) fn clean_up(context: &Context, document: &mut Document, primitives: &
             }
         }
     });
-}
-
-/// Whether an entry has another result than its action expected. A probe may find its resource in any role.
-fn has_failed(entry: ElementRef<'_>) -> bool {
-    let is_probe = entry.attr("operation") == Some("monitor") && entry.attr("interval") == Some("0");
-    let expected = entry.attr("transition-key").and_then(|key| key.split(':').nth(2));
-    match (entry.attr("op-status"), entry.attr("rc-code")) {
-        (Some("-1"), _) => false,
-        (Some("0"), Some("0" | "7" | "8")) if is_probe => false,
-        (Some("0"), status) => status != expected,
-        _ => true,
-    }
 }
 
 /// Records a probe that finds a primitive running, with the parameters of its last operation.

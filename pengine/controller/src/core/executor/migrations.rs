@@ -5,7 +5,7 @@
 
 use pengine::careful::{PlanStep, Verb};
 use pengine::cib::ElementRef;
-use pengine::record::last_entry;
+use pengine::record::Entry;
 
 use crate::core::context::Context;
 use crate::core::shared::{Migration, SharedChange};
@@ -46,13 +46,12 @@ pub(super) fn forget_finished_migrations(context: &mut Context, probe: &Operatio
     if !probe.is_probe() || probe.is_expected(result) || context.shared.migrations.contains_key(&probe.resource) {
         return;
     }
-    let call = |entry: ElementRef<'_>| entry.attr("call-id")?.parse::<i64>().ok();
     let has_left = |history: ElementRef<'_>| {
-        let is_departure = |entry: &ElementRef<'_>| {
-            entry.attr("operation") == Some("migrate_to") && entry.attr("migrate_target") == Some(&probe.node)
+        let is_departure = |entry: &Entry<'_>| {
+            entry.operation() == "migrate_to" && entry.element().attr("migrate_target") == Some(&probe.node)
         };
-        let stop = last_entry(history).filter(|last| last.attr("operation") == Some("stop") && last.attr("rc-code") == Some("0"));
-        history.children().find(is_departure).zip(stop).is_some_and(|(departure, stop)| call(departure) < call(stop))
+        let stop = Entry::last_in(history).filter(|last| last.is_successful("stop"));
+        Entry::all_in(history).find(is_departure).zip(stop).is_some_and(|(departure, stop)| departure.call() < stop.call())
     };
     let mut sources: Vec<String> = context.online_nodes().map(str::to_owned).collect();
     sources.retain(|node| context.document.indexed_history(node, &probe.resource).is_some_and(has_left));

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Cib;
 use pengine::careful::{Plan, PlanStep, Precedence, StepWork};
+use pengine::record::Entry;
 use pengine::cib::ElementRef;
 
 use super::independence::BusyResource;
@@ -102,10 +103,9 @@ fn ended_by(step: &PlanStep) -> Option<BusyResource<'_>> {
 /// When a primitive was started or probed: the second, the transition, and the action. The members of a group get their action numbers
 /// in the group's order.
 fn moment_of_start(history: ElementRef<'_>) -> Option<[i64; 3]> {
-    let moment = |entry: ElementRef<'_>| {
-        let mut key = entry.attr("transition-key")?.split(':').map(str::parse);
-        let (action, transition) = (key.next()?.ok()?, key.next()?.ok()?);
-        Some([entry.attr("last-rc-change")?.parse().ok()?, transition, action])
+    let moment = |entry: Entry<'_>| {
+        let (transition, action) = entry.planned_as()?;
+        Some([entry.changed_at()?, transition, action])
     };
-    history.children().filter(|entry| entry.attr("interval") == Some("0")).filter_map(moment).max()
+    Entry::all_in(history).filter(|entry| entry.interval_ms() == 0).filter_map(moment).max()
 }

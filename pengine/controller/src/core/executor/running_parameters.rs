@@ -5,7 +5,7 @@
 
 use pengine::Snapshot;
 use pengine::cib::ElementRef;
-use pengine::record::ParameterDigest;
+use pengine::record::{Entry, ParameterDigest};
 
 use super::Executor;
 use crate::core::context::Context;
@@ -43,12 +43,12 @@ impl Executor {
 
 /// The newest result that says which parameters an instance has.
 fn entry_with_parameters(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
-    let tells = |entry: &ElementRef<'_>| {
-        matches!(entry.attr("operation"), Some("monitor" | "start" | "promote" | "demote" | "migrate_from"))
-            && entry.attr("interval") == Some("0")
-            && entry.attr("op-status") == Some("0")
+    let tells = |entry: &Entry<'_>| {
+        matches!(entry.operation(), "monitor" | "start" | "promote" | "demote" | "migrate_from")
+            && entry.interval_ms() == 0
+            && entry.has_exit_status()
     };
-    history.children().filter(tells).max_by_key(|entry| entry.attr("call-id").and_then(|call| call.parse::<i64>().ok()))
+    Entry::all_in(history).filter(tells).max_by_key(Entry::call).map(|entry| entry.element())
 }
 
 fn partial_digest(entry: ElementRef<'_>, names: &str, digest: &str) -> Option<ParameterDigest> {

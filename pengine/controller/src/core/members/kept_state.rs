@@ -2,7 +2,7 @@
 
 use pengine::base_name;
 use pengine::cib::ElementRef;
-use pengine::record::{OUTDATED, is_instance, last_entry, last_failure_entry, remembers_failures};
+use pengine::record::{Entry, OUTDATED, is_instance, last_entry, remembers_failures};
 use pengine_control::Dampening;
 
 use super::restarts::set_stage;
@@ -25,7 +25,7 @@ pub(super) fn kept_state(document: &Document, shared: &SharedState, node: &str) 
     }
     for history in histories() {
         let Some(name) = history.id() else { continue };
-        kept.failures.extend(failure_in(history, name).map(|failure| (name.to_owned(), failure)));
+        kept.failures.extend(failure_in(history).map(|failure| (name.to_owned(), failure)));
         if last_entry(history).is_some_and(|entry| entry.attr("op-digest") == Some(OUTDATED)) {
             kept.restarts.insert(base_name(name).to_owned());
         }
@@ -106,16 +106,13 @@ fn probed_node<'s>(shared: &'s SharedState, node: &str) -> Option<&'s KeptState>
     if let RestartStage::Probing { kept } = &shared.restarts.get(node)?.stage { Some(kept) } else { None }
 }
 
-fn failure_in(history: ElementRef<'_>, name: &str) -> Option<KeptFailure> {
-    let call = |entry: ElementRef<'_>| entry.attr("call-id").and_then(|call| call.parse::<i64>().ok());
-    let id = last_failure_entry(name);
-    let failure = history.children().find(|entry| entry.id() == Some(&id))?;
+fn failure_in(history: ElementRef<'_>) -> Option<KeptFailure> {
+    let failure = Entry::last_failure_in(history)?;
     // A demotion and its notifications are only the first steps of a recovery.
-    let may_end_it = |entry: &ElementRef<'_>| {
-        entry.attr("op-status") != Some("-1") && !matches!(entry.attr("operation"), Some("demote" | "notify"))
-    };
-    let is_newest = history.children().filter(may_end_it).all(|entry| call(entry) <= call(failure));
-    let entry = failure.attributes().filter(|(name, _)| *name != "id").map(|(name, value)| (name.to_owned(), value.to_owned()));
+    let may_end_it = |entry: &Entry<'_>| !entry.is_pending() && !matches!(entry.operation(), "demote" | "notify");
+    let is_newest = Entry::all_in(history).filter(may_end_it).all(|entry| entry.call() <= failure.call());
+    let entry = failure.element().attributes().filter(|(name, _)| *name != "id");
+    let entry = entry.map(|(name, value)| (name.to_owned(), value.to_owned()));
     Some(KeptFailure { entry: entry.collect(), is_newest })
 }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::{ElementRef, Escaped, write_xml};
-use pengine::record::last_failure_entry;
+use pengine::record::{Entry, last_failure_entry};
 use serde::{Deserialize, Serialize};
 
 use super::kept_state::{keep_remotes, kept_state};
@@ -163,10 +163,9 @@ impl NodeMemo {
 /// None if nothing is left.
 fn finished_part(history: ElementRef<'_>) -> Option<String> {
     let failure = last_failure_entry(history.id()?);
-    let is_finished = |entry: &ElementRef<'_>| {
-        entry.id() == Some(&failure) || (entry.attr("interval") == Some("0") && entry.attr("op-status") != Some("-1"))
-    };
-    let entries: String = history.children().filter(is_finished).map(write_xml).collect();
+    let is_finished =
+        |entry: &Entry<'_>| entry.element().id() == Some(&failure) || (entry.interval_ms() == 0 && !entry.is_pending());
+    let entries: String = Entry::all_in(history).filter(is_finished).map(|entry| write_xml(entry.element())).collect();
     let attributes: Vec<String> = history.attributes().map(|(name, value)| format!(r#"{name}="{}""#, Escaped(value))).collect();
     (!entries.is_empty()).then(|| format!("<lrm_resource {}>{entries}</lrm_resource>", attributes.join(" ")))
 }

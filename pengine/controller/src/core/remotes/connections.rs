@@ -2,7 +2,7 @@
 
 use pengine::careful::Idleness;
 use pengine::cib::ElementRef;
-use pengine::record::has_failed_stop;
+use pengine::record::{Entry, has_failed_stop};
 use pengine_control::{Happening, Refusal};
 
 use super::channel::{ChannelEnd, Greeting};
@@ -128,9 +128,8 @@ fn histories_on<'c>(context: &'c Context, node: &str) -> impl Iterator<Item = El
 
 /// Whether operations on a remote node have no result yet. The old host of a connection that moves never learns them.
 fn has_open_work(context: &Context, node: &str) -> bool {
-    let is_pending = |entry: ElementRef<'_>| entry.attr("op-status") == Some("-1");
     context.commands.operations().any(|open| open.node == node && open.interval_ms == 0)
-        || histories_on(context, node).flat_map(ElementRef::children).any(is_pending)
+        || histories_on(context, node).flat_map(Entry::all_in).any(|entry| entry.is_pending())
 }
 
 fn set_host(context: &mut Context, operation: &Operation, greeting: Option<&Greeting>) {
@@ -201,7 +200,7 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
 }
 
 fn has_pending_stop(history: ElementRef<'_>) -> bool {
-    history.children().any(|entry| entry.attr("operation") == Some("stop") && entry.attr("op-status") == Some("-1"))
+    Entry::all_in(history).any(|entry| entry.operation() == "stop" && entry.is_pending())
 }
 
 /// The result of a stop was lost with the connection. A probe could take what a failed stop has left for stopped, so the instance

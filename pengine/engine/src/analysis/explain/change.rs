@@ -1,6 +1,6 @@
 //! Single changes of a cluster that may move a resource to another node.
 
-use crate::analysis::record::{StatusSection, remembers_failures};
+use crate::analysis::record::{Entry, StatusSection, remembers_failures};
 use crate::analysis::simulate::{Injections, TicketChange, inject};
 use crate::cib::edit::{self, Sets, pairs_named};
 use crate::cib::{Cib, ElementId, ElementRef, Score, is_instance, parse_integer};
@@ -182,16 +182,10 @@ fn clean_up(cib: &mut Cib, resource: &str, node: &str) {
     let Ok(state) = section.node_state(node, None) else { return };
     section.remove_transient_attributes(state, |name| remembers_failures(name, resource));
     section.finish();
-    // Successful results, and probes that found nothing running, stay. A recurring monitor that finds nothing running has failed.
-    let failed = |at: &ElementRef<'_>| match at.attr("rc-code") {
-        Some("0" | "8" | "190" | "191") => false,
-        Some("7") => at.attr("interval").is_some_and(|interval| interval != "0"),
-        _ => true,
-    };
     let histories = cib.element(state).descendants().filter(|at| at.name() == "lrm_resource");
     let histories = histories.filter(|at| at.id().is_some_and(|id| is_instance(id, resource)));
-    let entries = histories.flat_map(|history| history.children_named("lrm_rsc_op")).filter(failed);
-    let entries = entries.map(ElementRef::element_id).collect();
+    let entries = histories.flat_map(Entry::all_in).filter(Entry::has_failed);
+    let entries = entries.map(|entry| entry.element().element_id()).collect();
     remove_all(cib, entries);
 }
 

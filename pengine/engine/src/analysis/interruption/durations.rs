@@ -2,6 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use crate::analysis::record::Entry;
 use crate::cib::Cib;
 use crate::read::history::matching::base_name;
 
@@ -24,13 +25,10 @@ impl<'c> Durations<'c> {
             for history in lists.flat_map(|list| list.children_named("lrm_resource")) {
                 let resource = base_name(history.id().unwrap_or_default());
                 durations.resources.insert(resource);
-                for entry in history.children_named("lrm_rsc_op") {
-                    let operation = entry.attr("operation").unwrap_or_default();
-                    // A failure doesn't tell how long the operation takes when it succeeds. Probes succeed with several exit statuses.
-                    let succeeded = operation == "monitor" || entry.attr("rc-code") == Some("0");
-                    let time = entry.attr("exec-time").and_then(|time| time.parse().ok()).filter(|_| succeeded);
-                    if let Some(time) = time {
-                        durations.add((resource, operation), state.attr("uname").unwrap_or_default(), time);
+                // A failure doesn't tell how long the operation takes when it succeeds.
+                for entry in Entry::all_in(history).filter(Entry::has_succeeded) {
+                    if let Some(time) = entry.took_ms() {
+                        durations.add((resource, entry.operation()), state.attr("uname").unwrap_or_default(), time);
                     }
                 }
             }

@@ -3,12 +3,13 @@
 //! Simulations and the daemon use it. The next run of the scheduler reads these entries as history (SIM sections 8 to 10).
 
 mod configured_nodes;
+mod entry;
 mod failure;
 mod histories;
-mod last_entry;
 mod outcome;
 mod parts;
 mod remotes;
+mod restored_failure;
 mod section;
 mod tickets;
 
@@ -17,12 +18,14 @@ pub use crate::actions::digest::WITHHELD;
 pub use crate::actions::digest::parameter_digest;
 pub use crate::cib::is_instance;
 #[doc(hidden)]
+pub use crate::read::history::result::EntryResult;
+#[doc(hidden)]
 pub use failure::{AWAITED_DAEMON, FAILED_FENCING, nodes_with_attribute};
 pub use failure::{Failure, last_failure_entry, remembers_failures};
 pub use histories::{History, HistoryId};
-pub(crate) use last_entry::LAST_ENTRY;
+pub(crate) use entry::LAST_ENTRY;
 #[doc(hidden)]
-pub use last_entry::{has_failed_stop, has_healed_failure, last_entry};
+pub use entry::{Entry, has_failed_stop, has_healed_failure, last_entry};
 pub(crate) use outcome::OWN_ORIGIN;
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
 #[doc(hidden)]

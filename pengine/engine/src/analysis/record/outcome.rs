@@ -1,10 +1,11 @@
 //! Writes results of operations into the history of a resource (SIM section 10).
 
 use crate::base::number_text::digits;
-use crate::cib::{ElementRef, FEATURE_SET};
+use crate::cib::FEATURE_SET;
+use crate::model::Role;
 use crate::read::history::entry::{STILL_PROMOTED, is_still_promoted};
 
-use super::{HistoryId, LAST_ENTRY, StatusSection, last_entry, last_failure_entry};
+use super::{Entry, HistoryId, LAST_ENTRY, StatusSection, last_failure_entry};
 
 /// How our controller signs what it records.
 pub(crate) const OWN_ORIGIN: &str = "pengined";
@@ -111,14 +112,43 @@ impl Outcome<'_> {
     /// Whether this is a failed stop of a primary that could not be demoted either. It replaces the failed demotion in the history, and
     /// Pacemaker then takes the instance for unpromoted.
     fn leaves_primary(&self, section: &StatusSection<'_>, history: HistoryId) -> bool {
-        let is_failed_demotion = |entry: ElementRef<'_>| {
-            entry.attr("operation") == Some("demote") && !matches!(entry.attr("rc-code"), Some("0" | "7"))
+        let is_failed_demotion = |entry: Entry<'_>| {
+            entry.operation() == "demote" && entry.has_failed() && entry.reported_role() != Some(Role::Stopped)
         };
         self.failed
             && self.operation == "stop"
             && self.origin == OWN_ORIGIN
-            && last_entry(section.history_element(history))
-                .is_some_and(|last| is_failed_demotion(last) || is_still_promoted(last))
+            && Entry::last_in(section.history_element(history))
+                .is_some_and(|last| is_failed_demotion(last) || is_still_promoted(last.element()))
+    }
+
+    /// Records that the operation has begun. The entry has the operation's key as its id, so the last result stays beside it, and
+    /// tells what runs until this one comes.
+    #[doc(hidden)]
+    pub fn record_pending(&self, section: &mut StatusSection<'_>, history: HistoryId) {
+        let call = section.next_call(history);
+        let (id, key) = ([self.resource, self.operation, "0"].join("_"), self.key.text(call));
+        let (magic, call, changed) = (format!("-1:193;{key}"), digits(call), digits(self.real_now));
+        let is_migration = self.operation.starts_with("migrate_");
+        let values = [
+            ("operation_key", Some(id.as_str())),
+            ("operation", Some(self.operation)),
+            ("crm-debug-origin", Some(self.origin)),
+            ("crm_feature_set", Some(FEATURE_SET)),
+            ("transition-key", Some(&*key)),
+            ("transition-magic", Some(&*magic)),
+            ("on_node", Some(self.node)),
+            ("call-id", Some(&*call)),
+            ("rc-code", Some("193")),
+            ("op-status", Some("-1")),
+            ("interval", Some("0")),
+            ("last-rc-change", Some(&*changed)),
+            ("op-digest", self.digest),
+            ("migrate_source", self.migrate_source.filter(|_| is_migration)),
+            ("migrate_target", self.migrate_target.filter(|_| is_migration)),
+        ];
+        section.write_entry(history, &id, values.into_iter().filter_map(|(name, value)| Some((name, value?))));
+        section.status_changed();
     }
 
     /// Writes the result into a resource history.

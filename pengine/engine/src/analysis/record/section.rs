@@ -267,13 +267,8 @@ impl<'c> StatusSection<'c> {
     /// Whether the last result in a history has left the instance promoted, or has found it so.
     #[must_use]
     pub fn is_promoted(&self, history: HistoryId) -> bool {
-        let result = |last: ElementRef<'_>| {
-            matches!(
-                (last.attr("operation"), last.attr("rc-code")),
-                (Some("promote"), Some("0")) | (Some("monitor"), Some("8" | "191"))
-            )
-        };
-        super::last_entry(self.tree.get(self.histories.element(history))).is_some_and(result)
+        let last = super::Entry::last_in(self.history_element(history));
+        last.is_some_and(|last| last.has_succeeded() && last.reported_role() == Some(crate::model::Role::Promoted))
     }
 
     /// Whether [`Self::outdate_parameters`] marked the history, and the resource hasn't been started since.

@@ -9,6 +9,7 @@ use super::{Act, Aim, Course, Step};
 use crate::agent::{Need, has_need};
 use crate::analysis::careful::names_in;
 use crate::analysis::explain::{Change, DRBD_CONSTRAINT, Measure, ValueList};
+use crate::analysis::record::Entry;
 use crate::cib::{ElementRef, KnownOption, is_instance, is_true, parse_integer};
 use crate::model::Role;
 
@@ -123,10 +124,8 @@ fn of_meta(ties: &Ties<'_>, resource: Option<ElementRef<'_>>, name: &str, value:
 
 /// Whether the stop of anything in a resource has failed, or that of any resource.
 fn has_failed_stop(ties: &Ties<'_>, resource: Option<ElementRef<'_>>) -> bool {
-    let is_failed_stop = |entry: &ElementRef<'_>| {
-        entry.attr("operation") == Some("stop") && entry.attr("rc-code").is_some_and(|status| !matches!(status, "0" | "193"))
-    };
-    let mut failed = below(ties.cib, "status").filter(is_failed_stop).filter_map(|entry| entry.parent()?.id());
+    let failed = Entry::all_below(ties.cib.root()).filter(|entry| entry.operation() == "stop" && entry.has_failed());
+    let mut failed = failed.filter_map(|entry| entry.element().parent()?.id());
     failed.any(|name| resource.is_none_or(|resource| ids_in(resource).any(|id| is_instance(name, id))))
 }
 

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Act, Aim, Course, Miss};
 use crate::analysis::careful::{Connections, names_in};
 use crate::cib::edit::is_resource;
+use crate::analysis::record::Entry;
 use crate::cib::{Cib, ElementRef};
 use crate::model::Cluster;
 use crate::read::history::matching::base_name;
@@ -170,9 +171,7 @@ pub(super) fn failures(cib: &Cib) -> BTreeSet<(&str, &str)> {
     let of_state = |state| {
         let name = |at| match ElementRef::name(at) {
             "nvpair" => at.attr("name")?.strip_prefix("fail-count-")?.split('#').next(),
-            "lrm_rsc_op" if !matches!(at.attr("rc-code")?, "0" | "8" | "193") => {
-                at.parent()?.id().filter(|_| at.attr("rc-code") != Some("7") || at.attr("interval") != Some("0"))
-            }
+            "lrm_rsc_op" if Entry::read(at).has_failed() => at.parent()?.id(),
             _ => None,
         };
         ElementRef::descendants(state).filter_map(name).filter_map(move |name| Some((base_name(name), state.attr("uname")?)))

@@ -12,8 +12,10 @@ use crate::analysis::careful::Policy;
 use crate::analysis::careful::held_primaries::held_moves;
 use crate::analysis::left_alone::LeftAlone;
 use crate::cib::{Cib, NoQuorumPolicy};
+use crate::analysis::record::Entry;
+use crate::read::history::entry::exit;
 use crate::model::{
-    BanReason, Expectation, Hold, NodeId, Precautions, Requires, ResourceId, Role, SchedulerState, Settings, Task,
+    BanReason, Hold, NodeId, Precautions, Requires, ResourceId, Role, SchedulerState, Settings, Task,
 };
 use crate::place::promotion_score::agent_score;
 use crate::schedule::{Schedule, schedule};
@@ -250,7 +252,7 @@ impl<'s, 'c> Search<'s, 'c> {
         let online = |id: ResourceId| run[id].active_on.iter().copied().filter(|&node| run[node].online);
         let failures = run.history.failed.iter();
         let found_promoted =
-            failures.filter(|failed| run.cib.element(failed.entry).attr("rc-code") == Some(Expectation::Promoted.exit_code()));
+            failures.filter(|failed| Entry::read(run.cib.element(failed.entry)).exit_status() == exit::PROMOTED);
         let found_promoted: Vec<ResourceId> = found_promoted.map(|failed| failed.resource).collect();
         let mut found = Vec::new();
         for (&name, instances) in &self.instances {

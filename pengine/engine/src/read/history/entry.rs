@@ -4,7 +4,7 @@ use crate::cib::{ElementId, ElementRef, leading_integer, parse_integer};
 use crate::model::{ActionKey, SchedulerState, parse_key_interval};
 
 /// The exit codes that have a meaning for the cluster.
-pub(super) mod exit {
+pub(crate) mod exit {
     pub const OK: i64 = 0;
     pub const INVALID_PARAMETER: i64 = 2;
     pub const UNIMPLEMENTED: i64 = 3;
@@ -216,7 +216,8 @@ impl<'c> HistoryEntry<'c> {
 
 /// The key of an action in a transition: `ACTION:TRANSITION:TARGET-RC:UUID`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct TransitionKey<'c> {
+pub(crate) struct TransitionKey<'c> {
+    pub action: i64,
     pub transition: i64,
     pub target_rc: i64,
     /// The UUID and what follows it.
@@ -226,11 +227,11 @@ pub(super) struct TransitionKey<'c> {
 impl<'c> TransitionKey<'c> {
     /// Parses a key. The UUID may have any length.
     pub fn parse(text: &'c str) -> Option<Self> {
-        let (_, rest) = number_before_colon(text)?;
+        let (action, rest) = number_before_colon(text)?;
         let (transition, rest) = number_before_colon(rest)?;
         let (target_rc, rest) = number_before_colon(rest)?;
         let rest = rest.trim_start();
-        (!rest.is_empty()).then_some(Self { transition, target_rc, rest })
+        (!rest.is_empty()).then_some(Self { action, transition, target_rc, rest })
     }
 
     pub fn uuid(&self) -> &'c str {

@@ -21,6 +21,7 @@ pub mod pending;
 pub mod plain_history;
 pub mod quiet_probe;
 pub mod reader;
+pub mod result;
 
 use crate::cib::ElementRef;
 use crate::model::{NodeId, ResourceId, SchedulerState};

@@ -1,10 +1,10 @@
 //! Interprets one history entry: its result, and what that means for the resource's role (HIST sections 6 and 7).
 
 use crate::actions::{can_fence, operation_settings, role_after_failure};
-use crate::cib::parse_integer;
 use crate::model::{ActionKey, Cause, OnFail, Role, Task};
 use crate::read::history::entry::{HistoryEntry, OperationStatus, exit, is_still_promoted};
 use crate::read::history::reader::{HistoryReader, ban_everywhere};
+use crate::read::history::result::{EntryResult, without_degradation};
 
 /// The result of an operation, in a form that doesn't depend on the agent.
 #[derive(Debug, Clone)]
@@ -36,13 +36,11 @@ impl OperationOutcome {
         if !is_known {
             return None;
         }
-        let status = entry.op_status.and_then(parse_integer).and_then(OperationStatus::from_code)?;
+        let status = entry.status()?;
         let rc = entry.rc().filter(|rc| (0..=255).contains(rc))?;
         let interval_ms = entry.interval_ms();
-        let cannot_run = matches!(rc, exit::NOT_INSTALLED | exit::INVALID_PARAMETER) || status == OperationStatus::NotInstalled;
-        let is_probe = task == Task::Monitor && interval_ms == 0;
         Some(Self {
-            maskable: is_probe && cannot_run && reader.run.cluster.bundle_of(reader.id).is_none(),
+            maskable: entry.is_masked_probe() && reader.run.cluster.bundle_of(reader.id).is_none(),
             task,
             interval_ms,
             status,
@@ -96,11 +94,7 @@ impl<'c> HistoryReader<'_, 'c> {
 
     /// Interprets the exit code and the status (HIST-32).
     fn interpret(&mut self, entry: &HistoryEntry<'c>, outcome: &mut OperationOutcome) {
-        let rc = match outcome.rc {
-            exit::DEGRADED => exit::OK,
-            exit::DEGRADED_PROMOTED => exit::PROMOTED,
-            rc => rc,
-        };
+        let rc = without_degradation(outcome.rc);
         if rc != outcome.rc {
             outcome.rc = rc;
             if !outcome.expired && (!self.node().shutting_down || self.node().online) {
@@ -120,25 +114,19 @@ impl<'c> HistoryReader<'_, 'c> {
     }
 
     fn interpret_exit_code(&mut self, outcome: &mut OperationOutcome) {
-        outcome.status = if outcome.is_expected() { OperationStatus::Done } else { OperationStatus::Error };
         let (probe, target, is_current) = (outcome.is_probe(), outcome.target_rc, !outcome.expired);
+        let has_failed = EntryResult::of_exit(probe, outcome.rc, target) == EntryResult::Failed;
+        outcome.status = if has_failed { OperationStatus::Error } else { OperationStatus::Done };
         match outcome.rc {
-            exit::OK => {
-                if probe && target == exit::NOT_RUNNING {
-                    outcome.status = OperationStatus::Done;
-                }
-            }
+            exit::OK => {}
             exit::NOT_RUNNING => {
-                if probe || target == exit::NOT_RUNNING || !self.resource().managed {
+                if !has_failed || !self.resource().managed {
                     outcome.status = OperationStatus::Done;
                     self.resource_mut().role = Role::Stopped;
                     self.reset_response();
                 }
             }
             exit::PROMOTED => {
-                if probe && target != exit::PROMOTED {
-                    outcome.status = OperationStatus::Done;
-                }
                 if is_current || target == exit::PROMOTED {
                     self.resource_mut().role = Role::Promoted;
                 }

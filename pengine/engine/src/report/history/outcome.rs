@@ -4,7 +4,8 @@ use std::iter::once;
 
 use super::cause::was_fenced_and_is_back;
 use super::moment::{Moment, PlannedChange};
-use super::records::{Record, State};
+use super::records::Record;
+use crate::analysis::record::EntryResult;
 use super::steps::{Operation, Step, steps_of};
 use crate::report::document::{NodeVerb, PlannedAction, ResourceAction, Role, Verb};
 
@@ -194,7 +195,7 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
         };
         // Both times are rounded down.
         let has_begun = record.time.is_some_and(|end| end.saturating_sub(record.seconds) <= dropped.time.saturating_add(1));
-        (node == host && has_begun).then_some(if record.state == State::Succeeded { Outcome::Done } else { Outcome::Failed })
+        (node == host && has_begun).then_some(if record.result == EntryResult::AsExpected { Outcome::Done } else { Outcome::Failed })
     }
 
     /// Whether a later input shows that a resource without a record has been running all the time.
@@ -204,7 +205,7 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
         places.any(|(node, record)| {
             let is_back = || self.before.and_then(|before| before.records.get(name, node)).is_some_and(|old| old.is_same(record));
             self.now.records.get(name, node).is_none()
-                && record.is_active()
+                && record.is_active
                 && (record.operation.is_none() || is_back())
                 && (node == destination || !later.plans(name, (Operation::Start, destination)))
         })
@@ -227,18 +228,18 @@ pub(super) fn progress(planner: &Moment, later: &Moment, name: &str, (operation,
     // A guest drops its old records when it is connected again.
     let has_returned = planner.is_remote(node) && is_off(planner);
     let Some(new) = later.records.get(name, node) else { return if old.is_none() || has_returned { untouched } else { unknown } };
-    if new.state == State::Pending {
+    if new.result == EntryResult::Pending {
         return Progress::Pending;
     }
     if old.is_some_and(|old| old.is_same(new)) {
         return untouched;
     }
     if new.time.is_some_and(|time| time < planner.time.saturating_sub(CLOCK_DIFFERENCE))
-        && old.is_none_or(|old| old.state != State::Pending)
+        && old.is_none_or(|old| old.result != EntryResult::Pending)
     {
         return unknown;
     }
-    let ended = Progress::Ended(if new.state == State::Succeeded { Outcome::Done } else { Outcome::Failed });
+    let ended = Progress::Ended(if new.result == EntryResult::AsExpected { Outcome::Done } else { Outcome::Failed });
     let place = |wanted| planner.operations(name, node).iter().position(|planned| *planned == wanted);
     match new.operation {
         // A reload is recorded as a start, and that of a primary as a promotion.
@@ -251,7 +252,7 @@ pub(super) fn progress(planner: &Moment, later: &Moment, name: &str, (operation,
             Some(_) => untouched,
             None => unknown,
         },
-        None if old.is_none_or(|old| old.operation.is_none() && old.state == State::Pending) => untouched,
+        None if old.is_none_or(|old| old.operation.is_none() && old.result == EntryResult::Pending) => untouched,
         None => unknown,
     }
 }

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::steps::Operation;
-use crate::analysis::record::OUTDATED;
-use crate::cib::{Cib, ElementRef, parse_integer};
+use crate::analysis::record::{Entry, EntryResult, OUTDATED};
+use crate::cib::Cib;
+use crate::model::Role;
 
 /// The last operations that don't repeat, by primitive and node.
 #[derive(Debug, Clone, Default)]
@@ -14,22 +15,16 @@ pub(super) struct Records(BTreeMap<String, BTreeMap<String, Record>>);
 pub(super) struct Record {
     /// `None` for a probe.
     pub operation: Option<Operation>,
-    pub state: State,
+    pub result: EntryResult,
+    /// It has left the resource active, or has found it so.
+    pub is_active: bool,
     pub time: Option<i64>,
     /// How long the operation took, in whole seconds.
     pub seconds: i64,
-    transition_key: Option<String>,
-    call: Option<i64>,
+    planned_as: Option<(i64, i64)>,
+    call: i64,
     /// Somebody has asked for a restart since.
     is_outdated: bool,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum State {
-    Pending,
-    /// For a probe: it has found the resource active.
-    Succeeded,
-    Failed,
 }
 
 impl Records {
@@ -38,7 +33,7 @@ impl Records {
         let mut found = Self::default();
         for state in cib.section("status").into_iter().flat_map(|status| status.children_named("node_state")) {
             for history in state.descendants().filter(|element| element.name() == "lrm_resource") {
-                let last = history.children().filter_map(Record::of).max_by_key(|at| (at.state == State::Pending, at.call));
+                let last = Entry::all_in(history).filter_map(Record::of).max_by_key(|record| (record.result == EntryResult::Pending, record.call));
                 if let (Some(node), Some(name), Some(last)) = (state.attr("uname"), history.id(), last) {
                     found.0.entry(name_of(name).to_owned()).or_default().insert(node.to_owned(), last);
                 }
@@ -67,35 +62,25 @@ impl Records {
 }
 
 impl Record {
-    fn of(entry: ElementRef<'_>) -> Option<Self> {
-        let number = |name| entry.attr(name).and_then(parse_integer);
-        let name = entry.attr("operation").filter(|_| number("interval").unwrap_or(0) == 0)?;
-        let operation = if name == "monitor" { None } else { Some(Operation::parse(name)?) };
-        let state = match (number("op-status").unwrap_or(0), number("rc-code"), operation) {
-            (-1, ..) => State::Pending,
-            (0, Some(0 | 190), _) | (0, Some(8 | 191), None) => State::Succeeded,
-            _ => State::Failed,
-        };
+    fn of(entry: Entry<'_>) -> Option<Self> {
+        if entry.interval_ms() > 0 {
+            return None;
+        }
         Some(Self {
-            operation,
-            state,
-            time: number("last-rc-change"),
-            seconds: number("exec-time").unwrap_or(0) / 1000,
-            transition_key: entry.attr("transition-key").map(str::to_owned),
-            call: number("call-id"),
-            is_outdated: entry.attr("op-digest") == Some(OUTDATED),
+            operation: if entry.is_probe() { None } else { Some(Operation::parse(entry.operation())?) },
+            result: entry.result()?,
+            is_active: entry.has_succeeded() && entry.reported_role().is_some_and(|role| role != Role::Stopped),
+            time: entry.changed_at(),
+            seconds: i64::try_from(entry.took_ms().unwrap_or(0) / 1000).unwrap_or(i64::MAX),
+            planned_as: entry.planned_as(),
+            call: entry.call(),
+            is_outdated: entry.element().attr("op-digest") == Some(OUTDATED),
         })
     }
 
     /// Whether both tell of the same call.
     pub(super) fn is_same(&self, other: &Self) -> bool {
-        (self.operation, self.state, self.call, &self.transition_key)
-            == (other.operation, other.state, other.call, &other.transition_key)
-            && self.time == other.time
-    }
-
-    /// Whether it has left the resource active, or has found it so.
-    pub(super) fn is_active(&self) -> bool {
-        self.state == State::Succeeded && !matches!(self.operation, Some(Operation::Stop | Operation::MigrateTo))
+        (self.operation, self.result, self.call, self.planned_as, self.time)
+            == (other.operation, other.result, other.call, other.planned_as, other.time)
     }
 }

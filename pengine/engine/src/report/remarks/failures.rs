@@ -5,7 +5,7 @@ use crate::actions::{can_fence, operation_settings};
 use crate::cib::{ElementRef, TimeZone, parse_integer};
 use crate::model::{ActionKey, FailedOperation, OnFail, PrintedKey, SchedulerState, Task};
 use crate::report::exit_text;
-use crate::report::failed_probes::is_masked_probe;
+use crate::analysis::record::Entry;
 
 /// Exit statuses of agents.
 const UNIMPLEMENTED: i64 = 3;
@@ -18,7 +18,7 @@ pub(super) fn add(remarks: &mut Remarks, run: &mut SchedulerState<'_>) {
     let cib = run.cib;
     for failed in run.history.failed.clone() {
         let entry = cib.element(failed.entry);
-        if !is_masked_probe(entry) {
+        if !Entry::read(entry).is_masked_probe() {
             add_failure(remarks, run, failed, entry);
         }
     }

@@ -3,11 +3,10 @@
 use super::super::NodeCondition;
 use super::super::context::ExplainContext;
 use super::{AttributeTest, FailureNote, LocationNote, MainCause, Obstacle, PromotionNote, SettingNote, SettingPlace};
-use crate::analysis::record::remembers_failures;
-use crate::cib::{ElementRef, Score, other_option_name, parse_integer};
+use crate::analysis::record::{Entry, remembers_failures};
+use crate::cib::{ElementRef, Score, other_option_name};
 use crate::model::{Cause, FailedOperation, Hold, Location, NodeId, ResourceId, Role, Task, amount};
 use crate::place::promotion_score::agent_score;
-use crate::read::history::entry::HistoryEntry;
 
 /// The execution status of an operation that took too long.
 const TIMED_OUT: i64 = 2;
@@ -21,17 +20,15 @@ impl ExplainContext<'_, '_> {
     }
 
     pub(super) fn failure_note(&self, failed: &FailedOperation) -> FailureNote {
-        let (run, entry) = (self.run, self.run.cib.element(failed.entry));
-        let number = |name: &str| entry.attr(name).and_then(parse_integer);
-        let operation = entry.attr("operation").unwrap_or_default().to_owned();
-        let (at, execution) = (number("last-rc-change"), number("op-status").unwrap_or_default());
+        let (run, entry) = (self.run, Entry::read(self.run.cib.element(failed.entry)));
+        let (operation, at, execution) = (entry.operation().to_owned(), entry.changed_at(), entry.execution());
         let timeout = i64::from(run[failed.resource].failure_timeout_ms / 1000);
         FailureNote {
             is_fatal: operation == "start" && run.cluster.options.start_failure_is_fatal,
-            interval_ms: HistoryEntry::read(entry).interval_ms(),
-            status: number("rc-code").unwrap_or_default(),
+            interval_ms: entry.interval_ms(),
+            status: entry.exit_status(),
             timeout_ms: self.failed_settings(failed).filter(|_| execution == TIMED_OUT).map(|settings| settings.timeout_ms),
-            reason: entry.attr("exit-reason").filter(|text| !text.is_empty()).map(str::to_owned),
+            reason: entry.reason().map(str::to_owned),
             expires: at.filter(|_| timeout > 0).map(|at| at.saturating_add(timeout)),
             zone: run.cib.time_zone(),
             execution,

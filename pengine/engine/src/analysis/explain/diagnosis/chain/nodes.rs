@@ -1,7 +1,7 @@
 //! Why a node is fenced or can't run resources, and which tickets are missing.
 
 use crate::actions::can_fence;
-use crate::analysis::record::last_entry;
+use crate::analysis::record::Entry;
 use crate::cib::{ElementRef, Score, is_instance, is_true};
 use crate::model::{Cause, Contribution, FenceReason, LossPolicy, NodeId, OnFail, Reason, ResourceId, Role, TicketUseId};
 use crate::read::status::membership::is_termination_requested;
@@ -99,11 +99,8 @@ impl ExplainContext<'_, '_> {
         let ran_there = |&node: &NodeId| {
             let list = run.history.caches.lists.as_ref().and_then(|lists| lists.list(&run[node].name));
             let mut histories = list.into_iter().flat_map(ElementRef::children);
-            let last = histories.find(|history| history.id().is_some_and(|id| is_instance(id, name))).and_then(last_entry);
-            let is_down = |last: ElementRef<'_>| {
-                matches!((last.attr("operation"), last.attr("rc-code")), (Some("stop"), Some("0")) | (Some("monitor"), Some("7")))
-            };
-            last.is_some_and(|last| !is_down(last))
+            let last = histories.find(|history| history.id().is_some_and(|id| is_instance(id, name))).and_then(Entry::last_in);
+            last.is_some_and(|last| !last.has_succeeded() || last.reported_role() != Some(Role::Stopped))
         };
         run.cluster
             .node_order
